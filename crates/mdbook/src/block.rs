@@ -23,7 +23,7 @@ pub struct Block {
     pub link: String,
     /// The scenario's text, if the block has statements. Blank lines replace the options.
     pub scenario: Option<String>,
-    /// True if the scenario's compiled link names single messages by their numbers.
+    /// True if the scenario's compiled link names single messages by numbers that stay fixed.
     pub uses_message_numbers: bool,
     /// The options, in the author's order.
     pub options: Vec<BlockOption>,
@@ -49,14 +49,20 @@ pub struct BlockOption {
 }
 
 /// The options that the preprocessor itself uses. All others are attributes of the element.
-const PREPROCESSOR_OPTIONS: [&str; 6] =
-    ["caption", "instruction", "expect", "label", "story", "image-at"];
+const PREPROCESSOR_OPTIONS: [&str; 7] =
+    ["caption", "instruction", "expect", "label", "story", "image-at", "perform"];
 
 /// The options whose values are prose, in which a backslash may belong to a formula.
 const PROSE_OPTIONS: [&str; 4] = ["caption", "instruction", "alt", "titles"];
 
 /// The attributes that are on or off.
 const SWITCHES: [&str; 6] = ["autoplay", "controls", "compact", "opening", "bare", "repeat"];
+
+/// The switches that book.toml can also turn on, for all blocks.
+pub const BOOK_SWITCHES: [&str; 3] = ["perform", "live-caption", "no-chart"];
+
+/// The keys that release 0.6.0 lacked. One of its statements may start with such a word, as a name.
+const LATER_KEYS: [&str; 4] = ["perform", "live-caption", "no-chart", "goal"];
 
 /// The attributes that take one of a few values.
 const CHOICES: [(&str, &[&str]); 3] = [
@@ -66,7 +72,7 @@ const CHOICES: [(&str, &[&str]); 3] = [
 ];
 
 /// The attributes that take any text.
-const TEXT_ATTRIBUTES: [&str; 14] = [
+const TEXT_ATTRIBUTES: [&str; 15] = [
     "against",
     "observer",
     "titles",
@@ -74,6 +80,7 @@ const TEXT_ATTRIBUTES: [&str; 14] = [
     "verdicts",
     "params",
     "ranges",
+    "goal",
     "transport",
     "actions",
     "steps",
@@ -170,6 +177,20 @@ impl Block {
         self.switch("bare").is_none() || self.value("caption").is_some()
     }
 
+    /// Turns on each of the book's switches that affects this block, unless the block has set it.
+    pub fn inherit(&mut self, switches: &[&'static str]) {
+        for &key in switches {
+            let has_effect = match key {
+                "perform" => self.scenario.is_some(),
+                "live-caption" => self.has_caption(),
+                _ => self.switch("bare").is_none(),
+            };
+            if has_effect && self.option(key).is_none() {
+                self.options.push(BlockOption { line: self.line, key, value: String::new() });
+            }
+        }
+    }
+
     /// Checks that the options for two runs in one sketch fit together.
     fn check_pair(&self) -> Result<(), BlockError> {
         for (key, needed) in [("observer", "against"), ("titles", "observer")] {
@@ -222,8 +243,7 @@ impl Block {
 
     /// Returns the options that become attributes of the element.
     pub fn attributes(&self) -> impl Iterator<Item = &BlockOption> {
-        let is_off =
-            |option: &BlockOption| SWITCHES.contains(&option.key) && option.value == "false";
+        let is_off = |option: &BlockOption| is_switch(option.key) && option.value == "false";
         self.options
             .iter()
             .filter(move |option| !PREPROCESSOR_OPTIONS.contains(&option.key) && !is_off(option))
@@ -276,7 +296,14 @@ impl BlockOption {
 }
 
 fn known_keys() -> Vec<&'static str> {
-    [&PREPROCESSOR_OPTIONS[..], &SWITCHES, &CHOICES.map(|(key, _)| key), &TEXT_ATTRIBUTES].concat()
+    let choices = CHOICES.map(|(key, _)| key);
+    let mut keys = [&PREPROCESSOR_OPTIONS[..], &SWITCHES, &choices, &TEXT_ATTRIBUTES].concat();
+    keys.extend(BOOK_SWITCHES.into_iter().filter(|key| !PREPROCESSOR_OPTIONS.contains(key)));
+    keys
+}
+
+fn is_switch(key: &str) -> bool {
+    SWITCHES.contains(&key) || BOOK_SWITCHES.contains(&key)
 }
 
 /// Returns true for an option's key alone, and for one word before `=`. No statement has these forms.
@@ -289,8 +316,8 @@ fn is_option(line: &str) -> bool {
 
 /// Returns true for a line such as `bar` or `caption: Raft`, whose error should list the options.
 fn is_mistyped_option(line: &str) -> bool {
-    let resembles_option =
-        line.split_once([' ', ':']).is_none_or(|(word, _)| known_keys().contains(&word));
+    let is_key = |word| known_keys().contains(&word) && !LATER_KEYS.contains(&word);
+    let resembles_option = line.split_once([' ', ':']).is_none_or(|(word, _)| is_key(word));
     resembles_option && scenario::parse(&format!("cap\n{line}"), ENTRIES).is_err()
 }
 
@@ -304,7 +331,7 @@ fn validate_value(key: &str, value: Option<String>) -> Result<String, String> {
     let invalid = |value: &str, expected: &str| {
         Err(format!("invalid value {value:?} for {key}; expected {expected}"))
     };
-    if SWITCHES.contains(&key) {
+    if is_switch(key) {
         return match value.as_deref().unwrap_or_default() {
             "" | "true" => Ok(String::new()),
             "false" => Ok("false".to_owned()),

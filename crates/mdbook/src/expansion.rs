@@ -121,6 +121,7 @@ impl Writer<'_> {
 
     fn expand_figure(&mut self, body: &str, line: usize) -> Result<String, BlockError> {
         let mut block = Block::read(body, line)?;
+        block.inherit(self.book.switches);
         let compiled = statements::compile(&mut block, line);
         compiled.and(self.book.note(block.notes.drain(..)))?;
         if self.needs_ids {
@@ -319,6 +320,7 @@ mod tests {
         site: Some(Site { from_root: "https://example.org/atlas/", depth: 0 }),
         folder: None,
         site_links: false,
+        switches: &[],
         figure_count: None,
         page: None,
         warnings: None,

@@ -40,6 +40,7 @@ mod story;
 mod word_address;
 mod words;
 
+pub use block::BOOK_SWITCHES;
 pub use error::BlockError;
 pub use expansion::{expand, expand_in};
 pub use output::{HostPage, OutputTarget, Site};

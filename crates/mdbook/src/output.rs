@@ -20,6 +20,8 @@ pub struct OutputTarget<'a> {
     pub definition_lists: bool,
     /// True if a relative link that leaves the book's source folder leads to the site.
     pub site_links: bool,
+    /// The [switches](crate::BOOK_SWITCHES) that are on in every block that does not set them.
+    pub switches: &'a [&'static str],
     /// The number of figures in the book so far, or `None` if figures are not numbered.
     pub figure_count: Option<&'a Cell<usize>>,
     /// The page that receives the HTML. Without one, the HTML brings its own script and images.

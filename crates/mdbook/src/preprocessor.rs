@@ -2,7 +2,7 @@
 //!
 //! This module reads and writes the book. The rest of the library expands its chapters.
 
-use crate::{BlockError, OutputTarget, Site, SourceMap, expand_in};
+use crate::{BOOK_SWITCHES, BlockError, OutputTarget, Site, SourceMap, expand_in};
 use anyhow::{Context, Result, bail};
 use clap::Subcommand;
 use mdbook_preprocessor::{PreprocessorContext, parse_input};
@@ -52,6 +52,8 @@ struct Settings {
     /// True if a relative link that leaves the book leads to the site.
     site_links: bool,
     number_figures: bool,
+    /// The switches that are on for all blocks.
+    switches: Vec<&'static str>,
     /// The tag of the figures' language.
     language: Option<String>,
     /// True if a warning about a block fails the build, unless it is about a highlight.
@@ -82,6 +84,10 @@ impl Settings {
         };
         let site_links = is_on("site-links")?;
         let number_figures = is_on("number-figures")?;
+        let mut switches = Vec::new();
+        for key in BOOK_SWITCHES {
+            switches.extend(is_on(key)?.then_some(key));
+        }
         let strict_all = is_on("strict-all")?;
         let strict = is_on("strict")? || strict_all;
         let strict_highlights = is_on("strict-highlights")? || strict_all;
@@ -99,6 +105,7 @@ impl Settings {
             base,
             site_links,
             number_figures,
+            switches,
             language,
             strict,
             strict_highlights,
@@ -137,6 +144,7 @@ fn expand_book() -> Result<()> {
             chapter_number,
             definition_lists: settings.definition_lists,
             site_links: settings.site_links,
+            switches: &settings.switches,
             figure_count: settings.number_figures.then_some(&figure_count),
             page: None,
             // Without a list to collect them in, `expand` returns warnings as errors.

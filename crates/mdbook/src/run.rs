@@ -7,7 +7,7 @@ use crate::output::OutputTarget;
 use crate::ranges;
 use crate::word_address::setting_keys;
 use diagrams::ENTRIES;
-use figure::{Figure, image, second_link};
+use figure::{Action, Figure, image, second_link};
 use lessons::Unmet;
 use machine::Time;
 use params::{Link, Warning};
@@ -160,6 +160,7 @@ impl Run {
             return Err(format!("unknown diagram {:?}; expected one of {ids}", link.diagram));
         };
         let mut figure = entry.open(&link);
+        figure.follow_scenario(&link, scenario::performer);
         warnings.extend(figure.take_warnings());
         warnings.extend(image::run_to_end(&mut figure));
         warnings.extend(figure.replay_warning().cloned());
@@ -171,8 +172,25 @@ impl Run {
 
     fn variant(&self, overrides: &str) -> Result<Self, String> {
         // The moment belongs to the original run. The variant may be shorter.
-        let link = Link { moment: None, ..self.link.clone() }.to_string();
+        let link = Link { moment: None, ..self.link.clone() };
+        let link = self.performed(&link, overrides).unwrap_or(link).to_string();
         Self::new(&second_link(&link, &format!("&{overrides}")), "")
+    }
+
+    /// Returns the link that a reader gets by changing the settings in `overrides`, if the figure
+    /// then performs the scenario of `link` again.
+    fn performed(&self, link: &Link, overrides: &str) -> Option<Link> {
+        let changes = Link::parse(&format!("{}?{overrides}", link.diagram)).0.pairs;
+        let replaces_statements = Link::keys_in(overrides).any(|key| key == "ev");
+        if link.scenario.is_none() || changes.is_empty() || replaces_statements {
+            return None;
+        }
+        let mut figure = self.figure.entry().open(link);
+        figure.follow_scenario(link, scenario::performer);
+        // The caller reports an invalid setting, when it applies the overrides to the result.
+        _ = figure.apply_action(&Action::Set(Link { pairs: changes, ..Link::default() }.query()));
+        let Link { pairs, ev, .. } = figure.link(false);
+        Some(Link { pairs, ev, ..link.clone() })
     }
 
     /// Computes another run of the same diagram, with the same names.

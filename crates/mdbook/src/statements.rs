@@ -1,5 +1,6 @@
 //! The statements of a block that holds a scenario. They compile to the block's link, so everything
-//! else treats such a block like any other, and checks the link that readers get.
+//! else treats such a block like any other, and checks the link that readers get. With the switch
+//! `perform`, that link also carries the text.
 
 use crate::block::Block;
 use crate::error::BlockError;
@@ -10,9 +11,15 @@ use params::Link;
 /// at `first_line`. The scenario's warnings become notes of the block, even after an error.
 ///
 /// # Errors
-/// Fails if the scenario is invalid, or if one of its expectations is false.
+/// Fails if the scenario is invalid, if one of its expectations is false, or if the block has
+/// `perform` but no text that its link can carry.
 pub fn compile(block: &mut Block, first_line: usize) -> Result<(), BlockError> {
-    let Some(text) = &block.scenario else { return Ok(()) };
+    let perform = block.switch("perform").map(|option| option.line);
+    let Some(text) = &block.scenario else {
+        let lacks_text = |_: &usize| Link::parse(&block.link).0.scenario.is_none();
+        let message = "perform needs a scenario; add statements after the link, or remove perform";
+        return perform.filter(lacks_text).map_or(Ok(()), |it| Err(BlockError::new(it, message)));
+    };
     if let Some(option) = block.switch("opening").or(block.option("story")) {
         let message =
             format!("{} cannot be combined with a scenario, which has its own run", option.key);
@@ -28,11 +35,18 @@ pub fn compile(block: &mut Block, first_line: usize) -> Result<(), BlockError> {
         let error = at(line.line, format!("the expectation is false: {actual}"));
         return Err(BlockError { is_false_claim: true, ..error });
     }
-    block.link = compiled.link;
-    block.uses_message_numbers = compiled.uses_message_numbers;
+    block.link = match perform {
+        Some(line) => scenario::with_text(&compiled.link, text).ok_or_else(|| {
+            let advice = "shorten it, or write perform = false";
+            BlockError::new(line, format!("perform: the text is too long for a link; {advice}"))
+        })?,
+        None => compiled.link,
+    };
+    // Each performance finds the numbers again.
+    block.uses_message_numbers = compiled.uses_message_numbers && perform.is_none();
     let numbered = compiled.lines.iter().find(|line| line.uses_message_numbers);
-    if let Some(line) = numbered.filter(|_| has_controls(block)) {
-        let advice = "write bare without params, actions and controls, or hold all messages";
+    if let Some(line) = numbered.filter(|_| block.uses_message_numbers && has_controls(block)) {
+        let advice = "add perform, or write bare without params, actions and controls";
         block.notes.push(at(line.line, format!("{NUMBERS_WARNING}; {advice}")));
     }
     keep_names(block);

@@ -2,7 +2,7 @@
 
 use crate::notes::noted;
 use crate::sketches::{HTML, PAPER};
-use mdbook_bivalent::{BlockError, HostPage, OutputTarget, expand, expand_in};
+use mdbook_bivalent::{BOOK_SWITCHES, BlockError, HostPage, OutputTarget, expand, expand_in};
 
 const LINK: &str = "cap?nodes=2&r=1&w=1";
 const STATEMENTS: &str = "Alice writes 1 at A\nhold messages from A to B\nAlice writes 2 at A\n\
@@ -104,6 +104,88 @@ fn a_variant_keeps_the_compiled_times() {
     // Compiled at 100 ms, the read would wait for the update, and would not be stale.
     let claim = "expect = \"with lat=100ms: linearizable: violated\"";
     html(&[LINK, "Alice writes 1 at A", "Bob reads at B", "expect Bob reads 1", claim]);
+}
+
+/// Returns the link of [`LINK`] with statements, as `bivalent scenario` prints it.
+fn link_with_text(statements: &str) -> String {
+    let text = format!("{LINK}\n{statements}");
+    let link = scenario::compile(&text, diagrams::ENTRIES).expect("a scenario").link;
+    scenario::with_text(&link, &text).expect("a short text")
+}
+
+#[test]
+fn only_a_block_with_perform_carries_its_text() {
+    let (plain, pasted) = (html(&[LINK, STATEMENTS]), link_with_text(STATEMENTS));
+    assert!(!plain.contains("scenario=") && plain == html(&[LINK, STATEMENTS, "perform = false"]));
+    let performed = html(&[LINK, "perform", "# Lag", STATEMENTS]);
+    assert!(performed.contains(&format!(" src=\"{}\">", pasted.replace('&', "&amp;"))));
+    assert!(performed == html(&[&pasted]) && performed == html(&[&pasted, "perform"]));
+}
+
+#[test]
+fn a_variant_of_a_link_with_a_text_is_performed_in_both_runs() {
+    let statements = "Alice writes 1 at A\nBob reads at B\nexpect Bob reads 1";
+    let claims = "against = &seed=2\n\
+                  expect = with lat=500ms: both: event: read node=c2 value=1\n\
+                  expect = with lat=500ms&t=0.2s: both: metric reads: = 0\n\
+                  expect = with lat=500ms&ev=ic1-1@0.1,ic2-0@0.2: linearizable: violated";
+    html(&[LINK, statements, "perform", claims]);
+    html(&[&link_with_text(statements), claims]);
+    assert!(error(&[LINK, statements, claims]).is_false_claim);
+    for (setting, part) in [("lat=slow", "lat"), ("colour=red", "colour")] {
+        let claim = format!("expect = with {setting}: linearizable: holds");
+        assert!(error(&[LINK, statements, "perform", &claim]).message.contains(part));
+    }
+}
+
+#[test]
+fn a_linked_phrase_is_checked_against_the_performed_run() {
+    let block = |option| chapter(&[LINK, "Alice writes 1 at A\nBob reads at B", "bare", option]);
+    let build = |option| expand(&format!("[Slow](fig:?lat=500ms)\n{}", block(option)), HTML);
+    assert!(build("perform").is_ok_and(|html| html.contains("data-set=\"lat=500ms\"")));
+    let lossy = chapter(&[LINK, "lose the next update from A to B\nAlice writes 1 at A\nperform"]);
+    expand(&format!("[Slow](fig:?lat=500ms)\n{lossy}"), HTML).expect("no warning about numbers");
+}
+
+#[test]
+fn perform_needs_a_usable_text() {
+    let pasted = link_with_text(STATEMENTS);
+    let other_diagram = format!("hol?{}", pasted.rsplit('&').next().expect("a text"));
+    for (lines, line, part) in [
+        (&[LINK, "bare", "perform"][..], 6, "perform needs a scenario"),
+        (&[LINK, STATEMENTS, "perform = yes"], 10, "expected true, false or no value"),
+        (&[&pasted[..pasted.len() - 9]], 4, "damaged"),
+        (&[&other_diagram], 4, "damaged"),
+    ] {
+        let error = error(lines);
+        assert!(error.line == line && error.message.contains(part), "{lines:?}: {error:?}");
+    }
+}
+
+#[test]
+fn a_statement_may_start_with_the_name_of_a_later_option() {
+    for name in ["perform", "live-caption", "no-chart", "goal"] {
+        let client = html(&[LINK, &format!("{name} writes 1 at A")]);
+        let server = html(&[&format!("{LINK}&names=A:{name}"), &format!("{name} crashes")]);
+        assert!(client.contains(&format!("c1:{name}")) && server.contains("ev=xA@"), "{name}");
+    }
+}
+
+#[test]
+fn a_switch_of_the_book_applies_to_each_block_that_it_affects_and_that_does_not_set_it() {
+    let book = OutputTarget { switches: &BOOK_SWITCHES, ..HTML };
+    let off = "perform = false\nlive-caption = false\nno-chart = false";
+    for (lines, own) in [
+        ([LINK, STATEMENTS, ""], "perform\nlive-caption\nno-chart"),
+        ([LINK, STATEMENTS, off], ""),
+        (["cap?len=1s", "bare", ""], ""),
+        (["cap?len=1s", "bare", "caption = Five"], "live-caption"),
+    ] {
+        let inherited = expand(&chapter(&lines), book).expect("a figure");
+        assert!(inherited == html(&[&lines.join("\n"), own]), "{lines:?}");
+    }
+    let both = html(&["cap?len=1s", "live-caption", "no-chart"]);
+    assert!(both.contains(" live-caption=\"\" no-chart=\"\">"));
 }
 
 #[test]

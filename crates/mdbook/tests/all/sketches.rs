@@ -10,6 +10,7 @@ pub const HTML: OutputTarget<'static> = OutputTarget {
     site: Some(Site { from_root: "https://example.org/", depth: 0 }),
     folder: None,
     site_links: false,
+    switches: &[],
     figure_count: None,
     page: None,
     warnings: None,

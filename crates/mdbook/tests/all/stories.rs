@@ -12,6 +12,7 @@ fn strict_book(html: bool) -> OutputTarget<'static> {
         site: Some(Site { from_root: "https://example.org/atlas/", depth: 0 }),
         folder: Some(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests").as_ref()),
         site_links: false,
+        switches: &[],
         figure_count: None,
         page: None,
         warnings: None,

@@ -204,6 +204,7 @@ fn with_live_scenarios(markdown: &str) -> Result<String> {
         let link = scenario::compile(text, diagrams::ENTRIES)
             .map_err(|error| anyhow!("{error}\n{text}"))?
             .link;
+        let link = scenario::with_text(&link, text).unwrap_or(link);
         let start = "\n<div class=\"live-example\"><bivalent-figure bare src=\"";
         page.extend([start, &svg::escape(&link), "\"></bivalent-figure></div>\n", FENCE, part]);
     }
@@ -279,6 +280,7 @@ mod tests {
             let id = scenario_path(example.title).replace("docs/scenarios/#", " id=\"") + "\"";
             let section = html.split("<h3").find(|section| section.starts_with(&id)).expect(&id);
             assert!(section.contains("<bivalent-figure bare src="), "{section}");
+            assert!(section.contains("&amp;scenario="), "{section}");
         }
     }
 

@@ -21,9 +21,12 @@ pub const PAGE: Page<'_> = Page {
     title: tr!(const "What distributed systems cannot do"),
     description: tr!(
         const "A chapter on the impossibility results of distributed computing, and on the ways \
-               that real systems work within them. Every figure is interactive."
+               that real systems work within them. Its figures show real runs."
     ),
 };
+
+/// The switches that the chapter's `book.toml` turns on for all blocks.
+const SWITCHES: [&str; 3] = ["perform", "live-caption", "no-chart"];
 
 /// The name and the text of each Markdown file in `content/chapter/`.
 const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/chapter_files.rs"));
@@ -74,6 +77,7 @@ pub fn files(site: &Site<'_>, selection: Selection<'_>) -> Result<Vec<(String, S
         chapter_number: 0,
         definition_lists: false,
         site_links: false,
+        switches: &SWITCHES,
         figure_count: Some(&figure_count),
         page: Some(&images),
         // Without a list to collect them in, warnings are errors.
@@ -167,4 +171,16 @@ fn without_descriptions(mut svg: String) -> String {
         }
     }
     svg
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_page_has_the_switches_of_the_book() {
+        let settings = include_str!("../../../../content/chapter/book.toml");
+        for key in mdbook_bivalent::BOOK_SWITCHES {
+            let is_on = settings.contains(&format!("\n{key} = true\n"));
+            assert_eq!(is_on, super::SWITCHES.contains(&key), "{key}");
+        }
+    }
 }
