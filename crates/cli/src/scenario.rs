@@ -13,14 +13,13 @@ use std::io::Write;
 pub struct Args {
     /// The scenario's file, or - for standard input
     file: String,
-    /// Print the link without the text, so that its times stay fixed
+    /// Print the link without the scenario's text
     #[arg(long)]
     plain: bool,
 }
 
 const NOTES: &str = "\
 Prints the link, and each statement's time on standard error. A false `expect` gives status 1.
-The manual lists the statements under \"Scenarios\".
 
 Example:
   printf 'cap?n=3\\nAlice writes 1 at A\\nBob reads at B\\n' | bivalent scenario -";

@@ -179,7 +179,7 @@ fn without_bullet(line: &str) -> &str {
 fn start(link_line: usize, address: &str) -> Result<Scenario, ScenarioError> {
     let (mut link, warnings) = Link::parse(address);
     link.diagram.make_ascii_lowercase();
-    link.fingerprint = None;
+    (link.fingerprint, link.scenario) = (None, None);
     let error = |message: &str| Err(ScenarioError::new(link_line, message));
     if link.diagram.is_empty() || link.diagram.contains(' ') || line((1, address)).is_some() {
         return error(tr!(

@@ -1,7 +1,8 @@
 //! `bivalent scenario`, the scenarios of the manual, and the stored texts of each release.
 
-use crate::call::{Output, bivalent, call, root};
+use crate::call::{Output, bivalent, call, folder, root};
 use crate::manual::{pages, read, split};
+use params::Link;
 use std::fs;
 
 const TEXT: &str = "# Lag\ncap?nodes=2&r=1&w=1\nZo\u{eb} writes 1 at A\nhold messages from A to B\n\
@@ -9,6 +10,76 @@ const TEXT: &str = "# Lag\ncap?nodes=2&r=1&w=1\nZo\u{eb} writes 1 at A\nhold mes
 
 fn compile(text: impl AsRef<[u8]>) -> Output {
     call(&["scenario", "-"], text.as_ref())
+}
+
+fn compile_plain(text: impl AsRef<[u8]>) -> Output {
+    call(&["scenario", "--plain", "-"], text.as_ref())
+}
+
+fn carried_text(link: &str) -> Option<String> {
+    Link::parse(link.trim()).0.scenario.map(|text| text.as_str().to_owned())
+}
+
+#[test]
+fn the_link_carries_the_text_without_its_comments_unless_it_is_plain() {
+    let (link, plain) = (compile(TEXT).out, compile_plain(TEXT).out);
+    assert_eq!(link.split_once("&scenario=").map(|(start, _)| start), Some(plain.trim()));
+    assert_eq!(carried_text(&link).as_deref(), TEXT.trim().strip_prefix("# Lag\n"));
+    // A text in the first line belongs to another scenario.
+    let pair = link.trim().rsplit('&').next().expect("a text");
+    assert_eq!(compile_plain(TEXT.replace("&w=1", &format!("&w=1&{pair}"))).out, plain);
+}
+
+#[test]
+fn every_command_keeps_the_times_of_a_link_with_a_text() {
+    let (link, plain) = (compile(TEXT).out, compile_plain(TEXT).out);
+    let story = folder("scenario-story").join("story.toml");
+    for line in [
+        "run LINK&lat=200ms --json",
+        "render LINK",
+        "render LINK --against &lat=50ms --observer B",
+        "compare LINK LINK&lat=200ms",
+        "compare LINK &lat=50ms --observer B",
+        "sweep LINK --seeds 0..2 --vary lat=10ms,200ms --csv",
+        "shrink LINK",
+        "story check STORY",
+    ] {
+        let [with_text, without] = [link.trim(), plain.trim()].map(|link| {
+            let steps = "[[examples.steps]]\nat = '0.5s'\ncaption = 'Bob reads.'";
+            let toml = format!("[[examples]]\ntitle = 'Lag'\nlink = '{link}'\n{steps}");
+            fs::write(&story, toml).expect("a file");
+            let expand = |arg: &str| {
+                if arg == "STORY" { story.display().to_string() } else { arg.replace("LINK", link) }
+            };
+            let args: Vec<_> = line.split(' ').map(expand).collect();
+            let output = call(&args.iter().map(String::as_str).collect::<Vec<_>>(), b"");
+            assert!(output.status < 2, "{line}: {}", output.err);
+            (output.status, output.out.replace(link, plain.trim()), output.err)
+        });
+        assert_eq!(with_text, without, "{line}");
+    }
+}
+
+#[test]
+fn a_damaged_text_gives_a_warning_and_the_same_run() {
+    let link = compile(TEXT).out;
+    let [whole, cut] = [1, 9].map(|lost| call(&["run", &link[..link.len() - lost]], b""));
+    assert_eq!((cut.status, cut.out), (whole.status, whole.out));
+    assert!(whole.err.is_empty() && cut.err.contains("damaged"), "{}", cut.err);
+}
+
+#[test]
+fn a_stored_link_keeps_its_text_and_is_performed_again() {
+    let record = read("tests/compatibility/link-with-text.txt");
+    let (address, text) = record.trim().split_once('\n').expect("a link and its text");
+    assert_eq!(carried_text(address).as_deref(), Some(text));
+    let (link, warnings) = Link::parse(address);
+    let (mut figure, _) = lab::open::link(address).expect("a diagram");
+    figure.follow_scenario(&link, scenario::performer);
+    assert!(warnings.is_empty() && figure.link(false).ev == link.ev);
+    assert!(figure.adjust("lat", "500ms").warning.is_none());
+    assert_ne!(figure.link(false).ev, link.ev);
+    assert!(figure.report().scenario.is_some_and(|status| status.deviation.is_none()));
 }
 
 #[test]
@@ -25,7 +96,8 @@ fn the_link_is_the_only_output_and_replays_the_scenario() {
 #[test]
 fn every_false_expectation_is_reported_beside_the_link() {
     let output = compile(format!("{TEXT}expect Bob reads 2\nexpect linearizable: holds"));
-    assert_eq!((output.status, output.out), (1, compile(TEXT).out));
+    let start = output.out.split_once("&scenario=").map(|(start, _)| start);
+    assert_eq!((output.status, start), (1, Some(compile_plain(TEXT).out.trim())));
     let reported = [7, 8, 9].map(|line| output.err.contains(&format!("standard input:{line}: ")));
     assert_eq!(reported, [false, true, true], "{}", output.err);
 }
@@ -47,8 +119,8 @@ fn invalid_input_gives_status_3_and_no_link() {
 #[test]
 fn a_warning_changes_neither_the_link_nor_the_status() {
     let hidden = TEXT.replace("Bob reads at B", "Bob reads at B\u{200b}");
-    let Output { status, out, err } = compile(&hidden);
-    assert_eq!((status, out), (0, compile(TEXT).out));
+    let Output { status, out, err } = compile_plain(&hidden);
+    assert_eq!((status, out), (0, compile_plain(TEXT).out));
     for err in [err, compile(format!("{hidden}heal")).err] {
         assert!(err.contains("warning: standard input:6: ") && err.contains("U+200B"), "{err}");
     }
@@ -92,8 +164,12 @@ fn released_scenarios_still_meet_their_expectations() {
     let folders = releases.flatten().flat_map(|it| fs::read_dir(it.path().join("scenarios")));
     let files: Vec<_> = folders.flatten().flatten().map(|file| file.path()).collect();
     assert!(!files.is_empty());
+    let recorded = read("tests/compatibility/links-0.6.0.tsv");
     for file in files {
-        let output = call(&["scenario", file.to_str().expect("a path in UTF-8")], b"");
+        let path = file.to_str().expect("a path in UTF-8");
+        let output = call(&["scenario", "--plain", path], b"");
         assert_eq!(output.status, 0, "{}", output.err);
+        let is_recorded = recorded.contains(&format!("{}\t", output.out.trim()));
+        assert!(is_recorded || !path.contains("files-0.6.0"), "{path}: {}", output.out);
     }
 }
