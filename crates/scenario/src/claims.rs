@@ -2,8 +2,8 @@
 
 use crate::cast::Cast;
 use crate::characters::excerpt;
-use crate::compiled::{CompiledLine, ExpectationResult};
-use crate::deviation::{self, Actual};
+use crate::compiled::{Actual, CompiledLine, ExpectationResult};
+use crate::deviation;
 use crate::error::{ScenarioError, intended};
 use crate::settings::Settings;
 use crate::statement::{Claim, Line, Statement};

@@ -1,6 +1,5 @@
 //! The result of compiling a scenario.
 
-use crate::deviation::Actual;
 use crate::warning::ScenarioWarning;
 use serde::Serialize;
 
@@ -61,4 +60,12 @@ pub struct ExpectationResult {
     /// The actual result, for a reader who has changed a setting.
     #[serde(skip)]
     pub(crate) actual: Actual,
+}
+
+/// The actual result of an `expect`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Actual {
+    /// The result of the request with this index, which may end after the expectation's line.
+    Request(usize),
+    Sentence(String),
 }

@@ -2,20 +2,13 @@
 //!
 //! The ids in these sentences are marked, so that the figure gives them the names of its picture.
 
+use crate::compiled::Actual;
 use crate::performance::{Operation, Performance};
 use figure::names::{node, value};
 use figure::stepper::Reply;
 use figure::{Verdict, VerdictStatus, sentences};
 use i18n::tr;
 use sim::NodeNames;
-
-/// The actual result of an `expect`.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Actual {
-    /// The result of the request with this index, which may end after the expectation's line.
-    Request(usize),
-    Sentence(String),
-}
 
 /// Returns the sentences about a run that misses its expectations. A scenario without any expects
 /// each request to end as in the `original` run.
