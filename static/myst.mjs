@@ -11,8 +11,8 @@ import { formulaTextAfter, gapAfterScript } from "../web/js/story/formula-text.j
 import { linkedWords } from "./myst-words.mjs";
 
 /** The attributes of <bivalent-figure> that take text, and those that are on or off. */
-const TEXTS = ["against", "observer", "titles", "theme", "reveal", "view", "verdicts", "params", "ranges", "transport", "actions", "clock", "steps", "names", "moment", "language"];
-const SWITCHES = ["autoplay", "controls", "compact", "opening", "bare", "repeat"];
+const TEXTS = ["against", "observer", "titles", "theme", "reveal", "view", "verdicts", "params", "ranges", "goal", "transport", "actions", "clock", "steps", "names", "moment", "language"];
+const SWITCHES = ["autoplay", "controls", "compact", "opening", "bare", "repeat", "live-caption", "no-chart"];
 
 /** The folder for generated files, in the project's folder. */
 const OUTPUT = resolve("_build", "bivalent");

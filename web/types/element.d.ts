@@ -53,6 +53,8 @@ export interface BivalentProperties {
   params: string | null;
   /** Narrower ranges for sliders, each with an optional step, such as "for:0s..8s/500ms,r:1..5". */
   ranges: string | null;
+  /** The conditions that solve an exercise, such as "linearizable,r+w<=4". A run that meets them all gets a pass mark. */
+  goal: string | null;
   /** The ids of the actions to show as buttons, separated by commas, or "none". */
   actions: string | null;
   transport: "full" | "play" | "none" | null;
@@ -60,6 +62,10 @@ export interface BivalentProperties {
   controls: boolean;
   /** Leaves out the action buttons and the full playback controls, unless `actions` or `transport` selects them. */
   compact: boolean;
+  /** After a change, the figure's own sentence takes the caption's place until Reset. */
+  "live-caption": boolean;
+  /** Leaves out the chart of many runs beside the controls. */
+  "no-chart": boolean;
 }
 
 export interface BivalentMethods {

@@ -15,7 +15,7 @@ pub const FOLDER: &str = "modules/";
 /// The module that workers load. In a draft, all diagrams run in it.
 pub const LAB: &str = "lab";
 
-/// The module that runs every diagram in a page.
+/// The module that runs every diagram in a page. It has the compiler of scenarios.
 pub const ALL: &str = "all";
 
 /// The module that runs a reader's scripts.
@@ -27,6 +27,11 @@ pub const READER: &str = "reader";
 /// Returns the name of a diagram's second module, which has the compiler of scenarios.
 pub fn with_compiler(diagram: &str) -> String {
     format!("{diagram}-scenario")
+}
+
+/// Returns the name of the module that performs a diagram's scenarios, if the diagram takes any.
+pub fn for_scenarios(diagram: &str) -> Option<String> {
+    scenario::DIAGRAMS.contains(&diagram).then(|| with_compiler(diagram))
 }
 
 /// Returns the names of the modules that pages load for their diagrams.

@@ -8,7 +8,8 @@
 //! - `{{code PATH}}`: an asset, as the content of a script or a style sheet.
 //! - `{{data PATH}}`: an asset, compressed with gzip and written in Base64.
 //!
-//! In a path, `DIAGRAM` is the diagram's id, and `MODULE` is the module that holds the diagram.
+//! In a path, `DIAGRAM` is the diagram's id, and `MODULE` is the module that holds the diagram. It
+//! also has the compiler if a step has the text of a scenario.
 
 use crate::assets::Assets;
 use crate::modules;
@@ -56,7 +57,9 @@ pub fn html(dir: &Path, story: &Story, pictures: &[(String, String)]) -> Result<
     let diagram = Link::parse(&story.steps[0].link).0.diagram;
     let story = &with_built_in_messages(story, &diagram);
     let template = story.localized(|| translated(&template, story));
-    let module = if modules::is_draft(&assets) { modules::LAB } else { &diagram };
+    let own = modules::for_scenarios(&diagram).filter(|_| has_scenario(story));
+    let own = own.as_deref().unwrap_or(&diagram);
+    let module = if modules::is_draft(&assets) { modules::LAB } else { own };
     let read = |path: &str| {
         let file = assets.dir.join(path.replace("DIAGRAM", &diagram).replace("MODULE", module));
         fs::read(&file).with_context(|| file.display().to_string())
@@ -83,18 +86,24 @@ pub fn html(dir: &Path, story: &Story, pictures: &[(String, String)]) -> Result<
     Ok(html)
 }
 
+/// Returns true if a step's link has the text of a scenario.
+fn has_scenario(story: &Story) -> bool {
+    story.steps.iter().any(|step| Link::parse(&step.link).0.scenario.is_some())
+}
+
 /// Adds the messages of a built-in language to the author's, because the file cannot fetch them.
 fn with_built_in_messages(story: &Story, diagram: &str) -> Story {
+    let of_compiler = has_scenario(story).then_some("scenario");
     let mut story = story.clone();
     if let Some(locale) = &mut story.locale
         && let Some(language) = languages::find(&locale.tag)
     {
-        let built_in = ["figures", "interface", diagram].map(|name| language.domain(name));
-        locale.own =
-            built_in.into_iter().chain(locale.own.take()).reduce(|mut all: Translation, part| {
-                all.extend(part);
-                all
-            });
+        let domains = ["figures", "interface", diagram].into_iter().chain(of_compiler);
+        let built_in = domains.map(|name| language.domain(name));
+        locale.own = built_in.chain(locale.own.take()).reduce(|mut all: Translation, part| {
+            all.extend(part);
+            all
+        });
     }
     story
 }

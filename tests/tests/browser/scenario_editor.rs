@@ -73,7 +73,7 @@ fn a_released_link_and_draft_open_and_the_picture_follows_the_typing() {
     let reader = open(Screen::DESKTOP, Theme::Light, &recorded_text("link"));
     wait_in_editor(&reader, ".cm-line", "小明 reads at B");
     let run = recorded_text("run").replace('&', "&amp;");
-    assert!(shared(&reader, "HTML element").contains(&format!("src=\"{run}\"")));
+    assert!(shared(&reader, "HTML element").contains(&format!("src=\"{run}&amp;scenario=")));
     reader.run("Object.assign(localStorage, arguments[0])", &[recorded("storage")]);
 
     let before = reader.picture_hash();
@@ -240,7 +240,7 @@ fn a_link_shows_its_own_run_until_an_edit_and_exports_keep_the_text_inert() {
 
     let element = shared(&reader, "HTML element");
     assert!(element.matches("--").count() == 2 && !element.contains("<b>"), "{element}");
-    assert_eq!(shared(&reader, "mdBook block"), format!("````bivalent\n{text}bare\n````"));
+    assert_eq!(shared(&reader, "mdBook block"), format!("````bivalent\n{text}bare\nperform\nlive-caption\n````"));
     let link = shared(&reader, "Link");
     reader.run("localStorage.clear()", &[]);
     reader.open(&link);

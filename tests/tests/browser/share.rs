@@ -43,16 +43,16 @@ fn the_dialog_offers_links_and_embed_code() {
             format!("{base}cap/?v=1&mode=cp&seed=11&fp={fp}"),
             format!(
                 "<script type=\"module\" src=\"{base}bivalent.js\"></script>\n\
-                 <bivalent-figure src=\"cap?v=1&amp;mode=cp&amp;seed=11&amp;t=1.5&amp;fp={fp}\"></bivalent-figure>"
+                 <bivalent-figure live-caption src=\"cap?v=1&amp;mode=cp&amp;seed=11&amp;t=1.5&amp;fp={fp}\"></bivalent-figure>"
             ),
             format!(
                 "<iframe src=\"{base}cap/?embed&amp;v=1&amp;mode=cp&amp;seed=11&amp;t=1.5&amp;fp={fp}\" sandbox=\"allow-scripts\" \
                  width=\"700\" height=\"560\" title=\"CAP: what a partition forces\"></iframe>"
             ),
-            format!("```bivalent\ncap?v=1&mode=cp&seed=11&t=1.5&fp={fp}\n```"),
+            format!("```bivalent\ncap?v=1&mode=cp&seed=11&t=1.5&fp={fp}\nlive-caption\n```"),
             format!(
                 "<script type=\"module\" src=\"{base}bivalent.js\"></script>\n\
-                 <bivalent-figure bare repeat src=\"cap?v=1&amp;mode=cp&amp;seed=11\"></bivalent-figure>"
+                 <bivalent-figure bare repeat live-caption src=\"cap?v=1&amp;mode=cp&amp;seed=11\"></bivalent-figure>"
             ),
         ]
     );

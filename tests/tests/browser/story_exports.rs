@@ -161,6 +161,26 @@ fn the_file_from_share_runs_from_a_disk() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn both_files_perform_a_scenario() {
+    let (mut story, link) = (story(), crate::scenario_sliders::link());
+    story.steps.iter_mut().for_each(|step| link.clone_into(&mut step.link));
+    let of_command = site::standalone::html(&suite::site::folder(), &story, &[]).expect("the file");
+    let reader = Reader::without_motion(&story_path(&link));
+    reader.wait_for_text(".caption", "Alice writes.");
+    reader.open_exports();
+    let shared = reader.save_file("Save one offline file", "cap-story.html");
+    for html in [of_command, String::from_utf8(shared).expect("text")] {
+        reader.open_from_disk("scenario.html", &html);
+        reader.wait_for("the story", &format!("{ROOT} return root.querySelector('.authored')"));
+        eval_on_figure(&reader, "void figure.figure.set('r', '2')");
+        let says =
+            format!("{ROOT} return root.querySelector('figcaption').innerText.includes('Now Bob')");
+        reader.wait_for("the deviation", &says);
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_sandboxed_frame_runs_the_file_or_lists_its_steps() {
     let html = standalone_html(&xtask::site::dist()).replace('&', "&amp;").replace('"', "&quot;");
     let frame = |id, sandbox| {

@@ -3,7 +3,8 @@
 import { button, pageLanguage, show, text, themeButton } from "../figure/shell.js";
 import { fetchPageData } from "../site/page-data.js";
 import { keepingFocus, part } from "../try/parts.js";
-import { loadModule, moduleName } from "../write/compiler-module.js";
+import { compilerModule } from "../figure/scenario-text.js";
+import { loadModule } from "../write/compiler-module.js";
 import { computeRun, RunPlayer } from "../write/run-player.js";
 import { fragmentOf } from "../write/scenario-link.js";
 import { changeButton, hideProblem, showAnswer, showProblem } from "./answer-pane.js";
@@ -43,7 +44,7 @@ class DatabasesPage {
     const products = JSON.parse(catalogue).products;
     const opening = products.find(({ id }) => id === part("products").dataset.opening) ?? products[0];
     this.#options = { products, opening, questions: questionButtons().map(({ value }) => value) };
-    this.#reports = new Reports(catalogue, moduleName(DIAGRAM));
+    this.#reports = new Reports(catalogue, compilerModule(DIAGRAM));
     this.#pane = new ChoicePane(products, (change) => this.#choose(change));
     const { choice, problems } = choiceIn(location, this.#options);
     this.#choice = choice;

@@ -1,6 +1,6 @@
 // Sets the classes and the attributes inside the element by which its style sheets select.
 
-import { hasTwoFigures, isBare, isObserved, isOn, isSmall, transportOf, wordsOf } from "./attributes.js";
+import { hasTwoFigures, isBare, isObserved, isOn, isSmall, keyOf, sourceOf, transportOf, wordsOf } from "./attributes.js";
 import { controlRows, heightAt, narrowPoster, WIDTHS } from "./heights.js";
 import { STEP_PICTURE } from "./markup.js";
 import { hasStory, stepElements } from "./story-source.js";
@@ -16,6 +16,9 @@ export function applyLayoutClasses(element, { classList, dataset, style }) {
   classList.toggle("bare", isBare(element));
   const hasOwnControls = ["params", "actions", "verdicts"].some((name) => wordsOf(element, name)?.length);
   classList.toggle("time-strip", hasOwnControls && transportOf(element) === "quiet");
+  const hasSentence = element.querySelector(":scope>[slot=caption]") || keyOf(sourceOf(element), "scenario");
+  const isAdjustable = !isBare(element) || ["params", "actions"].some((name) => wordsOf(element, name)?.length);
+  classList.toggle("live-caption", isOn(element, "live-caption") && Boolean(hasSentence) && isAdjustable);
   classList.toggle("repeats", isOn(element, "repeat"));
   classList.toggle("observed", isObserved(element));
   classList.toggle("two", hasTwoFigures(element));

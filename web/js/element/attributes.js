@@ -9,10 +9,10 @@ import { isSketchView } from "../figure/sketch-views.js";
 export const PARTS = ["view", "verdicts", "params", "transport", "actions"];
 
 /** The attributes that an element with `against` passes on to its two figures. */
-export const SHARED = [...PARTS, "ranges", "names", "theme", "autoplay", "controls", "compact", "clock", "bare", "repeat"];
+export const SHARED = [...PARTS, "ranges", "names", "theme", "autoplay", "controls", "compact", "clock", "bare", "repeat", "no-chart"];
 
 /** The attributes that are either on or off. */
-export const SWITCHES = ["autoplay", "controls", "compact", "opening", "bare", "repeat"];
+export const SWITCHES = ["autoplay", "controls", "compact", "opening", "bare", "repeat", "live-caption", "no-chart"];
 
 export const ATTRIBUTES = [
   "src",
@@ -21,6 +21,7 @@ export const ATTRIBUTES = [
   "titles",
   "names",
   "ranges",
+  "goal",
   "theme",
   "reveal",
   "steps",
@@ -131,14 +132,16 @@ export function transportOf(el) {
 }
 
 /**
- * Returns a link in which a key has a new value. The value null removes the key.
+ * Returns a link in which a key has a new value. The value null removes the key. Other interventions are no longer those
+ * of the link's scenario, so they also remove its text.
  * @param {string} link
  * @param {string} key
  * @param {string | null} value
  */
 export function withKey(link, key, value) {
   const [id, query = ""] = link.split(/\?(.*)/s);
-  const pairs = query.split("&").filter((pair) => pair && keyIn(pair) !== keyIn(key));
+  const removed = keyIn(key) === "ev" ? ["ev", "scenario"] : [keyIn(key)];
+  const pairs = query.split("&").filter((pair) => pair && !removed.includes(keyIn(pair)));
   if (value != null) pairs.push(`${key}=${encodeURIComponent(value).replace(/%3A|%2C/g, decodeURIComponent)}`);
   return pairs.length ? `${id}?${pairs.join("&")}` : id;
 }

@@ -9,7 +9,7 @@ import { holdHeight } from "./height-hold.js";
 import { containKeys } from "./key-boundary.js";
 import { captionTag, choiceInMarkup, choiceOf, languageOf, translationJson } from "./language-source.js";
 import { openFigure, stateAfter, stateOf } from "./live-figure.js";
-import { isDiagramId, load, NAME, script, shownLink } from "./loading.js";
+import { isDiagramId, linksOf, load, NAME, script, shownLink } from "./loading.js";
 import { applyHostStyles, applyStyles, ENGLISH, make } from "./markup.js";
 import { openAt } from "./moment.js";
 import { Placeholder } from "./placeholder.js";
@@ -131,7 +131,7 @@ class BivalentFigure extends HTMLElement {
     if (name === "controls") this.#showControls(isOn(this, name));
     if (before === now) return;
     if (["src", "against", "opening"].includes(name)) return this.#restart(null);
-    if (["names", "observer", "titles", "bare", "repeat"].includes(name))
+    if (["names", "observer", "titles", "bare", "repeat", "no-chart", "live-caption", "goal"].includes(name))
       return this.#restart(stateAfter(this, name, this.#state() ?? this.#saved));
     if (name === "language") return this.#changeLanguage();
     this.#applyLayout();
@@ -269,7 +269,7 @@ class BivalentFigure extends HTMLElement {
     this.#translationJson = translationJson(this);
     this.#useLanguage();
     try {
-      loaded = await load(diagramOf(saved ?? sourceOf(this)), (module) => this.#loadLanguage(module));
+      loaded = await load(diagramOf(saved ?? sourceOf(this)), linksOf(this), (module) => this.#loadLanguage(module));
       sources = await Promise.all([sourceOf(this), this.getAttribute("against") ?? ""].map((source) => shownLink(this, source)));
       if (hasTwoFigures(this)) [comparison, sources[1]] = [await script("pair"), loaded.secondLink(sources[0], sources[1])];
     } catch (error) {

@@ -61,8 +61,20 @@ export function openFigure(host, { Figure, Player, module, language }, { box, ro
   if (plays && !linkPlays) link += `${link.includes("?") ? "&" : "?"}play`;
   const paired = pairedPlayer(host, Player, sources[1]);
   const second = saved?.second;
-  const figure = new Figure(box, link, { Player: paired, module, language, base: site, host, themed: root, deferTexts, cycle, second });
+  const figure = new Figure(box, link, {
+    Player: paired,
+    module,
+    language,
+    base: site,
+    host,
+    themed: root,
+    deferTexts,
+    cycle,
+    second,
+    hasChart: !isOn(host, "no-chart"),
+  });
   if (!figure.player) return figure;
+  if (saved?.isChanged) figure.call("check_scenario");
   if (!plays) figure.pause();
   const playhead = cycle && saved && keyOf(saved.link, "t");
   if (playhead) figure.playback.seek(Math.round(Number(playhead) * 1e6));

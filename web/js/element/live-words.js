@@ -2,6 +2,7 @@
 
 import { withKey } from "./attributes.js";
 import { settingsOf, targetsOf, wordMistakes } from "./word-markup.js";
+import { showsText } from "../figure/scenario-text.js";
 import { h } from "../figure/shell.js";
 import { report, TrialRun } from "../story/mistakes.js";
 import { tr } from "../i18n.js";
@@ -52,13 +53,16 @@ export function applyPhrase(figures, phrase) {
   for (const figure of figures) {
     const now = figure.moment;
     // Without `ev`, a single run would stretch its script as it does for a slider. Each run of a pair keeps its own.
-    const script = settings.has("ev") || figure.call("partner_link") ? "" : `&ev=${/[?&]ev=([^&]*)/.exec(figure.plain)?.[1] ?? ""}`;
+    const performs = showsText(figure.plain) && !settings.has("ev");
+    const script =
+      performs || settings.has("ev") || figure.call("partner_link") ? "" : `&ev=${/[?&]ev=([^&]*)/.exec(figure.plain)?.[1] ?? ""}`;
     // Unlike a control, a phrase gives its values to both runs of a pair.
     const overrides = [...new URLSearchParams(figure.secondRun?.overrides)].filter(([key]) => !settings.has(key));
     figure.call("set_partner_overrides", String(new URLSearchParams(overrides)));
     const issue = figure.call("act", "set", phrase.set + script);
     const restarts = figure.playing && settings.has("ev");
-    figure.rerun(restarts ? 0 : now);
+    // A scenario that was performed again has moved the playhead to its outcome.
+    figure.rerun(restarts ? 0 : performs && !figure.playing && !figure.cycle ? figure.call("now") : now);
     if (restarts && figure.cycle) figure.playback.awaitCycle("opening");
     if (!figure.player) continue;
     const values = figure.call("values");

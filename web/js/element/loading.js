@@ -1,8 +1,9 @@
 // Fetches static images, scripts, styles and WebAssembly modules from the site, once for all figures of a page.
 
-import { hasOnlyKeys, diagramOf, isOn, linkIn, sourceOf } from "./attributes.js";
+import { hasOnlyKeys, diagramOf, fragmentOf, isOn, linkIn, sourceOf } from "./attributes.js";
 import { withOpening } from "./opening.js";
 import { hasStory } from "./story-source.js";
+import { compilerModule, showsText } from "../figure/scenario-text.js";
 import { asset, build, importAsset, isInlined, site } from "../site/addresses.js";
 import { askToReload, checkRelease, updatedReason } from "../site/release.js";
 import { isSupportedBrowser, supportedBrowsers } from "../site/support.js";
@@ -59,11 +60,22 @@ async function file(name) {
 export const isDiagramId = (id) => /^[a-z0-9-]+$/.test(id);
 
 /**
+ * Returns the links and the fragment from which an element may take a run.
+ * @param {Element} el
+ */
+export const linksOf = (el) => [
+  sourceOf(el) + fragmentOf(el),
+  el.getAttribute("against") ?? "",
+  ...[...el.querySelectorAll("[data-src]")].map((step) => step.getAttribute("data-src") ?? ""),
+];
+
+/**
  * Loads everything that a live figure of a diagram needs.
  * @param {string} id
+ * @param {string[]} links the links that the figure may open
  * @param {(module: string) => Promise<Language | undefined>} loadLanguage loads the figure's language for a module
  */
-export async function load(id, loadLanguage) {
+export async function load(id, links, loadLanguage) {
   if (!isDiagramId(id)) throw new Error(tr('there is no diagram "{id}"', { id }));
   if (!isSupportedBrowser())
     throw new Error(tr("this browser is too old, and the figure needs {browsers}", { browsers: supportedBrowsers() }));
@@ -72,11 +84,15 @@ export async function load(id, loadLanguage) {
   checkReleaseOnce();
   const [[shell, style], { figures, weights }] = await Promise.all([common(), listed()]).catch(askToReload).catch(explainFailure);
   /** @type {typeof import("../figure/shell.js")} */
-  const { Figure, keepPoster, module, selectLanguage } = shell;
+  const { carriesText, Figure, keepPoster, module, selectLanguage } = shell;
   const ids = figures.map((one) => one.id);
   if (!ids.includes(id)) throw new Error(tr('there is no diagram "{id}"; the diagrams are {ids}', { id, ids: ids.join(", ") }));
-  const name = chosen(id, weights);
-  const [exports, language] = await Promise.all([module(name).catch(askToReload), loadLanguage(name)]).catch(explainFailure);
+  const start = (/** @type {string} */ name) => Promise.all([name, module(name).catch(askToReload), loadLanguage(name)]);
+  const own = ownModule(id, await carriesText(links), weights);
+  // Without the compiler, as for a reader who is offline, the figure still shows the link's run.
+  const [name, exports, language] = await start(chosen(own, weights))
+    .catch((error) => (own === id ? Promise.reject(error) : start(id)))
+    .catch(explainFailure);
   const { Player } = language?.translate(exports) ?? exports;
   return { Figure, Player, secondLink: exports.second_link, keepPoster, selectLanguage, language, module: name, style };
 }
@@ -96,7 +112,7 @@ export async function shownLink(el, source) {
 /** Returns a canonical form of a link's run, without its moment and view. */
 function run(link) {
   const [id, query] = link.split("?");
-  const pairs = [...new URLSearchParams(query)].filter(([key]) => !/^(v|t|play|view|zoom|fp)$/i.test(key));
+  const pairs = [...new URLSearchParams(query)].filter(([key]) => !/^(v|t|play|view|zoom|fp|scenario)$/i.test(key));
   return [id, ...pairs.map(String).sort()].join("&");
 }
 
@@ -119,11 +135,20 @@ export async function picture(link, folder) {
 const ALL = "all";
 const loaded = new Set();
 
-/** Chooses the diagram's own module, or ALL if that is smaller than the modules that the page still needs. */
+/**
+ * Returns the smallest module that runs a figure. Only some diagrams have a module with the compiler.
+ * @param {string} id
+ * @param {boolean} hasText true if the figure has a scenario's text
+ * @param {Record<string, number | undefined>} weights the sizes of the modules, which a draft does not list
+ */
+const ownModule = (id, hasText, weights) => (hasText && (compilerModule(id) in weights || !(id in weights)) ? compilerModule(id) : id);
+
+/** Chooses a figure's own module, or ALL if that is smaller than the modules that the page still needs. */
 function chosen(id, weights) {
   const all = [...document.querySelectorAll(NAME)];
   const others = all.filter((figure) => figure.getAttribute("reveal") !== "interaction");
-  const needed = [...new Set([id, ...others.map((figure) => diagramOf(sourceOf(figure)))])].filter((one) => !loaded.has(one));
+  const modules = others.map((figure) => ownModule(diagramOf(sourceOf(figure)), linksOf(figure).some(showsText), weights));
+  const needed = [...new Set([id, ...modules])].filter((one) => !loaded.has(one));
   const sum = needed.reduce((sum, one) => sum + (weights[one] ?? 0), 0);
   const name = !loaded.has(id) && (loaded.has(ALL) || sum > weights[ALL]) ? ALL : id;
   loaded.add(name);

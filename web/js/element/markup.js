@@ -56,6 +56,9 @@ const BASE_STYLE = [
   // The `--high` of a bare figure is that of its picture, and `--bar` is the height of its rows of controls.
   ".root.bare{--button:30px;--bar:calc(var(--rows)*(var(--button) + 4px));--foot:var(--bar)}@media (pointer:coarse){.root.bare{--button:44px}}",
   ".bare>.body{grid-row:1}.root.bare>figcaption{min-height:0;text-align:center}.bare .coming .stand{min-height:0;margin-bottom:var(--bar)}.bare .blank{min-height:0;border:0}",
+  // The figure's own sentence may be longer than the caption that it replaces.
+  "@media screen{.root.root.live-caption>figcaption{box-sizing:border-box;min-height:calc(2.8em + 4px)}",
+  "@container (max-width:479.98px){.root.root.live-caption>figcaption{min-height:calc(4.2em + 4px)}}}",
   ".stand{position:relative}img{aspect-ratio:16/9}",
   "img,::slotted([slot=poster]){display:block;width:100%;height:auto;max-height:calc(var(--bivalent-height) - 40px);object-fit:contain}",
   ".blank{display:grid;place-items:center;box-sizing:border-box;height:100%;min-height:160px;border:1px solid #8886;border-radius:8px;font:14px system-ui}",

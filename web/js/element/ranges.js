@@ -48,8 +48,9 @@ function readRange(item, specs, values) {
   if (!spec) throw new Error(tr('there is no slider "{key}"; the sliders are {ids}', { key, ids: sliders.map(({ id }) => id).join(", ") }));
   const [min, max, step] = [readAmount(spec, from), readAmount(spec, to), by == null ? null : readAmount(spec, by)];
   if (min >= max) throw new Error(tr("the minimum must be below the maximum"));
-  if (min < spec.min || max > spec.max)
-    throw new Error(tr("the range must lie within {min}..{max}", { min: writeAmount(spec, spec.min), max: writeAmount(spec, spec.max) }));
+  const limit = spec.range_max ?? spec.max;
+  if (min < spec.min || max > limit)
+    throw new Error(tr("the range must lie within {min}..{max}", { min: writeAmount(spec, spec.min), max: writeAmount(spec, limit) }));
   if (step != null && (max - min) % step !== 0) throw new Error(tr("the step must divide the range into equal parts"));
   const { raw, text: value } = values[specs.indexOf(spec)];
   if (raw < min || raw > max) throw new Error(tr("the run's value {value} is outside the range", { value }));
@@ -57,7 +58,7 @@ function readRange(item, specs, values) {
 }
 
 /** @param {Parameter} spec @param {string} text a number in the parameter's unit, whose raw value is returned */
-function readAmount(spec, text) {
+export function readAmount(spec, text) {
   const [, whole, decimals = "", unit] = /^(\d+)(?:\.(\d*))?\s*(\D*)$/.exec(text.trim()) ?? [];
   // Dividing last keeps the result exact.
   const raw = (Number(whole + decimals) * (spec.factor ? FACTOR_UNITS : UNITS[spec.kind])[unit]) / 10 ** decimals.length;

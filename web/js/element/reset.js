@@ -1,7 +1,8 @@
-// The button "Reset", and the dimming of the caption, while a figure shows another run than its author's.
+// The button "Reset", and the state of the caption, while a figure shows another run than its author's.
 // The *author's run* is that of the current step, or else that of the element's link.
 
 import { keyOf } from "./attributes.js";
+import { accountOf, captionOf, ofRuns, OUTDATED, replaceCaption } from "./live-caption.js";
 import { NAME } from "./loading.js";
 import { lineIcon, make } from "./markup.js";
 import { tr } from "../i18n.js";
@@ -18,7 +19,7 @@ export class Reset {
     lineIcon("M2.5 2v4h4M2.8 6A5.6 5.6 0 1 1 2.8 10"),
     make("span", {}, tr("Reset")),
   );
-  /** Tells a screen reader what the dimming shows. */
+  /** Tells a screen reader what has become of the caption. */
   status = make("span", { className: "hide", role: "status" });
   #figure;
   #root;
@@ -29,6 +30,10 @@ export class Reset {
   /** @type {{ moment: number, view: number }} the reader's last place in the author's run */
   #place;
   #showsChange = false;
+  /** @type {import("./live-caption.js").Account | null} the account of the changed run, or null for the author's run */
+  #account = null;
+  /** The run that the account describes, and its progress. */
+  #accounted = "";
 
   /**
    * @param {Figure} figure
@@ -48,11 +53,11 @@ export class Reset {
     resets.set(host, this);
     this.button.addEventListener("click", () => this.#group.forEach((one) => one.#restore()));
     this.button.addEventListener("blur", () => setTimeout(() => this.#update()));
-    figure.addEventListener("report", () => this.#update());
+    figure.addEventListener("report", () => this.#update(true));
     figure.addEventListener("steprun", () => this.#adoptRun());
     // A figure that is out of view makes no reports. A step becomes current only after its run has loaded.
     host.addEventListener("change", () => queueMicrotask(() => this.#update()), { signal: until.signal });
-    until.signal.addEventListener("abort", () => this.#dim(false));
+    until.signal.addEventListener("abort", () => this.#showAccount(null));
   }
 
   /** Two figures with one caption are reset together. */
@@ -73,7 +78,8 @@ export class Reset {
     this.#update();
   }
 
-  #update() {
+  /** @param {boolean} [isReported] true if the figure's report describes its present run */
+  #update(isReported = false) {
     const figure = this.#figure;
     if (!figure.player) return;
     const isChanged = this.#isChanged;
@@ -81,21 +87,44 @@ export class Reset {
     // Hiding the button would lose the focus, so it stays until the reader leaves it.
     const hasFocus = figure.host.shadowRoot?.activeElement === this.button;
     this.button.toggleAttribute("hidden", !isChanged && !hasFocus);
-    if (isChanged === this.#showsChange) return;
-    this.#dim(isChanged);
-    this.button.ariaDisabled = String(!isChanged);
+    const isNew = isChanged !== this.#showsChange;
+    this.#showsChange = isChanged;
+    if (isNew) this.button.ariaDisabled = String(!isChanged);
+    if (!isChanged) return void (isNew && this.#showAccount(null));
+    const run = `${figure.plain} ${figure.call("partner_link")} ${figure.working}`;
+    if (run === this.#accounted) return;
     figure.useLanguage();
-    const warning = figure.host.querySelector(":scope>[slot=caption]")
-      ? tr("The run has changed. The caption describes the original run.")
-      : tr("The run has changed.");
-    this.status.textContent = isChanged ? warning : tr("The figure shows the original run again.");
+    if (isReported && !figure.loop.isRunPending) this.#showAccount(accountOf(figure, this.#owner), run);
+    // A figure in view reports in a moment, and its caption must not flicker until then.
+    else if (!figure.seen) this.#showAccount(OUTDATED);
   }
 
-  /** @param {boolean} isChanged */
-  #dim(isChanged) {
-    this.#showsChange = isChanged;
-    const isOutdated = this.#group.some((one) => one.#showsChange);
-    (this.#outerRoot ?? this.#root).classList.toggle("changed", isOutdated);
+  /** The element that has the caption. */
+  get #owner() {
+    return /** @type {ShadowRoot} */ ((this.#outerRoot ?? this.#root).getRootNode()).host;
+  }
+
+  /**
+   * Keeps, dims or replaces the caption.
+   * @param {import("./live-caption.js").Account | null} account
+   * @param {string} [run] the run that it describes, if it is final
+   */
+  #showAccount(account, run = "") {
+    [this.#account, this.#accounted] = [account, run];
+    const [root, caption] = [this.#outerRoot ?? this.#root, captionOf(this.#owner)];
+    const accounts = this.#group.map((one) => one.#account);
+    const isOutdated = accounts.some((one) => one && !one.holds);
+    this.#figure.useLanguage();
+    const sentence = ofRuns(accounts.map((one) => one?.sentence ?? ""));
+    const isSolved = accounts.some((one) => one?.isSolved);
+    // A phrase in the caption is about to be hidden.
+    if (sentence && caption?.matches(":focus-within")) this.button.focus({ preventScroll: true });
+    root.classList.toggle("changed", isOutdated);
+    replaceCaption(root, { sentence, isSolved, lang: this.#figure.root.lang });
+    const warning = caption && isOutdated ? tr("The run has changed. The caption describes the original run.") : tr("The run has changed.");
+    const replacement = root.querySelector(":scope>figcaption>.sentence")?.textContent;
+    const status = account ? (replacement ?? warning) : tr("The figure shows the original run again.");
+    if (this.status.textContent !== status) this.status.textContent = status;
   }
 
   #restore() {

@@ -2,6 +2,7 @@
 
 import { ACTION_IDS, DRAW, isActionAlias, namedActions } from "./actions.js";
 import { isBare, isOn, isSmall, wordsIn, wordsOf } from "./attributes.js";
+import { goalMistakes } from "./goal.js";
 import { readRanges } from "./ranges.js";
 import { selectLanguage, tr } from "../i18n.js";
 
@@ -29,7 +30,8 @@ export class Selection {
     const verdicts = wordsOf(this.#host, "verdicts") ?? wordsIn(figure.guide.story?.verdicts);
     const controls = wordsOf(this.#host, "params") ?? wordsIn(figure.guide.story?.controls);
     const ranges = this.#host.getAttribute("ranges");
-    if (!small && !verdicts && !controls && !ranges && !this.#undo.length) return;
+    const goal = this.#host.getAttribute("goal");
+    if (!small && !verdicts && !controls && !ranges && !goal && !this.#undo.length) return;
     for (const undo of this.#undo.splice(0).reverse()) undo();
     const issues = ranges ? this.#narrowSliders(ranges) : [];
     if (small) {
@@ -38,6 +40,8 @@ export class Selection {
       issues.push(...this.#unknownWords());
       this.#selectControls(controls ?? []);
     } else if (controls) this.#promoteControls(controls);
+    if (goal) figure.results.update(0);
+    issues.push(...goalMistakes(figure, goal));
     if (verdicts) this.#selectVerdicts(verdicts);
     this.#report(issues);
     figure.panel.show(figure.report);

@@ -5,7 +5,7 @@ import { tr } from "../i18n.js";
 
 /** The same list as in attributes.js. */
 const ATTRIBUTES =
-  "src against observer titles names ranges theme reveal steps clock moment alt language view verdicts params transport actions autoplay controls compact opening bare repeat".split(
+  "src against observer titles names ranges goal theme reveal steps clock moment alt language view verdicts params transport actions autoplay controls compact opening bare repeat live-caption no-chart".split(
     " ",
   );
 

@@ -1,6 +1,7 @@
 // Saves a story as one HTML file that works offline. `bivalent story html` fills the same template,
 // and crates/site/src/standalone.rs describes its fields.
 
+import { compilerModule, showsText } from "../figure/scenario-text.js";
 import { trusted } from "../figure/shell.js";
 import { loadLanguage } from "../language/language.js";
 import { asset } from "../site/addresses.js";
@@ -22,13 +23,14 @@ export async function offlineFile(figure, story, progress) {
   const { id } = figure.entry;
   const title = story.title || figure.entry.title;
   const choice = story.language ? { language: story.language, translation: story.translation } : figure.language?.choice;
-  const language = choice && (await loadLanguage(choice, id));
+  const own = story.steps.some(({ link }) => showsText(link)) ? compilerModule(id) : id;
+  const language = choice && (await loadLanguage(choice, own));
   // The file cannot fetch the site's messages, so they join the author's.
   const translation = language?.translation ?? undefined;
   const element = await illustratedElement(figure, { ...story, title, language: choice?.language, translation }, progress);
   await progress(tr("Loading the figure's code…"));
   // In a draft, all diagrams are in one module.
-  const module = id in (await (await load("catalogue.json")).json()).weights ? id : "lab";
+  const module = id in (await (await load("catalogue.json")).json()).weights ? own : "lab";
   const template = await (await load("standalone/template.txt")).text();
   selectLanguage(language);
   const [answers, translated] = [answerKey(story), choice ? translatedTemplate(template, choice.language) : template];

@@ -31,7 +31,7 @@ export function same(entry, ...queries) {
   for (const spec of entry.specs) usual[spec.id] = spec.default;
   const plain = (query) =>
     [...query]
-      .filter(([key, value]) => !["t", "view", "curve", "zoom", "fp"].includes(key) && usual[key] !== value)
+      .filter(([key, value]) => !["t", "view", "curve", "zoom", "fp", "scenario"].includes(key) && usual[key] !== value)
       .sort()
       .join("&");
   return plain(queries[0]) === plain(queries[1]);

@@ -1,5 +1,6 @@
 // The reader's changes to a run, and the playback that follows each of them.
 
+import { showsText } from "./scenario-text.js";
 import { isStandalone } from "../site/addresses.js";
 import { tr } from "../i18n.js";
 
@@ -7,7 +8,8 @@ import { tr } from "../i18n.js";
 /** @import { Figure } from "./figure.js" */
 
 /**
- * Sets a parameter. The playhead stays where it is, unless the caption is to explain the change.
+ * Sets a parameter. The playhead stays where it is, unless the caption is to explain the change, or a scenario is
+ * performed again.
  * @param {Figure} figure
  * @param {string} id
  * @param {string} value
@@ -15,6 +17,7 @@ import { tr } from "../i18n.js";
  * @returns {Issue | null | undefined} the problem with the value, if there is one
  */
 export function setParameter(figure, id, value, isExplained = false) {
+  if (showsText(figure.plain)) return adjustTimedRun(figure, id, value);
   const [now, events] = [figure.moment, figure.call("events")];
   const wasAtEnd = now >= figure.call("end");
   const sawEnd = Boolean(figure.entry.clock) && !figure.playback.isPreview && wasAtEnd;

@@ -52,6 +52,7 @@ export class Edits {
     const { moment } = figure;
     const before = !this.button.hidden && this.before.pop();
     if (!before || !figure.load((this.after = before.link), before.second)) return;
+    figure.call("check_scenario");
     figure.stage.frame();
     figure.rerun(moment);
     figure.status(tr("The last change was undone."));

@@ -90,10 +90,10 @@ export class Figure extends EventTarget {
    * With a `language`, `Player` must be in that language too.
    * @param {HTMLElement} root
    * @param {string} link
-   * @param {{ Player: new (link: string, second?: SecondRun) => Player, second?: SecondRun, module?: string, base: URL, page?: boolean, host?: HTMLElement, themed?: HTMLElement, caption?: string, deferTexts?: boolean, language?: Language, cycle?: import("./cycle.js").CycleOptions }} options
+   * @param {{ Player: new (link: string, second?: SecondRun) => Player, second?: SecondRun, module?: string, base: URL, page?: boolean, host?: HTMLElement, themed?: HTMLElement, caption?: string, deferTexts?: boolean, hasChart?: boolean, language?: Language, cycle?: import("./cycle.js").CycleOptions }} options
    */
   constructor(root, link, { Player, module = link.split("?")[0], base, page = false, host = root, themed, ...options }) {
-    const { caption = "", deferTexts = false, language, cycle, second } = options;
+    const { caption = "", deferTexts = false, hasChart = true, language, cycle, second } = options;
     selectLanguage(language);
     super();
     this.language = language;
@@ -123,7 +123,9 @@ export class Figure extends EventTarget {
     /** The last row of the side panel. */
     this.footer = h("div.sections", {}, this.more);
     /** The place of the chart of many runs. */
-    this.chartSlot = h("div.chart-slot", { hidden: !this.entry.charted || cycle?.isBare || (page && !this.entry.page_has_chart) });
+    this.chartSlot = h("div.chart-slot", {
+      hidden: !hasChart || !this.entry.charted || cycle?.isBare || (page && !this.entry.page_has_chart),
+    });
     this.stage.deeds.prepend(this.panel.headline.cure);
     this.side = h("div.side", {}, this.panel.headline.el, this.controls.el, this.chartSlot, this.stage.deeds, this.footer);
     /** The row under the caption, with the playback bar and the button that starts the guide. */
@@ -241,7 +243,14 @@ export class Figure extends EventTarget {
 
   /** @param {Texts} texts */
   setLesson({ examples, openings, precomputed }) {
-    this.#lesson = { examples, openings, precomputed };
+    // Openings and released links have a fixed election timeout. They keep their examples' guides.
+    const fixed = (/** @type {string} */ link) => link.replace("&et=auto", "");
+    const fitted = examples.map((example) =>
+      example.steps.some(({ link }) => link !== this.plain && fixed(link) === this.plain)
+        ? { ...example, steps: example.steps.map((step) => ({ ...step, link: fixed(step.link) })) }
+        : example,
+    );
+    this.#lesson = { examples: fitted, openings, precomputed };
   }
 
   /** @param {import("./notes.js").Notes} notes */

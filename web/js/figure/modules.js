@@ -1,5 +1,6 @@
 // Loads code on demand: the WebAssembly modules, and the scripts that most visits do not need.
 
+import { showsText } from "./scenario-text.js";
 import { build, importAsset, site } from "../site/addresses.js";
 import { checkRelease } from "../site/release.js";
 
@@ -58,6 +59,26 @@ export const pageLanguage = () =>
         () => undefined,
       )
     : undefined;
+
+/** The compressed settings and the story in a link. */
+const COMPRESSED = /[?&#;](?:z|story)(?:=|%3D)([\w-]+)/gi;
+
+/** The most bytes of a link, and so of its compressed settings. A story in a link is smaller. */
+const BYTES_MAX = 64 * 1024;
+
+/**
+ * Returns true if one of some links or addresses has the text of a scenario, even in a compressed part.
+ * @param {string[]} links
+ */
+export async function carriesText(links) {
+  if (links.some(showsText)) return true;
+  const parts = links.flatMap((link) => [...link.matchAll(COMPRESSED)]);
+  if (!parts.length) return false;
+  // The figure reports damaged data when it opens the link.
+  const expand = async (/** @type {string} */ data) => (await later("compression")).decompressed(data, BYTES_MAX);
+  const texts = await Promise.all(parts.map(([, data]) => expand(data).catch(() => null)));
+  return texts.some((text) => showsText(text ?? ""));
+}
 
 /** @type {Map<unknown, Promise<any>>} the load of each module by its name, and its start by its initialiser */
 const pending = new Map();

@@ -192,7 +192,7 @@ export class Notes {
     this.edits.show();
     show(this.mine, deeds.length > 0);
     const link = this.figure.call("link", false) ?? "";
-    const runs = { a: link.replace(/([?&])ev=[^&]*&?/, "$1"), b: link };
+    const runs = { a: link.replace(/&(ev|scenario)=[^&]*/g, ""), b: link };
     this.beside.href = new URL(`compare/?${new URLSearchParams(runs)}`, this.figure.base).href;
     const numbered = deeds.map(({ at, label }, index) => ({ at, label, index }));
     list(this.deeds, numbered, {

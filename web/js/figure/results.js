@@ -25,11 +25,13 @@ export class Results {
    * Shows the finding in the caption, and its cure as the panel's action.
    * @param {Report} report
    */
-  #explain({ note, caption, explanation }) {
+  #explain({ note, caption, explanation, scenario }) {
     const { guide, panel, controls, page, touched } = this.#figure;
     // A step's caption does not mention the cure, and an untouched embedded figure keeps its author's buttons.
     const cure = guide.step || !(page || touched) ? undefined : explanation?.cure;
-    const words = sentences(...[note ?? "", caption ?? explanation?.cause ?? ""].filter(Boolean));
+    // An element shows the deviation in the place of its author's caption.
+    const deviation = (page && scenario?.deviation) || "";
+    const words = sentences(...[note ?? "", deviation, caption ?? explanation?.cause ?? ""].filter(Boolean));
     const known = JSON.stringify([words, cure]);
     if (known === this.#explained) return;
     this.#explained = known;

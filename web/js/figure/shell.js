@@ -5,7 +5,7 @@ export { packed, permalink, same } from "./address.js";
 export * from "./dom.js";
 export { Figure } from "./figure.js";
 export * from "./fragment.js";
-export { later, module, pageLanguage } from "./modules.js";
+export { carriesText, later, module, pageLanguage } from "./modules.js";
 export { Pace } from "./pace.js";
 export { SIGNS, statusWords } from "./panel.js";
 export { keepPoster } from "./poster.js";

@@ -1,6 +1,7 @@
 // A page of the atlas: the gallery, or one figure. What is the same on all pages starts here.
 
 import {
+  carriesText,
   Figure,
   h,
   isSupportedBrowser,
@@ -53,9 +54,11 @@ async function opened(ownLanguage) {
   const extra = !page ? later("front") : storyIn(location.hash) && later("linked").catch(() => null);
   const ofStory = page && extra?.then((script) => script?.storyLanguage(id));
   const replacing = page && extra?.then((script) => script?.replacePage());
-  const [exports, script, isReplaced, ...languages] = await Promise.all([module(id ?? ""), extra, replacing, ofStory, ownLanguage]);
+  const [[name, exports], script, isReplaced, ...languages] = await Promise.all([pageModule(), extra, replacing, ofStory, ownLanguage]);
   if (isReplaced) return null;
-  const language = languages.find(Boolean);
+  let language = languages.find(Boolean);
+  // The compiler has messages of its own.
+  if (language && name !== id) language = await (await later("language")).loadLanguage(language.choice, name);
   const { Player } = language?.translate(exports) ?? exports;
   // Without a link of its own, a page opens on its first example.
   const { first, told } = document.body.dataset;
@@ -65,8 +68,27 @@ async function opened(ownLanguage) {
   if (unknown) history.replaceState(null, "", location.pathname + location.hash);
   const linked = page && withData(location.search, location.hash);
   const run = (linked || (first ? `?${first}` : "")) + unknown;
-  const figure = new Figure(live, id + run, { Player, language, base: site, page: Boolean(page), caption: linked ? "" : told });
+  const figure = new Figure(live, id + run, {
+    Player,
+    module: name,
+    language,
+    base: site,
+    page: Boolean(page),
+    caption: linked ? "" : told,
+  });
   return { figure, script };
+}
+
+/**
+ * Starts the page's module, and returns its name and its exports. It has the compiler if the address has a scenario's text.
+ * @returns {Promise<[string, Awaited<ReturnType<typeof module>>]>}
+ */
+async function pageModule() {
+  const { compiler } = document.body.dataset;
+  const needsCompiler = compiler && (await carriesText([location.search + location.hash]));
+  // Without the compiler, as for a reader who is offline, the figure still shows the link's run.
+  const exports = needsCompiler && (await module(compiler).catch(() => null));
+  return exports ? [compiler, exports] : [id ?? "", await module(id ?? "")];
 }
 
 /** Puts round the figure what its page has besides. */

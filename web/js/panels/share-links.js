@@ -139,9 +139,9 @@ async function runSnippets(figure, base) {
   const values = [
     await sendable(here),
     await sendable(start),
-    `${scriptTag(base)}\n<bivalent-figure src="${escaped(run)}"${tag ? ` language="${tag}"` : ""}></bivalent-figure>`,
+    `${scriptTag(base)}\n<bivalent-figure live-caption src="${escaped(run)}"${tag ? ` language="${tag}"` : ""}></bivalent-figure>`,
     iframe(await packed(here.replace("?", "?embed&")), figure.entry.title, Math.max(560, (needed ?? 0) + AROUND_PICTURE)),
-    `\`\`\`bivalent\n${run}\n${tag ? `language = "${tag}"\n` : ""}\`\`\``,
+    `\`\`\`bivalent\n${run}\nlive-caption\n${tag ? `language = "${tag}"\n` : ""}\`\`\``,
   ];
   return { values, problem };
 }
@@ -162,7 +162,7 @@ function sketchCode(figure, base) {
   const view = showsSequence ? "sequence" : defaultsToSketch(figure.plain) ? "" : "sketch";
   const values = Object.entries({ src: figure.plain, view, ...pair, language: figure.language?.folder.slice(0, -1) });
   const attributes = values.map(([name, value]) => (value ? ` ${name}="${escaped(value)}"` : ""));
-  return `${scriptTag(base)}\n<bivalent-figure bare${showsSequence ? "" : " repeat"}${attributes.join("")}></bivalent-figure>`;
+  return `${scriptTag(base)}\n<bivalent-figure bare${showsSequence ? "" : " repeat"} live-caption${attributes.join("")}></bivalent-figure>`;
 }
 
 /**

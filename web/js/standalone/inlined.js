@@ -2,6 +2,7 @@
 
 import * as narration from "../element/narration.js";
 import * as language from "../language/language.js";
+import { compilerModule } from "../figure/scenario-text.js";
 import * as shell from "../figure/shell.js";
 import { asset, inlinedScripts } from "../site/addresses.js";
 
@@ -14,4 +15,4 @@ async function startModule() {
 
 inlinedScripts.set("shell.js", shell).set("narration.js", narration).set("language.js", language);
 // The element prefers the module `all` if the page has figures of many diagrams, which this page does not.
-inlinedScripts.set(`modules/${diagram}.js`, { ...exports, default: startModule });
+for (const name of [diagram, compilerModule(diagram)]) inlinedScripts.set(`modules/${name}.js`, { ...exports, default: startModule });

@@ -1,13 +1,11 @@
 // Loads the module that has one diagram and the compiler. A page and its worker share it, so the browser downloads it once.
 
+import { compilerModule } from "../figure/scenario-text.js";
 import { jobModule } from "../workers/job-module.js";
 import { currentLanguage } from "../i18n.js";
 
 /** @param {string} diagram the id of a diagram that takes scenarios */
-export const moduleName = (diagram) => `${diagram}-scenario`;
-
-/** @param {string} diagram the id of a diagram that takes scenarios */
-export const loadModule = (diagram) => jobModule(moduleName(diagram), currentLanguage?.choice);
+export const loadModule = (diagram) => jobModule(compilerModule(diagram), currentLanguage?.choice);
 
 /** @type {string | undefined} the diagram of the module that was loaded last for a text */
 let latest;
@@ -24,5 +22,5 @@ export async function moduleFor(text, diagrams) {
   const diagram = (await loadModule(known)).scenario_diagram(text) ?? known;
   const exports = await loadModule(diagram);
   latest = diagram;
-  return { name: moduleName(diagram), exports };
+  return { name: compilerModule(diagram), exports };
 }

@@ -21,7 +21,7 @@ const SLICE = 5000;
  * @returns {Promise<Run>}
  */
 export async function computeRun(link) {
-  const player = new (await loadModule(/^[a-z-]*/.exec(link)[0])).Player(withKey(link, "t", null));
+  const player = new (await loadModule(/^[a-z-]*/.exec(link)?.[0] ?? "")).Player(withKey(link, "t", null));
   for (let until = performance.now() + 30; player.work_on_run(SLICE);) {
     if (performance.now() < until) continue;
     await new Promise((resolve) => {

@@ -54,7 +54,7 @@ export async function scenarioIn(hash, examples) {
 export function elementCode({ text, run }, tag) {
   // XML forbids two hyphens in a comment. An `&` stays, so that the first line can be pasted back.
   const comment = text.trim().replace(/[<>]|-(?=-)/g, (char) => `&#${char.charCodeAt(0)};`);
-  return `<!--\n${comment}\n-->\n<bivalent-figure bare src="${escaped(run)}"${tag ? ` language="${tag}"` : ""}></bivalent-figure>`;
+  return `<!--\n${comment}\n-->\n<bivalent-figure bare live-caption src="${escaped(run)}"${tag ? ` language="${tag}"` : ""}></bivalent-figure>`;
 }
 
 /**
@@ -65,5 +65,5 @@ export function elementCode({ text, run }, tag) {
 export function bookBlock(text, options) {
   const fence = (text.match(/`{3,}/g) ?? []).reduce((longest, run) => (run.length < longest.length ? longest : `${run}\``), "```");
   const lines = Object.entries(options).flatMap(([key, value]) => (value ? [`${key} = "${value}"`] : []));
-  return [`${fence}bivalent`, text.trim(), "bare", ...lines, fence].join("\n");
+  return [`${fence}bivalent`, text.trim(), "bare", "perform", "live-caption", ...lines, fence].join("\n");
 }

@@ -8,6 +8,7 @@ import { h } from "../figure/shell.js";
 import { Files } from "../panels/share.js";
 import { CopyField, scriptTag } from "../panels/share-links.js";
 import { site } from "../site/addresses.js";
+import { loadModule } from "./compiler-module.js";
 import { bookBlock, elementCode, fragmentOf } from "./scenario-link.js";
 import { currentLanguage, tr } from "../i18n.js";
 
@@ -21,7 +22,9 @@ export async function openShareDialog({ text, run }, player, hasUnmet) {
   const [language, status] = [currentLanguage, h("p.hide", { role: "status" })];
   const shown = run && withKey(run, "view", view);
   const fragment = await fragmentOf({ text, run: shown });
-  const query = shown ? await packed(search(shown)) : "";
+  // A text that would make the link too long is left out.
+  const performed = (shown && entry && (await loadModule(entry.id)).with_scenario_text(shown, text)) || shown || "";
+  const query = await packed(search(performed));
   if (document.querySelector("dialog")) return;
   /** @param {string} label @param {string} value */
   const field = (label, value) => {
@@ -41,7 +44,7 @@ export async function openShareDialog({ text, run }, player, hasUnmet) {
   const address = (rest) => new URL(`${language?.folder ?? ""}${entry.id}/${rest}`, site).href;
   const isDefaultView = view === "sequence" && keyOf(run, "view") === view;
   copy.append(
-    field(tr("HTML element"), `${scriptTag(site)}\n${elementCode({ text, run: shown }, tag)}`),
+    field(tr("HTML element"), `${scriptTag(site)}\n${elementCode({ text, run: performed }, tag)}`),
     field(tr("mdBook block"), bookBlock(text, { view: isDefaultView ? undefined : view, language: tag })),
     hasUnmet ? h("p.failed", {}, tr("An expectation is false, so this block would fail a book's build.")) : "",
     h("p", {}, h("a", { href: address(query), target: "_blank" }, tr("Open this run on the diagram's page"))),

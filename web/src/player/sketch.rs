@@ -96,6 +96,13 @@ impl Player {
         to_js(&bands.collect::<Vec<_>>())
     }
 
+    /// Returns one caption for the computed run up to a time, and one for the second run of a pair.
+    #[must_use]
+    pub fn conclusions(&self, at: f64) -> Vec<String> {
+        let runs = std::iter::once(&self.figure).chain(self.figure.partner());
+        runs.map(|run| run.conclusion(from_micros(at))).collect()
+    }
+
     /// Returns the pace at which a repeating figure plays the present view of its computed run.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Narration")]

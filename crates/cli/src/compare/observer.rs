@@ -14,7 +14,7 @@ use std::io::Write;
 
 /// The keys of an iframe's address that only change how the figure looks. `opening` is not among
 /// them, because it selects another run.
-const DISPLAY_KEYS: [&str; 19] = [
+const DISPLAY_KEYS: [&str; 22] = [
     "actions",
     "against",
     "alt",
@@ -23,8 +23,11 @@ const DISPLAY_KEYS: [&str; 19] = [
     "compact",
     "controls",
     "embed",
+    "goal",
     "language",
+    "live-caption",
     "moment",
+    "no-chart",
     "observer",
     "params",
     "ranges",

@@ -98,6 +98,13 @@ impl Figure {
         })
     }
 
+    /// Returns the caption of the finding up to the time `at`, or else of the whole run's finding.
+    /// It does not depend on the playhead.
+    pub fn conclusion(&self, at: Time) -> String {
+        let time = super::experiment::resting_time(&*self.instance, at).unwrap_or(self.end());
+        self.names.applied(self.instance.outcome(time).caption())
+    }
+
     /// Returns the narration of the computed part of the run. It does not depend on the playhead.
     pub fn narration(&self) -> Narration {
         let whole = self.instance.computed_until();

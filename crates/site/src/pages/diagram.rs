@@ -1,6 +1,7 @@
 //! The page of one diagram.
 
 use super::{Page, Site, variables};
+use crate::modules;
 use crate::templates::{list, strings};
 use anyhow::{Context, Result};
 use diagrams::ENTRIES;
@@ -25,6 +26,7 @@ pub fn render(site: &Site<'_>, entry: &Entry, table: &TextAlternative) -> Result
     let content = context! {
         page_id => entry.id,
         messages => entry.id,
+        compiler => modules::for_scenarios(entry.id),
         live => variables::live_figure(site, entry),
         prompt => &lessons::of(entry.id).prompt,
         table => context! {
