@@ -180,6 +180,10 @@ export class Player {
      */
     chart(width: number, height: number): wire.ChartView | undefined;
     /**
+     * Adds the status of the link's scenario to the report. See [`Figure::check_scenario`].
+     */
+    check_scenario(): void;
+    /**
      * Chooses the sliders that can have the curve.
      */
     choose_curves(ids: string[]): void;
@@ -191,6 +195,10 @@ export class Player {
      * Returns the time up to which the run is computed.
      */
     computed(): number;
+    /**
+     * Returns one caption for the computed run up to a time, and one for the second run of a pair.
+     */
+    conclusions(at: number): string[];
     /**
      * Returns the time at which the effect of an action at `from` is visible, according to the
      * narration that was last returned.
@@ -704,5 +712,10 @@ export function second_link(first: string, against: string): string;
  * Translates all later texts with the catalogue of this number. The number 0 selects English.
  */
 export function select_catalogue(number: number): void;
+
+/**
+ * Returns a compiled link that also carries its scenario's text, unless it would be too long.
+ */
+export function with_scenario_text(link: string, text: string): string | undefined;
 
 export default function init(): Promise<unknown>;
