@@ -108,9 +108,12 @@ impl Cost {
         suspicions::per_year(&Params { lifetime: self.lifetime, ..params.clone() }, self.kind)
     }
 
-    /// Returns the yearly cost of the false suspicions, in dollars.
+    /// Returns the yearly cost of the false suspicions, in dollars. Each has a fixed price, and the
+    /// time without valid evidence counts as downtime.
     pub fn suspicion_cost(&self, params: &Params) -> f64 {
+        let minutes = suspicions::outage_share(params, self.kind) * SECONDS_PER_YEAR / 60.0;
         self.suspicions(params) * params.suspicion_price as f64
+            + minutes * params.downtime_price as f64
     }
 
     /// Returns the yearly cost of the messages, in dollars.

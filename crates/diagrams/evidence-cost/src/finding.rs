@@ -23,7 +23,7 @@ enum Finding {
     NoMessages,
     /// The run never recovered from its crash.
     Undetected,
-    /// A live node is suspected for so large a share of the time that the cost understates the harm.
+    /// A live node is suspected for so large a share of the time that the cost is no guide.
     Suspected { total: f64, share: f64 },
     /// The lifetime has a cost, and the cheapest one lasts `cheapest` seconds.
     Priced { total: f64, cheapest: Option<(f64, Fit)> },
@@ -74,7 +74,10 @@ impl<'a> CostOutcome<'a> {
             Finding::Unusable => tr!("too short for this latency").to_owned(),
             Finding::NoMessages => tr!("no message arrives").to_owned(),
             Finding::Undetected => tr!("crash not detected").to_owned(),
-            Finding::Suspected { total, .. } | Finding::Priced { total, .. } => dollars(total),
+            Finding::Suspected { share, .. } => {
+                tr!("suspected {share} of the time", share = Unit::Percent.format(share * 100.0))
+            }
+            Finding::Priced { total, .. } => dollars(total),
         }
     }
 }
@@ -111,13 +114,11 @@ impl Outcome for CostOutcome<'_> {
                 tr!("Crash not detected"),
                 tr!("The run with a lifetime of {lifetime} never recovered from its crash."),
             ),
-            Finding::Suspected { total, share } => (
+            Finding::Suspected { share, .. } => (
                 tr!("Too many renewals are lost"),
                 tr!(
-                    "A live node is suspected {share} of the time. The cost of {cost} counts each \
-                     suspicion only once.",
-                    share = Unit::Percent.format(share * 100.0),
-                    cost = dollars(total)
+                    "A live node is suspected {share} of the time, whatever the lifetime.",
+                    share = Unit::Percent.format(share * 100.0)
                 ),
             ),
             Finding::Priced { total, cheapest } => {
@@ -173,19 +174,17 @@ impl Outcome for CostOutcome<'_> {
         lossless.network.loss = Ratio::ZERO;
         if selected.suspicion_cost(&lossless) > suspicion_cost / 2.0 {
             let cause = tr!(
-                "Message delays vary, so some renewals arrive too late. At ${price} each, false \
-             suspicions cost {cost} a year.",
-                price = params.suspicion_price,
+                "Message delays vary, so some renewals arrive too late. The resulting false \
+                 suspicions cost {cost} a year.",
                 cost = dollars(suspicion_cost),
             );
             let cure = use_cheapest(params, costs).filter(|_| !costs.is_near_cheapest(params));
             return Some(Explanation { cause, cure });
         }
         let cause = tr!(
-            "At {loss} message loss, renewals fail and a live node is suspected. At ${price} each, \
-         these false suspicions cost {cost} a year.",
+            "At {loss} message loss, renewals fail and a live node is suspected. With their \
+             downtime, these false suspicions cost {cost} a year.",
             loss = Unit::Percent.format(params.network.loss.as_f64() * 100.0),
-            price = params.suspicion_price,
             cost = dollars(suspicion_cost),
         );
         let cure = better_renewals(params, selected, total).map(|renewals| Cure {

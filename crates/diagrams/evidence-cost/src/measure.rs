@@ -24,7 +24,7 @@ pub fn measure() -> Measure {
 }
 
 /// Returns the yearly cost, rounded as the figure shows it. It does not depend on the seed. The
-/// curve ends at the loss rate beyond which the cost would fall again.
+/// curve ends at the loss rate beyond which the cost is no guide.
 pub fn sample(params: &Params) -> Sample {
     thread_local! {
         /// Most sampled settings differ only in a price or the seed, and share their measurements.

@@ -40,8 +40,8 @@ params! {
         /// The price of a million messages. The default is only an illustration.
         "price" message_price: Count("$") = 1, in 1..=1_000, log, label "price of a million \
             messages", group "Your costs";
-        /// The cost of one minute in which a crashed node is still trusted. The default is only an
-        /// illustration.
+        /// The cost of one minute in which a crashed node is still trusted, or in which lost
+        /// renewals leave a live node suspected. The default is only an illustration.
         "harm" downtime_price: Count("$") = 10, in 1..=100_000, log, label "downtime cost per \
             minute", group "Your costs";
         /// The number of times per year that the monitored node crashes. It multiplies the downtime

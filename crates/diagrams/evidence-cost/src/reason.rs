@@ -32,7 +32,7 @@ pub fn reason(params: &Params, costs: &Costs) -> Option<Reason> {
         return Some(answer(tr!(
             "With a lifetime of {lifetime}, renewals cost {messages} a year, false suspicions cost \
              {suspicions}, and waiting {wait} after each crash costs {downtime}. A longer lifetime \
-             lowers the first two costs and raises the third."
+             needs fewer renewals, but prolongs that wait."
         )));
     }
     let text = tr!(

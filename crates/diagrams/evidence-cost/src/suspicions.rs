@@ -104,14 +104,23 @@ impl Transits {
     }
 }
 
-/// Returns the share of the time in which all renewals of the last lifetime were lost, if it is so
-/// high that the cost is no guide. Suspicions then start to merge, so more loss gives fewer of them.
-pub fn excessive_share(params: &Params) -> Option<f64> {
+/// Returns the share of the time in which a live node is suspected because all renewals of the last
+/// lifetime were lost. It is the same for every lifetime. A late renewal adds almost nothing to it.
+pub fn outage_share(params: &Params, kind: EvidenceKind) -> f64 {
+    if params.network.loss == Ratio::ZERO {
+        return 0.0;
+    }
     let transits = Transits::of(params);
-    let share = match params.kind {
+    match kind {
         EvidenceKind::Swim => transits.probe_fails(f64::INFINITY, f64::INFINITY),
         kind => libm::pow(transits.renewal(kind).misses(f64::INFINITY), params.renewals as f64),
-    };
+    }
+}
+
+/// Returns the [`outage_share`], if it is so high that the cost is no guide. Suspicions then start
+/// to merge, so more loss gives fewer of them.
+pub fn excessive_share(params: &Params) -> Option<f64> {
+    let share = outage_share(params, params.kind);
     // A lease lapses after one loss fewer, so its lapses merge sooner.
     let limit = if params.kind == EvidenceKind::Lease { 1.0 / 4.0 } else { 1.0 / 3.0 };
     (share > limit).then_some(share)

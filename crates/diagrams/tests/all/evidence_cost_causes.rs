@@ -41,9 +41,10 @@ fn round(method: &str, nodes: f64, arrives: f64) -> (f64, f64) {
 }
 
 /// Returns the probability that a suspicion begins in a round, which takes a success followed by
-/// enough failures. It has this closed form only if every round ends within its interval.
-/// `evidence_cost_lapses` checks slower networks.
-fn suspicion_probability(figure: &Figure, interval: f64, succeeds: f64) -> Option<f64> {
+/// enough failures, and the probability that every round of a lifetime has failed. They have this
+/// closed form only if every round ends within its interval. `evidence_cost_lapses` checks slower
+/// networks.
+fn suspicion_probabilities(figure: &Figure, interval: f64, succeeds: f64) -> Option<[f64; 2]> {
     let value = |id| setting(figure, id);
     let (latency, loss, method) =
         (value("lat") / 1e6, value("loss") / 1e6, figure.param_value("kind")?);
@@ -80,7 +81,9 @@ fn suspicion_probability(figure: &Figure, interval: f64, succeeds: f64) -> Optio
             with_late_share((1.0 - pow((1.0 - tick).max(0.0), 3.0)) / (6.0 * tick))
         }
     };
-    (2.0 * (latency + jitter) < 0.98 * interval && 6.0 * jitter < interval).then_some(probability)
+    let is_out = if method == "swim" { fails } else { pow(fails, value("renewals")) };
+    (2.0 * (latency + jitter) < 0.98 * interval && 6.0 * jitter < interval)
+        .then_some([probability, is_out])
 }
 
 fn confirms_costs(claim: &Claim<'_>) -> Option<bool> {
@@ -96,8 +99,10 @@ fn confirms_costs(claim: &Claim<'_>) -> Option<bool> {
     let interval = lifetime / value("renewals");
     let (messages, succeeds) = round(&method, nodes, 1.0 - value("loss") / 1e6);
     let rounds = SECONDS_PER_YEAR / interval;
-    let suspicions = suspicion_probability(claim.figure, interval, succeeds)
-        .map(|it| rounds * it * value("alarm"));
+    let suspicions =
+        suspicion_probabilities(claim.figure, interval, succeeds).map(|[begins, is_out]| {
+            rounds * begins * value("alarm") + is_out * SECONDS_PER_YEAR / 60.0 * value("harm")
+        });
     let messages = rounds * messages * value("price") / 1e6;
     let downtime = value("crashes") * wait / 60.0 * value("harm");
     let is_near = |name, dollars: f64, tolerance: f64| {

@@ -29,7 +29,22 @@ fn the_calculated_rate_matches_simulated_heartbeats() {
 #[test]
 fn the_reason_separates_renewals_from_false_suspicions() {
     let reason = run("evidence-cost?life=10s&harm=200&loss=4%").reason().expect("a reason").text;
-    assert!(reason.contains("renewals cost $64 a year, false suspicions cost $470"), "{reason}");
+    assert!(
+        reason.contains("renewals cost $64 a year, false suspicions cost $1.1 million"),
+        "{reason}"
+    );
+}
+
+#[test]
+fn the_time_without_a_lease_counts_as_downtime() {
+    let cost =
+        |query: &str| amount(&run(&format!("evidence-cost?life=10s&harm=200&{query}")), "cost");
+    // Both renewals of a lifetime fail with probability (3/4)².
+    let expected = 0.5625 * SECONDS_PER_YEAR / 60.0 * 200.0;
+    let found = cost("alarm=0&loss=50%");
+    assert!((found / expected - 1.0).abs() < 1e-3, "{found}, not {expected}");
+    let costs = [0, 10, 25, 33, 42, 50].map(|loss| cost(&format!("loss={loss}%")));
+    assert!(costs.is_sorted_by(|a, b| a < b), "{costs:?}");
 }
 
 #[test]
