@@ -1,5 +1,6 @@
 //! Decides the result of a run. In a pair of nodes, `by` monitors `of`.
 
+use super::ground_truth::LinkState;
 use super::record::{ProcessEvent, SuspicionChange};
 use super::report::ReportInput;
 use machine::{NodeId, NodeSet, Time};
@@ -14,6 +15,11 @@ pub enum Finding {
     Suspected(SuspicionChange, usize),
     /// The suspicion from this change began while its node was down, and outlasts the restart.
     RestartUnnoticed(SuspicionChange),
+    /// As in `RestartUnnoticed`, but the timeline's pair has a failed link or other pairs are wrong
+    /// too. The monitoring node suspects this many other live nodes.
+    StillSuspected(SuspicionChange, usize),
+    /// Every crash is detected, but this crashed node has a faulty link, which the crash hides.
+    HiddenFault(NodeId),
     /// A node is down, and every live node suspects every crashed one if the flag is true.
     Crashed(NodeId, bool),
     /// This many false suspicions have all ended. The change started one of them.
@@ -33,14 +39,30 @@ impl Finding {
             return Self::Leaders(input.won_elections().into_iter().cloned().collect());
         }
         let (down, suspects) = (record.down(now), input.suspects());
-        match input.suspicion_of_live_node() {
-            Some(it) if input.predates_restart(it.pair()) => return Self::RestartUnnoticed(it),
-            Some(it) => return Self::Suspected(it, suspects[it.by.index()].minus(down).len() - 1),
-            None => {}
+        if let Some(first) = input.suspicion_of_live_node() {
+            let others = |it: SuspicionChange| suspects[it.by.index()].minus(down).len() - 1;
+            let is_mistake = !input.predates_restart(first.pair());
+            let (by, of) = params.pair();
+            let is_cut = input.truth.link_state((of, by), now) == LinkState::Dead;
+            return match input.plotted_suspicion_after_restart() {
+                Some(it) if is_mistake || is_cut => Self::StillSuspected(it, others(it)),
+                _ if is_mistake => Self::Suspected(first, others(first)),
+                _ => Self::RestartUnnoticed(first),
+            };
         }
         let up = NodeSet::first(suspects.len()).minus(down);
         let missed = up.iter().find_map(|by| down.minus(suspects[by.index()]).iter().next());
         let monitored = Some(params.pair().1).filter(|of| down.contains(*of));
+        let has_fault = |node: &NodeId| {
+            let peers = NodeSet::first(suspects.len()).iter().filter(|peer| peer != node);
+            let mut links = peers.flat_map(|peer| [(peer, *node), (*node, peer)]);
+            links.any(|link| input.truth.link_state(link, now) != LinkState::Good)
+        };
+        let mut crashed =
+            [params.pair().0].into_iter().filter(|by| down.contains(*by)).chain(down.iter());
+        if let (None, Some(node)) = (missed, crashed.find(has_fault)) {
+            return Self::HiddenFault(node);
+        }
         if let Some(node) = missed.or(monitored).or(down.iter().next()) {
             return Self::Crashed(node, missed.is_none());
         }
@@ -62,6 +84,14 @@ impl ReportInput<'_> {
             pairs.filter_map(|it| self.record.last_change(it, self.params.method(), self.now));
         let current = changes.filter(|it| it.note.suspects).copied();
         current.min_by_key(|it| (self.predates_restart(it.pair()), self.rank(it.pair())))
+    }
+
+    /// Returns the start of the timeline's suspicion, if it has outlasted the restart of its node.
+    fn plotted_suspicion_after_restart(&self) -> Option<SuspicionChange> {
+        let (pair, down) = (self.params.pair(), self.truth.down(self.now));
+        let are_up = !down.contains(pair.0) && !down.contains(pair.1);
+        let change = self.record.last_change(pair, self.params.method(), self.now).copied();
+        change.filter(|_| are_up && self.predates_restart(pair))
     }
 
     /// Returns the starts of the suspicions whose node was up at that time.

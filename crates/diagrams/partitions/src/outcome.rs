@@ -27,6 +27,12 @@ pub struct DetectorOutcome<'a> {
     pub end: Time,
 }
 
+fn outlasted_restart(change: &SuspicionChange) -> String {
+    let (by, of) = text::ids(change.pair());
+    tr!("Node {by} began to suspect {of} while {of} was down, and still suspects it after its \
+         restart.")
+}
+
 fn process(node: NodeId) -> Target {
     RunTarget::Process(&node.to_string()).into()
 }
@@ -122,14 +128,18 @@ impl DetectorOutcome<'_> {
         self.input.truth.link_state((change.note.node, change.by), self.input.now)
     }
 
-    /// Describes the timeline's suspicion if it outlasts a restart. A false suspicion between
-    /// other nodes then takes its place as the finding.
-    fn unnoticed_restart(&self) -> Option<String> {
-        let (pair, down) = (self.input.params.pair(), self.input.truth.down(self.input.now));
-        let are_up = !down.contains(pair.0) && !down.contains(pair.1);
-        let (by, of) = text::ids(pair);
-        (are_up && self.input.predates_restart(pair))
-            .then(|| tr!("Node {by} also missed {of}'s restart."))
+    /// Explains a timeline that shows a crash, while the finding concerns other nodes.
+    fn plotted_crash(&self) -> Option<String> {
+        let ((by, of), down) = (self.input.params.pair(), self.input.truth.down(self.input.now));
+        let node = text::id([by, of].into_iter().find(|node| down.contains(*node))?);
+        Some(tr!("Node {node} has really crashed."))
+    }
+
+    /// Returns true if crashes may have ended or prevented a false suspicion, so that a good result
+    /// says nothing about the detector's accuracy.
+    fn is_masked_by_crash(&self) -> bool {
+        matches!(self.finding, Finding::Crashed(..) | Finding::NoMistake(true))
+            && (self.input.params.has_fault() || self.input.mistakes().next().is_some())
     }
 
     fn mistakes_of_pair(&self, change: &SuspicionChange) -> usize {
@@ -144,6 +154,10 @@ impl Outcome for DetectorOutcome<'_> {
             // Raft has had no leader, one leader or several.
             Finding::Leaders(won) => kind.with(won.len().min(2)),
             Finding::Crashed(_, is_detected) => kind.with(is_detected),
+            // The result is the same, however the suspicion began.
+            &Finding::StillSuspected(change, others) => {
+                OutcomeKind::of(&Finding::Suspected(change, others))
+            }
             _ => kind,
         }
     }
@@ -157,13 +171,19 @@ impl Outcome for DetectorOutcome<'_> {
                 tr!("Raft has lost its leader"),
                 text::leader_loss(loss),
             ),
-            Finding::Suspected(change, others) => self.suspicion_headline(change.pair(), others),
-            Finding::RestartUnnoticed(change) => {
-                let (by, of) = text::ids(change.pair());
+            Finding::Suspected(change, others) | Finding::StillSuspected(change, others) => {
+                self.suspicion_headline(change.pair(), others)
+            }
+            Finding::HiddenFault(node) => {
                 let sentence = tr!(
-                    "Node {by} began to suspect {of} while {of} was down, and still suspects it \
-                     after its restart."
+                    "Node {node} is down, so its faulty links cannot cause a false suspicion now.",
+                    node = text::id(node)
                 );
+                Headline::new(Tone::Measured, tr!("A crash hides the link fault"), sentence)
+                    .explained_by("accurate")
+            }
+            Finding::RestartUnnoticed(change) => {
+                let sentence = outlasted_restart(&change);
                 Headline::new(Tone::Waiting, tr!("A restart is not yet noticed"), sentence)
                     .explained_by("accurate")
             }
@@ -192,7 +212,11 @@ impl Outcome for DetectorOutcome<'_> {
         };
         // A question that is still open at the end of the run is a measurement.
         let is_final = headline.tone == Tone::Waiting && input.now >= self.end;
-        Headline { tone: if is_final { Tone::Measured } else { headline.tone }, ..headline }
+        let is_masked = headline.tone == Tone::Holds && self.is_masked_by_crash();
+        Headline {
+            tone: if is_final || is_masked { Tone::Measured } else { headline.tone },
+            ..headline
+        }
     }
 
     /// The main picture is a timeline, which is complete at the end of the run.
@@ -213,7 +237,7 @@ impl Outcome for DetectorOutcome<'_> {
             Finding::LeaderLost(ref loss) => self.leader_loss_reason(loss),
             Finding::Suspected(change, _) => self.mistake_reason("false-suspicion", &change),
             Finding::PastMistakes(change, _) => self.mistake_reason("no-suspicion", &change),
-            Finding::RestartUnnoticed(change) => {
+            Finding::RestartUnnoticed(change) | Finding::StillSuspected(change, _) => {
                 let (by, of) = change.pair();
                 let targets =
                     vec![process(of), DetectorTarget::Suspicion(ServerPair(by, of)).into()];
@@ -225,7 +249,7 @@ impl Outcome for DetectorOutcome<'_> {
                 );
                 Reason::new("restart-unnoticed", text, targets)
             }
-            Finding::Crashed(node, _) => {
+            Finding::Crashed(node, _) | Finding::HiddenFault(node) => {
                 let text = tr!(
                     "Node {node} has crashed, so it sends nothing. No other node can see the crash \
                      itself. A detector sees only the silence, and needs time to notice it.",
@@ -271,10 +295,16 @@ impl Outcome for DetectorOutcome<'_> {
                     | "Earlier, {by} was wrong {count} times." % count);
                 let is_mutual = self.input.suspects()[change.note.node.index()].contains(change.by);
                 let mutual = is_mutual.then(|| tr!("Node {of} suspects {by} too."));
-                [self.unnoticed_restart(), link, (count > 0).then_some(earlier), mutual]
+                [self.plotted_crash(), link, (count > 0).then_some(earlier), mutual]
                     .into_iter()
                     .fold(cue, remarks::append)
                     .text
+            }
+            (_, Finding::StillSuspected(change, _)) => {
+                let state = self.link_state(change);
+                let link = (state != LinkState::Good)
+                    .then(|| state.meaning((change.note.node, change.by)));
+                sentences(&outlasted_restart(change), &link.unwrap_or_default())
             }
             (_, Finding::PastMistakes(change, total)) => {
                 let ((by, of), count) = (text::ids(change.pair()), self.mistakes_of_pair(change));

@@ -58,15 +58,17 @@ fn only_the_timeout_charts_the_detection_time() {
 #[test]
 fn the_result_names_a_pair_that_is_not_drawn() {
     let opening = &lessons::of("partitions").first_example().link;
-    let title = adjusted(opening, "crashes=60").report().headline.title;
-    assert!(title.starts_with("Node A wrongly suspects "), "{title}");
+    let report = run(&format!("{opening}&ev=xB@1")).report();
+    assert!(report.headline.title.starts_with("Node A wrongly suspects "), "{:?}", report.headline);
+    let caption = report.caption.expect("a caption");
+    assert!(caption.contains("B has really crashed"), "{caption}");
 }
 
 #[test]
 fn the_caption_relates_a_result_about_other_pairs_to_the_timeline() {
     for (key, value, title, remark) in [
         ("kind", "flapping", "24 false suspicions in all", "B 3 times; other pairs add 21."),
-        ("crashes", "60", "Node A wrongly suspects C", "also missed B's restart"),
+        ("crashes", "60", "A live node is suspected", "still suspects it after its restart"),
     ] {
         let mut figure = opening("partitions");
         figure.adjust(key, value);
@@ -167,4 +169,16 @@ fn a_correct_suspicion_becomes_wrong_when_its_node_restarts_unheard() {
     let scene = draw(&mut run(&format!("{HEALTHY}&ev=xB@1,oBA@2,rB@7")), 0, (902.0, 460.0));
     let items = format!("{:?}", scene.items);
     assert!(items.contains("crashed (correct)") && items.contains("crashed (wrong)"));
+}
+
+#[test]
+fn crashes_never_turn_the_opening_into_a_success() {
+    let opening = &lessons::of("partitions").first_example().link;
+    let result = |query: &str| run(&format!("{opening}&{query}")).report().headline;
+    for query in ["crashes=10", "crashes=30", "crashes=50", "ev=xA@1", "ev=xA@8"] {
+        assert_ne!(result(query).tone, Tone::Holds, "{query}");
+    }
+    assert_eq!(result("crashes=30").title, "A crash hides the link fault");
+    let restarted = result("crashes=60").sentence;
+    assert!(restarted.starts_with("Node A believes that B has crashed"), "{restarted}");
 }
