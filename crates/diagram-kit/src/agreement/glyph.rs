@@ -1,5 +1,6 @@
 //! The symbols for values, decisions and rounds, used in the views and in their legends.
 
+use super::notation;
 use crate::parts::replica::Look;
 use protocols::consensus::Bit;
 use scene::{Point, Scene, Shape, Style, TextStyle, Token};
@@ -12,6 +13,9 @@ pub const BAND: Style = Style::fill(Token::Gray).alpha(26);
 
 /// The smallest symbol that has room for its digit.
 const LABELLED_SIZE: f32 = 7.0;
+
+/// The size of a decision, relative to that of a held value.
+const DECISION_SCALE: f32 = 1.3;
 
 /// Returns the shape of a value, which identifies it where its digit has no room.
 fn shape(value: Bit) -> Shape {
@@ -41,9 +45,21 @@ pub fn value(scene: &mut Scene, at: Point, (value, size): (Bit, f32)) {
     draw_value(scene, at, (value, size), Look::Hollow);
 }
 
+/// Returns the look of a process that has decided a value.
+pub fn decided(value: Bit) -> Look {
+    Look::Solid(notation::tint(value).unwrap_or(Token::Blue))
+}
+
+/// Draws the decision to abort, as a grey disc with a bar.
+pub fn abort(scene: &mut Scene, at: Point, size: f32) {
+    let (body, ink) = Look::Solid(Token::Gray).styles();
+    scene.circle(at, size * DECISION_SCALE, body);
+    scene.line(at.offset(-size * 0.7, 0.0), at.offset(size * 0.7, 0.0), Style::stroke(ink, 2.5));
+}
+
 /// Draws a decision as a solid symbol, with the decided value if `bit` is given.
 pub fn decision(scene: &mut Scene, at: Point, (bit, size): (Option<Bit>, f32)) {
-    let (look, size) = (Look::Solid(Token::Blue), size * 1.3);
+    let (look, size) = (bit.map_or(Look::Solid(Token::Blue), decided), size * DECISION_SCALE);
     if let Some(bit) = bit {
         return draw_value(scene, at, (bit, size), look);
     }

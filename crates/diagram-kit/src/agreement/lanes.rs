@@ -57,6 +57,8 @@ pub struct Lanes<'a, P: ObservableConsensus> {
     pub message_style: &'a dyn Fn(&P::Msg, Time) -> MessageStyle,
     /// The global stabilization time, if message delays were unbounded at first.
     pub gst: Option<Time>,
+    /// The decided value that means an abort, if the protocol has one.
+    pub abort: Option<protocols::consensus::Bit>,
     /// The text for a value that a process holds, if that value is not a bit.
     pub value_caption: &'a dyn Fn(NodeId) -> Option<String>,
 }
@@ -369,8 +371,12 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
             }
             drawn.push((event.node, at.x));
             let size = (self.sequence.plot.lanes.height() * 0.35).min(9.0);
-            let value = self.input.narrator.shows_values.then_some(value);
-            glyph::decision(scene, at, (value, size));
+            if self.input.abort == Some(value) {
+                glyph::abort(scene, at, size);
+            } else {
+                let shown = self.input.narrator.shows_values.then_some(value);
+                glyph::decision(scene, at, (shown, size));
+            }
             let label = self.input.narrator.describe_event(event.node, &event.kind);
             let hit = Hit::pointer_only(
                 AgreementTarget::Event(index),

@@ -1,4 +1,4 @@
-//! The notation that the sketches of all consensus protocols share.
+//! The notation that the pictures of all consensus protocols share.
 //!
 //! A node's own proposal or vote is hollow. A value that is up for a decision is pale, and a
 //! decision is solid. Both are green for 0 and orange for 1. "?" reports that there is no majority.
@@ -14,10 +14,14 @@ pub fn bit(value: Bit) -> String {
     figure::names::value::marked(&value.to_string())
 }
 
-/// Returns the circle of a value. Set agreement has further values besides 0 and 1.
+/// Returns the colour of a value. Set agreement has further values besides 0 and 1.
+pub fn tint(value: Bit) -> Option<Token> {
+    [Token::Green, Token::Orange, Token::Purple, Token::Cyan].get(usize::from(value)).copied()
+}
+
+/// Returns the circle of a value.
 pub fn circle(value: Bit, fill: Fill) -> Value {
-    let tints = [Token::Green, Token::Orange, Token::Purple, Token::Cyan];
-    Value { text: bit(value), fill, tint: tints.get(usize::from(value)).copied() }
+    Value { text: bit(value), fill, tint: tint(value) }
 }
 
 /// Returns the circle and the words of a vote in a protocol without rounds.

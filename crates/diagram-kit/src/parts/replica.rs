@@ -44,7 +44,7 @@ impl Look {
         let hollow = |token| Style::stroke(token, 1.5).filled(Token::Surface);
         match self {
             Self::Hollow => (hollow(Token::Ink), Token::Ink),
-            Self::Solid(token) => (hollow(token).filled(token), Token::Surface),
+            Self::Solid(token) => (hollow(token).filled(token), scene::tokens::text_on(token)),
             Self::Faulty => (hollow(Token::Red), Token::Red),
             Self::Crashed => (hollow(Token::Gray).dashed(), Token::Gray),
         }

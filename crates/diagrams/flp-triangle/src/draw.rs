@@ -164,6 +164,7 @@ impl Picture<'_> {
             title: witness.protocol_name(),
             message_style: &|_, delay| if self.is_held(delay) { LATE } else { MESSAGE },
             gst: partial.then_some(params.gst),
+            abort: None,
             value_caption: &|_| None,
         }
         .draw_with_labels(area, scene, &label);

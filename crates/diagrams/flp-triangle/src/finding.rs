@@ -127,6 +127,21 @@ impl Finding {
     }
 }
 
+/// Returns the tone and the caveat of a run that reaches consensus. A run that was meant to show a
+/// violation has then only missed it, which is no success.
+fn assess_consensus(witness: Witness) -> (Tone, &'static str) {
+    match witness {
+        Witness::Unsafe | Witness::WaitOne => {
+            (Tone::Measured, tr!("Other runs choose two values."))
+        }
+        Witness::Impossible | Witness::Undecided | Witness::Duel => {
+            (Tone::Measured, tr!("Other runs never end."))
+        }
+        Witness::Adoption => (Tone::Holds, tr!("Other runs never end.")),
+        _ => (Tone::Holds, ""),
+    }
+}
+
 /// The words for a finding.
 pub struct TriangleOutcome<'a> {
     finding: Finding,
@@ -375,20 +390,12 @@ impl Outcome for TriangleOutcome<'_> {
                     "Every input was sent before the crash. An earlier crash would block the other \
                      processes forever."
                 );
-                Headline::new(Tone::Holds, tr!("Consensus only by luck"), sentence)
+                Headline::new(Tone::Measured, tr!("Consensus only by luck"), sentence)
             }
             Progress::Decided(_) => {
-                let is_lucky = (witness.is_tied() || witness.is_competition()) && note.is_none();
-                let caveat = match witness {
-                    Witness::Unsafe if is_lucky => tr!("Other runs choose two values."),
-                    _ if is_lucky => tr!("Other runs never end."),
-                    _ => "",
-                };
-                Headline::new(
-                    Tone::Holds,
-                    tr!("Consensus in this run"),
-                    sentences(&sentence, caveat),
-                )
+                let (tone, caveat) = assess_consensus(witness);
+                let caveat = if note.is_none() { caveat } else { "" };
+                Headline::new(tone, tr!("Consensus in this run"), sentences(&sentence, caveat))
             }
             Progress::AllCrashed => Record::headline_without_survivors(),
             Progress::Stalled | Progress::NoMajority => {

@@ -41,9 +41,9 @@ const OWN: &[LegendSymbol] = &[
     }),
     symbol(
         "decision",
-        tr!(const "process that has decided (red if that violates safety)"),
+        tr!(const "process that has decided (green for 0, orange for 1)"),
         |scene| {
-            process(scene, Look::Solid(Token::Blue));
+            process(scene, agreement::glyph::decided(1));
         },
     ),
     symbol("band", tr!(const "round"), |scene| {

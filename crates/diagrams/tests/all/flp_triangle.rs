@@ -474,3 +474,32 @@ fn a_fault_that_did_not_happen_or_is_tolerated_explains_nothing() {
     let cause = explanation(&tolerated);
     assert!(cause.contains("ends before the outcome"), "three of five processes are a majority");
 }
+
+#[test]
+fn a_fault_that_removes_the_violation_gives_a_neutral_result() {
+    for query in ["crashes=1", "give=live&crashes=1", "give=crash&down=1"] {
+        let result = run(&format!("flp-triangle?{query}")).report().headline;
+        assert!(result.title.starts_with("Consensus"), "{query}: {result:?}");
+        assert_eq!(result.tone, figure::Tone::Measured, "{query}");
+    }
+    assert_eq!(run("flp-triangle?give=det&crashes=1").report().headline.tone, figure::Tone::Holds);
+}
+
+/// Returns the shapes of the main picture at the end of a run.
+fn shapes(query: &str) -> Vec<String> {
+    let scene = draw(&mut run(&format!("flp-triangle?{query}")), 0, (902.0, 460.0));
+    let shapes = scene.items.iter().filter(|item| !matches!(item, scene::Item::Text { .. }));
+    shapes.map(|item| format!("{item:?}")).collect()
+}
+
+#[test]
+fn the_latency_changes_a_shape_even_after_all_have_decided() {
+    assert_ne!(shapes("give=det&lat=5ms"), shapes("give=det&lat=20ms"));
+}
+
+#[test]
+fn decisions_have_the_colours_of_their_values() {
+    let has = |query, colour| shapes(query).iter().any(|shape| shape.contains(colour));
+    assert!(has("give=safe&same=on", "Green") && has("give=safe&same=on", "Orange"));
+    assert!(!has("give=det&same=on", "Green") && has("give=det&same=on", "Orange"));
+}

@@ -48,3 +48,12 @@ fn a_sketch_names_a_double_vote_and_both_quorums() {
         assert!(text.contains(words), "{words}: {text}");
     }
 }
+
+#[test]
+fn flood_min_reports_its_time_in_rounds() {
+    for (rounds, expected) in [(1, "within 1 round."), (2, "after 2 rounds and")] {
+        let link = format!("layers?show=flood&rounds={rounds}&early=off&zero=on");
+        let sentence = run(&link).report().headline.sentence;
+        assert!(sentence.contains(expected), "{sentence}");
+    }
+}

@@ -96,3 +96,16 @@ fn losses_and_crashes_never_break_atomicity() {
     }
     assert_eq!(Vec::from_iter(outcomes), ["Aborted", "Blocked", "Committed"]);
 }
+
+#[test]
+fn only_a_commit_has_a_tick() {
+    let ticks = |query: &str| {
+        let mut figure = run(&format!("layers?show=commit&{query}"));
+        let items = crate::first_screen::draw(&mut figure, 0, (902.0, 460.0)).items;
+        let is_tick =
+            |item: &&_| matches!(item, scene::Item::Mark { shape: scene::Shape::Check, .. });
+        items.iter().filter(is_tick).count()
+    };
+    assert_eq!([ticks("veto=0"), ticks("veto=1")], [4, 0]);
+    assert_eq!(run("layers?show=commit&veto=1").report().headline.tone, figure::Tone::Measured);
+}

@@ -10,6 +10,7 @@ use super::{Picture, glyph};
 use crate::competition::{self, Chosen, MIDDLE, PROCESSES};
 use crate::target::TriangleTarget;
 use crate::text;
+use diagram_kit::agreement::glyph::decided;
 use diagram_kit::parts::label::labelled_box;
 use diagram_kit::parts::replica::{self, Look, Replica};
 use figure::RunTarget;
@@ -132,9 +133,7 @@ fn draw_process(
     let (look, symbol, [long, short]) = match decision {
         _ if is_down => (Look::Crashed, "crash", [tr!("crashed"), tr!("down")].map(str::to_owned)),
         Some((.., value)) => {
-            let disagrees = record.decisions(picture.now()).any(|(.., other)| other != value);
-            let token = if disagrees { Token::Red } else { Token::Blue };
-            (Look::Solid(token), "decision", [tr!("chose {value}"), value.to_string()])
+            (decided(value), "decision", [tr!("chose {value}"), value.to_string()])
         }
         None => (Look::Hollow, "value", Default::default()),
     };

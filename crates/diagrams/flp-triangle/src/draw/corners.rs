@@ -26,7 +26,9 @@ pub fn draw(picture: &Picture<'_>, boxes: [Rect; 3], text: TextStyle, scene: &mu
         (Assumption::Asynchrony, asynchrony(picture)),
     ];
     for ((corner, (status, long, short)), rect) in corners.into_iter().zip(boxes) {
+        let is_lucky = corner == Assumption::Liveness && finding.is_lucky(picture.params);
         let (token, mark) = match status {
+            Holds if is_lucky => (Token::Ink, None),
             Holds => (Token::Blue, Some(Shape::Check)),
             Violated => (Token::Red, Some(Shape::Cross)),
             Unknown => (Token::Ink, None),
@@ -36,9 +38,7 @@ pub fn draw(picture: &Picture<'_>, boxes: [Rect; 3], text: TextStyle, scene: &mu
         let name = corner.label();
         let given_up = [&*tr!("{name}: given up"), corner.absence_label()];
         let kept = match status {
-            Holds if corner == Assumption::Liveness && finding.is_lucky(picture.params) => {
-                tr!("Liveness in this run").to_owned()
-            }
+            Holds if is_lucky => tr!("Liveness in this run").to_owned(),
             Holds => tr!("{name} holds"),
             Violated => tr!("{name} fails"),
             Unknown if corner == Assumption::Asynchrony => tr!("Asynchrony assumed").to_owned(),

@@ -3,13 +3,14 @@
 use super::{Picture, messages};
 use crate::protocol::State;
 use crate::text;
+use diagram_kit::agreement::glyph;
 use diagram_kit::parts::replica::{self, Look, Replica};
 use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;
 use machine::NodeSet;
 use protocols::consensus::ben_or;
-use scene::{Hit, Point, Rect, Scene, Token, sin_cos};
+use scene::{Hit, Point, Rect, Scene, sin_cos};
 use std::f32::consts::TAU;
 
 /// The positions and the size of the processes.
@@ -53,7 +54,6 @@ pub fn draw(picture: &Picture<'_>, field: Rect, scene: &mut Scene) {
     messages::draw_links(picture, &ring, scene);
     let (record, now) = (picture.record(), picture.now());
     let narrator = text::narrator(picture.params, picture.run);
-    let first_decision = record.decisions(now).next().map(|(.., value)| value);
     for (node, &at) in NodeSet::first(ring.centres.len()).iter().zip(&ring.centres) {
         let decision = record.decisions(now).find(|(_, decider, _)| *decider == node);
         let input = record.proposals[node.index()].unwrap_or_default();
@@ -61,10 +61,7 @@ pub fn draw(picture: &Picture<'_>, field: Rect, scene: &mut Scene) {
         let (look, symbol, [long, short]) = match (decision, picture.run.playhead().state(node)) {
             (_, None) => (Look::Crashed, "crash", [tr!("crashed"), tr!("down")].map(str::to_owned)),
             (Some((.., value)), _) => {
-                let is_safe =
-                    first_decision == Some(value) && record.proposals.contains(&Some(value));
-                let look = Look::Solid(if is_safe { Token::Blue } else { Token::Red });
-                (look, "decision", described(tr!("chose {value}"), value))
+                (glyph::decided(value), "decision", described(tr!("chose {value}"), value))
             }
             (_, Some(State::BenOr(ben_or::State { value, .. }))) => {
                 (Look::Hollow, "value", described(tr!("votes {value}"), *value))

@@ -9,8 +9,11 @@ use crate::claim::{Assumption, Witness};
 use crate::finding::Finding;
 use crate::params::Params;
 use crate::target::TriangleTarget;
+use diagram_kit::parts::label::try_fit;
 use i18n::tr;
+use machine::Time;
 use scene::layout::Span::{Fixed, Share};
+use scene::number::duration;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The greatest distance from which a dragged knob snaps to a position.
@@ -21,6 +24,11 @@ const KNOB_RADIUS: f32 = 10.0;
 const LARGE_HEIGHT: f32 = 400.0;
 /// The height of an assumption's box.
 const ASSUMPTION_HEIGHT: f32 = 21.0;
+/// The size of the bar that divides the run into round trips.
+const BAR_WIDTH: f32 = 160.0;
+const BAR_HEIGHT: f32 = 6.0;
+/// The narrowest round trip that the bar separates from the next one.
+const ROUND_TRIP_WIDTH_MIN: f32 = 2.5;
 
 /// The positions of the knob and of its possible destinations, as last drawn.
 #[derive(Clone, Default)]
@@ -108,6 +116,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLay
     let field = Rect::new(left.x, top, right.x - left.x, (bottom - top).max(0.0));
     processes::draw(picture, field.inset(0.0, field.h * 0.03), scene);
     drawing.draw_run_label(picture, scene);
+    drawing.draw_round_trips(picture.now(), scene);
     let at = picture.dragged_knob.unwrap_or(knob);
     glyph::knob(scene, at, (KNOB_RADIUS, Witness::of(picture.params) == Witness::Impossible));
     let label = tr!("Your choice: drag it to an edge, or back to “All three”");
@@ -237,6 +246,30 @@ impl<'a> Drawing<'a> {
         let label = if witness.is_tied() { &tr!("Round {round}") } else { witness.protocol_name() };
         let style = if self.is_narrow() { self.text } else { self.text.end() };
         scene.fit_text(self.run_label, &[label], style.muted());
+    }
+
+    /// Draws the whole run as a bar of round trips below its label, and marks the current one. A
+    /// higher latency gives fewer and longer parts.
+    fn draw_round_trips(&self, now: Time, scene: &mut Scene) {
+        let (label, trip, length) = (self.run_label, self.params.latency * 2, self.params.length);
+        let width = label.w.min(BAR_WIDTH);
+        let x = if self.is_narrow() { label.x } else { label.right() - width };
+        let bar = Rect::new(x, label.bottom(), width, BAR_HEIGHT);
+        let x_at = |at: Time| x + width * at.min(length).as_us() as f32 / length.as_us() as f32;
+        let last = length.as_us().saturating_sub(1) / trip.as_us();
+        let current = (now.as_us() / trip.as_us()).min(last);
+        let (from, to) = (x_at(trip * current), x_at(trip * (current + 1)));
+        scene.rect(bar, 0.0, Style::fill(Token::Gray).alpha(70));
+        scene.rect(Rect { x: from, w: (to - from).max(0.5), ..bar }, 0.0, Style::fill(Token::Ink));
+        for index in (1..=last).take_while(|_| x_at(trip) - x >= ROUND_TRIP_WIDTH_MIN) {
+            let gap = Rect { x: x_at(trip * index) - 0.5, w: 1.0, ..bar };
+            scene.rect(gap, 0.0, Style::fill(Token::Surface));
+        }
+        let (time, style) = (duration(trip.as_us()), TextStyle::new(13.0).muted());
+        let (x, style) = if self.is_narrow() { (x, style) } else { (bar.right(), style.end()) };
+        let room = Rect { h: 26.0, ..bar }.inset(-1.0, 0.0);
+        let at = Point::new(x, bar.bottom() + 10.0);
+        try_fit(scene, room, at, &[&tr!("Round trip: {time}"), &time], style);
     }
 
     /// Draws the two assumptions that are not corners: in a row above a narrow triangle, and

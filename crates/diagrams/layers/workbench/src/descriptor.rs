@@ -99,6 +99,8 @@ pub struct Descriptor {
     pub decision_term: DecisionTerm,
     /// True if the decided values have a meaning.
     pub shows_values: bool,
+    /// The decided value that means an abort, if the protocol has one.
+    pub abort: Option<Bit>,
     /// Returns the cues of a run.
     pub narrate: fn(Workbench<'_>) -> Vec<Cue>,
     /// Replaces the general finding with one that only this subject has, if that one applies.
@@ -117,6 +119,8 @@ pub struct Descriptor {
     pub violation_headline: fn(Workbench<'_>, &Verdict) -> Headline,
     /// Returns the result of a run that finished at this time, given the mean of the trials.
     pub completion_headline: fn(Workbench<'_>, &Verdict, Time, Option<f64>) -> Headline,
+    /// Formats the time that the processes took to decide, if they had decided by this time.
+    pub decision_time: fn(Workbench<'_>, Time) -> String,
     /// The message key of the title of a finished run.
     pub completion_title: &'static str,
     /// States the time and the messages of a finished run. The flag is true if all processes are honest.
@@ -160,6 +164,7 @@ impl Descriptor {
             round_term: RoundTerm::View,
             decision_term: DecisionTerm::Decides,
             shows_values: true,
+            abort: None,
             narrate: |bench| bench.message_cues(),
             finding: |_, general| general,
             can_stall: false,
@@ -171,6 +176,7 @@ impl Descriptor {
             completion_headline: |bench, verdict, at, _| {
                 Headline::of(verdict, bench.completion_title(), bench.completion(at))
             },
+            decision_time: |_, time| layers_shared::steps(time),
             completion_title: tr!(const "Agreement reached"),
             completion: all_decided,
         }

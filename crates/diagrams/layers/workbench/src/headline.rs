@@ -15,7 +15,7 @@ impl Workbench<'_> {
 
     /// Returns the result for a violation of agreement or validity.
     pub(super) fn violation_headline(self, verdict: &Verdict) -> Headline {
-        let elapsed = steps(self.now);
+        let elapsed = (self.subject().decision_time)(self, self.now);
         let (title, sentence) = match verdict.id {
             "agreement" => (
                 if self.is_decision_undone() {
@@ -69,7 +69,7 @@ impl Workbench<'_> {
 
     /// States the time and the messages that all processes needed to finish.
     pub(super) fn completion(self, end: Time) -> String {
-        let (record, time) = (self.narrator().record(), steps(end));
+        let (record, time) = (self.narrator().record(), (self.subject().decision_time)(self, end));
         let (count, _) = record.cost(end);
         let number = number::integer(count as i64);
         let messages = tr!("{number} message" | "{number} messages" % count);

@@ -171,6 +171,7 @@ impl<'a> Workbench<'a> {
             title: &title,
             message_style: &message_style,
             gst,
+            abort: subject.abort,
             value_caption: &|node| self.lane_caption(node),
         }
         .draw(area, scene, phases, &|msg, arrow| {

@@ -47,6 +47,7 @@ pub static TWO_PHASE_COMMIT: Descriptor = Descriptor {
     verdicts: |bench| bench.commit_verdicts(),
     metrics: |bench, _| bench.commit_metrics(),
     shows_values: false,
+    abort: Some(ABORT),
     narrate: |bench| bench.commit_cues(),
     finding: |bench, general| {
         let blocked = bench.blocked();
@@ -252,7 +253,9 @@ impl Workbench<'_> {
                 names = list(self.voters(NO, end))
             ),
         };
-        Some(Headline::of(agreement, title, sentence))
+        let headline = Headline::of(agreement, title, sentence);
+        // An abort is correct, but it must not look like a commit.
+        Some(if value == COMMIT { headline } else { Headline { tone: Tone::Measured, ..headline } })
     }
 
     /// Returns the result if participants are blocked, given the verdict on termination.

@@ -4,6 +4,7 @@ mod run_chain;
 
 use crate::Workbench;
 use crate::descriptor::Descriptor;
+use crate::narration::unsafe_setting;
 use crate::normalize::clamp_to;
 use crate::protocol::{Msg, Protocol};
 use crate::schedule::{repeated, with_crashes};
@@ -12,7 +13,7 @@ use diagram_kit::agreement::RoundTerm;
 use diagram_kit::agreement::notation::circle;
 use diagram_kit::lanes::MessageStyle;
 use figure::sketch::{Ending, Fill, Sketch};
-use figure::{Metric, Verdict, VerdictStatus};
+use figure::{Cause, Metric, Verdict, VerdictStatus};
 use i18n::tr;
 use layers_shared::STEP;
 use layers_shared::params::Params;
@@ -38,6 +39,12 @@ pub static FLOOD: Descriptor = Descriptor {
     verdicts: |bench| bench.consensus_verdicts(bench.set_agreement()),
     metrics,
     round_term: RoundTerm::Round,
+    unsafe_settings: |bench, _| Vec::from_iter(missing_rounds(bench)),
+    decision_time: |bench, time| {
+        let last = bench.narrator().record().decisions(time).last().map_or(time, |(at, ..)| at);
+        let rounds = last.as_us().div_ceil(ROUND.as_us());
+        tr!("{count} round" | "{count} rounds" % rounds)
+    },
     ..Descriptor::new(tr!(const "FloodMin"), protocol)
 };
 
@@ -126,6 +133,19 @@ fn keep_delivered_zeros(sketch: &mut Sketch) {
         message.contents =
             tr!("0 in round {round}", round = message.sent.as_us() / ROUND.as_us() + 1);
     }
+}
+
+/// Returns a cause if the crashes need more rounds than the run has, and no other fault interferes.
+fn missing_rounds(bench: Workbench<'_>) -> Option<Cause> {
+    let crashes = bench.narrator().record().crashes(bench.now) as u64;
+    let (needed, rounds) = (crashes / bench.params.values + 1, bench.params.rounds);
+    let sentence = tr!(
+        "With {count} crash, the protocol needs {needed} rounds, but it stops after round {rounds}."
+            | "With {count} crashes, the protocol needs {needed} rounds, but it stops after round \
+               {rounds}."
+                % crashes
+    );
+    (rounds < needed && !bench.has_other_faults()).then(|| unsafe_setting("rounds", &sentence))
 }
 
 fn metrics(bench: Workbench<'_>, _: u64) -> Vec<Metric> {

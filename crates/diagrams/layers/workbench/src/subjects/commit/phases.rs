@@ -57,7 +57,7 @@ impl Phase {
             Self::Prepared => Style::stroke(Token::Blue, 1.25),
             Self::Blocked => Style::stroke(Token::Red, 2.5),
             Self::Committed => Style::stroke(Token::Green, 1.25),
-            Self::Aborted => Style::stroke(Token::Orange, 1.25),
+            Self::Aborted => Style::stroke(Token::Gray, 1.25),
         }
     }
 }
