@@ -10,7 +10,7 @@ const SPECS = [
   { id: "seed", kind: "seed" },
   { id: "r", kind: "count", min: 1, max: 9, step: 1, scale: "linear", raw: 2, text: "2" },
   { id: "lat", kind: "duration", min: 1e3, max: 5e5, step: 1e3, scale: "log", raw: 2e4, text: "20ms" },
-  { id: "loss", kind: "share", min: 0, max: 5e5, step: 1e4, scale: "linear", raw: 0, text: "0%" },
+  { id: "loss", kind: "share", min: 0, max: 5e5, range_max: 1e6, step: 1e4, scale: "linear", raw: 0, text: "0%" },
   { id: "rate", kind: "rate", min: 100, max: 1e5, step: 1e3, scale: "log", raw: 1e4, text: "10" },
 ];
 

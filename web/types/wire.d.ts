@@ -171,6 +171,10 @@ factor: boolean,
  */
 default: string, min: number, max: number, step: number, scale: Scale,
 /**
+ * The largest value of an author's range for the slider, if it is above `max`.
+ */
+range_max?: number,
+/**
  * The heading of the parameter's group.
  */
 group: string,

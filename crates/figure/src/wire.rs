@@ -160,6 +160,10 @@ pub struct Parameter {
     max: u64,
     step: u64,
     scale: Scale,
+    /// The largest value of an author's range for the slider, if it is above `max`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    range_max: Option<u64>,
     /// The heading of the parameter's group.
     group: &'static str,
     /// The condition for showing the control: a parameter's id and its value in link syntax.
@@ -202,6 +206,7 @@ impl Parameter {
             max,
             step,
             scale,
+            range_max: Some(spec.range_max()).filter(|limit| *limit > max),
             group,
             when,
             or_when: (!spec.or_when.is_empty()).then(|| spec.or_when.to_vec()),

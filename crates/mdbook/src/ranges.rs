@@ -36,8 +36,8 @@ fn check_range(item: &str, figure: &Figure) -> Result<&'static str, String> {
     if min >= max {
         return Err("the minimum must be below the maximum".to_owned());
     }
-    if min < spec.min || max > spec.max {
-        let (min, max) = (spec.text(spec.min), spec.text(spec.max));
+    if min < spec.min || max > spec.range_max() {
+        let (min, max) = (spec.text(spec.min), spec.text(spec.range_max()));
         return Err(format!("the range must lie within {min}..{max}"));
     }
     if step.is_some_and(|step| !(max - min).is_multiple_of(step)) {

@@ -217,22 +217,25 @@ impl Designs {
     }
 
     /// Returns the designs that can beat others: those whose values on both axes are known. With
-    /// `only_linearizable`, only linearizable designs compete. None do if the results are too
-    /// noisy.
+    /// `only_linearizable`, only linearizable designs compete. If the results are too noisy to rank,
+    /// a lower bound below the timeout counts too, so that no dot lies ahead of the frontier.
     pub fn rivals(
         &self,
         axes: [Axis; 2],
         only_linearizable: bool,
     ) -> impl Iterator<Item = &Measurement> {
-        let is_ranked = self.params.as_ref().is_none_or(|params| !params.values.is_too_noisy());
+        let noisy = self.params.as_ref().filter(|params| params.values.is_too_noisy());
+        let bound_max = noisy.map_or(0.0, |it| 0.999 * it.values.clients.timeout.as_ms_f64());
         let is_user = |design| self.user_design().is_some_and(|user| std::ptr::eq(user, design));
         let rough_model =
             self.products().find(|(it, design)| it.models_only_times && !is_user(*design));
         self.measured().filter(move |design| {
-            is_ranked
-                && rough_model.is_none_or(|(_, model)| !std::ptr::eq(model, *design))
+            rough_model.is_none_or(|(_, model)| !std::ptr::eq(model, *design))
                 && (design.linearizable || !only_linearizable)
-                && axes.iter().all(|axis| design.exact(*axis).is_some())
+                && axes.iter().all(|&axis| {
+                    design.exact(axis).is_some()
+                        || design.value_or_bound(axis).is_some_and(|bound| bound < bound_max)
+                })
         })
     }
 
@@ -269,9 +272,10 @@ impl Designs {
     }
 
     /// Returns a design that beats the user's. It prefers a design on the frontier, then the
-    /// fewest changes, then the largest improvement.
+    /// fewest changes, then the largest improvement. Results that are too noisy have no such design.
     pub fn better(&self, axes: [Axis; 2]) -> Option<&Measurement> {
-        let user_design = self.user_design().filter(|design| design.is_plottable(axes))?;
+        let is_ranked = self.params.as_ref().is_none_or(|params| !params.values.is_too_noisy());
+        let user_design = self.user_design().filter(|it| is_ranked && it.is_plottable(axes))?;
         let better = self
             .rivals(axes, user_design.linearizable)
             .filter(|design| design.beats(user_design, axes));

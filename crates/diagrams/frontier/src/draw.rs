@@ -76,6 +76,8 @@ const FAR_OFFSETS: [(f32, f32); 8] = [
     (25.0, -2.0),
     (-25.0, -2.0),
 ];
+/// The distance that a label's line keeps from the centres of other named marks.
+const MARK_CLEARANCE: f32 = 9.0;
 /// The largest number of tick intervals on an axis.
 const TICK_STEPS_MAX: f64 = 6.0;
 
@@ -105,7 +107,8 @@ impl Chart<'_> {
         let chart_area = area.inset(0.0, 4.0);
         let rank = Finding::of(self.params, designs);
         let plot = Plot::compact(chart_area.split_left(if narrow { 2.0 } else { 8.0 }).1);
-        let mut canvas = Canvas { chart: self, scene, plot, axes, ends, shows_all };
+        let mut canvas =
+            Canvas { chart: self, scene, plot, axes, ends, shows_all, named: Vec::new() };
         canvas.draw_axes(chart_area);
         let label = tr!("Each grey dot is a simulated design that is not on the frontier");
         canvas.add_hit(FrontierTarget::Designs, label, canvas.plot.rect, "design");
@@ -123,12 +126,16 @@ impl Chart<'_> {
             canvas.label(&[tr!("Timeout")], Token::Muted, &timeout, Point::new(-5.0, -5.0));
         }
         let wordings: &[&str] = match shows_all {
+            _ if self.params.values.is_too_noisy() => {
+                &[tr!("Frontier in these runs"), tr!("Frontier")]
+            }
             true => &[tr!("Frontier without stale reads"), tr!("Frontier")],
             false => &[tr!("Frontier")],
         };
         canvas.label_frontier(&line, wordings);
         canvas.label_frontier(&overall_line, &[tr!("Frontier of all designs"), tr!("All designs")]);
-        if matches!(rank, Finding::TooNoisy | Finding::TimedOut(_)) {
+        let is_missing = line.is_empty() && overall_line.is_empty();
+        if is_missing && matches!(rank, Finding::TooNoisy | Finding::TimedOut(_)) {
             let anchors = [0.7, 0.5, 0.9].map(|y| canvas.plot.point(0.25, y));
             canvas.label(&[tr!("No frontier")], Token::Ink, &anchors, Point::new(0.0, 1.0));
         }
@@ -168,6 +175,8 @@ struct Canvas<'a> {
     ends: [f64; 2],
     /// True if the chart includes the designs that are not linearizable.
     shows_all: bool,
+    /// The positions of the marks that have a name.
+    named: Vec<Point>,
 }
 
 impl Canvas<'_> {
@@ -211,18 +220,36 @@ impl Canvas<'_> {
     }
 
     /// Draws the first of `wordings` that has room near one of `anchors`, with a line to that
-    /// anchor.
+    /// anchor. Only a crowded chart gets a label that is nearer to another named mark.
     fn label(&mut self, wordings: &[&str], token: Token, anchors: &[Point], toward: Point) {
         self.plot.has_backdrops = true;
-        let mut fits =
-            |toward| wordings.iter().any(|text| self.try_label((text, token), anchors, toward));
-        if !fits(toward) && !FAR_OFFSETS.iter().any(|&(x, y)| fits(Point::new(x, y))) {
+        let is_own = |mark: &Point| anchors.iter().any(|at| at.distance(*mark) < 1.0);
+        let others: Vec<Point> = self.named.iter().copied().filter(|it| !is_own(it)).collect();
+        let Point { x, y } = toward;
+        let sides = [(x, y), (y, -x), (-y, x), (-x, -y)];
+        let mut fits = |offsets: &[(f32, f32)], others: &[Point]| {
+            wordings.iter().any(|text| {
+                let mut offsets = offsets.iter().map(|&(x, y)| Point::new(x, y));
+                offsets.any(|toward| self.try_label((text, token), anchors, toward, others))
+            })
+        };
+        let is_drawn = fits(&sides, &others)
+            || fits(&sides[..1], &[])
+            || FAR_OFFSETS.chunks(1).any(|offset| fits(offset, &[]));
+        if !is_drawn {
             self.scene.report_dropped(wordings);
         }
         self.plot.has_backdrops = false;
     }
 
-    fn try_label(&mut self, text: (&str, Token), anchors: &[Point], toward: Point) -> bool {
+    /// Draws a label that is nearer to its anchor than to `others`, and whose line misses them.
+    fn try_label(
+        &mut self,
+        text: (&str, Token),
+        anchors: &[Point],
+        toward: Point,
+        others: &[Point],
+    ) -> bool {
         for factor in [1.0, 2.0, 3.5, 5.5, 8.0] {
             let toward = Point::new(toward.x * factor, toward.y * factor);
             for at in anchors {
@@ -235,11 +262,16 @@ impl Canvas<'_> {
                 let steps = (start.distance(end) / POINTER_STEP) as u16;
                 let mut pointer =
                     (0..steps).map(|step| start.toward(end, f32::from(step) * POINTER_STEP));
-                if pointer.all(|at| is_free(self.scene, Rect::around(at, 0.5, 0.5))) {
+                let is_clear = |at: Point| {
+                    is_free(self.scene, Rect::around(at, 0.5, 0.5))
+                        && others.iter().all(|other| other.distance(at) > MARK_CLEARANCE)
+                };
+                let is_nearest = others.iter().all(|it| rect.distance(*it) > rect.distance(*at));
+                if is_nearest && pointer.all(is_clear) {
                     self.plot.draw_line(self.scene, &[start, end], POINTER);
                     return true;
                 }
-                // The label is taken back, because its line would cross another text.
+                // The label is taken back, because it would be misread.
                 self.scene.items.truncate(items);
                 self.plot.occupied.truncate(occupied);
             }
@@ -343,8 +375,12 @@ impl Canvas<'_> {
                 .close()
                 .draw(Style::fill(Token::Gray).alpha(16));
         }
-        let style =
-            if is_linearizable { FRONTIER_LINE } else { Style::stroke(Token::Ink, 1.5).dashed() };
+        // With random faults, other seeds would put other designs on the frontier.
+        let (style, name) = match self.chart.params.values.is_too_noisy() {
+            true => (FRONTIER_LINE.alpha(130), tr!("On the frontier in these runs")),
+            false => (FRONTIER_LINE, tr!("On the frontier")),
+        };
+        let style = if is_linearizable { style } else { Style::stroke(Token::Ink, 1.5).dashed() };
         self.plot.draw_line(self.scene, &line, style);
         let rivals = || designs.rivals(self.chart.params.values.axes(), is_linearizable);
         let mut marks: Vec<Point> = Vec::new();
@@ -360,7 +396,7 @@ impl Canvas<'_> {
             let at = self.position(design);
             let is_apart = marks.iter().all(|mark| mark.distance(at) > MARK_SPACING);
             if is_member || (is_apart && !rivals().any(|it| it.beats(design, self.axes))) {
-                self.add_design(design, tr!("On the frontier"), "unbeaten");
+                self.add_design(design, name, "unbeaten");
                 marks.extend(is_apart.then_some(at));
             }
         }

@@ -413,3 +413,42 @@ fn the_option_opening_does_not_follow_the_start_of_the_page() {
     assert_eq!(lessons::with_opening("frontier").as_deref(), Some("frontier?v=1&t=3"));
     assert_ne!(lessons::page_link("frontier"), lessons::opening_link("frontier"));
 }
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn the_ends_of_the_fault_sliders_keep_a_frontier() {
+    let opening = &lessons::of("frontier").first_example().link;
+    let faults =
+        diagrams::frontier::ENTRY.specs.iter().filter(|it| ["loss", "crash"].contains(&it.id));
+    for spec in faults {
+        let mut figure = opened(&format!("{opening}&{}={}", spec.id, spec.text(spec.max)));
+        assert_eq!(status(&finish(&mut figure), "frontier"), VerdictStatus::Unknown);
+        assert!(region(&main_picture(&mut figure), "unbeaten").is_some(), "{}", spec.id);
+    }
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn a_label_is_nearest_to_its_own_mark() {
+    let mut figure = opened(&lessons::of("frontier").first_example().link);
+    finish(&mut figure);
+    for size in [(640.0, 400.0), (720.0, 400.0), (820.0, 420.0), (902.0, 460.0), (1200.0, 600.0)] {
+        let scene = crate::first_screen::draw(&mut figure, 0, size);
+        let marks =
+            || scene.hits.iter().filter(|it| ["yours", "named", "better"].contains(&it.symbol));
+        for (label, mark) in
+            [("Spanner", "Spanner"), ("Flexible", "Flexible"), ("A better", "Better")]
+        {
+            let index = scene.items.iter().position(
+                |item| matches!(item, scene::Item::Text { text, .. } if text.starts_with(label)),
+            );
+            // A label's backdrop precedes its first line.
+            let scene::Item::Rect { rect, .. } = scene.items[index.expect(label) - 1] else {
+                panic!("{label} has no backdrop");
+            };
+            let distance = |hit: &&scene::Hit| rect.distance(hit.rect.center()).to_bits();
+            let nearest = &marks().min_by_key(distance).expect("a mark").label;
+            assert!(nearest.contains(mark), "{label} at {size:?}: {nearest}");
+        }
+    }
+}

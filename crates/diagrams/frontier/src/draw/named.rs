@@ -39,6 +39,7 @@ impl Canvas<'_> {
             previous.map(|design| self.add_design(design, tr!("Previous design"), "previous"));
         let user = user_values[0].zip(user_values[1]).map(|(x, y)| self.point([x, y]));
         let mut groups = self.groups(user);
+        self.named.extend(groups.iter().map(|group| group.at).chain(previous));
         if is_sparse(self.axes) {
             // The highest mark has the least room, so its label is placed first.
             machine::sort_by_key(&mut groups, |group| group.at.y as u32);
@@ -156,6 +157,7 @@ impl Canvas<'_> {
     /// Draws an arrow from the user's design at `from` to a better design, and explains the change.
     fn draw_better(&mut self, from: Point, better: &Measurement) {
         let to = self.add_design(better, tr!("Better than yours"), "better");
+        self.named.push(to);
         // A neighbour's button would cover this mark, and take its clicks.
         let target: Target = FrontierTarget::Design(self.chart.designs.number(better)).into();
         for hit in self.scene.hits.iter_mut().filter(|hit| hit.symbol == "unbeaten") {
