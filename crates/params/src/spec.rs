@@ -265,6 +265,13 @@ impl Spec {
         Self { label, help, group, ..*self }
     }
 
+    /// Returns the largest value that an author's slider range may have. A fault's own slider may be
+    /// gentle, so its range can be as wide as a link's.
+    #[must_use]
+    pub const fn range_max(&self) -> u64 {
+        if self.fault { self.link_max } else { self.max }
+    }
+
     /// Returns the allowed value nearest to `value`.
     #[must_use]
     pub fn clamp(&self, value: u64) -> u64 {
