@@ -86,7 +86,7 @@ const PROGRAMS: [(&str, &str); 11] = [
         "suite",
         "adversary challenges check diagrams explore figure histories i18n lab languages lessons \
          machine models params protocols reference scenario scene seeds sim site svg translations \
-         xtask databases",
+         xtask databases mdbook-bivalent",
     ),
 ];
 
