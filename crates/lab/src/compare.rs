@@ -174,7 +174,7 @@ impl Comparison {
         let specs = self.runs[0].entry().specs.iter().map(|spec| (spec, ends(spec)));
         let mut differing = specs.filter(|(_, [from, to])| from != to);
         let (spec, ends) = differing.next()?;
-        if differing.next().is_some() {
+        if differing.next().is_some() || ends.iter().any(|end| spec.is_auto(*end)) {
             return None;
         }
         let values = interpolate(spec, ends)

@@ -7,13 +7,18 @@ use params::Link;
 /// The keys that mark a link as a complete run: the format's version, and compressed settings.
 const COMPLETE_RUN_KEYS: [&str; 2] = ["v", "z"];
 
+/// The key of the election timeout. Pages start with its value `auto`, which no opening has.
+const ELECTION_TIMEOUT: &str = "et";
+
 /// Returns the link to the opening of the diagram with this id.
 ///
 /// # Panics
 /// The diagram has no lesson file.
 #[must_use]
 pub fn opening_link(id: &str) -> Link {
-    link_to(crate::of(id).opening_example())
+    let mut link = link_to(crate::of(id).opening_example());
+    link.pairs.retain(|(key, value)| key != ELECTION_TIMEOUT || value != params::AUTO_TEXT);
+    link
 }
 
 /// Returns the link that the diagram's page shows if its address has no query.
@@ -53,6 +58,17 @@ mod tests {
     fn a_bare_id_becomes_the_opening() {
         for id in crate::ids() {
             assert_eq!(with_opening(id), Some(opening_link(id).to_string()));
+        }
+    }
+
+    #[test]
+    fn an_opening_keeps_the_fixed_election_timeout_that_its_page_has_given_up() {
+        for id in ["cap", "guardian"] {
+            assert_eq!(
+                page_link(id).to_string().replace("&et=auto", ""),
+                opening_link(id).to_string()
+            );
+            assert_ne!(page_link(id), opening_link(id));
         }
     }
 

@@ -33,9 +33,9 @@ pub use link::{LENGTH, Link, PAIRS, ScenarioText, ShortHash};
 pub use reference::reference;
 pub use server_list::{ChoiceOrServers, ServerList};
 pub use spec::{
-    Kind, LARGEST, Opt, Scale, Spec, check, check_options, ms, percent, rate, secs, us,
+    AUTO, Kind, LARGEST, Opt, Scale, Spec, check, check_options, ms, percent, rate, secs, us,
 };
-pub use text::{InvalidValue, parse_duration_us};
+pub use text::{AUTO_TEXT, InvalidValue, parse_duration_us};
 pub use text_params::{TextParams, TextSpec, WithTexts};
 pub use values::{find, from_pairs, to_pairs};
 

@@ -33,7 +33,7 @@ fn range(spec: &Spec) -> String {
             if spec.link_max > spec.max {
                 range.push_str(&format!(", by link to {}", spec.text(spec.link_max)));
             }
-            range
+            range + if spec.takes_auto { ", or `auto`" } else { "" }
         }
     }
 }

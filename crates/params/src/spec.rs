@@ -14,6 +14,10 @@ use std::ops::RangeInclusive;
 /// represent every larger integer.
 pub const LARGEST: u64 = (1 << 53) - 1;
 
+/// The value `auto` of a parameter that [allows it](Spec::auto). The diagram then derives the
+/// setting from other settings.
+pub const AUTO: u64 = 0;
+
 /// The description of one parameter.
 ///
 /// Values are `u64` in the unit of the [`Kind`]. [`crate::params!`] generates specs. The methods
@@ -59,6 +63,8 @@ pub struct Spec {
     pub factor: bool,
     /// True if a link may give a [`ServerList`] in place of an option of this choice.
     pub takes_servers: bool,
+    /// True if the parameter also takes the value [`AUTO`], which lies below its range.
+    pub takes_auto: bool,
 }
 
 /// The type and unit of a parameter's values.
@@ -155,6 +161,7 @@ impl Spec {
             fault: false,
             factor: false,
             takes_servers: false,
+            takes_auto: false,
         }
     }
 
@@ -251,6 +258,13 @@ impl Spec {
         self
     }
 
+    /// Also allows the value `auto`, which is stored as [`AUTO`] (`auto`).
+    #[must_use]
+    pub const fn auto(mut self) -> Self {
+        self.takes_auto = true;
+        self
+    }
+
     /// Overrides the default of a parameter in an embedded group (`= VALUE`).
     #[must_use]
     pub const fn preset(mut self, default: u64) -> Self {
@@ -275,7 +289,14 @@ impl Spec {
     /// Returns the allowed value nearest to `value`.
     #[must_use]
     pub fn clamp(&self, value: u64) -> u64 {
-        if self.servers(value).is_some() { value } else { value.max(self.min).min(self.link_max) }
+        let is_named = self.servers(value).is_some() || self.is_auto(value);
+        if is_named { value } else { value.max(self.min).min(self.link_max) }
+    }
+
+    /// Returns true if `value` stands for `auto`.
+    #[must_use]
+    pub fn is_auto(&self, value: u64) -> bool {
+        self.takes_auto && value == AUTO
     }
 
     /// Returns the list of servers that `value` stands for, if any.
@@ -340,6 +361,7 @@ pub const fn check(specs: &[Spec]) {
             "the default is out of range"
         );
         assert!(spec.max <= spec.link_max, "a link may ask for at least what the control offers");
+        assert!(spec.min > AUTO || !spec.takes_auto, "auto needs a range that starts above 0");
         assert!(spec.step > 0, "a step is above 0");
         assert!(spec.min > 0 || matches!(spec.scale, Scale::Linear), "a log scale starts above 0");
         if let Some((id, value)) = spec.when {

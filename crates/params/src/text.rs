@@ -3,7 +3,7 @@
 //! Values are fixed-point numbers: 1.5 with three *decimals* is stored as 1500. *Normalized* text
 //! is the output of [`normalize`].
 
-use crate::{Kind, LARGEST, Opt, Spec, Warning};
+use crate::{AUTO, Kind, LARGEST, Opt, Spec, Warning};
 use i18n::{english, tr, translate};
 
 /// The decimals of a duration, which is stored in microseconds, when it is written in each unit.
@@ -15,6 +15,9 @@ const PERCENT_DECIMALS: u32 = 4;
 const RATE_DECIMALS: u32 = 3;
 /// A factor is a rate in percent, divided by 100.
 const FACTOR_DECIMALS: u32 = RATE_DECIMALS + 2;
+
+/// The text of the value [`AUTO`]. Readers type it, so it is the same in every language.
+pub const AUTO_TEXT: &str = "auto";
 
 /// The reason why a text is not an allowed value of a parameter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,8 +64,12 @@ impl Spec {
         {
             return Ok(list.value());
         }
-        let number = self.parse_unclamped(&normalize(text)).ok_or(InvalidValue::Malformed)?;
-        let value = self.clamp(number.value);
+        let text = normalize(text);
+        if self.takes_auto && text == AUTO_TEXT {
+            return Ok(AUTO);
+        }
+        let number = self.parse_unclamped(&text).ok_or(InvalidValue::Malformed)?;
+        let value = self.clamp(number.value.max(self.min));
         if number.negative || number.value < self.min {
             Err(InvalidValue::TooSmall(value))
         } else if number.value > self.link_max {
@@ -81,6 +88,7 @@ impl Spec {
             return list.to_string();
         }
         match self.kind {
+            _ if self.is_auto(value) => AUTO_TEXT.to_owned(),
             Kind::Count { .. } | Kind::Seed => value.to_string(),
             Kind::Duration => {
                 let (decimals, unit) = duration_unit(value);
@@ -103,6 +111,7 @@ impl Spec {
             return list.to_string();
         }
         match self.kind {
+            _ if self.is_auto(value) => AUTO_TEXT.to_owned(),
             Kind::Count { .. } => with_unit(value.to_string(), &self.unit_for(value)),
             Kind::Duration => {
                 let (decimals, unit) = duration_unit(value);

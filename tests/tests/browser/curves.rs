@@ -91,7 +91,9 @@ fn a_curve_looks_out_of_date_until_its_runs_arrive() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_slider_that_breaks_the_example_names_the_cause_and_offers_a_fix() {
-    let reader = open_with_early_script("", "cap/");
+    // Unlike the page's own start, the opening has a fixed election timeout.
+    let page = format!("cap/?{}", lessons::opening_link("cap").query());
+    let reader = open_with_early_script("", &page);
     reader.press_named("consistent (CP)");
     reader.type_param("latency", "200ms");
     reader.wait_for_text(".caption", "A vote takes 400 ms to come back");

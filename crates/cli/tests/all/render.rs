@@ -67,15 +67,15 @@ fn a_picture_contains_the_link_that_replays_it() {
 
 #[test]
 fn the_opening_is_the_first_example_with_the_settings_of_the_link() {
-    let example = lessons::of("cap").first_example();
+    let link = lessons::of("cap").first_example().link.replace("&et=auto", "");
     let draw = |args: &str| {
         let output = bivalent(&format!("render {args}"));
         assert_eq!(output.status, 0, "{args}: {}", output.err);
         output.out
     };
-    assert_eq!(draw("cap --opening"), draw(&example.link));
-    assert_eq!(draw("cap --opening --at 1s"), draw(&format!("{}&t=1", example.link)));
-    let changed = example.link.replace("mode=ap", "mode=cp");
+    assert_eq!(draw("cap --opening"), draw(&link));
+    assert_eq!(draw("cap --opening --at 1s"), draw(&format!("{link}&t=1")));
+    let changed = link.replace("mode=ap", "mode=cp");
     assert_eq!(draw("cap?mode=cp&t=1 --opening"), draw(&format!("{changed}&t=1")));
     let complete = bivalent("render cap?v=1&mode=cp --opening");
     assert!(

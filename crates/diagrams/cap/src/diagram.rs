@@ -200,7 +200,7 @@ fn clamp_params(params: &mut Params) -> Vec<Warning> {
     });
     warnings.extend(homes::normalize(&mut params.homes, &mut params.clients, servers));
     // Slower heartbeats would let followers start elections against a working leader.
-    let heartbeat_max = params.election / 2;
+    let heartbeat_max = params.election_timeout() / 2;
     if params.mode == Mode::Cp && params.heartbeat > heartbeat_max {
         let message = tr!(
             "The heartbeat is at most half the election timeout: {max} is shown.",
@@ -216,7 +216,7 @@ fn clamp_params(params: &mut Params) -> Vec<Warning> {
 pub fn config_for(params: &Params, mode: Mode) -> ClusterConfig<'_, Store> {
     let (server, begin) = match mode {
         // Clients wait for three election timeouts, which is usually enough to elect a leader.
-        Mode::Cp => (Either::Left(raft(params)), params.election * 3),
+        Mode::Cp => (Either::Left(raft(params)), params.election_timeout() * 3),
         Mode::Ap => (Either::Right(dynamo(params)), Time::ZERO),
     };
     ClusterConfig {
@@ -258,8 +258,8 @@ impl NetworkModel for Params {
 
 fn raft(params: &Params) -> Raft {
     let mut raft = Raft::new(params.servers() as u8);
-    raft.election = params.election..=params.election * 2;
-    raft.heartbeat = params.heartbeat.min(params.election / 2);
+    raft.election = params.election_timeout()..=params.election_timeout() * 2;
+    raft.heartbeat = params.heartbeat.min(params.election_timeout() / 2);
     raft.pre_vote = params.pre_vote;
     raft.check_quorum = params.check_quorum;
     raft.flush = (params.flush > Time::ZERO).then_some(params.flush);

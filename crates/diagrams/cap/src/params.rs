@@ -53,8 +53,8 @@ params! {
         "r" read_quorum: Count("copies") = 2, in 1..=9, link 101, label "read quorum R", when ("mode", "ap");
         /// Number of replicas that must acknowledge a write.
         "w" write_quorum: Count("copies") = 2, in 1..=9, link 101, label "write quorum W", when ("mode", "ap");
-        /// A follower starts an election if it hears from no leader for a random time between this timeout and twice this timeout. [Ongaro 2014, sec. 3.4]
-        "et" election: Duration = ms(150), in ms(20)..=secs(2), link secs(60), log, label "election timeout", when ("mode", "cp");
+        /// A follower starts an election if it hears from no leader for a random time between this timeout and twice this timeout. With `auto`, it is 150 ms up to a latency of 40 ms, and five latencies on a slower network. [Ongaro 2014, sec. 3.4]
+        "et" election: Duration = ms(150), in ms(20)..=secs(2), link secs(60), log, auto, label "election timeout", when ("mode", "cp");
         /// The network.
         network: Group(Network);
         /// The faults.
@@ -99,6 +99,11 @@ params! {
 }
 
 impl Params {
+    /// Returns the shortest election timeout of the run.
+    pub fn election_timeout(&self) -> Time {
+        self.network.election_timeout(self.election)
+    }
+
     /// Returns the number of replicas in the run.
     pub fn servers(&self) -> u64 {
         match self.size {

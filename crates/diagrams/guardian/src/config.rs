@@ -83,7 +83,7 @@ impl NetworkModel for Params {
 fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
     let (n, on) = (params.replicas as u8, params.on);
     let raft = |mechanism| {
-        let election = params.election;
+        let election = params.network.election_timeout(params.election);
         let mut raft = Raft {
             election: election..=election * 2,
             heartbeat: election / 3,
@@ -160,7 +160,8 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
 
 /// Builds PBFT with its Byzantine replicas.
 fn pbft(params: &Params) -> ByzantineSystem<Pbft> {
-    let mut machine = Pbft::new(vec![1; params.replicas as usize], params.election);
+    let timeout = params.network.election_timeout(params.election);
+    let mut machine = Pbft::new(vec![1; params.replicas as usize], timeout);
     if !params.on {
         machine.quorum = params.quorum as usize;
     }

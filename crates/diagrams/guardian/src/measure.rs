@@ -72,6 +72,11 @@ pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
     (stress.election, stress.clients.timeout) =
         (stress.election * slowdown, stress.clients.timeout * slowdown);
     stress.clients.rate /= slowdown;
+    // The search's own short timeout provokes elections, so it stays while the network is fast.
+    let is_raised = params.network.election_timeout(params.election) > Params::default().election;
+    if params.election.as_us() == params::AUTO && is_raised {
+        stress.election = params.election;
+    }
     (stress.network.latency, stress.network.loss) = (params.network.latency, params.network.loss);
     (stress.faults.crashes, stress.faults.down) = (params.faults.crashes, params.faults.down);
     if params.guard == Guard::Pbft {

@@ -77,8 +77,9 @@ params! {
         /// of 4, 4 of 5, or 5 of 7.
         "q" quorum: Count("votes") = 3, in 2..=7, link 12, label "quorum size without the mechanism", when ("guard", "pbft");
         /// In protocols with a leader, a server starts an election after hearing from no leader for
-        /// between one and two times this duration. [Ongaro 2014, sec. 3.4]
-        "et" election: Duration = ms(150), in ms(20)..=secs(2), link secs(60), log, label "election timeout";
+        /// between one and two times this duration. With `auto`, it is 150 ms up to a latency
+        /// of 40 ms, and five latencies on a slower network. [Ongaro 2014, sec. 3.4]
+        "et" election: Duration = ms(150), in ms(20)..=secs(2), link secs(60), log, auto, label "election timeout";
         /// The network.
         network: Group(Network);
         /// The faults.

@@ -88,7 +88,7 @@ fn plan_curve(
     let (spec, present) = (&entry.specs[index], params.get(index));
     let mut values = grid::values(spec);
     // The present value gets a point too, unless a link has set it beyond the slider's end.
-    if present <= spec.max
+    if (spec.min..=spec.max).contains(&present)
         && let Err(position) = values.binary_search(&present)
     {
         values.insert(position, present);

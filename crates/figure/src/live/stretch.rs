@@ -9,7 +9,7 @@ use super::any_params::Params;
 use super::instance::Instance;
 use crate::InterventionRecord;
 use crate::curves::sampling::EVENTS_MAX;
-use crate::milestone::{Milestone, find};
+use crate::milestone::{Milestone, MilestoneId, find};
 use machine::Time;
 use params::Spec;
 
@@ -21,6 +21,10 @@ const TRIAL_SLICE: u32 = 256;
 
 /// The multiple to which a delayed step's time is rounded up, in microseconds.
 const ROUNDING_US: u64 = 1_000;
+
+/// The longest wait for an election whose timeout follows the latency. Such an election succeeds
+/// on a slow network too, but later.
+const AUTO_ELECTION_WAIT: Time = Time::s(20);
 
 /// A factor for the distances between steps, as a numerator and a denominator.
 pub type Factor = (u64, u64);
@@ -121,7 +125,11 @@ fn trial_run(
     awaited: &[&Milestone],
     due: Time,
 ) -> Vec<Milestone> {
-    let deadline = |milestone: &Milestone| due + milestone.id.wait_max();
+    let has_auto = specs.iter().enumerate().any(|(index, spec)| spec.is_auto(params.get(index)));
+    let deadline = |milestone: &Milestone| match milestone.id {
+        MilestoneId::Election(_) if has_auto => due + AUTO_ELECTION_WAIT,
+        id => due + id.wait_max(),
+    };
     let Some(length) = awaited.iter().map(|it| deadline(it)).max() else { return Vec::new() };
     let mut run = with_length(params, specs, length).start(ev, EVENTS_MAX, &mut Vec::new());
     loop {

@@ -175,6 +175,15 @@ fn the_election_timeout_follows_the_latency_until_the_reader_sets_it() {
 }
 
 #[test]
+fn a_first_line_keeps_its_automatic_election_timeout() {
+    let mut figure = opened(
+        "cap?mode=cp&n=3&et=auto; A times out; Alice writes 1 at A; Bob reads at B; expect Bob reads 1",
+    );
+    assert_eq!(moved(&mut figure, "lat", "300ms"), None);
+    assert_eq!(figure.param_value("et").as_deref(), Some("auto"));
+}
+
+#[test]
 fn the_playhead_follows_show() {
     let text = STALE.replace("release", "show; release");
     let mut figure = opened(&text);

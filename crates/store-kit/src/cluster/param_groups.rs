@@ -6,6 +6,26 @@
 use machine::{Ratio, Time};
 use params::{choice, ms, params, percent, rate, secs};
 
+/// The election timeout `auto` up to the latency [`FAST_LATENCY_MAX`]. The Raft paper uses it.
+const FAST_ELECTION_TIMEOUT: Time = Time::ms(150);
+const FAST_LATENCY_MAX: Time = Time::ms(40);
+/// The election timeout `auto` on a slower network, in latencies.
+const ELECTION_LATENCIES: u64 = 5;
+
+impl Network {
+    /// Returns the election timeout that a `setting` of the key `et` means on this network.
+    #[must_use]
+    pub fn election_timeout(&self, setting: Time) -> Time {
+        if setting.as_us() != params::AUTO {
+            setting
+        } else if self.latency <= FAST_LATENCY_MAX {
+            FAST_ELECTION_TIMEOUT
+        } else {
+            self.latency * ELECTION_LATENCIES
+        }
+    }
+}
+
 choice! {
     /// The distribution of message delays.
     pub enum Shape {
