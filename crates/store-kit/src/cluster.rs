@@ -27,7 +27,7 @@ mod trial;
 mod analysis;
 mod colored_values;
 mod detection;
-mod elections;
+pub mod elections;
 pub mod explanation;
 mod finding;
 mod forgery;

@@ -10,6 +10,7 @@
 
 pub mod client_median;
 pub mod cluster;
+pub mod crash_lane;
 pub mod crash_remarks;
 pub mod geography;
 pub mod history;

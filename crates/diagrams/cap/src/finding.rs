@@ -20,10 +20,15 @@ impl<'a> CapOutcome<'a> {
         Self { finding: StoreFinding::of(&at.report), at }
     }
 
+    /// Returns the finding that the caption and "Why?" explain.
+    fn explained(&self) -> StoreFinding {
+        self.finding.most_surprising(self.at.params, self.at.run, &self.at.report)
+    }
+
     /// Returns the rule by which the store has made its choice.
-    fn rule(&self, reason: &Reason) -> Option<String> {
+    fn rule(&self, finding: StoreFinding, reason: &Reason) -> Option<String> {
         let report = &self.at.report;
-        let StoreFinding::NotAvailable(index) = self.finding else {
+        let StoreFinding::NotAvailable(index) = finding else {
             let is_forced = reason.basis.causes.iter().any(|it| it.kind == FactKind::Partitioned);
             return is_forced.then(|| tr!("The only alternative was not to answer.").to_owned());
         };
@@ -75,13 +80,14 @@ impl Outcome for CapOutcome<'_> {
     }
 
     fn reason(&self) -> Option<Reason> {
-        let mut reason = self.finding.reason(&self.at.report)?;
-        reason.text = sentences(&reason.text, &self.rule(&reason).unwrap_or_default());
+        let finding = self.explained();
+        let mut reason = finding.reason(&self.at.report)?;
+        reason.text = sentences(&reason.text, &self.rule(finding, &reason).unwrap_or_default());
         Some(reason)
     }
 
     fn explanation(&self) -> Option<Explanation> {
-        self.finding.explanation(self.at.params, self.at.run, &self.at.report)
+        self.explained().explanation(self.at.params, self.at.run, &self.at.report)
     }
 
     fn caption(&self) -> String {

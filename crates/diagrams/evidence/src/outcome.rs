@@ -4,7 +4,7 @@ use super::delay::{Delay, Stage};
 use super::diagram::{Evidence, IN_TIME};
 use super::finding::{Finding, Safeguard};
 use super::hindrance::Hindrance;
-use super::params::Validator;
+use super::params::{Params, Validator};
 use super::target::EvidenceTarget;
 use super::{cause, narration, pause};
 use check::analysis::evidence::{ActionKind, EvidenceKind, Ledger};
@@ -13,8 +13,9 @@ use figure::{Cause, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone};
 use i18n::tr;
 use machine::Time;
 use scene::number::duration;
-use store_kit::cluster::ClusterAt;
-use store_kit::cluster::explanation::{cure, raise_duration};
+use store_kit::cluster::elections::Elections;
+use store_kit::cluster::explanation::{cure, do_elections_fail, explain_failure, raise_duration};
+use store_kit::cluster::{ClusterAt, ClusterReport};
 
 /// The number of round trips for which a lease must last to be useful: one to obtain it, one to
 /// load the data, and two for requests and a renewal.
@@ -313,11 +314,16 @@ impl Outcome for LeaseOutcome<'_> {
         let settings = [("lease", lease), ("len", lease * 3)]
             .map(|(key, minimum)| raise_duration(params, key, minimum));
         let cure = cure(tr!("Lengthen the lease"), settings.into_iter().flatten());
+        if let Some(cause) = describe_slow_votes(params, &self.at.report) {
+            return Some(Explanation { cause, cure });
+        }
+        let is_short = matches!(hindrance, Hindrance::ShortLease(_));
+        let failure = hindrance.request().filter(|_| params.is_raft()).and_then(|index| {
+            let ClusterAt { run, report, .. } = &self.at;
+            explain_failure(params, run, report, &report.operations()[index])
+        });
         let (_, cause) = self.describe(hindrance);
-        Some(Explanation {
-            cause,
-            cure: cure.filter(|_| matches!(hindrance, Hindrance::ShortLease(_))),
-        })
+        failure.or(Some(Explanation { cause, cure: cure.filter(|_| is_short) }))
     }
 
     fn caption(&self) -> String {
@@ -328,7 +334,24 @@ impl Outcome for LeaseOutcome<'_> {
                      rejects token {token}, because it has seen a higher token.")
             }
             Finding::InTime(safeguard) => self.describe_safeguard(safeguard),
-            _ => self.headline().sentence,
+            _ => self.explanation().map_or_else(|| self.headline().sentence, |it| it.cause),
         }
     }
+}
+
+/// Describes elections that fail because the lease, which sets their timeout, is too short.
+fn describe_slow_votes(params: &Params, report: &ClusterReport<'_>) -> Option<String> {
+    let round_trip = params.network.latency * 2;
+    let is_slow =
+        params.is_raft() && params.detector == Time::ZERO && round_trip * 2 >= params.lease;
+    let has_no_leader =
+        || round_trip >= params.lease && Elections::of(report.record, report.now).won == 0;
+    (is_slow && (has_no_leader() || do_elections_fail(report))).then(|| {
+        tr!(
+            "A vote takes {trip} to come back, but the election timeout follows the lease of \
+             {lease}. Candidates can give up before their votes arrive.",
+            trip = duration(round_trip.as_us()),
+            lease = duration(params.lease.as_us()),
+        )
+    })
 }

@@ -132,7 +132,8 @@ impl Timeline<'_> {
         line(scene, self.clients_y());
     }
 
-    /// Draws a value up to the playhead. A cache's bar states the age that its copy has reached.
+    /// Draws a value up to the playhead. A cache's bar states how long the copy stayed, once it
+    /// is gone. Until then, its age would look like a second lifetime.
     fn draw_bar(&self, service: u8, holding: &Holding, is_last: bool, scene: &mut Scene) {
         let is_cache = matches!(self.canvas.graph.service(service).role, Role::Cache(_));
         let until = holding.until.min(self.now);
@@ -144,7 +145,12 @@ impl Timeline<'_> {
         scene.rect(bar, 0.0, body);
         let value = text::assignment(self.canvas.key(service), holding.value);
         let age = duration((until - holding.from).as_us());
-        let wordings: [&str; 3] = [&tr!("{value} for {age}"), &value, &text::value(holding.value)];
+        let full = if holding.until <= self.now {
+            tr!("{value} for {age}")
+        } else {
+            tr!("{value}, still cached")
+        };
+        let wordings: [&str; 3] = [&full, &value, &text::value(holding.value)];
         label(scene, bar.inset(2.0, 0.0), bar.center(), &wordings[usize::from(!is_cache)..], ink);
     }
 

@@ -14,7 +14,7 @@ use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, sentence
 use i18n::tr;
 use machine::Time;
 use scene::number;
-use store_kit::cluster::explanation::explain_failure;
+use store_kit::cluster::explanation::{explain_failure, explain_short_timeout};
 use store_kit::cluster::param_groups::Pace;
 use store_kit::cluster::{ClusterAt, ClusterReport, PropertyViolation};
 
@@ -343,7 +343,8 @@ impl Outcome for ChainOutcome<'_> {
     fn explanation(&self) -> Option<Explanation> {
         let ClusterAt { params, run, report } = &self.at;
         let request = &report.operations()[self.finding.failed_request()?];
-        let mut explanation = explain_failure(*params, run, report, request)?;
+        let mut explanation = explain_failure(*params, run, report, request)
+            .or_else(|| explain_short_timeout(*params, run, report, request))?;
         // The picture shows services, and not their replicas.
         let mut settings = explanation.cure.iter().flat_map(|cure| &cure.settings);
         if settings.any(|(key, _)| matches!(*key, "crash" | "down")) {

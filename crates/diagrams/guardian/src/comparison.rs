@@ -20,18 +20,22 @@ use figure::run::Run as _;
 use figure::{Verdict, VerdictStatus};
 use i18n::tr;
 use protocols::store::client::{Op, Outcome, Value};
+use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 use store_kit::cluster::param_groups::Pace;
 use store_kit::cluster::{
     ClusterMonitor, ClusterReport, DrawContext, Run, SHOWN_KEY, newest_value,
 };
+use store_kit::crash_lane;
 use store_kit::replica_row::ReplicaRow;
 
 /// The picture height from which the panels have larger text and margins.
 const ROOMY_HEIGHT: f32 = 400.0;
 /// The room for a radio button, a check or a cross before a text.
 const MARK_WIDTH: f32 = 18.0;
+/// The room for the name of the crashes' lane.
+const CRASH_HEAD_WIDTH: f32 = 64.0;
 
 /// Draws the picture into the whole scene. Returns the layout of the main run's replicas.
 pub fn draw(
@@ -40,7 +44,8 @@ pub fn draw(
     scene: &mut Scene,
 ) -> Option<ReplicaRow> {
     let (params, now) = (context.params, context.monitor.snapshot().at);
-    let [top, upper, lower] = layout(scene, params.on);
+    let area = draw_crashes(context, scene);
+    let [top, upper, lower] = layout(scene, area, params.on);
     let main = Some((&*context.monitor, context.run));
     let is_still =
         scene.print || now == moment(params, context.monitor.report(context.run, now), pair);
@@ -95,17 +100,31 @@ pub fn draw(
     row
 }
 
+/// Draws the random crashes of the whole run in a lane at the bottom, because the panels show only
+/// the playhead's moment. Returns the remaining area.
+fn draw_crashes(context: &DrawContext<'_, Guardian>, scene: &mut Scene) -> Rect {
+    if context.params.faults.crashes == 0 {
+        return scene.bounds();
+    }
+    let [area, row] = scene.bounds().rows([Share(1.0), Fixed(crash_lane::HEIGHT)], 0.0);
+    let (head, rect) = row.inset(10.0, 0.0).split_left(CRASH_HEAD_WIDTH);
+    let lane = Lanes { rect, count: 1, from_us: 0, to_us: context.params.length.as_us() };
+    let report = context.monitor.report(context.run, context.monitor.snapshot().at);
+    crash_lane::draw(&report, &lane, head, scene);
+    area
+}
+
 /// Returns the areas of the cards and the two panels.
-fn layout(scene: &Scene, is_main_run_lower: bool) -> [Rect; 3] {
+fn layout(scene: &Scene, area: Rect, is_main_run_lower: bool) -> [Rect; 3] {
     let is_roomy = scene.height >= ROOMY_HEIGHT;
     let cards = Fixed(cards::height(scene.bounds()));
     if !scene.is_narrow() {
         let spans = [cards, Share(1.0), Share(1.0)];
-        return scene.bounds().inset(8.0, 5.0).rows(spans, if is_roomy { 9.0 } else { 5.0 });
+        return area.inset(8.0, 5.0).rows(spans, if is_roomy { 9.0 } else { 5.0 });
     }
     let (main, other) = (Share(1.0), Fixed(if is_roomy { 120.0 } else { 96.0 }));
     let [upper, lower] = if is_main_run_lower { [other, main] } else { [main, other] };
-    let area = scene.bounds().inset(3.0, 2.0);
+    let area = area.inset(3.0, 2.0);
     area.rows([cards, upper, lower], if is_roomy { 7.0 } else { 4.0 })
 }
 

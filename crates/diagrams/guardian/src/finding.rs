@@ -12,7 +12,7 @@ use figure::{
     sentences,
 };
 use i18n::{tr, translate};
-use machine::Time;
+use machine::{Ratio, Time};
 use protocols::store::client::Op;
 use protocols::store::raft::invariants::{ELECTION_SAFETY, LEADER_COMPLETENESS};
 use scene::number;
@@ -195,8 +195,13 @@ impl Outcome for MainFinding<'_> {
         let (params, report, verdict) = (self.at.params, &self.at.report, &self.verdict);
         let (mechanism, on) = (params.guard.label(), params.on);
         let at = number::seconds(verdict.since.unwrap_or(report.now).as_us(), 2);
+        let has_random_faults = params.network.loss != Ratio::ZERO || params.faults.crashes > 0;
         let (tone, title) = match self.finding {
             Finding::Violated(_) => (Tone::Violated, tr!("Invariant violated")),
+            // Random faults may have removed the threat, so this run gets no tick.
+            Finding::Holds(_) if !on && has_random_faults => {
+                (Tone::Measured, tr!("Invariant holds so far"))
+            }
             Finding::Holds(_) => (Tone::Holds, tr!("Invariant holds so far")),
             Finding::Unanswered(_) => (Tone::Measured, tr!("No read succeeded")),
             Finding::Untested => (Tone::Waiting, tr!("Not tested yet")),

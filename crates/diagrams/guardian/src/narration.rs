@@ -15,7 +15,7 @@ use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome};
 use protocols::store::reason::Reason::NeedsVotes;
-use store_kit::cluster::text::assignment;
+use store_kit::cluster::text::stale_read;
 use store_kit::cluster::{ClientOperation, ClusterReport, EventKind, Narrator, Run};
 use store_kit::request_cues;
 
@@ -133,11 +133,7 @@ impl<'a> NarratedRun<'a> {
         else {
             return Some(cue);
         };
-        let text = tr!(
-            "{client} gets the old value {value}.",
-            client = self.report.name(operation.id.client),
-            value = assignment(operation.op.key(), value),
-        );
+        let text = stale_read(&self.report.name(operation.id.client), operation.op.key(), value);
         Some(
             Cue::new(cue.kind, cue.at, text).because(Some(cause.clone())).named(cue.name).outcome(),
         )

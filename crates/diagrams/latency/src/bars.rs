@@ -64,7 +64,7 @@ pub enum Source {
     Auxiliary,
     /// The run on screen.
     Shown,
-    /// A control run, which has the faults of the run on screen.
+    /// A control run, which has the requests and the faults of the run on screen.
     Control,
     /// Most reads failed, so the level has no latency.
     Failed,
@@ -115,7 +115,7 @@ impl Bar {
             Source::Formula => ("predicted", tr!("predicted from the round-trip times")),
             Source::Auxiliary => ("measured", tr!("measured in a run without faults")),
             Source::Shown => ("measured", tr!("measured in this run")),
-            Source::Control => ("measured", tr!("measured under the same faults")),
+            Source::Control => ("measured", tr!("measured with the same requests and faults")),
             Source::Pending => {
                 return Hit::new(
                     target,

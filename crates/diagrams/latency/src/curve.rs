@@ -58,6 +58,8 @@ pub struct Curve<'a> {
     pub now: Time,
     /// The control run of each other row, if the main run has faults.
     pub rows: &'a [(ConsistencyLevel, Trace)],
+    /// True if the run has faults.
+    pub has_faults: bool,
 }
 
 impl Curve<'_> {
@@ -138,7 +140,7 @@ impl Curve<'_> {
         scene.line(left, right, Style::stroke(Token::Line, 1.0));
         let heading = if bars.iter().any(|bar| bar.source == Source::Formula) {
             tr!("~ marks a prediction")
-        } else if self.rows.is_empty() {
+        } else if !self.has_faults {
             tr!("Median wait")
         } else if self.params.values.network.loss > Ratio::ZERO {
             tr!("Each row has its own losses")
@@ -164,7 +166,7 @@ impl Curve<'_> {
             Some(Median::Answered(median)) => measured(median, source),
             Some(Median::Failed) => measured(Time::ZERO, Source::Failed),
             // Auxiliary runs and predictions have no faults.
-            None if !self.rows.is_empty() => measured(Time::ZERO, Source::Pending),
+            None if self.has_faults => measured(Time::ZERO, Source::Pending),
             None => Bar::of(strategy, self.params, self.costs),
         };
         let mut racers = self.race.into_iter().flat_map(|race| &race.reads);

@@ -252,7 +252,15 @@ impl ClusterDiagram for Latency {
                 let race = traced.races.iter().rfind(|race| race.start() <= now);
                 let (map_area, chart) = area.split_top((area.h - Curve::height(area)).max(0.0));
                 let median = Median::of(params.texts.sites(), &report);
-                let curve = Curve { params, costs, median, race, now, rows: &traced.rows };
+                let curve = Curve {
+                    params,
+                    costs,
+                    median,
+                    race,
+                    now,
+                    rows: &traced.rows,
+                    has_faults: traced.has_faults,
+                };
                 self.scale = Some(curve.draw(chart, scene));
                 let newest = newest_value(report.operations(), now);
                 Track { params, run, monitor, map: &self.map, race, newest }.draw(map_area, scene);

@@ -99,8 +99,11 @@ pub struct Traced {
     pub reads: Vec<Journey>,
     /// The races, in time order.
     pub races: Vec<Race>,
-    /// The control run of each other row of the picture, if the run has faults.
+    /// The control run of each other row of the picture, if the run has faults or a script. A row
+    /// then measures the same reads whether or not its level is selected.
     pub rows: Vec<(ConsistencyLevel, Trace)>,
+    /// True if the run has faults.
+    pub has_faults: bool,
 }
 
 impl Races {
@@ -118,13 +121,14 @@ impl Races {
             let rival = rival(settings.level);
             let mut rows = vec![(rival, control(params, run, rival))];
             let races = races(params, run, &main, &rows[0].1);
-            rows.truncate(has_faults.into());
+            let has_rows = has_faults || settings.clients.pace == Pace::Manual;
+            rows.truncate(has_rows.into());
             for row in ROWS {
-                if has_faults && !row.contains(&settings.level) && row[0] != rival {
+                if has_rows && !row.contains(&settings.level) && row[0] != rival {
                     rows.push((row[0], control(params, run, row[0])));
                 }
             }
-            Rc::new(Traced { inputs, reads: main.reads, races, rows })
+            Rc::new(Traced { inputs, reads: main.reads, races, rows, has_faults })
         }))
     }
 }

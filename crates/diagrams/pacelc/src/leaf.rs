@@ -137,12 +137,13 @@ impl Card {
         let [name, short] = self.names();
         let titles =
             [name, short].map(|name| tr!("{name} ({class})", class = class::name(self.class)));
-        scene.fit_text(title, &[&titles[0], &titles[1], class::name(self.class)], text.bold());
+        let wordings = [&titles[0], &titles[1], short, class::name(self.class)];
+        scene.fit_text(title, &wordings, text.bold());
         // The consistent leaf of a partition can have stale reads only with low latency.
         let allows_stale = leaf.partitioned && self.class == PC_EL;
         let quantities = [
             if leaf.partitioned { Quantity::Failed } else { Quantity::Latency(slowest) },
-            if allows_stale && tally.stale > 0 { Quantity::StaleDueToEl } else { Quantity::Stale },
+            Quantity::Stale,
         ];
         let label = sentences(&self.describe(&titles[0], quantities), origin);
         let label = sentences(&label, if allows_stale { translate(PC_EL_CAVEAT) } else { "" });
@@ -183,7 +184,7 @@ impl Card {
     fn names(&self) -> [&'static str; 2] {
         let Tally { requests, failed, stale, .. } = self.tally;
         match (self.leaf.consistent, self.leaf.partitioned) {
-            (true, _) if self.class == PC_EL => [tr!("No write conflicts"), tr!("No conflicts")],
+            (true, _) if self.class == PC_EL => [tr!("Consistent writes"); 2],
             (true, _) if stale > 0 => [tr!("Not consistent"), tr!("Inconsistent")],
             (true, _) => [tr!("Consistent"); 2],
             (false, true) if failed == 0 => [tr!("Available"); 2],

@@ -29,8 +29,6 @@ pub enum Quantity {
     Latency(Time),
     /// The share of reads that were stale.
     Stale,
-    /// The same share, where low latency (EL) allows stale reads on a consistent leaf.
-    StaleDueToEl,
 }
 
 impl Quantity {
@@ -65,10 +63,6 @@ impl Quantity {
                 tr!("after a duration" => "per read"),
             ),
             (Self::Stale, ..) => (stale.to_owned(), stale),
-            (Self::StaleDueToEl, ..) => (
-                tr!("after a share of reads" => "stale local reads").to_owned(),
-                tr!("after a share of reads" => "stale (EL)"),
-            ),
         };
         [long, short.to_owned()]
     }
@@ -78,7 +72,7 @@ impl Quantity {
         let text = match self {
             Self::Failed => tally.failed_share().text(),
             Self::Latency(_) => tally.median_text(),
-            Self::Stale | Self::StaleDueToEl => tally.stale_share().text(),
+            Self::Stale => tally.stale_share().text(),
         };
         text.unwrap_or_else(|| "\u{2013}".to_owned())
     }
@@ -90,7 +84,7 @@ impl Quantity {
             Self::Latency(full) => {
                 tally.median_read.unwrap_or_default().as_s_f64() / full.max(Time::us(1)).as_s_f64()
             }
-            Self::Stale | Self::StaleDueToEl => tally.stale_rate,
+            Self::Stale => tally.stale_rate,
         } as f32;
         let is_empty = if self == Self::Failed { tally.requests == 0 } else { tally.reads == 0 };
         let token = match self {

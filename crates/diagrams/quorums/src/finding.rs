@@ -199,7 +199,7 @@ impl Outcome for QuorumOutcome<'_> {
 
     fn explanation(&self) -> Option<Explanation> {
         let ClusterAt { params, run, report } = self.at;
-        let Finding::Missed(read) = self.finding else {
+        let (Finding::Missed(read) | Finding::Fresh(read, 0)) = self.finding else {
             let failures = self.store.explanation(params, run, &report);
             return failures.or_else(|| report.explain_outranked_forgery());
         };

@@ -33,6 +33,7 @@ mod staleness;
 mod staleness_chart;
 mod system;
 mod target;
+mod timing;
 
 pub use system::{REPLICAS_MAX, TypedQuorums};
 

@@ -9,8 +9,8 @@ use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Outcome};
 use protocols::store::register::Abd;
-use store_kit::cluster::text::{self, assignment, list};
-use store_kit::cluster::{ClientOperation, ClusterReport, Narrator, Run, ids};
+use store_kit::cluster::text::{self, assignment, list, no_value};
+use store_kit::cluster::{ClientOperation, ClusterReport, NEVER_WRITTEN, Narrator, Run, ids};
 use store_kit::{crash_remarks, request_cues};
 
 /// Returns the sentences that narrate a run.
@@ -127,12 +127,17 @@ pub fn read_result(
     read: &ClientOperation,
 ) -> Option<Cue> {
     let Outcome::Read(value, _) = read.outcome? else { return None };
+    let (is_empty, nothing) = (value == NEVER_WRITTEN, no_value());
     let (client, value) = (report.name(read.id.client), assignment(read.op.key(), value));
     if let Some((earlier, newer)) = report.newer_value(read)
         && let ClientOperation { id, op: Op::Read(key), .. } = report.operations()[earlier]
     {
         let (reader, newer) = (report.name(id.client), assignment(key, newer));
-        let text = tr!("{client} gets the old value {value} after {reader} has read {newer}.");
+        let text = if is_empty {
+            tr!("{client} finds {nothing} after {reader} has read {newer}.")
+        } else {
+            tr!("{client} gets the old value {value} after {reader} has read {newer}.")
+        };
         let cue = Cue::new(CueKind::StaleRead, read.ended?, text).because(report.cause(read));
         return Some(cue.named(tr!("stale read")).outcome());
     }
@@ -144,13 +149,19 @@ pub fn read_result(
         if count > 0 || causes.iter().all(|cause| cause.kind != FactKind::MissedWrite) {
             return None;
         }
-        let text = tr!(
-            "{client} gets the old value {value}, because it read from {read}, but {newer} was \
-             written to {write}.",
-            read = report.group(used.read),
-            newer = assignment(read.op.key(), newer),
-            write = report.group(used.write),
-        );
+        let newer = assignment(read.op.key(), newer);
+        let (read, write) = (report.group(used.read), report.group(used.write));
+        let text = if is_empty {
+            tr!(
+                "{client} finds {nothing}, because it read from {read}, but {newer} was written to \
+                 {write}."
+            )
+        } else {
+            tr!(
+                "{client} gets the old value {value}, because it read from {read}, but {newer} was \
+                 written to {write}."
+            )
+        };
         (CueKind::StaleRead, text, tr!("stale read"))
     } else if count == 0 {
         let text = tr!(

@@ -8,14 +8,15 @@ use super::params::{Params, QuorumKind};
 use super::region::{READ_MARGIN, Region, neighbours, widest_between};
 use super::selection::{self, ShownQuorum};
 use super::target::QuorumTarget;
+use super::timing;
 use diagram_kit::parts::label::{extent, is_free, try_fit};
 use diagram_kit::parts::replica;
 use figure::run::Run as _;
 use i18n::tr;
-use machine::{NodeId, NodeSet};
+use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Outcome, Pace};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, TextStyle, Token};
+use scene::{Hit, Point, Rect, Scene, TextStyle, Token, number};
 use sim::Intervention;
 use std::cmp::Ordering;
 use store_kit::cluster::client_box::latest_operation;
@@ -53,6 +54,7 @@ struct Overlap<'a> {
 pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) -> ReplicaRow {
     let count = context.params.values.replicas as usize;
     let content = scene.bounds().inset(if scene.is_narrow() { 6.0 } else { 20.0 }, 6.0);
+    let content = timing::draw_crashes(context, content, scene);
     let width = content.w.min(COLUMN_WIDTH_MAX * count as f32);
     let pitch = width / count as f32;
     // A replica keeps its distance from the outlines, unless its value needs the room, as a long
@@ -131,9 +133,11 @@ impl Overlap<'_> {
         scene.hits.extend(cuts);
         for it in arrows.iter().flatten() {
             it.draw(scene);
+            let operation = [read, write][usize::from(it.is_write)].and_then(|it| it.operation);
             self.explain_request(
                 scene,
                 it,
+                operation.map(|it| timing::duration(it, report.now)),
                 arrows.iter().all(|it| it.as_ref().is_some_and(|it| it.client.1)),
             );
         }
@@ -154,6 +158,7 @@ impl Overlap<'_> {
         RowTraffic { clients: &linked.concat(), ..traffic }.draw_client_links(scene);
         for &client in &clients {
             draw_client(context.monitor, context.run, client, scene);
+            timing::draw_duration(&report, client, scene);
         }
         traffic.draw_labels(context.run, &flights, scene);
     }
@@ -264,9 +269,15 @@ impl Overlap<'_> {
         }
     }
 
-    /// Writes beside a client how its request used its quorum, if there is room. The notes of a
-    /// write and the read after it are numbered.
-    fn explain_request(&self, scene: &mut Scene, arrows: &Arrows, is_numbered: bool) {
+    /// Writes beside a client how its request used its quorum and how long it `took`, if there is
+    /// room. The notes of a write and the read after it are numbered.
+    fn explain_request(
+        &self,
+        scene: &mut Scene,
+        arrows: &Arrows,
+        took: Option<Time>,
+        is_numbered: bool,
+    ) {
         let (count, half) = (arrows.members.len(), usize::from(arrows.is_write));
         let text = match arrows.is_write {
             _ if count < 2 => return,
@@ -291,11 +302,14 @@ impl Overlap<'_> {
             14.0
         });
         let (room, style) = if before.w > after.w { (before, style.end()) } else { (after, style) };
+        let unbroken = |time: Time| number::duration(time.as_us()).replace(' ', "\u{a0}");
+        let timed = took.map(|it| tr!("{name} ({time})", name = text, time = unbroken(it)));
+        let mut wordings = timed.iter().chain([&text]);
         if room.w >= NOTE_WIDTH_MIN
-            && style.font.wrapped_height(&text, room.w) <= room.h
+            && let Some(text) = wordings.find(|it| style.font.wrapped_height(it, room.w) <= room.h)
             && is_free(scene, room)
         {
-            scene.fit_text(room, &[&text], style);
+            scene.fit_text(room, &[text], style);
         }
     }
 

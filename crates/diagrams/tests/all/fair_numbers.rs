@@ -47,7 +47,7 @@ fn crashes_that_hold_up_distant_clients_do_not_lower_the_median() {
 fn a_card_names_both_choices_and_claims_no_more_than_its_numbers() {
     for (query, labels) in [
         ("store=log", ["Consistent (PC/EC)", "Available (PA/EC)"]),
-        ("store=follower", ["No conflicts (PC/EL)", "Low latency (PC/EL)"]),
+        ("store=follower", ["Consistent writes", "Low latency (PC/EL)"]),
         ("store=leader&lead=iad", ["Partly available (PA/EC)", "Consistent (PA/EC)"]),
         ("loss=30%&jitter=0%&rate=8&reads=85%&keys=1&pace=rate", ["stale answers", "answered"]),
     ] {

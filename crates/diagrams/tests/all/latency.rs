@@ -329,7 +329,10 @@ fn the_labels_of_a_race_agree_with_each_other() {
     };
     assert_eq!(count("level=index", "had x = 1 when read"), 1, "Singapore has caught up");
     assert_eq!(count("level=index", "= 1 + 225 + 69"), 1, "the read takes 295 ms");
-    assert_eq!(count("level=index", "~ marks a prediction"), 1);
+    assert_eq!(count("level=index", "~"), 0, "every row has measured the script's read");
+    let mut unread = crate::helpers::run("latency?level=index&pace=manual&len=3s&ev=ic1-1@0.6");
+    let texts = crate::first_screen::main_texts(&mut unread);
+    assert_eq!(texts.iter().filter(|text| text.contains("~ marks a prediction")).count(), 1);
     assert_eq!(count("level=epaxos", "2 round trips of 166"), 1, "the read takes 332 ms");
     assert_eq!(count("level=bounded&refuse=on", "refused"), 1);
 }

@@ -110,6 +110,7 @@ mod slider_helpers;
 mod store_reasons;
 mod store_sequences;
 mod store_sketches;
+mod store_sliders;
 mod storm_recovery;
 mod targets;
 mod tasks;

@@ -99,7 +99,9 @@ fn every_level_faces_the_partition() {
     for level in ["way:bounded", "way:lease", "way:index"] {
         assert!(label(&hits, level).contains("failed"), "{}", label(&hits, level));
     }
-    assert!(label(&hits, "way:causal").contains("1 ms, measured under the same faults"));
+    assert!(
+        label(&hits, "way:causal").contains("1 ms, measured with the same requests and faults")
+    );
 }
 
 #[test]

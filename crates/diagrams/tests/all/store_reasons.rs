@@ -11,7 +11,7 @@ fn why(figure: &Figure) -> String {
 #[test]
 fn why_ends_with_the_recorded_mechanism() {
     for (link, mechanism) in [
-        ("pacelc?scale=390&loss=43%", "knew no leader, and no election had succeeded."),
+        ("pacelc?scale=390&loss=43%", "s: no election had succeeded yet."),
         (
             "cap?copies=5&r=5&w=5&sloppy=off&pace=manual&part=none&ev=ic1-1@0.1,pE@0.5,ic1-0@1",
             "R = 5 needs E.",
@@ -49,11 +49,11 @@ fn the_fault_of_a_cure_is_among_those_of_why() {
     let mut problems = Vec::new();
     for (id, settings, latency) in [
         ("cap", "r=2&w=2", ("lat", "300ms")),
-        ("cap", "mode=cp", ("lat", "300ms")),
+        ("cap", "mode=cp&et=150ms", ("lat", "300ms")),
         ("quorums", "tries=1&timeout=400ms", ("lat", "300ms")),
         ("pacelc", "p=consistent", ("scale", "400%")),
         ("latency", "tries=1", ("scale", "400%")),
-        ("guardian", "tries=1", ("lat", "300ms")),
+        ("guardian", "tries=1&et=150ms", ("lat", "300ms")),
         ("modes", "mode=ap", ("lat", "300ms")),
     ] {
         let mut compared = 0;
@@ -102,7 +102,10 @@ fn a_heal_ends_the_unavailability_that_its_partition_caused() {
 
 #[test]
 fn the_run_without_majorities_is_not_blocked_for_lacking_one() {
-    let texts = picture(&mut after_change("guardian", "lat", "200ms"), "comparison");
+    let mut figure = after_change("guardian", "et", "150ms");
+    figure.adjust("lat", "200ms");
+    while figure.work(10_000) {}
+    let texts = picture(&mut figure, "comparison");
     let (without, _) = texts.split_once("With majority").expect("two panels");
     assert!(without.contains("Blocked") && without.contains("1 of 2 required"), "{without}");
 }
@@ -112,7 +115,7 @@ fn elections_that_cannot_succeed_are_explained_by_the_round_trip() {
     let slow = "A round trip of 620 ms exceeds the election timeout of at most 300 ms.";
     for (latency, loss, is_slow) in [("310ms", "9%", true), ("20ms", "50%", false)] {
         let mut figure = opening("guardian");
-        for (key, value) in [("lat", latency), ("loss", loss)] {
+        for (key, value) in [("et", "150ms"), ("lat", latency), ("loss", loss)] {
             figure.set_param(key, value).expect(key);
         }
         let text = why(&run(&figure.link(false).to_string()));

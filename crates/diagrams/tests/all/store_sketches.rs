@@ -116,7 +116,7 @@ fn faults_decide_which_clients_get_answers() {
         ("n=3&ev=pC@0.9,ic1-1@1", "[2]|[2]|1|wrote 2|still waiting…"),
         (
             "copies=5&r=3&w=3&ev=pAB.C@0.9,ic1-1@1",
-            "(2) not confirmed|[2]|1|1|1|still waiting…|still waiting…",
+            "(2) not confirmed|(2)|1|1|1|still waiting…|still waiting…",
         ),
     ] {
         let figure = scene(&format!("homes=ends&sloppy=off&timeout=9s&{keys},ic2-0@1.2"));

@@ -13,6 +13,7 @@ use figure::{Cure, Explanation, FactKind};
 use i18n::tr;
 use machine::Time;
 use params::{Kind, Parameters, Spec};
+use protocols::store::client::Outcome;
 use protocols::store::reason::Obstacle;
 use scene::number::duration;
 
@@ -63,12 +64,20 @@ pub fn explain_failure<S: ObservableStore>(
         |key, kinds: &[FactKind]| setting(params, key).filter(|(_, it)| *it > 0 && states(kinds));
     let crashes =
         active("crash", &[F::PeersDown, F::ReceiverDown, F::ServerCrashed, F::NoMajority]);
-    let loss = active("loss", &[F::MessagesLost, F::RequestLost]);
-    let slowness = || match failure.circumstance {
+    let is_leaderless = matches!(
+        failure.circumstance,
         Circumstance::Obstacle(
             Obstacle::NoLeader(_) | Obstacle::NotLeader | Obstacle::SteppedDown,
-            _,
-        ) => explain_slow_votes(params, round_trip, report),
+            _
+        )
+    );
+    // The messages that keep a leader in office belong to no request.
+    let loss = active("loss", &[F::MessagesLost, F::RequestLost]).or_else(|| {
+        let loss = setting(params, "loss").filter(|(_, share)| *share > 0 && is_leaderless);
+        loss.filter(|_| has_lost_leader_unprovoked(report, failure.at))
+    });
+    let slowness = || match failure.circumstance {
+        _ if is_leaderless => explain_slow_votes(params, round_trip, report),
         _ if states(&[F::PeersSlow, F::InFlight]) => {
             let cause = describe_slowness(failure, round_trip, report.timeout)?;
             let settings = longer_timeout_settings(params, round_trip, Time::ZERO);
@@ -81,6 +90,15 @@ pub fn explain_failure<S: ObservableStore>(
         .or_else(|| Some(explain_loss(params, loss?, failure)))
 }
 
+/// Returns true if a cluster that lacks a leader at a time has had one before, although there has
+/// been no partition and no outage.
+fn has_lost_leader_unprovoked(report: &ClusterReport<'_>, at: Time) -> bool {
+    use EventKind::{BecameLeader, ConnectivityChanged, Crashed, Held, Paused};
+    let mut events = report.record.events.iter().take_while(|event| event.at <= at);
+    events.clone().any(|it| matches!(it.kind, BecameLeader(_)))
+        && !events.any(|it| matches!(it.kind, ConnectivityChanged | Crashed | Held(_) | Paused))
+}
+
 /// Explains a request that fails because the network loses messages.
 fn explain_loss(
     params: &impl Parameters,
@@ -88,7 +106,7 @@ fn explain_loss(
     failure: Failure,
 ) -> Explanation {
     let cause = tr!(
-        "The network loses {share} of all messages, so some requests time out or are refused.",
+        "The network loses {share} of all messages, so requests time out or are refused.",
         share = spec.display(loss),
     );
     // A retry repeats a lost request or answer, but not always the messages of a quorum.
@@ -108,10 +126,7 @@ fn explain_loss(
 fn describe_slowness(failure: Failure, round_trip: Time, timeout: Time) -> Option<String> {
     let (trip, wait) = (duration(round_trip.as_us()), duration(timeout.as_us()));
     if round_trip >= timeout {
-        Some(tr!(
-            "A round trip now takes {trip}, but a client waits only {wait} for each attempt. \
-             A slow network looks like a partition."
-        ))
+        Some(describe_short_timeout(round_trip, timeout))
     } else if round_trip * ROUND_TRIPS_MAX < timeout {
         None
     } else if matches!(failure.circumstance, Circumstance::Obstacle(Obstacle::Suspects(_), _)) {
@@ -125,6 +140,29 @@ fn describe_slowness(failure: Failure, round_trip: Time, timeout: Time) -> Optio
                  {wait} for each attempt."
         ))
     }
+}
+
+fn describe_short_timeout(round_trip: Time, timeout: Time) -> String {
+    let (trip, wait) = (duration(round_trip.as_us()), duration(timeout.as_us()));
+    tr!("A round trip now takes {trip}, but a client waits only {wait} for each attempt. \
+         A slow network looks like a partition.")
+}
+
+/// Explains a timeout for which a store has recorded no cause, if no round trip fits into the time
+/// that a client waits.
+pub fn explain_short_timeout<S: ObservableStore>(
+    params: &impl Parameters,
+    run: &Run<S>,
+    report: &ClusterReport<'_>,
+    request: &ClientOperation,
+) -> Option<Explanation> {
+    let round_trip = latency(run) * 2;
+    let is_too_slow = request.outcome == Some(Outcome::Unknown) && round_trip >= report.timeout;
+    (is_too_slow && report.cause(request).is_none() && !report.was_partitioned()).then(|| {
+        let settings = longer_timeout_settings(params, round_trip, Time::ZERO);
+        let cause = describe_short_timeout(round_trip, report.timeout);
+        Explanation { cause, cure: cure(tr!("Raise the request timeout"), settings) }
+    })
 }
 
 /// Returns a cure, unless it would change no setting.
@@ -148,19 +186,10 @@ fn longer_timeout_settings(
     [longer].into_iter().chain(raise_duration(params, "len", start + timeout * 3)).collect()
 }
 
-/// Explains elections that fail because a vote takes longer than the election timeout.
-fn explain_slow_votes(
-    params: &impl Parameters,
-    round_trip: Time,
-    report: &ClusterReport<'_>,
-) -> Option<Explanation> {
-    let (_, election_timeout_us) = setting(params, "et")?;
-    let election_timeout = Time::us(election_timeout_us);
+/// Returns true if most elections have failed, although no partition or outage has hindered them.
+#[must_use]
+pub fn do_elections_fail(report: &ClusterReport<'_>) -> bool {
     let elections = Elections::of(report.record, report.now);
-    if round_trip < election_timeout || elections.failed_terms <= elections.won {
-        return None;
-    }
-    // An election that fails during a partition or an outage may have failed for that reason.
     let outages = report.record.outages(report.now);
     let is_calm = |at| {
         !connectivity_at(report.record, at).is_partitioned
@@ -169,7 +198,18 @@ fn explain_slow_votes(
     let events = report.record.events.iter().take_while(|event| event.at <= report.now);
     let calm =
         events.filter(|it| matches!(it.kind, EventKind::StartedElection(_)) && is_calm(it.at));
-    if calm.count() as u64 <= 2 * elections.won {
+    elections.failed_terms > elections.won && calm.count() as u64 > 2 * elections.won
+}
+
+/// Explains elections that fail because a vote takes longer than a fixed election timeout.
+fn explain_slow_votes(
+    params: &impl Parameters,
+    round_trip: Time,
+    report: &ClusterReport<'_>,
+) -> Option<Explanation> {
+    let (_, election_timeout_us) = setting(params, "et").filter(|(spec, it)| !spec.is_auto(*it))?;
+    let election_timeout = Time::us(election_timeout_us);
+    if round_trip < election_timeout || !do_elections_fail(report) {
         return None;
     }
     let cause = tr!(

@@ -19,6 +19,9 @@ const CAPTION_MAX: usize = 145;
 /// The number of one-way delays after which the messages of a finished request have arrived.
 const SETTLING_DELAYS: u64 = 3;
 
+/// The largest number of failed requests whose causes are examined.
+const CANDIDATES_MAX: usize = 8;
+
 /// The main result of a store's run up to some time. Each `usize` is an index into
 /// [`ClusterReport::operations`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -187,6 +190,28 @@ impl StoreFinding {
             }
             (_, response) => response.unwrap_or_else(|| self.headline(report).sentence),
         }
+    }
+
+    /// Returns the finding to explain. If the partition has stopped this finding's request, but a
+    /// setting has made another request fail, the reader must learn about that setting.
+    #[must_use]
+    pub fn most_surprising<S: ObservableStore>(
+        self,
+        params: &impl Parameters,
+        run: &Run<S>,
+        report: &ClusterReport<'_>,
+    ) -> Self {
+        let operations = report.operations();
+        if !matches!(self, Self::NotAvailable(it) if report.is_stopped_by_partition(&operations[it]))
+        {
+            return self;
+        }
+        let mut failures = report.failures_at_live_replicas();
+        failures.retain(|it| !report.is_stopped_by_partition(it));
+        let mut latest = failures.iter().rev().take(CANDIDATES_MAX);
+        let other = latest.find(|it| explain_failure(params, run, report, it).is_some());
+        let index = other.and_then(|other| operations.iter().rposition(|it| it.id == other.id));
+        index.map_or(self, Self::NotAvailable)
     }
 
     /// Returns the setting that made the finding's request fail.

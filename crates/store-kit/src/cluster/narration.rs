@@ -238,12 +238,12 @@ impl ClusterReport<'_> {
                     (CueKind::ReadResult, text, "")
                 }
             }
-            (Op::Read(_), Outcome::Read(..)) => {
+            (Op::Read(key), Outcome::Read(returned, _)) => {
                 let value = text::read_result(operation);
                 if self.newer_value(operation).is_some() {
                     (
                         CueKind::StaleRead,
-                        tr!("{client} gets the old value {value}."),
+                        text::stale_read(&client, key, returned),
                         tr!("stale read"),
                     )
                 } else if self.is_forged(operation) {

@@ -57,11 +57,13 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
     fn labels(&self) -> StoreLabels<'a, C::Store> {
         let (report, initial) = (self.report, self.initial_write());
         let operations = report.analysis.operations();
-        let values = Values::new(operations, initial.is_some());
+        let mut values = Values::new(operations, initial.is_some());
         let mut detail = Detail::of(C::product_sketch(self.params));
         let mut survey = Survey::of(&self.replay(), operations, &values, detail);
-        if survey.has_withheld_value && !detail.shows_commits {
-            detail.shows_commits = true;
+        let needs_commits = survey.has_withheld_value && !detail.shows_commits;
+        values.stranded = survey.stranded_values(report.servers());
+        if needs_commits || !values.stranded.is_empty() {
+            detail.shows_commits |= needs_commits;
             survey = Survey::of(&self.replay(), operations, &values, detail);
         }
         // Durations teach nothing if every server answers at once.

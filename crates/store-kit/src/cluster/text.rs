@@ -53,6 +53,24 @@ pub fn read_result(read: &ClientOperation) -> String {
     format!("{} = {}", key(read.op.key()), values_read(read, tr!("value" => "empty")))
 }
 
+/// Describes a stale read that has returned `value`. An empty register has no old value.
+pub fn stale_read(client: &str, name: Key, value: Value) -> String {
+    if value == NEVER_WRITTEN {
+        tr!(
+            "{client} finds {nothing} in {key}, so its read is stale.",
+            nothing = no_value(),
+            key = key(name)
+        )
+    } else {
+        tr!("{client} gets the old value {value}.", value = assignment(name, value))
+    }
+}
+
+/// Returns the words for the content of an empty register, which an author can rename.
+pub fn no_value() -> String {
+    value_or(NEVER_WRITTEN, tr!("value" => "no value"))
+}
+
 /// Formats an operation as text: `read x` or `write x=7`.
 pub fn request(op: Op) -> String {
     match op {

@@ -28,6 +28,7 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
 use sim::{Input, Intervention};
 use store_kit::cluster::Outage;
 use store_kit::cluster::param_groups::Pace;
+use store_kit::crash_lane;
 
 /// The largest number of replicas that have a lane.
 const REPLICAS_MAX: usize = 3;
@@ -66,9 +67,13 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     let (margin, heads) = if area.is_narrow() { (4.0, 58.0) } else { (12.0, 4.9 * text.font.size) };
     let [_, plot, _] =
         area.inset(margin, margin * 0.75).columns([Fixed(heads), Share(1.0), Fixed(10.0)], 0.0);
-    let [rect, _] = plot.rows([Share(1.0), Fixed(AXIS_HEIGHT)], 0.0);
-    let (bar_height, outer_height) = ((area.h * 0.125).min(50.0), (area.h * 0.085).min(34.0));
     let (replicas, growth) = holders(picture, from);
+    let report = picture.context.monitor.report(picture.context.run, now);
+    // Random crashes also hit the servers that have no lane.
+    let crash_height = if params.faults.crashes > 0 { crash_lane::HEIGHT } else { 0.0 };
+    let [rect, crash_row, _] =
+        plot.rows([Share(1.0), Fixed(crash_height), Fixed(AXIS_HEIGHT)], 0.0);
+    let (bar_height, outer_height) = ((area.h * 0.125).min(50.0), (area.h * 0.085).min(34.0));
     let gaps = replicas.len().max(2) as f32 + growth;
     let mut timeline = Timeline {
         picture,
@@ -82,7 +87,12 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
         notes: Vec::new(),
         taken: Vec::new(),
     };
-    bars::draw_axis(scene, &timeline.lanes);
+    bars::draw_axis(scene, &Lanes { rect: rect.union(crash_row), ..timeline.lanes });
+    if crash_height > 0.0 {
+        let head = Rect { x: rect.x - heads, w: heads, ..crash_row };
+        crash_lane::draw(&report, &Lanes { rect: crash_row, ..timeline.lanes }, head, scene);
+        timeline.taken.push(head.union(crash_row));
+    }
     for replica in timeline.replicas.clone() {
         timeline.draw_replica(scene, replica, heads);
     }

@@ -1,5 +1,6 @@
 //! The clients in the picture of a cluster. In a script, the link to a client's replica also shows
-//! the result of its latest request: an arrow in the direction of the value, or a cross.
+//! the result of its latest request: an arrow in the direction of the value, or a bar at the replica
+//! if the request has failed. A cross would mean a lost message.
 
 use super::large_cluster::LargeCluster;
 use super::{ViewInput, target};
@@ -14,11 +15,11 @@ use diagram_kit::target::ClusterTarget;
 use i18n::tr;
 use machine::NodeId;
 use protocols::store::client::{Op, Outcome};
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
 impl LargeCluster<'_> {
     /// Draws a client with its latest operation, and its link to the server asked. Returns the
-    /// area of the cross on that link, if the operation has failed.
+    /// area of the bar on that link, if the operation has failed.
     pub fn draw_client(&self, scene: &mut Scene, id: NodeId) -> Option<Rect> {
         let ViewInput { snapshot, analysis, names, record, .. } = self.input;
         let rect = self.layout.clients[id.index() - snapshot.servers];
@@ -30,17 +31,17 @@ impl LargeCluster<'_> {
         let at_client = rect.nearest(self.position(server));
         let at_replica = self.position(server).toward(at_client, self.layout.radius);
         let line = Style::stroke(client.token, if client.token == Token::Red { 2.5 } else { 1.5 });
-        let (middle, mut failure) = (at_client.lerp(at_replica, 0.5), None);
+        let mut failure = None;
         match outcome {
             Some(Outcome::Written) => arrow(scene, at_client, at_replica, line),
             Some(Outcome::Read(..)) => arrow(scene, at_replica, at_client, line),
             Some(Outcome::Refused | Outcome::Unknown) => {
                 let size = (at_client.distance(at_replica) / 4.0).min(7.0);
-                failure = Some(Rect::around(middle, size, size));
-                for end in [at_client, at_replica] {
-                    scene.line(end, middle.toward(end, 1.5 * size), HAIRLINE);
-                }
-                scene.mark(middle, Shape::Cross, size, Style::stroke(Token::Red, 3.0));
+                let stop = at_replica.toward(at_client, size);
+                let (dx, dy) = (at_replica.x - stop.x, at_replica.y - stop.y);
+                failure = Some(Rect::around(stop, size, size));
+                scene.line(at_client, stop, line);
+                scene.line(stop.offset(-dy, dx), stop.offset(dy, -dx), line);
             }
             None if client.token == Token::Red => scene.line(at_client, at_replica, line),
             None => scene.line(at_client, at_replica, HAIRLINE),
@@ -51,9 +52,9 @@ impl LargeCluster<'_> {
         let label =
             attributes(&[&client.label(&name, server), &situation(snapshot, analysis, record, id)]);
         scene.add_hit(Hit::new(target(*names, id), label, rect).symbol("client"));
-        if let Some(cross) = failure {
+        if let Some(bar) = failure {
             let symbol = if outcome == Some(Outcome::Refused) { "refused" } else { "unknown" };
-            scene.add_hit(Hit::pointer_only(target(*names, id), activity, cross).symbol(symbol));
+            scene.add_hit(Hit::pointer_only(target(*names, id), activity, bar).symbol(symbol));
         }
         failure
     }

@@ -86,7 +86,11 @@ impl ClusterReport<'_> {
                 state((FactKind::NoLease, sentence), nobody)
             }
             Circumstance::Obstacle(Obstacle::NoLeader(_), _) if self.has_never_elected(at) => {
-                let sentence = tr!("{name} knew no leader, and no election had succeeded.");
+                // The picture may already show a leader that was elected later.
+                let sentence = tr!(
+                    "{name} knew no leader at {time} s: no election had succeeded yet.",
+                    time = scene::number::seconds(at.as_us(), 2)
+                );
                 state((FactKind::NoLeader, sentence), nobody)
             }
             Circumstance::Obstacle(obstacle, _) => {

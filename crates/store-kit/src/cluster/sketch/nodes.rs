@@ -146,6 +146,11 @@ impl Node {
         self.state.uncommitted().is_some_and(|value| value != returned)
     }
 
+    /// Returns true if the server stores a value outside a log, which would record its commit.
+    pub fn stores_without_log(&self, value: Value) -> bool {
+        self.state.log.is_none() && self.state.values.contains(&value)
+    }
+
     fn awaits_confirmation(&self) -> bool {
         self.state.log.is_none() && self.state.values.iter().any(|it| self.unconfirmed.contains(it))
     }
@@ -162,9 +167,10 @@ impl Node {
             circle.text = values.siblings(&self.state.values);
         }
         let is_given = detail.is_concise() && shown.is_some_and(|value| values.is_initial(value));
+        let is_stranded = shown.is_some_and(|value| values.stranded.contains(&value));
         if detail.shows_commits
             && !is_given
-            && (uncommitted.is_some() || self.awaits_confirmation())
+            && (uncommitted.is_some() || is_stranded || self.awaits_confirmation())
         {
             circle.fill = Fill::Pale;
         }

@@ -15,7 +15,7 @@ use figure::sketch::Look;
 use i18n::tr;
 use machine::{ClockReading, Event, NodeId, Time};
 use protocols::store::client::{
-    ClientNote, Note, Op, OpId, Outcome, Process, ProcessDisk, WireMessage,
+    ClientNote, Note, Op, OpId, Outcome, Process, ProcessDisk, Value, WireMessage,
 };
 use sim::{InFlightMessage, Observer, ProcessState, Setup, SimEvent};
 use std::collections::VecDeque;
@@ -79,6 +79,14 @@ impl<'a> Survey<'a> {
         let mut world = World::new(setup, &mut surveyor);
         while world.events() < EVENTS_MAX && world.next(setup, replay.until, &mut surveyor) {}
         surveyor.survey
+    }
+
+    /// Returns the unconfirmed values that have been copied, but only to a minority of `servers`.
+    pub fn stranded_values(&self, servers: usize) -> Vec<Value> {
+        let nodes = || self.processes.iter().map(|it| &it.node);
+        let copies = |value| nodes().filter(|it| it.stores_without_log(value)).count();
+        let unconfirmed = nodes().flat_map(|it| it.unconfirmed.iter().copied());
+        unconfirmed.filter(|value| (2..=servers / 2).contains(&copies(*value))).collect()
     }
 
     /// Returns a request, unless its client has begun a later one.

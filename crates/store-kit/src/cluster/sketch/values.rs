@@ -29,6 +29,9 @@ pub struct Values {
     /// The number of writes to each register.
     counts: Vec<usize>,
     has_initial_write: bool,
+    /// The values that a minority stores at the end, and that no server has confirmed. Each copy of
+    /// such a value is pale throughout the run.
+    pub stranded: Vec<Value>,
 }
 
 impl Values {
@@ -39,7 +42,7 @@ impl Values {
             positions.insert(value, Position { key, rank: counts[usize::from(key)] });
             counts[usize::from(key)] += 1;
         }
-        Self { positions, counts, has_initial_write }
+        Self { positions, counts, has_initial_write, stranded: Vec::new() }
     }
 
     /// Returns true if no client has written the value.

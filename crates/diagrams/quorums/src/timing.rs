@@ -1,0 +1,55 @@
+//! Draws what takes time in the main picture: each client's latest request, and the crashes.
+
+use super::diagram::Register;
+use machine::{NodeId, Time};
+use scene::layout::Lanes;
+use scene::layout::Span::{Fixed, Share};
+use scene::{Rect, Scene, Style, Token};
+use store_kit::cluster::client_box::latest_operation;
+use store_kit::cluster::{ClientOperation, ClusterReport, DrawContext};
+use store_kit::crash_lane;
+
+/// The duration that fills half of a client's bar. Longer ones approach its full width, so the bar
+/// changes visibly over the whole range of latencies.
+const HALF_BAR: Time = Time::ms(250);
+const BAR_HEIGHT: f32 = 3.0;
+/// The width of the name of the lane of crashes.
+const HEAD_WIDTH: f32 = 60.0;
+/// The longest period in that lane.
+const WINDOW_MAX: Time = Time::s(10);
+
+/// Returns the time that a request has taken by `now`.
+pub fn duration(request: &ClientOperation, now: Time) -> Time {
+    request.ended.map_or(now, |ended| ended.min(now)).saturating_sub(request.invoked)
+}
+
+/// Draws the duration of a client's latest request as a bar along the lower edge of its box.
+pub fn draw_duration(
+    report: &ClusterReport<'_>,
+    (client, rect): (NodeId, Rect),
+    scene: &mut Scene,
+) {
+    let Some(request) = latest_operation(report.operations(), client, report.now) else { return };
+    let took = duration(request, report.now);
+    let share = (took.as_s_f64() / (took + HALF_BAR).as_s_f64()) as f32;
+    let track = rect.inset(5.0, 1.5);
+    let bar = Rect::new(track.x, track.bottom() - BAR_HEIGHT, track.w * share, BAR_HEIGHT);
+    scene.rect(bar, 1.0, Style::fill(Token::Orange));
+}
+
+/// Draws the lane of random crashes at the bottom of `area`, if they are switched on. Returns the
+/// rest of the area.
+pub fn draw_crashes(context: &DrawContext<'_, Register>, area: Rect, scene: &mut Scene) -> Rect {
+    let settings = &context.params.values;
+    if settings.faults.crashes == 0 {
+        return area;
+    }
+    let report = context.monitor.report(context.run, context.monitor.snapshot().at);
+    let [rest, row] = area.rows([Share(1.0), Fixed(crash_lane::HEIGHT)], 4.0);
+    let (head, rect) = row.split_left(HEAD_WIDTH);
+    let window = settings.length.min(WINDOW_MAX);
+    let (from, to) = (report.now.saturating_sub(window), report.now.max(window));
+    let lane = Lanes { rect, count: 1, from_us: from.as_us(), to_us: to.as_us() };
+    crash_lane::draw(&report, &lane, head, scene);
+    rest
+}
