@@ -71,7 +71,7 @@ export function openFigure(host, { Figure, Player, module, language }, { box, ro
     deferTexts,
     cycle,
     second,
-    hasChart: !isOn(host, "no-chart"),
+    hasChart: !isBare(host) && !isOn(host, "no-chart"),
   });
   if (!figure.player) return figure;
   if (saved?.isChanged) figure.call("check_scenario");

@@ -123,9 +123,7 @@ export class Figure extends EventTarget {
     /** The last row of the side panel. */
     this.footer = h("div.sections", {}, this.more);
     /** The place of the chart of many runs. */
-    this.chartSlot = h("div.chart-slot", {
-      hidden: !hasChart || !this.entry.charted || cycle?.isBare || (page && !this.entry.page_has_chart),
-    });
+    this.chartSlot = h("div.chart-slot", { hidden: !hasChart || !this.entry.charted || (page && !this.entry.page_has_chart) });
     this.stage.deeds.prepend(this.panel.headline.cure);
     this.side = h("div.side", {}, this.panel.headline.el, this.controls.el, this.chartSlot, this.stage.deeds, this.footer);
     /** The row under the caption, with the playback bar and the button that starts the guide. */
@@ -243,14 +241,7 @@ export class Figure extends EventTarget {
 
   /** @param {Texts} texts */
   setLesson({ examples, openings, precomputed }) {
-    // Openings and released links have a fixed election timeout. They keep their examples' guides.
-    const fixed = (/** @type {string} */ link) => link.replace("&et=auto", "");
-    const fitted = examples.map((example) =>
-      example.steps.some(({ link }) => link !== this.plain && fixed(link) === this.plain)
-        ? { ...example, steps: example.steps.map((step) => ({ ...step, link: fixed(step.link) })) }
-        : example,
-    );
-    this.#lesson = { examples: fitted, openings, precomputed };
+    this.#lesson = { examples, openings, precomputed };
   }
 
   /** @param {import("./notes.js").Notes} notes */
