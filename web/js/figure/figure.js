@@ -474,10 +474,7 @@ export class Figure extends EventTarget {
     return this.refresh(now);
   }
 
-  /**
-   * Updates the controls and the picture after the run has changed, and returns its interventions.
-   * @param {number} now the time to show
-   */
+  /** @param {number} now the time to show. Updates the controls and the picture of a changed run, and returns its interventions. */
   refresh(now) {
     this.controls.show(this.call("values"));
     // What rests under the pointer may be something else now.
