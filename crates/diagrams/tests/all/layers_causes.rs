@@ -85,6 +85,7 @@ fn setting_is_unsafe(claim: &Claim<'_>) -> bool {
         if ["oral", "signed"].contains(&&*setting(claim, "show")) { "generals" } else { "n" };
     let tolerated = ((number(claim, size) - 1) / ratio).min(number(claim, "f")).to_string();
     let gst = if size == "generals" { "0".into() } else { setting(claim, "gst") };
+    let rounds = setting(claim, if setting(claim, "show") == "flood" { "n" } else { "rounds" });
     let safe = [
         ("quorum", "enough"),
         ("join", "on"),
@@ -93,6 +94,7 @@ fn setting_is_unsafe(claim: &Claim<'_>) -> bool {
         ("justify", "on"),
         ("f", &tolerated),
         ("gst", &gst),
+        ("rounds", &rounds),
     ];
     let mut control = open(&claim.figure.link(false).to_string());
     safe.iter().for_each(|(key, value)| drop(control.set_param(key, value)));
@@ -232,6 +234,7 @@ fn the_trace_confirms_every_cause() {
         "layers?show=vote&zeros=3&ev=pA@0.1,zB@0.2,aB@5",
         "layers?from=liars&lie=on&async=off",
         "layers?show=pbft&f=2",
+        "layers?show=flood&bad=2&rounds=2&early=off",
         "layers?show=cachin&justify=off",
         "layers?show=cachin&f=2&how=silent",
         "layers?show=oral&generals=4&loyal=off&short=on",
