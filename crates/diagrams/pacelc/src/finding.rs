@@ -125,9 +125,11 @@ impl<'a> PacelcOutcome<'a> {
                 let circumstance = report.failure(it).map(|it| it.circumstance);
                 matches!(circumstance, Some(Circumstance::Obstacle(Obstacle::NoLeader(_), _)))
             }),
-            Finding::Failures(phase) => {
-                self.curable(phase).or_else(|| self.example(phase, has_failed))
-            }
+            // The partition explains no failure that a setting has caused outside it.
+            Finding::Failures(phase) => self
+                .curable(phase)
+                .or_else(|| self.curable(Phase::Healthy))
+                .or_else(|| self.example(phase, has_failed)),
             Finding::Unanswered => self
                 .curable(Phase::Partitioned)
                 .or_else(|| self.requests(Phase::Partitioned).rfind(|it| has_failed(it))),
