@@ -158,7 +158,7 @@ impl Outcome for RunOutcome<'_> {
             }
             Finding::Decided { step, value } => {
                 let (deliveries, inputs) = (text::deliveries(*step), text::inputs(run.inputs));
-                let decided = tr!("After {deliveries}, the first process decided {value}.");
+                let decided = tr!("After {deliveries}, the first decision was {value}.");
                 let fixed = match params.crashed_process().map(name) {
                     _ if self.since > 0 || params.protocol != Protocol::BenOr => String::new(),
                     Some(process) => {
@@ -166,7 +166,10 @@ impl Outcome for RunOutcome<'_> {
                     }
                     None => tr!("The inputs {inputs} allowed no other value."),
                 };
-                Headline::new(Tone::Holds, tr!("Decided {value}"), sentences(&decided, &fixed))
+                // A protocol that ignores its inputs is valid only by luck.
+                let is_trivial = params.protocol == Protocol::AlwaysZero;
+                let tone = if is_trivial { Tone::Measured } else { Tone::Holds };
+                Headline::new(tone, tr!("Decided {value}"), sentences(&decided, &fixed))
             }
             Finding::Blocked => {
                 let sentence = tr!("After {deliveries}, the running processes wait forever.");
@@ -213,11 +216,14 @@ impl Outcome for RunOutcome<'_> {
             (Finding::Disagreement, ..) => self.disagreement(),
             (&Finding::Bivalent(Some((step, threat))), ..) => {
                 let (event, value) = (message_name(threat.pair.0, threat.pair.1), threat.value);
-                let text = tr!(
-                    "As delivery {number}, “{event}” would leave only {value} possible, so the \
-                     adversary picks another move.",
-                    number = step + 1
-                );
+                let number = step + 1;
+                let text = if step < *now {
+                    tr!("As delivery {number}, “{event}” would have left only {value} possible, \
+                         so the adversary picked another move.")
+                } else {
+                    tr!("As delivery {number}, “{event}” would leave only {value} possible, so \
+                         the adversary picks another move.")
+                };
                 let lesson =
                     tr!("No process can wait for a delayed vote: its sender might have crashed.");
                 let text = if self.can_run_forever() { sentences(&text, lesson) } else { text };
@@ -282,8 +288,11 @@ impl Outcome for RunOutcome<'_> {
                      another move.",
                     event = message_name(pair.0, pair.1)
                 );
-                let endless =
-                    if self.can_run_forever() { tr!("It can do so forever.") } else { "" };
+                let endless = if self.can_run_forever() {
+                    tr!("It can do so forever, and still deliver every message.")
+                } else {
+                    ""
+                };
                 return sentences(&threat, endless);
             }
             (_, Player::Random, _) => tr!("The messages arrive in random order."),

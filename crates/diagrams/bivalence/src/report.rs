@@ -80,7 +80,7 @@ impl ReportInput<'_> {
         let deliveries = text::deliveries(self.now);
         if let Some((step, value)) = self.first_decision() {
             let reason = tr!(
-                "After {deliveries}, the first process decided {value}.",
+                "After {deliveries}, the first decision was {value}.",
                 deliveries = text::deliveries(step)
             );
             let since = Some(Time::s(step.into()));

@@ -80,7 +80,10 @@ pub fn rounded(value: f64) -> (f64, u32) {
     let decimals = 1.0 - libm::floor(libm::log10(value));
     let scale = libm::pow(10.0, decimals.abs());
     if decimals > 0.0 {
-        (libm::round(value * scale) / scale, decimals.min(6.0) as u32)
+        // Rounding can add a digit, as from 9.97 to 10.
+        let digits = libm::round(value * scale);
+        let decimals = if digits >= 100.0 { decimals - 1.0 } else { decimals };
+        (digits / scale, decimals.min(6.0) as u32)
     } else {
         (libm::round(value / scale) * scale, 0)
     }

@@ -155,10 +155,11 @@ impl Outcome for CostOutcome<'_> {
         let Self { params, costs, finding } = *self;
         let selected = costs.selected(params);
         if matches!(finding, Finding::Unusable) {
+            let [allowed, trip] =
+                super::runs::reply_times(params, params.kind)?.map(|it| duration(it.as_us()));
             let cause = tr!(
-                "One round trip takes {trip}, so a lifetime of {lifetime} leaves too little time for \
-             the reply to a renewal.",
-                trip = duration(params.network.latency.as_us() * 2),
+                "A lifetime of {lifetime} leaves only {allowed} for the reply to a renewal, but a \
+                 round trip can take {trip}.",
                 lifetime = duration(params.lifetime.as_us()),
             );
             return Some(Explanation { cause, cure: use_cheapest(params, costs) });

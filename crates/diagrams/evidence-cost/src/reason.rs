@@ -1,10 +1,11 @@
 //! Answers "Why?" about the yearly cost.
 
 use super::costs::{Cost, Costs, dollars};
-use super::params::Params;
+use super::params::{EvidenceKind, Params};
 use super::target::CostTarget;
-use figure::{Cause, Fact, FactKind, Reason};
+use figure::{Cause, Fact, FactKind, Reason, sentences};
 use i18n::tr;
+use machine::Ratio;
 use scene::number;
 
 /// The largest ratio between two costs that count as about equal.
@@ -29,11 +30,18 @@ pub fn reason(params: &Params, costs: &Costs) -> Option<Reason> {
         Reason::new("yearly-cost", text, targets).stating(fact)
     };
     if selected.suspicion_cost(params) > 0.0 {
-        return Some(answer(tr!(
+        let text = tr!(
             "With a lifetime of {lifetime}, renewals cost {messages} a year, false suspicions cost \
-             {suspicions}, and waiting {wait} after each crash costs {downtime}. A longer lifetime \
-             needs fewer renewals, but prolongs that wait."
-        )));
+             {suspicions}, and waiting {wait} after each crash costs {downtime}."
+        );
+        // In SWIM, one failed probe raises a suspicion, however many a lifetime has.
+        let remedy = if params.network.loss > Ratio::ZERO && params.kind != EvidenceKind::Swim {
+            tr!("Under message loss, a longer lifetime makes false suspicions rarer but longer. \
+                 More renewals per lifetime make them less likely.")
+        } else {
+            tr!("A longer lifetime makes false suspicions rarer, but prolongs that wait.")
+        };
+        return Some(answer(sentences(&text, remedy)));
     }
     let text = tr!(
         "With a lifetime of {lifetime}, renewals cost {messages} a year, and waiting {wait} after \

@@ -181,20 +181,26 @@ pub fn swim(params: &Params) -> Swim {
 /// Returns false if a reply cannot be expected before the timeout for it. SWIM then falls back to
 /// indirect probes of healthy processes, and a lease expires at its holder between renewals.
 pub fn is_usable(params: &Params, kind: EvidenceKind) -> bool {
+    reply_times(params, kind).is_none_or(|[allowed, needed]| allowed >= needed)
+}
+
+/// Returns the time that a renewal has for its reply, and the round trip that must fit into it.
+/// Returns `None` for a kind of evidence without such a limit.
+pub fn reply_times(params: &Params, kind: EvidenceKind) -> Option<[Time; 2]> {
     let network = &params.network;
     match kind {
         // Each late reply multiplies SWIM's traffic, so the timeout must allow for the jitter.
         EvidenceKind::Swim => {
             let is_fixed = network.shape == Shape::Fixed;
             let jitter = if is_fixed { Time::ZERO } else { network.jitter.of(network.latency) };
-            swim(params).probe_timeout >= (network.latency + jitter) * 2
+            Some([swim(params).probe_timeout, (network.latency + jitter) * 2])
         }
         // A renewal starts one interval into the lease, and its round trip must fit in the rest.
         EvidenceKind::Lease => {
-            cluster_config(params).server.tick_interval() * (params.renewals - 1)
-                >= network.latency * 2
+            let rest = cluster_config(params).server.tick_interval() * (params.renewals - 1);
+            Some([rest, network.latency * 2])
         }
-        _ => true,
+        _ => None,
     }
 }
 

@@ -129,8 +129,9 @@ impl Finding {
 
 /// Returns the tone and the caveat of a run that reaches consensus. A run that was meant to show a
 /// violation has then only missed it, which is no success.
-fn assess_consensus(witness: Witness) -> (Tone, &'static str) {
+fn assess_consensus(witness: Witness, has_losses: bool) -> (Tone, &'static str) {
     match witness {
+        Witness::Coin if has_losses => (Tone::Measured, ""),
         Witness::Unsafe | Witness::WaitOne => {
             (Tone::Measured, tr!("Other runs choose two values."))
         }
@@ -191,6 +192,12 @@ impl<'a> TriangleOutcome<'a> {
     /// Returns the rule of the protocol that accounts for the finding.
     fn rule(&self) -> &'static str {
         match (&self.finding.safety, self.finding.progress) {
+            (Safety::Holds, Progress::Stalled) if self.loss_count() > 0 => {
+                tr!("The network has lost a message, and this protocol never resends one.")
+            }
+            (Safety::Holds, Progress::Stalled) if self.crash_count() > 0 => {
+                tr!("No message is in flight, and a crashed process sends no more.")
+            }
             (Safety::Holds, Progress::Stalled) => {
                 tr!("No message is in flight, and this protocol never resends one.")
             }
@@ -204,6 +211,11 @@ impl<'a> TriangleOutcome<'a> {
     /// Returns the effect of the property that the protocol gives up.
     fn lesson(&self) -> &'static str {
         match self.report.witness() {
+            _ if self.finding.progress == Progress::OutOfTime
+                && self.finding.safety.violation().is_none() =>
+            {
+                tr!("The run ends before the protocol has finished.")
+            }
             Witness::AfterGst | Witness::Rounds | Witness::Timeouts if !self.is_failure() => {
                 tr!(
                     "Once delays are bounded, an adversary cannot make a slow process look crashed."
@@ -219,6 +231,23 @@ impl<'a> TriangleOutcome<'a> {
             Witness::AlwaysZero => tr!("Agreement is trivial if the votes may be ignored."),
             _ => self.rule(),
         }
+    }
+
+    /// States the conditions of the network that have slowed the run down.
+    fn hindrances(&self) -> String {
+        let (gst, count) = (self.report.params.gst, self.loss_count());
+        let unbounded = (self.report.witness() == Witness::AfterGst && gst > Time::ZERO)
+            .then(|| tr!("Delays are unbounded for the first {gst}.", gst = duration(gst.as_us())));
+        let losses = (count > 0).then(|| {
+            tr!("The network has lost one message."
+                | "The network has lost {count} messages." % count)
+        });
+        paragraph(&[&unbounded.unwrap_or_default(), &losses.unwrap_or_default()])
+    }
+
+    /// Counts the messages that the network has lost.
+    fn loss_count(&self) -> usize {
+        self.report.record().losses_until(self.report.now).len()
     }
 
     /// Returns true if the protocol guarantees a better result in a run without extra faults.
@@ -258,7 +287,7 @@ impl<'a> TriangleOutcome<'a> {
     /// Describes how a run with faults differs from the protocol's usual run, if it does.
     fn deviation(&self) -> Option<String> {
         let witness = self.report.witness();
-        let has_losses = !self.report.record().losses_until(self.report.now).is_empty();
+        let has_losses = self.loss_count() > 0;
         let loss = Unit::Percent.format(self.report.params.loss.as_f64() * 100.0);
         Some(match self.finding.progress {
             Progress::Decided(_) if witness.is_tied() => tr!(
@@ -271,6 +300,11 @@ impl<'a> TriangleOutcome<'a> {
                  one run that never ends."
             )
             .to_owned(),
+            Progress::Decided(_) if witness == Witness::Coin && has_losses => {
+                tr!("By luck, the processes could decide without the lost messages. This protocol \
+                 never resends one, and other runs stall.")
+                .to_owned()
+            }
             Progress::Stalled if witness.is_tied() && self.finding.value.is_some() => {
                 tr!("The adversary's tie broke, so some processes decided. The others still wait, \
                  because a missing message is never resent.")
@@ -295,7 +329,7 @@ impl<'a> TriangleOutcome<'a> {
     fn fault_cure(&self) -> Option<Cure> {
         let own = u64::from(has_own_crash(self.report.params));
         let has_crashes = self.report.params.crashes > own;
-        let has_losses = !self.report.record().losses_until(self.report.now).is_empty();
+        let has_losses = self.loss_count() > 0;
         let (crashes, loss) = (("crashes", own.to_string()), ("loss", "0%".to_owned()));
         let (label, settings) = match (has_crashes, has_losses) {
             (true, true) => (tr!("Remove the added faults"), vec![crashes, loss]),
@@ -311,7 +345,7 @@ impl<'a> TriangleOutcome<'a> {
     fn length_cause(&self) -> Option<String> {
         let params = self.report.params;
         // Paxos has time for three ballots in 20 latencies, so message loss explains a longer wait.
-        let has_losses = !self.report.record().losses_until(self.report.now).is_empty();
+        let has_losses = self.loss_count() > 0;
         let needed =
             if has_losses { params.gst + params.latency * 20 } else { sampled_length(params) };
         let is_short = self.finding.progress == Progress::OutOfTime
@@ -393,7 +427,7 @@ impl Outcome for TriangleOutcome<'_> {
                 Headline::new(Tone::Measured, tr!("Consensus only by luck"), sentence)
             }
             Progress::Decided(_) => {
-                let (tone, caveat) = assess_consensus(witness);
+                let (tone, caveat) = assess_consensus(witness, self.loss_count() > 0);
                 let caveat = if note.is_none() { caveat } else { "" };
                 Headline::new(tone, tr!("Consensus in this run"), sentences(&sentence, caveat))
             }
@@ -475,7 +509,10 @@ impl Outcome for TriangleOutcome<'_> {
             (Progress::AllCrashed, _) if !self.is_failure() => {
                 Reason::new("progress", self.event(), targets).because(record.crash_cause(now))
             }
-            _ => Reason::new("progress", sentences(&self.event(), self.lesson()), targets),
+            _ => {
+                let text = paragraph(&[&self.event(), &self.hindrances(), self.lesson()]);
+                Reason::new("progress", text, targets)
+            }
         };
         Some(reason.because(self.exceeded_tolerance().and(record.crash_cause(now))))
     }

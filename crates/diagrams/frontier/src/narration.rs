@@ -81,13 +81,14 @@ pub fn reason(params: &Params, designs: &Designs, rank: Finding<'_>) -> Option<R
             axis == Axis::Write || (axis == Axis::Read && store != StoreKind::Follower);
         asks_leader && gain > 0.1 * user_design.value(axis) && 2.0 * saving >= gain
     };
-    let is_about_leaders = user_design.plan.store == store
-        && store.has_leader()
-        && params.values.axes().into_iter().any(is_explained);
-    let (kind, text) = if is_about_leaders {
+    let is_comparable = user_design.plan.store == store && store.has_leader();
+    let explained = params.values.axes().into_iter().find(|it| is_comparable && is_explained(*it));
+    let (kind, text) = if let Some(axis) = explained {
         let text = tr!(
-            "At least part of the gain comes from a leader in {new} instead of {old}. The longest \
-             round trip from a user to the leader falls from {old_time} to {new_time}.",
+            "The better design has its leader in {new} instead of {old}, which speeds up the \
+             {measure}. The longest round trip from a user to the leader falls from {old_time} to \
+             {new_time}.",
+            measure = axis.label(),
             old = old.label(),
             new = new.label(),
             old_time = duration(old_trip.as_us()),

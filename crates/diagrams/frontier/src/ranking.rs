@@ -157,10 +157,10 @@ impl Finding<'_> {
                          the timeout of {timeout}, so those designs share one point with yours.")
                 } else if settings.network.loss > Ratio::ZERO {
                     tr!("One lost message can make a request wait for the whole timeout of \
-                         {timeout}, even in the best design.")
+                         {timeout}, even in the best design. Any gain from a fault is chance.")
                 } else {
                     tr!("One crash can make a request wait for the whole timeout of {timeout}, \
-                         even in the best design.")
+                         even in the best design. Any gain from a fault is chance.")
                 };
                 let changes = vec![("loss", "0%".to_owned()), ("crash", "0".to_owned())];
                 with_cure(cause, tr!("Remove the random faults"), changes)
@@ -180,9 +180,10 @@ impl Finding<'_> {
                 with_cure(cause, tr!("Raise the request timeout"), changes)
             }
             Self::Behind(_, better) if !better.linearizable => {
-                let cause =
-                    tr!("Your store is not linearizable, so it competes with all designs. \
-                             Green dots are not linearizable either, so they can pass the limits.");
+                let cause = tr!(
+                    "Your store is not linearizable, so it competes with all designs. \
+                             Green dots are not linearizable either, and can beat the yellow line."
+                );
                 Some(Explanation { cause: cause.to_owned(), cure: None })
             }
             Self::Undecided if settings.runs < RUNS_MAX => {

@@ -5,6 +5,7 @@
 
 use super::periods::{self, ModePeriod};
 use machine::{NodeId, NodeSet, Time};
+use protocols::store::modes::Mode;
 use store_kit::cluster::ClusterReport;
 
 /// The fault that keeps a replica from exchanging messages with a majority.
@@ -80,7 +81,21 @@ pub fn false_alarms(
     timeout: Time,
 ) -> Vec<ModePeriod> {
     let needless = periods::needless_degradations(periods).copied();
-    needless.filter(|period| had_audible_majority(report, period, timeout)).collect()
+    let all = needless.chain(instant_degradations(report, periods));
+    all.filter(|period| had_audible_majority(report, period, timeout)).collect()
+}
+
+/// Returns an empty period for each needless degradation that a heartbeat ended at the same
+/// instant. It leaves no period of its own, although the replica must then pass through recovery.
+fn instant_degradations(report: &ClusterReport<'_>, periods: &[ModePeriod]) -> Vec<ModePeriod> {
+    let degradations = report.mode_changes().filter(|&(_, _, mode, _)| mode == Mode::Minority);
+    let instants = degradations.filter_map(|(at, server, mode, _)| {
+        let own = || periods.iter().filter(|it| it.server == server && it.majority == Some(true));
+        own().find(|it| it.start < at && at <= it.end)?;
+        let next = own().find(|it| it.start <= at && at < it.end && it.mode != mode)?;
+        Some(ModePeriod { start: at, end: at, mode, ..*next })
+    });
+    instants.collect()
 }
 
 /// Returns the servers that were paused at any time from `from` to `to`.

@@ -107,7 +107,9 @@ fn with_fault_remark(
     let at = cue.at;
     if params.faults.crashes == 0 {
         let is_harmless = params.network.loss > Ratio::ZERO
-            && periods::needless_degradations(periods).all(|it| it.start > at);
+            && fault::false_alarms(report, periods, params.detection)
+                .iter()
+                .all(|it| it.start > at);
         let remark = tr!("Random message loss has raised no false alarm so far.");
         return remarks::append(cue, is_harmless.then(|| remark.to_owned()));
     }

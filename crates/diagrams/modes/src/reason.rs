@@ -81,7 +81,13 @@ fn floor(params: &Params, report: &ClusterReport<'_>) -> Option<Reason> {
         mode == Mode::Minority && is_running(server) && !fault::is_back(report, server, at, true)
     });
     let (at, server, _, heard) = degradations.last()?;
-    let text = describe_heard(params, report, (at, server, heard));
+    let mut text = describe_heard(params, report, (at, server, heard));
+    let servers = NodeSet::first(report.servers()).iter();
+    let down: NodeSet = servers.filter(|it| report.reachable_servers(*it, at).is_empty()).collect();
+    if !down.is_empty() {
+        let peers = report.group(down);
+        text = sentences(&text, &tr!("{peers} was down." | "{peers} were down." % down.len()));
+    }
     let reason = Reason::new("floor", text, vec![report.target(server)]);
     Some(reason.stating(heard_fact(server, heard, at)).rests_on(at))
 }
@@ -125,7 +131,7 @@ fn wrong_mode(params: &Params, report: &ClusterReport<'_>, period: ModePeriod) -
             heard_fact(server, heard, at),
             tr!(
                 "{name} cannot see a fault, only missing heartbeats, so it waits for its timeout \
-                 of {timeout}.",
+                 of {timeout}, counted from the last heartbeat.",
                 timeout = duration_text(params.detection),
             ),
         ),

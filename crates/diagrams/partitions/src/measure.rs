@@ -195,7 +195,7 @@ fn setting_behind(params: &Params, origin: Origin) -> Option<String> {
              suspected even over healthy links.")
         }
         Origin::Lost(Loss::Random, _) => tr!(
-            "Even a working link loses {share} of its messages. Lost heartbeats look like a crash.",
+            "Every link loses {share} of its messages at random. Lost heartbeats look like a crash.",
             share = Unit::Percent.format(params.background_loss.as_f64() * 100.0)
         ),
         Origin::Late(_) if is_fixed && params.timeout < params.heartbeat + params.p99 => {
@@ -217,8 +217,8 @@ pub fn explain_unnoticed(params: &Params, record: &Record, now: Time) -> Option<
         return None;
     }
     let cause = tr!(
-        "The links fail for {silence}, but the timeout is {timeout}, so no node notices. A long \
-         timeout also delays the detection of real crashes.",
+        "The links have failed for {silence}, but the timeout is {timeout}, so no node has \
+         noticed. A long timeout also delays detecting real crashes.",
         silence = duration(silence.as_us()),
         timeout = duration(params.timeout.as_us()),
     );

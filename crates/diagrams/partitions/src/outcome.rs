@@ -82,7 +82,7 @@ impl DetectorOutcome<'_> {
     }
 
     fn past_headline(&self, change: &SuspicionChange, mistakes: u32) -> Headline {
-        let (plotted, nodes) = (self.input.params.pair(), self.input.params.nodes());
+        let plotted = self.input.params.pair();
         if change.pair() != plotted {
             let (by, of) = text::ids(plotted);
             let sentence = tr!(
@@ -99,12 +99,10 @@ impl DetectorOutcome<'_> {
         } else {
             tr!("{count} false suspicion" | "{count} false suspicions" % mistakes)
         };
-        let sentence =
-            tr!("Among all {nodes} nodes, live ones were suspected {count} time, but none is \
-             now."
-                | "Among all {nodes} nodes, live ones were suspected {count} times, but \
-                   none is now."
-                    % mistakes);
+        let sentence = tr!("A live node was suspected once, but none is suspected now."
+            | "Live nodes were suspected {count} times in the whole cluster, but none is \
+                   suspected now."
+                % mistakes);
         Headline::new(Tone::Measured, title, sentence)
     }
 
@@ -119,6 +117,8 @@ impl DetectorOutcome<'_> {
             time = duration(change.at.as_us())
         );
         let causes = Diagnosis::of(self.input.params, self.input.record, change).causes();
+        let link = self.faulty_link(change).filter(|_| causes.is_empty());
+        let text = sentences(&text, &link.unwrap_or_default());
         let reason = Reason::new(kind, text, targets).rests_on(change.at);
         causes.into_iter().map(Some).fold(reason, Reason::because)
     }
@@ -126,6 +126,14 @@ impl DetectorOutcome<'_> {
     /// Returns the present state of the link from the suspect to the node that suspects it.
     fn link_state(&self, change: &SuspicionChange) -> LinkState {
         self.input.truth.link_state((change.note.node, change.by), self.input.now)
+    }
+
+    /// Describes the link from the suspect, if it still has the fault under which a suspicion began.
+    fn faulty_link(&self, change: &SuspicionChange) -> Option<String> {
+        let (link, state) = ((change.note.node, change.by), self.link_state(change));
+        let is_unchanged = self.input.truth.link_state(link, change.at) == state;
+        (is_unchanged && matches!(state, LinkState::Poor | LinkState::Dead))
+            .then(|| state.meaning(link))
     }
 
     /// Explains a timeline that shows a crash, while the finding concerns other nodes.
@@ -322,7 +330,7 @@ impl Outcome for DetectorOutcome<'_> {
                 match causes.first().map(|it| &it.sentence) {
                     Some(cause) if count > 1 => sentences(&text, &tr!("The first time: {cause}")),
                     Some(cause) => sentences(&text, cause),
-                    None => text,
+                    None => sentences(&text, &self.faulty_link(change).unwrap_or_default()),
                 }
             }
             (_, Finding::LeaderLost(loss)) => self.leader_loss_reason(loss).text,

@@ -209,7 +209,7 @@ fn loss_and_latency_have_an_explanation_and_a_cure() {
     apply_cure(&mut lossy, "false suspicions cost");
     assert!(amount(&lossy, "cost") < before / 10.0);
     let mut slow = adjusted("evidence-cost?life=300ms&harm=200", "lat=200ms");
-    apply_cure(&mut slow, "round trip takes 400 ms");
+    apply_cure(&mut slow, "round trip can take 400 ms");
     assert_eq!(slow.report().headline.title, "Near the lowest cost");
 }
 

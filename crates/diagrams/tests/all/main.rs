@@ -107,6 +107,7 @@ mod setbacks;
 mod sketch_pictures;
 mod sketch_sizes;
 mod slider_helpers;
+mod stated_results;
 mod store_reasons;
 mod store_sequences;
 mod store_sketches;

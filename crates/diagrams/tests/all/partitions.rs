@@ -37,7 +37,7 @@ fn each_cause_of_false_suspicions_has_a_cure() {
 fn a_long_timeout_misses_the_partition_and_the_crash() {
     let opening = &lessons::of("partitions").first_example().link;
     let mut figure = adjusted(opening, "to=30s");
-    apply_cure(&mut figure, "no node notices");
+    apply_cure(&mut figure, "no node has noticed");
     assert_eq!(figure.report().headline.title, "A live node is suspected");
     assert_eq!(adjusted(opening, "to=30s&crash=5s").report().headline.tone, Tone::Measured);
 }

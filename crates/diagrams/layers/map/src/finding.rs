@@ -112,10 +112,17 @@ impl<'a> MapOutcome<'a> {
         Self { finding: Finding::of(params, path.limit), path, params, route }
     }
 
+    /// Returns the protocols that the overview draws if it has room.
+    fn drawn_protocols(&self) -> Vec<&'static MapNode> {
+        let last = self.route.nodes[self.route.step_at(Time::MAX)];
+        let [.., protocols] = Overview::new(self.params, last, usize::MAX).columns;
+        protocols
+    }
+
     /// Returns the limit's protocols that a switch rules out, among those that are drawn at every size.
     fn ruled_out(&self) -> Vec<&'static MapNode> {
-        let last = self.route.nodes[self.route.step_at(Time::MAX)];
-        let [.., wide] = Overview::new(self.params, last, usize::MAX).columns;
+        let (last, wide) =
+            (self.route.nodes[self.route.step_at(Time::MAX)], self.drawn_protocols());
         let [.., mut nodes] = Overview::alone(self.params, last).columns;
         nodes.retain(|node| {
             wide.iter().any(|it| it.id == node.id)
@@ -145,7 +152,9 @@ impl Outcome for MapOutcome<'_> {
         let (limit, is_on) = (title(self.path.limit), matches!(self.finding, Finding::Applies(_)));
         let mut heading =
             if is_on { tr!("{limit} applies") } else { tr!("{limit} does not apply") };
-        if heading.chars().count() > TITLE_MAX {
+        // The titles of these two limits cannot be the subject of a sentence.
+        let is_phrase = matches!(self.path.limit.id, "silence" | "generals");
+        if is_phrase || heading.chars().count() > TITLE_MAX {
             let brief =
                 if is_on { tr!("This limit applies") } else { tr!("This limit does not apply") };
             brief.clone_into(&mut heading);
@@ -156,8 +165,9 @@ impl Outcome for MapOutcome<'_> {
         let is_needless = |node: &&MapNode| {
             !applies(self.params, node) || is_unneeded(self.params, self.path.limit, node)
         };
-        let sentence = match working {
-            _ if !is_on && self.path.implementations.iter().all(is_needless) => {
+        let needs_none = !is_on && self.path.implementations.iter().all(is_needless);
+        let mut sentence = match working {
+            _ if needs_none => {
                 tr!("Your assumptions lack one of its conditions, so you need none of its design \
                  patterns.")
                 .to_owned()
@@ -174,6 +184,11 @@ impl Outcome for MapOutcome<'_> {
                        assumptions."
                     % working),
         };
+        let drawn = self.drawn_protocols();
+        let is_drawn = |node: &&MapNode| drawn.iter().any(|it| it.id == node.id);
+        if !needs_none && !self.path.implementations.iter().all(is_drawn) {
+            sentence = sentences(&sentence, tr!("The overview omits some."));
+        }
         let verdict = ["flp", "cap"].into_iter().find(|id| *id == self.path.limit.id);
         Headline { verdict, ..Headline::new(Tone::Measured, heading, sentence) }
     }

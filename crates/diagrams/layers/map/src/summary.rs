@@ -23,7 +23,7 @@ const SUMMARIES: [(&str, &str, &str); NODES.len()] = [
     (
         "liars",
         tr!(const "Byzantine bound"),
-        tr!(const "Consensus with f Byzantine nodes needs more than 3f processes."),
+        tr!(const "Without signatures, f Byzantine nodes require more than 3f processes."),
     ),
     (
         "silence",
@@ -54,7 +54,7 @@ const SUMMARIES: [(&str, &str, &str); NODES.len()] = [
     (
         "calm",
         tr!(const "CALM theorem"),
-        tr!(const "Only monotonic problems can be solved without coordination."),
+        tr!(const "Only monotonic problems have consistent solutions without coordination."),
     ),
     ("weaker", tr!(const "Weaker problem"), tr!(const "Ask for less than consensus")),
     ("rounds", tr!(const "Lockstep rounds"), tr!(const "Treat silence as a fault")),

@@ -23,9 +23,15 @@ impl Workbench<'_> {
                 } else {
                     tr!("No agreement")
                 },
-                tr!("Honest processes decided {count} value within {elapsed}."
-                    | "Honest processes decided {count} different values within {elapsed}."
-                        % self.decided_values()),
+                if self.narrator().record().byzantine.is_empty() {
+                    tr!("The processes decided {count} value within {elapsed}."
+                        | "The processes decided {count} different values within {elapsed}."
+                            % self.decided_values())
+                } else {
+                    tr!("Honest processes decided {count} value within {elapsed}."
+                        | "Honest processes decided {count} different values within {elapsed}."
+                            % self.decided_values())
+                },
             ),
             _ => (tr!("Not valid"), verdict.explanation.clone()),
         };

@@ -337,7 +337,7 @@ impl<'a> Timeline<'a> {
         let ongoing = own().next_back().copied().filter(ModePeriod::is_cut_off_in_normal_mode);
         let false_alarm = || {
             let alarms = fault::false_alarms(report, all, params.detection);
-            alarms.into_iter().rfind(|it| it.server == server)
+            alarms.into_iter().filter(|it| it.server == server).max_by_key(|it| it.start)
         };
         let detected = periods::last_detection_period(own());
         let unnoticed = || own().copied().rfind(ModePeriod::is_cut_off_in_normal_mode);

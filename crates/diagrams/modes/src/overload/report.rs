@@ -139,13 +139,18 @@ fn failure(params: &Load, samples: &[Sample]) -> (&'static str, String) {
             (tr!("Capacity collapsed"), tr!("Contention cut the capacity to {capacity}/s."))
         }
         _ if sample::is_overloaded(samples, params) => {
-            (tr!("Overloaded"), tr!("The capacity is {capacity}/s."))
+            let load = number::decimal(sample::offered_load(samples, params), 0);
+            (tr!("Overloaded"), tr!("The load is {load}/s, and the capacity {capacity}/s."))
         }
         Some(end) if is_storm && params.breaker == ClientBreaker::None => {
             let since = number::duration((last.at - end).as_us());
             (tr!("Metastable failure"), tr!("The outage ended {since} ago."))
         }
         _ if is_storm => (tr!("Retry storm"), describe_queue(last)),
+        // The queue's present length says nothing about the moments at which it was full.
+        _ if sample::has_recent(samples, Total::Rejected) => {
+            (tr!("Requests fail"), tr!("The queue limit is {limit}.", limit = params.queue))
+        }
         _ => (tr!("Requests fail"), describe_queue(last)),
     }
 }

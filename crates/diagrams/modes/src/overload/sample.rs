@@ -165,10 +165,14 @@ pub fn has_collapsed(samples: &[Sample], params: &Load) -> bool {
 
 /// Returns true if the new requests alone reach the capacity.
 pub fn is_overloaded(samples: &[Sample], params: &Load) -> bool {
-    let load = match params.has_fixed_population() {
+    offered_load(samples, params) >= effective_capacity(samples, params)
+}
+
+/// Returns the mean rate of new requests per second, at the last of the non-empty `samples`.
+pub fn offered_load(samples: &[Sample], params: &Load) -> f64 {
+    match params.has_fixed_population() {
         // Busy clients start no requests, so the actual rate is below the nominal load.
         true => rate(samples, Total::Requests),
         false => per_second(samples[samples.len() - 1].conditions.load),
-    };
-    load >= effective_capacity(samples, params)
+    }
 }

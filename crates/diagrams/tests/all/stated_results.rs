@@ -1,0 +1,64 @@
+//! The result and the answer to "Why?" state the numbers and causes of the run that they describe.
+
+use crate::helpers::{finish, run};
+use figure::{Figure, Tone};
+use machine::Time;
+
+fn at_end(link: &str) -> Figure {
+    let mut figure = run(link);
+    finish(&mut figure);
+    figure
+}
+
+#[track_caller]
+fn assert_says(text: &str, expected: &str) {
+    assert!(text.replace('\u{a0}', " ").contains(expected), "{text}");
+}
+
+#[test]
+fn a_false_alarm_counts_even_if_a_heartbeat_ends_it_at_once() {
+    let mut figure = run(
+        "modes?hold=100ms&catch-up=on&loss=50%25&jitter=0%25&part=none&pace=manual&values=ordered\
+         &len=5.88s&ev=pDE@1,ic1-1@1.3,ic3-0@2.158,h@3.456",
+    );
+    figure.seek(Time::ms(2_685));
+    assert_says(&figure.report().headline.sentence, "raised 5 false alarms");
+    let cues = figure.narration().cues;
+    assert!(cues.iter().all(|cue| !cue.text.contains("no false alarm")));
+}
+
+#[test]
+fn a_result_names_the_quantity_that_decides_it() {
+    for (link, expected) in [
+        ("modes?system=server&load=310", "The load is 310/s, and the capacity 300/s."),
+        ("modes?system=server&queue=4", "The queue limit is 4."),
+        ("layers?async=off", "The overview omits some."),
+        ("layers?show=flood&rounds=1&early=off&chain=5", "The processes decided 2"),
+        ("evidence-cost?kind=all&life=10s&harm=200&crashes=5&least=16s", "lifetime is 10 s."),
+    ] {
+        assert_says(&at_end(link).report().headline.sentence, expected);
+    }
+}
+
+#[test]
+fn the_answer_to_why_names_the_fault() {
+    for (link, expected) in [
+        ("flp-triangle?len=800ms&loss=8%25", "The network has lost a message"),
+        ("flp-triangle?len=800ms&down=2&crashes=2", "a crashed process sends no more"),
+        ("flp-triangle?async=off&seed=3&give=async&crashes=1", "unbounded for the first 300 ms"),
+        ("flp-triangle?async=off&seed=3&give=async&crashes=1&loss=50%25", "The network has lost"),
+        ("bivalence?len=28", "would have left only 0 possible"),
+    ] {
+        assert_says(&at_end(link).reason().expect(link).text, expected);
+    }
+}
+
+#[test]
+fn a_lucky_decision_is_no_success() {
+    for link in [
+        "flp-triangle?det=off&who=none&seed=20&give=det&loss=33%25",
+        "bivalence?protocol=always-zero",
+    ] {
+        assert_eq!(at_end(link).report().headline.tone, Tone::Measured, "{link}");
+    }
+}
