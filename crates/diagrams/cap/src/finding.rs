@@ -35,9 +35,13 @@ impl<'a> CapOutcome<'a> {
         let request = &report.operations()[index];
         match self.at.params.mode {
             Mode::Ap => self.missing_quorum(request),
-            Mode::Cp => report
-                .is_stopped_by_partition(request)
-                .then(|| tr!("Answering would have risked a stale read.").to_owned()),
+            Mode::Cp => report.is_stopped_by_partition(request).then(|| match request.op {
+                Op::Read(_) => tr!("Answering would have risked a stale read.").to_owned(),
+                Op::Write(..) => {
+                    tr!("Had the write been confirmed, a read elsewhere could have missed it.")
+                        .to_owned()
+                }
+            }),
         }
     }
 

@@ -133,6 +133,13 @@ impl<'a> LeaseOutcome<'a> {
                      skips the pause."
                 ),
             ),
+            Hindrance::CrashInPause(elapsed) if params.is_raft() => (
+                tr!("A crash ends the pause"),
+                tr!(
+                    "{replica} crashed {elapsed} into its pause, so it never resumed in its old role.",
+                    elapsed = duration(elapsed.as_us())
+                ),
+            ),
             Hindrance::CrashInPause(elapsed) => (
                 tr!("A crash ends the pause"),
                 tr!(

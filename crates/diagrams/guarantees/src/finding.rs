@@ -13,6 +13,7 @@ use diagram_kit::parts::text::series;
 use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
 use i18n::tr;
 use machine::Time;
+use protocols::store::client::Op;
 use scene::number;
 use store_kit::cluster::explanation::{explain_failure, explain_short_timeout};
 use store_kit::cluster::param_groups::Pace;
@@ -320,7 +321,14 @@ impl Outcome for ChainOutcome<'_> {
         }
         if let Some(request) = self.finding.failed_request() {
             let targets = vec![ChainTarget::Row(Axis::Availability as u8).into()];
-            return Some(Reason { targets, ..self.at.report.failure_reason(request)? });
+            let mut reason = Reason { targets, ..self.at.report.failure_reason(request)? };
+            let is_write = matches!(self.at.report.operations()[request].op, Op::Write(..));
+            if is_write && matches!(self.finding, Finding::Kept { .. }) {
+                let remark =
+                    tr!("A read that misses an unconfirmed write does not count as stale.");
+                reason.text = sentences(&reason.text, remark);
+            }
+            return Some(reason);
         }
         let stale = match self.finding {
             Finding::Violated { is_composed, axis, violation, stale } => {

@@ -251,8 +251,10 @@ impl Panel<'_> {
         scene: &mut Scene,
     ) {
         let style = if scene.is_narrow() { style } else { style.end() };
-        let holds =
-            |long| ([long, tr!("Invariant holds"), tr!("Holds")], Some(Shape::Check), Token::Blue);
+        // A run without the mechanism has only escaped the threat, so it gets no check mark.
+        let (check, color) =
+            if self.on { (Some(Shape::Check), Token::Blue) } else { (None, Token::Muted) };
+        let holds = |long| ([long, tr!("Invariant holds"), tr!("Holds")], check, color);
         let untested = |long| ([long, tr!("Not tested"), ""], None, Token::Muted);
         let (wordings, mark, token) = match finding {
             Finding::Violated(_) => {

@@ -125,7 +125,7 @@ fn draw_verdict(scene: &mut Scene, area: Rect, on: bool, finding: Finding<'_>, v
     let name = if on { tr!("With the mechanism") } else { tr!("Without the mechanism") };
     let (result, holds) = match finding {
         Finding::Untested | Finding::Unanswered(_) => (tr!("not tested yet"), None),
-        Finding::Holds(_) => (tr!("the invariant holds"), Some(true)),
+        Finding::Holds(_) => (tr!("the invariant holds"), on.then_some(true)),
         Finding::Violated(_) => (tr!("the invariant is violated"), Some(false)),
     };
     let at = Point::new(area.x + HEADING_WIDTH + 16.0, area.y + 17.0);

@@ -111,6 +111,10 @@ pub fn moment(params: &Params, mut main: ClusterReport<'_>, pair: &mut Pair) -> 
         Some(at) if verdict.id == "linearizable" => at,
         // A later election would replace the wrong leader.
         Some(at) if params.guard.invariant_id().is_none() => return at,
+        // Without a read, only elections test the invariant, and they follow the last write.
+        None if main.operations().iter().all(|it| matches!(it.op, Op::Write(..))) => {
+            return params.length;
+        }
         _ => Time::MAX,
     };
     let requests = main.operations().iter().chain(other.operations());
@@ -147,6 +151,21 @@ impl<'a> MainFinding<'a> {
         Pair::cached(self.pair, self.at.params, self.at.run.inputs())
     }
 
+    /// Passes the report on the other run to `check`.
+    fn check_other_run(&self, check: impl FnOnce(&ClusterReport<'_>) -> bool) -> bool {
+        let (control, now) = (&mut self.pair().control, self.at.report.now);
+        control.catch_up(now);
+        check(&control.report(now))
+    }
+
+    /// Returns true if no read has returned with the mechanism, but a wrong one has without it.
+    fn withholds_wrong_value(&self) -> bool {
+        self.at.params.on
+            && self.verdict.id == "linearizable"
+            && self.verdict.waiting
+            && self.check_other_run(|other| other.violates_linearizability())
+    }
+
     /// Returns the recorded action behind the violation.
     fn cause(&self) -> Option<Cause> {
         Some(cause::find(self.at.params, &self.at.report, &self.pair())?.cause)
@@ -170,8 +189,14 @@ impl<'a> MainFinding<'a> {
         } else {
             violation::describe(&self.verdict, report)
         };
+        let is_violated = |other: &ClusterReport<'_>| {
+            let verdict = invariant_verdict(params.guard, other);
+            (verdict.id, verdict.status) == (self.verdict.id, VerdictStatus::Violated)
+        };
         let event = if params.on {
             tr!("Even with {mechanism}, {violation}.")
+        } else if self.check_other_run(is_violated) {
+            tr!("With or without {mechanism}, {violation}.")
         } else {
             tr!("Without {mechanism}, {violation}.")
         };
@@ -220,6 +245,10 @@ impl Outcome for MainFinding<'_> {
                 tr!("With {mechanism}, no violation has occurred in {at} s.")
             }
             Finding::Holds(_) => tr!("Without {mechanism}, no violation has occurred in {at} s."),
+            Finding::Unanswered(read) if self.withholds_wrong_value() => sentences(
+                &self.failure(read),
+                tr!("The run without the mechanism has returned a wrong value."),
+            ),
             Finding::Unanswered(read) => sentences(
                 &self.failure(read),
                 tr!("Only a read that returns a value can test the invariant."),
@@ -308,11 +337,6 @@ impl Outcome for MainFinding<'_> {
         let (params, report) = (self.at.params, &self.at.report);
         let (mechanism, rule) =
             (params.guard.label(), translate(chain::of(params.guard).mechanism));
-        let is_other_read_wrong = || {
-            let control = &mut self.pair().control;
-            control.catch_up(report.now);
-            control.report(report.now).violates_linearizability()
-        };
         match self.finding {
             Finding::Violated(_) => self.violation_caption(),
             Finding::Holds(failed) if report.untested_forgery().is_none() => {
@@ -333,16 +357,10 @@ impl Outcome for MainFinding<'_> {
             }
             _ => match self.explanation() {
                 Some(explanation) => explanation.cause,
-                None if params.on
-                    && self.verdict.id == "linearizable"
-                    && self.verdict.waiting
-                    && is_other_read_wrong() =>
-                {
-                    sentences(
-                        &tr!("With {mechanism}, the read returns no value instead of a wrong one."),
-                        rule,
-                    )
-                }
+                None if self.withholds_wrong_value() => sentences(
+                    &tr!("With {mechanism}, the read returns no value instead of a wrong one."),
+                    rule,
+                ),
                 None => self.headline().sentence,
             },
         }

@@ -266,7 +266,10 @@ fn responses(main: Request<'_>, control: Option<Request<'_>>) -> Vec<Cue> {
             return vec![loser.adopt(cue.outcome())];
         }
     }
-    let ranked = |cue: Cue| if cue.kind == CueKind::ReadResult { cue.optional() } else { cue };
+    // A correct read yields to the other run's wrong or failed one, if there is one.
+    let is_minor = [&own, &other].into_iter().flatten().any(|cue| cue.kind != CueKind::ReadResult);
+    let ranked =
+        |cue: Cue| if is_minor && cue.kind == CueKind::ReadResult { cue.optional() } else { cue };
     let own = own.map(|cue| main_run.attribute(ranked(cue)));
     own.into_iter().chain(other.map(|cue| control_run.attribute(ranked(cue)))).collect()
 }

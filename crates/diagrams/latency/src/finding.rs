@@ -12,7 +12,7 @@ use super::{guarantee, reason};
 use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
 use i18n::tr;
 use machine::Time;
-use protocols::store::client::Op;
+use protocols::store::client::{self, Op};
 use scene::number::duration;
 use store_kit::cluster::explanation::explain_failure;
 use store_kit::cluster::{ClientOperation, ClusterAt, EventKind, fits_caption};
@@ -222,8 +222,11 @@ impl Outcome for Reads<'_> {
                 let (title, sentence) = self.answered(latency);
                 return checked(&title, sentence);
             }
-            Finding::Failed(_) if self.is_single => {
-                let sentence = tr!("The read from {region} was refused or timed out.");
+            Finding::Failed(read) if self.is_single => {
+                let sentence = match read.outcome {
+                    Some(client::Outcome::Refused) => tr!("The read from {region} was refused."),
+                    _ => tr!("The read from {region} timed out."),
+                };
                 return checked(tr!("Your read fails"), sentence);
             }
             Finding::Failed(_) => (

@@ -14,7 +14,9 @@ use machine::Time;
 use protocols::store::client::Op;
 use scene::number::duration;
 use store_kit::cluster::text::assignment;
-use store_kit::cluster::{ClientOperation, ClusterReport, MessageKind, Narrator, Run, ids};
+use store_kit::cluster::{
+    ClientOperation, ClusterReport, MessageKind, NEVER_WRITTEN, Narrator, Run, ids,
+};
 use store_kit::geography::Sites;
 
 /// Returns the cues of a run.
@@ -203,6 +205,10 @@ pub fn result_cue(racer: &RacingRead, params: &Params, report: &ClusterReport<'_
         _ if read.value.is_none() => {
             cue(CueKind::RequestTimedOut, tr!("The {name} fails after {time}.")).because(cause())
         }
+        Some(_) if read.is_stale && read.value == Some(NEVER_WRITTEN) => cue(
+            CueKind::StaleRead,
+            tr!("The {name} takes {time}, but is stale: it finds no value."),
+        ),
         Some(value) if read.is_stale => {
             cue(CueKind::StaleRead, tr!("The {name} takes {time}, but returns the stale {value}."))
         }

@@ -91,7 +91,11 @@ pub fn rule(settings: &Settings) -> String {
         L::Primary => {
             tr!("At this level, the leader answers alone, without checking that it still leads.")
         }
-        L::Register | L::EPaxos => tr!(
+        L::Register => tr!(
+            "At this level, a replica asks a quorum for the newest value, and makes sure that a \
+             quorum stores it before answering."
+        ),
+        L::EPaxos => tr!(
             "At this level, a replica asks a quorum whether a newer write has finished elsewhere."
         ),
         L::Bounded => {

@@ -129,11 +129,12 @@ impl<'a> PacelcOutcome<'a> {
             Finding::Failures(phase) => self
                 .curable(phase)
                 .or_else(|| self.curable(Phase::Healthy))
-                .or_else(|| self.example(phase, has_failed)),
+                .or_else(|| self.majority_failure(phase))
+                .or_else(|| self.example(phase, &has_failed)),
             Finding::Unanswered => self
                 .curable(Phase::Partitioned)
                 .or_else(|| self.requests(Phase::Partitioned).rfind(|it| has_failed(it))),
-            Finding::StaleReads => self.example(Phase::Partitioned, |read| read.stale.is_some()),
+            Finding::StaleReads => self.example(Phase::Partitioned, &|read| read.stale.is_some()),
             Finding::ReadLatency(_) => typical_read(self.requests(Phase::Healthy)),
             Finding::Request(finding) => Some(&report.operations()[finding.request()?]),
             Finding::LostWrites(_) | Finding::NotLinearizable(_) | Finding::NoReads => None,
@@ -146,11 +147,17 @@ impl<'a> PacelcOutcome<'a> {
         failed.take(CANDIDATES_MAX).find(|request| self.explain(request).is_some())
     }
 
+    /// Returns a failure on the side with a majority, which the caption reports, if it has a cause.
+    fn majority_failure(&self, phase: Phase) -> Option<&ClientOperation> {
+        let failure = self.example(phase, &|it| has_failed(it) && !self.is_cut_off(it));
+        failure.filter(|it| self.at.report.cause(it).is_some())
+    }
+
     /// Returns the last request that `has_price`, of those with the most detailed recorded cause.
     fn example(
         &self,
         phase: Phase,
-        has_price: fn(&ClientOperation) -> bool,
+        has_price: &dyn Fn(&ClientOperation) -> bool,
     ) -> Option<&ClientOperation> {
         let candidates =
             self.requests(phase).rev().filter(|it| has_price(it) && !it.lost_in_network);

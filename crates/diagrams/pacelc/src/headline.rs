@@ -3,7 +3,7 @@
 use super::causes::ReadPath;
 use super::class::DuringPartition;
 use super::finding::{Finding, PacelcOutcome};
-use super::followed::{has_failed, typical_read};
+use super::followed::{has_failed, is_read, typical_read};
 use super::requests::{Phase, Share, Tally};
 use figure::{Headline, Tone, sentences};
 use i18n::tr;
@@ -13,8 +13,10 @@ use scene::number;
 /// Returns the result.
 pub fn headline(outcome: &PacelcOutcome<'_>) -> Headline {
     let ([healthy, partitioned], report) = (outcome.tallies, &outcome.at.report);
-    let otherwise =
-        healthy.median_text().map(|median| tr!("Otherwise, the median read took {median}."));
+    let otherwise = healthy.median_text().map(|median| match healthy.omits_many() {
+        true => tr!("Otherwise, the median answered read took {median}."),
+        false => tr!("Otherwise, the median read took {median}."),
+    });
     let otherwise = otherwise.as_deref().unwrap_or_default();
     let (title, sentence, verdict) = match outcome.finding {
         Finding::LostWrites(_) => {
@@ -125,14 +127,22 @@ fn read_latency(median: Time, healthy: Tally) -> Headline {
         .explained_by("linearizable")
 }
 
-/// Names the replicas on a minority side at which requests have failed, if there are any.
+/// Lists the replicas on a minority side at which requests have failed, if there are any.
 pub fn cut_off(outcome: &PacelcOutcome<'_>) -> Option<String> {
     let report = &outcome.at.report;
     let failed =
         outcome.requests(Phase::Partitioned).filter(|it| has_failed(it) && outcome.is_cut_off(it));
     let homes: NodeSet = failed.map(|it| report.receiver(it)).collect();
-    let replicas = (!homes.is_empty()).then(|| report.group(homes))?;
-    Some(tr!("The partition cuts off {replicas}, so requests fail there."))
+    (!homes.is_empty()).then(|| report.group(homes))
+}
+
+/// Returns the end of the last failure on the side with a majority, if that side has confirmed a
+/// later write, whereas the minority side has had failures too.
+fn majority_recovery(outcome: &PacelcOutcome<'_>) -> Option<Time> {
+    let requests = || outcome.requests(Phase::Partitioned).filter(|it| !outcome.is_cut_off(it));
+    let last = requests().filter(|it| has_failed(it)).filter_map(|it| it.ended).max()?;
+    (requests().any(|it| it.invoked > last && !is_read(it)) && cut_off(outcome).is_some())
+        .then_some(last)
 }
 
 /// Returns the caption, which has one sentence for each branch of the tree.
@@ -140,7 +150,12 @@ pub fn caption(outcome: &PacelcOutcome<'_>) -> String {
     let failed = || outcome.requests(Phase::Partitioned).filter(|it| has_failed(it));
     let first = match outcome.finding {
         Finding::Failures(Phase::Partitioned) if failed().all(|it| outcome.is_cut_off(it)) => {
-            cut_off(outcome).unwrap_or_default()
+            let replicas = cut_off(outcome).unwrap_or_default();
+            tr!("The partition cuts off {replicas}, so requests fail there.")
+        }
+        Finding::Failures(Phase::Partitioned) if let Some(at) = majority_recovery(outcome) => {
+            let at = number::seconds(at.as_us(), 1);
+            tr!("Requests fail on the minority side, and until {at} s on both sides.")
         }
         Finding::Failures(Phase::Partitioned) => {
             tr!("During the partition, requests fail even on the side with a majority.").to_owned()
@@ -156,16 +171,25 @@ pub fn caption(outcome: &PacelcOutcome<'_>) -> String {
     };
     let [healthy, partitioned] = outcome.tallies;
     if outcome.finding == Finding::StaleReads && partitioned.failed > 0 {
-        return sentences(
-            &first,
-            tr!("A request fails only if a message is lost or its replica is down."),
-        );
+        let failures = match outcome.choice {
+            DuringPartition::Available => {
+                tr!("A request fails only if a message is lost or its replica is down.")
+            }
+            DuringPartition::Consistent => {
+                tr!("Writes can still fail there, because the store is PC.")
+            }
+        };
+        return sentences(&first, failures);
     }
     let Some(median) = healthy.median_text() else { return first };
     let read = typical_read(outcome.requests(Phase::Healthy));
     let second = match read.and_then(|read| outcome.causes().path(read)) {
         _ if healthy.stale > 0 => {
             tr!("Without a partition, a read takes {median}, but can be stale.")
+        }
+        // The slow reads may be the ones that have failed.
+        None | Some(ReadPath::Local) if healthy.omits_many() => {
+            tr!("Otherwise, answered reads take {median}, but some requests fail.")
         }
         None | Some(ReadPath::Local) => tr!("Without a partition, a read takes {median}."),
         Some(ReadPath::CommitWait(_)) => {

@@ -10,9 +10,6 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The mark of a request that succeeded, or of a read that was not stale.
 pub const GOOD_REQUEST: Style = Style::fill(Token::Line);
-/// The share of failed requests up to which the other meters do not mention them. Even on a healthy
-/// network, the requests that a partition interrupts fail.
-const NEGLIGIBLE_PERCENT: usize = 5;
 /// The number of marks in a row.
 const MARKS: usize = 10;
 /// The height below which a meter has only its number and its name.
@@ -37,8 +34,7 @@ impl Quantity {
         use requests::Share::Count;
         let fail = tr!("after a share of requests" => "fail");
         let stale = tr!("after a percentage" => "stale reads");
-        // Failed reads have neither a value nor a latency, so faults can improve those numbers.
-        let omits_many = tally.failed * 100 > tally.requests * NEGLIGIBLE_PERCENT;
+        let omits_many = tally.omits_many();
         let (long, short) = match (self, tally.failed_share(), tally.stale_share()) {
             (Self::Failed, Count(_, whole), _) => {
                 (tr!("after 1 of 3" => "request fails" | "requests fail" % whole), fail)

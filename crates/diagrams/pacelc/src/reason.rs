@@ -10,7 +10,7 @@ use diagram_kit::target::ClusterTarget;
 use figure::{Reason, sentences};
 use i18n::tr;
 use protocols::store::client::Outcome;
-use store_kit::cluster::ClientOperation;
+use store_kit::cluster::{ClientOperation, StoreFinding};
 
 /// Returns the reason for a finding, and highlights the leaf that shows it.
 pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
@@ -32,10 +32,13 @@ pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
         Finding::NoLeader => (Phase::Healthy, failed(outcome.request()?)),
         Finding::Failures(phase) => {
             let mut reason = failed(outcome.request()?);
-            // The result also counts the failures that the setting does not explain.
-            if phase == Phase::Partitioned && figure::Outcome::explanation(outcome).is_some() {
-                reason.text =
-                    sentences(&reason.text, &headline::cut_off(outcome).unwrap_or_default());
+            // The result also counts the failures on the minority side.
+            if phase == Phase::Partitioned
+                && !outcome.is_cut_off(outcome.request()?)
+                && let Some(replicas) = headline::cut_off(outcome)
+            {
+                let remark = tr!("Requests also fail at {replicas}, which the partition cuts off.");
+                reason.text = sentences(&reason.text, &remark);
             }
             if phase == Phase::Partitioned && outcome.choice == DuringPartition::Available {
                 let remark = tr!(
@@ -67,7 +70,13 @@ pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
             }
         }
         // An anomaly that no leaf counts has no leaf to highlight.
-        Finding::NotLinearizable(_) | Finding::NoReads => return None,
+        Finding::NotLinearizable(_) => {
+            return Some(Reason {
+                targets: Vec::new(),
+                ..StoreFinding::of(report).reason(report)?
+            });
+        }
+        Finding::NoReads => return None,
     };
     let (class, in_partition) = (outcome.at.params.values.switches(), phase == Phase::Partitioned);
     let mut leaves = leaf::ALL.iter();

@@ -162,6 +162,10 @@ pub struct Tally {
     pub stale_rate: f64,
 }
 
+/// The share of failed requests up to which other numbers do not mention them. Even on a healthy
+/// network, the requests that a partition interrupts fail.
+const NEGLIGIBLE_PERCENT: usize = 5;
+
 impl Tally {
     /// Counts the requests that had ended by `now`, either those that started during a partition or
     /// those that started on a healthy network.
@@ -175,6 +179,12 @@ impl Tally {
             client_median(reads().map(|it| (it.latency, it.client.index())).collect());
         let (reads, stale, stale_rate) = count(&mut reads(), Outcome::StaleRead, clients);
         Self { requests, failed, reads, stale, median_read, failure_rate, stale_rate }
+    }
+
+    /// Returns true if so many requests have failed that the other numbers must say so. Failed reads
+    /// have neither a value nor a latency, so faults can improve those numbers.
+    pub fn omits_many(self) -> bool {
+        self.failed * 100 > self.requests * NEGLIGIBLE_PERCENT
     }
 
     /// Returns the share of requests that failed.

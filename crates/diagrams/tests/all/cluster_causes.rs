@@ -151,6 +151,10 @@ impl<'a> Case<'a> {
             "request-blocked" | "receiver-down" | "request-lost" => {
                 losses().any(|it| it.at == self.at && is_hop(it))
             }
+            // The messages that keep a leader in office belong to no request.
+            "messages-lost" if self.peers.is_empty() => {
+                past.of_kind(Lost).any(is_lost) && past.of_kind(Crash).next().is_none()
+            }
             "peers-blocked" | "messages-lost" => self.all_peers(|peer| {
                 // An election is blocked even if no message is lost during the request.
                 let is_apart = past.side(node).is_some_and(|side| !side.contains(peer));

@@ -16,3 +16,11 @@ fn a_write_on_a_wiped_disk_is_not_blamed_on_last_writer_wins() {
     let explanation = &durability.explanation;
     assert!(explanation.ends_with("when A restarted without its disk."), "{explanation}");
 }
+
+#[test]
+fn a_snapshot_without_sessions_still_holds_its_writes() {
+    let mut figure = run("guardian?guard=dedup-atomic&n=3&et=auto&lat=2.8ms&jitter=0%&pace=manual\
+         &values=ordered&len=2s&ev=ic1-1@0.6,ic2-1@0.81,xA@1,xB@1,xC@1,rA@1.05,rB@1.05,rC@1.05,ic3-0@1.8");
+    figure.seek(figure.end());
+    assert_eq!(figure.report().headline.title, "Invariant holds so far");
+}

@@ -28,6 +28,12 @@ fn why_ends_with_the_recorded_mechanism() {
             "latency?level=eventual&writes=local&pace=manual&len=4s&ev=zC@1,ic3-0@1.1,aC@2",
             "C was paused for 900 ms of this read.",
         ),
+        (
+            "latency?writes=local&loss=42%&pace=manual&timeout=600ms&tries=5&values=ordered\
+             &len=6.582s&ev=ic1-1@0.6,ic1-1@1.366,ic3-0@3.182",
+            "no election had succeeded yet. The network was losing messages at random.",
+        ),
+        ("pacelc?db=cockroachdb", "Requests also fail at A, which the partition cuts off."),
     ] {
         let text = why(&run(link));
         assert!(text.ends_with(mechanism), "{link}: {text}");
@@ -87,7 +93,7 @@ fn the_fault_of_a_cure_is_among_those_of_why() {
 #[test]
 fn loss_during_a_partition_has_both_causes() {
     let text = why(&after_change("pacelc", "loss", "5%"));
-    assert!(text.contains("lost") && text.contains("The partition cuts off"), "{text}");
+    assert!(text.contains("lost") && text.contains("which the partition cuts off"), "{text}");
 }
 
 #[test]
@@ -122,4 +128,12 @@ fn elections_that_cannot_succeed_are_explained_by_the_round_trip() {
         assert_eq!(text.contains("election timeout"), is_slow, "{text}");
         assert_eq!(text.ends_with(slow), is_slow, "{text}");
     }
+}
+
+#[test]
+fn a_cut_off_replica_does_not_blame_a_round_trip_that_fits_the_timeout() {
+    let figure = run("pacelc?db=kafka&jitter=0%&scale=400&rate=8&reads=85%&keys=1&pace=rate");
+    let texts = figure.narration().cues.iter().map(|it| it.text.clone()).collect::<Vec<_>>();
+    let blames_latency = |it: &&String| it.contains("waiting for B and C. A round trip");
+    assert_eq!(texts.iter().find(blames_latency), None);
 }

@@ -64,20 +64,9 @@ pub fn explain_failure<S: ObservableStore>(
         |key, kinds: &[FactKind]| setting(params, key).filter(|(_, it)| *it > 0 && states(kinds));
     let crashes =
         active("crash", &[F::PeersDown, F::ReceiverDown, F::ServerCrashed, F::NoMajority]);
-    let is_leaderless = matches!(
-        failure.circumstance,
-        Circumstance::Obstacle(
-            Obstacle::NoLeader(_) | Obstacle::NotLeader | Obstacle::SteppedDown,
-            _
-        )
-    );
-    // The messages that keep a leader in office belong to no request.
-    let loss = active("loss", &[F::MessagesLost, F::RequestLost]).or_else(|| {
-        let loss = setting(params, "loss").filter(|(_, share)| *share > 0 && is_leaderless);
-        loss.filter(|_| has_lost_leader_unprovoked(report, failure.at))
-    });
+    let loss = active("loss", &[F::MessagesLost, F::RequestLost]);
     let slowness = || match failure.circumstance {
-        _ if is_leaderless => explain_slow_votes(params, round_trip, report),
+        _ if failure.is_leaderless() => explain_slow_votes(params, round_trip, report),
         _ if states(&[F::PeersSlow, F::InFlight]) => {
             let cause = describe_slowness(failure, round_trip, report.timeout)?;
             let settings = longer_timeout_settings(params, round_trip, Time::ZERO);
@@ -88,15 +77,6 @@ pub fn explain_failure<S: ObservableStore>(
     slowness()
         .or_else(|| Some(explain_crashes(params, crashes?.0, failure)))
         .or_else(|| Some(explain_loss(params, loss?, failure)))
-}
-
-/// Returns true if a cluster that lacks a leader at a time has had one before, although there has
-/// been no partition and no outage.
-fn has_lost_leader_unprovoked(report: &ClusterReport<'_>, at: Time) -> bool {
-    use EventKind::{BecameLeader, ConnectivityChanged, Crashed, Held, Paused};
-    let mut events = report.record.events.iter().take_while(|event| event.at <= at);
-    events.clone().any(|it| matches!(it.kind, BecameLeader(_)))
-        && !events.any(|it| matches!(it.kind, ConnectivityChanged | Crashed | Held(_) | Paused))
 }
 
 /// Explains a request that fails because the network loses messages.

@@ -338,7 +338,7 @@ fn describe_failures(
 ) -> String {
     match (has_timeouts, is_linearizable) {
         (false, _) if ended == 1 => tr!("The first request was refused.").to_owned(),
-        (true, _) if ended == 1 => tr!("The first request was refused or timed out.").to_owned(),
+        (true, _) if ended == 1 => tr!("The first request timed out.").to_owned(),
         (false, false) => tr!("{count} of {ended} requests was refused."
             | "{count} of {ended} requests were refused." % failed),
         (true, false) => tr!("{count} of {ended} requests was refused or timed out."

@@ -154,7 +154,17 @@ impl ClusterReport<'_> {
         let (earlier, new) = self.newer_value(read)?;
         let other = &self.operations()[earlier];
         let (client, new) = (self.name(other.id.client), text::assignment(key, new));
+        let is_own = other.id.client == read.id.client;
         let order = match other.op {
+            Op::Read(_) if is_own => {
+                tr!(
+                    "{client} had already read {new}, and then read again.",
+                    new = text::read_result(other)
+                )
+            }
+            Op::Write(..) if is_own => {
+                tr!("{client} had finished writing {new}, and then began to read.")
+            }
             Op::Read(_) => {
                 let new = text::read_result(other);
                 tr!("{client} had finished reading {new} before {reader} began to read.")

@@ -174,8 +174,15 @@ impl<C: ClusterDiagram> Outcome for SetbackOutcome<'_, C> {
             Setback::Unanswered(index) => {
                 let (request, targets) =
                     (&report.operations()[*index], report.operation_targets(*index));
-                Reason::new("request-timed-out", report.describe_wait(request), targets)
-                    .because(report.cause(request))
+                let mut reason =
+                    Reason::new("request-timed-out", report.describe_wait(request), targets)
+                        .because(report.cause(request));
+                // The picture may show the write's value, although its client has given up.
+                if matches!(request.op, Op::Write(..)) {
+                    let remark = tr!("A write without an answer can still take effect.");
+                    reason.text = figure::sentences(&reason.text, remark);
+                }
+                reason
             }
         })
     }

@@ -29,9 +29,9 @@ impl ClusterReport<'_> {
             cause.sentence = tr!("After a retry: {cause}", cause = cause.sentence);
         }
         let holds = self.holds_of_failure(request, failure);
-        Some(
-            [cause].into_iter().chain(holds).chain(self.silence_causes(request, failure)).collect(),
-        )
+        let faults =
+            self.silence_causes(request, failure).into_iter().chain(self.leader_loss(failure));
+        Some([cause].into_iter().chain(holds).chain(faults).collect())
     }
 
     fn describe_failure(&self, request: &ClientOperation, failure: Failure) -> Cause {

@@ -10,7 +10,7 @@ use crate::cluster::record::{Circumstance, EventKind, Failure, Silence};
 use crate::cluster::report::ClusterReport;
 use figure::{Cause, Fact, FactKind, sentences};
 use i18n::tr;
-use machine::{NodeId, NodeSet, Time};
+use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::reason::Obstacle;
 use scene::number::duration;
 use sim::LossReason;
@@ -35,7 +35,9 @@ impl ClusterReport<'_> {
             Circumstance::Obstacle(Obstacle::TooFewReplies(silent, spare), silence) => {
                 let lacks_quorum = silence.servers().len() > spare.into();
                 let faults = if lacks_quorum { describe(silence) } else { Vec::new() };
-                faults.into_iter().chain(slow(silent, silence.servers())).collect()
+                // A partition can silence a server even if it blocks no message of this request.
+                let faulty = silence.servers().union(self.unreachable_from(node, at).blocked);
+                faults.into_iter().chain(slow(silent, faulty)).collect()
             }
             Circumstance::Obstacle(Obstacle::Suspects(peers), _) => {
                 slow(peers, self.unreachable_from(node, at).servers()).into_iter().collect()
@@ -59,6 +61,30 @@ impl ClusterReport<'_> {
             }
             _ => Vec::new(),
         }
+    }
+
+    /// Returns a cause if a request lacks a leader, and random loss is the only fault that the
+    /// elections have met. The messages that keep a leader in office belong to no request.
+    pub(super) fn leader_loss(&self, failure: Failure) -> Option<Cause> {
+        use EventKind::{BecameLeader, ConnectivityChanged, Crashed, Held, Paused};
+        let Failure { at, node, .. } = failure;
+        let events = || self.record.events.iter().take_while(|event| event.at <= at);
+        let is_lossy =
+            self.network.loss > Ratio::ZERO && self.record.first_fault.is_some_and(|it| it < at);
+        let is_calm = || {
+            !events().any(|it| matches!(it.kind, ConnectivityChanged | Crashed | Held(_) | Paused))
+        };
+        // The first election takes some time in any network.
+        let is_overdue =
+            || events().any(|it| matches!(it.kind, BecameLeader(_))) || self.has_never_elected(at);
+        // The shortest election timeout is half the longest, and must cover a round trip.
+        let is_in_time =
+            |peer| self.election_timeout.is_none_or(|it| self.delay(node, peer) * 4 < it);
+        let is_fast = || NodeSet::first(self.servers()).iter().all(is_in_time);
+        (failure.is_leaderless() && is_lossy && is_calm() && is_overdue() && is_fast()).then(|| {
+            let fact = Fact::new(FactKind::MessagesLost).with("node", node);
+            recorded(fact, at, tr!("The network was losing messages at random.").to_owned())
+        })
     }
 
     /// Returns true if the causes of a failed request name a partition.

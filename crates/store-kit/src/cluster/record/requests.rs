@@ -29,6 +29,16 @@ impl Failure {
         Self { at, node, circumstance, is_retried: false }
     }
 
+    /// Returns true if the request has found no leader, or has lost it.
+    #[must_use]
+    pub fn is_leaderless(&self) -> bool {
+        use Obstacle::{NoLeader, NotLeader, SteppedDown};
+        matches!(
+            self.circumstance,
+            Circumstance::Obstacle(NoLeader(_) | NotLeader | SteppedDown, _)
+        )
+    }
+
     /// Returns true if a working link has lost a message on the path.
     fn is_chance(&self) -> bool {
         matches!(self.circumstance, Circumstance::Lost(_, reason) if !matches!(reason, LossReason::Cut | LossReason::Down))

@@ -133,21 +133,31 @@ fn per_follower(state: &State, value: fn(raft::Index, raft::Index) -> raft::Inde
     items.reduce(|others, next| tr!("list" => "{others}, {next}")).unwrap_or_default()
 }
 
+/// The history variables of Raft's checks.
+#[derive(Clone, Default)]
+pub struct RaftGhost {
+    invariants: Ghost,
+    /// True if the servers discard client sessions, which list the writes in a snapshot.
+    discards_sessions: bool,
+}
+
 impl ObservableStore for Raft {
-    type Ghost = Ghost;
+    type Ghost = RaftGhost;
     type Goal = raft::Index;
 
     fn invariants(&self) -> &'static [InvariantInfo] {
         &INVARIANTS
     }
 
-    fn ghost(&self) -> Ghost {
-        Ghost::default()
+    fn ghost(&self) -> RaftGhost {
+        use raft::Mechanism::{Session, StoredSession};
+        let discards_sessions = matches!(self.disabled, Some(Session | StoredSession));
+        RaftGhost { invariants: Ghost::default(), discards_sessions }
     }
 
     fn check_invariants(
         &self,
-        ghost: &mut Ghost,
+        ghost: &mut RaftGhost,
         servers: &Servers<'_, Self>,
         node: NodeId,
     ) -> Vec<InvariantViolation> {
@@ -155,7 +165,8 @@ impl ObservableStore for Raft {
         if is_client {
             return Vec::new();
         }
-        let violations = ghost.observe_at(node, &RaftServers { servers, count: self.servers });
+        let violations =
+            ghost.invariants.observe_at(node, &RaftServers { servers, count: self.servers });
         violations
             .into_iter()
             .map(|violation| InvariantViolation {
@@ -177,11 +188,13 @@ impl ObservableStore for Raft {
             .all(|(node, state)| state.commit_index() >= *goal || !members.is_member(node))
     }
 
-    fn holds_write(_: &Ghost, data: ServerData<'_, Self>, (id, ..): Write) -> bool {
-        match data {
-            ServerData::Up(state) => state.disk().contains_command(id),
-            ServerData::Down(disk) => disk.contains_command(id),
-        }
+    fn holds_write(ghost: &RaftGhost, data: ServerData<'_, Self>, (id, ..): Write) -> bool {
+        let disk = match data {
+            ServerData::Up(state) => state.disk(),
+            ServerData::Down(disk) => disk,
+        };
+        // A snapshot keeps the effects of its writes, even if it has lost their sessions.
+        disk.contains_command(id) || ghost.discards_sessions && disk.log().base() > 0
     }
 
     fn has_leaders(&self) -> bool {
