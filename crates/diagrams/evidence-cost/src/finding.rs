@@ -213,8 +213,8 @@ impl Outcome for CostOutcome<'_> {
                     let wait =
                         self.costs.selected(self.params).downtime_text().replace(' ', "\u{a0}");
                     tr!(
-                        "After a crash, the other nodes wait {wait}. A shorter lifetime would save \
-                         more downtime (red) than it costs in renewals (blue)."
+                        "After a crash, the other nodes wait {wait} on average. A shorter lifetime \
+                         would save more downtime (red) than it costs in renewals (blue)."
                     )
                 }
             },
