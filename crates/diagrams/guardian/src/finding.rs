@@ -163,7 +163,7 @@ impl<'a> MainFinding<'a> {
         self.at.params.on
             && self.verdict.id == "linearizable"
             && self.verdict.waiting
-            && self.check_other_run(|other| other.violates_linearizability())
+            && self.check_other_run(|other: &ClusterReport<'_>| other.violates_linearizability())
     }
 
     /// Returns the recorded action behind the violation.

@@ -137,3 +137,14 @@ fn a_cut_off_replica_does_not_blame_a_round_trip_that_fits_the_timeout() {
     let blames_latency = |it: &&String| it.contains("waiting for B and C. A round trip");
     assert_eq!(texts.iter().find(blames_latency), None);
 }
+
+#[test]
+fn a_partition_is_named_if_it_denies_the_quorum_together_with_a_slow_server() {
+    let figure =
+        run("modes?mode=ap&hold=100ms&catch-up=on&lat=180ms&jitter=0%&part=none&pace=manual\
+         &values=ordered&len=4.274s&ev=pDE@1,ic1-1@1.3,ic3-0@1.774,h@2.774&t=2.170001");
+    let cues = figure.narration().cues;
+    let slow = cues.iter().find(|it| it.text.contains("A round trip of 360 ms was too slow."));
+    let text = &slow.expect("a failed read").text;
+    assert!(text.contains("The partition blocked messages to or from A, B and C."), "{text}");
+}

@@ -60,7 +60,7 @@ fn parse(chars: &mut Chars<'_>) -> Parsed {
                 let template: String = chars.by_ref().take_while(|it| *it != BODY).collect();
                 let body = parse(chars);
                 parsed.plain += &body.plain;
-                parsed.messages.extend(messages_of(template.replace('\u{f0004}', "{"), body));
+                parsed.messages.extend(messages_of(&template.replace('\u{f0004}', "{"), body));
             }
             ARGUMENT => {
                 let argument = parse(chars);
@@ -75,7 +75,7 @@ fn parse(chars: &mut Chars<'_>) -> Parsed {
 
 /// Returns a message, followed by the sentences among its arguments. A template without words, such
 /// as `{first} {second}`, only joins its arguments.
-fn messages_of(template: String, body: Parsed) -> Vec<Message> {
+fn messages_of(template: &str, body: Parsed) -> Vec<Message> {
     let has_words =
         template.split(['{', '}']).step_by(2).any(|it| it.contains(char::is_alphabetic));
     let (mut arguments, mut inner) = (Vec::new(), Vec::new());
@@ -88,7 +88,7 @@ fn messages_of(template: String, body: Parsed) -> Vec<Message> {
         }
     }
     let only_joins = !has_words && arguments.iter().all(|it| it == "…");
-    let own = (!only_joins).then(|| Message { template: visible(&template), arguments });
+    let own = (!only_joins).then(|| Message { template: visible(template), arguments });
     own.into_iter().chain(inner).collect()
 }
 

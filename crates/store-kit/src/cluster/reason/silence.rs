@@ -24,23 +24,29 @@ impl ClusterReport<'_> {
     pub(super) fn silence_causes(&self, request: &ClientOperation, failure: Failure) -> Vec<Cause> {
         let Failure { at, node, circumstance, .. } = failure;
         let describe = |silence| self.describe_silence(request, failure, silence);
-        let slow = |peers: NodeSet, faulty: NodeSet| {
+        let slow_among = |peers: NodeSet, faulty: NodeSet| -> NodeSet {
             let is_slow = |peer: &NodeId| {
                 let trips = if faulty.contains(*peer) { 1 } else { ROUND_TRIPS_MAX };
                 self.delay(node, *peer) * 2 * trips >= self.timeout
             };
-            self.describe_slow_peers(request, failure, peers.iter().filter(is_slow).collect())
+            peers.iter().filter(is_slow).collect()
         };
+        let describe_slow = |peers| self.describe_slow_peers(request, failure, peers);
         match circumstance {
             Circumstance::Obstacle(Obstacle::TooFewReplies(silent, spare), silence) => {
-                let lacks_quorum = silence.servers().len() > spare.into();
-                let faults = if lacks_quorum { describe(silence) } else { Vec::new() };
                 // A partition can silence a server even if it blocks no message of this request.
                 let faulty = silence.servers().union(self.unreachable_from(node, at).blocked);
-                faults.into_iter().chain(slow(silent, faulty)).collect()
+                let slow = slow_among(silent, faulty);
+                // The faults matter if they deny the quorum, or if the slow servers need them to.
+                let denies_quorum = |peers: NodeSet| peers.len() > spare.into();
+                let do_faults_matter = denies_quorum(silence.servers())
+                    || (denies_quorum(silence.servers().union(slow)) && !denies_quorum(slow));
+                let faults = if do_faults_matter { describe(silence) } else { Vec::new() };
+                faults.into_iter().chain(describe_slow(slow)).collect()
             }
             Circumstance::Obstacle(Obstacle::Suspects(peers), _) => {
-                slow(peers, self.unreachable_from(node, at).servers()).into_iter().collect()
+                let slow = slow_among(peers, self.unreachable_from(node, at).servers());
+                describe_slow(slow).into_iter().collect()
             }
             Circumstance::Obstacle(Obstacle::NoLeader(votes), _) => {
                 let voters = self.missing_voters(node, at, votes).unwrap_or_default();
