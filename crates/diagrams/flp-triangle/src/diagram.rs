@@ -4,7 +4,7 @@
 
 use super::claim::{Assumption, Witness};
 use super::draw::{KnobPosition, Picture, TriangleLayout};
-use super::finding::TriangleOutcome;
+use super::outcome::TriangleOutcome;
 use super::params::{Competition, GivenUp, Params};
 use super::protocol::Protocol;
 use super::report::ReportInput;

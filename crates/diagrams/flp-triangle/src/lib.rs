@@ -28,6 +28,7 @@ mod crashes;
 mod finding;
 mod measure;
 mod narration;
+mod outcome;
 mod params;
 mod protocol;
 

@@ -266,7 +266,7 @@ impl<'a> Case<'a> {
             })?;
         let stamp = wait.stamp.as_us() / 1000;
         let sentence = tr!(
-            "{name} had confirmed {value} before its timestamp of {stamp} ms passed.",
+            "{name} confirmed {value} before its timestamp of {stamp} ms.",
             name = marked(attempt.actor),
             value = assignment(key, value),
         );

@@ -57,7 +57,7 @@ pub fn read_result(read: &ClientOperation) -> String {
 pub fn stale_read(client: &str, name: Key, value: Value) -> String {
     if value == NEVER_WRITTEN {
         tr!(
-            "{client} finds {nothing} in {key}, so its read is stale.",
+            "{client} finds {nothing} in {key}, which is a stale read.",
             nothing = no_value(),
             key = key(name)
         )
