@@ -240,7 +240,10 @@ fn a_link_shows_its_own_run_until_an_edit_and_exports_keep_the_text_inert() {
 
     let element = shared(&reader, "HTML element");
     assert!(element.matches("--").count() == 2 && !element.contains("<b>"), "{element}");
-    assert_eq!(shared(&reader, "mdBook block"), format!("````bivalent\n{text}bare\nperform\nlive-caption\n````"));
+    assert_eq!(
+        shared(&reader, "mdBook block"),
+        format!("````bivalent\n{text}bare\nperform\nlive-caption\n````")
+    );
     let link = shared(&reader, "Link");
     reader.run("localStorage.clear()", &[]);
     reader.open(&link);
