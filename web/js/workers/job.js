@@ -58,6 +58,7 @@ function onPageThread(reply) {
 const NOBODY = { resolve() {}, reject() {} };
 
 /** The classes that a diagram's module with the compiler offers to workers. */
+// eslint-disable-next-line messages/no-bare-text -- These are the names of classes.
 const COMPILING = ["Compiler", "Databases"];
 
 const noWorker = () => tr("this page cannot start a Web Worker; open the run on its own page instead");
