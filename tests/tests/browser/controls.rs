@@ -21,7 +21,7 @@ fn a_typed_value_is_applied_or_clamped_or_rejected_with_a_reason() {
     assert_eq!(reader.type_param("latency", "0,05 s"), "50 ms");
     reader.wait_for("no message", "return !document.querySelector('.error:not([hidden])')");
     assert_ne!(reader.run_hash(), before);
-    reader.wait_for_text(".caption", "gets the old value");
+    reader.wait_for_text(".caption", "finds no value in x, which is a stale read");
 
     reader.press_named("Reset all settings");
     assert_eq!(reader.run_hash(), before);
