@@ -45,7 +45,10 @@ export function followHeight(figure, root, onChange) {
     if (drawsSketch(stage)) {
       // The picture does not shrink after a change, so that a slider below it stays under the pointer.
       height = Math.max(frame === knownFrame ? height : 0, figure.call("needed_height", stage.view, stage.width) ?? 0);
-      root.style.setProperty("--sketch", `${height}px`);
+      // Nor does it grow before that slider is released.
+      const resize = () => until.signal.aborted || root.style.setProperty("--sketch", `${height}px`);
+      if (frame === knownFrame) figure.controls.free(resize);
+      else resize();
     }
     [knownRun, knownFrame] = [run, frame];
     onChange?.();
