@@ -14,6 +14,7 @@
 //! - [`outcomes`] classifies sampled runs, and [`message_interventions`] finds the inputs that do
 //!   not carry over to another run.
 //! - [`remarks`] adds the effect of random faults to the sentence about a response.
+//! - `stepper` advances a run event by event, for the compiler of scenarios.
 //! - `trace` converts simulator events to the events of an exported trace.
 //! - `facts` converts the protocols' notes to the facts that authors can expect.
 
@@ -35,6 +36,8 @@ pub mod remarks;
 pub mod sequence;
 pub mod sketch;
 pub mod state_diagram;
+#[cfg(feature = "stepping")]
+pub mod stepper;
 pub mod target;
 #[cfg(feature = "stepping")]
 pub mod trace;

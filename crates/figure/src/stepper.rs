@@ -1,4 +1,4 @@
-//! A store's run that a caller advances event by event, and adds interventions to on the way.
+//! A run that a caller advances event by event, and adds interventions to on the way.
 //!
 //! Nothing is recorded, checked or drawn. A link with the same interventions gives the same run.
 
@@ -23,6 +23,8 @@ pub trait Stepper {
     fn leader(&self) -> Option<NodeId>;
     /// Returns true if a server is paused.
     fn is_paused(&self, server: NodeId) -> bool;
+    /// Returns false if a server has crashed, and has not restarted.
+    fn is_up(&self, server: NodeId) -> bool;
     /// Returns a server's term, or 0 if it has none.
     fn term(&self, server: NodeId) -> u32;
     /// Returns the number of votes that a candidate has counted, or 0 for any other server.
@@ -35,9 +37,23 @@ pub trait Stepper {
     fn describe(&self, id: MsgId) -> String;
 }
 
-/// The fixed properties of a store's run.
+/// The kind of protocol in a run, which determines the statements that can drive the run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Protocol {
+    /// A replicated store, whose clients read and write.
+    Store,
+    /// Paxos. A command makes a node propose the command's code.
+    Paxos,
+    /// Two-phase commit, which A coordinates. The command 1 makes A start the transaction, and the
+    /// command 0 makes a participant vote no. The decision 1 is commit, and 0 is abort.
+    TwoPhaseCommit,
+}
+
+/// The fixed properties of a run.
 #[derive(Clone, Debug)]
 pub struct Layout {
+    /// The kind of protocol.
+    pub protocol: Protocol,
     /// The servers and the clients.
     pub names: NodeNames,
     /// The servers that take requests.
@@ -91,6 +107,8 @@ pub enum StepEvent {
     Elected(NodeId),
     /// A server began to rely on the lock.
     AcquiredLock(NodeId),
+    /// A node of a consensus protocol decided this value.
+    Decided(NodeId, u32),
 }
 
 /// A message at the time of its sending.
@@ -118,12 +136,28 @@ pub struct Message {
 pub enum MessageClass {
     /// A write, a new value or new log entries.
     Update,
-    /// The answer to an update, a heartbeat, a read or a write.
+    /// The answer to an update, a heartbeat, a read, a write or a decision.
     Ack,
     /// The answer to a request for a vote, or to a similar query.
     Vote,
     /// A heartbeat.
     Heartbeat,
+    /// The request of phase 1, in Paxos or in two-phase commit.
+    Prepare,
+    /// An acceptor's answer to a prepare.
+    Promise,
+    /// The request of phase 2 of Paxos.
+    Accept,
+    /// An acceptor's answer to an accept.
+    Accepted,
+    /// An acceptor's refusal of a ballot.
+    Reject,
+    /// The announcement of a decision. As a selection, it includes the next two classes.
+    Decision,
+    /// The coordinator's decision to commit.
+    Commit,
+    /// The coordinator's decision to abort.
+    Abort,
 }
 
 /// The result of a request.
