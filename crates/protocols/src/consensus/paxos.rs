@@ -35,7 +35,7 @@ pub type Vote = (Ballot, Bit);
 /// The configuration, the same at every process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Paxos {
-    /// The value that each process proposes.
+    /// The value that each process proposes, unless a command gives it another one.
     pub inputs: Vec<Bit>,
     /// The processes that start ballots.
     pub proposers: Proposers,
@@ -76,6 +76,9 @@ pub enum Proposers {
     /// Only a process that considers itself the leader starts ballots. It does so when it suspects
     /// every process with a lower id.
     Leader(Detector),
+    /// A process starts one ballot for each command, whose code is the value to propose. Its three
+    /// roles are independent, so it still proposes and answers after it has learned the decision.
+    Commanded,
 }
 
 /// A message between two processes.
@@ -158,6 +161,8 @@ pub struct State {
     highest_seen: Ballot,
     /// The number of ballots started and leader queries sent since the last restart.
     tries: u32,
+    /// The value of the latest command to propose.
+    commanded: Option<Bit>,
     attempt: Option<Attempt>,
     suspicions: Suspicions,
 }
@@ -185,6 +190,12 @@ impl State {
     #[must_use]
     pub fn vote(&self) -> Option<Vote> {
         self.disk.vote
+    }
+
+    /// Returns the value that the process was last told to propose since its restart.
+    #[must_use]
+    pub fn commanded(&self) -> Option<Bit> {
+        self.commanded
     }
 
     /// Returns the processes that this process suspects.
@@ -261,9 +272,14 @@ impl Paxos {
     fn detector(&self) -> Detector {
         match self.proposers {
             // No leader is needed, and this detector sends no heartbeats.
-            Proposers::Any(_) => Detector::Commanded,
+            Proposers::Any(_) | Proposers::Commanded => Detector::Commanded,
             Proposers::Leader(detector) => detector,
         }
+    }
+
+    /// Returns the decision of a process that takes no further part in ballots.
+    fn final_answer(&self, state: &State) -> Option<Bit> {
+        state.disk.chosen.filter(|_| self.proposers != Proposers::Commanded)
     }
 
     /// Sends a message to every other process.
@@ -276,7 +292,7 @@ impl Paxos {
         // A process that knows the chosen value answers every request with it, because the sender
         // has evidently missed the decision.
         let is_request = matches!(msg, Message::Prepare(_) | Message::Accept(..) | Message::Query);
-        if is_request && let Some(value) = state.disk.chosen {
+        if let Some(value) = self.final_answer(state).filter(|_| is_request) {
             return out.send(from, Message::Chosen(value));
         }
         match msg {
@@ -291,7 +307,7 @@ impl Paxos {
                 }
             }
             Message::Promise(ballot, vote) => self.on_promise(state, from, (ballot, vote), out),
-            Message::Accepted(ballot, _) => self.on_accepted(state, from, ballot, out),
+            Message::Accepted(ballot, value) => self.on_accepted(state, from, (ballot, value), out),
             Message::Nack(ballot) => self.on_nack(state, ballot),
             Message::Chosen(value) => Self::learn(state, value, out),
             // This process does not know the chosen value either.
@@ -357,7 +373,8 @@ impl Machine for Paxos {
     fn boot(&self, me: NodeId, disk: Disk, out: &mut Effects<Self>) -> State {
         let suspicions = self.detector().boot(self, me, out);
         let highest_seen = disk.promised;
-        let mut state = State { me, disk, highest_seen, tries: 0, attempt: None, suspicions };
+        let mut state =
+            State { me, disk, highest_seen, tries: 0, commanded: None, attempt: None, suspicions };
         match self.first_waits.get(me.index()) {
             Some(&wait) => self.set_retry_timer_within(&state, wait..=wait, out),
             None => self.set_retry_timer(&state, out),
@@ -374,6 +391,12 @@ impl Machine for Paxos {
             Event::Timeout(Timer::Detector(timer)) => {
                 self.detector().time_out(self, (me, &mut state.suspicions), timer, out);
                 self.on_suspicion_change(state, out);
+            }
+            Event::Command(code) if self.proposers == Proposers::Commanded => {
+                if let Ok(value) = Bit::try_from(code) {
+                    state.commanded = Some(value);
+                    self.start_ballot(state, out);
+                }
             }
             Event::Command(code) => {
                 if self.detector().command(self, (me, &mut state.suspicions), code, out) {

@@ -20,8 +20,8 @@ impl Paxos {
     }
 
     /// Phase 1a: starts a ballot that is higher than every ballot seen so far.
-    fn start_ballot(&self, state: &mut State, out: &mut Effects<Self>) {
-        if state.disk.chosen.is_some() || state.tries >= self.ballots_max {
+    pub(super) fn start_ballot(&self, state: &mut State, out: &mut Effects<Self>) {
+        if self.final_answer(state).is_some() || state.tries >= self.ballots_max {
             return;
         }
         state.tries += 1;
@@ -54,6 +54,7 @@ impl Paxos {
         let is_proposer = match self.proposers {
             Proposers::Any(set) => set.contains(state.me),
             Proposers::Leader(_) => true,
+            Proposers::Commanded => false,
         };
         if is_proposer && state.disk.chosen.is_none() && state.tries < self.ballots_max {
             out.set_timer(Timer::Retry, wait);
@@ -89,8 +90,9 @@ impl Paxos {
         attempt.responders.insert(from);
         attempt.highest_vote = attempt.highest_vote.max(vote);
         debug_assert!(
-            attempt.highest_vote.is_none_or(|(voted, _)| voted < ballot),
-            "promises report votes of earlier ballots"
+            attempt.highest_vote.is_none_or(|(voted, _)| voted < ballot)
+                || self.proposers == Proposers::Commanded,
+            "promises report votes of earlier ballots, unless a reader has erased a disk"
         );
         let [phase_1_quorum, _] = self.quorums;
         if attempt.responders.len() < usize::from(phase_1_quorum) {
@@ -99,13 +101,14 @@ impl Paxos {
         // If an earlier ballot chose a value, its voters overlap this quorum, and the highest
         // reported vote is for that value (the paper's invariant P2c).
         let adopted = attempt.highest_vote.filter(|_| self.disabled != Some(Rule::Adoption));
-        let value = adopted.map_or(self.inputs[state.me.index()], |(_, value)| value);
+        let own = state.commanded.unwrap_or(self.inputs[state.me.index()]);
+        let value = adopted.map_or(own, |(_, value)| value);
         attempt.value = Some(value);
         attempt.responders = NodeSet::default();
         out.note(Note::Adopted(value));
         self.broadcast(state.me, Message::Accept(ballot, value), out);
         if let Some(Message::Accepted(..)) = self.on_accept(state, ballot, value) {
-            self.on_accepted(state, state.me, ballot, out);
+            self.on_accepted(state, state.me, (ballot, value), out);
         }
     }
 
@@ -114,15 +117,19 @@ impl Paxos {
         &self,
         state: &mut State,
         from: NodeId,
-        ballot: Ballot,
+        (ballot, value): Vote,
         out: &mut Effects<Self>,
     ) {
         let Some(attempt) = &mut state.attempt else { return };
-        let Some(value) = attempt.value.filter(|_| attempt.ballot == ballot) else { return };
+        // A proposer that has lost its disk can use one ballot for two values.
+        if (attempt.ballot, attempt.value) != (ballot, Some(value)) {
+            return;
+        }
         debug_assert!(from.index() < self.inputs.len(), "{from} is not an acceptor");
         attempt.responders.insert(from);
         let [_, phase_2_quorum] = self.quorums;
         if attempt.responders.len() >= usize::from(phase_2_quorum) {
+            state.attempt = None;
             self.broadcast(state.me, Message::Chosen(value), out);
             Self::learn(state, value, out);
         }
@@ -141,6 +148,7 @@ impl Paxos {
         match self.proposers {
             Proposers::Any(set) => set.contains(state.me),
             Proposers::Leader(_) => state.suspicions.leader(self.inputs.len()) == Some(state.me),
+            Proposers::Commanded => false,
         }
     }
 
