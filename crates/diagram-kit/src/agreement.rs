@@ -16,7 +16,7 @@ pub mod notation;
 mod record;
 mod sketch;
 mod terms;
-#[cfg(feature = "files")]
+#[cfg(feature = "stepping")]
 mod trace;
 
 use machine::NodeId;
@@ -33,16 +33,16 @@ pub use record::{
 };
 pub use sketch::{NodeAt, SketchStyle, SketchedConsensus, erase_others};
 pub use terms::{DecisionTerm, RoundTerm};
-#[cfg(feature = "files")]
+#[cfg(feature = "stepping")]
 pub use trace::Tracer;
 
 /// A consensus protocol that a diagram can record, describe and draw.
 pub trait ObservableConsensus: Consensus<State: Display, Msg: Display> + 'static {
     /// The text between a process's name and the value in the trace's line for a coin flip.
-    #[cfg(feature = "files")]
-    const COIN: &'static str;
+    #[cfg(feature = "stepping")]
+    const COIN: &'static str = "flips";
 
-    /// True if a message is dropped only when its sender crashes before sending it.
+    /// True if the diagram itself drops a message only when its sender crashes before sending it.
     const DROPS_ARE_UNSENT: bool = false;
 
     /// Returns the number of signatures that a message carries.
@@ -75,7 +75,7 @@ pub trait ObservableConsensus: Consensus<State: Display, Msg: Display> + 'static
     }
 
     /// Returns the trace's line for a note, if the protocol has its own terms for it.
-    #[cfg(feature = "files")]
+    #[cfg(feature = "stepping")]
     fn trace_note(&self, node: NodeId, note: Note) -> Option<String> {
         let _ = (node, note);
         None

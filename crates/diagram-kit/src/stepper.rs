@@ -1,6 +1,6 @@
 //! The [`Stepper`] of any simulated protocol. It is not compiled into a diagram's page.
 
-use crate::agreement::ObservableConsensus;
+use crate::agreement::SketchedConsensus;
 use figure::stepper::{Layout, Message, MessageClass, Protocol, StepEvent, Stepper};
 use machine::{Machine, NodeId, NodeSet, Time};
 use protocols::consensus::Note;
@@ -49,7 +49,7 @@ pub fn start<M: Machine + 'static, A: Adapter<M>>(
 
 /// Starts a run of a consensus protocol again, without its interventions. `latency` is the typical
 /// one-way delay, and `class` returns the class of a message.
-pub fn consensus<P: ObservableConsensus>(
+pub fn consensus<P: SketchedConsensus>(
     setup: &Setup<P>,
     protocol: Protocol,
     latency: Time,
@@ -71,13 +71,13 @@ pub fn consensus<P: ObservableConsensus>(
 
 struct ConsensusAdapter<P: Machine>(fn(&P::Msg) -> Option<MessageClass>);
 
-impl<P: ObservableConsensus> Adapter<P> for ConsensusAdapter<P> {
+impl<P: SketchedConsensus> Adapter<P> for ConsensusAdapter<P> {
     fn class(&self, msg: &P::Msg, _: &Layout) -> Option<MessageClass> {
         self.0(msg)
     }
 
     fn describe(msg: &P::Msg) -> String {
-        P::message_label(msg)
+        P::brief_contents(msg)
     }
 
     fn event(node: NodeId, note: &Note) -> Option<StepEvent> {

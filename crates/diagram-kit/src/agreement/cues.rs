@@ -1,5 +1,6 @@
 //! The cues that narrate any consensus run: its rounds, faults and decisions.
 
+use super::notation::bit;
 use super::{EventKind, FirstMessage, Narrator, ObservableConsensus};
 use crate::parts::text::list;
 use figure::names::node::marked;
@@ -108,6 +109,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
         let text = self.decision_sentence(first, value);
         let mut cues = vec![Cue::new(CueKind::FirstDecision, at, text).named(tr!("first done"))];
         let other = record.decisions(now).find(|(.., other)| self.shows_values && *other != value);
+        let value = bit(value);
         if let Some((at, node, other)) = other {
             let contrast = tr!("That differs from {name}'s {value}.", name = marked(first));
             let text = sentences(&self.decision_sentence(node, other), &contrast);

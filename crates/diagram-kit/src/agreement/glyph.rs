@@ -72,7 +72,11 @@ fn draw_value(scene: &mut Scene, at: Point, (value, size): (Bit, f32), look: Loo
     let (body, ink) = look.styles();
     scene.mark(at, shape(value), size, body);
     if size >= LABELLED_SIZE {
-        scene.text_middle(at, value.to_string(), TextStyle::new(13.0).bold().middle().token(ink));
+        scene.text_middle(
+            at,
+            notation::bit(value),
+            TextStyle::new(13.0).bold().middle().token(ink),
+        );
     }
 }
 

@@ -11,7 +11,7 @@ use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Note;
 use scene::Target;
-use sim::LossReason;
+use sim::{Intervention, LossReason, MsgId};
 
 /// A consensus run together with the terms that are used to describe it.
 pub struct Narrator<'a, P: ObservableConsensus> {
@@ -115,11 +115,13 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
         let (id, content) = (message.id, P::describe_message(message.msg));
         let [from, to] = [message.ends.0, message.ends.1].map(marked);
         let [sent, until] = [message.sent, message.until].map(self.format_time);
+        let drop = Intervention::Drop(MsgId(id));
+        let is_readers_drop = self.run.setup().inputs.iter().any(|it| it.intervention == drop);
         let outcome = match message.outcome {
             Outcome::InFlight => tr!("Sent at {sent}, due at {until}."),
             Outcome::Held => tr!("Sent at {sent}, and held until its release."),
             Outcome::Arrived => tr!("Sent at {sent}, arrived at {until}."),
-            Outcome::Lost(LossReason::Dropped) if P::DROPS_ARE_UNSENT => {
+            Outcome::Lost(LossReason::Dropped) if P::DROPS_ARE_UNSENT && !is_readers_drop => {
                 tr!("It was never sent, because its sender crashed at {until}.")
             }
             Outcome::Lost(LossReason::Down) => {

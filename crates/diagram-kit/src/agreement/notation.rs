@@ -14,9 +14,10 @@ pub fn bit(value: Bit) -> String {
     figure::names::value::marked(&value.to_string())
 }
 
-/// Returns the colour of a value. Set agreement has further values besides 0 and 1.
+/// Returns the colour of a value. Set agreement and Paxos have further values besides 0 and 1.
+/// The values from 1 to 5 have different colours, and that of 4 is the default.
 pub fn tint(value: Bit) -> Option<Token> {
-    [Token::Green, Token::Orange, Token::Purple, Token::Cyan].get(usize::from(value)).copied()
+    [Token::Green, Token::Orange, Token::Purple, Token::Cyan].get(usize::from(value % 5)).copied()
 }
 
 /// Returns the circle of a value.

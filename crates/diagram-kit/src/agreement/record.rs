@@ -1,6 +1,7 @@
 //! The record of a consensus run, which is written once while the run is simulated.
 
 use super::ObservableConsensus;
+use super::notation::bit;
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::names::node::marked;
 use figure::run::SimRun;
@@ -66,13 +67,13 @@ pub struct FirstMessage {
     pub purpose: &'static str,
 }
 
-/// One step of a process: its start, a timeout or the arrival of a message.
+/// One step of a process: its start, a command, a timeout or the arrival of a message.
 pub struct Step<P: Machine> {
     /// The time of the step.
     pub at: Time,
     /// The process.
     pub node: NodeId,
-    /// The message that has arrived.
+    /// The message that has arrived, unless it has waited for the end of a pause.
     pub received: Option<InFlightMessage<P::Msg>>,
     /// The messages that the process sends, with their due times before any intervention.
     pub sent: Vec<InFlightMessage<P::Msg>>,
@@ -245,7 +246,11 @@ impl Record {
         };
         if let Some((at, node, value)) = decisions.find(|(.., value)| *value != first_value) {
             let (first, name) = (marked(first_node), marked(node));
-            let reason = tr!("{first} has decided {first_value}, and {name} decides {value}.");
+            let reason = tr!(
+                "{first} has decided {first_value}, and {name} decides {value}.",
+                first_value = bit(first_value),
+                value = bit(value)
+            );
             let changed_own_decision =
                 self.decisions(at).any(|(_, decider, other)| decider == node && other != value);
             let label = if changed_own_decision {
@@ -255,7 +260,7 @@ impl Record {
             };
             return verdict(label, VerdictStatus::Violated, reason).since(Some(at));
         }
-        let count = self.decisions(now).count();
+        let (count, first_value) = (self.decisions(now).count(), bit(first_value));
         let reason = tr!("Every decision so far is {first_value} ({count} in total).");
         verdict(tr!("agreement"), VerdictStatus::Holds, reason)
     }
@@ -316,8 +321,7 @@ impl<P: ObservableConsensus> RecordWriter<P> {
         }
     }
 
-    /// Makes the writer also record every step. No process of the run may be paused, because it
-    /// would handle its messages later than they arrive.
+    /// Makes the writer also record every step.
     pub fn with_steps(self) -> Self {
         Self { open_step: Some((None, Vec::new())), ..self }
     }
@@ -365,6 +369,11 @@ impl<P: ObservableConsensus> Observer<P> for RecordWriter<P> {
         {
             deliveries.push((flight.sent, at, matches!(event, SimEvent::Lost(..))));
         }
+        if let (Some((received, _)), SimEvent::Resumed(_) | SimEvent::Crashed(_)) =
+            (&mut self.open_step, event)
+        {
+            *received = None;
+        }
         match event {
             SimEvent::Noted(node, note) => self.record_event(at, *node, EventKind::Noted(**note)),
             SimEvent::Crashed(node) => self.record_event(at, *node, EventKind::Crashed),
@@ -394,6 +403,8 @@ impl<P: ObservableConsensus> Observer<P> for RecordWriter<P> {
     fn on_step(&mut self, world: &World<P>, node: NodeId) {
         if let (Some(step), Some(state)) = (&mut self.open_step, world.state(node)) {
             let (received, sent) = std::mem::take(step);
+            // A message to a paused process arrives without a step.
+            let received = received.filter(|it| it.to == node);
             self.steps.push(Step { at: world.now(), node, received, sent, state: state.clone() });
         }
         let Some((round, hash)) = P::round_state_hash(world) else { return };

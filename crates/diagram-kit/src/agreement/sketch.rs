@@ -1,12 +1,13 @@
 //! The sketch of a consensus run, and the knowledge of its nodes.
 //!
-//! A node shows its vote or its decision in the shared [`notation`], and its round.
+//! A node shows its vote or its decision in the shared [`notation`], and its round. In full detail,
+//! it also lists the votes that it has heard.
 
 use super::{DecisionTerm, Narrator, ObservableConsensus, RoundTerm, notation};
 use crate::sketch::{Labels, Replay};
 use figure::knowledge::{Incomparable, InputKind, Knowledge, Typed};
 use figure::names::node::marked;
-use figure::sketch::{Ending, Fill, Look, Sketch, Status, Value};
+use figure::sketch::{Detail, Ending, Fill, Look, Sketch, Status, Value};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::{Bit, Note};
@@ -20,6 +21,14 @@ pub trait SketchedConsensus: ObservableConsensus + PartialEq {
 
     /// Returns a message's circle, and its contents in words.
     fn message_look(msg: &Self::Msg) -> (Value, String);
+
+    /// Returns a message's contents in a brief sketch, where the nodes show the rounds.
+    fn brief_contents(msg: &Self::Msg) -> String {
+        match Self::vote(msg) {
+            Some((Some(_), value)) => tr!("vote {value}", value = notation::bit(value)),
+            _ => Self::message_look(msg).1,
+        }
+    }
 
     /// Returns the round and the value of a vote, if a node lists the votes that it has heard.
     fn vote(msg: &Self::Msg) -> Option<(Option<u32>, Bit)>;
@@ -48,6 +57,8 @@ type Refine<'a, S> = &'a dyn Fn(&NodeAt<'_, S>, &mut Look);
 
 /// A diagram's choices for the sketch of a run.
 pub struct SketchStyle<'a, S> {
+    /// The level of detail.
+    pub detail: Detail,
     /// The longest delay of a message that is not labelled as late.
     pub timely: Time,
     /// The number of different values that the nodes may decide.
@@ -110,7 +121,8 @@ impl<'a, P: SketchedConsensus> Narrator<'a, P> {
     /// # Errors
     /// Fails if the run has no such node.
     pub fn knowledge(self, name: &str, until: Time) -> Result<Knowledge, Incomparable> {
-        let style = SketchStyle { timely: Time::MAX, decisions_max: 1, refine: &|_, _| () };
+        let (detail, timely) = (Detail::Full, Time::MAX);
+        let style = SketchStyle { detail, timely, decisions_max: 1, refine: &|_, _| () };
         let setup = self.run.setup();
         let program = Typed::new(setup.machine.known_to(None));
         let mut knowledge =
@@ -162,7 +174,8 @@ impl<P: SketchedConsensus> ConsensusLabels<'_, P> {
 
     /// Returns a node's round and the votes that it has heard. Rounds end with the decision.
     fn state(&self, notes: &Notes) -> String {
-        let read = notes.heard.iter().take(notes.read.unwrap_or(usize::MAX));
+        let listed = if self.style.detail.is_brief() { Some(0) } else { notes.read };
+        let read = notes.heard.iter().take(listed.unwrap_or(usize::MAX));
         let votes = read.filter(|(round, _)| *round == notes.round).map(|(_, value)| *value);
         match (notes.round, self.narrator.round_term) {
             (Some(_), _) if notes.decision.is_some() => String::new(),
@@ -230,7 +243,10 @@ impl<P: SketchedConsensus> Labels<P> for ConsensusLabels<'_, P> {
     }
 
     fn contents(&self, message: &InFlightMessage<P::Msg>) -> String {
-        P::message_look(&message.msg).1
+        match self.style.detail.is_brief() {
+            true => P::brief_contents(&message.msg),
+            false => P::message_look(&message.msg).1,
+        }
     }
 
     fn inbox_text(&self, from: NodeId, message: &P::Msg) -> String {

@@ -1,5 +1,6 @@
 //! The texts that depend on a protocol's terms for its rounds and its decisions.
 
+use super::notation::bit;
 use super::{EventKind, Narrator, ObservableConsensus};
 use figure::names::node::marked;
 use i18n::tr;
@@ -67,7 +68,7 @@ impl<P: ObservableConsensus> Narrator<'_, P> {
         };
         match note {
             Note::EnteredRound(it) => tr!("{name} begins {round}", round = self.round_name(it)),
-            Note::Adopted(value) => tr!("{name} adopts {value}"),
+            Note::Adopted(value) => tr!("{name} adopts {value}", value = bit(value)),
             Note::Flipped(value) => tr!("{name} sees the coin value {value}"),
             Note::Suspects(peer) => tr!("{name} suspects {peer}", peer = marked(peer)),
             Note::Trusts(peer) => tr!("{name} trusts {peer}", peer = marked(peer)),
@@ -79,7 +80,7 @@ impl<P: ObservableConsensus> Narrator<'_, P> {
                 DecisionTerm::ReachesFinalValue => tr!("{name} reaches its final value"),
                 DecisionTerm::HasAllUpdates => tr!("{name} has all updates"),
                 DecisionTerm::HasAnsweredAll => tr!("{name} has answered all customers"),
-                DecisionTerm::Decides => tr!("{name} decides {value}"),
+                DecisionTerm::Decides => tr!("{name} decides {value}", value = bit(value)),
             },
         }
     }
@@ -94,7 +95,7 @@ impl<P: ObservableConsensus> Narrator<'_, P> {
             DecisionTerm::ReachesFinalValue => tr!("{name} reaches its final value."),
             DecisionTerm::HasAllUpdates => tr!("{name} has all updates."),
             DecisionTerm::HasAnsweredAll => tr!("{name} has answered all customers."),
-            DecisionTerm::Decides => tr!("{name} decides {value}."),
+            DecisionTerm::Decides => tr!("{name} decides {value}.", value = bit(value)),
         }
     }
 }

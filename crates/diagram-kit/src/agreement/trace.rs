@@ -1,5 +1,5 @@
-//! The complete event trace of a consensus run. It is used only for export and is not compiled into
-//! a diagram's page.
+//! The complete event trace of a consensus run. It is used only by exports and scenarios, and is
+//! not compiled into a diagram's page.
 
 use super::{DecisionTerm, Narrator, ObservableConsensus, RoundTerm};
 use crate::parts::text as common;
@@ -64,6 +64,9 @@ impl<P: ObservableConsensus> Observer<P> for Tracer<'_, P> {
             SimEvent::Restarted(node, _) => format!("{node} restarts"),
             SimEvent::HoldChanged { .. } => String::new(),
             SimEvent::Held(_) | SimEvent::Released(_) => return,
+            SimEvent::Ineffective(sim::Intervention::Command { node, code }) => {
+                format!("not possible then: give {node} the command {code}")
+            }
             SimEvent::Ineffective(missed) => {
                 format!(
                     "not possible then: {}",

@@ -3,7 +3,9 @@
 //! Fischer, Lynch and Paterson (JACM 1985) show that no protocol satisfies all five. If any one is
 //! dropped, a protocol exists. The diagram runs that protocol as the *witness*.
 
-use super::params::{Competition, DroppedProperty, GivenUp, MissingRule, Params, Timing};
+use super::params::{
+    Competition, DroppedProperty, GivenUp, MissingRule, Params, Selection, Timing,
+};
 use diagram_kit::agreement::RoundTerm;
 use i18n::tr;
 
@@ -164,7 +166,7 @@ impl GivenUp {
                 Self::Liveness
             }
             Witness::WaitOne | Witness::AlwaysZero => Self::Safety,
-            Witness::Impossible => Self::Nothing,
+            Witness::Impossible | Witness::Manual | Witness::ManualUnsafe => Self::Nothing,
         }
     }
 
@@ -199,6 +201,10 @@ pub enum Witness {
     Duel,
     /// Paxos with two proposers and a disabled rule, which guarantees neither agreement nor liveness.
     Unsafe,
+    /// Paxos with manual proposals. It replaces the witness of any assumptions.
+    Manual,
+    /// Paxos with manual proposals and a disabled rule.
+    ManualUnsafe,
     /// Without agreement: each process waits for one other input, so two may decide differently.
     WaitOne,
     /// Without validity: every process decides 0, even if no process proposed it.
@@ -237,9 +243,19 @@ impl Witness {
         matches!(self, Self::Adoption | Self::Duel | Self::Unsafe)
     }
 
+    /// Returns true if a process proposes only when it is told to.
+    pub fn is_manual(self) -> bool {
+        matches!(self, Self::Manual | Self::ManualUnsafe)
+    }
+
+    /// Returns true if the witness runs Paxos without a leader. The run then records every step.
+    pub fn is_leaderless(self) -> bool {
+        self.is_competition() || self.is_manual()
+    }
+
     /// Returns true if the witness runs Paxos.
     pub fn is_paxos(self) -> bool {
-        self == Self::AfterGst || self.is_competition()
+        self == Self::AfterGst || self.is_leaderless()
     }
 
     /// Returns the witness for these parameters.
@@ -249,7 +265,9 @@ impl Witness {
     /// only if the other three assumptions are kept.
     pub fn of(params: &Params) -> Self {
         let is_dropped = |assumption: Assumption| !assumption.holds(params);
-        if is_dropped(Assumption::Determinism) {
+        if params.selection == Selection::Paxos {
+            if params.missing_rule == MissingRule::None { Self::Manual } else { Self::ManualUnsafe }
+        } else if is_dropped(Assumption::Determinism) {
             Self::Coin
         } else if is_dropped(Assumption::Asynchrony) {
             match params.timing {
@@ -308,8 +326,8 @@ impl Witness {
     pub fn protocol_name(self) -> &'static str {
         match self {
             Self::Coin => tr!("Ben-Or's protocol"),
-            Self::AfterGst | Self::Adoption | Self::Duel => tr!("Paxos"),
-            Self::Unsafe => tr!("Paxos with a disabled rule"),
+            Self::AfterGst | Self::Adoption | Self::Duel | Self::Manual => tr!("Paxos"),
+            Self::Unsafe | Self::ManualUnsafe => tr!("Paxos with a disabled rule"),
             Self::Timeouts => tr!("Voting with timeouts"),
             Self::Rounds => tr!("FloodSet"),
             Self::WaitAll => tr!("\"wait for all\""),
@@ -369,16 +387,16 @@ impl Witness {
                 source: tr!("Fischer, Lynch & Paterson 1985, Theorem 1"),
                 expected_to_hold: [true, true, false],
             },
-            Self::Adoption | Self::Duel => Claim {
+            Self::Adoption | Self::Duel | Self::Manual => Claim {
                 title: tr!("Possible without liveness: Paxos without a leader"),
                 sentence: tr!(
                     "Paxos never chooses two values. But two proposers can overtake each other's \
                      ballots forever, and then no process decides."
                 ),
                 source: tr!("Lamport 2001"),
-                expected_to_hold: [true, true, self == Self::Adoption],
+                expected_to_hold: [true, true, self != Self::Duel],
             },
-            Self::Unsafe => unsafe_claim(),
+            Self::Unsafe | Self::ManualUnsafe => unsafe_claim(),
             Self::WaitOne => Claim {
                 title: tr!("Possible without agreement: wait for one"),
                 sentence: tr!(

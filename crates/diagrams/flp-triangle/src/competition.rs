@@ -4,6 +4,8 @@
 //! about four latencies after A. The adversary slows the link between them, so each proposer's
 //! majority consists of itself and B. It also delays some messages from or to B, as the schedule
 //! prescribes. It loses no message, and rests while a process is down.
+//!
+//! The chosen values, the labels and the narration also serve Paxos with manual proposals.
 
 mod narration;
 
@@ -14,11 +16,11 @@ use diagram_kit::agreement::{ObservableConsensus as _, Step};
 use i18n::tr;
 use machine::{NodeId, NodeSet, StableHasher, Time};
 use protocols::consensus::Bit;
-use protocols::consensus::paxos::{self, Ballot, Message, Paxos, Proposers, Rule, Timer};
+use protocols::consensus::paxos::{self, Ballot, Message, Paxos, Proposers, Rule, Timer, Vote};
 use sim::{InFlightMessage, Intervention, PlannedIntervention, World};
 use std::hash::{Hash, Hasher};
 
-pub use narration::{breach, choice_cause, cues, describe_choices};
+pub use narration::{breach, breaks_promise, choice_cause, cues, describe_choices};
 
 /// The number of processes.
 pub const PROCESSES: usize = 3;
@@ -53,12 +55,17 @@ pub fn paxos(inputs: Vec<Bit>, params: &Params) -> Paxos {
         proposers: Proposers::Any(NodeSet::first(PROCESSES).without(MIDDLE)),
         retry: retry..=retry,
         first_waits: vec![Time::ZERO, Time::ZERO, retry / 2 + lag],
-        disabled: match params.missing_rule {
-            MissingRule::None => None,
-            MissingRule::Promise => Some(Rule::Promise),
-            MissingRule::Adoption => Some(Rule::Adoption),
-        },
+        disabled: disabled_rule(params),
         ..Paxos::new(inputs)
+    }
+}
+
+/// Returns the rule that Paxos runs without.
+pub fn disabled_rule(params: &Params) -> Option<Rule> {
+    match params.missing_rule {
+        MissingRule::None => None,
+        MissingRule::Promise => Some(Rule::Promise),
+        MissingRule::Adoption => Some(Rule::Adoption),
     }
 }
 
@@ -149,7 +156,8 @@ pub fn chosen(run: &Run, now: Time) -> Option<Chosen> {
     choices(run, now).next()
 }
 
-/// Returns the first choice of each value, if both are chosen. That needs a disabled rule.
+/// Returns the first choice of each value, if two are chosen. That needs a disabled rule or a lost
+/// disk.
 pub fn conflicting_choices(run: &Run, now: Time) -> Option<[Chosen; 2]> {
     let mut choices = choices(run, now);
     let first = choices.next()?;
@@ -158,21 +166,30 @@ pub fn conflicting_choices(run: &Run, now: Time) -> Option<[Chosen; 2]> {
 
 /// Returns the choices up to `now` in order. A ballot can occur several times.
 fn choices(run: &Run, now: Time) -> impl Iterator<Item = Chosen> {
-    // The first acceptor of each ballot, in the order of the ballots. Any second one is a majority.
-    let mut firsts: Vec<(Ballot, NodeId)> = Vec::new();
+    // The acceptors of each vote, in the order of the ballots.
+    let mut voters: Vec<(Vote, NodeSet)> = Vec::new();
+    let machine = &run.setup().machine;
+    let ignores_promises =
+        matches!(machine, Protocol::Paxos(it) if it.disabled == Some(Rule::Promise));
     steps_until(run, now).iter().filter_map(move |step| {
-        let (ballot, value) = match step.sent.first().map(|flight| &flight.msg) {
-            // The state has only the highest vote, and a broken promise can add a lower one.
-            Some(&Msg::Paxos(Message::Accepted(ballot, value))) => (ballot, value),
-            _ => paxos_state(&step.state)?.vote()?,
+        let vote @ (ballot, value) = match step.sent.first()?.msg {
+            Msg::Paxos(Message::Accepted(ballot, value)) => (ballot, value),
+            // A proposer answers its own request without a message.
+            Msg::Paxos(Message::Accept(ballot, value))
+                if ignores_promises || paxos_state(&step.state)?.promised() == ballot =>
+            {
+                (ballot, value)
+            }
+            _ => return None,
         };
-        let index = firsts.partition_point(|(other, _)| *other < ballot);
-        let Some(&(_, first)) = firsts.get(index).filter(|(other, _)| *other == ballot) else {
-            firsts.insert(index, (ballot, step.node));
-            return None;
-        };
-        let acceptors = [first, step.node].into_iter().collect();
-        (first != step.node).then_some(Chosen { at: step.at, ballot, value, acceptors })
+        let index = voters.partition_point(|(other, _)| *other < vote);
+        if voters.get(index).is_none_or(|(other, _)| *other != vote) {
+            voters.insert(index, (vote, NodeSet::default()));
+        }
+        let (_, acceptors) = &mut voters[index];
+        acceptors.insert(step.node);
+        let is_majority = 2 * acceptors.len() > run.setup().nodes;
+        is_majority.then_some(Chosen { at: step.at, ballot, value, acceptors: *acceptors })
     })
 }
 
@@ -190,6 +207,8 @@ pub fn ballot_state_hash(world: &World<Protocol>) -> Option<(Ballot, u64)> {
     if retry(MIDDLE).is_some() || !world.in_flight_messages().any(is_new_request) {
         return None;
     }
+    // A manual run has no timers, and never repeats itself.
+    retry(FIRST)?;
     let mut hasher = StableHasher::default();
     for node in NodeSet::first(PROCESSES).iter() {
         paxos_state(world.state(node)?)?.relative_to(base).hash(&mut hasher);

@@ -4,6 +4,7 @@
 
 use super::claim::{Assumption, Witness};
 use super::draw::{KnobPosition, Picture, TriangleLayout};
+use super::manual_outcome::ManualOutcome;
 use super::outcome::TriangleOutcome;
 use super::params::{Competition, GivenUp, Params};
 use super::protocol::Protocol;
@@ -11,14 +12,15 @@ use super::report::ReportInput;
 use super::run::{self, Run};
 use super::stabilization::Stabilization;
 use super::target::TriangleTarget;
-use super::{ENTRY, competition, crashes, measure, target, text, text_alternative};
+use super::{ENTRY, competition, crashes, manual, measure, target, text, text_alternative};
 use diagram_kit::agreement::Narrator;
+use diagram_kit::agreement::notation::bit;
 use diagram_kit::parts::{menu, text as common};
 use diagram_kit::state_diagram::LifecycleTarget;
 use figure::diagram::{Diagram, RunAt, RunPlan, Sampling, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::knowledge::{Incomparable, Knowledge};
-use figure::sketch::Sketch;
+use figure::sketch::{Detail, Sketch};
 use figure::{
     Account, Action, ActionId, Cue, Entry, Frame, LogLine, Mark, MenuItem, Metric, Objects,
     RunTarget, TextAlternative, Verdict,
@@ -76,8 +78,12 @@ impl Diagram for Triangle {
     }
 
     /// Reconciles the five switches with `given_up`, the one choice that summarizes them. The
-    /// switches win, unless a link leaves them all on. Competing proposers override both.
+    /// switches win, unless a link leaves them all on. Competing proposers override both, and
+    /// manual proposals override all three.
     fn normalize(params: &mut Params) -> Vec<Warning> {
+        if Witness::of(params).is_manual() {
+            return manual::normalize(params);
+        }
         if Witness::of(params) == Witness::Impossible {
             params.given_up.apply(params);
         }
@@ -98,6 +104,9 @@ impl Diagram for Triangle {
     /// Applies a change of `given_up` to the switches, or a change of the switches to `given_up`.
     /// Any such change, and any other number of processes, ends a competition of proposers.
     fn propagate_change(before: &Params, after: &mut Params) {
+        if manual::follow_change(before, after) {
+            return;
+        }
         let same_switches = Assumption::ALL
             .into_iter()
             .all(|assumption| assumption.holds(before) == assumption.holds(after));
@@ -120,9 +129,10 @@ impl Diagram for Triangle {
         crashes::keep_at_zero(before, after);
     }
 
-    /// The reader can only crash and restart processes.
+    /// Unless proposals are manual, the reader can only crash and restart processes.
     fn check_intervention(params: &Params, input: &Input) -> Result<(), String> {
         match input.intervention {
+            _ if Witness::of(params).is_manual() => manual::check_intervention(&input.intervention),
             Intervention::Crash(_) if !params.crash => {
                 Err(tr!("This protocol assumes that no process crashes.").to_owned())
             }
@@ -144,7 +154,11 @@ impl Diagram for Triangle {
     }
 
     fn intervention_label(params: &Params, input: &Input) -> String {
-        common::intervention(Self::notation(params), &input.intervention)
+        let names = Self::notation(params);
+        let Intervention::Command { node, code } = input.intervention else {
+            return common::intervention(names, &input.intervention);
+        };
+        tr!("let {name} propose {value}", name = common::name(names, node), value = bit(code as u8))
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
@@ -160,6 +174,9 @@ impl Diagram for Triangle {
     }
 
     fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
+        if Witness::of(at.params).is_manual() {
+            return Box::new(ManualOutcome::new(report_input(at)));
+        }
         Box::new(TriangleOutcome::new(report_input(at)))
     }
 
@@ -202,8 +219,8 @@ impl Account for Query<'_> {
         text_alternative::text_alternative(at.params, at.run)
     }
 
-    fn sketch(&self) -> Option<Sketch> {
-        Some(report_input(self.at).sketch())
+    fn sketch(&self, detail: Detail) -> Option<Sketch> {
+        Some(report_input(self.at).sketch(detail))
     }
 
     fn knowledge(&self, node: &str) -> Result<Knowledge, Incomparable> {
@@ -226,7 +243,13 @@ impl Account for Query<'_> {
         narrator(self.at).detail_log_lines(between)
     }
 
-    #[cfg(feature = "files")]
+    #[cfg(feature = "stepping")]
+    fn stepper(&self) -> Option<Box<dyn figure::stepper::Stepper>> {
+        let at = self.at;
+        Witness::of(at.params).is_manual().then(|| manual::stepper(at.params, at.run))
+    }
+
+    #[cfg(feature = "stepping")]
     fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
         let at = self.at;
         let names = Triangle::notation(at.params);
@@ -260,7 +283,11 @@ impl Objects for Query<'_> {
                 KnobPosition(position).label(),
             )),
             (_, Some(RunTarget::Process(name))) => {
-                let node = menu::process_named(Triangle::notation(at.params), name);
+                let names = Triangle::notation(at.params);
+                let node = menu::process_named(names, name);
+                if let Some(node) = node.filter(|_| Witness::of(at.params).is_manual()) {
+                    return manual::menu(at.run, names, node);
+                }
                 node.and_then(|node| process_item(at, node))
             }
             _ if target.is_malformed::<TriangleTarget>() => None,

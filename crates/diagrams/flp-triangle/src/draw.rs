@@ -1,5 +1,5 @@
 //! Draws the two views: the triangle with the processes inside it, and the space-time diagram.
-//! If two proposers of Paxos compete, their ballots replace the triangle. The states of
+//! If Paxos runs without a leader, its ballots replace the triangle. The states of
 //! stabilization can also replace it.
 
 mod ballots;
@@ -78,7 +78,7 @@ impl Picture<'_> {
     }
 
     fn draw_main(&self, area: Rect, scene: &mut Scene) -> TriangleLayout {
-        if Witness::of(self.params).is_competition() {
+        if Witness::of(self.params).is_leaderless() {
             ballots::draw(self, area, scene);
             return TriangleLayout::default();
         }
@@ -137,7 +137,7 @@ impl Picture<'_> {
             |msg: &Msg| self.victim(msg).or((witness == Witness::Coin).then_some(NodeId(1)));
         let label = |msg: &Msg, message: &Message| {
             let (sender, receiver) = message.ends;
-            let (label, is_followed) = match witness.is_competition() {
+            let (label, is_followed) = match witness.is_leaderless() {
                 true => {
                     let is_slow = self.is_held(message.until - message.sent)
                         && !competition::touches_middle(sender, receiver);

@@ -1,9 +1,11 @@
 //! Decides the result of a run.
 
 use super::claim::{Assumption, Witness};
+use super::manual;
 use super::params::Params;
 use super::protocol::Timer;
 use super::report::ReportInput;
+use figure::run::Run as _;
 use figure::{Verdict, VerdictStatus};
 use i18n::tr;
 use machine::{NodeSet, Time};
@@ -60,6 +62,8 @@ pub enum Progress {
     NoMajority,
     /// The run is over, although the protocol could continue.
     OutOfTime,
+    /// No process has been told to propose.
+    Idle,
     /// The run continues.
     Running,
 }
@@ -68,7 +72,7 @@ pub enum Progress {
 pub fn stalled_since(report: &ReportInput<'_>, now: Time) -> Option<Time> {
     let (record, witness) = (report.record(), report.witness());
     let has_timeout = |node| report.run.frontier().timer(node, Timer::BenOr(())).is_some();
-    let has_timers = witness.is_paxos()
+    let has_timers = witness.is_paxos() && !witness.is_manual()
         || witness == Witness::Rounds
         || record.running(now).iter().any(has_timeout);
     // A timeout can still lead to a decision after the last message.
@@ -82,7 +86,7 @@ impl Finding {
     /// Decides the result of the run up to `report.now`.
     pub fn of(report: &ReportInput<'_>) -> Self {
         let (record, now) = (report.record(), report.now);
-        let safety = match (report.agreement(), record.validity(now, &record.proposals)) {
+        let safety = match (report.agreement(), report.validity()) {
             (it, _) if record.agreement(now).status == VerdictStatus::Violated => {
                 Safety::Disagreement(it)
             }
@@ -92,13 +96,17 @@ impl Finding {
         };
         let (running, waiting) = (record.running(now), record.undecided(now));
         let lacks_majority = waiting == running && 2 * running.len() <= record.proposals.len();
+        let is_manual = report.witness().is_manual();
+        // A manual run also ends early if all its messages are held.
+        let end = report.run.known_end().filter(|_| is_manual).unwrap_or(report.params.length);
         let progress = match (record.last_decision_time(now), report.endless_recurrence()) {
             (Some(at), _) => Progress::Decided(at),
             (_, Some(recurrence)) => Progress::Endless(recurrence.at),
             _ if running.is_empty() => Progress::AllCrashed,
+            _ if is_manual && manual::proposals(report.run, now).next().is_none() => Progress::Idle,
             _ if stalled_since(report, now).is_some() => Progress::Stalled,
             _ if report.witness().is_paxos() && lacks_majority => Progress::NoMajority,
-            _ if now >= report.params.length => Progress::OutOfTime,
+            _ if now >= end => Progress::OutOfTime,
             _ => Progress::Running,
         };
         let value = record.decisions(now).next().map(|(.., value)| value);

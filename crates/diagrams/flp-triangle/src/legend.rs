@@ -46,6 +46,9 @@ const OWN: &[LegendSymbol] = &[
             process(scene, agreement::glyph::decided(1));
         },
     ),
+    symbol("more", tr!(const "value from 2 to 5"), |scene| {
+        agreement::glyph::held_value(scene, MIDDLE, 2);
+    }),
     symbol("band", tr!(const "round"), |scene| {
         scene.rect(Rect::around(MIDDLE, 13.0, 7.0), 0.0, agreement::glyph::BAND);
     }),

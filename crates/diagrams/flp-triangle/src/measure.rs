@@ -40,13 +40,14 @@ pub fn measure(params: &Params) -> Measure {
         ("untested", tr!(const "not tested")),
         ("safe", tr!(const "decided")),
     ];
-    let remarks = vec![Remark {
+    let mut remarks = vec![Remark {
         series: "undecided",
         sliders: &["loss", "crashes"],
         text: tr!(
             const "A fault can break the adversary's tie. FLP needs only one run that never ends."
         ),
     }];
+    remarks.retain(|_| !witness.is_manual());
     Measure {
         remarks,
         ..Measure::new(conditions, series, vec![Plot::bands(tr!(const "outcomes"), &parts)])

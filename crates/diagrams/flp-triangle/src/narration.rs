@@ -4,7 +4,7 @@ use super::claim::Witness;
 use super::params::Timing;
 use super::protocol::{Msg, Protocol};
 use super::report::ReportInput;
-use super::{competition, text};
+use super::{competition, manual, text};
 use diagram_kit::agreement::{EventKind, FirstMessage, ObservableConsensus as _};
 use diagram_kit::parts::text::paragraph;
 use figure::names::node::marked;
@@ -35,7 +35,13 @@ impl ReportInput<'_> {
                 cues.extend(script.filter(|cue| cue.at < undisturbed_until));
             }
             events.retain(|cue| cue.at >= undisturbed_until);
-        } else if witness.is_competition() {
+        } else if witness.is_leaderless() {
+            for (at, node) in manual::disk_losses(self.run, self.now) {
+                let name = marked(node);
+                let text = tr!("{name} restarts with an empty disk, and has forgotten everything.");
+                events.retain(|cue| (cue.kind, cue.at) != (CueKind::Restart, at));
+                cues.push(Cue::new(CueKind::Restart, at, text));
+            }
             cues.extend(competition::cues(self));
             events.retain(|cue| cue.kind != CueKind::NewRound);
         } else {
@@ -59,6 +65,9 @@ impl ReportInput<'_> {
 
     fn opening(&self) -> Cue {
         let witness = Witness::of(self.params);
+        if witness.is_manual() {
+            return Cue::new(CueKind::Opening, Time::ZERO, rule(witness));
+        }
         let task = tr!("One process must agree on 0 or 1."
             | "{count} processes must agree on 0 or 1." % self.params.processes);
         let cue = |rule: &str| Cue::new(CueKind::Opening, Time::ZERO, paragraph(&[&task, rule]));
@@ -195,6 +204,11 @@ pub fn rule(witness: Witness) -> &'static str {
         }
         Witness::Adoption | Witness::Duel | Witness::Unsafe => {
             tr!("In Paxos, a value is chosen when a majority has accepted it in one ballot.")
+        }
+        Witness::Manual | Witness::ManualUnsafe => {
+            tr!(
+                "The processes run Paxos, and each starts a ballot only when it is told to propose."
+            )
         }
         Witness::Timeouts => tr!("Each waits for a timeout, so even the late votes count."),
         Witness::Rounds => tr!("They exchange all known values twice, and decide the smallest."),

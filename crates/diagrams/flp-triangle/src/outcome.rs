@@ -333,7 +333,7 @@ impl Outcome for TriangleOutcome<'_> {
             Progress::OutOfTime => {
                 Headline::new(Tone::Measured, tr!("Undecided at the run's end"), sentence)
             }
-            Progress::Running => match self.chosen() {
+            Progress::Running | Progress::Idle => match self.chosen() {
                 Some(Chosen { value, .. }) => {
                     Headline::new(Tone::Waiting, tr!("{value} is chosen"), sentence)
                 }

@@ -83,24 +83,34 @@ choice! {
     }
 }
 
+choice! {
+    /// The way in which the protocol is selected.
+    pub enum Selection {
+        /// The properties select the protocol, which runs by itself.
+        Auto "auto" => "selected by the properties",
+        /// Single-decree Paxos runs, and a process proposes only when it is told to.
+        Paxos "paxos" => "Paxos with manual proposals",
+    }
+}
+
 params! {
     /// The FLP triangle.
     pub struct Params {
         /// Messages and steps can take any time, and processes have no clocks. When off, the protocol may use timeouts.
-        "async" asynchrony: Switch = true, label "asynchrony", group "Properties";
+        "async" asynchrony: Switch = true, label "asynchrony", when ("protocol", "auto"), group "Properties";
         /// One process may crash at any time. When off, the protocol assumes that no process crashes.
-        "crash" crash: Switch = true, label "crash tolerance", group "Properties";
+        "crash" crash: Switch = true, label "crash tolerance", when ("protocol", "auto"), group "Properties";
         /// A process's actions depend only on its input and the messages it receives. When off, it may toss coins.
-        "det" deterministic: Switch = true, label "determinism", group "Properties";
+        "det" deterministic: Switch = true, label "determinism", when ("protocol", "auto"), group "Properties";
         /// No two processes decide differently (agreement), and the decided value was proposed (validity).
-        "safe" safety: Switch = true, label "safety", group "Properties";
+        "safe" safety: Switch = true, label "safety", when ("protocol", "auto"), group "Properties";
         /// Every process that does not crash eventually decides (termination).
-        "live" termination: Switch = true, label "liveness", group "Properties";
+        "live" termination: Switch = true, label "liveness", when ("protocol", "auto"), group "Properties";
         /// The timing guarantee that replaces asynchrony.
         "time" timing: Choice(Timing) = Timing::Partial, label "bounded delays", when ("async", "off"), group "Properties";
         /// The part of safety that is given up.
         "lose" lost: Choice(DroppedProperty) = DroppedProperty::Agreement, label "part of safety to give up", when ("safe", "off"), group "Properties";
-        /// The number of processes. A bare majority proposes 1, and the others propose 0.
+        /// The number of processes. Unless proposals are manual, a bare majority proposes 1, and the others propose 0.
         "n" processes: Count("processes") = 3, in 3..=7, label "processes", group "Protocol";
         /// The one-way delay of a message: the mean if delays are unbounded, and otherwise the bound.
         "lat" latency: Duration = ms(20), in ms(2)..=ms(200), link secs(1), log, label "latency", group "Network";
@@ -117,22 +127,24 @@ params! {
         /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run";
         /// The one property to give up. If several are switched off, this shows the one that determines the protocol.
-        "give" given_up: Choice(GivenUp) = GivenUp::Nothing, label "property to give up", group "Properties";
+        "give" given_up: Choice(GivenUp) = GivenUp::Nothing, label "property to give up", when ("protocol", "auto"), group "Properties";
         /// The share of messages that are lost. Any loss is outside the theorem's model, in which every message arrives.
         "loss" loss: Share = 0, in 0..=percent(50), label "message loss", group "Faults", fault;
         /// Processes that crash in addition to the example's own crash, if it has one. The theorem's model allows one crash in total.
-        "down" extra_crashes: Count("") = 0, in 0..=2, label "additional crashes", group "Faults";
+        "down" extra_crashes: Count("") = 0, in 0..=2, label "additional crashes", when ("protocol", "auto"), group "Faults";
         /// The additional crashes happen at the start, before those processes have sent a message.
-        "silent" silent_crashes: Switch = false, label "crash before sending", group "Faults";
+        "silent" silent_crashes: Switch = false, label "crash before sending", when ("protocol", "auto"), group "Faults";
         /// The total number of processes that crash, including the example's own crash. It sets the other crash settings. In a link, it can only add crashes to them.
-        "crashes" crashes: Count("") = 0, in 0..=2, link 3, label "node crashes", group "Faults";
+        "crashes" crashes: Count("") = 0, in 0..=2, link 3, label "node crashes", when ("protocol", "auto"), group "Faults";
         /// Runs Paxos without a leader, so that the proposers A and C compete. This gives up liveness, and needs three processes.
-        "paxos" competition: Choice(Competition) = Competition::Off, label "competing Paxos proposers", group "Protocol";
+        "paxos" competition: Choice(Competition) = Competition::Off, label "competing Paxos proposers", when ("protocol", "auto"), group "Protocol";
         /// Giving up a property keeps the adversary, and adds no crash. Without asynchrony, the processes keep their rules of voting, and wait for a timeout that exceeds every delay.
-        "same" keeps_adversary: Switch = false, label "same adversary for every choice", group "Protocol";
+        "same" keeps_adversary: Switch = false, label "same adversary for every choice", when ("protocol", "auto"), group "Protocol";
         /// If delays are bounded only eventually, the main picture shows the states of the network before and after its stabilization time.
         "states" shows_stabilization: Switch = false, label "states of stabilization", when ("async", "off"), group "Network";
         /// Disables one rule of Paxos, so that some schedules choose two values. [Lamport 2001]
-        "without" missing_rule: Choice(MissingRule) = MissingRule::None, label "disabled Paxos rule", when ("paxos", "adopt|duel|turns"), group "Protocol";
+        "without" missing_rule: Choice(MissingRule) = MissingRule::None, label "disabled Paxos rule", when ("paxos", "adopt|duel|turns"), or_when &[("protocol", "paxos")], group "Protocol";
+        /// With `paxos`, three or five processes run Paxos without an adversary, and every message takes one latency. A process starts a ballot only at an intervention such as `iA-1`, in which A proposes 1. The properties and the built-in crashes have no effect.
+        "protocol" selection: Choice(Selection) = Selection::Auto, label "protocol", group "Protocol";
     }
 }

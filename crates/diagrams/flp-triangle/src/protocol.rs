@@ -4,6 +4,7 @@
 use super::competition;
 use super::voting::Voting;
 use diagram_kit::agreement::ObservableConsensus;
+use diagram_kit::agreement::notation::bit;
 use diagram_kit::one_of;
 use diagram_kit::parts::text::series;
 use figure::names::node::marked;
@@ -22,7 +23,7 @@ use std::hash::{Hash, Hasher};
 one_of!(Naive(NaiveConsensus), Paxos(Paxos), FloodSet(Rounds<FloodSet>), BenOr(Voting));
 
 impl ObservableConsensus for Protocol {
-    #[cfg(feature = "files")]
+    #[cfg(feature = "stepping")]
     const COIN: &'static str = "saw no proposal and falls back to";
     const DROPS_ARE_UNSENT: bool = true;
 
@@ -58,10 +59,10 @@ impl ObservableConsensus for Protocol {
             Msg::Paxos(msg) => match msg {
                 Message::Prepare(_) => tr!("let me lead").to_owned(),
                 Message::Promise(..) => tr!("promised").to_owned(),
-                Message::Accept(_, value) => tr!("accept {value}"),
-                Message::Accepted(_, value) => tr!("accepted {value}"),
+                Message::Accept(_, value) => tr!("accept {value}", value = bit(*value)),
+                Message::Accepted(_, value) => tr!("accepted {value}", value = bit(*value)),
                 Message::Nack(_) => tr!("refused").to_owned(),
-                Message::Chosen(value) => tr!("{value} is chosen"),
+                Message::Chosen(value) => tr!("{value} is chosen", value = bit(*value)),
                 Message::Query => tr!("any decision?").to_owned(),
                 Message::Alive => tr!("heartbeat").to_owned(),
             },
@@ -109,7 +110,10 @@ impl ObservableConsensus for Protocol {
                 (0, _) => tr!("it has made no promise").to_owned(),
                 (ballot, None) => tr!("it has promised ballot {ballot}, and accepted no value"),
                 (ballot, Some((voted, value))) => {
-                    tr!("it has promised ballot {ballot}, and accepted {value} in ballot {voted}")
+                    tr!(
+                        "it has promised ballot {ballot}, and accepted {value} in ballot {voted}",
+                        value = bit(value)
+                    )
                 }
             },
             State::BenOr(state) => describe_ben_or(state),
@@ -163,12 +167,19 @@ fn describe_paxos(msg: &Message) -> String {
         Message::Prepare(ballot) => tr!("asks for a promise in ballot {ballot}"),
         Message::Promise(ballot, None) => tr!("promises ballot {ballot}, with no earlier vote"),
         Message::Promise(ballot, Some((before, value))) => {
-            tr!("promises ballot {ballot}; it voted for {value} in ballot {before}")
+            tr!(
+                "promises ballot {ballot}; it voted for {value} in ballot {before}",
+                value = bit(*value)
+            )
         }
-        Message::Accept(ballot, value) => tr!("asks for votes for {value} in ballot {ballot}"),
-        Message::Accepted(ballot, value) => tr!("votes for {value} in ballot {ballot}"),
+        Message::Accept(ballot, value) => {
+            tr!("asks for votes for {value} in ballot {ballot}", value = bit(*value))
+        }
+        Message::Accepted(ballot, value) => {
+            tr!("votes for {value} in ballot {ballot}", value = bit(*value))
+        }
         Message::Nack(ballot) => tr!("refuses: it has promised ballot {ballot}"),
-        Message::Chosen(value) => tr!("{value} is chosen"),
+        Message::Chosen(value) => tr!("{value} is chosen", value = bit(*value)),
         Message::Query => tr!("asks for the chosen value").to_owned(),
         Message::Alive => tr!("heartbeat").to_owned(),
     }

@@ -6,7 +6,7 @@
 use super::claim::{Assumption, Witness};
 use super::params::Params;
 use super::run::Run;
-use super::{competition, text};
+use super::{competition, manual, text};
 use diagram_kit::agreement::{DECIDED, EventKind, Record, Recurrence};
 use diagram_kit::parts::text::{paragraph, series};
 use figure::metric::us;
@@ -46,12 +46,9 @@ impl ReportInput<'_> {
 
     /// Returns the verdicts on agreement, validity and termination, in that order.
     pub fn verdicts(&self) -> Vec<Verdict> {
-        let mut verdicts = vec![
-            self.agreement(),
-            self.record().validity(self.now, &self.record().proposals),
-            self.termination(),
-        ];
-        let (safe, live) = (self.params.safety, self.params.termination);
+        let mut verdicts = vec![self.agreement(), self.validity(), self.termination()];
+        let live = self.params.termination && !self.witness().is_manual();
+        let safe = self.params.safety;
         for (verdict, required) in verdicts.iter_mut().zip([safe, safe, live]) {
             verdict.is_promised = required;
             if !required {
@@ -88,10 +85,20 @@ impl ReportInput<'_> {
         verdict.since(Some(second.at))
     }
 
+    /// Checks validity against the inputs, and against the manual proposals so far.
+    pub fn validity(&self) -> Verdict {
+        let mut proposed = self.record().proposals.clone();
+        proposed.extend(manual::proposals(self.run, self.now).map(|(_, value)| Some(value)));
+        self.record().validity(self.now, &proposed)
+    }
+
     /// Returns a sentence if the run has had faults that the protocol's guarantees do not cover.
     pub fn outside_model(&self) -> Option<&'static str> {
         let crashes_allowed = usize::from(self.params.crash);
-        if !self.record().losses_until(self.now).is_empty() {
+        if self.witness().is_manual() {
+            let loss = manual::disk_losses(self.run, self.now).next();
+            loss.map(|_| tr!("The loss of a disk is outside the model."))
+        } else if !self.record().losses_until(self.now).is_empty() {
             Some(tr!("Message loss is outside the model."))
         } else if self.record().down_at(self.now).iter().count() > crashes_allowed {
             Some(tr!("Too many crashes for the model."))
@@ -111,6 +118,10 @@ impl ReportInput<'_> {
         }
         if let Some(verdict) = self.record().termination_without_survivors(self.now) {
             return verdict;
+        }
+        if self.witness().is_manual() && manual::proposals(self.run, self.now).next().is_none() {
+            let reason = tr!("No process has proposed a value.").to_owned();
+            return verdict(tr!("nothing to decide"), VerdictStatus::Unknown, reason, None);
         }
         if let Some(recurrence) = self.endless_recurrence() {
             let (earlier, later) = recurrence.rounds;
@@ -160,11 +171,16 @@ impl ReportInput<'_> {
         let before_decision = record
             .arrivals_until(decided_at.map_or(self.now, |decided_at| decided_at.min(self.now)));
         let slowest = arrived.iter().map(|(_, delay)| us(*delay)).reduce(f64::max);
-        let rounds = record.rounds(decided_at.unwrap_or(self.now)).map(f64::from);
+        // A manual ballot can follow the last decision.
+        let is_manual = self.witness().is_manual();
+        let rounds = record.rounds(decided_at.filter(|_| !is_manual).unwrap_or(self.now));
+        let rounds = rounds.map(f64::from);
         let crashes = Metric::count("crashes", tr!("crashes"), record.crashes(self.now) as u64);
         let mut metrics = vec![
             Metric::count("delivered", tr!("messages delivered"), arrived.len() as u64),
-            crashes.note(if self.params.crash {
+            crashes.note(if is_manual {
+                ""
+            } else if self.params.crash {
                 tr!("the model allows 1")
             } else {
                 tr!("the model allows none")
@@ -178,10 +194,13 @@ impl ReportInput<'_> {
                 before_decision.len() as u64,
             ),
         ];
-        if self.witness().is_competition() {
+        if self.witness().is_leaderless() {
             let value = competition::chosen(self.run, self.now).map(|it| f64::from(it.value));
             let label = match self.witness() {
-                Witness::Unsafe => tr!("first chosen value"),
+                Witness::Unsafe | Witness::ManualUnsafe => tr!("first chosen value"),
+                _ if self.agreement().status == VerdictStatus::Violated => {
+                    tr!("first chosen value")
+                }
                 _ => tr!("chosen value"),
             };
             metrics.push(Metric::new("chosen", label, value));

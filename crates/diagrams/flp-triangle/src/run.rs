@@ -5,11 +5,11 @@
 //! *phases* in lockstep. At the start of each phase, the adversary holds back some messages.
 
 use super::claim::Witness;
-use super::competition;
 use super::crashes::has_own_crash;
 use super::params::{Params, Victim};
 use super::protocol::{Msg, Protocol};
 use super::voting::Voting;
+use super::{competition, manual};
 use diagram_kit::agreement::{ConsensusRun, RecordWriter};
 use diagram_kit::lanes::longest_span;
 use figure::run::{Run as _, SimRun};
@@ -39,12 +39,16 @@ pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Run {
     setup.inputs = inputs;
     setup.limits.events = events;
     setup.plan = plan(witness, params);
-    let proposals = proposals(witness, nodes).into_iter().map(Some).collect();
+    let inputs = proposals(witness, nodes).into_iter();
+    let proposals = inputs.map(|value| (!witness.is_manual()).then_some(value)).collect();
     let writer = RecordWriter::new(proposals, NodeSet::default());
-    let mut writer = if witness.is_competition() { writer.with_steps() } else { writer };
+    let mut writer = if witness.is_leaderless() { writer.with_steps() } else { writer };
     writer.record.deliveries = params.shows_stabilization.then(Vec::new);
     // Keep the whole run, because the space-time diagram may show all of it.
     let run = SimRun::new(setup, params.length, params.length, writer);
+    if witness.is_manual() {
+        return run.ending_after(params.latency * 2, manual::end_time);
+    }
     run.ending_after(params.latency * 2, |writer| writer.record.end_time())
 }
 
@@ -85,6 +89,11 @@ fn protocol(witness: Witness, params: &Params) -> Protocol {
         Witness::Adoption | Witness::Duel | Witness::Unsafe => {
             Protocol::Paxos(competition::paxos(inputs, params))
         }
+        Witness::Manual | Witness::ManualUnsafe => Protocol::Paxos(Paxos {
+            proposers: Proposers::Commanded,
+            disabled: competition::disabled_rule(params),
+            ..Paxos::new(vec![0; inputs.len()])
+        }),
         Witness::Rounds => {
             let rounds = Rounds::new(FloodSet { inputs, rounds: 2 });
             Protocol::FloodSet(Rounds { length: round_length(params), ..rounds })
@@ -105,13 +114,13 @@ fn ben_or(inputs: Vec<Bit>, coin: Coin, timeout: Option<Time>) -> Protocol {
 
 /// Returns the network. Asynchronous delays have an exponential tail. Bounded delays are uniform up
 /// to the latency, either always or from GST on. With an adversary, delays are fixed, so that only
-/// the adversary makes a message late.
+/// the adversary makes a message late. The same holds for the interventions of a manual run.
 fn network(witness: Witness, params: &Params) -> Network {
     let latency = params.latency;
     if witness.is_competition() {
         return Network::uniform(Delay::Fixed(competition::tick(params) * 2));
     }
-    if params.has_adversary() {
+    if params.has_adversary() || witness.is_manual() {
         return Network::uniform(Delay::Fixed(latency));
     }
     let half = latency / 2;

@@ -1,5 +1,7 @@
 //! The values and the remarks of the protocols in a sketch.
 
+mod ballots;
+
 use super::claim::Witness;
 use super::competition::touches_middle;
 use super::finding::stalled_since;
@@ -10,7 +12,7 @@ use diagram_kit::agreement::notation::{self, bit, circle};
 use diagram_kit::agreement::{
     NodeAt, ObservableConsensus, SketchStyle, SketchedConsensus, erase_others,
 };
-use figure::sketch::{Fill, Look, Sketch, Value};
+use figure::sketch::{Detail, Fill, Look, Sketch, Value};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::consensus::Bit;
@@ -40,6 +42,16 @@ impl SketchedConsensus for Protocol {
                 (Value::new(digits(*it.payload()), Fill::Hollow), Self::message_label(msg))
             }
             Msg::Paxos(it) => paxos_look(*it),
+        }
+    }
+
+    fn brief_contents(msg: &Msg) -> String {
+        match *msg {
+            Msg::Paxos(it) => ballots::label(it),
+            Msg::BenOr(ben_or::Msg { payload: Payload::Report(value), .. }) => {
+                tr!("vote {value}", value = bit(value))
+            }
+            _ => Self::message_look(msg).1,
         }
     }
 
@@ -105,8 +117,9 @@ fn digits(values: Values) -> &'static str {
 
 impl ReportInput<'_> {
     /// Returns the sketch of the run. An endless run rests when it first repeats itself.
-    pub fn sketch(&self) -> Sketch {
+    pub fn sketch(&self, detail: Detail) -> Sketch {
         let (params, stalled) = (self.params, stalled_since(self, self.now));
+        let witness = self.witness();
         let refine = |at: &NodeAt<'_, State>, look: &mut Look| match &mut look.remark {
             Some((_, token)) if self.witness() == Witness::AlwaysZero => *token = Token::Red,
             Some(_) => {}
@@ -117,13 +130,18 @@ impl ReportInput<'_> {
         };
         let has_norm = params.has_adversary() || !params.asynchrony;
         let timely = if has_norm { params.latency } else { Time::MAX };
-        let style = SketchStyle { timely, decisions_max: 1, refine: &refine };
+        let style = SketchStyle { detail, timely, decisions_max: 1, refine: &refine };
         let mut sketch = text::narrator(params, self.run).sketch(self.now, &style);
         if self.witness().is_competition() && self.is_undisturbed() {
             hide_slow_link(&mut sketch);
             hide_ballots_of_nodes(&mut sketch);
         }
-        Sketch { outcome: self.endless_recurrence().map(|it| it.at), ..sketch }
+        if witness.is_manual() || witness.is_competition() && detail.is_brief() {
+            ballots::redraw(&mut sketch, self.run, detail);
+        } else if witness.is_paxos() && detail.is_brief() {
+            hide_ballots_of_nodes(&mut sketch);
+        }
+        Sketch { outcome: self.endless_recurrence().map(|it| it.at).or(sketch.outcome), ..sketch }
     }
 
     /// Shows the coin or the ballot of an undecided process, and the values that it holds.

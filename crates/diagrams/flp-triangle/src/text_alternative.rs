@@ -4,18 +4,20 @@ use super::claim::{Assumption, Witness};
 use super::params::Params;
 use super::protocol::Protocol;
 use super::run::Run;
-use super::text;
+use super::{manual, text};
 use diagram_kit::agreement::ObservableConsensus as _;
+use diagram_kit::agreement::notation::bit;
 use diagram_kit::parts::text::paragraph;
 use figure::TextAlternative;
 use figure::names::node::marked;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
+use protocols::consensus::Consensus as _;
 
 /// Returns a table with the claim as its caption, and a row for each assumption and process.
 pub fn text_alternative(params: &Params, run: &Run) -> TextAlternative {
     let (world, record) = (run.playhead(), &run.record().record);
-    let claim = Witness::of(params).claim();
+    let (claim, is_manual) = (Witness::of(params).claim(), Witness::of(params).is_manual());
     let assumption = |assumption: Assumption| {
         let status = if assumption.holds(params) { tr!("kept") } else { tr!("given up") };
         vec![
@@ -25,16 +27,24 @@ pub fn text_alternative(params: &Params, run: &Run) -> TextAlternative {
         ]
     };
     let process = |node: NodeId| {
-        let proposal = record.proposals[node.index()].unwrap_or_default();
-        let decided = record.decisions(world.now()).find(|(_, decider, _)| *decider == node);
+        let proposal =
+            record.proposals[node.index()].or_else(|| manual::proposal(run, node, world.now()));
+        let decided = record.decisions(world.now()).filter(|(_, decider, _)| *decider == node);
+        // A process that has lost its disk has forgotten its decision.
+        let remembers =
+            !is_manual || world.state(node).is_none_or(|it| Protocol::decision(it).is_some());
+        let decided = decided.last().filter(|_| remembers).map(|(.., value)| bit(value));
         let state = world.state(node).map(Protocol::describe_state);
-        let values = match decided {
-            Some((.., value)) => tr!("proposed {proposal}, decided {value}"),
-            None => tr!("proposed {proposal}, undecided"),
+        let values = match (proposal.map(bit), decided) {
+            (Some(proposal), Some(value)) => tr!("proposed {proposal}, decided {value}"),
+            (Some(proposal), None) => tr!("proposed {proposal}, undecided"),
+            (None, Some(value)) => tr!("proposed nothing, decided {value}"),
+            (None, None) => tr!("proposed nothing, undecided").to_owned(),
         };
         vec![marked(node), values, state.unwrap_or_else(|| tr!("crashed").to_owned())]
     };
-    let mut rows: Vec<Vec<String>> = Assumption::ALL.into_iter().map(assumption).collect();
+    let assumptions = Assumption::ALL.into_iter().filter(|_| !is_manual);
+    let mut rows: Vec<Vec<String>> = assumptions.map(assumption).collect();
     rows.extend(NodeSet::first(world.size()).iter().map(process));
     let (note, time) = (Witness::choice_note(params), tr!("At {time} s", time = world.now()));
     let header = [tr!("property or process"), tr!("description"), tr!("state")];

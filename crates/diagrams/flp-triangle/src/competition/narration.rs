@@ -1,33 +1,37 @@
-//! Narrates a competition from the recorded steps of its processes.
+//! Narrates Paxos without a leader from the recorded steps of its processes.
 
 use super::{Chosen, chosen, conflicting_choices, label, paxos_state, steps_until, touches_middle};
 use crate::params::MissingRule;
 use crate::protocol::{Msg, Protocol};
 use crate::report::ReportInput;
 use diagram_kit::agreement::Step;
+use diagram_kit::agreement::notation::bit;
 use diagram_kit::parts::text::series;
 use figure::names::node::marked;
 use figure::{Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
-use protocols::consensus::paxos::Message;
+use protocols::consensus::paxos::{Message, Vote};
 
 /// The number of ballots whose steps are narrated.
 const BALLOTS_MAX: usize = 4;
+/// The same number for a manual run, in which the author has chosen every ballot.
+const MANUAL_BALLOTS_MAX: usize = 12;
 
 /// Returns the cues about ballots, the chosen value and an endless duel.
 pub fn cues(report: &ReportInput<'_>) -> Vec<Cue> {
     let latency = report.params.latency;
     let conflict = conflicting_choices(report.run, report.now).map(|[_, second]| second);
     let choices = [chosen(report.run, report.now), conflict];
-    let (mut cues, mut ballots) = (Vec::new(), 0);
+    let is_manual = report.witness().is_manual();
+    let (mut cues, mut ballots) = (Vec::<Cue>::new(), 0);
     for step in steps_until(report.run, report.now) {
         let is_prepare = |msg: &Msg| matches!(msg, Msg::Paxos(Message::Prepare(_)));
         ballots += usize::from(step.sent.iter().any(|flight| is_prepare(&flight.msg)));
-        if ballots > BALLOTS_MAX {
+        if ballots > if is_manual { MANUAL_BALLOTS_MAX } else { BALLOTS_MAX } {
             break;
         }
         let late = step.received.as_ref().filter(|flight| step.at - flight.sent > latency);
-        if let Some(flight) = late {
+        if let Some(flight) = late.filter(|_| !is_manual) {
             // The answers to late requests on the slow link would only distract.
             let is_proposal = |msg: &Msg| matches!(msg, Msg::Paxos(Message::Accept(..)));
             if touches_middle(flight.from, flight.to) {
@@ -41,10 +45,13 @@ pub fn cues(report: &ReportInput<'_>) -> Vec<Cue> {
         let is_choice = |cue: &Cue| {
             cue.kind == CueKind::Accepted && choices.iter().flatten().any(|it| it.at == cue.at)
         };
-        cues.extend(
-            step_cue(step, report.params.missing_rule)
-                .filter(|cue| !is_choice(cue) || breach(step).is_some()),
-        );
+        let Some(cue) = step_cue(step, report.params.missing_rule) else { continue };
+        // The answers to one broadcast are sent together.
+        let is_echo =
+            is_manual && cues.last().is_some_and(|it| (it.at, it.kind) == (cue.at, cue.kind));
+        if breach(step).is_some() || !is_choice(&cue) {
+            cues.push(if is_echo { cue.optional() } else { cue });
+        }
     }
     for choice in choices.into_iter().flatten() {
         let (text, fact) = choice_cause(choice);
@@ -65,23 +72,33 @@ pub fn cues(report: &ReportInput<'_>) -> Vec<Cue> {
     cues
 }
 
+/// Returns the vote of a step, if its ballot is below the one that the process has promised.
+pub fn breaks_promise(step: &Step<Protocol>) -> Option<Vote> {
+    let state = paxos_state(&step.state)?;
+    let vote = match step.sent.first()?.msg {
+        Msg::Paxos(Message::Accepted(ballot, value)) => (ballot, value),
+        // A proposer answers its own request without a message.
+        Msg::Paxos(Message::Accept(ballot, _)) => state.vote().filter(|it| it.0 == ballot)?,
+        _ => return None,
+    };
+    (vote.0 < state.promised()).then_some(vote)
+}
+
 /// Describes a step that a disabled rule would have prevented.
 pub fn breach(step: &Step<Protocol>) -> Option<String> {
     let (name, state) = (marked(step.node), paxos_state(&step.state)?);
-    let promised = state.promised();
-    match step.sent.first()?.msg {
-        Msg::Paxos(Message::Accepted(ballot, value)) if ballot < promised => Some(tr!(
+    if let Some((ballot, value)) = breaks_promise(step) {
+        let (promised, value) = (state.promised(), bit(value));
+        return Some(tr!(
             "{name} accepts {value} in ballot {ballot}, although it has promised ballot {promised}."
-        )),
-        Msg::Paxos(Message::Accept(_, value)) => {
-            let (voted, reported) = state.reported_vote().filter(|(_, it)| *it != value)?;
-            Some(tr!(
-                "{name} proposes {value}, although it knows that {reported} was accepted in ballot \
-                 {voted}."
-            ))
-        }
-        _ => None,
+        ));
     }
+    let Msg::Paxos(Message::Accept(_, value)) = step.sent.first()?.msg else { return None };
+    let (voted, reported) = state.reported_vote().filter(|(_, it)| *it != value)?;
+    let [value, reported] = [value, reported].map(bit);
+    Some(tr!(
+        "{name} proposes {value}, although it knows that {reported} was accepted in ballot {voted}."
+    ))
 }
 
 /// Describes a step by the message that the process sends.
@@ -89,24 +106,38 @@ fn step_cue(step: &Step<Protocol>, missing_rule: MissingRule) -> Option<Cue> {
     let (at, name, flight) = (step.at, marked(step.node), step.sent.first()?);
     let Msg::Paxos(msg) = flight.msg else { return None };
     let fact = |kind, ballot: u32| Fact::new(kind).with("node", step.node).with("ballot", ballot);
+    // A held message has no time of arrival yet.
+    let due = if flight.is_held() { at } else { flight.due };
     if let Some(text) = breach(step) {
         let kind =
             if matches!(msg, Message::Accept(..)) { CueKind::Propose } else { CueKind::Accepted };
-        return Some(Cue::new(kind, at, text).until(flight.due));
+        return Some(Cue::new(kind, at, text).until(due));
     }
     let cue = match msg {
         Message::Accept(ballot, value) if missing_rule == MissingRule::Adoption => {
-            let text = tr!("{name} proposes its own value, {value}, in ballot {ballot}.");
+            let text = tr!(
+                "{name} proposes its own value, {value}, in ballot {ballot}.",
+                value = bit(value)
+            );
             Cue::new(CueKind::Propose, at, text)
         }
         Message::Prepare(ballot) => {
-            let text = tr!("{name} starts ballot {ballot}, and asks the others for a promise.");
+            let text = match paxos_state(&step.state)?.commanded().map(bit) {
+                Some(value) => tr!(
+                    "{name} wants {value}. It starts ballot {ballot}, and asks the others for a \
+                     promise."
+                ),
+                None => tr!("{name} starts ballot {ballot}, and asks the others for a promise."),
+            };
             Cue::new(CueKind::Prepare, at, text).named(tr!("ballot {number}", number = ballot))
         }
         Message::Promise(ballot, vote) => {
             let report = match vote {
                 Some((voted, value)) => {
-                    tr!("It reports that it accepted {value} in ballot {voted}.")
+                    tr!(
+                        "It reports that it accepted {value} in ballot {voted}.",
+                        value = bit(value)
+                    )
                 }
                 None => tr!("It has accepted no value yet.").to_owned(),
             };
@@ -117,7 +148,8 @@ fn step_cue(step: &Step<Protocol>, missing_rule: MissingRule) -> Option<Cue> {
             Some((voted, _)) => {
                 let text = tr!(
                     "{name} must propose {value}, because {value} is the reported value with the \
-                     highest ballot, which is ballot {voted}."
+                     highest ballot, which is ballot {voted}.",
+                    value = bit(value)
                 );
                 let fact =
                     fact(FactKind::HighestVote, ballot).with("voted", voted).with("value", value);
@@ -126,12 +158,14 @@ fn step_cue(step: &Step<Protocol>, missing_rule: MissingRule) -> Option<Cue> {
             None => {
                 let text = tr!(
                     "No promise reported an accepted value, so {name} asks the others to accept \
-                     its own value, {value}."
+                     its own value, {value}.",
+                    value = bit(value)
                 );
                 Cue::new(CueKind::Propose, at, text).stating(fact(FactKind::NoVoteReported, ballot))
             }
         },
         Message::Accepted(ballot, value) => {
+            let value = bit(value);
             Cue::new(CueKind::Accepted, at, tr!("{name} accepts {value} in ballot {ballot}."))
         }
         Message::Nack(promised) => {
@@ -147,7 +181,7 @@ fn step_cue(step: &Step<Protocol>, missing_rule: MissingRule) -> Option<Cue> {
         }
         Message::Chosen(_) | Message::Query | Message::Alive => return None,
     };
-    Some(cue.until(flight.due))
+    Some(cue.until(due))
 }
 
 /// Returns the sentence that explains a choice, and its fact.
@@ -155,7 +189,8 @@ pub fn choice_cause(Chosen { ballot, value, acceptors, .. }: Chosen) -> (String,
     let names = series(acceptors.iter().map(marked).collect());
     let text = tr!(
         "{names} have accepted {value} in ballot {ballot}. They are a majority, so {value} is \
-         chosen."
+         chosen.",
+        value = bit(value)
     );
     (text, Fact::new(FactKind::MajorityAccepted).with("value", value).with("ballot", ballot))
 }
@@ -165,6 +200,7 @@ pub fn describe_choices([first, Chosen { ballot, value, .. }]: [Chosen; 2]) -> S
     tr!(
         "Ballot {first} chooses {first_value}, and ballot {ballot} chooses {value}.",
         first = first.ballot,
-        first_value = first.value
+        first_value = bit(first.value),
+        value = bit(value)
     )
 }

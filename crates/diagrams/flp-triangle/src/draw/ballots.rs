@@ -1,23 +1,26 @@
-//! The main picture while two proposers of Paxos compete.
+//! The main picture of Paxos without a leader.
 //!
 //! Each process is a column, with its promised ballot and its accepted value. A bracket joins the
 //! majority that has promised one ballot, and another the majority that has chosen a value, so the
 //! reader sees where the two overlap.
 
+mod exchanges;
 mod links;
 
 use super::{Picture, glyph};
-use crate::competition::{self, Chosen, MIDDLE, PROCESSES};
+use crate::competition::{self, Chosen, MIDDLE};
 use crate::target::TriangleTarget;
-use crate::text;
+use crate::{manual, text};
 use diagram_kit::agreement::glyph::decided;
+use diagram_kit::agreement::notation::bit;
 use diagram_kit::parts::label::labelled_box;
 use diagram_kit::parts::replica::{self, Look, Replica};
 use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
-use protocols::consensus::paxos::{Ballot, State};
+use protocols::consensus::Consensus as _;
+use protocols::consensus::paxos::{Ballot, Paxos, State};
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, TextStyle, Token};
 
@@ -29,9 +32,11 @@ const BRACKET_HEIGHT: f32 = 27.0;
 
 /// The rows of the picture, from top to bottom.
 struct Layout {
-    /// The link between the two proposers.
+    /// The number of processes.
+    count: usize,
+    /// The link between the two proposers of a competition, or the note about cut links.
     outer_link: Rect,
-    /// The other messages of a narrow picture. In a wide one, they run between the circles.
+    /// The other messages. In a wide picture of a competition, they run between the circles.
     arrows: Rect,
     circles: Rect,
     roles: Rect,
@@ -44,17 +49,17 @@ struct Layout {
 impl Layout {
     /// Returns the centre of a process's circle.
     fn centre(&self, node: NodeId) -> Point {
-        column(self.circles, node).center()
+        self.column(self.circles, node).center()
     }
 
     fn box_of(&self, row: usize, node: NodeId) -> Rect {
-        let room = column(self.boxes[row], node);
+        let room = self.column(self.boxes[row], node);
         room.centered((room.w - 6.0).min(BOX_WIDTH_MAX), room.h)
     }
-}
 
-fn column(row: Rect, node: NodeId) -> Rect {
-    row.column(node.index(), PROCESSES, 0.0)
+    fn column(&self, row: Rect, node: NodeId) -> Rect {
+        row.column(node.index(), self.count, 0.0)
+    }
 }
 
 /// Draws the picture into `area`.
@@ -63,12 +68,15 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let area = area.centered(area.w.min(WIDTH_MAX), area.h).inset(4.0, 4.0);
     let radius = replica::radius(scene, if is_narrow { 24.0 } else { 36.0 });
     let (arrows, size, box_height) = if is_narrow { (64.0, 13.0, 38.0) } else { (0.0, 14.0, 46.0) };
+    let (count, is_manual) =
+        (picture.params.processes as usize, picture.report().witness().is_manual());
+    let (outer_link, arrows) = if is_manual { (20.0, exchanges::HEIGHT) } else { (32.0, arrows) };
     let boxes = Fixed(box_height + BRACKET_HEIGHT);
     let (margin, gap) = (Share(1.0), Share(0.6));
     let [_, outer_link, arrows, circles, roles, _, promises, _, values, _] = area.rows(
         [
             margin,
-            Fixed(32.0),
+            Fixed(outer_link),
             Fixed(arrows),
             Fixed(2.0 * radius),
             Fixed(if is_narrow { 20.0 } else { 28.0 }),
@@ -82,12 +90,12 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     );
     let boxes = [promises, values].map(|row| Rect { h: box_height, ..row });
     let text = TextStyle::new(size).middle();
-    let layout = Layout { outer_link, arrows, circles, roles, boxes, radius, text };
+    let layout = Layout { count, outer_link, arrows, circles, roles, boxes, radius, text };
 
     let choice = competition::conflicting_choices(picture.run, picture.now())
         .map(|[_, second]| second)
         .or_else(|| competition::chosen(picture.run, picture.now()));
-    for node in NodeSet::first(PROCESSES).iter() {
+    for node in NodeSet::first(count).iter() {
         draw_process(picture, &layout, node, choice, scene);
     }
     if let Some((ballot, members)) = promising_majority(picture) {
@@ -95,11 +103,12 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         draw_majority(&layout, (0, Token::Ink), members, &labels, scene);
     }
     if let Some(Chosen { ballot, value, acceptors, .. }) = choice {
+        let value = bit(value);
         let long = tr!("a majority accepted {value} in ballot {ballot}, so {value} is chosen");
         let labels = [&*long, &tr!("majority: {value} is chosen")];
         draw_majority(&layout, (1, Token::Blue), acceptors, &labels, scene);
     }
-    links::draw(picture, &layout, scene);
+    (if is_manual { exchanges::draw } else { links::draw })(picture, &layout, scene);
 }
 
 /// Returns the state of a process at the playhead, or its last state before it crashed.
@@ -112,10 +121,10 @@ fn state<'a>(picture: &Picture<'a>, node: NodeId) -> Option<&'a State> {
 /// Returns the ballot that is the latest promise of a majority, with that majority.
 fn promising_majority(picture: &Picture<'_>) -> Option<(Ballot, NodeSet)> {
     let promised = |node| state(picture, node).map_or(0, State::promised);
-    let all = NodeSet::first(PROCESSES);
+    let all = NodeSet::first(picture.params.processes as usize);
     all.iter().map(promised).find_map(|ballot| {
         let members: NodeSet = all.iter().filter(|node| promised(*node) == ballot).collect();
-        (ballot > 0 && members.len() > PROCESSES / 2).then_some((ballot, members))
+        (ballot > 0 && members.len() > all.len() / 2).then_some((ballot, members))
     })
 }
 
@@ -129,11 +138,11 @@ fn draw_process(
 ) {
     let (record, id) = (picture.record(), node.to_string());
     let is_down = picture.run.playhead().state(node).is_none();
-    let decision = record.decisions(picture.now()).find(|(_, decider, _)| *decider == node);
+    let decision = state(picture, node).and_then(Paxos::decision);
     let (look, symbol, [long, short]) = match decision {
         _ if is_down => (Look::Crashed, "crash", [tr!("crashed"), tr!("down")].map(str::to_owned)),
-        Some((.., value)) => {
-            (decided(value), "decision", [tr!("chose {value}"), value.to_string()])
+        Some(value) => {
+            (decided(value), "decision", [tr!("chose {value}", value = bit(value)), bit(value)])
         }
         None => (Look::Hollow, "value", Default::default()),
     };
@@ -141,17 +150,25 @@ fn draw_process(
     let circle = replica.draw(scene, layout.centre(node), layout.radius);
     let description = text::narrator(picture.params, picture.run).describe_process(node);
     scene.add_hit(Hit::new(RunTarget::Process(&id), &description, circle).symbol(symbol));
-    let value = record.proposals[node.index()].unwrap_or_default();
-    let roles = match node {
-        MIDDLE => [tr!("only answers").to_owned(), String::new()],
-        _ => [tr!("proposer, wants {value}"), tr!("wants {value}")],
+    let input = record.proposals[node.index()];
+    let wanted = input.or_else(|| manual::proposal(picture.run, node, picture.now()));
+    let roles = match wanted.map(bit) {
+        _ if picture.run.playhead().paused(node) => [tr!("paused").to_owned(), String::new()],
+        Some(_) if node == MIDDLE && input.is_some() => {
+            [tr!("only answers").to_owned(), String::new()]
+        }
+        Some(value) => [tr!("proposer, wants {value}"), tr!("wants {value}")],
+        None => Default::default(),
     };
-    scene.fit_text(column(layout.roles, node), &[&roles[0], &roles[1]], layout.text.muted());
+    scene.fit_text(layout.column(layout.roles, node), &[&roles[0], &roles[1]], layout.text.muted());
 
     let Some(state) = state(picture, node) else { return };
     let number = state.promised();
-    let promise = (number > 0).then(|| tr!("ballot {number}"));
-    let vote = state.vote().map(|(ballot, value)| tr!("{value} in ballot {ballot}"));
+    let promise = (number > 0).then(|| [tr!("ballot {number}"), number.to_string()]);
+    let vote = state.vote().map(|(ballot, value)| {
+        let value = bit(value);
+        [tr!("{value} in ballot {ballot}"), tr!("{value} from {ballot}")]
+    });
     let has_chosen = choice
         .zip(state.vote())
         .is_some_and(|(it, (ballot, value))| ballot >= it.ballot && value == it.value);
@@ -163,11 +180,11 @@ fn draw_process(
         let (body, ink) = Look::of(is_down, is_solid).styles();
         let plain = layout.text.token(if ink == Token::Ink { Token::Muted } else { ink });
         let (content, style) = match &content {
-            Some(content) => (content.as_str(), layout.text.token(ink).bold()),
-            None => (tr!("nothing"), plain),
+            Some([long, short]) => ([long.as_str(), short], layout.text.token(ink).bold()),
+            None => ([tr!("nothing"); 2], plain),
         };
         let rect = layout.box_of(row, node);
-        labelled_box(scene, rect, body, &[(&[name], plain), (&[content], style)]);
+        labelled_box(scene, rect, body, &[(&[name], plain), (&content, style)]);
         scene.add_hit(Hit::pointer_only(RunTarget::Process(&id), &description, rect));
     }
 }

@@ -6,7 +6,7 @@ use crate::subjects::commit::atomic_commit::Message as CommitMessage;
 use crate::{Workbench, states};
 use diagram_kit::agreement::notation::circle;
 use diagram_kit::agreement::{NodeAt, SketchStyle, SketchedConsensus, erase_others};
-use figure::sketch::{Fill, Look, Sketch, Value};
+use figure::sketch::{Detail, Fill, Look, Sketch, Value};
 use i18n::tr;
 use layers_shared::STEP;
 use machine::{NodeId, NodeSet, Time};
@@ -68,7 +68,7 @@ impl SketchedConsensus for Protocol {
                 it.crashed = None;
             }
             // The coordinator, process 0, has no vote.
-            Self::Commit(it) => erase_others(&mut it.0.votes, own.and_then(|it| it.checked_sub(1))),
+            Self::Commit(it) => erase_others(&mut it.inner.votes, own.and_then(|it| it.checked_sub(1))),
             Self::Data(_) | Self::Operations(_) | Self::Bank(_) => {}
         }
         known
@@ -125,9 +125,11 @@ pub fn aborted(text: &str) -> Value {
 }
 
 impl Workbench<'_> {
-    /// Returns the sketch of the run.
-    pub fn sketch(self) -> Sketch {
-        (self.subject().sketch)(self)
+    /// Returns the sketch of the run. A node shows only its value and its round or view, so a brief
+    /// sketch differs only if the subject has one of its own.
+    pub fn sketch(self, detail: Detail) -> Sketch {
+        let subject = self.subject();
+        subject.brief_sketch.filter(|_| detail.is_brief()).unwrap_or(subject.sketch)(self)
     }
 
     /// Sketches a run that may decide this many values. `adjust` changes the look of each process.
@@ -145,7 +147,7 @@ impl Workbench<'_> {
             }
             adjust(at, look);
         };
-        let style = SketchStyle { timely: STEP, decisions_max, refine: &refine };
+        let style = SketchStyle { detail: figure::sketch::Detail::Full, timely: STEP, decisions_max, refine: &refine };
         self.narrator().sketch(self.now, &style)
     }
 }

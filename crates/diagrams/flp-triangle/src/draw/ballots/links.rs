@@ -126,6 +126,7 @@ fn draw_message(
     let notes = match flight.msg {
         _ if is_held => [tr!("delayed").to_owned(), String::new()],
         Msg::Paxos(Message::Promise(_, Some((ballot, value)))) => {
+            let value = diagram_kit::agreement::notation::bit(value);
             [tr!("reports {value} from ballot {ballot}"), tr!("{value} in ballot {ballot}")]
         }
         Msg::Paxos(Message::Promise(_, None)) => {
@@ -138,7 +139,8 @@ fn draw_message(
     scene.fit_text(room, &[&notes[0], &notes[1]], TEXT.token(token));
 }
 
-fn add_hit(flight: &InFlightMessage<Msg>, is_held: bool, rect: Rect, scene: &mut Scene) {
+/// Lets the reader point at a message.
+pub fn add_hit(flight: &InFlightMessage<Msg>, is_held: bool, rect: Rect, scene: &mut Scene) {
     let label = competition::label(&flight.msg);
     let hit = Hit::pointer_only(RunTarget::Message(flight.id.0), label, rect);
     scene.add_hit(hit.symbol(if is_held { LATE.symbol } else { MESSAGE.symbol }));

@@ -1,0 +1,157 @@
+//! The textbook notation for Paxos without a leader.
+//!
+//! A circle is an accepted value if it is pale, and a decision if it is solid. A proposal is only a
+//! remark, because it binds no process. A brief sketch names each ballot once, in its prepare request.
+
+use crate::competition::{breaks_promise, paxos_state, steps_until};
+use crate::protocol::{Msg, Protocol};
+use crate::run::Run;
+use diagram_kit::agreement::notation::{bit, circle};
+use diagram_kit::agreement::{ObservableConsensus as _, Step};
+use figure::sketch::{Detail, Ending, Fill, Look, Sketch, Status};
+use i18n::tr;
+use machine::Time;
+use protocols::consensus::paxos::{Message, Paxos, State};
+use protocols::consensus::{Bit, Consensus as _};
+use scene::Token::{self, Ink, Red};
+
+/// Returns the textbook name of a message, with the contents that no earlier label has.
+pub fn label(message: Message) -> String {
+    match message {
+        Message::Prepare(ballot) => tr!("prepare {ballot}"),
+        Message::Promise(_, None) => tr!("promise").to_owned(),
+        Message::Promise(_, Some((ballot, value))) => {
+            tr!("promise: {value} from {ballot}", value = bit(value))
+        }
+        Message::Accepted(..) => tr!("accepted").to_owned(),
+        Message::Nack(_) => tr!("Paxos message" => "reject").to_owned(),
+        Message::Chosen(_) => tr!("decision").to_owned(),
+        _ => Protocol::message_label(&Msg::Paxos(message)),
+    }
+}
+
+/// Replaces the values and the remarks of all processes with those of their recorded steps.
+pub fn redraw(sketch: &mut Sketch, run: &Run, detail: Detail) {
+    let (record, steps) = (&run.record().record, steps_until(run, sketch.end));
+    let first_decision = record.decisions(sketch.end).next().map(|(.., value)| value);
+    for (index, actor) in sketch.actors.iter_mut().enumerate() {
+        let statuses = std::mem::take(&mut actor.looks);
+        let mut statuses = statuses.iter().map(|(at, look)| (*at, look.status)).peekable();
+        let mut steps = steps.iter().filter(|step| step.node.index() == index).peekable();
+        let input = record.proposals[index];
+        let mut lane = Lane { input, first_decision, detail, state: None, look: Look::default() };
+        loop {
+            let times = [steps.peek().map(|step| step.at), statuses.peek().map(|(at, _)| *at)];
+            let Some(at) = times.into_iter().flatten().min() else { break };
+            while let Some(step) = steps.next_if(|step| step.at == at) {
+                lane.follow(step);
+            }
+            if let Some((_, status)) = statuses.next_if(|(since, _)| *since == at) {
+                lane.look.status = status;
+                lane.look.remark.take_if(|_| status == Status::Crashed);
+            }
+            actor.show(at, lane.look.clone());
+            let state = lane.state.filter(|_| detail.is_brief()).map(ballots);
+            sketch.implied_states.extend(state.map(|it| (at, index, it)));
+        }
+    }
+    if detail.is_brief() {
+        hide_idle_decisions(sketch);
+    }
+    let changes = sketch.actors.iter().flat_map(|actor| &actor.looks).map(|(at, _)| *at);
+    let ends = sketch.messages.iter().map(|it| it.ended).filter(|at| *at <= sketch.end);
+    let is_open = sketch.messages.iter().any(|it| it.ended > sketch.end);
+    let last = changes.chain(ends).max().filter(|at| *at > Time::ZERO && !is_open);
+    sketch.outcome = last.or(Some(sketch.end));
+}
+
+/// Hides the news of a decision if its receiver has decided already, is down or is cut off.
+fn hide_idle_decisions(sketch: &mut Sketch) {
+    let mut messages = std::mem::take(&mut sketch.messages);
+    messages.retain(|it| {
+        let receiver = sketch.actors[it.to].look(it.sent);
+        let is_known = receiver.is_some_and(|look| look.value.fill == Fill::Solid);
+        let is_cut_off =
+            it.ending == Ending::Lost && sketch.cuts_at(it.sent).contains(&(it.from, it.to));
+        let is_idle = is_known || is_cut_off || it.ending == Ending::Undeliverable;
+        it.value.fill != Fill::Solid || !is_idle
+    });
+    sketch.messages = messages;
+}
+
+/// Returns the promised ballot, and the ballot of the accepted value if that is a lower one.
+fn ballots(state: &State) -> String {
+    match (state.promised(), state.vote()) {
+        (0, _) => String::new(),
+        (number, Some((ballot, value))) if ballot < number => {
+            tr!("ballot {number}, {value} from {ballot}", value = bit(value))
+        }
+        (number, _) => tr!("ballot {number}"),
+    }
+}
+
+/// The appearance of one process after its latest step.
+struct Lane<'a> {
+    /// The value that the process proposes without being told to.
+    input: Option<Bit>,
+    /// The first decision of any process.
+    first_decision: Option<Bit>,
+    detail: Detail,
+    state: Option<&'a State>,
+    look: Look,
+}
+
+impl<'a> Lane<'a> {
+    fn follow(&mut self, step: &'a Step<Protocol>) {
+        let Some(state) = paxos_state(&step.state) else { return };
+        let Some(before) = self.state.replace(state) else { return };
+        let decision = Paxos::decision(state);
+        let accepted = state.vote().map(|(_, value)| circle(value, Fill::Pale));
+        let decided = decision.map(|value| circle(value, Fill::Solid));
+        self.look.value = decided.or(accepted).unwrap_or_default();
+        let remark = self.remark(step, before, state);
+        let ends_ballot = before.attempt().is_some() && state.attempt().is_none();
+        if remark.is_some() || ends_ballot || decision != Paxos::decision(before) {
+            self.look.remark = remark;
+        }
+        if !self.detail.is_brief() {
+            let number = state.promised();
+            self.look.state = if number > 0 { tr!("ballot {number}") } else { String::new() };
+        }
+    }
+
+    /// Returns the words for a step, unless its arrows and its circle show all of it.
+    fn remark(&self, step: &Step<Protocol>, old: &State, new: &State) -> Option<(String, Token)> {
+        let [known, decision] = [old, new].map(Paxos::decision);
+        let own = new.commanded().or(self.input);
+        let sent = step.sent.first().and_then(|flight| match flight.msg {
+            Msg::Paxos(message) => Some(message),
+            _ => None,
+        });
+        let reported = new.reported_vote().map(|(_, value)| value);
+        Some(match (sent, decision) {
+            _ if new.promised() < old.promised() || decision < known => {
+                (tr!("empty disk").to_owned(), Red)
+            }
+            _ if breaks_promise(step).is_some() => (tr!("breaks its promise").to_owned(), Red),
+            (Some(Message::Prepare(_)), _) => (tr!("proposes {value}", value = bit(own?)), Ink),
+            (Some(Message::Accept(_, value)), _) if own != Some(value) => {
+                (tr!("adopts {value}", value = bit(value)), Ink)
+            }
+            (Some(Message::Accept(_, value)), _) => {
+                (tr!("ignores {value}", value = bit(reported.filter(|it| *it != value)?)), Red)
+            }
+            (_, Some(value)) if known.is_none() => {
+                let differs = decision != self.first_decision;
+                let is_news = differs || sent.is_some() || !self.detail.is_brief();
+                let text = is_news.then(|| tr!("decides {value}", value = bit(value)))?;
+                (text, if differs { Red } else { Ink })
+            }
+            (Some(Message::Chosen(value)), Some(known)) if old.attempt().is_some() => match value == known {
+                true => (tr!("{value} is chosen again", value = bit(value)), Ink),
+                false => (tr!("{value} is chosen too", value = bit(value)), Red),
+            },
+            _ => return None,
+        })
+    }
+}
