@@ -81,6 +81,13 @@ pub trait ObservableConsensus: Consensus<State: Display, Msg: Display> + 'static
         None
     }
 
+    /// Returns the fact that a process establishes by sending a message, such as its promise.
+    #[cfg(feature = "stepping")]
+    fn sent_fact(msg: &Self::Msg) -> Option<figure::Fact> {
+        let _ = msg;
+        None
+    }
+
     /// Describes the state of a process that has not decided.
     fn describe_state(state: &Self::State) -> String {
         state.to_string()

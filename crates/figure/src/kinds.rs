@@ -168,6 +168,7 @@ kinds! {
         TcpStall = "tcp-stall",
         Threat = "threat",
         ThreatAvoided = "threat-avoided",
+        TimedOut = "timed-out",
         TokenRejected = "token-rejected",
         Truncation = "truncation",
         Trust = "trust",
@@ -194,6 +195,7 @@ kinds! {
     /// The kind of a [`Fact`](crate::Fact).
     FactKind {
         Aborted = "aborted",
+        Accepted = "accepted",
         AcceptsRejected = "accepts-rejected",
         Adopt = "adopt",
         AllVotedYes = "all-voted-yes",
@@ -335,6 +337,7 @@ kinds! {
         PeersPaused = "peers-paused",
         PeersSlow = "peers-slow",
         PreVote = "pre-vote",
+        Promise = "promise",
         QueueFull = "queue-full",
         QuorumRead = "quorum-read",
         QuorumsDisjoint = "quorums-disjoint",
@@ -346,6 +349,7 @@ kinds! {
         ReceiverDown = "receiver-down",
         RecoveryMode = "recovery-mode",
         Refused = "refused",
+        Reject = "reject",
         RequestBlocked = "request-blocked",
         RequestLost = "request-lost",
         Restart = "restart",

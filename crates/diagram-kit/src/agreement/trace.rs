@@ -52,9 +52,11 @@ impl<P: ObservableConsensus> Observer<P> for Tracer<'_, P> {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, P>) {
         let mut fact = None;
         let text = match *event {
-            SimEvent::Sent(flight) | SimEvent::Arrived(flight) | SimEvent::Lost(flight, _) => {
+            SimEvent::Sent(flight) => {
+                fact = P::sent_fact(&flight.msg);
                 flight.msg.to_string()
             }
+            SimEvent::Arrived(flight) | SimEvent::Lost(flight, _) => flight.msg.to_string(),
             SimEvent::TimedOut(node, ..) => format!("timeout {node}"),
             SimEvent::Noted(node, note) => {
                 fact = facts::consensus(*note);

@@ -30,6 +30,7 @@ pub fn measure(params: &Params) -> Measure {
     };
     let conditions = match witness {
         Witness::AfterGst => tr!(const "After 60 timely message delays"),
+        _ if witness.is_manual() => tr!(const "With the same interventions at the same times"),
         _ => tr!(const "After 60 message delays"),
     };
     let mut series = vec![undecided, share("unsafe", tested, Token::Red)];

@@ -89,6 +89,23 @@ impl ObservableConsensus for Protocol {
         }
     }
 
+    #[cfg(feature = "stepping")]
+    fn sent_fact(msg: &Msg) -> Option<figure::Fact> {
+        use figure::{Fact, FactKind};
+        Some(match *msg {
+            Msg::Paxos(Message::Promise(ballot, _)) => {
+                Fact::new(FactKind::Promise).with("ballot", ballot)
+            }
+            Msg::Paxos(Message::Accepted(ballot, value)) => {
+                Fact::new(FactKind::Accepted).with("ballot", ballot).with("value", value)
+            }
+            Msg::Paxos(Message::Nack(ballot)) => {
+                Fact::new(FactKind::Reject).with("promised", ballot)
+            }
+            _ => return None,
+        })
+    }
+
     fn describe_note(&self, node: NodeId, note: Note) -> Option<String> {
         let Note::Flipped(value) = note else { return None };
         Some(tr!("{name} saw no proposal and falls back to {value}", name = marked(node)))

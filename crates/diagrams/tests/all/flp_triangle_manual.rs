@@ -148,6 +148,16 @@ fn a_brief_sketch_has_textbook_labels_and_one_colour_for_each_value() {
 }
 
 #[test]
+fn a_brief_sketch_marks_a_retry_and_names_the_ballot_of_an_overtaken_request() {
+    let sketch = brief("ev=kAC@0,iA-1@0.02,qAB@0.05,iC-2@0.08,qCB@0.11,iA-1@0.15,uAB@0.16");
+    let requests = sketch.messages.iter().filter(|it| (it.from, it.to) == (0, 1));
+    let labels: Vec<_> = requests.map(|it| plain(&it.contents)).collect();
+    assert_eq!(labels[..4], ["prepare 1", "accept 1, ballot 1", "prepare 4", "accept 1"]);
+    let mut remarks = sketch.actors[0].looks.iter().filter_map(|it| it.1.remark.as_ref());
+    assert!(remarks.any(|(text, _)| plain(text) == "proposes 1 again"));
+}
+
+#[test]
 fn a_picture_that_starts_late_shows_the_ballots_as_its_starting_state() {
     let sketch = brief(&format!("{PARTIAL_ACCEPT}&since=0.11"));
     let states = sketch.actors.iter().map(|it| plain(&it.looks[0].1.state));

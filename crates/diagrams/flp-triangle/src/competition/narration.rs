@@ -23,7 +23,8 @@ pub fn cues(report: &ReportInput<'_>) -> Vec<Cue> {
     let conflict = conflicting_choices(report.run, report.now).map(|[_, second]| second);
     let choices = [chosen(report.run, report.now), conflict];
     let is_manual = report.witness().is_manual();
-    let (mut cues, mut ballots) = (Vec::<Cue>::new(), 0);
+    let (mut cues, mut ballots) = (Vec::new(), 0);
+    let mut previous = None;
     for step in steps_until(report.run, report.now) {
         let is_prepare = |msg: &Msg| matches!(msg, Msg::Paxos(Message::Prepare(_)));
         ballots += usize::from(step.sent.iter().any(|flight| is_prepare(&flight.msg)));
@@ -46,9 +47,9 @@ pub fn cues(report: &ReportInput<'_>) -> Vec<Cue> {
             cue.kind == CueKind::Accepted && choices.iter().flatten().any(|it| it.at == cue.at)
         };
         let Some(cue) = step_cue(step, report.params.missing_rule) else { continue };
-        // The answers to one broadcast are sent together.
-        let is_echo =
-            is_manual && cues.last().is_some_and(|it| (it.at, it.kind) == (cue.at, cue.kind));
+        // Several processes give the same answer to one broadcast.
+        let answer = (step.at, step.sent.first().map(|flight| &flight.msg));
+        let is_echo = previous.replace(answer) == Some(answer) && is_manual;
         if breach(step).is_some() || !is_choice(&cue) {
             cues.push(if is_echo { cue.optional() } else { cue });
         }

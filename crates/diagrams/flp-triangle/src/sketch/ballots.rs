@@ -1,13 +1,15 @@
 //! The textbook notation for Paxos without a leader.
 //!
 //! A circle is an accepted value if it is pale, and a decision if it is solid. A proposal is only a
-//! remark, because it binds no process. A brief sketch names each ballot once, in its prepare request.
+//! remark, because it binds no process. A brief sketch names a ballot in its prepare request, and
+//! again only in an accept request that a higher ballot overtakes.
 
 use crate::competition::{breaks_promise, paxos_state, steps_until};
 use crate::protocol::{Msg, Protocol};
 use crate::run::Run;
 use diagram_kit::agreement::notation::{bit, circle};
 use diagram_kit::agreement::{ObservableConsensus as _, Step};
+use figure::RunTarget;
 use figure::sketch::{Detail, Ending, Fill, Look, Sketch, Status};
 use i18n::tr;
 use machine::Time;
@@ -57,6 +59,7 @@ pub fn redraw(sketch: &mut Sketch, run: &Run, detail: Detail) {
     }
     if detail.is_brief() {
         hide_idle_decisions(sketch);
+        name_overtaken_ballots(sketch, steps);
     }
     let changes = sketch.actors.iter().flat_map(|actor| &actor.looks).map(|(at, _)| *at);
     let ends = sketch.messages.iter().map(|it| it.ended).filter(|at| *at <= sketch.end);
@@ -77,6 +80,28 @@ fn hide_idle_decisions(sketch: &mut Sketch) {
         it.value.fill != Fill::Solid || !is_idle
     });
     sketch.messages = messages;
+}
+
+/// Adds the ballot to each accept request that one of its receivers gets after a higher promise.
+fn name_overtaken_ballots(sketch: &mut Sketch, steps: &[Step<Protocol>]) {
+    let overtaken = |step: &Step<Protocol>| match step.received.as_ref()?.msg {
+        Msg::Paxos(Message::Accept(ballot, _)) => {
+            (ballot < paxos_state(&step.state)?.promised()).then_some(ballot)
+        }
+        _ => None,
+    };
+    let overtaken: Vec<_> = steps.iter().filter_map(overtaken).collect();
+    // The sketch has some of the sent messages, in the same order.
+    let mut messages = sketch.messages.iter_mut().peekable();
+    for flight in steps.iter().flat_map(|step| &step.sent) {
+        let target = RunTarget::Message(flight.id.0).into();
+        if let Some(message) = messages.next_if(|it| it.target == target)
+            && let Msg::Paxos(Message::Accept(ballot, value)) = flight.msg
+            && overtaken.contains(&ballot)
+        {
+            message.contents = tr!("accept {value}, ballot {ballot}", value = bit(value));
+        }
+    }
 }
 
 /// Returns the promised ballot, and the ballot of the accepted value if that is a lower one.
@@ -128,12 +153,16 @@ impl<'a> Lane<'a> {
             Msg::Paxos(message) => Some(message),
             _ => None,
         });
+        let is_retry = old.attempt().is_some() && old.commanded() == new.commanded();
         let reported = new.reported_vote().map(|(_, value)| value);
         Some(match (sent, decision) {
             _ if new.promised() < old.promised() || decision < known => {
                 (tr!("empty disk").to_owned(), Red)
             }
             _ if breaks_promise(step).is_some() => (tr!("breaks its promise").to_owned(), Red),
+            (Some(Message::Prepare(_)), _) if is_retry => {
+                (tr!("proposes {value} again", value = bit(own?)), Ink)
+            }
             (Some(Message::Prepare(_)), _) => (tr!("proposes {value}", value = bit(own?)), Ink),
             (Some(Message::Accept(_, value)), _) if own != Some(value) => {
                 (tr!("adopts {value}", value = bit(value)), Ink)
@@ -147,10 +176,12 @@ impl<'a> Lane<'a> {
                 let text = is_news.then(|| tr!("decides {value}", value = bit(value)))?;
                 (text, if differs { Red } else { Ink })
             }
-            (Some(Message::Chosen(value)), Some(known)) if old.attempt().is_some() => match value == known {
-                true => (tr!("{value} is chosen again", value = bit(value)), Ink),
-                false => (tr!("{value} is chosen too", value = bit(value)), Red),
-            },
+            (Some(Message::Chosen(value)), Some(known)) if old.attempt().is_some() => {
+                match value == known {
+                    true => (tr!("{value} is chosen again", value = bit(value)), Ink),
+                    false => (tr!("{value} is chosen too", value = bit(value)), Red),
+                }
+            }
             _ => return None,
         })
     }
