@@ -45,7 +45,7 @@ use crate::sketch::Sheet;
 use crate::work_items::WorkItems;
 use i18n::tr;
 use machine::Time;
-use params::{Link, ShortHash, Warning};
+use params::{Detail, Link, ShortHash, Warning};
 use scene::{Point, Target};
 use std::cell::OnceCell;
 
@@ -102,6 +102,12 @@ pub struct Figure {
     names: Names,
     /// The id of the metric that the link has chosen as the title of the result.
     chosen_metric: Option<String>,
+    /// The link's level of detail for the sketch and the sequence.
+    detail: Option<Detail>,
+    /// True if the sketch leaves out the clients without a request.
+    hides_idle_clients: bool,
+    /// The time at which the link starts the sketch and the sequence.
+    since: Option<Time>,
     /// The scenario that each change of settings performs again, in place of stretching a script.
     scenario: Option<Scenario>,
     /// The script with its original times, from the first change of settings to an intervention.
@@ -140,6 +146,12 @@ impl Figure {
         warnings.extend(entry.view_index(link.view.as_deref()).err());
         let instance = params.start(&link.ev, events, &mut warnings);
         let names = Names::parse(&link.names, &mut warnings).with_aliases(entry.process);
+        let is_late = link.moment.is_some_and(|moment| link.since > Some(moment));
+        if is_late {
+            let message = tr!("since is later than t, so it was ignored.").to_owned();
+            warnings.push(Warning { key: "since".to_owned(), message });
+        }
+        let since = link.since.filter(|_| !is_late).map(Time::us);
         let warnings: Vec<Warning> = warnings.into_iter().map(unmarked).collect();
         let mut live = Self {
             entry,
@@ -161,6 +173,11 @@ impl Figure {
             link_fingerprint: link.fingerprint,
             names,
             chosen_metric: link.metric.clone(),
+            detail: link.detail,
+            hides_idle_clients: link.scenario.is_some()
+                || since.is_some()
+                || link.detail.is_some_and(Detail::is_brief),
+            since,
             scenario: None,
             script: None,
             plan: None,
@@ -176,7 +193,7 @@ impl Figure {
         };
         live.sliders.enlarged.clone_from(&link.curve);
         live.instance.sync_to_playhead();
-        live.request_seek(link.moment.map_or(Time::ZERO, Time::us));
+        live.request_seek(live.link_time.or(since).unwrap_or(Time::ZERO));
         live
     }
 
@@ -185,7 +202,7 @@ impl Figure {
     fn check_against_end(&mut self) {
         let Some(end) = self.instance.known_end().filter(|_| !self.is_end_checked) else { return };
         self.is_end_checked = true;
-        let clock = self.entry.clock;
+        let clock = self.clock();
         let needs_late_warning =
             |input: &InterventionRecord| !self.instance.warns_of_late_inputs() && input.at > end;
         for InterventionRecord { code, at, .. } in
@@ -199,6 +216,12 @@ impl Figure {
             let (at, end) = (describe_time(clock, at), describe_time(clock, end));
             let message = tr!("{at} is after the end of the run: {end} is shown.");
             self.warnings.push(Warning { key: "t".to_owned(), message });
+        }
+        if self.since.is_some_and(|since| since >= end) {
+            let end = describe_time(clock, end);
+            let message =
+                tr!("since is not before the end of the run at {end}, so it was ignored.");
+            self.warnings.push(Warning { key: "since".to_owned(), message });
         }
         self.pending_seek = self.pending_seek.map(|at| at.min(end));
     }
@@ -233,6 +256,16 @@ impl Figure {
     /// Returns the catalogue entry of the diagram.
     pub fn entry(&self) -> &'static Entry {
         self.entry
+    }
+
+    /// Returns the unit in which the playhead moves under the present settings.
+    pub fn clock(&self) -> crate::Clock {
+        match self.entry.timed_when {
+            Some((id, value)) if self.params.text(id).is_some_and(|it| it == value) => {
+                crate::Clock::Time
+            }
+            _ => self.entry.clock,
+        }
     }
 
     /// Returns the value of the parameter `id` in link syntax, or `None` for an unknown id.
@@ -293,8 +326,10 @@ impl Figure {
             ev: self.instance.ev(),
             names: self.names.to_link_value(),
             metric: self.chosen_metric.clone(),
+            detail: self.detail,
+            since: self.since.map(Time::as_us),
             scenario: self.scenario.as_ref().map(|it| it.text.clone()),
-            moment: with_moment.then(|| self.now().as_us()),
+            moment: with_moment.then(|| self.now().max(self.picture_start()).as_us()),
             ..Link::default()
         }
     }

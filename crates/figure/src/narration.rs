@@ -243,6 +243,14 @@ impl Narration {
         Self { cues, pace }
     }
 
+    /// Makes playback skip the time before `start`, in which the narration must have no cue.
+    pub(crate) fn starting_at(mut self, start: Time) -> Self {
+        if start > Time::ZERO && self.pace.get(1).is_some_and(|(next, _)| *next > start) {
+            self.pace.insert(1, (start, 1));
+        }
+        self
+    }
+
     /// Returns the playing time of the whole run at the automatic speed, in milliseconds.
     #[must_use]
     pub fn duration_ms(&self) -> u32 {

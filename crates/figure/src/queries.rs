@@ -5,7 +5,7 @@
 use crate::TraceEvent;
 use crate::diagram::TimeJump;
 use crate::knowledge::{Incomparable, Knowledge};
-use crate::sketch::Sketch;
+use crate::sketch::{Detail, Sketch};
 use crate::{Action, Cue, Explanation, Headline, LogLine, Mark, MenuItem, Metric, Reason};
 use crate::{OutcomeKind, TextAlternative, Verdict};
 use machine::Time;
@@ -75,7 +75,8 @@ pub trait Account {
         Vec::new()
     }
     /// Records the run for the view `sketch`, if it is a run of a protocol.
-    fn sketch(&self) -> Option<Sketch> {
+    fn sketch(&self, detail: Detail) -> Option<Sketch> {
+        let _ = detail;
         None
     }
     /// Records all that the node with the id `node` can know about the run.

@@ -3,12 +3,14 @@
 
 mod description;
 mod pace;
+mod start;
 mod titles;
 
+pub use params::Detail;
 pub use titles::split_titles;
 
-use crate::View;
 use crate::knowledge::Observation;
+use crate::{LegendSymbol, View};
 use i18n::tr;
 use machine::Time;
 use scene::{Scene, Target, Token};
@@ -20,6 +22,9 @@ pub const NODES_MAX: usize = 7;
 
 /// The largest number of clients in a sketch.
 pub const CLIENTS_MAX: usize = 6;
+
+/// The largest height at which an export shows a whole sequence, in CSS pixels.
+pub const PRINT_HEIGHT_MAX: f32 = 16_000.0;
 
 /// The view that shows a sketch.
 pub static VIEW: View = View::new("sketch", tr!(const "Sketch")).about(tr!(
@@ -100,12 +105,25 @@ pub enum Status {
 pub struct Look {
     /// A node's value. A client shows none.
     pub value: Value,
+    /// The values of a node's other registers. `value` belongs to the one that has changed last.
+    pub other_values: Vec<Value>,
     /// The node's condition.
     pub status: Status,
     /// The last outcome in at most three words, such as "read 1: stale", with its colour.
     pub remark: Option<(String, Token)>,
     /// The state on which a node's protocol depends, such as "term 2". It may be empty.
     pub state: String,
+}
+
+impl Look {
+    /// Returns the state, followed by the values of the other registers.
+    #[must_use]
+    pub fn details(&self) -> String {
+        self.other_values.iter().fold(self.state.clone(), |text, value| match text.as_str() {
+            "" => value.text.clone(),
+            node => tr!("{node}, {details}", details = value.text),
+        })
+    }
 }
 
 /// A node or a client.
@@ -177,6 +195,15 @@ pub struct Message {
     pub contents: String,
 }
 
+impl Message {
+    /// Returns the names by which a linked word finds the message: the first words of its contents
+    /// and of its label.
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        let words = [&self.contents, &self.label].map(|text| text.split([' ', ',', ':']).next());
+        words.into_iter().flatten().filter(|word| !word.is_empty())
+    }
+}
+
 /// A client's request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Request {
@@ -219,6 +246,9 @@ pub struct Sketch {
     pub requests: Vec<Request>,
     /// Each set of cut links with the time at which it begins, in order.
     pub cuts: Vec<(Time, Cuts)>,
+    /// Each change of a node's state that the messages imply, with the node's index, in order. A
+    /// picture shows such a state only if it [starts](Self::start_at) after those messages.
+    pub implied_states: Vec<(Time, usize, String)>,
     /// The time at which a repeating figure starts.
     pub start: Time,
     /// The time at which a repeating figure rests. The default is the time of the last new remark.
@@ -252,6 +282,8 @@ pub struct Sheet {
     pub observations: Vec<Observation>,
     /// The time at which the link makes the figure rest, if it names one.
     pub chosen_time: Option<Time>,
+    /// The time of a single run's finding, if it has one.
+    pub finding_time: Option<Time>,
     /// The layouts that the sequence keeps from one frame to the next.
     pub layouts: OnceCell<Box<dyn Any>>,
 }
@@ -276,10 +308,21 @@ pub struct Sketcher {
     pub sketch: Drawing,
     /// The view `sequence`.
     pub sequence: Drawing,
+    /// The symbols of both views, for the legend of an export.
+    pub legend: &'static [LegendSymbol],
+}
+
+/// The place in which a picture is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Medium {
+    /// A live figure, in which a long sequence follows the playhead.
+    Screen,
+    /// A static image, which has to show the whole run at once.
+    Print,
 }
 
 /// Returns the height that a sheet needs at a width. It does not depend on the playhead.
-pub type Measure = fn(&Sheet, f32) -> f32;
+pub type Measure = fn(&Sheet, f32, Medium) -> f32;
 
 /// Draws a sheet at a time into an empty scene.
 pub type Draw = fn(&Sheet, Time, &mut Scene);

@@ -176,8 +176,8 @@ pub fn of(id: &str) -> &'static Lesson {
 #[must_use]
 pub fn opening_time(figure: &Figure) -> Time {
     let entry = figure.entry();
-    // Display names and the chosen metric do not affect a run.
-    let run = Link { names: String::new(), metric: None, ..figure.link(false) };
+    // Display names, the chosen metric and the level of detail do not affect a run.
+    let run = Link { names: String::new(), metric: None, detail: None, ..figure.link(false) };
     let current = of(entry.id).examples.iter().map(|example| (&*example.link, example.at));
     let released = released::examples(entry.id).rev().filter_map(|it| Some((it.link, it.at?)));
     let example = current.chain(released).find(|(link, _)| run_of(entry, link) == run);

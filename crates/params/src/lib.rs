@@ -28,7 +28,7 @@ pub use declaration::Parameters;
 pub use group::{index_of, visible_count, visible_positions, visible_specs, with_heading};
 #[doc(hidden)]
 pub use i18n::translate;
-pub use link::{LENGTH, Link, PAIRS, ScenarioText, ShortHash};
+pub use link::{Detail, LENGTH, Link, PAIRS, ScenarioText, ShortHash};
 #[cfg(not(target_arch = "wasm32"))]
 pub use reference::reference;
 pub use server_list::{ChoiceOrServers, ServerList};

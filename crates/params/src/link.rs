@@ -7,10 +7,12 @@
 
 mod appended;
 mod compression;
+mod detail;
 mod fingerprint;
 mod repair;
 mod scenario_text;
 
+pub use detail::Detail;
 pub use fingerprint::ShortHash;
 pub use scenario_text::ScenarioText;
 
@@ -43,6 +45,11 @@ pub struct Link {
     pub curve: Option<String>,
     /// The id of the metric that the result shows as its title.
     pub metric: Option<String>,
+    /// The level of detail of the sketch and the sequence, if the link has one.
+    pub detail: Option<Detail>,
+    /// The time at which the sketch and the sequence start, in microseconds of virtual time. It is
+    /// at most [`LARGEST`].
+    pub since: Option<u64>,
     /// The author's own names for nodes, clients and keys, as in `A:Oslo,c1:Alice`.
     pub names: String,
     /// The text of the scenario that has given `ev`. A caller that replaces `ev` must remove it.
@@ -52,7 +59,7 @@ pub struct Link {
 }
 
 /// The keys of the link itself, which no parameter may use as its id.
-pub(crate) const RESERVED: [&str; 11] = [
+pub(crate) const RESERVED: [&str; 13] = [
     "v",
     "ev",
     "t",
@@ -60,6 +67,8 @@ pub(crate) const RESERVED: [&str; 11] = [
     "view",
     "curve",
     "metric",
+    "detail",
+    "since",
     "names",
     "fp",
     scenario_text::KEY,
@@ -189,6 +198,13 @@ impl Link {
             out.push_str("&metric=");
             encode(metric, IN_VALUE, &mut out);
         }
+        if let Some(detail) = self.detail {
+            out.extend(["&detail=", detail.id()]);
+        }
+        if let Some(since) = self.since {
+            out.push_str("&since=");
+            out.push_str(&format_decimal(since, SECOND_DECIMALS));
+        }
         if let Some(moment) = self.moment {
             out.push_str("&t=");
             out.push_str(&format_decimal(moment, SECOND_DECIMALS));
@@ -245,7 +261,13 @@ impl Link {
                 self.scenario = text.clone().ok();
                 text.err()
             }
-            "t" => self.parse_moment(&value),
+            "t" => parse_time(key, &value, &mut self.moment),
+            "since" => parse_time(key, &value, &mut self.since),
+            "detail" => {
+                let detail = Detail::parse(&value);
+                self.detail = detail.clone().ok();
+                detail.err()
+            }
             "view" => {
                 self.view = Some(value);
                 None
@@ -270,21 +292,6 @@ impl Link {
         }
     }
 
-    fn parse_moment(&mut self, value: &str) -> Option<Warning> {
-        let text = quote(value);
-        let Some(number) = parse_duration(&normalize(value), SECOND_DECIMALS) else {
-            self.moment = None;
-            return Some(warning("t", tr!("t: {text} is not a number of seconds.")));
-        };
-        let moment = number.value.min(LARGEST);
-        self.moment = Some(moment);
-        let is_valid = number.exact && !number.negative && number.value == moment;
-        let adjusted = format_decimal(moment, SECOND_DECIMALS);
-        (!is_valid).then(|| {
-            warning("t", tr!("t: {text} is not a valid time in a run; it was set to {adjusted} s."))
-        })
-    }
-
     /// Returns true if a page should start playback immediately. Without a `play` key, playback
     /// starts unless the link names a time.
     #[must_use]
@@ -304,6 +311,22 @@ impl fmt::Display for Link {
         }
         f.write_str(&out)
     }
+}
+
+/// Reads the seconds of `key` into `time`, and returns a warning if they are invalid.
+fn parse_time(key: &str, value: &str, time: &mut Option<u64>) -> Option<Warning> {
+    let text = quote(value);
+    let Some(number) = parse_duration(&normalize(value), SECOND_DECIMALS) else {
+        *time = None;
+        return Some(warning(key, tr!("{key}: {text} is not a number of seconds.")));
+    };
+    let us = number.value.min(LARGEST);
+    *time = Some(us);
+    let is_valid = number.exact && !number.negative && number.value == us;
+    let adjusted = format_decimal(us, SECOND_DECIMALS);
+    (!is_valid).then(|| {
+        warning(key, tr!("{key}: {text} is not a valid time in a run; it was set to {adjusted} s."))
+    })
 }
 
 fn warning(key: &str, message: String) -> Warning {

@@ -21,7 +21,7 @@ use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::run::Run as _;
-use figure::sketch::Sketch;
+use figure::sketch::{Detail, Sketch};
 use figure::{
     Account, Action, Cue, Entry, Frame, LogLine, Mark, Metric, Objects, TextAlternative, Verdict,
 };
@@ -288,7 +288,7 @@ impl Account for Query<'_> {
         self.diagram.report_input(self.at).map_or_else(Vec::new, |report| report.narration())
     }
 
-    fn sketch(&self) -> Option<Sketch> {
+    fn sketch(&self, _detail: Detail) -> Option<Sketch> {
         Some(self.diagram.report_input(self.at)?.sketch())
     }
 

@@ -7,7 +7,7 @@ use super::params::{Conflict, Mode, Params, Size};
 use super::replication::{self, ReplicationOutcome};
 use super::{ENTRY, ViewId, instants, vectors};
 use figure::knowledge::{Incomparable, Knowledge};
-use figure::sketch::Sketch;
+use figure::sketch::{Detail, Sketch};
 use figure::{Entry, Frame, MenuItem, Metric, Outcome};
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -64,8 +64,8 @@ impl ClusterDiagram for Cap {
         }
     }
 
-    fn sketch(at: ClusterAt<'_, Self>) -> Option<Sketch> {
-        let mut sketch = at.sketch();
+    fn sketch(at: ClusterAt<'_, Self>, detail: Detail) -> Option<Sketch> {
+        let mut sketch = at.sketch(detail);
         if at.params.shows_vectors && at.params.conflict == Conflict::Siblings {
             vectors::annotate(&mut sketch, at.run.setup());
         }

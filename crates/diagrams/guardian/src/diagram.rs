@@ -24,7 +24,7 @@ use figure::curves::{Measure, Sample};
 use figure::diagram::TimeJump;
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::run::Run as _;
-use figure::sketch::Sketch;
+use figure::sketch::{Detail, Sketch};
 use figure::{
     Action, ActionId, ColoredValue, Cue, Entry, Frame, MenuItem, Metric, Outcome, ValueRole,
     Verdict, VerdictStatus,
@@ -114,8 +114,8 @@ impl ClusterDiagram for Guardian {
     type Store = Store;
     const TAKES_SCENARIOS: bool = true;
 
-    fn sketch(at: ClusterAt<'_, Self>) -> Option<Sketch> {
-        let mut sketch = at.sketch();
+    fn sketch(at: ClusterAt<'_, Self>, detail: Detail) -> Option<Sketch> {
+        let mut sketch = at.sketch(detail);
         if at.params.guard == Guard::Session && !at.params.shows_replication {
             super::retries::focus(&mut sketch, at.params.on);
         }

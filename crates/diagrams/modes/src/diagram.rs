@@ -11,7 +11,7 @@ use super::params::{Breaker, Params, Policy};
 use super::periods::{self, MODE_IDS, ModePeriod, NORMAL, ResponseCounts};
 use super::{ENTRY, draw, narration};
 use figure::knowledge::{Incomparable, Knowledge};
-use figure::sketch::Sketch;
+use figure::sketch::{Detail, Sketch};
 use figure::{Claim, Cue, Entry, Frame, MenuItem, Metric, Outcome, Verdict, VerdictStatus};
 use i18n::{tr, translate};
 use machine::{NodeId, NodeSet, Ratio, Time};
@@ -117,8 +117,8 @@ impl ClusterDiagram for OperatingModes {
         draw::draw(&mut context, frame, scene);
     }
 
-    fn sketch(at: ClusterAt<'_, Self>) -> Option<Sketch> {
-        Some(at.sketch())
+    fn sketch(at: ClusterAt<'_, Self>, detail: Detail) -> Option<Sketch> {
+        Some(at.sketch(detail))
     }
 
     fn knowledge(at: ClusterAt<'_, Self>, node: &str) -> Result<Knowledge, Incomparable> {

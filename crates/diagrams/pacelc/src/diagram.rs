@@ -20,7 +20,7 @@ use super::{
 use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use figure::diagram::Preserved;
 use figure::knowledge::{Incomparable, Knowledge};
-use figure::sketch::Sketch;
+use figure::sketch::{Detail, Sketch};
 use figure::work_items::WorkItems;
 use figure::{
     Action, Cue, Entry, Frame, MenuItem, Metric, Outcome, TextAlternative, Verdict, VerdictStatus,
@@ -90,8 +90,8 @@ impl ClusterDiagram for Pacelc {
     type Store = ProductStore;
     const TAKES_SCENARIOS: bool = true;
 
-    fn sketch(at: ClusterAt<'_, Self>) -> Option<Sketch> {
-        Some(at.sketch())
+    fn sketch(at: ClusterAt<'_, Self>, detail: Detail) -> Option<Sketch> {
+        Some(at.sketch(detail))
     }
 
     fn knowledge(at: ClusterAt<'_, Self>, node: &str) -> Result<Knowledge, Incomparable> {

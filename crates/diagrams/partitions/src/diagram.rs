@@ -21,7 +21,7 @@ use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, Sampling, TimeJump, me
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::run::Run as _;
-use figure::sketch::Sketch;
+use figure::sketch::{Detail, Sketch};
 use figure::{
     Account, Action, Cue, Entry, Frame, LogLine, Mark, MenuItem, Metric, Objects, RunTarget,
     ServerPair, TextAlternative, Verdict,
@@ -206,7 +206,7 @@ impl Account for Query<'_> {
         report_input(at).narration(at.run.inputs())
     }
 
-    fn sketch(&self) -> Option<Sketch> {
+    fn sketch(&self, _detail: Detail) -> Option<Sketch> {
         Some(sketch::sketch(&report_input(self.at), self.at.run.setup()))
     }
 

@@ -12,7 +12,7 @@ use super::{ENTRY, ViewId, draw, narration, overlap};
 use check::analysis::statistics::percentile;
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::metric::us;
-use figure::sketch::Sketch;
+use figure::sketch::{Detail, Sketch};
 use figure::{
     Action, ActionId, Claim, Cue, Entry, Frame, MenuItem, Metric, Verdict, VerdictStatus,
 };
@@ -135,8 +135,8 @@ impl ClusterDiagram for Register {
         }
     }
 
-    fn sketch(at: ClusterAt<'_, Self>) -> Option<Sketch> {
-        Some(at.sketch())
+    fn sketch(at: ClusterAt<'_, Self>, detail: Detail) -> Option<Sketch> {
+        Some(at.sketch(detail))
     }
 
     fn knowledge(at: ClusterAt<'_, Self>, node: &str) -> Result<Knowledge, Incomparable> {

@@ -96,6 +96,9 @@ impl Figure {
             (_, None) => now,
         };
         let (plan, mut run) = script.plan(chosen)?;
+        let original = |at| self.plan.as_ref().map_or(at, |it| it.script.original_time(at));
+        script.since = script.since.or(self.since.map(original));
+        self.since = script.since.map(|since| plan.script.before_next_step(since));
         self.rerun(plan.params.clone(), Some(plan.script.ev.clone()));
         // The script keeps its opened run, and a figure with a limit of its own needs its own run.
         if let Some(run) = Rc::get_mut(&mut run)

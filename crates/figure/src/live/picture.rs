@@ -4,11 +4,12 @@ use super::Figure;
 use crate::curves::draw_chart;
 use crate::highlight::highlight;
 use crate::knowledge::Incomparable;
-use crate::sketch::{CLIENTS_MAX, Drawing, NODES_MAX, Sheet, Sketch};
+use crate::sketch::{CLIENTS_MAX, Drawing, Medium, NODES_MAX, Sheet, Sketch};
+use crate::target::FocusTarget;
 use crate::{Frame, Narration, RunTarget};
 use i18n::tr;
 use machine::Time;
-use scene::{Scene, TextStyle};
+use scene::{Scene, Target, TextStyle};
 
 /// The height of the sentence that replaces a sketch.
 const NOTICE_HEIGHT: f32 = 96.0;
@@ -26,7 +27,7 @@ impl Figure {
         }
         if let Some(drawing) = self.drawing(frame.view) {
             match self.sheet() {
-                Ok(sheet) => (drawing.draw)(sheet, self.now(), into),
+                Ok(sheet) => (drawing.draw)(sheet, self.now().max(self.picture_start()), into),
                 Err(notice) => {
                     let style = TextStyle::new(14.0).middle().muted();
                     into.fit_text(into.bounds().inset(16.0, 4.0), &[notice], style);
@@ -36,9 +37,22 @@ impl Figure {
             self.instance.draw(frame, into);
             self.names.apply_to_scene(into);
         }
-        highlight(into, &self.highlights, &|target| {
-            self.instance.objects().related_targets(target)
-        });
+        let targets: Vec<Target> = self.highlights.iter().map(|it| self.resolved(it)).collect();
+        highlight(into, &targets, &|target| self.instance.objects().related_targets(target));
+    }
+
+    /// Returns a target with the id in place of an author's name: `n:c2` for `n:Bob`.
+    #[must_use]
+    pub fn resolved(&self, target: &Target) -> Target {
+        match (target.decode(), target.decode()) {
+            (Some(RunTarget::Process(name)), _) => {
+                RunTarget::Process(self.names.id_of(name)).into()
+            }
+            (_, Some(FocusTarget::Focus(inner))) => {
+                FocusTarget::Focus(self.resolved(&inner)).into()
+            }
+            _ => target.clone(),
+        }
     }
 
     /// Returns the code that draws a view, if that is the sketch or the sequence.
@@ -62,15 +76,27 @@ impl Figure {
 
     /// Returns the height that a sketch or a sequence needs at a width. Other views fill any height.
     pub fn needed_height(&self, view: Option<usize>, width: f32) -> Option<f32> {
-        let drawing = self.drawing(view)?;
-        Some(self.sheet().map_or(NOTICE_HEIGHT, |sheet| (drawing.height)(sheet, width).ceil()))
+        self.height_on(Medium::Screen, view, width)
+    }
+
+    /// Like [`needed_height`](Self::needed_height), for any medium.
+    pub fn height_on(&self, medium: Medium, view: Option<usize>, width: f32) -> Option<f32> {
+        let height = self.drawing(view)?.height;
+        Some(self.sheet().map_or(NOTICE_HEIGHT, |sheet| height(sheet, width, medium).ceil()))
     }
 
     /// Returns the time to which one step leads from `from` in a sketch or a sequence. Returns `None`
-    /// in other views, and beyond the ends of the sketch.
+    /// in other views, and beyond the ends of the sketch. No step leads back beyond the link's `since`.
     pub fn visible_step(&self, view: Option<usize>, from: Time, forward: bool) -> Option<Time> {
+        let start = self.since.map(|_| self.picture_start());
         let mut stops = (self.drawing(view)?.stops)(self.sheet().ok()?).into_iter();
-        if forward { stops.find(|at| *at > from) } else { stops.rfind(|at| *at < from) }
+        if forward { stops.find(|at| *at > from) } else { stops.rfind(|at| *at < from).or(start) }
+    }
+
+    /// Returns the link's `since` if that is within the run, and otherwise zero.
+    pub fn picture_start(&self) -> Time {
+        let end = self.instance.known_end().unwrap_or(Time::MAX);
+        self.since.filter(|since| *since < end).unwrap_or(Time::ZERO)
     }
 
     /// Returns the time at which the link makes the figure rest, until the run changes.
@@ -96,6 +122,7 @@ impl Figure {
         let mut sheet = Sheet { chosen_time: self.chosen_time(), ..Sheet::default() };
         let Some(pair) = &self.pair else {
             sheet.runs.push((String::new(), self.sketch_of(self)?));
+            sheet.finding_time = self.instance.outcome(self.computed_until()).moment();
             return Ok(sheet);
         };
         let observe = |node: &String| self.observe(&pair.figure, node, None);
@@ -109,8 +136,16 @@ impl Figure {
 
     /// Returns the sketch of a run, with this figure's names.
     fn sketch_of(&self, run: &Self) -> Result<Sketch, String> {
-        let sketch = run.instance.account(run.recorded_until()).sketch();
+        let detail = run.detail.or(self.detail).unwrap_or_default();
+        let sketch = run.instance.account(run.recorded_until()).sketch(detail);
         let mut sketch = sketch.ok_or(tr!("A sketch needs a run of a protocol."))?;
+        if let Some(since) = run.since.or(self.since).filter(|since| *since < sketch.end) {
+            sketch.start_at(since);
+        }
+        // The runs of a pair keep the same actors.
+        if self.pair.is_none() && self.hides_idle_clients {
+            sketch.remove_idle_clients();
+        }
         let nodes = sketch.node_count();
         if nodes > NODES_MAX || sketch.actors.len() - nodes > CLIENTS_MAX {
             let (nodes, clients) = (NODES_MAX, CLIENTS_MAX);
@@ -126,8 +161,12 @@ impl Figure {
             }
             for (_, look) in &mut actor.looks {
                 self.names.apply(&mut look.value.text);
+                look.other_values.iter_mut().for_each(|it| self.names.apply(&mut it.text));
                 self.names.apply(&mut look.state);
                 look.remark.iter_mut().for_each(|(text, _)| self.names.apply(text));
+                // An author may have named a node after its role, such as "Coordinator".
+                look.remark
+                    .take_if(|it| detail.is_brief() && it.0.eq_ignore_ascii_case(&actor.name));
             }
         }
         for message in &mut sketch.messages {

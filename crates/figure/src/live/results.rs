@@ -50,7 +50,8 @@ impl Figure {
         let time = violation.map_or(one_percent * 55, |mark| mark.at + one_percent * 2);
         // Between two steps, a picture is in motion.
         let nearest_step = Time::s((time + Time::ms(500)).as_us() / Time::s(1).as_us());
-        end.min(if matches!(self.entry().clock, Clock::Steps(_)) { nearest_step } else { time })
+        end.min(if matches!(self.clock(), Clock::Steps(_)) { nearest_step } else { time })
+            .max(self.picture_start())
     }
 
     /// Returns the verdicts, metrics and task progress at the playhead, and the timeline marks.
@@ -73,8 +74,7 @@ impl Figure {
             self.is_adjusted.then(|| explain(&*self.instance.outcome(at))).flatten()
         };
         // A run that counts steps can always be continued by the reader.
-        let is_over =
-            self.entry.clock == Clock::Time && self.is_checked && self.now() >= self.end();
+        let is_over = self.clock() == Clock::Time && self.is_checked && self.now() >= self.end();
         let metrics = account.metrics();
         let headline = self.with_chosen_metric(headline, &metrics);
         self.names.in_report(Report {
@@ -113,7 +113,9 @@ impl Figure {
             self.names.apply(&mut cue.text);
             self.names.apply(&mut cue.name);
         }
-        Narration::new(cues, self.instance.known_end().unwrap_or(whole))
+        let start = self.picture_start();
+        cues.retain(|cue| start == Time::ZERO || cue.at > start);
+        Narration::new(cues, self.instance.known_end().unwrap_or(whole)).starting_at(start)
     }
 
     /// Returns the plain answer to "Why?" about the result at the playhead, if there is one.

@@ -87,6 +87,7 @@ impl Figure {
         // A warning about a setting is void if the scenario has derived that setting again.
         let warning = warning.filter(|it| params.text(&it.key) == scenario.wanted.text(&it.key));
         self.rerun(params, Some(shown.ev.clone()));
+        self.since = shown.since.or(scenario.opened.1.since).map(Time::us);
         self.link_time = shown.moment.map(Time::us);
         self.scenario = Some(scenario);
         let is_computed = (0..EAGER_SLICES).any(|_| !self.work(SLICE));

@@ -32,6 +32,8 @@ pub struct Script {
     pub params: Params,
     /// The steps at their original times, in the syntax of the link key `ev`.
     pub ev: String,
+    /// The original start of the picture, which moves with the steps.
+    pub since: Option<Time>,
     specs: &'static [Spec],
     opened: Params,
     opened_run: Rc<dyn Instance>,
@@ -90,6 +92,7 @@ impl Script {
         Some(Self {
             params,
             ev,
+            since: None,
             specs,
             opened,
             opened_run,

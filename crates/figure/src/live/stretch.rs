@@ -163,6 +163,12 @@ impl Stretched {
         locate(&self.times, at)
     }
 
+    /// Returns the new time that is as far before the next step as the original time `at`.
+    pub fn before_next_step(&self, at: Time) -> Time {
+        let next = self.times.iter().find(|(original, _)| *original >= at);
+        next.map_or(at, |&(original, new)| new.saturating_sub(original - at))
+    }
+
     /// Returns the original time that corresponds to the new time `at`.
     pub fn original_time(&self, at: Time) -> Time {
         let swapped: Vec<_> = self.times.iter().map(|&(original, new)| (new, original)).collect();

@@ -21,7 +21,7 @@ impl Actor {
             Status::Running if value.is_empty() => name.clone(),
             Status::Running => tr!("{name}: {value}"),
         };
-        let state = match &look.state {
+        let state = match look.details() {
             details if details.is_empty() => state,
             details => tr!("{node}, {details}", node = state),
         };

@@ -189,3 +189,16 @@ proptest! {
         prop_assert_eq!(Link::parse(&link.to_string()), (link, vec![]));
     }
 }
+
+#[test]
+fn the_keys_of_a_picture_are_read_and_printed() {
+    for detail in params::Detail::ALL {
+        let want = Link { detail: Some(detail), since: Some(1_250_000), ..link("cap", &[]) };
+        assert_eq!(want.to_string(), format!("cap?v=1&detail={}&since=1.25", detail.id()));
+        assert_parses(&format!("cap?since=1250ms&detail={}", detail.id().to_uppercase()), &want);
+    }
+    let (parsed, warnings) = Link::parse("cap?detail=short&since=soon");
+    assert_eq!(parsed, link("cap", &[]));
+    assert_eq!(Vec::from_iter(warnings.iter().map(|it| &*it.key)), ["detail", "since"]);
+    assert!(warnings[0].message.contains("full, brief or logs"), "{warnings:?}");
+}

@@ -14,7 +14,7 @@ use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, Sampling, TimeJump};
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::names::node::marked;
-use figure::sketch::Sketch;
+use figure::sketch::{Detail, Sketch};
 use figure::work_items::WorkItems;
 use figure::{
     Account, Action, Cue, Entry, Frame, Gesture, LogLine, Mark, MenuItem, Metric, Objects,
@@ -223,8 +223,8 @@ impl<C: ClusterDiagram> Account for Query<'_, C> {
         setback::narrate(&self.diagram.specific, self.diagram.cluster_at(self.at))
     }
 
-    fn sketch(&self) -> Option<Sketch> {
-        C::sketch(self.diagram.cluster_at(self.at))
+    fn sketch(&self, detail: Detail) -> Option<Sketch> {
+        C::sketch(self.diagram.cluster_at(self.at), detail)
     }
 
     fn knowledge(&self, node: &str) -> Result<Knowledge, Incomparable> {

@@ -17,7 +17,7 @@ use figure::curves::{Measure, Sample};
 use figure::diagram::{Diagram, Sampling};
 use figure::diagram::{Preserved, TimeJump};
 use figure::knowledge::{Incomparable, Knowledge};
-use figure::sketch::Sketch;
+use figure::sketch::{Detail, Sketch};
 use figure::work_items::WorkItems;
 use figure::{Action, Cue, Entry, Frame, MenuItem, Metric, TextAlternative, Verdict};
 use machine::NodeSet;
@@ -97,8 +97,8 @@ pub trait ClusterDiagram: Default + 'static {
     }
 
     /// Returns [`ClusterAt::sketch`], if the diagram offers a sketch.
-    fn sketch(at: ClusterAt<'_, Self>) -> Option<Sketch> {
-        let _ = at;
+    fn sketch(at: ClusterAt<'_, Self>, detail: Detail) -> Option<Sketch> {
+        let _ = (at, detail);
         None
     }
 

@@ -3,7 +3,7 @@
 use super::journal::Journal;
 use super::{Notes, Script, sketch};
 use figure::run::SimRun;
-use figure::sketch::Sketch;
+use figure::sketch::{Detail, Sketch};
 use figure::{Account, Cue, CueKind, LogLine, Metric, TextAlternative, Verdict};
 use i18n::tr;
 use layers_shared::steps;
@@ -70,7 +70,7 @@ impl<S: Script> Account for Query<'_, S> {
         cues.map(|cue| LogLine::new(cue.at, cue.text.trim_end_matches(['.', '。']))).collect()
     }
 
-    fn sketch(&self) -> Option<Sketch> {
+    fn sketch(&self, _detail: Detail) -> Option<Sketch> {
         let mut sketch = sketch::record(self.run.setup(), self.now);
         self.script().add_requests(self.notes(), &mut sketch);
         Some(sketch)

@@ -4,7 +4,7 @@ use super::{Script, ScriptedRun};
 use diagram_kit::parts::text;
 use diagram_kit::sketch::{Labels, Replay, draw_sequence};
 use figure::RunTarget;
-use figure::sketch::{Ending, Look, Sheet, Sketch, Value};
+use figure::sketch::{Detail, Ending, Look, Sheet, Sketch, Value};
 use i18n::tr;
 use layers_shared::params::{Params, Subject};
 use machine::{NodeId, Time};
@@ -99,7 +99,7 @@ pub struct Picture {
 impl Picture {
     /// Returns the sketch of a run, with as much detail as the parameters ask for.
     pub fn sketch(run: &dyn ScriptedRun, params: &Params, until: Time) -> Option<Sketch> {
-        let mut sketch = run.account(until).sketch()?;
+        let mut sketch = run.account(until).sketch(Detail::Full)?;
         if params.show == Subject::Txn && params.is_seen_from_outside {
             merge_servers(&mut sketch);
         }

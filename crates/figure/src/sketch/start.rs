@@ -1,0 +1,62 @@
+//! Starts a sketch at the time in the link key `since`.
+
+use super::Sketch;
+use machine::Time;
+
+impl Sketch {
+    /// Reduces everything up to `since` to the starting state. A message or a request that is still
+    /// open at that time stays, because its end is a part of the picture.
+    pub fn start_at(&mut self, since: Time) {
+        let start = self.start.max(since).min(self.end);
+        self.start = start;
+        self.outcome.take_if(|at| *at <= start);
+        self.messages.retain(|it| it.ended > start);
+        self.requests.retain(|it| it.result.as_ref().is_none_or(|result| result.at > start));
+        keep_from(&mut self.cuts, start);
+        self.cuts.retain(|(at, links)| *at > start || !links.is_empty());
+        for (index, actor) in self.actors.iter_mut().enumerate() {
+            keep_from(&mut actor.looks, start);
+            let implied = self.implied_states.iter().rfind(|it| it.0 <= start && it.1 == index);
+            if let (Some((.., state)), Some((_, look))) = (implied, actor.looks.first_mut()) {
+                (look.state, look.remark) = (state.clone(), None);
+            }
+            // A client's remark reports its last request, which may no longer be in the picture.
+            let is_waiting = self.requests.iter().any(|it| it.client == index && it.begun <= start);
+            if let Some((_, look)) = actor.looks.first_mut()
+                && actor.home.is_some()
+                && !is_waiting
+            {
+                look.remark = None;
+            }
+        }
+    }
+
+    /// Removes the clients that have no request and no message from the start on.
+    pub fn remove_idle_clients(&mut self) {
+        let start = self.start;
+        for index in (self.node_count()..self.actors.len()).rev() {
+            let mut requests = self.requests.iter().filter(|it| it.client == index);
+            let mut messages = self.messages.iter().filter(|it| [it.from, it.to].contains(&index));
+            if requests.any(|it| it.result.as_ref().is_none_or(|result| result.at > start))
+                || messages.any(|it| it.ended > start)
+            {
+                continue;
+            }
+            self.actors.remove(index);
+            self.requests.retain(|it| it.client != index);
+            self.messages.retain(|it| it.from != index && it.to != index);
+            let ends = self.messages.iter_mut().flat_map(|it| [&mut it.from, &mut it.to]);
+            for actor in ends.chain(self.requests.iter_mut().map(|it| &mut it.client)) {
+                *actor -= usize::from(*actor > index);
+            }
+        }
+    }
+}
+
+/// Makes the state at `start` the first of some states, each of which has the time at which it begins.
+fn keep_from<T>(states: &mut Vec<(Time, T)>, start: Time) {
+    if let Some(current) = states.partition_point(|(at, _)| *at <= start).checked_sub(1) {
+        states.drain(..current);
+        states[0].0 = Time::ZERO;
+    }
+}
