@@ -17,7 +17,7 @@ use figure::diagram::TimeJump;
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::metric::us;
 use figure::names::node::marked;
-use figure::sketch::Sketch;
+use figure::sketch::{Detail, Sketch};
 use figure::{
     Claim, Cue, Entry, Frame, MenuItem, Metric, Outcome, RunTarget, TextAlternative, Verdict,
     VerdictStatus,
@@ -129,8 +129,12 @@ impl ClusterDiagram for Evidence {
     /// The main picture shows only some of the servers.
     const HAS_PARTITION_BUTTON: bool = false;
 
-    fn sketch(at: ClusterAt<'_, Self>) -> Option<Sketch> {
-        Some(at.sketch())
+    fn sketch(at: ClusterAt<'_, Self>, detail: Detail) -> Option<Sketch> {
+        let mut sketch = at.sketch(detail);
+        if detail.is_brief() && at.params.checks != Validator::Leader {
+            super::holders::merge_clients(&mut sketch);
+        }
+        Some(sketch)
     }
 
     fn knowledge(at: ClusterAt<'_, Self>, node: &str) -> Result<Knowledge, Incomparable> {

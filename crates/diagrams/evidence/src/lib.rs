@@ -26,6 +26,7 @@ mod draw;
 mod finding;
 mod hindrance;
 mod lifetime;
+mod holders;
 mod measure;
 mod narration;
 mod outcome;

@@ -29,7 +29,8 @@ use figure::sketch::{Look, Sketch, Status};
 use i18n::tr;
 use labels::StoreLabels;
 use machine::{NodeId, Time};
-use protocols::store::client::{Op, Timer, Workload};
+use params::Detail as Level;
+use protocols::store::client::{Op, Outcome, Timer, Workload};
 use requests::Wording;
 use scene::number;
 use stores::SketchedStore;
@@ -54,15 +55,24 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
         first.filter(|it| config.has_initial_write && it.invoked == config.begin)
     }
 
-    fn labels(&self) -> StoreLabels<'a, C::Store> {
+    fn labels(&self, level: Level) -> StoreLabels<'a, C::Store> {
         let (report, initial) = (self.report, self.initial_write());
         let operations = report.analysis.operations();
         let mut values = Values::new(operations, initial.is_some());
-        let mut detail = Detail::of(C::product_sketch(self.params));
+        let mut detail = Detail::of(level, C::product_sketch(self.params));
         let mut survey = Survey::of(&self.replay(), operations, &values, detail);
-        let needs_commits = survey.has_withheld_value && !detail.shows_commits;
+        let is_unconfirmed = |it: &ClientOperation| {
+            matches!(it.op, Op::Write(..))
+                && !matches!(it.outcome, Some(Outcome::Written | Outcome::Refused))
+        };
+        let has_doubtful_write = survey.has_rollback || operations.iter().any(is_unconfirmed);
+        let needs_commits = !detail.shows_commits
+            && (survey.has_withheld_value || (detail.is_brief_protocol() && has_doubtful_write));
+        if detail.is_brief_protocol() {
+            detail.contested_terms = survey.contested_terms;
+        }
         values.stranded = survey.stranded_values(report.servers());
-        if needs_commits || !values.stranded.is_empty() {
+        if needs_commits || detail.contested_terms != 0 || !values.stranded.is_empty() {
             detail.shows_commits |= needs_commits;
             survey = Survey::of(&self.replay(), operations, &values, detail);
         }
@@ -70,7 +80,7 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
         let has_wait =
             survey.delayed.iter().any(|it| Some(*it) != initial && it.answered_by(report.now));
         let is_slow = C::config(self.params).network.latency() >= SLOW_LATENCY;
-        let shows_durations = if detail.is_concise() {
+        let shows_durations = if detail.is_product() {
             let has_anomaly = report.linearizability_violation().is_some();
             !(report.was_partitioned() || report.has_crash_or_pause() || has_anomaly)
         } else {
@@ -81,8 +91,8 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
     }
 
     /// Records the run as a sketch.
-    pub fn sketch(&self) -> Sketch {
-        let mut labels = self.labels();
+    pub fn sketch(&self, level: Level) -> Sketch {
+        let mut labels = self.labels(level);
         let mut sketch = self.replay().sketch(&mut labels);
         for (actor, node) in sketch.actors.iter_mut().zip((0..).map(NodeId)) {
             if let Some(name) = self.run.setup().machine.server.service_name(node) {
@@ -90,7 +100,7 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
             }
         }
         sketch.requests = labels.wording.requests(sketch.end);
-        sketch.start = self.scene_start(&sketch).unwrap_or(Time::ZERO);
+        sketch.start = self.scene_start(&sketch, level).unwrap_or(Time::ZERO);
         let operations = &self.report.operations()[..sketch.requests.len()];
         let inversion = operations.iter().find(|it| it.inversion.is_some()).and_then(|it| it.ended);
         sketch.outcome = inversion.or_else(|| final_update(&sketch, operations));
@@ -98,8 +108,9 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
     }
 
     /// Returns the time just before the first fault, request or intervention that follows the
-    /// warm-up. A warm-up that a fault or a request disturbs is a part of the scene.
-    fn scene_start(&self, sketch: &Sketch) -> Option<Time> {
+    /// warm-up. A warm-up that a request disturbs is a part of the scene. So is one that a fault
+    /// disturbs, unless the sketch is brief.
+    fn scene_start(&self, sketch: &Sketch, level: Level) -> Option<Time> {
         let (setup, initial) = (self.run.setup(), self.initial_write());
         let ready = match initial {
             Some(write) => write.ended.filter(|at| write.answered_by(*at))?,
@@ -111,8 +122,9 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
         let faults = outages.map(|(at, _)| *at).chain(sketch.cuts.first().map(|(at, _)| *at));
         let request = sketch.requests.get(usize::from(initial.is_some())).map(|it| it.begun);
         let input = setup.inputs.iter().map(|it| it.at).find(|at| *at > ready);
-        let first = faults.chain(request).chain(input).min().filter(|at| *at >= ready)?;
-        Some(first.saturating_sub(LEAD_TIME).max(ready))
+        let faults = faults.filter(|at| *at >= ready || !level.is_brief());
+        let first = faults.chain(request).chain(input).min().or(initial.map(|_| ready))?;
+        (first >= ready).then(|| first.saturating_sub(LEAD_TIME).max(ready))
     }
 
     /// Records the inputs of the server or client with the id `name`.
@@ -128,7 +140,8 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
         let workload =
             client.map(|_| Workload { ordered_writes: Vec::new(), ..system.workload.clone() });
         let program = Typed::new((system.server.program(node), workload));
-        let mut knowledge = self.replay().knowledge(name, program, &mut self.labels())?;
+        let mut knowledge =
+            self.replay().knowledge(name, program, &mut self.labels(Level::Full))?;
         let inputs = &mut knowledge.inputs;
         // A server knows the length of a timeout that `program` leaves out, once it has expired.
         for input in inputs.iter_mut().filter(|input| input.kind == InputKind::Timeout) {

@@ -1,12 +1,15 @@
 //! The amount of detail in a sketch.
 //!
-//! A protocol's sketch explains the mechanism. A product's sketch is *concise*, because it answers
-//! a question about the clients' data. It leaves out terms, failed elections, replies for which no
-//! client waits, and usually the difference between stored and committed values.
+//! A full sketch of a protocol explains the mechanism. A *concise* sketch leaves out the terms of
+//! messages, logs, replies for which no client waits, and usually the difference between stored and
+//! committed values. The link key `detail` makes any sketch concise. A product's sketch always is,
+//! and because it answers a question about the clients' data, it also leaves out the terms of
+//! servers and failed elections.
 
 use super::nodes::{LEADER, NodeState};
 use super::payload::{Kind, Payload, Tag};
 use i18n::tr;
+use params::Detail as Level;
 use scene::Token;
 
 /// A product's word for its leader.
@@ -32,49 +35,92 @@ pub struct ProductSketch {
 /// The choices of one sketch.
 #[derive(Clone, Copy)]
 pub struct Detail {
-    is_concise: bool,
-    leader: LeaderTitle,
+    level: Level,
+    /// The product's word for its leader, if the store models a product.
+    product: Option<LeaderTitle>,
     /// True if a value is pale until it is committed or confirmed.
     pub shows_commits: bool,
+    /// The terms in which each voter names its candidate, as a union of [`term_bit`]s.
+    pub contested_terms: u64,
+}
+
+/// Returns the bit of a term in a set of terms, which holds only the first 64.
+pub fn term_bit(term: u32) -> u64 {
+    1_u64.checked_shl(term).unwrap_or(0)
 }
 
 impl Detail {
-    pub fn of(product: Option<ProductSketch>) -> Self {
-        let ProductSketch { leader, shows_commits } =
-            product.unwrap_or(ProductSketch { leader: LeaderTitle::Leader, shows_commits: true });
-        Self { is_concise: product.is_some(), leader, shows_commits }
+    pub fn of(level: Level, product: Option<ProductSketch>) -> Self {
+        let shows_commits =
+            level == Level::Logs || product.map_or(level == Level::Full, |it| it.shows_commits);
+        Self { level, product: product.map(|it| it.leader), shows_commits, contested_terms: 0 }
     }
 
     pub fn is_concise(self) -> bool {
-        self.is_concise
+        self.is_product() || self.level.is_brief()
+    }
+
+    pub fn is_product(self) -> bool {
+        self.product.is_some()
+    }
+
+    /// Returns true for the concise sketch of a protocol, which still explains its elections.
+    pub fn is_brief_protocol(self) -> bool {
+        self.level.is_brief() && !self.is_product()
+    }
+
+    pub fn lists_logs(self) -> bool {
+        self.level == Level::Logs
     }
 
     /// Returns the product's word for its first leader, or for a successor.
     pub fn leader(self, is_successor: bool) -> &'static str {
-        match (self.leader, is_successor && self.is_concise()) {
-            (LeaderTitle::Primary, false) => tr!("role" => "primary"),
-            (LeaderTitle::Primary, true) => tr!("new primary"),
-            (LeaderTitle::Leaseholder, false) => tr!("leaseholder"),
-            (LeaderTitle::Leaseholder, true) => tr!("new leaseholder"),
-            (LeaderTitle::Leader, false) => i18n::translate(LEADER.0),
-            (LeaderTitle::Leader, true) => tr!("new leader"),
+        match (self.product, is_successor) {
+            (Some(LeaderTitle::Primary), false) => tr!("role" => "primary"),
+            (Some(LeaderTitle::Primary), true) => tr!("new primary"),
+            (Some(LeaderTitle::Leaseholder), false) => tr!("leaseholder"),
+            (Some(LeaderTitle::Leaseholder), true) => tr!("new leaseholder"),
+            (Some(LeaderTitle::Leader), true) => tr!("new leader"),
+            (Some(LeaderTitle::Leader) | None, _) => i18n::translate(LEADER.0),
         }
     }
 
     /// Returns the visible part of a server's state. A muted role is a passing one, such as candidate.
     pub fn state(self, mut state: NodeState) -> NodeState {
-        if self.is_concise() {
+        if self.is_product() {
             state.tag.take_if(|tag| matches!(tag, Tag::Term(_) | Tag::Epoch(_)));
             state.role.take_if(|(_, token)| *token == Token::Muted);
         }
+        if self.level.is_brief() {
+            state.shows_log = self.lists_logs() && state.has_raft_log;
+        }
+        state.vote.take_if(|(term, _)| self.contested_terms & term_bit(*term) == 0);
         state
     }
 
-    /// Returns the visible part of a message. A vote then appears only if it elects a leader.
+    /// Marks a message as routine if this sketch shows it only for its consequences. A product's
+    /// vote, for example, appears only if it elects a leader.
+    pub fn demote(self, mut payload: Payload) -> Payload {
+        payload.is_essential &= match payload.kind {
+            Kind::Ballot | Kind::Vote(_) => !self.is_product(),
+            Kind::Load => !self.is_concise(),
+            _ => true,
+        };
+        payload
+    }
+
+    /// Returns the visible part of a message.
     pub fn payload(self, mut payload: Payload) -> Payload {
+        let is_grant = matches!(payload.kind, Kind::Control(_)) && !payload.is_essential;
         if self.is_concise() {
-            payload.tag.take_if(|tag| matches!(tag, Tag::Term(_) | Tag::Epoch(_)));
-            payload.is_essential &= !matches!(payload.kind, Kind::Ballot | Kind::Vote(_));
+            payload.tag.take_if(|tag| match tag {
+                Tag::Term(_) | Tag::Epoch(_) => true,
+                // The new holder shows its token.
+                Tag::Token(_) => is_grant,
+                _ => false,
+            });
+        } else if payload.kind == Kind::Load {
+            payload.kind = Kind::Query;
         }
         payload
     }

@@ -54,7 +54,7 @@ impl<'a, S> StoreLabels<'a, S> {
 
     fn payload(&self, id: MsgId) -> Option<Payload> {
         let index = self.visible.binary_search_by_key(&id, |it| it.0).ok()?;
-        Some(self.visible[index].1)
+        Some(self.wording.detail.payload(self.visible[index].1))
     }
 }
 

@@ -3,12 +3,14 @@
 use super::detail::Detail;
 use super::payload::{Tag, skew_text};
 use super::values::Values;
-use crate::cluster::store::{EntryContent, LogEntry, LogView, SHOWN_KEY};
+use crate::cluster::store::{EntryContent, LogEntry, LogView, NEVER_WRITTEN, SHOWN_KEY};
+use crate::cluster::text;
 use diagram_kit::parts::text::attributes;
 use figure::sketch::{self, Fill, Look, Status};
 use i18n::{tr, translate};
+use machine::NodeId;
 use protocols::consensus::Bit;
-use protocols::store::client::Value;
+use protocols::store::client::{Key, Value};
 use scene::Token;
 
 /// The number of log entries that a look lists.
@@ -17,32 +19,54 @@ const ENTRIES_SHOWN: usize = 4;
 /// The role of a server that orders the writes.
 pub const LEADER: (&str, Token) = (tr!(const "leader"), Token::Ink);
 
+/// The role of a server that asks for votes.
+pub const CANDIDATE: (&str, Token) = (tr!(const "candidate"), Token::Muted);
+
+/// The registers that a sketch shows: x, y and z. Each key is its own index.
+pub const KEYS: [Key; 3] = [SHOWN_KEY, 1, 2];
+
 /// The part of a server's state that a sketch shows.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct NodeState {
     /// The concurrent values of the first register. A server that is no replica has none.
     pub values: Vec<Value>,
-    /// The values of the next registers, as far as they are written.
-    pub other_values: Vec<Value>,
+    /// The values of the next registers.
+    pub other_values: [Value; 2],
+    /// For each register, true if the server leads it. Most stores have one leader for all.
+    pub led_keys: Option<[bool; 3]>,
+    /// The term and the candidate of the server's vote for another server.
+    pub vote: Option<(u32, NodeId)>,
     /// The decision in a consensus protocol.
     pub decision: Option<Bit>,
     /// The key of the word for the server's role, with its colour.
     pub role: Option<(&'static str, Token)>,
     pub tag: Option<Tag>,
     pub log: Option<LogView>,
+    pub has_raft_log: bool,
     /// True if the look lists the terms of the log's entries.
     pub shows_log: bool,
     pub is_byzantine: bool,
 }
 
 impl NodeState {
-    /// Returns the last value in the log, if the server does not know it to be committed.
-    fn uncommitted(&self) -> Option<Value> {
+    /// Returns a register's last value in the log, if the server does not know it to be committed.
+    fn uncommitted(&self, key: Key) -> Option<Value> {
         let log = self.log.as_ref()?;
         log.entries.iter().rev().find_map(|entry| match entry.content {
-            EntryContent::Write(SHOWN_KEY, value) if entry.index > log.commit => Some(value),
+            EntryContent::Write(it, value) if it == key && entry.index > log.commit => Some(value),
             _ => None,
         })
+    }
+
+    /// Returns the latest values of a register, of which only the first register can have several.
+    fn held(&self, key: Key) -> Vec<Value> {
+        let mut values = match (self.uncommitted(key), usize::from(key).checked_sub(1)) {
+            (Some(value), _) => vec![value],
+            (None, Some(index)) => vec![self.other_values[index]],
+            (None, None) => self.values.clone(),
+        };
+        values.retain(|it| *it != NEVER_WRITTEN);
+        values
     }
 
     /// Returns the last value that the log of `earlier` has and that this log has dropped.
@@ -83,6 +107,21 @@ pub enum Incident {
     /// The storage has rejected this fencing token.
     Fenced(u32),
     SteppedDown,
+    /// A candidate has become a follower.
+    NotElected,
+    /// A candidate has timed out, and has begun another election.
+    CandidateAgain,
+}
+
+/// The reason for a change of value that no message has just brought.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum LocalChange {
+    /// The server has taken the value from an earlier reply to its own query.
+    ReadRepair,
+    /// The server has received the value earlier.
+    Applied(Value),
+    /// The server no longer holds the value.
+    Dropped(Value),
 }
 
 /// All that determines the look of one server.
@@ -91,8 +130,14 @@ pub struct Node {
     state: NodeState,
     /// The values that clients have asked the server to write, and that it has not confirmed.
     pub unconfirmed: Vec<Value>,
+    /// The last value that a client has asked the server to write.
+    pub last_write: Value,
     /// The last incident, until the server's role, tag or value changes.
     incident: Option<Incident>,
+    /// The register that has changed last, which the circle shows.
+    latest_key: Key,
+    /// The reason for the last change of value, unless a message has brought it.
+    pub local_change: Option<LocalChange>,
     is_down: bool,
     /// True if the server has been without the leader's role since the clients started.
     pub has_followed: bool,
@@ -100,19 +145,54 @@ pub struct Node {
 
 impl Node {
     /// Records the state after a step, and the incident that the server has noted in it.
-    pub fn update(&mut self, state: NodeState, noted: Option<Incident>) {
-        let summary =
-            |it: &NodeState| (it.role, it.tag, it.uncommitted().or(it.values.first().copied()));
+    /// Returns the change of its values, as if no message had brought it.
+    pub fn update(
+        &mut self,
+        state: NodeState,
+        noted: Option<Incident>,
+        detail: Detail,
+    ) -> Option<LocalChange> {
+        let change = self.change_to(&state, detail);
+        let summary = |it: &NodeState| {
+            (it.role, it.tag, it.vote, it.uncommitted(SHOWN_KEY).or(it.values.first().copied()))
+        };
         if summary(&state) != summary(&self.state) {
             self.incident = None;
         }
         let overwritten = state.overwritten(&self.state).filter(|_| !self.is_down);
-        let steps_down = self.state.role == Some(LEADER) && state.role.is_none();
+        let was_candidate = self.state.role == Some(CANDIDATE) && detail.is_concise();
+        let new_role = match state.role {
+            None if self.state.role == Some(LEADER) => Some(Incident::SteppedDown),
+            None if was_candidate => Some(Incident::NotElected),
+            Some(CANDIDATE) if was_candidate && state.tag != self.state.tag => {
+                Some(Incident::CandidateAgain)
+            }
+            _ => None,
+        };
         let noted = noted.or(overwritten.map(Incident::Overwritten));
-        self.incident = noted.or(steps_down.then_some(Incident::SteppedDown)).or(self.incident);
+        self.incident = noted.or(new_role).or(self.incident);
         // A server that restarts in the leader's role succeeds nobody.
         self.has_followed &= !(self.is_down && state.role == Some(LEADER));
         (self.state, self.is_down) = (state, false);
+        change
+    }
+
+    /// Moves the circle to the register that differs in `state`, and returns the difference.
+    fn change_to(&mut self, state: &NodeState, detail: Detail) -> Option<LocalChange> {
+        let mut change = None;
+        for key in KEYS.into_iter().rev() {
+            let (old, new) = (self.state.held(key), state.held(key));
+            let is_committed = self.state.uncommitted(key) != state.uncommitted(key);
+            if old != new || (is_committed && detail.shows_commits && change.is_none()) {
+                self.latest_key = key;
+            }
+            let gained = new.iter().find(|it| !old.contains(it)).copied();
+            let lost = old.into_iter().find(|it| !new.contains(it));
+            change = gained.map(LocalChange::Applied).or(change).or(lost.map(LocalChange::Dropped));
+        }
+        self.local_change.take_if(|_| change.is_some());
+        // A restart has its own label.
+        change.filter(|_| !self.is_down)
     }
 
     /// Records a crash. A server with a log on its disk keeps showing that log.
@@ -124,13 +204,15 @@ impl Node {
                 NodeState {
                     role: None,
                     tag: None,
+                    led_keys: None,
                     log: Some(LogView { commit, ..log }),
                     ..self.state.clone()
                 }
             }
             None => NodeState::default(),
         };
-        *self = Self { state, is_down: true, has_followed: true, ..Self::default() };
+        let latest_key = self.latest_key;
+        *self = Self { state, latest_key, is_down: true, has_followed: true, ..Self::default() };
     }
 
     /// Returns the timestamp of the server's value.
@@ -145,7 +227,7 @@ impl Node {
 
     /// Returns true if the server has a newer value than `returned`, but has not committed it.
     pub fn withholds(&self, returned: Value) -> bool {
-        self.state.uncommitted().is_some_and(|value| value != returned)
+        self.state.uncommitted(SHOWN_KEY).is_some_and(|value| value != returned)
     }
 
     /// Returns true if the server stores a value outside a log, which would record its commit.
@@ -153,63 +235,106 @@ impl Node {
         self.state.log.is_none() && self.state.values.contains(&value)
     }
 
-    fn awaits_confirmation(&self) -> bool {
-        self.state.log.is_none() && self.state.values.iter().any(|it| self.unconfirmed.contains(it))
+    fn awaits_confirmation(&self, key: Key) -> bool {
+        let is_unconfirmed = |value| self.unconfirmed.contains(value);
+        self.state.log.is_none() && self.state.held(key).iter().any(is_unconfirmed)
     }
 
-    fn circle(&self, values: &Values, detail: Detail) -> sketch::Value {
+    fn circle(&self, key: Key, values: &Values, detail: Detail) -> sketch::Value {
         if let Some(bit) = self.state.decision {
             let tint = Some(if bit == 0 { Token::Green } else { Token::Orange });
             return sketch::Value { tint, ..sketch::Value::new(bit.to_string(), Fill::Solid) };
         }
-        let uncommitted = self.state.uncommitted();
-        let shown = uncommitted.or(values.latest(&self.state.values));
+        let held = self.state.held(key);
+        let has_no_data = detail.is_brief_protocol() && values.is_empty();
+        let is_replica = !self.state.values.is_empty() && !has_no_data;
+        let shown = values.latest(&held).or(is_replica.then_some(NEVER_WRITTEN));
         let mut circle = shown.map(|value| values.circle(value)).unwrap_or_default();
-        if self.state.values.len() > 1 {
+        if key == SHOWN_KEY && self.state.values.len() > 1 {
             circle.text = values.siblings(&self.state.values);
         }
         let is_given = detail.is_concise() && shown.is_some_and(|value| values.is_initial(value));
         let is_stranded = shown.is_some_and(|value| values.stranded.contains(&value));
+        let is_uncommitted = self.state.uncommitted(key).is_some();
         if detail.shows_commits
             && !is_given
-            && (uncommitted.is_some() || is_stranded || self.awaits_confirmation())
+            && (is_uncommitted || is_stranded || self.awaits_confirmation(key))
         {
             circle.fill = Fill::Pale;
         }
         circle
     }
 
+    /// Names the written registers that the server leads, if each has its own leader.
+    fn leadership(&self, values: &Values) -> Option<String> {
+        let leads = self.state.led_keys?;
+        let led = KEYS.into_iter().filter(|key| leads[usize::from(*key)] && values.is_used(*key));
+        let keys = led.fold(String::new(), |list, key| attributes(&[&list, &text::key(key)]));
+        (!keys.is_empty()).then(|| tr!("leader for {keys}"))
+    }
+
+    fn remark(&self, values: &Values, detail: Detail) -> Option<(String, Token)> {
+        let state = &self.state;
+        let has_several_leaders = state.led_keys.is_some() && values.has_other_keys();
+        let vote = state.vote.map(|(_, it)| tr!("votes for {node}", node = text::server(it.0)));
+        Some(match (self.incident, state.role, state.tag) {
+            (Some(Incident::Overwritten(value)), ..) if detail.is_product() => {
+                (tr!("undoes {value}", value = values.word(value)), Token::Red)
+            }
+            (Some(Incident::Overwritten(value)), ..) => {
+                (tr!("{value} overwritten", value = values.word(value)), Token::Red)
+            }
+            (Some(Incident::LeaseExpired), ..) => (tr!("old lease expired").into(), Token::Ink),
+            (Some(Incident::Fenced(epoch)), ..) => (tr!("refuses token {epoch}"), Token::Red),
+            (Some(Incident::SteppedDown), ..) => (tr!("stepped down").into(), Token::Ink),
+            (Some(Incident::NotElected), ..) => (tr!("not elected").into(), Token::Ink),
+            // The state has room only for the log.
+            (_, Some(CANDIDATE), Some(Tag::Term(term))) if detail.lists_logs() => {
+                (tr!("candidate, term {term}"), CANDIDATE.1)
+            }
+            (Some(Incident::CandidateAgain), ..) => (tr!("candidate again").into(), CANDIDATE.1),
+            _ if has_several_leaders => (self.leadership(values)?, LEADER.1),
+            (_, Some(LEADER), _) => (detail.leader(self.has_followed).into(), LEADER.1),
+            (_, Some((role, token)), _) => (translate(role).into(), token),
+            _ if vote.is_some() => (vote?, Token::Muted),
+            _ if detail.shows_commits && self.awaits_confirmation(self.latest_key) => {
+                (tr!("not confirmed").into(), Token::Muted)
+            }
+            _ => return None,
+        })
+    }
+
     /// Returns the look. The offset of the server's clock appears until there is a timestamp, and
-    /// in a concise sketch until the initial value is replaced.
+    /// in a concise sketch until the initial value is replaced. A brief sketch of a protocol has a
+    /// timestamp only at the server that the writer has asked.
     pub fn look(&self, values: &Values, offset_us: i64, detail: Detail) -> Look {
         let state = &self.state;
-        let remark = match (self.incident, state.role) {
-            (Some(Incident::Overwritten(value)), _) if detail.is_concise() => {
-                Some((tr!("undoes {value}", value = values.word(value)), Token::Red))
-            }
-            (Some(Incident::Overwritten(value)), _) => {
-                Some((tr!("{value} overwritten", value = values.word(value)), Token::Red))
-            }
-            (Some(Incident::LeaseExpired), _) => {
-                Some((tr!("old lease expired").into(), Token::Ink))
-            }
-            (Some(Incident::Fenced(epoch)), _) => Some((tr!("refuses token {epoch}"), Token::Red)),
-            (Some(Incident::SteppedDown), _) => Some((tr!("stepped down").into(), Token::Ink)),
-            (None, Some(LEADER)) => Some((detail.leader(self.has_followed).into(), LEADER.1)),
-            (None, Some((role, token))) => Some((translate(role).into(), token)),
-            _ => (detail.shows_commits && self.awaits_confirmation())
-                .then(|| (tr!("not confirmed").into(), Token::Muted)),
-        };
         let skew = || (offset_us != 0 && !self.is_down).then(|| skew_text(offset_us));
         let is_given = detail.is_concise() && state.values.iter().all(|it| values.is_initial(*it));
-        let tag = state.tag.filter(|_| !(is_given && self.timestamp().is_some()));
+        let is_copy = detail.is_brief_protocol() && !state.values.contains(&self.last_write);
+        let tag = state.tag.filter(|tag| match tag {
+            Tag::Timestamp(_) | Tag::Lamport(..) => !is_given && !is_copy,
+            Tag::Term(_) => !detail.lists_logs(),
+            // The holder's own look has the lock and its token.
+            Tag::Holder(_) | Tag::Token(_) => !detail.is_concise() || state.role.is_some(),
+            _ => true,
+        });
+        let local_change = self.local_change.map(|change| match change {
+            LocalChange::ReadRepair => tr!("read repair").to_owned(),
+            LocalChange::Applied(value) => tr!("applies {value}", value = values.word(value)),
+            LocalChange::Dropped(value) => tr!("discards {value}", value = values.word(value)),
+        });
         let parts = tag.map(Tag::text).or_else(skew).into_iter().chain(state.log_text());
-        let parts = parts.chain(state.other_values.iter().map(|value| values.word(*value)));
+        let others = KEYS.into_iter().filter(|it| *it != self.latest_key);
+        let others = others.filter(|key| !state.held(*key).is_empty());
         Look {
-            value: self.circle(values, detail),
+            value: self.circle(self.latest_key, values, detail),
+            other_values: others.map(|key| self.circle(key, values, detail)).collect(),
             status: if state.is_byzantine { Status::Byzantine } else { Status::Running },
-            remark,
-            state: parts.fold(String::new(), |text, part| attributes(&[&text, &part])),
+            remark: self.remark(values, detail),
+            state: parts
+                .chain(local_change)
+                .fold(String::new(), |text, part| attributes(&[&text, &part])),
         }
     }
 }

@@ -16,6 +16,8 @@ use scene::number;
 pub enum Kind {
     /// A request for a value.
     Query,
+    /// A new lock holder's request for the stored values, which no client has asked for.
+    Load,
     /// A writer's request for the version that it must exceed.
     VersionQuery,
     /// The answer to a query.
@@ -190,6 +192,7 @@ impl Payload {
         let value = self.kind.value().map(|value| values.word(value)).unwrap_or_default();
         match self.kind {
             Kind::Query => tr!("message" => "read").into(),
+            Kind::Load => tr!("message" => "load").into(),
             Kind::VersionQuery => tr!("version?").into(),
             Kind::Found(NEVER_WRITTEN) | Kind::Response(Outcome::Read(NEVER_WRITTEN, _)) => value,
             Kind::Found(_) | Kind::Response(Outcome::Read(..)) => tr!("value {value}"),

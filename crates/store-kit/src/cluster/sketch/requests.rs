@@ -12,10 +12,10 @@ use machine::Time;
 use protocols::store::client::{Op, Outcome, Value};
 use scene::{Token, number};
 
-/// The duration from which a concise sketch states a request's wait, which its bar does not show.
+/// The duration from which a product's sketch states a request's wait, which its bar does not show.
 const LONG_WAIT: Time = Time::s(1);
 
-/// The pause from which a concise sketch states the time that has passed during a partition.
+/// The pause from which a product's sketch states the time that has passed during a partition.
 const LONG_PAUSE: Time = Time::s(10);
 
 /// The wording of one run's requests.
@@ -66,7 +66,7 @@ impl Wording<'_> {
         let previous =
             operations[..index].last().map_or(Time::ZERO, |it| it.ended.unwrap_or(begun));
         let pause = begun.saturating_sub(previous.max(network.at));
-        if !self.detail.is_concise() || !network.is_partitioned || pause < LONG_PAUSE {
+        if !self.detail.is_product() || !network.is_partitioned || pause < LONG_PAUSE {
             return request;
         }
         tr!("{seconds}\u{a0}s later, {request}", seconds = number::seconds(pause.as_us(), 0))
@@ -76,7 +76,7 @@ impl Wording<'_> {
         match op {
             Op::Read(SHOWN_KEY) => tr!("request" => "reads").into(),
             Op::Read(key) => tr!("reads {value}", value = text::key(key)),
-            Op::Write(_, value) => tr!("writes {value}", value = self.values.written(value)),
+            Op::Write(_, value) => tr!("writes {value}", value = self.values.word(value)),
         }
     }
 
@@ -85,10 +85,10 @@ impl Wording<'_> {
         let ([label, remark], token) = match (operation.op, operation.outcome) {
             (_, Some(Outcome::Read(value, _))) => self.read(operation, value),
             (Op::Write(_, written), Some(Outcome::Written)) => {
-                let value = self.values.written(written);
+                let value = self.values.word(written);
                 let words = match self.duration(operation) {
                     Some(time) => [tr!("writes {value} in {time}"), tr!("wrote {value} in {time}")],
-                    None if self.detail.is_concise() => {
+                    None if self.detail.is_product() => {
                         [tr!("{request}: confirmed"), tr!("wrote {value}")]
                     }
                     None => [request, tr!("wrote {value}")],
@@ -99,7 +99,7 @@ impl Wording<'_> {
                 ([tr!("{request}: refused"), tr!("refused").into()], Token::Red)
             }
             // A product's server can also end a write with an error, as when it steps down.
-            (Op::Write(..), _) if self.detail.is_concise() => {
+            (Op::Write(..), _) if self.detail.is_product() => {
                 ([tr!("{request}: not confirmed"), tr!("not confirmed").into()], Token::Red)
             }
             _ => ([tr!("{request}: timed out"), tr!("timed out").into()], Token::Red),
@@ -115,6 +115,9 @@ impl Wording<'_> {
                 self.values.siblings(&written.collect::<Vec<_>>())
             }
             (_, SHOWN_KEY) if !self.values.has_other_keys() => self.values.word(result),
+            (_, key) if result == NEVER_WRITTEN => {
+                tr!("{key} ({value})", key = text::key(key), value = self.values.word(result))
+            }
             (_, key) => text::register(key, result),
         };
         if self.values.is_forged(result) {
@@ -134,7 +137,7 @@ impl Wording<'_> {
 
     /// Returns the value that a stale read has missed, if no replica has it any more.
     fn lost_value(&self, read: &ClientOperation) -> Option<String> {
-        read.stale.as_ref().filter(|_| self.detail.is_concise())?;
+        read.stale.as_ref().filter(|_| self.detail.is_product())?;
         let (_, missed) = self.report.newer_value(read)?;
         let mut losses = self.report.record.lost_writes.iter();
         losses
@@ -143,7 +146,7 @@ impl Wording<'_> {
     }
 
     fn duration(&self, operation: &ClientOperation) -> Option<String> {
-        let is_long = |ended| self.detail.is_concise() && ended >= operation.invoked + LONG_WAIT;
+        let is_long = |ended| self.detail.is_product() && ended >= operation.invoked + LONG_WAIT;
         let ended = operation.ended.filter(|at| self.shows_durations || is_long(*at))?;
         // A remark that wraps keeps the number with its unit.
         Some(number::duration((ended - operation.invoked).as_us()).replace(' ', "\u{a0}"))

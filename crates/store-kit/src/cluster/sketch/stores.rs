@@ -1,14 +1,11 @@
 //! The interface through which a sketch understands a store's messages and states.
 
-use super::nodes::NodeState;
+use super::nodes::{KEYS, NodeState};
 use super::payload::{Kind, Payload};
-use crate::cluster::store::{Msg, NEVER_WRITTEN, ObservableStore, SHOWN_KEY};
+use crate::cluster::store::{Msg, ObservableStore};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::{Key, Value, WireMessage};
-
-/// The registers whose values appear beside a node: y and z.
-const OTHER_KEYS: [Key; 2] = [1, 2];
 
 /// The rejection of entries that do not continue the receiver's log.
 pub const LOG_DIFFERS: Kind = Kind::Rejection(tr!(const "log differs"));
@@ -53,10 +50,6 @@ pub fn payload<S: SketchedStore>(store: &S, from: NodeId, to: NodeId, message: &
 
 /// Returns the state of a server that has the given value for each key.
 pub fn replica(value: &dyn Fn(Key) -> Value) -> NodeState {
-    let others = OTHER_KEYS.into_iter().map(value).filter(|it| *it != NEVER_WRITTEN);
-    NodeState {
-        values: vec![value(SHOWN_KEY)],
-        other_values: others.collect(),
-        ..NodeState::default()
-    }
+    let [first, other_values @ ..] = KEYS.map(value);
+    NodeState { values: vec![first], other_values, ..NodeState::default() }
 }

@@ -1,9 +1,9 @@
 //! A first replay of a store's run, which records each message's cause and effect, and each
 //! server's looks. A sketch needs these before it can decide which messages to show.
 
-use super::detail::Detail;
-use super::nodes::{Incident, LEADER, Node};
-use super::payload::Kind;
+use super::detail::{Detail, term_bit};
+use super::nodes::{CANDIDATE, Incident, LEADER, LocalChange, Node, NodeState};
+use super::payload::{Kind, Tag};
 use super::stores::{self, SketchedStore};
 use super::traffic::{Traffic, Transmission};
 use super::values::Values;
@@ -55,6 +55,12 @@ pub struct Survey<'a> {
     pub delayed: Vec<&'a ClientOperation>,
     /// True if a server has answered a read with an older value than its uncommitted one.
     pub has_withheld_value: bool,
+    /// True if a server has removed a value from its log.
+    pub has_rollback: bool,
+    /// The terms with several candidates, as a union of [`term_bit`]s.
+    pub contested_terms: u64,
+    /// Each candidate with its term.
+    candidacies: Vec<(NodeId, u32)>,
 }
 
 impl<'a> Survey<'a> {
@@ -146,7 +152,7 @@ impl<S: SketchedStore> Surveyor<'_, '_, S> {
         let operation = text::operation::<S>(&flight.msg);
         let request = operation.and_then(|id| self.survey.operation(id));
         let mut payload =
-            self.detail.payload(stores::payload(&self.setup.machine.server, from, to, &flight.msg));
+            self.detail.demote(stores::payload(&self.setup.machine.server, from, to, &flight.msg));
         if let Kind::Response(Outcome::Read(value, _)) = payload.kind {
             self.survey.has_withheld_value |=
                 self.survey.processes[from.index()].node.withholds(value);
@@ -167,11 +173,74 @@ impl<S: SketchedStore> Surveyor<'_, '_, S> {
         }
         // The cause of a request for votes is a pre-vote.
         let cause =
-            self.input.filter(|_| !(self.detail.is_concise() && payload.kind == Kind::Ballot));
+            self.input.filter(|_| !(self.detail.is_product() && payload.kind == Kind::Ballot));
         let is_lost = flight.loss.is_some();
-        let message =
-            Transmission { id, from, to, payload, operation, cause, is_lost, has_effect: false };
+        let (has_effect, is_handled) = (false, false);
+        let message = Transmission {
+            id,
+            from,
+            to,
+            payload,
+            operation,
+            cause,
+            is_lost,
+            has_effect,
+            is_handled,
+        };
         self.survey.traffic.add(message, request.map(|it| it.op));
+    }
+
+    /// Records the state of a server after a step that has handled the message `input`, and has sent
+    /// the messages from `first_sent` on.
+    fn update_server(
+        &mut self,
+        id: NodeId,
+        state: NodeState,
+        input: Option<usize>,
+        first_sent: usize,
+    ) {
+        let Survey { traffic, processes, candidacies, contested_terms, .. } = &mut self.survey;
+        let is_candidate = state.role == Some(CANDIDATE);
+        if let Some(Tag::Term(term)) = state.tag
+            && is_candidate
+            && !candidacies.contains(&(id, term))
+        {
+            if candidacies.iter().any(|it| it.1 == term) {
+                *contested_terms |= term_bit(term);
+            }
+            candidacies.push((id, term));
+        }
+        let (node, incident) = (&mut processes[id.index()].node, self.incident.take());
+        if let Some(change) = node.update(state, incident, self.detail) {
+            let input = input.filter(|it| traffic.messages[*it].from != id);
+            let brings = |value| {
+                input.is_some_and(|it| traffic.messages[it].payload.kind.value() == Some(value))
+            };
+            let carrier = match change {
+                LocalChange::Applied(value) if !brings(value) => {
+                    traffic.reveal(id, &|it| it.kind.value() == Some(value))
+                }
+                _ => None,
+            };
+            let is_repair = carrier
+                .is_some_and(|it| matches!(traffic.messages[it].payload.kind, Kind::Found(_)));
+            node.local_change = if is_repair {
+                Some(LocalChange::ReadRepair)
+            } else {
+                input.is_none().then_some(change)
+            };
+        }
+        if let Some(Incident::Fenced(token)) = incident {
+            traffic.reveal(id, &|it| matches!(it.tag, Some(Tag::Token(newer)) if newer > token));
+        }
+        for Transmission { payload, .. } in &mut traffic.messages[first_sent..] {
+            // A message need not repeat the timestamp that its sender shows.
+            payload.tag.take_if(|tag| Some(*tag) == node.timestamp());
+            // A candidate has voted for itself.
+            payload.is_essential &=
+                !(self.detail.is_concise() && is_candidate && payload.kind == Kind::Vote(false));
+        }
+        self.survey.has_rollback |= node.has_rolled_back();
     }
 
     fn on_client_note(&mut self, at: Time, client: NodeId, note: ClientNote) {
@@ -226,6 +295,7 @@ impl<S: SketchedStore> Observer<Cluster<S>> for Surveyor<'_, '_, S> {
         let past = &mut self.survey.processes[node.index()];
         if let WireMessage::Request(_, Op::Write(_, value), _) = msg {
             past.node.unconfirmed.push(*value);
+            past.node.last_write = *value;
         }
         self.input = past.inbox.pop_front();
         if let Some(index) = self.input {
@@ -233,7 +303,10 @@ impl<S: SketchedStore> Observer<Cluster<S>> for Surveyor<'_, '_, S> {
             let is_awaited =
                 self.survey.processes.iter().any(|it| matches!(it.operation, Some((_, true))));
             let payload = &mut self.survey.traffic.messages[index].payload;
-            let is_answer = payload.kind.is_reply() || matches!(payload.kind, Kind::Response(_));
+            let is_answer = match payload.kind {
+                Kind::Vote(_) => false,
+                kind => kind.is_reply() || matches!(kind, Kind::Response(_)),
+            };
             if self.detail.is_concise() && is_answer && !is_awaited {
                 payload.is_essential = false;
             }
@@ -244,21 +317,19 @@ impl<S: SketchedStore> Observer<Cluster<S>> for Surveyor<'_, '_, S> {
         let (store, input) = (&self.setup.machine.server, self.input.take());
         let step_start =
             std::mem::replace(&mut self.step_start, self.survey.traffic.messages.len());
-        let past = &mut self.survey.processes[node.index()];
         match world.process_state(node) {
             ProcessState::Up(Process::Server(state)) => {
                 let state = self.detail.state(store.node_state(node, state));
-                past.node.has_followed |=
+                self.survey.processes[node.index()].node.has_followed |=
                     state.role != Some(LEADER) && world.now() > self.setup.machine.workload.begin;
-                past.node.update(state, self.incident.take());
-                // A message need not repeat the timestamp that its sender shows.
-                for message in &mut self.survey.traffic.messages[step_start..] {
-                    message.payload.tag.take_if(|tag| Some(*tag) == past.node.timestamp());
-                }
+                self.update_server(node, state, input, step_start);
             }
-            ProcessState::Down(ProcessDisk::Server(disk)) => past.node.crash(S::stored_log(disk)),
+            ProcessState::Down(ProcessDisk::Server(disk)) => {
+                self.survey.processes[node.index()].node.crash(S::stored_log(disk));
+            }
             _ => return,
         }
+        let past = &mut self.survey.processes[node.index()];
         if past.drawn.as_ref() == Some(&past.node) {
             return;
         }
@@ -272,7 +343,8 @@ impl<S: SketchedStore> Observer<Cluster<S>> for Surveyor<'_, '_, S> {
             if message.payload.kind == Kind::Heartbeat && previous.value.fill != look.value.fill {
                 message.payload = Kind::Control(tr!(const "commit")).routine();
             }
-            if self.detail.is_concise() && past.node.has_rolled_back() {
+            let is_rollback = past.node.has_rolled_back() && previous.remark != look.remark;
+            if is_rollback && self.detail.is_concise() && !self.detail.lists_logs() {
                 message.payload = Kind::Control(tr!(const "newer log")).routine();
             }
         }

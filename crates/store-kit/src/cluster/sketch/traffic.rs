@@ -3,6 +3,7 @@
 //! - An essential message is visible, unless it is a retransmission or answers a hidden message.
 //! - Any message with an *effect* is visible. It changes its receiver's look, brings it a new
 //!   value, or ends a request. A node therefore never changes through a hidden message.
+//! - If a node acts on an earlier message, that message has an effect too.
 //! - The *cause* of a visible message, whose arrival made its sender send it, is visible too,
 //!   if it [`explains`] that message.
 //! - A comparison of Merkle trees is visible from its root on, if it ends in a visible repair.
@@ -39,6 +40,8 @@ pub struct Transmission {
     pub cause: Option<usize>,
     pub is_lost: bool,
     pub has_effect: bool,
+    /// True once the receiver has handled the message.
+    pub is_handled: bool,
 }
 
 /// All messages of a run.
@@ -76,6 +79,7 @@ impl Traffic {
     /// Records that the receiver of a message handles it.
     pub fn deliver(&mut self, index: usize) {
         let message = &mut self.messages[index];
+        message.is_handled = true;
         if let Kind::Write(value)
         | Kind::Copy(value)
         | Kind::WriteBack(value)
@@ -85,6 +89,18 @@ impl Traffic {
             message.has_effect |=
                 value != NEVER_WRITTEN && self.received.insert((message.to, value));
         }
+    }
+
+    /// Makes sure that one of the handled messages to `node` that `matches` is visible. Returns the
+    /// index of the latest one that has an effect.
+    pub fn reveal(&mut self, node: NodeId, matches: &dyn Fn(Payload) -> bool) -> Option<usize> {
+        let fits = |it: &Transmission| {
+            it.is_handled && it.to == node && it.from != node && matches(it.payload)
+        };
+        let visible = self.messages.iter().rposition(|it| it.has_effect && fits(it));
+        let index = visible.or_else(|| self.messages.iter().rposition(fits))?;
+        self.messages[index].has_effect = true;
+        Some(index)
     }
 
     /// Returns the visible messages, in the order of their ids.

@@ -56,24 +56,26 @@ impl Values {
             && self.positions.get(&value).is_some_and(|it| it.key == SHOWN_KEY && it.rank == 0)
     }
 
-    /// Returns true if a client writes to a register that the circles do not show.
+    /// Returns true if no client writes.
+    pub fn is_empty(&self) -> bool {
+        self.positions.is_empty()
+    }
+
+    /// Returns true if a client writes to the register.
+    pub fn is_used(&self, key: Key) -> bool {
+        self.counts[usize::from(key)] > 0
+    }
+
+    /// Returns true if a client writes to another register than the first.
     pub fn has_other_keys(&self) -> bool {
         self.counts[usize::from(SHOWN_KEY)] < self.positions.len()
     }
 
-    /// Returns a value for a label: `2`, `y=2` or `empty`.
+    /// Returns a value for a label, with its key if the run has several: `2`, `y=2` or `empty`.
     pub fn word(&self, value: Value) -> String {
         match self.positions.get(&value) {
-            Some(position) if position.key != SHOWN_KEY => text::register(position.key, value),
-            _ => text::value_or(value, tr!("value" => "empty")),
-        }
-    }
-
-    /// Returns a value for the label of its write, with its key if the run has several.
-    pub fn written(&self, value: Value) -> String {
-        match self.positions.get(&value) {
             Some(position) if self.has_other_keys() => text::register(position.key, value),
-            _ => self.word(value),
+            _ => text::value_or(value, tr!("value" => "empty")),
         }
     }
 

@@ -27,7 +27,7 @@ impl SketchedStore for Elected {
 
     /// Shows the applied values, and lists no log entries.
     fn node_state(&self, node: NodeId, state: &Self::State) -> NodeState {
-        let values = replica(&|key| state.value(key));
+        let values = NodeState { has_raft_log: true, ..replica(&|key| state.value(key)) };
         let NodeState { role, tag, mut log, .. } = self.raft.node_state(node, state.raft());
         // A stored write stays pale until reads can see it.
         if let Some(log) = &mut log {

@@ -28,7 +28,7 @@ impl SketchedStore for Lock {
                 with_token(Kind::Control(tr!(const "revoke")).essential(), epoch)
             }
             PeerMessage::Return(_) => Kind::Control(tr!(const "released")).routine(),
-            PeerMessage::Load(epoch) => with_token(Kind::Query.essential(), epoch),
+            PeerMessage::Load(epoch) => with_token(Kind::Load.essential(), epoch),
             PeerMessage::Loaded(_, ref values) => {
                 let shown = values.iter().find(|(key, _)| *key == SHOWN_KEY);
                 Kind::Found(shown.map_or(NEVER_WRITTEN, |(_, it)| it.value)).essential()

@@ -27,7 +27,7 @@ impl<S: SketchedStore + CatchUp> SketchedStore for Modes<S> {
             Mode::Recovery => (tr!(const "recovery mode"), Token::Ink),
         });
         let wrapped = self.store.node_state(node, state.store());
-        NodeState { role, tag: None, shows_log: false, ..wrapped }
+        NodeState { role, tag: None, vote: None, shows_log: false, ..wrapped }
     }
 
     fn has_warm_up(&self) -> bool {

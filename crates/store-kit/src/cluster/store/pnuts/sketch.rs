@@ -1,6 +1,6 @@
 //! The sketch of PNUTS.
 
-use crate::cluster::sketch::nodes::{LEADER, NodeState};
+use crate::cluster::sketch::nodes::{KEYS, LEADER, NodeState};
 use crate::cluster::sketch::payload::{Kind, Payload};
 use crate::cluster::sketch::stores::{SketchedStore, replica};
 use crate::cluster::store::{NEVER_WRITTEN, SHOWN_KEY};
@@ -20,9 +20,14 @@ impl SketchedStore for Pnuts {
 
     fn node_state(&self, node: NodeId, state: &Self::State) -> NodeState {
         let record = |key| state.disk().record(key);
-        let first_master = self.write_region.unwrap_or(NodeId(SHOWN_KEY));
-        let role =
-            (record(SHOWN_KEY).map_or(first_master, |it| it.master) == node).then_some(LEADER);
-        NodeState { role, ..replica(&|key| record(key).map_or(NEVER_WRITTEN, |it| it.value)) }
+        let is_master = |key| {
+            let first_master = self.write_region.unwrap_or(NodeId(key % self.servers));
+            record(key).map_or(first_master, |it| it.master) == node
+        };
+        NodeState {
+            role: is_master(SHOWN_KEY).then_some(LEADER),
+            led_keys: Some(KEYS.map(is_master)),
+            ..replica(&|key| record(key).map_or(NEVER_WRITTEN, |it| it.value))
+        }
     }
 }

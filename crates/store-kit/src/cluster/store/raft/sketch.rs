@@ -1,6 +1,6 @@
 //! The sketch of Raft.
 
-use crate::cluster::sketch::nodes::{LEADER, NodeState};
+use crate::cluster::sketch::nodes::{CANDIDATE, LEADER, NodeState};
 use crate::cluster::sketch::payload::{Kind, Payload, Tag};
 use crate::cluster::sketch::stores::{LOG_DIFFERS, SketchedStore, replica};
 use crate::cluster::store::{NEVER_WRITTEN, ObservableStore, SHOWN_KEY};
@@ -61,11 +61,11 @@ impl SketchedStore for Raft {
         kind.essential().tagged(term.map(Tag::Term))
     }
 
-    fn node_state(&self, _node: NodeId, state: &Self::State) -> NodeState {
+    fn node_state(&self, node: NodeId, state: &Self::State) -> NodeState {
         let role = match (state.role(), state.membership()) {
             (Role::Leader, _) => Some(LEADER),
             (Role::PreCandidate, _) => Some((tr!(const "pre-candidate"), Token::Muted)),
-            (Role::Candidate, _) => Some((tr!(const "candidate"), Token::Muted)),
+            (Role::Candidate, _) => Some(CANDIDATE),
             (_, Membership::Learner) => Some((tr!(const "learner"), Token::Muted)),
             (_, Membership::NonMember) => Some((tr!(const "non-member"), Token::Muted)),
             _ => None,
@@ -79,6 +79,8 @@ impl SketchedStore for Raft {
             role,
             tag,
             log,
+            vote: state.voted_for().filter(|it| *it != node).map(|it| (state.term(), it)),
+            has_raft_log: true,
             shows_log: self.flush.is_none(),
             ..replica(&|key| state.value(key))
         }
