@@ -71,6 +71,10 @@ subject?: string, specs: Array<Parameter>,
  */
 clock?: string,
 /**
+ * The parameter and its value with which the playhead counts virtual time instead.
+ */
+timed_when?: [string, string],
+/**
  * True if the diagram has no playhead.
  */
 still: boolean,
@@ -185,7 +189,11 @@ when?: [string, string],
 /**
  * The alternatives to that condition.
  */
-or_when?: Array<[string, string]>, options?: Array<Opt>, };
+or_when?: Array<[string, string]>,
+/**
+ * The condition that hides the control in any case.
+ */
+unless?: [string, string], options?: Array<Opt>, };
 
 /**
  * The name of a parameter's [`Kind`].
@@ -1614,9 +1622,17 @@ message: string, };
  */
 export type Vocabulary = {
 /**
- * The forms of the statements.
+ * The forms of the statements that the link's protocol has, or that a store has.
  */
 forms: Array<FormHelp>,
+/**
+ * The singular and the plural for each kind of message of that protocol.
+ */
+kinds: Array<[string, string]>,
+/**
+ * The events that `until EVENT` can wait for in that protocol, in the syntax of the forms.
+ */
+events: Array<string>,
 /**
  * The words that identify statements, such as `writes`.
  */
@@ -1626,7 +1642,7 @@ keywords: Array<string>,
  */
 words: Array<string>,
 /**
- * The ids of the diagrams that take scenarios.
+ * The shortest first line for each diagram that takes scenarios.
  */
 diagrams: Array<string>,
 /**
@@ -1646,7 +1662,7 @@ clients: Array<string>,
  */
 keys: Array<string>,
 /**
- * The text's written values.
+ * The text's written or proposed values, or the decisions of two-phase commit.
  */
 values: Array<string>, };
 

@@ -102,7 +102,7 @@ pub fn set_length(figure: &mut Figure, until: RunLength) -> Result<(Time, Option
     let seconds = |count: u64| Time::s(count.min(u64::from(u32::MAX)));
     // `length` is in the unit of `len`: steps or microseconds. In a diagram that counts steps, each
     // step takes one second of simulated time.
-    let (length, end) = match (figure.entry().clock, until) {
+    let (length, end) = match (figure.clock(), until) {
         (Clock::Steps(_), RunLength::Bare(count)) => (count, seconds(count)),
         (Clock::Steps(name), RunLength::Time(_)) => {
             bail!(
@@ -112,7 +112,9 @@ pub fn set_length(figure: &mut Figure, until: RunLength) -> Result<(Time, Option
         (_, RunLength::Time(until)) => (until.as_us(), until),
         (_, RunLength::Bare(count)) => (seconds(count).as_us(), seconds(count)),
     };
-    let warning = match figure.entry().specs.iter().find(|spec| spec.id == "len") {
+    // A run that counts time in a diagram that counts steps ends by itself.
+    let has_length = figure.clock() == figure.entry().clock;
+    let warning = match figure.entry().specs.iter().find(|spec| spec.id == "len" && has_length) {
         Some(spec) if length > spec.link_max => {
             bail!("--until: the maximum run length is {}", spec.display(spec.link_max));
         }

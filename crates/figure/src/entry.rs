@@ -68,6 +68,9 @@ pub struct Entry {
     pub legend: &'static [LegendSymbol],
     /// The unit in which the playhead moves.
     pub clock: Clock,
+    /// A parameter and its value with which a diagram that counts steps uses virtual time instead.
+    /// [`Figure::clock`] returns the unit of a run.
+    pub timed_when: Option<(&'static str, &'static str)>,
     /// The views, in the order of their tabs and of the menu "Inspect". The first is the main picture.
     pub views: &'static [View],
     /// The code that draws the views `sketch` and `sequence`, if the diagram offers them.
@@ -129,6 +132,7 @@ impl Entry {
             numbers_packets: false,
             legend: &[],
             clock: Clock::Time,
+            timed_when: None,
             views: &[],
             sketcher: None,
             bare_shows_sketch: true,
@@ -206,6 +210,12 @@ impl Entry {
     #[must_use]
     pub fn is_sequence(&self, view: Option<usize>) -> bool {
         view.is_some() && view == self.sequence_view()
+    }
+
+    /// Returns the symbols that the legend of an exported view may have.
+    #[must_use]
+    pub fn legend_of(&self, view: Option<usize>) -> &'static [LegendSymbol] {
+        self.sketcher.filter(|_| self.is_sketch(view)).map_or(self.legend, |it| it.legend)
     }
 
     /// Returns true if `view` draws the run's sketch, as the views `sketch` and `sequence` do.

@@ -76,6 +76,10 @@ pub struct Schema {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     clock: Option<&'static str>,
+    /// The parameter and its value with which the playhead counts virtual time instead.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    timed_when: Option<(&'static str, &'static str)>,
     /// True if the diagram has no playhead.
     still: bool,
     /// Usage instructions for the picture.
@@ -122,6 +126,7 @@ impl Schema {
             subject: entry.subject,
             specs: entry.specs.iter().map(Parameter::of).collect(),
             clock,
+            timed_when: entry.timed_when,
             still: entry.clock == Clock::Static,
             hint: translate(entry.hint),
             gesture: Some(entry.gesture).filter(|gesture| *gesture != Gesture::Idle),
@@ -174,6 +179,10 @@ pub struct Parameter {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     or_when: Option<Vec<(&'static str, &'static str)>>,
+    /// The condition that hides the control in any case.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    unless: Option<(&'static str, &'static str)>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     options: Option<Vec<Opt>>,
@@ -210,6 +219,7 @@ impl Parameter {
             group,
             when,
             or_when: (!spec.or_when.is_empty()).then(|| spec.or_when.to_vec()),
+            unless: spec.unless,
             options,
         }
     }

@@ -134,7 +134,7 @@ impl Comparison {
 
     /// Formats a time in the diagram's unit, which is steps or seconds.
     fn format_time(&self, at: Time) -> String {
-        match self.runs[0].entry().clock {
+        match self.runs[0].clock() {
             // Such a diagram counts each step as one second.
             Clock::Steps(name) => format!("{} {}", translate(name), at.as_us() / 1_000_000),
             Clock::Time | Clock::Static => format!("{at} s"),

@@ -129,7 +129,7 @@ impl Slides {
             image::print_scene(figure, &PrintOptions { view, zoom, size, ..Default::default() });
         let texts = Texts {
             title: &self.title,
-            time: &clock_text(figure.entry(), shot),
+            time: &clock_text(figure, shot),
             report: &figure.report(),
             verdicts: self.verdicts.as_deref(),
             explains_result: shot.highlight.iter().any(|item| item == "result"),
@@ -174,10 +174,10 @@ fn is_timeless(entry: &Entry, view: Option<usize>) -> bool {
 }
 
 /// Returns a shot's time as the playback bar shows it. A timeless view has none.
-fn clock_text(entry: &Entry, shot: &Shot) -> String {
+fn clock_text(figure: &Figure, shot: &Shot) -> String {
     let seconds = shot.at.as_us() as f64 / 1e6;
-    match entry.clock {
-        _ if is_timeless(entry, shot.view) => String::new(),
+    match figure.clock() {
+        _ if is_timeless(figure.entry(), shot.view) => String::new(),
         Clock::Steps(step) => format!("{} {}", translate(step), seconds.floor()),
         Clock::Time | Clock::Static => format!("{seconds:.2} s"),
     }

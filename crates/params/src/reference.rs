@@ -45,5 +45,8 @@ fn help(spec: &Spec) -> String {
     if !conditions.is_empty() {
         help.push_str(&format!(" Only with {}.", conditions.join(", or ")));
     }
+    if let Some(exception) = &spec.unless {
+        help.push_str(&format!(" Not with {}.", condition(exception)));
+    }
     help
 }

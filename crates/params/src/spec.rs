@@ -51,6 +51,8 @@ pub struct Spec {
     pub when: Option<(&'static str, &'static str)>,
     /// Further conditions, each of which shows the control even if `when` is not met.
     pub or_when: &'static [(&'static str, &'static str)],
+    /// A parameter and its value that hide the control even if another condition is met.
+    pub unless: Option<(&'static str, &'static str)>,
     /// The heading that the control appears under. Empty for the diagram's own parameters.
     pub group: &'static str,
     /// True if the struct that embeds the group hides this parameter. A hidden parameter has no
@@ -156,6 +158,7 @@ impl Spec {
             scale: Scale::Linear,
             when: None,
             or_when: &[],
+            unless: None,
             group: "",
             hidden: false,
             fault: false,
@@ -220,14 +223,23 @@ impl Spec {
         self
     }
 
-    /// Returns true if the parameter has no `when` condition, or if one of its conditions is met.
+    /// Hides the control while another parameter has a given value (`unless ("start", "manual")`).
+    #[must_use]
+    pub const fn unless(mut self, condition: (&'static str, &'static str)) -> Self {
+        self.unless = Some(condition);
+        self
+    }
+
+    /// Returns true if the parameter has no `when` condition or one of its conditions is met, and
+    /// `unless` is not met.
     /// `value_of` returns the value of another parameter in link form.
     #[must_use]
     pub fn applies(&self, value_of: impl Fn(&str) -> Option<String>) -> bool {
-        self.when.is_none()
-            || self.when.iter().chain(self.or_when).any(|(id, allowed)| {
-                value_of(id).is_some_and(|value| allowed.split('|').any(|option| option == value))
-            })
+        let is_met = |(id, allowed): &(&str, &str)| {
+            value_of(id).is_some_and(|value| allowed.split('|').any(|option| option == value))
+        };
+        (self.when.is_none() || self.when.iter().chain(self.or_when).any(is_met))
+            && !self.unless.iter().any(is_met)
     }
 
     /// Sets the heading that the control appears under (`group "Network"`).
@@ -369,6 +381,9 @@ pub const fn check(specs: &[Spec]) {
                 accepts_all(specs, id, value),
                 "when names a switch or a choice, and a value of it"
             );
+        }
+        if let Some((id, value)) = spec.unless {
+            assert!(accepts_all(specs, id, value), "unless has the same form as when");
         }
         let mut alternatives = spec.or_when;
         while let [(id, value), rest @ ..] = alternatives {

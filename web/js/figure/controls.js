@@ -280,14 +280,16 @@ export class Controls {
   show(values) {
     this.values = values;
     const of = Object.fromEntries(this.rows.map((row, at) => [row.spec.id, values[at].text]));
+    /** @param {[string, string]} condition a parameter, and its values with `|` between them */
+    const isMet = ([id, allowed]) => allowed.split("|").includes(of[id]);
     show(
       this.end,
       this.rows.some((row, at) => values[at].text !== row.spec.default),
     );
     this.rows.forEach((row, at) => {
       row.put(values[at]);
-      const { when, or_when: alternatives = [] } = row.spec;
-      show(row.el, !when || [when, ...alternatives].some(([id, allowed]) => allowed.split("|").includes(of[id])));
+      const { when, or_when: alternatives = [], unless } = row.spec;
+      show(row.el, (!when || [when, ...alternatives].some(isMet)) && !(unless && isMet(unless)));
       row.el.classList.toggle("moved", values[at].text !== values[at].default);
     });
     this.el.classList.toggle("crowded", this.el.querySelectorAll(".row:not([hidden])").length > ROOMY_ROWS);

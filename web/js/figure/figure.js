@@ -399,9 +399,16 @@ export class Figure extends EventTarget {
     return new URL(`${this.language?.folder ?? ""}${link.split("?")[0]}/${search(link)}`, base).href;
   }
 
+  /** The name of one step of the present run, or nothing if the run counts time. */
+  get stepName() {
+    const { clock, timed_when: [id, value] = [] } = this.entry;
+    const at = id ? (this.controls?.rows.findIndex((row) => row.spec.id === id) ?? -1) : -1;
+    return at >= 0 && this.controls.values?.[at]?.text === value ? undefined : clock;
+  }
+
   /** A moment in words, as this figure counts. */
   says(time, digits) {
-    return momentText(this.entry.clock, time, digits);
+    return momentText(this.stepName, time, digits);
   }
 
   // What a reader can do.

@@ -69,8 +69,8 @@ function towards(from, key) {
  * @param {number} by 1 for the next faster fixed speed, or -1 for the next slower one
  */
 function changeSpeed(figure, by) {
-  const { playback, entry, transport } = figure;
-  const index = SPEEDS.indexOf(playback.speed ?? (entry.clock ? 2 : 0.1));
+  const { playback, transport } = figure;
+  const index = SPEEDS.indexOf(playback.speed ?? (figure.stepName ? 2 : 0.1));
   transport.setSpeed(SPEEDS[clamp(index + by, 0, SPEEDS.length - 1)]);
   figure.status(tr("Speed {speed}", { speed: transport.speed.selectedOptions[0].text }));
 }

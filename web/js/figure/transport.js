@@ -59,20 +59,14 @@ export class Transport {
 
   makeSpeed() {
     /** @param {number} speed */
-    const option = (speed) => {
+    const label = (speed) => {
       const factor = speed < 1 ? `1/${Math.round(1 / speed)}` : `${speed}×`;
-      return h(
-        "option",
-        { value: speed },
-        this.figure.entry.clock ? tr("{factor} steps/s", { factor }) : tr("{factor} real time", { factor }),
-      );
+      return this.figure.stepName ? tr("{factor} steps/s", { factor }) : tr("{factor} real time", { factor });
     };
-    this.speed = h(
-      "select",
-      { "aria-label": tr("Speed") },
-      h("option", { value: "" }, tr("automatic", {}, "speed")),
-      ...SPEEDS.map(option),
-    );
+    const options = SPEEDS.map((speed) => h("option", { value: speed }, label(speed)));
+    this.speed = h("select", { "aria-label": tr("Speed") }, h("option", { value: "" }, tr("automatic", {}, "speed")), ...options);
+    // A setting can change the unit of the run.
+    this.speed.addEventListener("focus", () => options.forEach((option, at) => text(option, label(SPEEDS[at]))));
     this.speed.addEventListener("change", () => this.setSpeed(Number(this.speed.value) || null));
     return h("label.speed", {}, h("span", {}, tr("Speed")), this.speed);
   }

@@ -30,7 +30,7 @@ export class Voice {
     this.back(this.figure.call("now"));
     const lines = added.length ? added : this.feed;
     const line = lines.findLast(({ minor }) => !minor) ?? lines.at(-1);
-    this.say(!line ? "" : this.figure.entry.clock ? line.words : `${this.figure.says(line.at)}: ${line.words}`);
+    this.say(!line ? "" : this.figure.stepName ? line.words : `${this.figure.says(line.at)}: ${line.words}`);
   }
 
   /** @param {string} words the new text of the status line */

@@ -44,7 +44,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let (first, until) = compute(&args.one, args.until)?;
     let other = second_link(&args.one, &args.other);
     let (second, _) = compute(&other, args.until)?;
-    let (runs, clock) = ([&first, &second], first.entry().clock);
+    let (runs, clock) = ([&first, &second], first.clock());
     let [id, other_id] = runs.map(|run| run.entry().id);
     ensure!(id == other_id, lab::compare::Error::DifferentDiagrams(id, other_id));
     let observe = |node: &str| {
@@ -98,7 +98,7 @@ fn compute(link: &str, until: Option<RunLength>) -> Result<(Figure, Option<Time>
     open::complete(&mut run);
     let mut end = None;
     if let Some(until) = until {
-        let time = match (until, run.entry().clock) {
+        let time = match (until, run.clock()) {
             (RunLength::Bare(count), _) => Time::s(count.min(u32::MAX.into())),
             (RunLength::Time(_), Clock::Steps(_)) => {
                 bail!("--until: this diagram counts steps; expected a whole number")

@@ -38,6 +38,8 @@ const MAGNITUDE_FACTOR: f64 = 1.5;
 /// The experiment behind "Why?", which is computed in slices. See [`Figure::fault_test`].
 pub struct FaultTest {
     entry: &'static Entry,
+    /// The unit of the run's times.
+    clock: crate::Clock,
     names: Names,
     nodes: Option<NodeNames>,
     /// The maximum number of events in a run.
@@ -178,6 +180,7 @@ impl Figure {
         }
         Some(FaultTest {
             entry: self.entry,
+            clock: self.clock(),
             names: self.names.clone(),
             nodes,
             events: self.events,

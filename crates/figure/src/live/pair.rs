@@ -70,7 +70,7 @@ impl Figure {
         let end = self.recorded_until().min(other.recorded_until());
         let until = until.unwrap_or(Time::MAX);
         let node = self.names.id_of(node);
-        let counts_steps = matches!(self.entry.clock, Clock::Steps(_));
+        let counts_steps = matches!(self.clock(), Clock::Steps(_));
         let [first, second] = [self, other].map(|run| {
             let end = if counts_steps { run.recorded_until() } else { end };
             run.instance.account(until.min(end)).knowledge(node)

@@ -123,7 +123,7 @@ impl FaultTest {
     /// Returns a fault's start as text, if its name alone could mean another fault.
     fn distinguishing_time(&self, fault: &Fault) -> Option<String> {
         let namesakes = self.past_faults().filter(|it| fault.kind.is_mistakable_for(it.kind));
-        (namesakes.count() > 1).then(|| describe_time(self.entry.clock, fault.start))
+        (namesakes.count() > 1).then(|| describe_time(self.clock, fault.start))
     }
 
     fn removal(&self, variant: &Variant) -> Option<Removal> {
