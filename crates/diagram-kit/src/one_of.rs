@@ -6,7 +6,7 @@
 ///
 /// The call `one_of!(First(A), Second(B))` gives each enum the variants `First` and `Second`. Each
 /// method unwraps its arguments, calls the chosen machine, and wraps the results. All processes
-/// run the same protocol, so the wildcard arms in `step` and `crash` are never reached.
+/// run the same protocol, so the wildcard arms are never reached.
 #[macro_export]
 macro_rules! one_of {
     ($($variant:ident($machine:ty)),+) => {
@@ -92,6 +92,15 @@ macro_rules! one_of {
                         Disk::$variant(machine.crash(state))
                     })+
                     _ => Disk::Empty,
+                }
+            }
+
+            fn election_timer_of(&self, state: &State) -> Option<machine::ElectionTimer<Timer>> {
+                match (self, state) {
+                    $((Self::$variant(machine), State::$variant(state)) => {
+                        Some(machine.election_timer_of(state)?.map(Timer::$variant))
+                    })+
+                    _ => None,
                 }
             }
         }

@@ -230,6 +230,7 @@ kinds! {
         Confined = "confined",
         ConfirmedRead = "confirmed-read",
         Contention = "contention",
+        CoordinatorRestarted = "coordinator-restarted",
         CoordinatorUnreachable = "coordinator-unreachable",
         Crash = "crash",
         CrashAllowed = "crash-allowed",

@@ -11,7 +11,7 @@ use diagram_kit::parts::text as common;
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::knowledge::{Incomparable, Knowledge};
-use figure::sketch::Sketch;
+use figure::sketch::{Detail, Sketch};
 use figure::work_items::WorkItems;
 use figure::{
     Account, Claim, Cue, Entry, Frame, LogLine, MenuItem, Metric, Objects, TextAlternative,
@@ -25,12 +25,12 @@ use layers_map::{
 };
 use layers_scripted::isolation::{self, LEVEL_CLAIMS};
 use layers_scripted::{Picture, ScriptedRun, merkle};
-use layers_shared::params::Subject;
+use layers_shared::params::{CommitStart, Subject};
 use layers_shared::target::LayersTarget;
 use layers_shared::{STEP, run_menu};
 use layers_workbench::{
     AttackTrials, CLOSENESS, CONVERGENCE, COVERED, TOTALITY, Workbench, WorkbenchOutcome,
-    has_byzantine, node_count, normalize,
+    has_byzantine, manual, node_count, normalize,
 };
 use machine::Time;
 use params::Warning;
@@ -142,8 +142,15 @@ impl Diagram for Layers {
         normalize(&mut params.values)
     }
 
-    fn check_intervention(_: &Settings, input: &Input) -> Result<(), String> {
+    fn propagate_change(_: &Settings, after: &mut Settings) {
+        if after.values.show != Subject::Commit {
+            after.values.start = CommitStart::Automatic;
+        }
+    }
+
+    fn check_intervention(params: &Settings, input: &Input) -> Result<(), String> {
         match input.intervention {
+            _ if params.values.is_manual() => manual::check(&input.intervention),
             Intervention::Command { .. } | Intervention::Restart { wiped: true, .. } => {
                 Err(tr!("Processes in this diagram accept no commands and never lose their disks.")
                     .to_owned())
@@ -158,6 +165,7 @@ impl Diagram for Layers {
         let has_other_roles =
             after.values.show == Subject::Txn && Self::notation(before) != Self::notation(after);
         if before.values.show != after.values.show
+            || before.values.start != after.values.start
             || has_other_roles
             || selected(before) != selected(after)
         {
@@ -186,6 +194,9 @@ impl Diagram for Layers {
 
     fn intervention_label(params: &Settings, input: &Input) -> String {
         match &input.intervention {
+            intervention if params.values.is_manual() => {
+                manual::label(Self::notation(params), intervention)
+            }
             Intervention::Delay { id, by } => {
                 tr!(
                     "delay message {id} by {count} step"
@@ -293,11 +304,11 @@ impl Account for Query<'_> {
         }
     }
 
-    fn sketch(&self) -> Option<Sketch> {
+    fn sketch(&self, detail: Detail) -> Option<Sketch> {
         match current_view(self.at) {
             CurrentView::Map(_) => None,
             CurrentView::Scripted(run) => Picture::sketch(run, &self.at.params.values, self.at.now),
-            CurrentView::Workbench(workbench) => Some(workbench.sketch()),
+            CurrentView::Workbench(workbench) => Some(workbench.sketch(detail)),
         }
     }
 
@@ -332,13 +343,23 @@ impl Account for Query<'_> {
         }
     }
 
-    #[cfg(feature = "files")]
+    #[cfg(feature = "stepping")]
+    fn stepper(&self) -> Option<Box<dyn figure::stepper::Stepper>> {
+        match current_view(self.at) {
+            CurrentView::Map(_) | CurrentView::Scripted(_) => None,
+            CurrentView::Workbench(workbench) => manual::stepper(workbench),
+        }
+    }
+
+    #[cfg(feature = "stepping")]
     fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
         let at = self.at;
         if let CurrentView::Workbench(workbench) = current_view(at) {
             let (narrator, names) = (workbench.narrator(), Layers::notation(at.params));
             workbench.run.replay(&mut diagram_kit::agreement::Tracer { narrator, names, each });
-        } else if let CurrentView::Scripted(run) = current_view(at) {
+        }
+        #[cfg(feature = "files")]
+        if let CurrentView::Scripted(run) = current_view(at) {
             run.account(at.now).trace(each);
         }
     }
@@ -378,6 +399,9 @@ impl Objects for Query<'_> {
         items.extend(match at.run {
             Run::Route(_) => Vec::new(),
             Run::Scripted(run) => run.menu(target),
+            Run::Live(run) if at.params.values.is_manual() => {
+                manual::menu(run, &at.params.values, target)
+            }
             Run::Live(run) => {
                 run_menu(run.playhead(), run.setup(), Layers::notation(at.params), target)
             }

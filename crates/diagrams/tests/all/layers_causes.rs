@@ -137,7 +137,18 @@ fn timed_out(claim: &Claim<'_>) -> bool {
     // A paused process handles a timeout later than it expires.
     let has_timeout = before.iter().any(|event| is_at(event, TraceKind::Timeout, node));
     let votes = senders(before, TraceKind::Sent, "vote yes");
-    has_timeout && senders(before, TraceKind::Sent, "vote no").is_empty() && !votes.contains(node)
+    let no_votes = match setting(claim, "start") == "manual" {
+        // A no vote may be lost, wait at a paused coordinator, or go to another process.
+        true if before
+            .last()
+            .is_some_and(|it| it.process.as_deref() == Some(node) && is_suspicion(it)) =>
+        {
+            BTreeSet::new()
+        }
+        true => return false,
+        false => senders(before, TraceKind::Sent, "vote no"),
+    };
+    has_timeout && no_votes.is_empty() && !votes.contains(node)
 }
 
 /// Each participant has voted yes and not decided, and the fault is in effect.
@@ -157,6 +168,10 @@ fn coordinator_is_unreachable(claim: &Claim<'_>) -> bool {
     let voters = senders(past, TraceKind::Sent, "vote yes");
     let mut nodes = claim.field("nodes").split(',');
     is_in_effect && nodes.all(|node| voters.contains(node) && decision(past, node).is_none())
+}
+
+fn is_suspicion(event: &TraceEvent) -> bool {
+    event.details.iter().any(|fact| fact.kind.id() == "suspected")
 }
 
 fn is_partition(event: &TraceEvent) -> bool {
@@ -208,9 +223,14 @@ fn confirms(claim: &Claim<'_>) -> Option<bool> {
             last.is_some_and(|it| it.kind == TraceKind::Pause) && decision(past, node).is_none()
         }),
         "all-voted-yes" => {
-            senders(past, TraceKind::Arrived, "vote yes").len() + 1
-                == usize::from(number(claim, "n"))
+            let participants = match setting(claim, "start") == "manual" {
+                true => number(claim, "participants"),
+                false => number(claim, "n") - 1,
+            };
+            senders(past, TraceKind::Arrived, "vote yes").len() == usize::from(participants)
         }
+        "coordinator-restarted" => decision(past, "A")
+            .is_some_and(|index| is_at(&past[index - 1], TraceKind::Restart, "A")),
         "voted-no" => {
             let voters = senders(past, TraceKind::Sent, "vote no");
             claim.field("nodes").split(',').all(|node| voters.contains(node))
@@ -247,6 +267,10 @@ fn the_trace_confirms_every_cause() {
         "layers?show=commit&ev=oCA@0,h@1",
         "layers?show=commit&ev=oDA@1.5",
         "layers?show=commit&veto=1&wait=2&gst=9",
+        "layers?show=commit&start=manual&ev=iA-1@0",
+        "layers?show=commit&start=manual&ev=iA-1@0,xA@0.03,tB@0.1,rA@0.2",
+        "layers?show=commit&start=manual&ev=oCA@0,iC-0@0,iA-1@0,tA@0.1",
+        "layers?show=commit&start=manual&ev=qAC@0,iA-1@0,tC@0.1,uAC@0.2",
     ];
     let kinds = [
         "assumptions-met",
@@ -263,6 +287,7 @@ fn the_trace_confirms_every_cause() {
         "voted-no",
         "timed-out",
         "coordinator-unreachable",
+        "coordinator-restarted",
     ];
     check_causes("layers", &extra, &kinds, &[confirms, crate::agreement_causes::confirms]);
 }

@@ -84,6 +84,12 @@ impl State {
     pub fn phase(&self) -> Phase {
         self.phase
     }
+
+    /// Returns the resource managers that the transaction manager knows to be prepared.
+    #[must_use]
+    pub fn prepared(&self) -> NodeSet {
+        self.prepared
+    }
 }
 
 /// `working`, `prepared`, `committed` or `aborted`. The transaction manager's state also lists the
@@ -126,7 +132,9 @@ impl TwoPhaseCommit {
         self.votes.len() + 1
     }
 
-    fn resource_managers(&self) -> NodeSet {
+    /// Returns all processes but the transaction manager.
+    #[must_use]
+    pub fn resource_managers(&self) -> NodeSet {
         NodeSet::first(self.processes()).without(MANAGER)
     }
 

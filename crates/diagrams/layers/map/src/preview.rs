@@ -78,5 +78,9 @@ fn record_example(params: &Settings, protocol: &MapNode) -> Option<(&'static str
     } else {
         tr!(const "The node with horns is Byzantine.")
     };
-    Some((situation, Workbench { params: &params, run: &run, now: run.end() }.sketch()))
+    Some((
+        situation,
+        Workbench { params: &params, run: &run, now: run.end() }
+            .sketch(figure::sketch::Detail::Full),
+    ))
 }

@@ -10,7 +10,7 @@ use i18n::tr;
 use machine::Time;
 use scene::number;
 
-pub use menu::run_menu;
+pub use menu::{DELAY_STEPS, run_menu};
 pub use network::{fastest_delay, network};
 
 /// One step: the longest time that a timely message takes.

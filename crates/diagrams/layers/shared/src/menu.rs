@@ -9,7 +9,7 @@ use scene::Target;
 use sim::{Intervention, MsgId, NodeNames, Setup, World};
 
 /// The number of steps by which the user can delay a message.
-const DELAY_STEPS: u64 = 5;
+pub const DELAY_STEPS: u64 = 5;
 
 /// Returns the actions for a message in flight, a process or the whole run.
 pub fn run_menu<M: Machine>(

@@ -10,10 +10,11 @@ mod choices;
 pub use assumption::Assumption;
 pub use choices::*;
 
+use crate::{STEP, steps};
 use i18n::tr;
-use machine::Ratio;
+use machine::{Ratio, Time};
 use models::CrdtType;
-use params::{Link, Parameters, params, percent};
+use params::{Link, Parameters, ms, params, percent, secs};
 
 /// The `when` condition of the parameters that apply to every protocol, but not to the map.
 const ANY_PROTOCOL: (&str, &str) = (
@@ -32,6 +33,9 @@ const SIZED_BY_N: (&str, &str) = (
     "show",
     "pbft|hotstuff|bracha|coin|rabin|local|flood|close|chain|gossip|data|bank|commit|cachin",
 );
+
+/// The setting with which the reader drives two-phase commit, and time is not counted in steps.
+pub const MANUAL_START: (&str, &str) = ("start", "manual");
 
 /// The maximum number of requests in a run.
 pub const REQUESTS_MAX: u64 = 12;
@@ -81,7 +85,7 @@ params! {
         /// majority proposes 1, and the others propose 0. In two-phase commit, the first
         /// process is the coordinator, and the others are participants.
         "n" processes: Count("processes") = 4, in 4..=13, link 100,
-            label "processes", when SIZED_BY_N, group "Processes";
+            label "processes", when SIZED_BY_N, unless MANUAL_START, group "Processes";
         /// The number of Byzantine nodes: first A, then the last process, then B, and so on. Most
         /// protocols here tolerate fewer than a third. Among generals, the last processes are Byzantine.
         "f" byzantine: Count("nodes") = 1, in 0..=6, link 99,
@@ -167,15 +171,15 @@ params! {
         /// The number of honest processes that crash, starting with the first. They count against
         /// the same fault bound as Byzantine nodes.
         "down" down: Count("processes") = 0, in 0..=6, link 99,
-            label "node crashes", when EXCEPT_VOTE, group "Faults";
+            label "node crashes", when EXCEPT_VOTE, unless MANUAL_START, group "Faults";
         /// The step in which the processes crash. They crash halfway through it.
         "when" crash_step: Count("steps") = 1, in 1..=60,
-            label "crash step", when EXCEPT_VOTE, group "Faults";
+            label "crash step", when EXCEPT_VOTE, unless MANUAL_START, group "Faults";
         /// The time that the first leader has to reach a decision, in steps. It doubles with each
         /// new leader. In two-phase commit, it limits the wait for the votes, and for the request
         /// to prepare.
         "wait" timeout: Count("steps") = 9, in 2..=60,
-            label "timeout", when ("show", "pbft|hotstuff|commit"), group "Time";
+            label "timeout", when ("show", "pbft|hotstuff|commit"), unless MANUAL_START, group "Time";
         /// The moment at which a replica starts the timer of a view that it has requested.
         "timer" timer: Choice(TimerStart) = TimerStart::Request,
             label "view-change timer start", when ("show", "pbft"), group "Time";
@@ -185,9 +189,10 @@ params! {
         /// The global stabilization time, in steps. Before it, messages may take any time. [Dwork,
         /// Lynch & Stockmeyer 1988]
         "gst" gst: Count("steps") = 0, in 0..=60,
-            label "stabilization time (GST)", when ANY_PROTOCOL, group "Time";
+            label "stabilization time (GST)", when ANY_PROTOCOL, unless MANUAL_START, group "Time";
         /// The maximum length of the run in steps. Most runs end once all processes have decided.
-        "len" length: Count("steps") = 60, in 10..=400, label "run length", when ANY_PROTOCOL, group "Time";
+        "len" length: Count("steps") = 60, in 10..=400,
+            label "run length", when ANY_PROTOCOL, unless MANUAL_START, group "Time";
         /// The seed for all random choices in the run.
         "seed" seed: Seed = 7, label "seed", when ANY_PROTOCOL, group "Time";
         /// The number of participants that cannot commit and vote no, starting with the last. One
@@ -259,10 +264,35 @@ params! {
         /// The sketch and the sequence show only the messages that deliver the value 0.
         "zero" follows_zero: Switch = false,
             label "only the path of the 0", when ("show", "flood"), group "Processes";
+        /// The way in which the transaction starts. A manual start also makes all timeouts manual.
+        "start" start: Choice(CommitStart) = CommitStart::Automatic,
+            label "start of the transaction", when ("show", "commit"), group "Processes";
+        /// The number of participants of two-phase commit, named B, C and so on. A is the
+        /// coordinator.
+        "participants" participants: Count("participants") = 2, in 2..=5,
+            label "participants", when MANUAL_START, group "Processes";
+        /// The longest time that a message takes. It replaces the step of the other settings.
+        "lat" latency: Duration = ms(20), in ms(1)..=ms(500), link secs(2), log,
+            label "latency", when MANUAL_START, group "Time";
     }
 }
 
 impl Params {
+    /// Returns true if the reader drives two-phase commit, in a run that counts time.
+    pub fn is_manual(&self) -> bool {
+        self.show == Subject::Commit && self.start == CommitStart::Manual
+    }
+
+    /// Returns the longest time that a timely message takes.
+    pub fn step(&self) -> Time {
+        if self.is_manual() { self.latency } else { STEP }
+    }
+
+    /// Returns the function that formats a time or a duration of the run.
+    pub fn time_format(&self) -> fn(Time) -> String {
+        if self.is_manual() { |time| scene::number::duration(time.as_us()) } else { steps }
+    }
+
     /// Returns the parameters of an example's query, combined with the current assumptions of the
     /// map.
     pub fn for_example(&self, query: &str) -> Self {

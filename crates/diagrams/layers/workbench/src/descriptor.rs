@@ -13,7 +13,7 @@ use crate::{Workbench, WorkbenchRun, claim_style};
 use diagram_kit::agreement::{DecisionTerm, RoundTerm};
 use diagram_kit::lanes::MessageStyle;
 use diagram_kit::sequence::Band;
-use figure::sketch::Sketch;
+use figure::sketch::{Detail, Sketch};
 use figure::{Cause, Cue, Headline, Metric, Verdict};
 use i18n::{tr, translate};
 use layers_shared::STEP;
@@ -80,7 +80,7 @@ pub struct Descriptor {
     /// True if the protocol has views, which are numbered from 0.
     pub has_views: bool,
     /// Returns the sketch of a run.
-    pub sketch: fn(Workbench<'_>) -> Sketch,
+    pub sketch: fn(Workbench<'_>, Detail) -> Sketch,
     /// Describes a process's vote, which replaces its proposal in the text alternative.
     pub describe_vote: Option<fn(Workbench<'_>, NodeId) -> &'static str>,
 
@@ -156,7 +156,7 @@ impl Descriptor {
             message_style: claim_style,
             hides_label: |_, _, _| false,
             has_views: false,
-            sketch: |bench| bench.refined_sketch(1, &|_, _| {}),
+            sketch: |bench, detail| bench.refined_sketch(detail, 1, &|_, _| {}),
             describe_vote: None,
             verdicts: |bench| bench.consensus_verdicts(bench.agreement()),
             is_any_value_valid: |byzantine| !byzantine.is_empty(),

@@ -1,7 +1,7 @@
 //! Decides the result of a workbench run, and selects its words.
 
 use crate::stall::Stall;
-use crate::subjects::commit::{Period, obstacle_cause};
+use crate::subjects::commit::{Period, manual, obstacle_cause};
 use crate::subjects::vote::Deadlock;
 use crate::{Workbench, list};
 use diagram_kit::agreement::{DECIDED, Record};
@@ -11,7 +11,6 @@ use figure::{
     VerdictStatus,
 };
 use i18n::tr;
-use layers_shared::STEP;
 use machine::{NodeSet, Time};
 
 /// The result of a run so far.
@@ -22,6 +21,8 @@ pub enum Finding {
     Violated,
     /// No honest process is running.
     AllCrashed,
+    /// The coordinator of two-phase commit waits for the command to start.
+    NotStarted,
     /// Participants of two-phase commit cannot reach the coordinator in these periods.
     Blocked(Vec<Period>),
     /// These silent or crashed leaders interrupt every chain of HotStuff's views.
@@ -104,6 +105,9 @@ impl Outcome for WorkbenchOutcome<'_> {
             }
             Finding::Violated => (bench.subject().violation_headline)(bench, verdict),
             Finding::AllCrashed => Record::headline_without_survivors(),
+            Finding::NotStarted => {
+                Headline::new(Tone::Measured, tr!("Not started"), manual::not_started())
+            }
             Finding::Blocked(periods) => {
                 bench.blocked_headline(periods, verdict).unwrap_or_default()
             }
@@ -133,7 +137,7 @@ impl Outcome for WorkbenchOutcome<'_> {
             Finding::Stalled(stall) => Some(stall.since),
             _ => None,
         };
-        Some(since.map_or(end, |since| end.min(since + STEP)))
+        Some(since.map_or(end, |since| end.min(since + self.bench.params.step())))
     }
 
     fn reason(&self) -> Option<Reason> {
@@ -166,6 +170,7 @@ impl Outcome for WorkbenchOutcome<'_> {
                 .map(Some)
                 .fold(checked("violated"), Reason::because),
             Finding::AllCrashed => checked("all-crashed").because(record.crash_cause(now)),
+            Finding::NotStarted => answer("not-finished", &manual::not_started()),
             Finding::Blocked(periods) => checked("blocked").because(obstacle_cause(periods)),
             Finding::NoQuorum(deadlock) => {
                 answer("not-finished", "").because(Some(deadlock.cause()))

@@ -3,7 +3,6 @@
 use crate::Workbench;
 use figure::{Headline, Verdict};
 use i18n::{tr, translate};
-use layers_shared::steps;
 use machine::Time;
 use scene::number;
 
@@ -50,7 +49,7 @@ impl Workbench<'_> {
 
     /// Counts the processes that are not done.
     pub(super) fn progress(self) -> String {
-        let (record, elapsed) = (self.narrator().record(), steps(self.now));
+        let (record, elapsed) = (self.narrator().record(), self.params.time_format()(self.now));
         let (count, all) = (record.undecided(self.now).len(), record.running(self.now).len());
         match (record.byzantine.is_empty(), record.down_at(self.now).is_empty()) {
             (true, true) => tr!("After {elapsed}, {count} of {all} processes is not done yet."

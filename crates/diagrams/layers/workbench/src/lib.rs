@@ -1,6 +1,7 @@
 //! The workbench: the view that shows a protocol running, often with Byzantine processes.
 //!
-//! Time is counted in steps. A step is the longest time that a timely message takes.
+//! Time is counted in steps. A step is the longest time that a timely message takes. Only two-phase
+//! commit with a [`manual`] start has a latency instead.
 //!
 //! - `subjects` has one module for each protocol or family of protocols, which fills in a
 //!   `descriptor`. The other modules read that descriptor instead of the parameter `show`.
@@ -38,8 +39,8 @@ use diagram_kit::parts::text::series;
 use figure::TextAlternative;
 use figure::names::node::marked;
 use i18n::{tr, translate};
+use layers_shared::STEP;
 use layers_shared::params::Params;
-use layers_shared::{STEP, steps};
 use machine::{NodeId, NodeSet, Time};
 use protocols::byzantine::MessageClaim;
 use scene::{Rect, Scene, Shape, Style, Token};
@@ -51,7 +52,7 @@ pub use setup::build_run;
 pub use subjects::approximate::CLOSENESS;
 pub use subjects::bank::COVERED;
 pub use subjects::broadcast::TOTALITY;
-pub use subjects::commit::Phase;
+pub use subjects::commit::{Phase, manual};
 pub use subjects::crdt::CONVERGENCE;
 pub use subjects::{has_byzantine, node_count};
 
@@ -133,7 +134,8 @@ impl<'a> Workbench<'a> {
     /// Returns the narrator of the run, with the terms of its protocol.
     pub fn narrator(self) -> Narrator<'a, Protocol> {
         let Descriptor { round_term, decision_term, shows_values, .. } = *self.subject();
-        Narrator { run: self.run, round_term, decision_term, shows_values, format_time: steps }
+        let format_time = self.params.time_format();
+        Narrator { run: self.run, round_term, decision_term, shows_values, format_time }
     }
 
     /// Draws the sequence diagram, the chain of runs, or the lifecycle of the coin.
@@ -151,10 +153,12 @@ impl<'a> Workbench<'a> {
             VOTE
         };
         let message_style = |msg: &Msg, _: Time| (subject.message_style)(msg, vote);
-        let gst = (self.params.gst > 0).then(|| STEP * self.params.gst);
-        let duration = figure::run::Run::known_end(self.run).unwrap_or(STEP * ASSUMED_RUN_STEPS);
+        let (step, counts_steps) = (self.params.step(), !self.params.is_manual());
+        let gst = (self.params.gst > 0 && counts_steps).then(|| STEP * self.params.gst);
+        let duration = figure::run::Run::known_end(self.run).unwrap_or(step * ASSUMED_RUN_STEPS);
         // The lanes keep a tenth of their window ahead of the playhead.
-        let window = (duration * 10 / 9).min(STEP * WINDOW_STEPS_MAX);
+        let window = duration * 10 / 9;
+        let window = if counts_steps { window.min(STEP * WINDOW_STEPS_MAX) } else { window };
         let (title, phases) = ((subject.lanes_title)(self), (subject.bands)(self, area.w, window));
         let narrator = self.narrator();
         // Views are numbered from 0, and rounds from 1. The other protocols have neither.
@@ -166,7 +170,7 @@ impl<'a> Workbench<'a> {
         Lanes {
             narrator,
             window,
-            steps: true,
+            steps: counts_steps,
             first_round,
             title: &title,
             message_style: &message_style,
@@ -212,7 +216,7 @@ impl<'a> Workbench<'a> {
             caption: tr!(
                 "{title}, after {time}",
                 title = translate(self.subject().title),
-                time = steps(self.now)
+                time = self.params.time_format()(self.now)
             ),
             header: [
                 tr!("process"),

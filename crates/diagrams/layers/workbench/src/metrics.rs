@@ -26,10 +26,14 @@ impl Workbench<'_> {
         let (messages, signatures) = record.cost(ended.unwrap_or(self.now));
         let senders_note =
             if record.byzantine.is_empty() { "" } else { tr!("from honest processes") };
+        let label = tr!("time until all decided");
+        let time = if self.params.is_manual() {
+            Metric::ms("duration", label, ended.map(|at| self.since_start(at).as_us() as f64))
+        } else {
+            Metric::new("steps", label, ended.map(in_steps)).unit(tr!("steps")).decimals(1)
+        };
         let mut metrics = vec![
-            Metric::new("steps", tr!("time until all decided"), ended.map(in_steps))
-                .unit(tr!("steps"))
-                .decimals(1),
+            time,
             Metric::count("messages", tr!("messages sent"), messages).note(senders_note),
         ];
         metrics.extend((self.subject().metrics)(self, signatures));

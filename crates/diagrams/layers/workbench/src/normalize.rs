@@ -4,7 +4,7 @@
 use crate::subjects::subject;
 use figure::sentences;
 use i18n::tr;
-use layers_shared::params::{ByzantineBehaviour, Params, Scheduler, Subject, Voter};
+use layers_shared::params::{ByzantineBehaviour, CommitStart, Params, Scheduler, Subject, Voter};
 use params::Warning;
 
 /// The maximum number of processes that the adversarial scheduler supports.
@@ -12,8 +12,9 @@ const ADVERSARY_PROCESSES_MAX: u64 = 13;
 
 /// Corrects incompatible parameters, and returns the warnings.
 pub fn normalize(params: &mut Params) -> Vec<Warning> {
+    let start = manual_start(params).map(|message| Warning { key: "start".to_owned(), message });
     if params.show == Subject::Map {
-        return Vec::new();
+        return Vec::from_iter(start);
     }
     // Each check may correct `params`, and later checks rely on the earlier corrections.
     let warnings = [
@@ -31,6 +32,7 @@ pub fn normalize(params: &mut Params) -> Vec<Warning> {
     warnings
         .into_iter()
         .filter_map(|(key, message)| Some(Warning { key: key.to_owned(), message: message? }))
+        .chain(start)
         .collect()
 }
 
@@ -39,6 +41,13 @@ pub fn clamp_to(value: &mut u64, max: u64) -> Option<u64> {
     (*value > max).then(|| {
         *value = max;
         max
+    })
+}
+
+fn manual_start(params: &mut Params) -> Option<String> {
+    (params.start == CommitStart::Manual && !params.is_manual()).then(|| {
+        params.start = CommitStart::Automatic;
+        tr!("Only two-phase commit has a manual start.").to_owned()
     })
 }
 
@@ -58,7 +67,8 @@ fn crashes(params: &mut Params) -> Option<String> {
 }
 
 fn vetoes(params: &mut Params) -> Option<String> {
-    let max = clamp_to(&mut params.vetoes, params.processes - 1)?;
+    let participants = if params.is_manual() { params.participants } else { params.processes - 1 };
+    let max = clamp_to(&mut params.vetoes, participants)?;
     Some(tr!("The coordinator does not vote, so only {count} participant votes no."
         | "The coordinator does not vote, so only {count} participants vote no." % max))
 }

@@ -111,7 +111,7 @@ impl Msg {
 }
 
 impl ObservableConsensus for Protocol {
-    #[cfg(feature = "files")]
+    #[cfg(feature = "stepping")]
     const COIN: &'static str = "sees the coin value";
 
     fn signatures(&self, msg: &Msg) -> u32 {
@@ -145,7 +145,7 @@ impl ObservableConsensus for Protocol {
         }
     }
 
-    #[cfg(feature = "files")]
+    #[cfg(feature = "stepping")]
     fn trace_note(&self, node: NodeId, note: Note) -> Option<String> {
         match self {
             Self::Commit(_) => atomic_commit::trace_note(node, note),

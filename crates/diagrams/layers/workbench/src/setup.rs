@@ -3,6 +3,7 @@
 
 use crate::protocol::Protocol;
 use crate::schedule::network;
+use crate::subjects::commit::manual;
 use crate::subjects::{node_count, subject};
 use diagram_kit::agreement::{ConsensusRun, RecordWriter};
 use layers_shared::STEP;
@@ -20,6 +21,7 @@ pub fn simulation(params: &Params) -> Setup<Protocol> {
     let nodes = node_count(params) as usize;
     let mut setup = Setup::new(protocol(params), nodes, params.seed, network(params));
     setup.clocks = clocks(params);
+    setup.has_manual_elections = params.is_manual();
     setup.plan = (subject(params).plan)(params);
     setup
 }
@@ -29,10 +31,11 @@ pub fn build_run(params: &Params, inputs: Vec<Input>, events: u64) -> ConsensusR
     let mut setup = simulation(params);
     setup.inputs = inputs;
     setup.limits.events = events;
-    let length = STEP * params.length;
+    let length = if params.is_manual() { manual::LENGTH_MAX } else { STEP * params.length };
     let writer = RecordWriter::new(proposals(params), byzantine(params))
         .with_message_counts(setup.machine.clone());
-    (subject(params).ending)(ConsensusRun::new(setup, length, length, writer))
+    let run = ConsensusRun::new(setup, length, length, writer);
+    if params.is_manual() { manual::ending(run, params) } else { (subject(params).ending)(run) }
 }
 
 /// Returns the proposal of each process.

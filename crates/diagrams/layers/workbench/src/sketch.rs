@@ -68,7 +68,9 @@ impl SketchedConsensus for Protocol {
                 it.crashed = None;
             }
             // The coordinator, process 0, has no vote.
-            Self::Commit(it) => erase_others(&mut it.inner.votes, own.and_then(|it| it.checked_sub(1))),
+            Self::Commit(it) => {
+                erase_others(&mut it.inner.votes, own.and_then(|it| it.checked_sub(1)))
+            }
             Self::Data(_) | Self::Operations(_) | Self::Bank(_) => {}
         }
         known
@@ -76,6 +78,15 @@ impl SketchedConsensus for Protocol {
 
     fn message_look(msg: &Msg) -> (Value, String) {
         (message_value(msg), contents(msg))
+    }
+
+    fn brief_contents(msg: &Msg) -> String {
+        match msg {
+            Msg::Commit(CommitMessage::VoteYes) => tr!("yes").to_owned(),
+            Msg::Commit(CommitMessage::VoteNo) => tr!("no").to_owned(),
+            // The nodes show their views and rounds.
+            _ => message_label(msg),
+        }
     }
 
     fn vote(msg: &Msg) -> Option<(Option<u32>, u8)> {
@@ -125,16 +136,15 @@ pub fn aborted(text: &str) -> Value {
 }
 
 impl Workbench<'_> {
-    /// Returns the sketch of the run. A node shows only its value and its round or view, so a brief
-    /// sketch differs only if the subject has one of its own.
+    /// Returns the sketch of the run.
     pub fn sketch(self, detail: Detail) -> Sketch {
-        let subject = self.subject();
-        subject.brief_sketch.filter(|_| detail.is_brief()).unwrap_or(subject.sketch)(self)
+        (self.subject().sketch)(self, detail)
     }
 
     /// Sketches a run that may decide this many values. `adjust` changes the look of each process.
     pub(super) fn refined_sketch(
         self,
+        detail: Detail,
         decisions_max: usize,
         adjust: &dyn Fn(&NodeAt<'_, State>, &mut Look),
     ) -> Sketch {
@@ -147,7 +157,9 @@ impl Workbench<'_> {
             }
             adjust(at, look);
         };
-        let style = SketchStyle { detail: figure::sketch::Detail::Full, timely: STEP, decisions_max, refine: &refine };
+        // With a manual start, only an intervention delays a message, which is then labelled as held.
+        let timely = if self.params.is_manual() { Time::MAX } else { STEP };
+        let style = SketchStyle { detail, timely, decisions_max, refine: &refine };
         self.narrator().sketch(self.now, &style)
     }
 }

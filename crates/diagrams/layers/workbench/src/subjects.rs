@@ -40,6 +40,7 @@ pub fn subject(params: &Params) -> &'static Descriptor {
         Subject::Gossip => &gossip::GOSSIP,
         Subject::Data => &crdt::CRDT,
         Subject::Bank => &bank::BANK,
+        Subject::Commit if params.is_manual() => &commit::manual::MANUAL_COMMIT,
         Subject::Commit => &commit::TWO_PHASE_COMMIT,
         Subject::Vote => &vote::QUORUM_VOTE,
         Subject::Oral => &generals::ORAL,

@@ -52,6 +52,17 @@ choice! {
 }
 
 choice! {
+    /// The way in which the transaction of two-phase commit starts.
+    pub enum CommitStart {
+        /// The transaction starts at once, timers run, and time is counted in steps.
+        Automatic "auto" => "automatic",
+        /// The transaction starts when you tell the coordinator, and a process times out only when
+        /// you tell it to. A coordinator that restarts without a stored decision aborts.
+        Manual "manual" => "manual",
+    }
+}
+
+choice! {
     /// The isolation level of the transactions, from weak to strong.
     pub enum IsolationChoice {
         /// A transaction reads only committed values.

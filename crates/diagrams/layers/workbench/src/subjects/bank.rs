@@ -5,7 +5,7 @@ use crate::descriptor::Descriptor;
 use crate::narration::unsafe_setting;
 use crate::protocol::{Disk, Protocol, State};
 use diagram_kit::agreement::{DecisionTerm, RoundTerm};
-use figure::sketch::{Fill, Look, Sketch, Value};
+use figure::sketch::{Detail, Fill, Look, Sketch, Value};
 use figure::{Claim, Headline, Metric, Verdict, VerdictStatus};
 use i18n::{tr, translate};
 use layers_shared::STEP;
@@ -78,8 +78,8 @@ fn covered(balance: i64) -> Verdict {
     Verdict::new(COVERED.0, label, status, explanation)
 }
 
-fn sketch(bench: Workbench<'_>) -> Sketch {
-    bench.refined_sketch(1, &|at, look| {
+fn sketch(bench: Workbench<'_>, detail: Detail) -> Sketch {
+    bench.refined_sketch(detail, 1, &|at, look| {
         if let (Protocol::Bank(bank), State::Bank(state)) = (&bench.run.setup().machine, at.state) {
             *look = branch_look(bank, state);
         }

@@ -7,27 +7,29 @@
 pub mod atomic_commit;
 mod causes;
 mod cues;
+pub mod manual;
 mod phases;
+mod sketch;
 
 use crate::descriptor::Descriptor;
 use crate::finding::Finding;
 use crate::protocol::Protocol;
-use crate::sketch::aborted;
+use crate::subjects::node_count;
 use crate::{Workbench, list};
-use atomic_commit::{ABORT, AtomicCommit, COMMIT, COORDINATOR, NO, YES};
+use atomic_commit::{ABORT, AtomicCommit, COMMIT, COORDINATOR, NO, STARTED, YES};
+use causes::Trigger;
 use diagram_kit::agreement::{DECIDED, EventKind, Record, VALID};
 use diagram_kit::sequence::Band;
 use figure::names::node::marked;
-use figure::sketch::{Fill, Look, Sketch, Value};
 use figure::{Headline, Metric, RunTarget, Tone, Verdict, VerdictStatus};
 use i18n::{tr, translate};
+use layers_shared::STEP;
 use layers_shared::params::Params;
-use layers_shared::{STEP, steps};
 use machine::{NodeId, NodeSet, Time};
 use phases::Obstacle;
 use protocols::consensus::two_phase_commit::TwoPhaseCommit;
 use protocols::consensus::{Bit, Note};
-use scene::{Hit, Rect, Token};
+use scene::{Hit, Rect};
 
 pub use causes::obstacle_cause;
 pub use phases::{Period, Phase, periods};
@@ -36,13 +38,18 @@ pub use phases::{Period, Phase, periods};
 const RETRY_STEPS: u64 = 3;
 
 /// Two-phase commit, whose coordinator is the first process.
-pub static TWO_PHASE_COMMIT: Descriptor = Descriptor {
+pub static TWO_PHASE_COMMIT: Descriptor = AUTOMATIC;
+
+/// The descriptor that both kinds of start share.
+const AUTOMATIC: Descriptor = Descriptor {
     proposal: |_, _| None,
     ending: |run| run.ending_after(STEP * 2, |writer| commit_end(&writer.record)),
     adversary_objection: |_| Some(tr!("The adversary does not support two-phase commit.")),
     lanes_title: |_| tr!("Two-phase commit with coordinator {name}", name = marked(COORDINATOR)),
     bands: |bench, _, _| bench.commit_bands(),
-    sketch,
+    sketch: |bench, detail| {
+        if detail.is_brief() { sketch::brief(bench) } else { sketch::full(bench) }
+    },
     describe_vote: Some(|bench, node| bench.describe_vote(node)),
     verdicts: |bench| bench.commit_verdicts(),
     metrics: |bench, _| bench.commit_metrics(),
@@ -66,10 +73,11 @@ pub static TWO_PHASE_COMMIT: Descriptor = Descriptor {
 
 fn commit(params: &Params) -> AtomicCommit {
     // The coordinator, process 0, has no vote. The last `vetoes` participants vote no.
-    let votes =
-        (1..params.processes).map(|node| Bit::from(node + params.vetoes < params.processes));
+    let processes = node_count(params);
+    let votes = (1..processes).map(|node| Bit::from(node + params.vetoes < processes));
     let (timeout, retry) = (STEP * params.timeout, STEP * RETRY_STEPS);
-    AtomicCommit(TwoPhaseCommit { votes: votes.collect(), vote_timeout: timeout, retry })
+    let inner = TwoPhaseCommit { votes: votes.collect(), vote_timeout: timeout, retry };
+    AtomicCommit { inner, is_manual: params.is_manual() }
 }
 
 /// Returns the time after which two-phase commit shows nothing new. A blocked run lasts until the
@@ -79,28 +87,6 @@ fn commit_end(record: &Record) -> Option<Time> {
         let last = record.events.last()?.at;
         record.down_at(last).contains(COORDINATOR).then(|| last + STEP * RETRY_STEPS)
     })
-}
-
-fn sketch(bench: Workbench<'_>) -> Sketch {
-    let periods = periods(bench.run);
-    bench.refined_sketch(1, &|at, look| {
-        if let Some(period) = periods.iter().find(|it| it.node == at.node && it.contains(at.now)) {
-            *look = commit_look(period);
-        }
-    })
-}
-
-fn commit_look(period: &Period) -> Look {
-    let value = match period.phase {
-        Phase::Collecting => Value::default(),
-        Phase::Prepared | Phase::Blocked => Value::new(tr!("yes"), Fill::Hollow),
-        Phase::Committed => Value::new(tr!("commit"), Fill::Solid),
-        Phase::Aborted => aborted(tr!("abort")),
-    };
-    let remark = matches!(period.phase, Phase::Blocked).then(|| (tr!("blocked"), Token::Red));
-    let role = (period.node.index() == 0).then(|| (tr!("coordinator"), Token::Ink));
-    let remark = remark.or(role).map(|(text, token)| (text.to_owned(), token));
-    Look { value, remark, ..Look::default() }
 }
 
 /// Returns the explanation of a verdict that waits for the first decision.
@@ -118,6 +104,20 @@ impl Workbench<'_> {
         let events = self.narrator().record().events_until(self.now).iter();
         let votes = events.filter(|event| event.kind == EventKind::Noted(Note::Adopted(value)));
         votes.map(|event| (event.at, event.node)).collect()
+    }
+
+    /// Returns the time at which the coordinator first sent its requests to prepare, if it has.
+    fn start_time(self) -> Option<Time> {
+        if !self.params.is_manual() {
+            return Some(Time::ZERO);
+        }
+        let mut events = self.narrator().record().events_until(self.now).iter();
+        events.find(|event| event.kind == EventKind::Noted(STARTED)).map(|event| event.at)
+    }
+
+    /// Returns the time from the start of the transaction, or else of the run, to `at`.
+    pub(crate) fn since_start(self, at: Time) -> Time {
+        at - self.start_time().filter(|start| *start <= at).unwrap_or(Time::ZERO)
     }
 
     /// Returns the participants that had voted for `value` by the time `until`.
@@ -236,15 +236,18 @@ impl Workbench<'_> {
 
     /// Returns the outcome of a transaction that every running process had finished at `end`.
     fn commit_headline(self, agreement: &Verdict, end: Time) -> Option<Headline> {
-        let (first, _, value) = self.narrator().record().decisions(end).next()?;
-        let time = steps(end);
+        let (first, node, value) = self.narrator().record().decisions(end).next()?;
+        let time = self.params.time_format()(self.since_start(end));
         let title = if value == COMMIT { tr!("Committed") } else { tr!("Aborted") };
         let sentence = match value {
             COMMIT => tr!(
                 "Every participant voted yes, and all running processes committed within {time}."
             ),
-            // Without an earlier no vote, only a timeout makes the first process abort.
-            _ if self.voters(NO, first).is_empty() => {
+            _ if self.abort_trigger(first, node) == Trigger::Restart => tr!(
+                "The coordinator restarted without a stored decision, and all running processes \
+                 aborted within {time}."
+            ),
+            _ if self.abort_trigger(first, node) == Trigger::Timeout => {
                 tr!("The wait for a message timed out, and all running processes aborted within \
                      {time}.")
             }
@@ -307,13 +310,14 @@ impl Workbench<'_> {
 
     /// Returns the number of blocked participants, and the cost of a run without faults.
     fn commit_metrics(self) -> Vec<Metric> {
-        let participants = self.params.processes - 1;
+        let participants = node_count(self.params) - 1;
+        let duration =
+            if self.params.is_manual() { tr!("in 3 message delays") } else { tr!("in 3 steps") };
         vec![
             Metric::count("blocked", tr!("blocked participants"), self.blocked().len() as u64)
                 .note(tr!("of {total}", total = participants)),
             // Each participant gets a request, votes, and gets the decision.
-            Metric::count("usual", tr!("messages without faults"), 3 * participants)
-                .note(tr!("in 3 steps")),
+            Metric::count("usual", tr!("messages without faults"), 3 * participants).note(duration),
         ]
     }
 

@@ -12,7 +12,7 @@ use crate::setup::ROUND;
 use diagram_kit::agreement::RoundTerm;
 use diagram_kit::agreement::notation::circle;
 use diagram_kit::lanes::MessageStyle;
-use figure::sketch::{Ending, Fill, Sketch};
+use figure::sketch::{Detail, Ending, Fill, Sketch};
 use figure::{Cause, Metric, Verdict, VerdictStatus};
 use i18n::tr;
 use layers_shared::STEP;
@@ -112,9 +112,9 @@ fn message_style(msg: &Msg, vote: MessageStyle) -> MessageStyle {
     }
 }
 
-fn sketch(bench: Workbench<'_>) -> Sketch {
+fn sketch(bench: Workbench<'_>, detail: Detail) -> Sketch {
     let follows_zero = bench.params.follows_zero;
-    let mut sketch = bench.refined_sketch(bench.params.values as usize, &|_, look| {
+    let mut sketch = bench.refined_sketch(detail, bench.params.values as usize, &|_, look| {
         if follows_zero {
             look.state.clear();
         }

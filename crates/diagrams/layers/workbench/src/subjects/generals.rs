@@ -48,8 +48,8 @@ const fn descriptor(
         bands: |bench, width, window| bench.rule_bands(width, window),
         message_style: |msg, _| orders::style(msg.claim()),
         hides_label: |bench, msg, ends| bench.is_idle_relay(msg, ends),
-        sketch: |bench| {
-            bench.refined_sketch(1, &|at, look| {
+        sketch: |bench, detail| {
+            bench.refined_sketch(detail, 1, &|at, look| {
                 if let Some([rule, _]) = bench.decision_rule(at.node, at.state) {
                     rule.clone_into(&mut look.state);
                 }

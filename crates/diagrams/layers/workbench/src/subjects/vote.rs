@@ -9,7 +9,7 @@ use crate::setup::byzantine;
 use crate::{LISTED_MAX, Workbench, list};
 use diagram_kit::agreement::notation::circle;
 use figure::names::node::marked;
-use figure::sketch::{Fill, Look, Sketch, Status};
+use figure::sketch::{Detail, Fill, Look, Sketch, Status};
 use figure::{Cause, Fact, FactKind, sentences};
 use i18n::tr;
 use layers_shared::params::Params;
@@ -63,8 +63,8 @@ fn start_vote(_: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention>
     NodeSet::first(setup.nodes).iter().map(start).collect()
 }
 
-fn sketch(bench: Workbench<'_>) -> Sketch {
-    let mut sketch = bench.refined_sketch(1, &|at, look| {
+fn sketch(bench: Workbench<'_>, detail: Detail) -> Sketch {
+    let mut sketch = bench.refined_sketch(detail, 1, &|at, look| {
         if let State::Vote(state) = at.state {
             show_tally(state, look);
         }

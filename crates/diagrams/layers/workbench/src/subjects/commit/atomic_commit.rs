@@ -6,10 +6,14 @@
 //! If its timeout or the decision to abort comes first, it aborts without voting.
 //!
 //! A vote is reported as [`Note::Adopted`], and a decision as [`Note::Decided`].
+//!
+//! With a *manual start*, the coordinator waits for the command [`START`], and no timer expires by
+//! itself. A restarted coordinator then announces its decision, or aborts if it has stored none. A
+//! timeout is reported as [`Note::Suspects`], once for each process whose message is missing.
 
 use figure::names::node::marked;
 use i18n::tr;
-use machine::{Effects, Event, Machine, NodeId, NodeSet};
+use machine::{Effects, ElectionTimer, Event, Machine, NodeId, NodeSet};
 use protocols::consensus::two_phase_commit::{self as inner, Phase, Timer, TwoPhaseCommit};
 use protocols::consensus::{Bit, Consensus, Note};
 use std::fmt::{self, Display, Formatter};
@@ -26,13 +30,47 @@ pub const COMMIT: Bit = 1;
 /// The decision to abort.
 pub const ABORT: Bit = 0;
 
+/// The command that makes the coordinator start the transaction.
+pub const START: u32 = 1;
+/// The command that makes a participant vote no when it is asked.
+pub const VOTE_NO: u32 = 0;
+/// The note with which the coordinator reports a manual start.
+pub const STARTED: Note = Note::EnteredRound(1);
+
 /// The configuration, the same at every process.
 #[derive(Clone, PartialEq)]
-pub struct AtomicCommit(pub TwoPhaseCommit);
+pub struct AtomicCommit {
+    /// The votes and the timeouts.
+    pub inner: TwoPhaseCommit,
+    /// True if the start and the timeouts are manual.
+    pub is_manual: bool,
+}
 
-/// The state of a running process. A participant has none until it votes or aborts.
+/// The state of a running process.
 #[derive(Clone, PartialEq, Eq, Hash)]
-pub struct State(Option<inner::State>);
+pub enum State {
+    /// The coordinator waits for the command to start.
+    Idle,
+    /// A participant waits for the request to prepare.
+    Unvoted {
+        /// True if it has been told to vote no.
+        refuses: bool,
+    },
+    /// The process runs the inner protocol.
+    Started(inner::State),
+}
+
+/// The state that survives a crash.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
+pub enum Disk {
+    /// The process has not taken part in the transaction.
+    #[default]
+    Empty,
+    /// A participant will vote no.
+    Refusal,
+    /// The process has reached this phase.
+    Started(Phase),
+}
 
 /// A protocol message.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -87,20 +125,27 @@ impl Display for Message {
 
 impl Display for State {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        f.write_str(match self.0.map(|state| state.phase()) {
-            None => tr!("waiting for the request to prepare"),
-            Some(Phase::Working) => tr!("collecting votes"),
-            Some(Phase::Prepared) => tr!("prepared"),
-            Some(Phase::Committed) => tr!("committed"),
-            Some(Phase::Aborted) => tr!("aborted"),
+        f.write_str(match self {
+            Self::Idle => tr!("waiting to start the transaction"),
+            Self::Unvoted { .. } => tr!("waiting for the request to prepare"),
+            Self::Started(state) => match state.phase() {
+                Phase::Working => tr!("collecting votes"),
+                Phase::Prepared => tr!("prepared"),
+                Phase::Committed => tr!("committed"),
+                Phase::Aborted => tr!("aborted"),
+            },
         })
     }
 }
 
-/// Describes a vote or a decision of `node`.
+/// Describes the start, a timeout, a vote or a decision of `node`.
 pub fn describe_note(node: NodeId, note: Note) -> Option<String> {
     let name = marked(node);
     Some(match (note, node == COORDINATOR) {
+        (STARTED, _) => tr!("The coordinator {name} starts the transaction"),
+        (Note::Suspects(peer), _) => {
+            tr!("{name} times out while it waits for {peer}", peer = marked(peer))
+        }
         (Note::Adopted(NO), _) => tr!("{name} votes no"),
         (Note::Adopted(_), _) => tr!("{name} votes yes"),
         (Note::Decided(ABORT), true) => tr!("The coordinator {name} aborts"),
@@ -111,10 +156,12 @@ pub fn describe_note(node: NodeId, note: Note) -> Option<String> {
     })
 }
 
-/// Returns the trace's line for a vote or a decision of `node`.
-#[cfg(feature = "files")]
+/// Returns the trace's line for the start, a timeout, a vote or a decision of `node`.
+#[cfg(feature = "stepping")]
 pub fn trace_note(node: NodeId, note: Note) -> Option<String> {
     let action = match note {
+        STARTED => "starts the transaction",
+        Note::Suspects(peer) => &format!("times out while it waits for {peer}"),
         Note::Adopted(NO) => "votes no",
         Note::Adopted(_) => "votes yes",
         Note::Decided(ABORT) => "aborts",
@@ -137,63 +184,117 @@ fn delegate<T>(
 }
 
 impl AtomicCommit {
-    /// Handles an event at a participant that has not voted. Returns its new state.
-    fn start(&self, me: NodeId, event: &Event<Self>, out: &mut Effects<Self>) -> State {
-        let state = match event {
-            Event::Message { msg: Message::Prepare, .. } => {
-                if !self.vote_no_if_refusing(me, out) {
-                    out.note(Note::Adopted(YES));
-                }
-                // On booting, the inner participant sends its yes vote or aborts.
-                delegate(out, |out| self.0.boot(me, Phase::Working, out))
-            }
-            Event::Message { msg: Message::Abort, .. } | Event::Timeout(Timer::VoteTimeout) => {
-                // Booting with a no vote makes the inner participant abort.
-                let refusing = TwoPhaseCommit { votes: vec![NO; self.0.votes.len()], ..self.0 };
-                delegate(out, |out| refusing.boot(me, Phase::Working, out))
-            }
-            _ => return State(None),
-        };
-        out.cancel_timer(Timer::VoteTimeout);
-        State(Some(state))
+    /// Asks every participant for its vote, and returns the coordinator's state.
+    fn request_votes(&self, out: &mut Effects<Self>) -> State {
+        self.inner.resource_managers().iter().for_each(|to| out.send(to, Message::Prepare));
+        State::Started(delegate(out, |out| self.inner.boot(COORDINATOR, Phase::Working, out)))
     }
 
-    /// Votes no if the participant cannot commit. Returns true if it has done so.
-    fn vote_no_if_refusing(&self, me: NodeId, out: &mut Effects<Self>) -> bool {
-        // `votes` has no entry for the coordinator, which is process 0.
-        let refuses = self.0.votes[me.index() - 1] == NO;
-        if refuses {
-            out.note(Note::Adopted(NO));
-            out.send(COORDINATOR, Message::VoteNo);
+    /// Restarts the coordinator after a manual start. It announces its stored decision, and aborts
+    /// if it has none, because it has forgotten the votes.
+    fn recover(&self, phase: Phase, out: &mut Effects<Self>) -> State {
+        let mut state = delegate(out, |out| self.inner.boot(COORDINATOR, phase, out));
+        if phase == Phase::Working {
+            let timeout = Event::Timeout(Timer::VoteTimeout);
+            delegate(out, |out| self.inner.step(COORDINATOR, &mut state, timeout, out));
+        } else {
+            let decision = if phase == Phase::Committed { Message::Commit } else { Message::Abort };
+            self.inner.resource_managers().iter().for_each(|to| out.send(to, decision));
         }
-        refuses
+        State::Started(state)
     }
+
+    /// Handles an event at a participant that has not voted. Returns its new state.
+    fn vote(
+        &self,
+        me: NodeId,
+        refuses: bool,
+        event: &Event<Self>,
+        out: &mut Effects<Self>,
+    ) -> State {
+        let vote = match event {
+            Event::Message { msg: Message::Prepare, .. } if refuses || self.vetoes(me) => {
+                vote_no(out);
+                NO
+            }
+            Event::Message { msg: Message::Prepare, .. } => {
+                out.note(Note::Adopted(YES));
+                YES
+            }
+            Event::Message { msg: Message::Abort, .. } | Event::Timeout(Timer::VoteTimeout) => NO,
+            Event::Command(VOTE_NO) if self.is_manual => return State::Unvoted { refuses: true },
+            _ => return State::Unvoted { refuses },
+        };
+        // On booting, the inner participant sends its yes vote or aborts.
+        let voter = TwoPhaseCommit { votes: vec![vote; self.inner.votes.len()], ..self.inner };
+        let state = delegate(out, |out| voter.boot(me, Phase::Working, out));
+        out.cancel_timer(Timer::VoteTimeout);
+        State::Started(state)
+    }
+
+    /// Returns true if the configuration makes a participant vote no.
+    fn vetoes(&self, me: NodeId) -> bool {
+        // `votes` has no entry for the coordinator, which is process 0.
+        self.inner.votes[me.index() - 1] == NO
+    }
+
+    /// Reports the processes for which a process was waiting when it timed out.
+    fn note_timeout(&self, me: NodeId, state: &State, out: &mut Effects<Self>) {
+        let awaited = match state {
+            State::Started(state) if me == COORDINATOR => {
+                self.inner.resource_managers().minus(state.prepared())
+            }
+            _ => NodeSet::from_iter([COORDINATOR]),
+        };
+        awaited.iter().for_each(|node| out.note(Note::Suspects(node)));
+    }
+}
+
+fn vote_no(out: &mut Effects<AtomicCommit>) {
+    out.note(Note::Adopted(NO));
+    out.send(COORDINATOR, Message::VoteNo);
 }
 
 impl Machine for AtomicCommit {
     type State = State;
-    type Disk = Phase;
+    type Disk = Disk;
     type Msg = Message;
     type Timer = Timer;
     type Note = Note;
 
-    fn boot(&self, me: NodeId, phase: Phase, out: &mut Effects<Self>) -> State {
-        // `Working` on disk means that the process has neither prepared nor decided.
-        if phase == Phase::Working {
-            if me != COORDINATOR {
-                out.set_timer(Timer::VoteTimeout, self.0.vote_timeout..=self.0.vote_timeout);
-                return State(None);
+    fn boot(&self, me: NodeId, disk: Disk, out: &mut Effects<Self>) -> State {
+        match (disk, me == COORDINATOR) {
+            (Disk::Empty, true) if self.is_manual => State::Idle,
+            (Disk::Started(phase), true) if self.is_manual => self.recover(phase, out),
+            (Disk::Empty | Disk::Started(Phase::Working), true) => self.request_votes(out),
+            (Disk::Started(phase), _) => {
+                State::Started(delegate(out, |out| self.inner.boot(me, phase, out)))
             }
-            let participants = NodeSet::first(self.0.processes()).without(COORDINATOR);
-            participants.iter().for_each(|to| out.send(to, Message::Prepare));
+            (Disk::Empty | Disk::Refusal, _) => {
+                let timeout = self.inner.vote_timeout;
+                out.set_timer(Timer::VoteTimeout, timeout..=timeout);
+                State::Unvoted { refuses: disk == Disk::Refusal }
+            }
         }
-        State(Some(delegate(out, |out| self.0.boot(me, phase, out))))
     }
 
     fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
-        let Some(started) = &mut state.0 else {
-            *state = self.start(me, &event, out);
-            return;
+        if self.is_manual && matches!(event, Event::Timeout(_)) {
+            self.note_timeout(me, state, out);
+        }
+        let started = match state {
+            State::Started(started) => started,
+            State::Unvoted { refuses } => {
+                *state = self.vote(me, *refuses, &event, out);
+                return;
+            }
+            State::Idle => {
+                if matches!(event, Event::Command(START)) {
+                    out.note(STARTED);
+                    *state = self.request_votes(out);
+                }
+                return;
+            }
         };
         // Translates the event for the inner protocol. That protocol lacks `VoteNo` and `Prepare`,
         // so each becomes the timeout that has the required effect.
@@ -206,29 +307,48 @@ impl Machine for AtomicCommit {
                 (Message::VoteNo, Phase::Working) => Event::Timeout(Timer::VoteTimeout),
                 // A restarted coordinator asks again, and gets the same vote.
                 (Message::Prepare, Phase::Prepared) => Event::Timeout(Timer::Retry),
-                (Message::Prepare, _) => {
-                    self.vote_no_if_refusing(me, out);
-                    return;
+                // With a manual start, no timer would end the coordinator's wait for this vote.
+                (Message::Prepare, Phase::Aborted) if self.is_manual || self.vetoes(me) => {
+                    return vote_no(out);
                 }
-                (Message::VoteNo, _) => return,
+                (Message::Prepare | Message::VoteNo, _) => return,
             },
             Event::Timeout(timer) => Event::Timeout(timer),
             Event::Command(_) | Event::Chosen(_) => return,
         };
-        delegate(out, |out| self.0.step(me, started, event, out));
+        delegate(out, |out| self.inner.step(me, started, event, out));
     }
 
-    fn crash(&self, state: State) -> Phase {
-        state.0.map_or(Phase::Working, |state| self.0.crash(state))
+    fn crash(&self, state: State) -> Disk {
+        match state {
+            State::Idle | State::Unvoted { refuses: false } => Disk::Empty,
+            State::Unvoted { refuses: true } => Disk::Refusal,
+            State::Started(state) => Disk::Started(self.inner.crash(state)),
+        }
+    }
+
+    /// With a manual start, an intervention fires the only timer of a process.
+    fn election_timer_of(&self, state: &State) -> Option<ElectionTimer<Timer>> {
+        let name = match state {
+            State::Idle => return None,
+            State::Unvoted { .. } => Timer::VoteTimeout,
+            State::Started(state) => match state.phase() {
+                Phase::Working => Timer::VoteTimeout,
+                Phase::Prepared => Timer::Retry,
+                Phase::Committed | Phase::Aborted => return None,
+            },
+        };
+        self.is_manual.then_some(ElectionTimer { name, guards_lease: false })
     }
 }
 
 impl Consensus for AtomicCommit {
     fn inputs(&self) -> &[Bit] {
-        self.0.inputs()
+        self.inner.inputs()
     }
 
     fn decision(state: &State) -> Option<Bit> {
-        state.0.as_ref().and_then(TwoPhaseCommit::decision)
+        let State::Started(state) = state else { return None };
+        TwoPhaseCommit::decision(state)
     }
 }

@@ -4,13 +4,14 @@ use super::atomic_commit::{COMMIT, COORDINATOR, NO, YES};
 use super::causes::{decision_cause, obstacle_cause};
 use super::nodes_of;
 use super::phases::{Phase, periods};
+use crate::subjects::node_count;
 use crate::{Workbench, list};
 use diagram_kit::agreement::EventKind;
 use figure::names::node::marked;
 use figure::{Cue, CueKind};
 use i18n::tr;
-use layers_shared::STEP;
-use machine::Time;
+use machine::{NodeId, NodeSet, Time};
+use protocols::consensus::Bit;
 
 /// The number of crashes and restarts that are narrated.
 const FAULTS_MAX: usize = 6;
@@ -23,35 +24,51 @@ impl Workbench<'_> {
              commit."
                 | "The coordinator {name} sends “prepare” to ask {count} participants whether they \
                    can commit."
-                    % self.params.processes
+                    % node_count(self.params)
                     - 1,
             name = marked(COORDINATOR)
         );
-        let opening = Cue::new(CueKind::Prepare, Time::ZERO, opening).until(STEP);
-        let mut cues = vec![opening.named(tr!("message" => "prepare"))];
-        if let Some(&(at, _)) = self.votes(YES).first() {
-            let voters = self.voters(YES, at);
-            let text = tr!(
-                "{names} votes yes, which is a promise to follow the coordinator's decision."
-                    | "{names} vote yes, which is a promise to follow the coordinator's decision."
-                        % voters.len(),
-                names = list(voters)
-            );
-            cues.push(Cue::new(CueKind::YesVotes, at, text).until(at + STEP).named(tr!("votes")));
-        }
-        if let Some(&(at, _)) = self.votes(NO).first() {
-            let voters = self.voters(NO, at);
-            let text = tr!(
-                "{names} votes no and aborts." | "{names} vote no and abort." % voters.len(),
-                names = list(voters)
-            );
-            cues.push(Cue::new(CueKind::NoVotes, at, text).until(at + STEP));
-        }
+        let opening = self.start_time().map(|at| {
+            let cue = Cue::new(CueKind::Prepare, at, opening).until(at + self.params.step());
+            cue.named(tr!("message" => "prepare"))
+        });
+        let cues = [Vec::from_iter(opening), self.vote_cues(YES), self.vote_cues(NO)].concat();
         let disruptions = self.narrator().disruption_cues(self.now);
         let mut cues = [cues, self.fault_cues(), disruptions].concat();
         cues.extend(self.blocking_cue(&cues));
         cues.append(&mut self.outcome_cues());
         cues
+    }
+
+    /// Narrates the first votes for a value. With a manual start, it narrates the later ones too.
+    fn vote_cues(self, vote: Bit) -> Vec<Cue> {
+        let (votes, record) = (self.votes(vote), self.narrator().record());
+        let count = if self.params.is_manual() { votes.len() } else { 1 };
+        let cue = |group: &[(Time, NodeId)]| {
+            let (at, voters) = (group[0].0, group.iter().map(|it| it.1).collect::<NodeSet>());
+            let (names, count) = (list(voters), voters.len());
+            let has_aborted = record.decisions(at).any(|it| it.0 < at && voters.contains(it.1));
+            let cue = if vote == YES {
+                let text = tr!(
+                    "{names} votes yes, which is a promise to follow the coordinator's decision."
+                        | "{names} vote yes, which is a promise to follow the coordinator's decision."
+                            % count
+                );
+                Cue::new(CueKind::YesVotes, at, text).named(tr!("votes"))
+            } else if has_aborted {
+                Cue::new(
+                    CueKind::NoVotes,
+                    at,
+                    tr!("{names} votes no." | "{names} vote no." % count),
+                )
+            } else {
+                let text =
+                    tr!("{names} votes no and aborts." | "{names} vote no and abort." % count);
+                Cue::new(CueKind::NoVotes, at, text)
+            };
+            cue.until(at + self.params.step())
+        };
+        votes.chunk_by(|a, b| a.0 == b.0).take(count).map(cue).collect()
     }
 
     fn fault_cues(self) -> Vec<Cue> {
@@ -96,7 +113,9 @@ impl Workbench<'_> {
                        own."
                     % count)
         };
-        let cue = Cue::new(CueKind::Blocked, at, text).until(at + STEP * 4).named(tr!("blocked"));
+        let cue = Cue::new(CueKind::Blocked, at, text)
+            .until(at + self.params.step() * 4)
+            .named(tr!("blocked"));
         let cause = obstacle_cause(&blocked)?;
         // One simultaneous cue is joined with this one. Several are too long, and are displaced.
         Some(match others.iter().filter(|other| other.at == at).count() {
@@ -119,7 +138,7 @@ impl Workbench<'_> {
             };
             let cue =
                 Cue::new(CueKind::Decision, at, text).because(Some(decision_cause(self, decision)));
-            cues.push(cue.until(at + STEP).named(tr!("decision")));
+            cues.push(cue.until(at + self.params.step()).named(tr!("decision")));
         }
         if let Some((last, (.., value))) =
             record.last_decision_time(self.now).zip(record.decisions(self.now).next())

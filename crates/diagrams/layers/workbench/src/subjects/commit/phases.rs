@@ -1,6 +1,6 @@
 //! The phases that the processes of two-phase commit pass through, derived from the run's record.
 
-use super::atomic_commit::{COMMIT, COORDINATOR, Message, YES};
+use super::atomic_commit::{COMMIT, COORDINATOR, Message, STARTED, YES};
 use crate::protocol::{Msg, Protocol};
 use diagram_kit::agreement::{ConsensusRun, EventKind, Record, RecordedEvent};
 use i18n::tr;
@@ -8,7 +8,8 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Note;
 use scene::{Style, Token};
 
-/// The phase of a running process. A participant has none before it votes.
+/// The phase of a running process. A participant has none before it votes, and the coordinator has
+/// none before the transaction starts.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Phase {
     /// The coordinator waits for votes.
@@ -130,7 +131,8 @@ fn changes(record: &Record, node: NodeId) -> Vec<(Time, Change<'_>)> {
 /// anyway.
 fn periods_of(run: &ConsensusRun<Protocol>, node: NodeId) -> Vec<Period> {
     // The phase that the process keeps across a crash. It is never `Blocked`.
-    let mut stored = (node == COORDINATOR).then_some(Phase::Collecting);
+    let is_manual = matches!(&run.setup().machine, Protocol::Commit(it) if it.is_manual);
+    let mut stored = (node == COORDINATOR && !is_manual).then_some(Phase::Collecting);
     let open = |(phase, obstacle), start| Period { node, phase, obstacle, start, end: None };
     let mut periods: Vec<Period> =
         stored.map(|phase| open((phase, None), Time::ZERO)).into_iter().collect();
@@ -146,6 +148,7 @@ fn periods_of(run: &ConsensusRun<Protocol>, node: NodeId) -> Vec<Period> {
                     is_paused &= event.node != COORDINATOR;
                 }
                 EventKind::Noted(_) if event.node != node => {}
+                EventKind::Noted(STARTED) => stored = Some(Phase::Collecting),
                 EventKind::Noted(Note::Adopted(YES)) => stored = Some(Phase::Prepared),
                 EventKind::Noted(Note::Decided(value)) => {
                     unblock(&mut periods);
