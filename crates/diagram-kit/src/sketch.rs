@@ -7,6 +7,8 @@ mod actors;
 mod inbox;
 mod inputs;
 mod layout;
+#[cfg(feature = "files")]
+mod legend;
 mod links;
 mod messages;
 mod replay;
@@ -28,8 +30,12 @@ use scene::{Rect, Scene, TextStyle};
 
 /// The value of [`figure::Entry::sketcher`] for a diagram with a sketch.
 pub const SKETCHER: Sketcher = Sketcher {
-    sketch: Drawing::sketch(height, draw),
+    sketch: Drawing::sketch(|sheet, width, _| height(sheet, width), draw),
     sequence: Drawing::sequence(sequence::height, sequence::draw),
+    #[cfg(feature = "files")]
+    legend: &legend::SYMBOLS,
+    #[cfg(not(feature = "files"))]
+    legend: &[],
 };
 
 const TITLE: TextStyle = TextStyle::new(15.0).bold();

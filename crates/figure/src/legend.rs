@@ -5,7 +5,7 @@ use scene::Scene;
 /// A legend symbol: a mark, line or shape, and its meaning.
 #[derive(Clone, Copy)]
 pub struct LegendSymbol {
-    /// The id that hit regions refer to in their field `symbol`.
+    /// The id that hit regions refer to in their field `symbol`. A sketch's symbols have none.
     pub id: &'static str,
     /// The message key of the meaning, in a few words.
     pub name: &'static str,

@@ -25,6 +25,7 @@ impl Scene {
         self.segments.clear();
         self.hits.clear();
         self.is_provisional = false;
+        self.is_excerpt = false;
         self.time_axis = None;
         self.time_bands.clear();
         self.unfitted.clear();

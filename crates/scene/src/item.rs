@@ -284,6 +284,8 @@ pub struct Scene {
     pub print: bool,
     /// True if the picture lacks a result that is still being computed. A page then shows progress.
     pub is_provisional: bool,
+    /// True if a sequence has room for only a part of its run.
+    pub is_excerpt: bool,
     /// The state of the animation, for a diagram whose clock counts steps.
     pub glide: Glide,
     /// The start and end of the time axis drawn last, in microseconds, if the scene has one.

@@ -46,7 +46,8 @@ pub fn draw(
         _ => room.x,
     };
     texts.push(scene.fit_text(Rect::new(x, name_top, room.w, NAME_HEIGHT), &[&actor.name], style));
-    let state = has_room_for_state(place, look).then_some((&*look.state, LABEL));
+    let details = look.details();
+    let state = has_room_for_state(place, look).then_some((&*details, LABEL));
     let mut offset = if state.is_some() { -STACK_EXTRA } else { 0.0 };
     for (text, style) in state.into_iter().chain(remark(look)) {
         let (room, style) = text_room(place, text, style);
@@ -67,9 +68,10 @@ fn remark(look: &Look) -> Option<(&str, TextStyle)> {
 
 /// Returns true if an actor has a state that fits between it and its remark.
 fn has_room_for_state(place: &Place, look: &Look) -> bool {
-    let texts = remark(look).into_iter().chain([(&*look.state, LABEL)]);
+    let details = look.details();
+    let texts = remark(look).into_iter().chain([(&*details, LABEL)]);
     let heights = texts.map(|(text, style)| text_room(place, text, style).0.h);
-    !look.state.is_empty() && heights.sum::<f32>() <= REMARK_HEIGHT + STACK_EXTRA
+    !details.is_empty() && heights.sum::<f32>() <= REMARK_HEIGHT + STACK_EXTRA
 }
 
 /// Draws each state that [`draw`] had no room for. It goes on the side that is opposite to the
@@ -77,15 +79,16 @@ fn has_room_for_state(place: &Place, look: &Look) -> bool {
 pub fn draw_long_states(scene: &mut Scene, space: &mut Space, now: Time) {
     for (actor, place) in space.layout.sketch.actors.iter().zip(&space.layout.places) {
         let body = Rect::around(place.center, place.radius, place.radius);
-        let is_long = |it: &&Look| !it.state.is_empty() && !has_room_for_state(place, it);
+        let is_long = |it: &&Look| !it.details().is_empty() && !has_room_for_state(place, it);
         let Some(look) = actor.look(now).filter(is_long) else { continue };
-        let (mut room, style) = text_room(place, &look.state, LABEL);
+        let details = look.details();
+        let (mut room, style) = text_room(place, &details, LABEL);
         let (above, below) = (body.y - HALO - room.h, body.bottom() + HALO + NAME_HEIGHT);
         room.y = if place.has_remark_below { above } else { below };
         if space.is_free(room, 0.0) {
-            space.texts.push(scene.fit_text(room, &[&look.state], style));
-        } else if !space.label(scene, body, (&look.state, style), FAR) {
-            scene.report_dropped(&[&look.state]);
+            space.texts.push(scene.fit_text(room, &[&details], style));
+        } else if !space.label(scene, body, (&details, style), FAR) {
+            scene.report_dropped(&[&details]);
         }
     }
 }
@@ -106,7 +109,8 @@ fn text_room(place: &Place, text: &str, mut style: TextStyle) -> (Rect, TextStyl
     (Rect::new(x, 0.0, w, lines.len() as f32 * style.font.line_height()), style)
 }
 
-fn draw_person(scene: &mut Scene, center: Point, size: f32, status: Status) {
+/// Draws the symbol of a client.
+pub fn draw_person(scene: &mut Scene, center: Point, size: f32, status: Status) {
     let (style, _) = replica::Look::of(status == Status::Crashed, false).styles();
     let at = |x: f32, y: f32| center.offset(x * size, y * size);
     scene.circle(at(0.0, -0.5), 0.46 * size, style);
@@ -122,15 +126,20 @@ fn draw_node(scene: &mut Scene, body: Rect, look: &Look) -> Option<Rect> {
         scene.mark(center, Shape::Cross, radius * 0.36, Style::stroke(Token::Red, 3.0));
         return None;
     }
-    let text = &look.value.text;
+    // A long value has no room for its key.
+    let is_narrow = |name: &&str| text_width(name, LABEL.font) <= 1.8 * radius;
+    let text = look.value.names().find(is_narrow).or(look.value.names().last()).unwrap_or_default();
     let large = TextStyle::new((radius * 0.78).round().max(13.0)).middle().bold();
     let is_short = text_width(text, large.font) <= 1.35 * radius;
     let style = if is_short { large } else { TextStyle::new(13.0).middle() };
     // A small node widens for a word that its circle cannot hold.
     let lines =
-        if radius >= 19.0 { wrap(text, style.font, 1.8 * radius) } else { vec![text.clone()] };
+        if radius >= 19.0 { wrap(text, style.font, 1.8 * radius) } else { vec![text.to_owned()] };
     let width = lines.iter().map(|line| text_width(line, style.font)).fold(0.0, f32::max);
     let body = Rect::around(center, (width / 2.0 + 2.5).min(36.0).max(radius), radius);
+    for value in &look.other_values {
+        add_value_hits(scene, body, value);
+    }
     let ink = draw_disc(scene, body, &look.value);
     let text = scene.fit_text(
         body.centered((width + 0.5).min(body.w - 4.0), body.h - 4.0),
@@ -151,11 +160,15 @@ fn draw_node(scene: &mut Scene, body: Rect, look: &Look) -> Option<Rect> {
     Some(text)
 }
 
-/// Draws the shape of a node or a message, and returns the colour for the text in it.
-pub fn draw_disc(scene: &mut Scene, body: Rect, value: &Value) -> Token {
+fn add_value_hits(scene: &mut Scene, body: Rect, value: &Value) {
     for name in value.names() {
         scene.add_hit(Hit::pointer_only(SketchTarget::Value(name), &value.text, body));
     }
+}
+
+/// Draws the shape of a node or a message, and returns the colour for the text in it.
+pub fn draw_disc(scene: &mut Scene, body: Rect, value: &Value) -> Token {
+    add_value_hits(scene, body, value);
     let (token, radius) = (value.token(), body.h / 2.0);
     let (outline, fill) = match value.fill {
         Fill::Hollow => (Token::Ink, Token::Surface),

@@ -64,7 +64,10 @@ impl<'a> Links<'a> {
             routes.push(((a, b), route, if is_faint { LINK.alpha(90) } else { LINK }));
             if cuts.iter().copied().any(joins) {
                 let reach = if nodes == 2 { layout.places[a].radius + 4.0 } else { 13.0 };
-                barriers.push([-reach, reach].map(|by| route.at(route.length() / 2.0, by)).into());
+                // The links between opposite nodes all cross in the middle of the ring.
+                let share = if nodes > 2 && 2 * (b - a) == nodes { 0.3 } else { 0.5 };
+                let along = route.length() * share;
+                barriers.push([-reach, reach].map(|by| route.at(along, by)).into());
             }
         }
         Self { layout, cuts, routes, barriers: partition(layout, cuts).unwrap_or(barriers) }
@@ -105,7 +108,7 @@ impl<'a> Links<'a> {
 }
 
 /// Draws a zigzag along a line, which is faint where a text is in its way.
-fn draw_barrier(scene: &mut Scene, line @ (from, to): Line, texts: &[Rect]) {
+pub fn draw_barrier(scene: &mut Scene, line @ (from, to): Line, texts: &[Rect]) {
     let teeth = (from.distance(to) / TOOTH.0).max(4.0) as u16;
     let corner = |index: u16| {
         let side = if index.is_multiple_of(2) { TOOTH.1 } else { -TOOTH.1 };

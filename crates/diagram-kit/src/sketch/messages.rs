@@ -154,14 +154,10 @@ impl<'a> Placed<'a> {
         if let Some(cross) = self.cross() {
             scene.mark(cross, Shape::Cross, 4.5, Style::stroke(Token::Red, 2.75));
         }
-        // Linked words name a message by its first word, and one without a value by "?".
-        let word = contents.split([' ', ',', ':']).next().filter(|word| !word.is_empty());
-        for name in word.into_iter().chain(value.text.is_empty().then_some("?")) {
-            scene.add_hit(Hit::pointer_only(
-                SketchTarget::Value(name),
-                word.map_or(name, |_| contents),
-                body,
-            ));
+        // Linked words name a message without a value by "?".
+        for name in self.message.names().chain(value.text.is_empty().then_some("?")) {
+            let label = if contents.is_empty() { name } else { contents };
+            scene.add_hit(Hit::pointer_only(SketchTarget::Value(name), label, body));
         }
     }
 }

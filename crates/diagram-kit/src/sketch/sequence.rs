@@ -11,6 +11,7 @@
 mod arrows;
 mod barriers;
 mod columns;
+mod cuts;
 mod grid;
 mod labels;
 mod paint;
@@ -18,10 +19,11 @@ mod panel;
 mod plan;
 mod scale;
 mod story;
+pub mod styles;
 
 use super::{LABEL, MARGIN, TITLE};
 use columns::Columns;
-use figure::sketch::Sheet;
+use figure::sketch::{Medium, PRINT_HEIGHT_MAX, Sheet};
 use grid::Grid;
 use i18n::tr;
 use machine::Time;
@@ -35,7 +37,7 @@ use story::Story;
 
 /// The largest width of a sequence.
 const WIDTH_MAX: f32 = 1_100.0;
-/// The largest height at which a run is shown whole.
+/// The largest height at which a live figure shows a run whole.
 const HEIGHT_MAX: f32 = 1_700.0;
 /// The height of a page of a longer run, if time runs downwards.
 const UPRIGHT_PAGE_HEIGHT: f32 = 560.0;
@@ -73,6 +75,12 @@ impl Layouts {
         plan
     }
 
+    /// Returns the plan of the whole run up to its rest, unless that is too long for a medium.
+    fn whole_plan(&self, sheet: &Sheet, width: f32, medium: Medium) -> Option<Rc<Plan>> {
+        let grid = Grid::new(sheet, &self.stories, width);
+        Some(self.plan(sheet, grid, self.columns.whole(medium)?))
+    }
+
     /// Returns the plan of a part for an area, unless the area is too low for the lanes.
     fn fitted_plan(&self, sheet: &Sheet, area: Rect, part: Range<usize>) -> Option<Rc<Plan>> {
         let grid = Grid::new(sheet, &self.stories, area.w);
@@ -88,13 +96,13 @@ impl Layouts {
 }
 
 /// Returns the height that a sheet needs at a width.
-pub fn height(sheet: &Sheet, width: f32) -> f32 {
-    let layouts = Layouts::of(sheet);
-    let grid = Grid::new(sheet, &layouts.stories, width.min(WIDTH_MAX));
-    let part = layouts.columns.resting_part();
-    let whole = (part.start == 0).then(|| layouts.plan(sheet, grid, part).height());
+pub fn height(sheet: &Sheet, width: f32, medium: Medium) -> f32 {
+    let (layouts, width) = (Layouts::of(sheet), width.min(WIDTH_MAX));
+    let grid = Grid::new(sheet, &layouts.stories, width);
+    let whole = layouts.whole_plan(sheet, width, medium).map(|plan| plan.height());
+    let limit = if medium == Medium::Print { PRINT_HEIGHT_MAX } else { HEIGHT_MAX };
     let page = grid.row_height(UPRIGHT_PAGE_HEIGHT / sheet.runs.len() as f32) + NOTE_HEIGHT;
-    whole.filter(|height| *height <= HEIGHT_MAX).unwrap_or(page)
+    whole.filter(|height| *height <= limit).unwrap_or(page)
 }
 
 /// Draws the page of a sheet that has the playhead.
@@ -102,7 +110,11 @@ pub fn draw(sheet: &Sheet, playhead: Time, scene: &mut Scene) {
     let (layouts, now) = (Layouts::of(sheet), playhead.min(sheet.end()));
     let mut area = scene.bounds().centered(scene.width.min(WIDTH_MAX), scene.height);
     let column = layouts.columns.latest(now);
-    let Some(plan) = layouts.fitted_plan(sheet, area, layouts.columns.part(column)) else {
+    let whole = scene.print.then(|| layouts.whole_plan(sheet, area.w, Medium::Print)).flatten();
+    let whole = whole.filter(|plan| plan.part.contains(&column) && plan.height() <= area.h + 0.5);
+    let fitted = || layouts.fitted_plan(sheet, area, layouts.columns.part(column));
+    let Some(plan) = whole.or_else(fitted) else {
+        scene.is_excerpt = true;
         scene.fit_text(area, &[tr!("This sequence needs a taller figure.")], LABEL);
         return;
     };
@@ -110,9 +122,10 @@ pub fn draw(sheet: &Sheet, playhead: Time, scene: &mut Scene) {
     if plan.part.start > 0 || plan.height() > area.h + 0.5 {
         let (note, rest) = area.split_top(NOTE_HEIGHT);
         (area, page) = (rest, plan.page(column, rest.h));
+        scene.is_excerpt = plan.part.start > 0 || page.len() < plan.rows.len();
         scene.fit_text(note, &[&page_note(sheet, page, playhead)], LABEL);
     }
-    let height: f32 = page.iter().map(|row| grid.row_height(row.length)).sum();
+    let height = plan::height(grid, page);
     let mut y = area.y + if grid.is_upright { 0.0 } else { (area.h - height).max(0.0) / 2.0 };
     for row in page {
         for (run, panel) in row.panels.iter().enumerate() {
@@ -128,6 +141,7 @@ pub fn draw(sheet: &Sheet, playhead: Time, scene: &mut Scene) {
             Painter { sketch, story, grid, panel, corner, now, is_single }.draw(scene);
             y += grid.panel_height(row.length);
         }
+        y += grid.row_gap;
     }
 }
 

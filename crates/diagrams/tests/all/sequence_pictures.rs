@@ -2,6 +2,7 @@
 
 use crate::first_screen::draw;
 use crate::helpers::{assert_none, finish, open, run};
+use crate::random_runs::example_links;
 use figure::{Figure, second_link};
 use machine::Time;
 use scene::{Dash, Item, Point, Rect, Scene, Shape, Token};
@@ -154,7 +155,7 @@ fn a_held_message_is_dashed_and_a_lost_one_ends_in_a_cross() {
 #[test]
 fn a_client_is_on_its_own_side_of_a_partition() {
     let scene = frame(&mut store("pB@0.9,ic2-0@1"), 700.0, 12);
-    let lanes = ["n:A", "n:B", "n:c2", "n:C"].map(|it| hit(&scene, it).unwrap().y);
+    let lanes = ["n:A", "n:C", "n:B", "n:c2"].map(|it| hit(&scene, it).unwrap().y);
     assert!(lanes.is_sorted(), "{lanes:?}");
 }
 
@@ -202,4 +203,111 @@ fn a_disagreement_does_not_repeat_the_earlier_decision() {
     let lane = hit(&scene, "n:A").unwrap().center().y;
     let own = texts(&scene).into_iter().filter(|(_, at)| (at.y - lane).abs() < 36.0);
     assert_eq!(own.filter(|(text, _)| *text == "decides 1").count(), 1);
+}
+
+/// Returns the positions of the walls in a level sequence.
+fn walls(scene: &Scene) -> Vec<f32> {
+    let cuts = scene.hits.iter().filter(|hit| hit.target.as_str() == "cut" && hit.rect.w > 30.0);
+    cuts.map(|hit| hit.rect.center().y).collect()
+}
+
+#[test]
+fn no_message_arrives_through_a_wall() {
+    for (faults, count) in [
+        ("kAC@0.9", 0),
+        ("oAB@0.9", 0),
+        ("oAC@0.8,oBC@0.9", 0),
+        ("kAC@0.8,kBC@0.9", 1),
+        ("pB@0.9", 1),
+        ("pC@0.8,kAB@0.9", 2),
+    ] {
+        let scene = frame(&mut store(&format!("{faults},ic1-1@1,ic2-1@1.2")), 700.0, 12);
+        assert_eq!(walls(&scene).len(), count, "{faults}");
+        let arrows = scene.hits.iter().filter_map(|hit| hit.line);
+        for (from, to) in arrows {
+            let crosses = |y: &f32| (from.y - y) * (to.y - y) < -1.0;
+            assert!(!walls(&scene).iter().any(crosses), "{faults}");
+        }
+    }
+}
+
+#[test]
+fn a_cut_without_a_wall_is_named_until_it_heals() {
+    for (script, notes) in [
+        ("kAC@0.9,ic1-1@1,h@1.2", ["cut between A and C", "healed between A and C"]),
+        ("oCA@0.9,ic1-1@1,h@1.2", ["cut from C to A", "healed from C to A"]),
+        ("oAB@0.9,oAC@0.9,ic1-1@1,h@1.2", ["cut from A to B, C", "healed from A to B, C"]),
+    ] {
+        let scene = frame(&mut store(script), 700.0, 12);
+        let words = texts(&scene).iter().map(|it| it.0).collect::<Vec<_>>().join(" ");
+        assert!(notes.iter().all(|note| words.contains(note)), "{words}");
+    }
+}
+
+#[test]
+fn a_cut_in_a_sketch_touches_no_other_link() {
+    let mut figure = run("cap?n=4&pace=manual&part=none&ev=kAC@0.1");
+    figure.seek(Time::ms(200));
+    let view = figure.entry().sketch_view().unwrap();
+    let scene = draw(&mut figure, view, (700.0, 400.0));
+    let link = |id| scene.hits.iter().find(|it| it.target.as_str() == id).unwrap().line.unwrap();
+    let cut = hit(&scene, "cut").unwrap().center();
+    let [own, other] = ["l:AC", "l:BD"].map(link).map(|(from, to)| cut.distance_to_line(from, to));
+    assert!(own < 1.0 && other > 12.0, "{own}, {other}");
+}
+
+/// Returns the faults of a default sequence that ends too early.
+fn early_ending(link: &str) -> Vec<String> {
+    let mut figure = open(link);
+    let view = figure.entry().sequence_view();
+    figure::image::run_for_view(&mut figure, view);
+    let Ok(sheet) = figure.sheet() else { return Vec::new() };
+    let (end, sketch) = (sheet.sequence_end(), &sheet.runs[0].1);
+    let changes = |actor: usize| sketch.actors[actor].looks.iter().map(|(at, _)| *at);
+    let in_flight = sketch.messages.iter().filter(|it| it.sent < end && end < it.ended);
+    // A run that repeats forever has no moment without such a message.
+    let is_endless = sketch.outcome.is_some() && link.starts_with("flp-triangle");
+    let cut_off = in_flight.filter(|it| {
+        !is_endless && it.ended < sketch.end && changes(it.to).any(|at| at == it.ended)
+    });
+    let mut faults: Vec<_> = cut_off.map(|it| format!("{link}: ends at {end}: {it:?}")).collect();
+    // A finding at the very end is a statistic of the whole run, and not an event.
+    let finding = sheet.finding_time.filter(|at| !is_endless && *at < figure.end()).unwrap_or(end);
+    let mut later = (0..sketch.actors.len()).flat_map(changes).filter(|at| *at > end);
+    if later.any(|at| at <= finding && at < sketch.end) {
+        faults.push(format!("{link}: ends at {end}, before its finding at {finding}"));
+    }
+    faults.truncate(2);
+    faults
+}
+
+#[test]
+fn a_commit_sequence_includes_the_decisions() {
+    let link = "layers?show=commit&down=1&when=3";
+    assert_none(&early_ending(link));
+    let scene = frame(&mut run(link), 700.0, 12);
+    assert!(texts(&scene).iter().filter(|(text, _)| *text == "commit").count() >= 4);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn no_example_ends_before_its_outcome() {
+    let mut links = Vec::new();
+    for entry in diagrams::ENTRIES.iter().filter(|entry| entry.sequence_view().is_some()) {
+        links.extend(example_links(entry));
+    }
+    for example in lessons::scenarios::all() {
+        links.push(scenario::compile(example.text, diagrams::ENTRIES).expect(example.id).link);
+    }
+    assert_none(&links.iter().flat_map(|link| early_ending(link)).collect::<Vec<_>>());
+}
+
+#[test]
+fn a_highlight_may_use_an_authors_name() {
+    let mut figure = store("ic2-0@1&names=c2:Bob");
+    let [plain, by_id, by_name] = ["", "focus:n:c2", "focus:n:Bob"].map(|target| {
+        figure.set_highlights(vec![scene::Target::parse(target)]);
+        frame(&mut figure, 700.0, 12).items
+    });
+    assert!(by_name == by_id && by_name != plain);
 }

@@ -2,7 +2,7 @@
 //! and the time in which nothing moves is cut to a short pause. A reader who steps through a
 //! sketch or a sequence goes from one *stop* to the next.
 
-use super::{Ending, Message, Sheet, Sketch};
+use super::{Ending, Fill, Message, Sheet, Sketch};
 use machine::Time;
 
 /// The playing time of the fastest message, and the limit for slower ones, in milliseconds.
@@ -35,8 +35,33 @@ impl Sketch {
         looks.chain(motions).chain(requests).chain(self.cuts.iter().map(|(at, _)| *at))
     }
 
-    /// Returns the time of the last new remark, fault or repair, or else of the last event.
+    fn has_clients(&self) -> bool {
+        self.actors.len() > self.node_count()
+    }
+
+    /// Returns the first time from `at` on at which no message is in flight that changes its receiver.
+    fn settled(&self, at: Time) -> Time {
+        let changes_receiver = |it: &&Message| {
+            it.ended <= self.end && self.actors[it.to].looks.iter().any(|(at, _)| *at == it.ended)
+        };
+        let messages = self.messages.iter().filter(changes_receiver);
+        messages.fold(at, |at, it| if it.sent <= at { at.max(it.ended) } else { at })
+    }
+
+    /// Returns the time at which the sketch rests, unless the diagram chooses one. Without clients,
+    /// the outcome is the state of the nodes, so it includes every decision.
     fn outcome_time(&self) -> Time {
+        if self.has_clients() {
+            return self.last_remark_time();
+        }
+        let changes = self.actors.iter().flat_map(|actor| actor.looks.array_windows());
+        let decisions = changes
+            .filter(|[(_, old), (_, new)]| new.value.fill == Fill::Solid && old.value != new.value);
+        self.settled(decisions.map(|[_, (at, _)]| *at).fold(self.last_remark_time(), Time::max))
+    }
+
+    /// Returns the time of the last new remark, fault or repair, or else of the last event.
+    fn last_remark_time(&self) -> Time {
         let changes = self.actors.iter().flat_map(|actor| actor.looks.array_windows());
         let remarks = changes.clone().filter(|[(_, old), (_, new)]| old.remark != new.remark);
         let Some(last_remark) = remarks.map(|[_, (at, _)]| *at).max() else {
@@ -74,13 +99,24 @@ impl Sheet {
     }
 
     /// Returns the time at which the sequence is complete, which is its last visible event. Nodes
-    /// without clients may send messages forever, so their sequence ends with its outcome.
+    /// without clients may send messages forever, so their sequence ends with its outcome
+    /// and the finding.
     #[must_use]
     pub fn sequence_end(&self) -> Time {
         let end = self.end();
-        let with_clients = self.sketches().filter(|it| it.actors.len() > it.node_count());
-        let events = with_clients.flat_map(Sketch::event_times).filter(|at| *at < end);
-        events.fold(self.outcome_time(), Time::max)
+        let last_event = |sketch: &Sketch| {
+            // A diagram that chooses its outcome already shows its finding there.
+            let finding = self.finding_time.filter(|_| sketch.outcome.is_none());
+            let is_shown = |at: &Time| sketch.has_clients() || Some(*at) <= finding;
+            let last = sketch.event_times().filter(|at| *at < end).filter(is_shown).max()?;
+            Some(sketch.settled(last))
+        };
+        let last = self.sketches().filter_map(last_event).fold(self.outcome_time(), Time::max);
+        let [(_, sketch)] = &self.runs[..] else { return last.min(end) };
+        // The last arrows arrive, unless they start more changes, as in a run that never settles.
+        let arrivals = sketch.messages.iter().filter(|it| it.sent < last).map(|it| it.ended);
+        let settled = sketch.settled(last);
+        if arrivals.max() >= Some(settled) { settled } else { last }.min(end)
     }
 
     /// Returns the start of the sketches, the times of their events up to `end`, and `end`, in order.

@@ -3,6 +3,7 @@
 use super::barriers::Barrier;
 use super::labels::{Label, Line, Placer, Subject};
 use super::panel::Builder;
+use super::styles;
 use crate::lanes::LOSS_GAP;
 use figure::sketch::{Ending, Fill, Message};
 use i18n::tr;
@@ -36,7 +37,8 @@ impl Builder<'_> {
             let is_passing = sent.is_none() && self.sketch.requests.is_empty();
             let begins_round = self.is_last
                 && self.sketch.requests.is_empty()
-                && message.sent == self.axis.until();
+                && message.sent == self.axis.until()
+                && message.ended <= self.sketch.end;
             if ended.is_none() && (is_passing || begins_round) {
                 continue;
             }
@@ -72,7 +74,7 @@ impl Builder<'_> {
             _ if message.value.fill == Fill::Hollow => Token::Muted,
             _ => message.value.token(),
         };
-        let style = Style::stroke(token, 1.5);
+        let style = styles::arrow(token);
         // Under a scheduler every message waits for its turn, so only one with a label is held back.
         if message.held.is_some() && !message.label.is_empty() { style.dashed() } else { style }
     }
@@ -111,6 +113,7 @@ impl Builder<'_> {
             (other.from, other.sent, &other.contents)
                 == (message.from, message.sent, &message.contents)
                 && other.label.is_empty()
+                && other.ending == Ending::Delivered
                 && !message.label.is_empty()
         };
         let has_copy = arrows.iter().any(|it| is_prompt_copy(&self.sketch.messages[it.message]));

@@ -1,12 +1,14 @@
 //! The order of the events of a sheet. Both runs of a pair share their columns.
 
 use super::story::Story;
-use figure::sketch::{Sheet, Sketch};
+use figure::sketch::{Medium, Sheet, Sketch};
 use machine::Time;
 use std::ops::Range;
 
 /// The largest number of columns in a part, which bounds the work of a layout.
 const PART_MAX: usize = 140;
+/// The largest number of columns that an export lays out together. More exceed its height.
+const PRINTED_MAX: usize = 4_000;
 
 /// The columns of a sheet.
 pub struct Columns {
@@ -53,6 +55,12 @@ impl Columns {
     pub fn latest(&self, now: Time) -> usize {
         let reached = self.runs.iter().map(|it| &it[..it.partition_point(|(at, _)| *at <= now)]);
         reached.filter_map(|events| Some(events.last()?.1)).max().unwrap_or(0)
+    }
+
+    /// Returns all columns up to the rest, unless they are too many for a medium.
+    pub fn whole(&self, medium: Medium) -> Option<Range<usize>> {
+        let limit = if medium == Medium::Print { PRINTED_MAX } else { PART_MAX };
+        (self.resting <= limit).then_some(0..self.resting)
     }
 
     /// Returns the part that ends where the figure rests.

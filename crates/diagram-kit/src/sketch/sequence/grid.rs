@@ -3,7 +3,7 @@
 use super::story::Story;
 use super::{MARGIN, TITLE};
 use figure::sketch::{Sheet, Value};
-use scene::metrics::text_width;
+use scene::metrics::{text_width, wrap};
 use scene::{Point, TEXT, TextStyle};
 
 /// The style of an actor's name and of a value.
@@ -24,6 +24,9 @@ const LEVEL_MARGIN: f32 = 34.0;
 const FEW_MESSAGES: usize = 12;
 /// The radius of a value's circle.
 const RADIUS: f32 = 12.0;
+const TWO_LINE_RADIUS: f32 = 19.0;
+/// The extra space between two rows, without which their lanes would look like those of one row.
+const ROW_GAP: f32 = 28.0;
 
 /// The geometry of a panel.
 #[derive(Clone, Copy, PartialEq)]
@@ -34,12 +37,15 @@ pub struct Grid {
     pub title: f32,
     /// The length of the area with the names, which comes before the lanes.
     pub header: f32,
-    /// The number of lines over which the names of upright lanes are staggered.
+    /// The number of lines over which the names of upright lanes are staggered. It is 1 if the
+    /// names are wrapped instead.
     pub name_lines: usize,
     /// The largest length of the lanes.
     pub length: f32,
     /// The distance between two lanes.
     pub pitch: f32,
+    /// The extra space between two rows.
+    pub row_gap: f32,
     margin: f32,
     gaps: f32,
     runs: f32,
@@ -69,7 +75,8 @@ impl Grid {
             header,
             name_lines: 1,
             length: width - header - 4.0,
-            pitch: (280.0 / gaps / runs).clamp(56.0, pitch_max),
+            pitch: (280.0 / gaps / runs).clamp(if runs > 1.0 { 56.0 } else { 64.0 }, pitch_max),
+            row_gap: ROW_GAP,
             margin: LEVEL_MARGIN,
             gaps,
             runs,
@@ -77,15 +84,22 @@ impl Grid {
         if width >= UPRIGHT_BELOW {
             return level;
         }
+        let upright = Self { is_upright: true, length: f32::MAX, ..level };
+        let pitch = width / lanes;
+        if let Some(lines) = wrapped_name_lines(sheet, stories, pitch - 3.0) {
+            let header = lines as f32 * NAME.font.line_height() + 8.0;
+            return Self { header, pitch, margin: pitch / 2.0, ..upright };
+        }
         let margin = (width / lanes / 2.0).max(name / 2.0 + 3.0).min(width / 4.0);
         let pitch = (width - 2.0 * margin) / gaps;
         let lines = ((name + 5.0) / pitch).ceil().min(4.0);
         let (header, name_lines) = (lines * NAME.font.line_height() + 8.0, lines as usize);
-        Self { is_upright: true, header, name_lines, length: f32::MAX, pitch, margin, ..level }
+        Self { header, name_lines, pitch, margin, ..upright }
     }
 
     /// Returns the grid that fits as many of `rows` as possible into a height, if one row fits.
-    pub fn within(self, height: f32, rows: usize) -> Option<Self> {
+    pub fn within(mut self, height: f32, rows: usize) -> Option<Self> {
+        self.row_gap = 0.0;
         if self.is_upright {
             let length = height / self.runs - self.title - self.header;
             return (length >= LENGTH_MIN).then_some(Self { length, ..self });
@@ -124,12 +138,38 @@ impl Grid {
         if self.is_upright { Point::new(point.y, point.x) } else { point }
     }
 
-    /// Returns half the size of a value's circle, and false if its text does not fit into it.
-    pub fn disc(&self, value: &Value) -> (Point, bool) {
+    /// Returns half the size of a value's circle, and the lines in it. It has none if the text does
+    /// not fit, even without its key or on two lines.
+    pub fn disc(&self, value: &Value) -> (Point, Vec<String>) {
         let radius = RADIUS.min(self.pitch / 2.0);
-        let half_width = (text_width(&value.text, NAME.font) / 2.0 + 5.0).max(radius);
         let half_width_max = if self.is_upright { self.margin.min(self.pitch / 2.0) } else { 60.0 };
-        let fits = half_width <= half_width_max;
-        (self.turn(Point::new(if fits { half_width } else { radius }, radius)), fits)
+        let half_width = |text: &str| text_width(text, NAME.font) / 2.0 + 5.0;
+        let (mut half, mut lines) = (Point::new(radius, radius), Vec::new());
+        if let Some(text) = value.names().find(|text| half_width(text) <= half_width_max) {
+            half.x = half_width(text).max(radius);
+            lines.push(text.to_owned());
+        } else if let Some((first, second)) = value.names().last().and_then(|it| it.split_once(' '))
+        {
+            let width = half_width(first).max(half_width(second)) + 3.0;
+            if self.is_upright && width <= half_width_max {
+                half = Point::new(width.max(TWO_LINE_RADIUS), TWO_LINE_RADIUS);
+                lines = vec![first.to_owned(), second.to_owned()];
+            }
+        }
+        (self.turn(half), lines)
     }
+}
+
+/// Returns the number of lines of the longest name at a width, if every word of every name fits.
+fn wrapped_name_lines(sheet: &Sheet, stories: &[Story], width: f32) -> Option<usize> {
+    let mut lines = 1;
+    for ((_, sketch), story) in sheet.runs.iter().zip(stories) {
+        for name in story.lanes.iter().map(|it| &sketch.actors[*it].name) {
+            if name.split(' ').any(|word| text_width(word, NAME.font) > width) {
+                return None;
+            }
+            lines = lines.max(wrap(name, NAME.font, width).len());
+        }
+    }
+    Some(lines)
 }

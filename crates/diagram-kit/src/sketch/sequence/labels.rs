@@ -7,6 +7,7 @@ use super::arrows::Arrow;
 use super::barriers::Barrier;
 use super::grid::Grid;
 use super::panel::Builder;
+use crate::sketch::links::crossing;
 use figure::sketch::RequestResult;
 use machine::Time;
 use scene::metrics::{text_width, wrap};
@@ -24,8 +25,10 @@ const WIDTH_MAX: f32 = 210.0;
 /// The cost of a place for each line that crosses it, and for a text that is wrapped.
 const CROSSING: f32 = 10.0;
 const WRAPPING: f32 = 2.5;
-/// The shares of a line at which its label may be, best first.
-const SHARES: [f32; 9] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
+/// The cost of a place that interrupts a barrier.
+const INTERRUPTION: f32 = 4.0 * CROSSING;
+/// The shares of a line at which its label may be.
+const SHARES: [f32; 11] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.25, 0.17, 0.8, 0.125, 0.07, 0.9];
 /// The cost of a place beside another symbol or arrow, which the label might seem to name.
 const AMBIGUITY: f32 = 3.0;
 /// The cost from which a place is not clear.
@@ -126,13 +129,20 @@ impl<'a> Placer<'a> {
     /// Gives a label the cheapest free place, if there is one.
     pub fn place(&mut self, mut label: Label, subject: &Subject<'_>) {
         let own = if let Subject::Lines(lines) = subject { *lines } else { &[] };
-        let narrow = (1.3 * label.half_size(WIDTH_MAX).x).max(46.0);
+        let mut narrow = (1.3 * label.half_size(WIDTH_MAX).x).max(62.0);
+        // A name or a number alone on a line would look like a label of its own.
+        let is_orphan = |line: &String| line.chars().count() < 3 && line.is_ascii();
+        while narrow < WIDTH_MAX
+            && wrap(&label.text, label.style.font, narrow).iter().skip(1).any(is_orphan)
+        {
+            narrow += LINE_HEIGHT;
+        }
         let mut best = f32::MAX;
         for (width, base) in [(WIDTH_MAX, 0.0), (narrow, WRAPPING)] {
             let half = self.grid.turn(label.half_size(width));
             let spots = match subject {
                 Subject::Symbol(rect) => self.beside_symbol(*rect, half),
-                Subject::Lines(lines) => beside_lines(lines, half),
+                Subject::Lines(lines) => beside_lines(lines, half, self.grid.pitch),
             };
             let centers = self.bounds.inset(half.x, half.y);
             for spot in spots {
@@ -158,11 +168,39 @@ impl<'a> Placer<'a> {
         self.labels.push(label);
     }
 
-    /// Returns the cost of a place for the other symbols next to it.
+    /// Returns the cost of a place at which a label might seem to name something else.
     fn ambiguity(&self, rect: Rect, subject: &Subject<'_>) -> f32 {
+        let (center, symbols) = (rect.center(), &self.solids[..self.symbols]);
+        let mut lines = self.lines.iter().map(|(line, _)| line);
+        let is_misleading = match subject {
+            Subject::Symbol(own) => {
+                let way = (own.nearest(center), center);
+                symbols
+                    .iter()
+                    .any(|it| it != own && it.distance(center) < own.distance(center) + 8.0)
+                    || lines.any(|it| crossing(way, *it).is_some_and(|share| share > 0.1))
+            }
+            Subject::Lines(own) => {
+                let distance = |(from, to): &Line| center.distance_to_line(*from, *to);
+                let nearest = own.iter().map(distance).fold(f32::MAX, f32::min);
+                let is_end =
+                    |it: &Rect| own.iter().any(|(a, b)| it.distance(*a).min(it.distance(*b)) < 2.0);
+                lines.any(|it| !own.contains(it) && distance(it) < nearest + 2.0)
+                    || symbols.iter().any(|it| it.distance(center) < nearest && !is_end(it))
+            }
+        };
         let is_own = |it: &Rect| matches!(subject, Subject::Symbol(own) if own == it);
-        let mut others = self.solids[..self.symbols].iter().filter(|it| !is_own(it));
-        if others.any(|it| it.overlaps(rect.inset(0.0, -8.0))) { AMBIGUITY } else { 0.0 }
+        // The labels of two arrows would read as one if they touched.
+        let mut labels = self.labels.iter().filter_map(|it| it.rect);
+        let touches_label = matches!(subject, Subject::Lines(_))
+            && labels.any(|it| it.overlaps(rect.inset(-4.0, -4.0)));
+        match touches_label
+            || symbols.iter().any(|it| !is_own(it) && it.overlaps(rect.inset(0.0, -8.0)))
+        {
+            _ if is_misleading => UNCLEAR,
+            true => AMBIGUITY,
+            false => 0.0,
+        }
     }
 
     fn is_free(&self, rect: Rect) -> bool {
@@ -180,7 +218,12 @@ impl<'a> Placer<'a> {
         for (line, distance) in &self.lines {
             if inside(*line, rect.inset(-distance, -distance)).is_some() {
                 let is_own = own.contains(line);
-                cost += if is_own { 0.4 * CROSSING } else { CROSSING };
+                let is_barrier = *distance > 0.0;
+                cost += match (is_barrier, is_own) {
+                    (true, _) => INTERRUPTION,
+                    (false, true) => 0.6 * CROSSING,
+                    (false, false) => CROSSING,
+                };
                 is_clear &= is_own;
             } else if !own.is_empty() && !own.contains(line) {
                 // The label could be mistaken for that of an arrow close by.
@@ -205,7 +248,7 @@ impl<'a> Placer<'a> {
         };
         for (side, base) in [(outward, 0.0), (-outward, 1.0)] {
             for share in [0.0_f32, 0.4, -0.4, 0.75, -0.75, 1.0, -1.0] {
-                let cost = base + 2.0 * share.abs();
+                let cost = base + 2.0 * share.abs() + (share * along).abs() / 20.0;
                 add(share * along, side * across, cost);
                 add(share * along, side * (across + LINE_HEIGHT), cost + 5.0);
             }
@@ -223,18 +266,20 @@ impl<'a> Placer<'a> {
 }
 
 /// Returns the places that touch one of some lines with a side or a corner, and those on the lines.
-fn beside_lines(lines: &[Line], half: Point) -> Vec<Spot> {
+/// The best are between an arrow's sender and the next lane, where no other actor seems to send it.
+fn beside_lines(lines: &[Line], half: Point, pitch: f32) -> Vec<Spot> {
     let mut spots = Vec::new();
     for share in SHARES {
         for &(from, to) in lines {
             let at = from.lerp(to, share);
+            let best = 0.5 * (pitch / (from.y - to.y).abs().max(1.0)).min(1.0);
             for dy in [-1.0, 1.0, 0.0] {
                 for dx in [0.0, 1.0, -1.0] {
                     let gap = if (from.y - to.y).abs() < 1.0 { 4.0 } else { 0.5 };
                     let center = at.offset(dx * (half.x + 0.5), dy * (half.y + gap));
                     // Beyond the ends of an arrow, a label seems to belong to a lane.
                     let overhang = (center.y - from.y.max(to.y)).max(from.y.min(to.y) - center.y);
-                    let cost = 4.0 * (share - 0.5).abs() + if overhang > 0.0 { 2.0 } else { 0.0 };
+                    let cost = 4.0 * (share - best).abs() + if overhang > 0.0 { 2.0 } else { 0.0 };
                     spots.push(Spot { center, cost, from_x: at.x });
                 }
             }

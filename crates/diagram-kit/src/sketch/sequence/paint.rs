@@ -5,9 +5,10 @@ use super::grid::{Grid, NAME};
 use super::labels::{LINE_HEIGHT, Label, Line, inside};
 use super::panel::{BAR, Panel};
 use super::story::{Change, Story, Symbol};
+use super::styles;
 use crate::lanes::{HAIRLINE, draw_arrow_end};
 use crate::sketch::actors::draw_disc;
-use crate::target::ClusterTarget;
+use crate::target::{ClusterTarget, SketchTarget};
 use figure::sketch::{Ending, Fill, Sketch, Status};
 use i18n::tr;
 use machine::Time;
@@ -88,8 +89,9 @@ impl Painter<'_> {
         let (y, line) = (grid.y(lane), NAME.font.line_height());
         let reach = (grid.name_lines as f32 * grid.pitch / 2.0).min(y).min(grid.breadth() - y);
         let (room, style) = if grid.is_upright {
-            let x = -4.0 - line * ((lane % grid.name_lines) as f32 + 0.5);
-            (Rect::around(Point::new(x, y), line / 2.0, reach - 1.5), NAME)
+            let height = (grid.header - 8.0) / grid.name_lines as f32;
+            let x = -4.0 - height * ((lane % grid.name_lines) as f32 + 0.5);
+            (Rect::around(Point::new(x, y), height / 2.0, reach - 1.5), NAME)
         } else {
             let center = Point::new(-grid.header / 2.0 - 3.0, y);
             (Rect::around(center, grid.header / 2.0 - 5.0, reach.min(line)), NAME.end())
@@ -111,7 +113,7 @@ impl Painter<'_> {
             self.line(scene, (Point::new(from, y), Point::new(to, y)), style, gaps);
         };
         if self.story.observers.contains(&index) {
-            stroke(0.0, *length, Style::stroke(Token::Yellow, 11.0).alpha(125));
+            stroke(0.0, *length, styles::OBSERVER);
         }
         let looks = &self.sketch.actors[index].looks;
         let first = looks.partition_point(|(at, _)| *at <= axis.since).saturating_sub(1);
@@ -121,7 +123,7 @@ impl Painter<'_> {
             let to = next.unwrap_or(head).min(head);
             let style = match (look.status, look.value.fill) {
                 (Status::Crashed, _) => HAIRLINE.dashed(),
-                (Status::Paused, _) => Style::stroke(Token::Red, 3.0).dotted(),
+                (Status::Paused, _) => styles::PAUSED,
                 (_, Fill::Solid) => Style::stroke(look.value.token(), 3.0),
                 (_, Fill::Pale) => Style::stroke(look.value.token(), 3.0).alpha(80),
                 (_, Fill::Hollow) => HAIRLINE,
@@ -150,7 +152,7 @@ impl Painter<'_> {
         let corners: Vec<Point> = teeth.map(corner).filter(|at| at.x <= reach).collect();
         for part in corners.split(|at| gaps.iter().any(|gap| gap.contains(*at))) {
             let points = part.iter().map(|at| self.point(*at));
-            scene.path().polyline(points).draw(Style::stroke(Token::Red, 2.0));
+            scene.path().polyline(points).draw(styles::CUT);
         }
         let rect = Rect::new(from.x, from.y - 4.0, to.x.min(reach) - from.x, 8.0);
         scene.add_hit(Hit::pointer_only(
@@ -176,11 +178,15 @@ impl Painter<'_> {
             let is_lost = matches!(message.ending, Ending::Lost | Ending::Undeliverable);
             draw_arrow_end(scene, (start, tip), arrow.style, is_lost && has_ended);
         }
+        let middle = Rect::around(start.lerp(tip, 0.5), 3.0, 3.0);
+        for name in message.names() {
+            let hit = Hit::pointer_only(SketchTarget::Value(name), name, middle);
+            scene.add_hit(hit.along(start, tip));
+        }
         if self.is_single {
             let [from, to] = [message.from, message.to].map(|it| &self.sketch.actors[it].name);
-            let (label, middle) = (tr!("Message from {from} to {to}"), start.lerp(tip, 0.5));
-            let hit =
-                Hit::pointer_only(message.target.clone(), label, Rect::around(middle, 3.0, 3.0));
+            let label = tr!("Message from {from} to {to}");
+            let hit = Hit::pointer_only(message.target.clone(), label, middle);
             scene.add_hit(hit.along(start, tip));
         }
     }
@@ -193,7 +199,7 @@ impl Painter<'_> {
         let rect = self.rect(Rect { w: bar.w.min(self.head() + BAR - bar.x), ..bar });
         let (text, style) = match request.result.as_ref().filter(|result| result.at <= self.now) {
             Some(result) => (&result.text, Style::fill(result.token)),
-            None => (&request.text, Style::stroke(Token::Muted, 1.5).filled(Token::Surface)),
+            None => (&request.text, styles::PENDING),
         };
         scene.rect(rect, BAR, style);
         if self.is_single {
@@ -205,11 +211,22 @@ impl Painter<'_> {
         let center = rect.center();
         match &change.symbol {
             Symbol::Dot => scene.circle(center, rect.w / 2.0, Style::fill(Token::Ink)),
-            Symbol::Crash => scene.mark(center, Shape::Cross, 6.0, Style::stroke(Token::Red, 3.0)),
+            Symbol::Crash => scene.mark(center, Shape::Cross, 6.0, styles::CRASH),
+            Symbol::Cut => {
+                styles::draw_cut(scene, rect);
+                scene.add_hit(Hit::pointer_only(
+                    ClusterTarget::Partition,
+                    &change.notes[0].0,
+                    rect,
+                ));
+            }
             Symbol::Value(value) => {
                 let ink = draw_disc(scene, rect, value);
-                if !value.text.is_empty() && self.grid.disc(value).1 {
-                    scene.text_middle(center, &value.text, NAME.token(ink));
+                let lines = self.grid.disc(value).1;
+                let mut at = center.offset(0.0, (1.0 - lines.len() as f32) * LINE_HEIGHT / 2.0);
+                for line in lines {
+                    scene.text_middle(at, line, NAME.token(ink));
+                    at.y += LINE_HEIGHT;
                 }
             }
         }

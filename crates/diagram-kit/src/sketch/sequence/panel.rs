@@ -12,6 +12,8 @@ use scene::{Point, Rect, TEXT, Token};
 
 /// Half the thickness of a request's bar.
 pub const BAR: f32 = 4.5;
+/// The length of the lanes that shows the cuts with which a row begins.
+pub const CUT_LEAD: f32 = 26.0;
 
 /// The layout of one run in one row.
 pub struct Panel {
@@ -44,6 +46,7 @@ pub fn symbol_size(grid: &Grid, symbol: &Symbol) -> Point {
     match symbol {
         Symbol::Value(value) => grid.disc(value).0,
         Symbol::Crash => Point::new(7.0, 7.0),
+        Symbol::Cut => grid.turn(Point::new(11.0, 4.0)),
         Symbol::Dot => Point::new(3.0, 3.0),
     }
 }
@@ -61,7 +64,9 @@ impl Builder<'_> {
         }
         for (change, rect) in &changes {
             let overflow = match &change.symbol {
-                Symbol::Value(it) if !self.grid.disc(it).1 => Some((it.text.clone(), NAME)),
+                Symbol::Value(it) if !it.text.is_empty() && self.grid.disc(it).1.is_empty() => {
+                    Some((it.text.clone(), NAME))
+                }
                 _ => None,
             };
             // An initial state gets more room from the first column.
@@ -99,7 +104,10 @@ impl Builder<'_> {
             let rect = Rect::around(Point::new(x, self.y(change.actor)), half.x, half.y);
             (change, rect)
         };
-        initial.map(|it| (self.lead / 2.0, it)).chain(later).map(with_rect).collect()
+        let cuts = self.story.initial_cuts(self.sketch, self.axis.since);
+        let values = self.lead - if cuts.is_empty() { 0.0 } else { CUT_LEAD };
+        let cuts = cuts.into_iter().map(|it| (values + CUT_LEAD / 2.0, it));
+        initial.map(|it| (values / 2.0, it)).chain(cuts).chain(later).map(with_rect).collect()
     }
 
     fn bars(&self) -> Vec<(usize, Rect)> {

@@ -4,10 +4,11 @@
 //! finds no clear place then get more, and the layout is repeated. The best attempt is kept.
 
 use super::grid::Grid;
-use super::panel::{Builder, Panel, symbol_size};
+use super::labels::LINE_HEIGHT;
+use super::panel::{Builder, CUT_LEAD, Panel, symbol_size};
 use super::story::Change;
 use super::{HEIGHT_MAX, Layouts};
-use figure::sketch::Sheet;
+use figure::sketch::{PRINT_HEIGHT_MAX, Sheet};
 use machine::Time;
 use std::ops::Range;
 
@@ -15,6 +16,8 @@ use std::ops::Range;
 const STEP: f32 = 4.0;
 /// The smallest distance from the sending of a message to its arrival.
 const SLANT: f32 = 17.0;
+/// The distance that each lane on its way adds. The first two add none to a row of limited length.
+const SLANT_PER_LANE: f32 = 9.0;
 /// The room on each side of an arrow's end, and the extra room before a request or a partition.
 const TOUCH: f32 = 4.0;
 const PAUSE: f32 = 12.0;
@@ -26,7 +29,7 @@ const ATTEMPTS_FOR_PART: usize = 5;
 /// The largest factor by which a level row is stretched to fill its width.
 const STRETCH_MAX: f32 = 7.0;
 /// The number of unclear labels that are as bad as one more row.
-const LABELS_PER_ROW: usize = 4;
+const LABELS_PER_ROW: usize = 2;
 /// The unused length that is worth one arrow fewer across the end of a row.
 const LENGTH_PER_CUT_ARROW: f32 = 70.0;
 
@@ -60,7 +63,7 @@ impl Plan {
                 }
             }
             let faults = [dropped.len(), rows.len() * LABELS_PER_ROW + crossed.len()];
-            let height: f32 = rows.iter().map(|row| grid.row_height(row.length)).sum();
+            let height = height(&grid, &rows);
             if best.0[0] == 0 && (height > HEIGHT_MAX || rows.len() * LABELS_PER_ROW >= best.0[1]) {
                 break;
             }
@@ -68,7 +71,7 @@ impl Plan {
                 best = (faults, rows);
             }
             let crowded = if dropped.is_empty() { crossed } else { dropped };
-            if crowded.is_empty() {
+            if crowded.is_empty() || height > PRINT_HEIGHT_MAX {
                 break;
             }
             for (index, column) in spacing.columns.iter_mut().enumerate() {
@@ -98,7 +101,7 @@ impl Plan {
 
     /// Returns the height of all rows.
     pub fn height(&self) -> f32 {
-        self.rows.iter().map(|row| self.grid.row_height(row.length)).sum()
+        height(&self.grid, &self.rows)
     }
 
     /// Returns the rows that are shown with a column. The last page of a part is full.
@@ -109,13 +112,18 @@ impl Plan {
     }
 }
 
+/// Returns the height of some rows.
+pub fn height(grid: &Grid, rows: &[Row]) -> f32 {
+    rows.iter().map(|row| grid.row_height(row.length) + grid.row_gap).sum::<f32>() - grid.row_gap
+}
+
 /// The room that one column needs.
 #[derive(Clone, Default)]
 struct Column {
     /// Each lane with an event, numbered across the runs, and half the length of that event.
     touches: Vec<(usize, f32)>,
-    /// The latest earlier column from which a message arrives.
-    sender: Option<usize>,
+    /// Each earlier column from which a message arrives, with the distance that it needs.
+    senders: Vec<(usize, f32)>,
     /// The number of messages and requests that continue after the column.
     open: u16,
     /// The smallest distance from the previous column.
@@ -147,8 +155,8 @@ impl<'a> Spacing<'a> {
         let mut lane_ends: Vec<(usize, f32)> = Vec::new();
         for column in &mut spacing.columns {
             let previous = xs.last().copied().unwrap_or(0.0);
-            let mut x =
-                (previous + column.step).max(column.sender.map_or(0.0, |it| xs[it] + SLANT));
+            let arrivals = column.senders.iter().map(|(sender, slant)| xs[*sender] + slant);
+            let mut x = arrivals.fold(previous + column.step, f32::max);
             for (lane, half) in &column.touches {
                 let ends = lane_ends.iter().filter(|(other, _)| other == lane);
                 x = ends.map(|(_, end)| end + half).fold(x, f32::max);
@@ -170,10 +178,16 @@ impl<'a> Spacing<'a> {
         let (sketch, story) = (&self.sheet.runs[run].1, &self.layouts.stories[run]);
         for change in &story.changes {
             let half = symbol_size(self.grid, &change.symbol).x + 2.0;
-            self.touch(run, (change.actor, change.at), half);
+            // Beside an upright lane, each note takes a line of its length.
+            let notes = if self.grid.is_upright { change.notes.len() as f32 } else { 0.0 };
+            self.touch(run, (change.actor, change.at), half.max(notes * (LINE_HEIGHT / 2.0 + 4.0)));
         }
         for message in &sketch.messages {
             self.connect(run, [(message.from, message.sent), (message.to, message.ended)]);
+            if message.held.is_some() && message.ended > sketch.end {
+                // A message that never arrives still needs room for its slant.
+                self.touch(run, (message.from, message.sent), SLANT);
+            }
         }
         for request in &sketch.requests {
             let ended = request.result.as_ref().map_or(Time::MAX, |result| result.at);
@@ -197,9 +211,35 @@ impl<'a> Spacing<'a> {
         if let [Some(from), Some(to)] = ends.map(|end| self.touch(run, end, TOUCH))
             && from < to
         {
-            self.columns[to].sender = self.columns[to].sender.max(Some(from));
+            let slant = self.slant(run, ends);
+            self.columns[to].senders.push((from, slant));
             self.columns[from..to].iter_mut().for_each(|column| column.open += 1);
         }
+    }
+
+    /// Returns the distance between the ends of an arrow at which it passes the symbols that other
+    /// lanes have at the same times, as in a broadcast.
+    fn slant(&self, run: usize, ends: [(usize, Time); 2]) -> f32 {
+        let story = &self.layouts.stories[run];
+        let lanes = ends.map(|(actor, _)| story.lane(actor));
+        let span = lanes[0].abs_diff(lanes[1]);
+        let mut slant = if self.grid.is_upright {
+            // Wide lanes need more, or else a request and its reply leave no room for two labels.
+            SLANT + (self.grid.pitch / 4.0 - 9.0).clamp(SLANT_PER_LANE, 20.0) * span as f32
+        } else {
+            SLANT + SLANT_PER_LANE * span.saturating_sub(2) as f32
+        };
+        for ((_, at), end) in ends.into_iter().zip(lanes) {
+            let later = &story.changes[story.changes.partition_point(|it| it.at < at)..];
+            for change in later.iter().take_while(|it| it.at == at) {
+                let lane = story.lane(change.actor);
+                if lanes[0].min(lanes[1]) < lane && lane < lanes[0].max(lanes[1]) {
+                    let room = symbol_size(self.grid, &change.symbol).x + 4.0;
+                    slant = slant.max(room * span as f32 / lane.abs_diff(end) as f32);
+                }
+            }
+        }
+        slant
     }
 
     fn rows(&self) -> Vec<Row> {
@@ -215,16 +255,19 @@ impl<'a> Spacing<'a> {
 
     /// Returns the length that the initial states need in a row that begins with `column`.
     fn lead(&self, column: usize) -> f32 {
-        let mut lead = 0.0_f32;
+        let (mut lead, mut cuts) = (0.0_f32, 0.0);
         for (run, (_, sketch)) in self.sheet.runs.iter().enumerate() {
             let since = self.layouts.columns.axis(run, sketch, column, &[]).since;
+            if !self.layouts.stories[run].initial_cuts(sketch, since).is_empty() {
+                cuts = CUT_LEAD;
+            }
             for change in
                 (0..sketch.node_count()).filter_map(|it| Change::initial(sketch, it, since))
             {
                 lead = lead.max(2.0 * symbol_size(self.grid, &change.symbol).x + 8.0);
             }
         }
-        lead
+        lead + cuts
     }
 
     /// Lays out the row that begins with the column at index `first`.

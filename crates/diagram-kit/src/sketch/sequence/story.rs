@@ -1,5 +1,6 @@
 //! The lanes of one run, and the changes that each lane shows.
 
+use super::cuts::{self, Order};
 use figure::sketch::{Actor, Look, Sheet, Sketch, Status, Value};
 use i18n::tr;
 use machine::Time;
@@ -10,6 +11,8 @@ use scene::{TEXT, TextStyle, Token};
 pub enum Symbol {
     Value(Value),
     Crash,
+    /// The start of a cut that has no wall.
+    Cut,
     /// The place to which the notes of any other change refer.
     Dot,
 }
@@ -25,6 +28,7 @@ pub struct Change {
 
 /// The contents of one run, apart from its messages, requests and partitions.
 pub struct Story {
+    pub order: Order,
     /// The actor of each lane.
     pub lanes: Vec<usize>,
     /// The actors for which a pair is compared.
@@ -48,10 +52,12 @@ impl Story {
                 changes.push(Change { at, actor, symbol: Symbol::Dot, notes: vec![note] });
             }
         }
-        let mut lanes = Vec::from_iter(0..sketch.node_count());
+        let order = Order::new(sheet).with_nodes_of(sketch);
+        let mut lanes = order.0.clone();
         for (index, actor) in sketch.actors.iter().enumerate().skip(lanes.len()) {
             if observers.contains(&index) || sheet.runs.iter().any(|(_, it)| is_active(it, actor)) {
-                lanes.insert(client_position(sheet, &lanes, actor.home.unwrap_or(0)), index);
+                lanes
+                    .insert(client_position(sheet, &order, &lanes, actor.home.unwrap_or(0)), index);
             }
         }
         for &actor in &lanes {
@@ -60,8 +66,16 @@ impl Story {
                 changes.extend(Change::between(sketch, actor, *at, [old, new]));
             }
         }
+        for (at, old, new) in cuts::changes(sketch) {
+            changes.extend(Change::of_cuts(at, order.notes(sketch, old, new)));
+        }
         machine::sort_by_key(&mut changes, |change| change.at);
-        Self { lanes, observers, changes }
+        Self { order, lanes, observers, changes }
+    }
+
+    /// Returns the notes for the loose cuts with which a row begins.
+    pub fn initial_cuts(&self, sketch: &Sketch, at: Time) -> Vec<Change> {
+        Change::of_cuts(Time::ZERO, self.order.notes(sketch, &[], sketch.cuts_at(at)))
     }
 
     /// Returns the lane of an actor that takes part in the run.
@@ -71,6 +85,21 @@ impl Story {
 }
 
 impl Change {
+    /// Returns one change for each node that has [notes](Order::notes) about its links.
+    fn of_cuts(at: Time, notes: Vec<(usize, String, bool)>) -> Vec<Self> {
+        let mut changes: Vec<Self> = Vec::new();
+        for (actor, text, is_cut) in notes {
+            let (symbol, token) =
+                if is_cut { (Symbol::Cut, Token::Red) } else { (Symbol::Dot, Token::Ink) };
+            let note = (text, TEXT.bold().token(token));
+            match changes.iter_mut().find(|it| it.actor == actor) {
+                Some(change) => change.notes.push(note),
+                None => changes.push(Self { at, actor, symbol, notes: vec![note] }),
+            }
+        }
+        changes
+    }
+
     /// Returns the difference between two looks, if a lane shows it.
     fn between(sketch: &Sketch, actor: usize, at: Time, [old, new]: [&Look; 2]) -> Option<Self> {
         let fault = TEXT.bold().token(Token::Red);
@@ -95,6 +124,9 @@ impl Change {
         let remark = new.remark.clone().filter(|(text, _)| !is_repeated(text) && !has_bars);
         notes.extend(remark.map(|(text, token)| (text, TEXT.bold().token(token))));
         notes.extend((new.state != old.state).then(|| (new.state.clone(), TEXT)));
+        let is_known = |value: &&Value| old.value == **value || old.other_values.contains(value);
+        let others = new.other_values.iter().filter(|value| !is_known(value));
+        notes.extend(others.map(|value| (value.text.clone(), TEXT)));
         notes.retain(|(text, _)| !text.is_empty());
         let is_new = old.value != new.value && new.value != Value::default();
         let symbol = if is_new { Symbol::Value(new.value.clone()) } else { Symbol::Dot };
@@ -126,11 +158,12 @@ fn is_active(sketch: &Sketch, client: &Actor) -> bool {
 
 /// Returns the position of a client's lane. It is outside the nodes' lanes, so that their messages
 /// do not cross it, unless it would then be on the wrong side of a partition.
-fn client_position(sheet: &Sheet, lanes: &[usize], home: usize) -> usize {
-    let last = sheet.runs[0].1.node_count().saturating_sub(1);
+fn client_position(sheet: &Sheet, order: &Order, lanes: &[usize], node: usize) -> usize {
+    // These are positions among the nodes.
+    let (home, last) = (order.position(node), order.0.len().saturating_sub(1));
     let cuts = || sheet.runs.iter().flat_map(|(_, sketch)| &sketch.cuts);
-    let reaches = |node| cuts().all(|(_, links)| !links.contains(&(home, node)));
-    let lane = |node| lanes.iter().position(|it| *it == node).unwrap_or(0);
+    let reaches = |other: usize| cuts().all(|(_, it)| !order.separates(it, (node, order.0[other])));
+    let lane = |other: usize| lanes.iter().position(|it| *it == order.0[other]).unwrap_or(0);
     let prefers_first = 2 * home < last.max(1) && (lane(0) == 0 || (home == 0 && last > 0));
     match (reaches(0), reaches(last)) {
         (true, reaches_last) if prefers_first || !reaches_last => lane(0),
