@@ -13,10 +13,11 @@ use figure::image::{self, PrintOptions};
 use figure::{Entry, Figure};
 use gif::Gif;
 use lab::slides::{Excerpt, Slides};
-use lessons::story::locale::localized;
+use lessons::story::locale::{in_english, localized};
 use machine::Time;
 use options::{
-    PictureArgs, check_frame_pixels, check_pixels, rasterizer_for, warn_of_missing_characters,
+    MAIN_VIEW, PictureArgs, check_frame_pixels, check_pixels, rasterizer_for,
+    warn_of_missing_characters,
 };
 use params::Link;
 use site::files;
@@ -159,7 +160,7 @@ impl Args {
 
     /// Returns true if the image is a sketch or a sequence that chooses its own height.
     fn fits_sketch(&self, figure: &Figure, options: &PrintOptions) -> bool {
-        self.picture.size.is_none() && figure.entry().is_sketch(options.view)
+        !self.picture.has_height() && figure.entry().is_sketch(options.view)
     }
 
     /// PNG pixels per CSS pixel, or `None` if the output is SVG.
@@ -173,7 +174,7 @@ impl Args {
             return Ok(None);
         }
         let scale = self.picture.scale.unwrap_or(1.0);
-        check_pixels(self.picture.size.unwrap_or(image::BOOK_SIZE), scale)?;
+        check_pixels(self.picture.print_options(MAIN_VIEW, "").size, scale)?;
         Ok(Some(scale))
     }
 
@@ -196,8 +197,9 @@ impl Args {
         let replay_url = options.replay_url(figure, &self.link);
         options.link = (!self.picture.no_link).then(|| replay_url.clone());
         if self.fits_sketch(figure, &options) {
-            options.fit_height(figure);
+            fit_height(figure, &mut options, png_scale);
         }
+        warn_of_excerpt(figure, &options);
         match png_scale {
             Some(scale) => {
                 let svg = checked_svg(figure, &options, scale)?;
@@ -226,14 +228,38 @@ impl Args {
         if self.fits_sketch(&figure, options) {
             let mut fitted =
                 PrintOptions { link: gif.format.link.map(str::to_owned), ..options.clone() };
-            fitted.fit_height(&figure);
+            fitted.fit_page_height(&figure);
             let (width, height) = fitted.size;
             gif.format.size.1 = (height * gif.format.size.0 / width).ceil();
             check_frame_pixels(gif.format.size, self.picture.scale.unwrap_or(1.0))?;
         }
         let poster = lessons::opening_time(&figure);
         let excerpt = Excerpt { view: options.view, zoom: options.zoom, from, to, poster };
-        gif.encode(Slides::of_run(figure, excerpt, &gif.format), rasterizer, &replay_url)
+        gif.encode(
+            Slides::of_run(figure, excerpt, &gif.format),
+            options.view,
+            rasterizer,
+            &replay_url,
+        )
+    }
+}
+
+/// Makes a picture as high as its whole run, unless its PNG would then be too large.
+pub fn fit_height(figure: &mut Figure, options: &mut PrintOptions, png_scale: Option<f32>) {
+    options.fit_height(figure);
+    if let Some(scale) = png_scale {
+        let scene = image::print_scene(figure, options);
+        if check_pixels((scene.width, scene.height), scale).is_err() {
+            options.fit_page_height(figure);
+        }
+    }
+}
+
+/// Warns on standard error if a sequence shows only a part of its run.
+pub fn warn_of_excerpt(figure: &mut Figure, options: &PrintOptions) {
+    if let Some(excerpt) = image::excerpt(figure, options) {
+        let warning = in_english(|| excerpt.warning());
+        terminal::print_stderr(&format!("warning: {warning}\n"));
     }
 }
 

@@ -3,6 +3,7 @@
 //! Live figures do not use this module. They compute one slice per frame and paint on a canvas.
 
 mod compose;
+mod excerpt;
 mod footer;
 mod print;
 mod span;
@@ -14,6 +15,7 @@ use scene::Scene;
 use svg::Coloring;
 
 pub use compose::append_scene;
+pub use excerpt::{Excerpt, excerpt};
 pub use footer::{PrintedLink, append_footers};
 pub use print::{BOOK_SIZE, PrintOptions, print_scene, render_print};
 pub use span::{Span, span_from};

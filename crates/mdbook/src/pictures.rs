@@ -58,22 +58,35 @@ impl Picture {
         options: &PrintOptions,
         link: Link,
         book: OutputTarget<'_>,
-        language: Option<&str>,
+        block: &Block,
     ) -> Self {
         let is_sketch = figure.entry().is_sketch(options.view);
+        // A poster reserves the height of its live figure, unless that would hide a scenario's start.
+        let is_whole = !book.html || block.scenario.is_some() || link.scenario.is_some();
+        let mut excerpt = None;
         let mut draw = |width| {
-            let size = (width, figure.needed_height(options.view, width).unwrap_or(options.size.1));
-            let options = PrintOptions { size, ..options.clone() };
-            let svg = with_fonts(image::render_print(figure, &options), language);
+            let mut options = PrintOptions { size: (width, options.size.1), ..options.clone() };
+            if is_whole {
+                options.fit_height(figure);
+                excerpt = excerpt.or(image::excerpt(figure, &options));
+            } else {
+                options.fit_page_height(figure);
+            }
+            let svg = with_fonts(image::render_print(figure, &options), block.value("language"));
             let url = match book.page {
                 Some(page) => page.add_image(svg),
                 None => format!("data:image/svg+xml;base64,{}", STANDARD.encode(svg)),
             };
-            Image { url, size }
+            Image { url, size: options.size }
         };
+        let image = draw(options.size.0);
+        let narrow = (is_sketch && book.html).then(|| draw(PHONE_WIDTH));
+        if let Some((excerpt, notes)) = excerpt.zip(book.notes) {
+            notes.borrow_mut().push(BlockError::new(block.line, in_english(|| excerpt.warning())));
+        }
         Self {
-            image: draw(options.size.0),
-            narrow: (is_sketch && book.html).then(|| draw(PHONE_WIDTH)),
+            image,
+            narrow,
             link: Link { fingerprint: figure.permalink(false).fingerprint, ..link },
             description: print::unmarked(&figure::alt_text(figure, options.view, true)),
         }
@@ -95,7 +108,7 @@ impl Picture {
         }
         let has_title = style.has_title && block.switch("bare").is_none();
         let options = PrintOptions { view, has_title, ..style.clone() };
-        Ok(Self::of(&mut run.figure, &options, link, book, block.value("language")))
+        Ok(Self::of(&mut run.figure, &options, link, book, block))
     }
 }
 
@@ -143,7 +156,7 @@ impl Pictures {
         if !is_translating() {
             runs.check_options(block, book)?;
         }
-        let (entry, language) = (runs.first.figure.entry(), block.value("language"));
+        let entry = runs.first.figure.entry();
         if let Err(message) = runs.first.choose_curve(block) {
             let is_warning = true;
             claim::report(block_error(message), is_warning, book)?;
@@ -160,7 +173,7 @@ impl Pictures {
                     let mut link = story.named_link(step);
                     (link.moment, link.view) = (Some(step.at.as_us()), step.view.clone());
                     let options = PrintOptions { view, has_title: false, ..style.clone() };
-                    let mut picture = Picture::of(figure, &options, link, book, language);
+                    let mut picture = Picture::of(figure, &options, link, book, block);
                     // The element looks for an `<img>` in each step.
                     picture.narrow = None;
                     let written = &block.steps[number - 1];

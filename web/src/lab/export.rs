@@ -10,7 +10,7 @@
 use super::bitmap::bitmap;
 use crate::js::to_js;
 use figure::Figure;
-use figure::image::{self, PrintOptions};
+use figure::image::{self, Excerpt, PrintOptions};
 use i18n::tr;
 use js_sys::Array;
 use lab::{history, trace};
@@ -22,6 +22,9 @@ use web_sys::Blob;
 /// The approximate size of the chunks in which a file is passed to the browser. A long trace
 /// exceeds the maximum length of a JavaScript string.
 const CHUNK_BYTES: usize = 4 << 20;
+
+/// The largest height of a bitmap that all browsers can paint. A long sequence gets a smaller scale.
+const BITMAP_HEIGHT_MAX: f64 = 16_384.0;
 
 /// A link's run, computed to its end for export.
 #[wasm_bindgen]
@@ -65,7 +68,8 @@ impl Whole {
     }
 
     /// Sets up the picture for print, in the link's view and at the link's time. `from` is the start
-    /// of its time axis in seconds. Returns a note if the view cannot start there.
+    /// of its time axis in seconds. Returns a note if the view cannot start there, or if a
+    /// sequence is too long to be shown whole.
     ///
     /// # Errors
     /// Fails if `from` is given and is not before the link's time, or the view has no time axis.
@@ -99,7 +103,7 @@ impl Whole {
         if is_sequence {
             self.print_options.fit_height(figure);
         }
-        Ok(note)
+        Ok(note.or_else(|| image::excerpt(figure, &self.print_options).map(Excerpt::warning)))
     }
 
     /// Renders the composed picture as a standalone SVG file.
@@ -117,7 +121,7 @@ impl Whole {
     #[wasm_bindgen(unchecked_return_type = "ImageBitmap")]
     pub fn bitmap(&mut self, dark: bool, scale: f64, language: &str) -> Result<JsValue, JsValue> {
         let scene = image::print_scene(&mut self.figure, &self.print_options);
-        bitmap(&scene, dark, scale, language)
+        bitmap(&scene, dark, scale.min(BITMAP_HEIGHT_MAX / f64::from(scene.height)), language)
     }
 
     /// Returns the causal past for a target and a time, such as `o:3@1.5`.

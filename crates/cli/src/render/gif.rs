@@ -25,27 +25,28 @@ impl<'a> Gif<'a> {
     /// Prepares a GIF with `link` below every frame. Fails if its size is outside the limits.
     pub fn new(args: &'a PictureArgs, link: Option<&'a str>) -> Result<Self> {
         let default = Format::default();
-        let (width, height) = args.size.unwrap_or(default.size);
         let (min_width, min_height) = SIZE_MIN;
+        let (width, height) = args.size_like(default.size, min_height);
         ensure!(
             width >= min_width && height >= min_height,
             "--size {width}x{height}: a GIF needs at least {min_width}x{min_height}; use --scale \
              for fewer pixels"
         );
         check_frame_pixels((width, height), args.scale.unwrap_or(1.0))?;
-        let is_size_exact = args.size.is_some();
+        let is_size_exact = args.has_height();
         Ok(Self { args, format: Format { size: (width, height), is_size_exact, link, ..default } })
     }
 
-    /// Returns the file, with `description` in its metadata.
+    /// Returns the file, with `description` in its metadata. A legend explains `view`.
     pub fn encode(
         &self,
         mut slides: Slides,
+        view: Option<usize>,
         rasterizer: &mut Rasterizer,
         description: &str,
     ) -> Result<Vec<u8>> {
         let mut scenes: Vec<Scene> = (0..).map_while(|index| slides.draw(index)).collect();
-        let legend = if self.args.legend { slides.entry().legend } else { &[] };
+        let legend = if self.args.legend { slides.entry().legend_of(view) } else { &[] };
         image::append_footers(&mut scenes, legend, slides.link());
         let theme = self.args.raster_theme();
         let frame = |(scene, ms)| Frame { svg: to_svg(&scene, theme), ms };

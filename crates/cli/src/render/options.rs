@@ -16,11 +16,11 @@ pub struct PictureArgs {
     /// reader's system setting and a PNG or GIF is light
     #[arg(long, verbatim_doc_comment, hide_possible_values = true, default_value = "auto", value_parser = parsers::one_of(&THEMES))]
     theme: Coloring,
-    /// Image size in CSS pixels, from 160x120 to 8192x8192 [default: 640x440,
-    /// or 915x472 for all views, or 1280x720 for a GIF; a sketch is as high as
-    /// it needs]
-    #[arg(long, verbatim_doc_comment, value_name = "WxH", value_parser = parse_size)]
-    pub size: Option<(f32, f32)>,
+    /// Image size in CSS pixels, from 160x120 to 8192x8192, or a width alone
+    /// [default: 640x440, 915x472 for all views, 1280x720 for a GIF; a sketch
+    /// chooses its height]
+    #[arg(long, verbatim_doc_comment, value_name = "W[xH]", value_parser = parse_size)]
+    size: Option<(f32, Option<f32>)>,
     /// PNG or GIF pixels per CSS pixel, from 0.1 to 10. A PNG is limited to 16384
     /// pixels per side and 67 million pixels in total [default: 1]
     #[arg(long, verbatim_doc_comment, value_name = "N", value_parser = parse_scale)]
@@ -53,6 +53,9 @@ pub const WIDTH_LIMITS: (u32, u32) = (160, 8192);
 
 /// Smallest and largest height, in CSS pixels.
 pub const HEIGHT_LIMITS: (u32, u32) = (120, 8192);
+
+/// The smallest height that a picture chooses, because a narrow picture stacks its parts.
+const CHOSEN_HEIGHT_MIN: f32 = 340.0;
 
 /// The value of [`PrintOptions::view`] that selects a diagram's first view.
 pub const MAIN_VIEW: Option<usize> = Some(0);
@@ -111,9 +114,20 @@ impl PictureArgs {
     /// Returns the options for a picture of `link`, without the link printed below it.
     pub fn print_options(&self, view: Option<usize>, link: &str) -> PrintOptions {
         let defaults = PrintOptions::for_view(view, link);
-        let size = self.size.unwrap_or(defaults.size);
-        let is_size_exact = self.size.is_some();
+        let (size, is_size_exact) =
+            (self.size_like(defaults.size, CHOSEN_HEIGHT_MIN), self.has_height());
         PrintOptions { size, is_size_exact, theme: self.theme, legend: self.legend, ..defaults }
+    }
+
+    /// Returns true if `--size` gives a height.
+    pub fn has_height(&self) -> bool {
+        matches!(self.size, Some((_, Some(_))))
+    }
+
+    /// Returns the size. A width alone gets the proportions of `default`, and at least `height_min`.
+    pub fn size_like(&self, default: (f32, f32), height_min: f32) -> (f32, f32) {
+        let Some((width, height)) = self.size else { return default };
+        (width, height.unwrap_or((width * default.1 / default.0).round().max(height_min)))
     }
 
     /// The theme of a PNG or GIF, which cannot follow the reader's system setting.
@@ -178,18 +192,21 @@ pub fn warn_of_missing_characters(rasterizer: &Rasterizer) {
     }
 }
 
-fn parse_size(text: &str) -> Result<(f32, f32)> {
+fn parse_size(text: &str) -> Result<(f32, Option<f32>)> {
     let (min_width, max_width) = WIDTH_LIMITS;
     let (min_height, max_height) = HEIGHT_LIMITS;
-    let parsed = text.split_once('x').and_then(|(width, height)| {
-        let width = width.parse().ok().filter(|width| (min_width..=max_width).contains(width));
-        let height =
-            height.parse().ok().filter(|height| (min_height..=max_height).contains(height));
-        Some((width? as f32, height? as f32))
-    });
+    let side = |text: &str, (min, max): (u32, u32)| {
+        text.parse().ok().filter(|side| (min..=max).contains(side)).map(|side: u32| side as f32)
+    };
+    let parsed = match text.split_once('x') {
+        Some((width, height)) => {
+            side(width, WIDTH_LIMITS).zip(side(height, HEIGHT_LIMITS).map(Some))
+        }
+        None => side(text, WIDTH_LIMITS).map(|width| (width, None)),
+    };
     parsed.ok_or_else(|| {
         anyhow!(
-            "expected a size such as 915x472, from {min_width}x{min_height} to \
+            "expected a size such as 700 or 915x472, from {min_width}x{min_height} to \
              {max_width}x{max_height}"
         )
     })

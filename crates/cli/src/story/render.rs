@@ -4,11 +4,11 @@
 //! an animated PNG without captions, or with `--gif` a captioned GIF.
 
 use super::StoryFile;
-use crate::render::checked_svg;
 use crate::render::gif::{Gif, to_svg};
 use crate::render::options::{
     MAIN_VIEW, PictureArgs, check_frame_pixels, rasterizer_for, warn_of_missing_characters,
 };
+use crate::render::{checked_svg, fit_height, warn_of_excerpt};
 use crate::{ExitStatus, parsers};
 use anyhow::{Context, Result, anyhow, ensure};
 use diagrams::ENTRIES;
@@ -141,13 +141,14 @@ impl Args {
         let mut options =
             PrintOptions { size, has_title, ..self.picture.print_options(view, &step.link) };
         options.link = self.picture.with_link.then(|| options.replay_url(figure, &step.link));
-        if self.picture.size.is_none() && figure.entry().is_sequence(view) {
-            options.fit_height(figure);
+        let scale = self.picture.scale.unwrap_or(PNG_SCALE);
+        if !self.picture.has_height() && figure.entry().is_sequence(view) {
+            fit_height(figure, &mut options, self.png.then_some(scale));
         }
+        warn_of_excerpt(figure, &options);
         if !self.png {
             return Ok(rasterizer.svg_file(image::render_print(figure, &options)));
         }
-        let scale = self.picture.scale.unwrap_or(PNG_SCALE);
         rasterizer.png(&checked_svg(figure, &options, scale)?, scale, &step.caption)
     }
 
@@ -165,7 +166,9 @@ impl Args {
         let gif = Gif::new(&self.picture, link.as_deref())?;
         let mut animated = slides::Story::from_json(&story.link_json())?;
         animated.set_zooms(story.steps.iter().map(|step| options(step).zoom));
-        gif.encode(Slides::of_story(&animated, &gif.format)?, rasterizer, &story.title)
+        let slides = Slides::of_story(&animated, &gif.format)?;
+        let view = slides.entry().view_index(first.view.as_deref()).unwrap_or(MAIN_VIEW);
+        gif.encode(slides, view, rasterizer, &story.title)
     }
 
     /// Animates the last step's run, in that step's view. By default, it plays from the earliest
@@ -197,7 +200,7 @@ impl Args {
         let mut options = PrintOptions::for_view(view, &last.link);
         figure.seek(from);
         let link = self.picture.with_link.then(|| options.replay_url(figure, &last.link));
-        let is_size_exact = self.picture.size.is_some();
+        let is_size_exact = self.picture.has_height();
         let printed =
             link.as_deref().map(|it| PrintedLink::new(it, (width, height), is_size_exact));
         let link_height = printed.as_ref().map_or(0.0, PrintedLink::reserved_height);
@@ -207,7 +210,7 @@ impl Args {
             image::print_scene(figure, &options)
         };
         let mut scenes: Vec<_> = (0..FRAMES).map(draw).collect();
-        let legend = if self.picture.legend { entry.legend } else { &[] };
+        let legend = if self.picture.legend { entry.legend_of(view) } else { &[] };
         image::append_footers(&mut scenes, legend, printed.as_ref());
 
         let theme = self.picture.raster_theme();

@@ -64,3 +64,40 @@ fn a_sequence_is_complete_and_has_the_names_of_its_author() {
     assert!(svg("--at 1.1").contains("Bob at Oslo: reads (pending)."));
     assert!(two.contains("Bob at Oslo: reads red: stale") && height(&two) > height(&one), "{two}");
 }
+
+#[test]
+fn a_width_alone_chooses_the_height() {
+    assert_eq!(svg("--size 640"), svg(""));
+    let main_picture = |width: u16| height(&svg(&format!("--view cluster --size {width}")));
+    assert_eq!([360, 640, 1280].map(main_picture), [340, 440, 880]);
+}
+
+#[test]
+fn an_export_has_the_whole_scenario_or_warns() {
+    let render = |writes: usize, options: &str| {
+        let lines = (1..=writes).map(|it| format!("Alice writes v{it} at A\nBob reads at B\n"));
+        let text = format!("cap?n=3\n{}", lines.collect::<String>());
+        let link = call(&["scenario", "--plain", "-"], text.as_bytes()).out;
+        let output = bivalent(&format!("render {} --no-link {options}", link.trim()));
+        assert_eq!(output.status, 0, "{}", output.err);
+        (output.out.contains("Part of the run"), output.err)
+    };
+    for options in ["", "--size 360", "--size 1200x8000"] {
+        assert_eq!(render(15, options), (false, String::new()), "{options}");
+    }
+    let (is_part, warning) = render(15, "--size 700x500");
+    assert!(is_part && warning.contains("The whole run needs a height of"), "{warning}");
+    let (is_part, warning) = render(200, "");
+    assert!(is_part && warning.contains("more than 16000 pixels"), "{warning}");
+}
+
+#[test]
+fn a_legend_explains_only_the_symbols_in_the_picture() {
+    let sequence = svg("--view sequence --legend");
+    for name in ["Partition or cut link", "Message", "Request, from its start to its answer"] {
+        assert!(sequence.contains(&format!(">{name}<")), "{name}");
+    }
+    assert!(!sequence.contains(">Crash<") && !sequence.contains(">Client<"));
+    let sketch = svg("--legend");
+    assert!(sketch.contains(">Client<") && sketch.contains(">Partition or cut link<"));
+}

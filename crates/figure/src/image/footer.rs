@@ -8,6 +8,7 @@ use crate::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
 use scene::metrics::{ellipsize, text_width, wrap};
 use scene::{Address, Hit, Item, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use std::mem::{Discriminant, discriminant};
 
 /// The distance of the legend and the link from the sides.
 const MARGIN: f32 = 8.0;
@@ -34,7 +35,8 @@ const LINK_SHARE_MAX: f32 = 0.25;
 /// them contains, and then with the link.
 pub fn append_footers(scenes: &mut [Scene], symbols: &[LegendSymbol], link: Option<&PrintedLink>) {
     let is_used = |symbol: &&LegendSymbol| scenes.iter().any(|scene| is_drawn(symbol, scene));
-    let drawn: Vec<&LegendSymbol> = symbols.iter().filter(is_used).collect();
+    let mut drawn: Vec<&LegendSymbol> = symbols.iter().filter(is_used).collect();
+    drawn.dedup_by_key(|symbol| symbol.name);
     for scene in scenes {
         append_legend(scene, &drawn);
         if let Some(link) = link {
@@ -81,11 +83,32 @@ fn sample(symbol: &LegendSymbol) -> Scene {
 }
 
 /// Returns true if the scene has an object with this symbol, and has the shapes and colours of the
-/// symbol's sample. Another view may draw the same object differently from the sample.
+/// symbol's sample. Another view may draw the same object differently from the sample. A symbol
+/// without an id needs no object, but exactly the styles of its sample.
 fn is_drawn(symbol: &LegendSymbol, scene: &Scene) -> bool {
+    if symbol.id.is_empty() {
+        let is_present = |part| scene.items.iter().filter_map(untinted).any(|it| it == part);
+        return sample(symbol).items.iter().filter_map(untinted).all(is_present);
+    }
     let is_present = |part| scene.items.iter().filter_map(appearance).any(|it| it == part);
     scene.hits.iter().any(|hit| hit.symbol == symbol.id)
         && sample(symbol).items.iter().filter_map(appearance).all(is_present)
+}
+
+/// Returns the kind and the style of a sketch's item, with blue in place of any value's colour.
+fn untinted(item: &Item) -> Option<(Discriminant<Item>, Style)> {
+    let (Item::Rect { style, .. }
+    | Item::Circle { style, .. }
+    | Item::Mark { style, .. }
+    | Item::Line { style, .. }
+    | Item::Path { style, .. }) = item
+    else {
+        return None;
+    };
+    let tints = [Token::Green, Token::Orange, Token::Purple, Token::Cyan];
+    let blue = |it| if tints.contains(&it) { Token::Blue } else { it };
+    let (fill, stroke) = (style.fill.map(blue), style.stroke.map(blue));
+    Some((discriminant(item), Style { fill, stroke, ..*style }))
 }
 
 /// Returns the shape of an item, which is `None` for a line or a path, and its first colour that is

@@ -1,6 +1,7 @@
 //! Pictures for print: one view without its controls, with an optional legend and link.
 
 use super::{PrintedLink, append_scene, footer, replay_url, scene_to_svg};
+use crate::sketch::Medium;
 use crate::{Figure, Frame};
 use scene::{Point, Rect, Scene, Style, TextStyle, Token};
 use svg::Coloring;
@@ -60,9 +61,20 @@ impl PrintOptions {
         Self { view, size, has_title: true, zoom: zoom_in_link(opened), ..Self::default() }
     }
 
-    /// Gives a sketch or a sequence the height that it needs, with room for the link below it.
+    /// Gives a sketch or a sequence the height of its whole run, with room for the link below it.
+    /// A sequence above [`PRINT_HEIGHT_MAX`](crate::sketch::PRINT_HEIGHT_MAX) gets the height of one page.
     pub fn fit_height(&mut self, figure: &Figure) {
-        let Some(height) = figure.needed_height(self.view, self.size.0) else { return };
+        self.set_picture_height(figure.height_on(Medium::Print, self.view, self.size.0));
+    }
+
+    /// Like [`fit_height`](Self::fit_height), but with the height of a live figure, in which a long
+    /// sequence shows one page at a time.
+    pub fn fit_page_height(&mut self, figure: &Figure) {
+        self.set_picture_height(figure.needed_height(self.view, self.size.0));
+    }
+
+    fn set_picture_height(&mut self, height: Option<f32>) {
+        let Some(height) = height else { return };
         let link = self.link.as_deref().map(|link| PrintedLink::new(link, self.size, false));
         self.size.1 = height + link.map_or(0.0, |link| link.reserved_height());
     }
@@ -132,7 +144,7 @@ pub fn print_scene(figure: &mut Figure, options: &PrintOptions) -> Scene {
     if has_title {
         scene = titled(scene, &figure.report().headline.title);
     }
-    let legend = if options.legend { figure.entry().legend } else { &[] };
+    let legend = if options.legend { figure.entry().legend_of(options.view) } else { &[] };
     footer::append_footers(std::slice::from_mut(&mut scene), legend, link.as_ref());
     scene
 }

@@ -1,0 +1,44 @@
+//! Finds out why a printed sequence shows only a part of its run.
+
+use super::{PrintOptions, print_scene};
+use crate::Figure;
+use crate::sketch::PRINT_HEIGHT_MAX;
+use i18n::tr;
+
+/// The reason why a picture shows only a part of its run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Excerpt {
+    /// The whole run needs this height in CSS pixels, and the picture is lower.
+    TooLow(u32),
+    /// The whole run exceeds the limit of a picture.
+    TooLong,
+}
+
+impl Excerpt {
+    /// Returns the warning for the user.
+    #[must_use]
+    pub fn warning(self) -> String {
+        match self {
+            Self::TooLow(height) => tr!(
+                "The picture shows only a part of the run. The whole run needs a height of {height} pixels."
+            ),
+            Self::TooLong => tr!(
+                "The picture shows only a part of the run, because the whole run needs a height of \
+                 more than {limit} pixels. Shorten the run, or end the picture earlier.",
+                limit = PRINT_HEIGHT_MAX as u32
+            ),
+        }
+    }
+}
+
+/// Returns the reason, if the picture is a sequence that omits events before the playhead.
+pub fn excerpt(figure: &mut Figure, options: &PrintOptions) -> Option<Excerpt> {
+    let is_excerpt = |figure: &mut Figure, options| print_scene(figure, options).is_excerpt;
+    if !figure.entry().is_sequence(options.view) || !is_excerpt(figure, options) {
+        return None;
+    }
+    let mut whole = PrintOptions { is_size_exact: false, ..options.clone() };
+    whole.fit_height(figure);
+    let height = whole.size.1 as u32;
+    Some(if is_excerpt(figure, &whole) { Excerpt::TooLong } else { Excerpt::TooLow(height) })
+}
