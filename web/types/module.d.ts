@@ -376,6 +376,10 @@ export class Player {
      */
     representative_time(): number;
     /**
+     * Returns a target with the id in place of an author's name: `n:c2` for `n:Bob`.
+     */
+    resolved_target(target: string): string;
+    /**
      * Runs work items in a worker. Pass the results to [`Player::share`] on the page's player for
      * the same link.
      */

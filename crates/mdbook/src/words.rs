@@ -18,7 +18,7 @@ use lessons::story::locale::in_english;
 use machine::Time;
 use params::Link;
 use pulldown_cmark::{Event, LinkType, Parser, Tag, TagEnd};
-use scene::{Scene, Token};
+use scene::{Scene, Target, Token};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::ops::Range;
@@ -281,14 +281,17 @@ fn mistakes(
     let is_missing =
         |target: &String, drawn: &BTreeSet<_>| !drawn.contains(target) && !is_outside(target);
     let mut drawn = BTreeSet::new();
+    // A word may call a node or a client by the author's name for it.
+    let resolved = |it: &String| runs.first.figure.resolved(&Target::parse(it)).as_str().to_owned();
+    let targets =
+        words.iter().flat_map(|word| word.address.targets.iter().map(move |it| (word, it)));
+    let targets: Vec<_> = targets.map(|(word, it)| (word, resolved(it))).collect();
     let mut scenes = runs
         .into_shown(block)?
         .into_iter()
         .chain(variants)
         .flat_map(|run| scenes(run, block, view));
-    for (word, target) in
-        words.iter().flat_map(|word| word.address.targets.iter().map(move |it| (word, it)))
-    {
+    for (word, target) in &targets {
         while is_missing(target, &drawn)
             && let Some(scene) = scenes.next()
         {

@@ -26,6 +26,13 @@ const markers = new WeakMap();
 /** @type {WeakMap<HTMLElement, string>} for each phrase, the settings and the runs that were last compared */
 const comparisons = new WeakMap();
 
+/**
+ * Returns a word's targets, with ids in place of the author's names for nodes and clients.
+ * @param {Figure} figure
+ * @param {WordData} word
+ */
+const resolvedTargets = (figure, word) => targetsOf(word).map((target) => figure.call("resolved_target", target) ?? target);
+
 /** @param {Figure} figure @param {string[]} targets */
 export function highlightTargets(figure, targets) {
   const items = [...new Set(targets)].map((item) => (/^(result$|control:)/.test(item) ? item : `focus:${item}`));
@@ -38,7 +45,7 @@ export function highlightTargets(figure, targets) {
  * @param {HTMLElement} word
  */
 export function describeWord(figures, word) {
-  const targets = targetsOf(word.dataset);
+  const targets = figures.flatMap((figure) => resolvedTargets(figure, word.dataset));
   const objects = figures.flatMap((figure) => figure.call("objects") ?? []).filter(({ target }) => targets.includes(target));
   word.setAttribute("aria-description", [...new Set(objects.map(({ label }) => label))].join("; "));
 }
@@ -179,7 +186,8 @@ async function checkTargets(figures, words, observers, isWanted) {
   const [{ id, specs }, partner] = [figure.entry, observers && figure.call("partner_link")];
   const drawn = new Set(figure.call("objects")?.map(({ target }) => target));
   const elsewhere = ["result", ...specs.map((spec) => `control:${spec.id}`)];
-  const missing = (/** @type {Word} */ word) => targetsOf(word).filter((item) => !drawn.has(item) && !elsewhere.includes(item));
+  const missing = (/** @type {Word} */ word) =>
+    resolvedTargets(figure, word).filter((item) => !drawn.has(item) && !elsewhere.includes(item));
   const isNeeded = () => isWanted() && words.some((word) => missing(word).length);
   const links = figures.map(({ plain }) => plain);
   for (const phrase of [{}, ...words.filter(({ set }) => set)]) {

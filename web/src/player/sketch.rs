@@ -73,6 +73,12 @@ impl Player {
         colors.map(|token| scene::tokens::name(token).to_owned()).collect()
     }
 
+    /// Returns a target with the id in place of an author's name: `n:c2` for `n:Bob`.
+    #[must_use]
+    pub fn resolved_target(&self, target: &str) -> String {
+        self.figure.resolved(&scene::Target::parse(target)).as_str().to_owned()
+    }
+
     /// Returns the time to which one step leads in a sketch or a sequence, if there is one.
     #[must_use]
     pub fn visible_step(&self, view: usize, from: f64, forward: bool) -> Option<f64> {

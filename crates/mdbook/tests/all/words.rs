@@ -92,3 +92,12 @@ fn without_a_live_figure_a_blue_word_for_a_decision_gets_a_note() {
     assert_eq!(looks, ["decided-1", "decided-0"]);
     expand(chapter, HTML).expect("a live figure corrects the colours");
 }
+
+#[test]
+fn a_word_may_use_an_authors_name_and_the_first_word_on_an_arrow() {
+    let figure = "```bivalent\ncap?n=3&r=2&w=2&stored=on\nC crashes\nAlice writes 2 at A\nC restarts\n\
+                  Bob reads at B\n```";
+    let check = |target| expand(&format!("[word](fig:{target})\n\n{figure}"), HTML).map(drop);
+    assert_eq!(["n:Bob", "value:repair"].map(check), [Ok(()), Ok(())]);
+    assert!(check("n:Carol").is_err() && check("value:hint").is_err());
+}
