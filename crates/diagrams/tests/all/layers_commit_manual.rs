@@ -203,3 +203,11 @@ fn random_faults_never_break_atomicity_and_all_decide_after_recovery() {
     }
     assert_eq!(Vec::from_iter(outcomes), ["aborted", "committed"]);
 }
+
+#[test]
+fn the_narration_keeps_every_event_of_one_instant_in_order() {
+    let cues = manual("ev=iA-1@0,pC@0.04").narration().cues;
+    let starts = ["The coordinator stores", "A partition", "C is blocked", "B commits"];
+    let found = starts.map(|start| cues.iter().position(|cue| cue.text.starts_with(start)));
+    assert!(found[0].is_some() && found.is_sorted_by(|a, b| a < b), "{cues:?}");
+}

@@ -336,7 +336,10 @@ impl Workbench<'_> {
                 hit: hit.symbol(phase.symbol_id()),
             }
         };
-        periods(self.run).into_iter().filter(|period| period.start <= now).map(band).collect()
+        // An intervention can end a phase at the time of its start.
+        let is_shown =
+            |it: &Period| it.start <= now && (it.contains(it.start) || !self.params.is_manual());
+        periods(self.run).into_iter().filter(is_shown).map(band).collect()
     }
 
     /// Returns the vote that a process has cast, for the picture's text alternative.

@@ -29,7 +29,7 @@ pub(crate) static MANUAL_COMMIT: Descriptor = Descriptor {
     node_count: |params| params.participants + 1,
     fault_candidates: |params| params.processes,
     plan: |_| Vec::new(),
-    narrate: |bench| [bench.manual_cues(), bench.commit_cues()].concat(),
+    narrate: |bench| bench.in_sequence([bench.manual_cues(), bench.commit_cues()].concat()),
     finding: |bench, general| {
         let record = bench.narrator().record();
         let is_idle = bench.start_time().is_none()
@@ -144,6 +144,33 @@ pub fn stepper(bench: Workbench<'_>) -> Option<Box<dyn figure::stepper::Stepper>
 }
 
 impl Workbench<'_> {
+    /// Moves simultaneous cues a microsecond apart, so that none displaces another. A scenario often
+    /// puts a fault at the very time of a vote or a decision.
+    fn in_sequence(self, mut cues: Vec<Cue>) -> Vec<Cue> {
+        let events = &self.narrator().record().events;
+        let restarts = |at| {
+            events
+                .iter()
+                .any(|it| (it.at, it.node, &it.kind) == (at, COORDINATOR, &EventKind::Restarted))
+        };
+        machine::sort_by_key(&mut cues, |cue| {
+            let rank = match cue.kind {
+                CueKind::Decision if restarts(cue.at) => 3,
+                CueKind::Start | CueKind::Prepare | CueKind::YesVotes | CueKind::NoVotes => 0,
+                CueKind::Decision => 1,
+                CueKind::Blocked | CueKind::AllDecided => 4,
+                _ => 2,
+            };
+            cue.at * 5 + Time::us(rank)
+        });
+        let mut free = Time::ZERO;
+        for cue in &mut cues {
+            cue.at = cue.at.max(free);
+            (cue.until, free) = (cue.until.max(cue.at), cue.at + Time::us(1));
+        }
+        cues
+    }
+
     /// Narrates the wait for the start, the participants' timeouts and decisions, a repeated
     /// decision, and the wait in which the run ends.
     fn manual_cues(self) -> Vec<Cue> {
@@ -178,17 +205,14 @@ impl Workbench<'_> {
                 (EventKind::Noted(Note::Suspects(_)), false) => {
                     (CueKind::TimedOut, tr!("{name} times out before it has voted, and aborts."))
                 }
-                (EventKind::Restarted, true) if decided.contains(node) => {
-                    let text = tr!("The coordinator {name} has sent its stored decision again.");
-                    // The sentence about the restart comes first.
-                    cues.push(Cue::new(CueKind::Decision, at + Time::us(1), text).optional());
-                    continue;
-                }
+                (EventKind::Restarted, true) if decided.contains(node) => (
+                    CueKind::Decision,
+                    tr!("The coordinator {name} sends its stored decision again."),
+                ),
                 _ => continue,
             };
             cues.push(Cue::new(kind, at, text));
         }
-        cues.retain(|cue| cue.at <= self.now);
         cues.extend(self.waiting_cue());
         cues
     }
