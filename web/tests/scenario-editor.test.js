@@ -16,6 +16,8 @@ const FORMS = [
 ];
 const VOCABULARY = {
   forms: FORMS.map((syntax) => ({ syntax, example: "" })),
+  kinds: [["ack", "acks"]],
+  events: ["SERVER leads", "SERVER receives a|an KIND from SERVER"],
   keywords: ["writes", "reads", "restarts", "heal", "hold", "partition", "until", "expect"],
   words: ["at", "to", "from"],
   diagrams: ["store"],
@@ -47,6 +49,18 @@ test("only the words that can come next are offered", () => {
   };
   for (const [line, expected] of Object.entries(cases)) assert.deepEqual(offered(line), expected, line);
   assert.deepEqual(offered("s", { isLink: true }), ["store"]);
+});
+
+test("the kinds of message and the events come from the protocol", () => {
+  const vocabulary = { ...VOCABULARY, kinds: [["promise", "promises"]], events: VOCABULARY.events.slice(1) };
+  const labels = (line) => completions(line, vocabulary).options.map(({ label }) => label);
+  assert.deepEqual(["hold ", "until A ", "until A receives a "].map(labels), [["promises"], ["receives"], ["promise"]]);
+});
+
+test("the level of detail is completed in the first line", () => {
+  const { typed, options } = completions("store?n=3&detail=b", VOCABULARY, { isLink: true });
+  assert.deepEqual([typed, options], ["detail=b", [{ label: "detail=brief", apply: "detail=brief" }]]);
+  for (const line of ["store?", "store?d", "store?n=3", "store?detail=logs"]) assert.deepEqual(offered(line, { isLink: true }), [], line);
 });
 
 test("a role is completed wherever a server can be named", () => {

@@ -189,8 +189,8 @@ impl Run {
         figure.follow_scenario(link, scenario::performer);
         // The caller reports an invalid setting, when it applies the overrides to the result.
         _ = figure.apply_action(&Action::Set(Link { pairs: changes, ..Link::default() }.query()));
-        let Link { pairs, ev, .. } = figure.link(false);
-        Some(Link { pairs, ev, ..link.clone() })
+        let Link { pairs, ev, since, .. } = figure.link(false);
+        Some(Link { pairs, ev, since, ..link.clone() })
     }
 
     /// Computes another run of the same diagram, with the same names.

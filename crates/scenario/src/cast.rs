@@ -3,13 +3,14 @@
 use crate::characters::excerpt;
 use crate::error::{ScenarioError, intended};
 use crate::parse::spelled;
+use crate::protocol::{OUTCOMES, PROPOSALS_MAX};
 use crate::roles::{Role, Roles};
 use crate::statement::{Line, Request, Scenario};
 use crate::stores::KEYS;
 use figure::Server;
 use figure::names::{LENGTH_MAX, Names};
 use figure::sketch::CLIENTS_MAX;
-use figure::stepper::Layout;
+use figure::stepper::{Layout, Protocol};
 use i18n::tr;
 use machine::NodeId;
 use params::Link;
@@ -27,7 +28,7 @@ pub struct Cast {
     clients: Vec<String>,
     /// The word for each of the [`KEYS`] that is in use.
     keys: [Option<String>; KEYS.len()],
-    /// Each written value with its word.
+    /// Each written or proposed value with its word.
     values: Vec<(u32, String)>,
     /// True if the first of the values comes from `stored=on`.
     has_stored_value: bool,
@@ -92,7 +93,10 @@ impl Cast {
         }
         let has_stored_value = layout.has_initial_write;
         let stored = has_stored_value.then(|| (1, names.shown("1").to_owned()));
-        let values = Vec::from_iter(stored);
+        let mut values = Vec::from_iter(stored);
+        if layout.protocol == Protocol::TwoPhaseCommit {
+            values.extend((0..).zip(OUTCOMES.map(str::to_owned)));
+        }
         let roles = Roles::new(layout.replicas, NodeId(0));
         let mut cast =
             Self { ids, names, roles, clients, keys: Default::default(), values, has_stored_value };
@@ -243,6 +247,19 @@ impl Cast {
         self.values.push((value, word.to_owned()));
         self.names.rename(&value.to_string(), word);
         Ok(())
+    }
+
+    /// Returns the value of a proposal. Each new word gets the next number.
+    pub fn declare_proposal(&mut self, line: &Line, word: &str) -> Result<u32, ScenarioError> {
+        if let Some((value, _)) = self.values.iter().find(|(_, known)| known == word) {
+            return Ok(*value);
+        }
+        if self.values.len() == PROPOSALS_MAX {
+            let limit = PROPOSALS_MAX;
+            return Err(line.error(tr!("A scenario can propose at most {limit} different values.")));
+        }
+        let value = self.values.len() as u32 + 1;
+        self.declare_value(line, value, word).map(|()| value)
     }
 
     /// Returns the value that a word means: by its write, by its name in the link, or by its number

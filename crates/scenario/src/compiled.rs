@@ -1,6 +1,7 @@
 //! The result of compiling a scenario.
 
 use crate::warning::ScenarioWarning;
+use machine::NodeId;
 use serde::Serialize;
 
 /// A scenario's link, and the part of the run that belongs to each statement.
@@ -67,5 +68,7 @@ pub struct ExpectationResult {
 pub enum Actual {
     /// The result of the request with this index, which may end after the expectation's line.
     Request(usize),
+    /// The decision of this node, which may come after the expectation's line, or never.
+    Decision(NodeId),
     Sentence(String),
 }

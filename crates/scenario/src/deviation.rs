@@ -3,15 +3,16 @@
 //! The ids in these sentences are marked, so that the figure gives them the names of its picture.
 
 use crate::compiled::Actual;
-use crate::performance::{Operation, Performance};
+use crate::performance::{Decision, Operation, Performance};
 use figure::names::{node, value};
-use figure::stepper::Reply;
+use figure::stepper::{Protocol, Reply};
 use figure::{Verdict, VerdictStatus, sentences};
 use i18n::tr;
+use machine::{NodeId, Time};
 use sim::NodeNames;
 
 /// Returns the sentences about a run that misses its expectations. A scenario without any expects
-/// each request to end as in the `original` run.
+/// each request to end, and each node to decide, as in the `original` run.
 pub fn describe(run: &Performance, original: &Performance) -> Option<String> {
     let differs = |request: &&Operation| {
         let mut before = original.history.iter().filter(|it| it.line == request.line);
@@ -19,11 +20,16 @@ pub fn describe(run: &Performance, original: &Performance) -> Option<String> {
     };
     let mut changed = run.history.iter().filter(|it| it.line.is_some()).find(differs);
     if original.compiled.lines.iter().all(|line| line.expectation.is_none()) {
-        return changed.map(|it| of_request(it, run.ids));
+        let value = |run, node| decision(run, node, Time::MAX).map(|it| it.value);
+        let mut nodes = (0..run.ids.servers.min(original.ids.servers)).map(NodeId);
+        let node = nodes.find(|it| value(run, *it) != value(original, *it));
+        let decided = node.map(|it| of_decision(run, it, Time::MAX));
+        return changed.map(|it| of_request(it, run.ids)).or(decided);
     }
     let line = run.compiled.unmet().next()?;
     let actual = match &line.expectation.as_ref()?.actual {
         Actual::Sentence(sentence) => sentence.clone(),
+        Actual::Decision(node) => of_decision(run, *node, Time::us(line.end_us)),
         Actual::Request(index) => {
             let request = &run.history[*index];
             changed = changed.filter(|it| it.line < request.line);
@@ -36,6 +42,23 @@ pub fn describe(run: &Performance, original: &Performance) -> Option<String> {
     };
     // An earlier request that has ended differently is usually the reason.
     Some(sentences(&changed.map(|it| of_request(it, run.ids)).unwrap_or_default(), &actual))
+}
+
+/// Returns a node's latest decision up to `now`.
+fn decision(run: &Performance, node: NodeId, now: Time) -> Option<&Decision> {
+    run.decisions.iter().rfind(|it| it.node == node && it.at <= now)
+}
+
+/// Returns the sentence about a node whose decision at `now` is not the expected one.
+fn of_decision(run: &Performance, node: NodeId, now: Time) -> String {
+    let name = node::marked(run.ids.name(node));
+    match (run.protocol, decision(run, node, now).map(|it| it.value)) {
+        (_, None) if decision(run, node, Time::MAX).is_some() => tr!("Now {name} decides later."),
+        (_, None) => tr!("Now {name} does not decide."),
+        (Protocol::TwoPhaseCommit, Some(0)) => tr!("Now {name} decides to abort."),
+        (Protocol::TwoPhaseCommit, _) => tr!("Now {name} decides to commit."),
+        (_, Some(id)) => tr!("Now {name} decides {value}.", value = value::marked(&id.to_string())),
+    }
 }
 
 /// Returns the sentence about a read that has its value only after a later statement.

@@ -23,6 +23,7 @@ mod forms;
 mod normalization;
 mod parse;
 mod performance;
+mod protocol;
 mod repetition;
 mod resolve;
 mod roles;
@@ -34,12 +35,12 @@ mod warning;
 
 pub use compiled::{Compiled, CompiledLine, ExpectationResult};
 pub use error::ScenarioError;
-pub use figure::stepper::{MessageClass, Reply};
+pub use figure::stepper::{MessageClass, Protocol, Reply};
 pub use forms::{FORMS, Form};
 #[cfg(target_arch = "wasm32")]
 pub use normalization::{Normalizer, set_normalizer};
 pub use parse::{BYTES_MAX, STATEMENTS_MAX, diagram, is_statement, parse};
-pub use performance::{Operation, Performance};
+pub use performance::{Decision, Operation, Performance};
 pub use repetition::performer;
 pub use roles::{Role, Roles};
 pub use statement::{Action, Claim, Event, Line, Messages, Request, Scenario, Statement};

@@ -2,7 +2,7 @@
 
 use crate::compiled::Compiled;
 use crate::roles::Roles;
-use figure::stepper::Reply;
+use figure::stepper::{Protocol, Reply};
 use machine::{NodeId, Time};
 use sim::NodeNames;
 
@@ -20,6 +20,21 @@ pub struct Performance {
     /// The values of the first key at the end of the run, for each replica that has neither
     /// crashed nor left its group.
     pub final_values: Vec<Vec<u32>>,
+    /// The kind of protocol.
+    pub protocol: Protocol,
+    /// The decisions of a consensus protocol, in order.
+    pub decisions: Vec<Decision>,
+}
+
+/// A node's decision.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Decision {
+    /// The node.
+    pub node: NodeId,
+    /// The value. Proposals are numbered from 1, and two-phase commit decides 1 to commit.
+    pub value: u32,
+    /// The time of the decision.
+    pub at: Time,
 }
 
 /// A client's request. Values are numbered from 1 in the order of their writes, whatever their names.

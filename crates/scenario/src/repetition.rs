@@ -8,7 +8,7 @@ use crate::error::ScenarioError;
 use crate::parse;
 use crate::performance::Performance;
 use crate::resolve::{Extent, resolve};
-use crate::settings::{DEFAULTS, RoleHomes, Settings};
+use crate::settings::{DEFAULTS, MANUAL, RoleHomes, Settings};
 use crate::statement::Scenario;
 use figure::performer::{Performed, Performer};
 use figure::{Entry, sentences};
@@ -94,7 +94,8 @@ impl Repetition {
     ) -> Scenario {
         let figure = self.entry.open(wanted);
         // A link omits a diagram's default, for which the compiler would substitute its own.
-        let explicit = DEFAULTS.map(|(key, _)| key).into_iter().chain(DERIVED);
+        let manual = MANUAL.into_iter().filter(|it| it.0 == self.entry.id).map(|it| it.1);
+        let explicit = DEFAULTS.map(|(key, _)| key).into_iter().chain(DERIVED).chain(manual);
         let mut pairs = wanted.pairs.clone();
         for key in explicit {
             pairs.retain(|(id, _)| id != key);

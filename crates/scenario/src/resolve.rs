@@ -5,6 +5,7 @@
 //! next line replaces the settling. Timers keep running, but nothing waits for them.
 
 mod actions;
+mod consensus;
 mod elections;
 mod events;
 mod run;
@@ -21,7 +22,7 @@ use crate::settings::{RoleHomes, Settings};
 use crate::statement::{Action, Line, Messages, Scenario, Statement};
 use crate::stores::Entries;
 use figure::RunTarget;
-use figure::stepper::{Message, Reply};
+use figure::stepper::{Layout, Message, Protocol, Reply};
 use i18n::tr;
 use machine::{NodeId, Time};
 use scene::Target;
@@ -141,7 +142,8 @@ impl Resolver<'_> {
             run.layout.replicas.iter().filter_map(|it| run.stepper.values(it)).collect();
         let mut history = run.operations;
         history.iter_mut().for_each(|it| it.client_name = cast.name(it.client));
-        Ok(Performance { compiled, ids: cast.ids, history, roles, final_values })
+        let (ids, protocol, decisions) = (cast.ids, run.layout.protocol, run.decisions);
+        Ok(Performance { compiled, ids, history, roles, final_values, protocol, decisions })
     }
 
     /// Waits until the store is ready: it has a leader if it elects one by itself, and its stored value.
@@ -197,25 +199,7 @@ impl Resolver<'_> {
 
     fn perform(&mut self, line: &Line) -> Outcome {
         match &line.statement {
-            Statement::Act(action) => {
-                self.run.begin_action();
-                self.act(line, action)?;
-                let settles = !self.statements.get(self.index + 1).is_some_and(Line::is_wait);
-                if settles && !self.wait_for(Run::is_settled) {
-                    return Err(line.error(tr!(
-                        "The messages of this action do not end within {limit} s. Add a line with \
-                         wait or until after it.",
-                        limit = WAIT_MAX
-                    )).for_readers(tr!("The servers never stop sending messages.")));
-                }
-                if let Action::TimeOut(name) = action {
-                    let candidate = self.cast.server(line, name)?;
-                    if self.run.stepper.leader() == Some(candidate) {
-                        self.elect(candidate);
-                    }
-                }
-                self.next_action = self.run.now() + self.run.layout.latency;
-            }
+            Statement::Act(action) => self.act_and_settle(line, action)?,
             Statement::Hold(messages) => self.hold(line, messages)?,
             Statement::Lose(messages) => {
                 for filter in self.filters(line, messages)? {
@@ -241,12 +225,73 @@ impl Resolver<'_> {
                 }
                 self.settings.link.moment = Some(self.run.now().as_us());
             }
+            Statement::StartPicture => self.start_picture(line)?,
+            Statement::ExpectDecision { server, value } => {
+                let result = self.check_decision(line, server, value.as_deref())?;
+                self.lines[self.index].expectation = Some(result);
+            }
+            Statement::ExpectNoDecision => {
+                self.lines[self.index].expectation = Some(self.check_no_decision());
+            }
             Statement::ExpectRead { client, value } => {
                 let result = self.check_read(self.cast.client(line, client)?, value.as_deref());
                 self.lines[self.index].expectation = Some(result);
             }
             // Claims are checked against the finished link.
             Statement::Expect(_) => {}
+        }
+        Ok(())
+    }
+
+    fn act_and_settle(&mut self, line: &Line, action: &Action) -> Outcome {
+        // A vote settles together with the start of the transaction, so that it can follow that line.
+        if !line.is_vote() {
+            self.run.begin_action();
+        }
+        self.act(line, action)?;
+        let next = self.statements.get(self.index + 1);
+        if matches!(action, Action::StartTransaction(_) | Action::VoteNo(_))
+            && next.is_some_and(Line::is_vote)
+        {
+            return Ok(());
+        }
+        if !next.is_some_and(Line::is_wait) && !self.wait_for(Run::is_settled) {
+            let error = line.error(tr!(
+                "The messages of this action do not end within {limit} s. Add a line with wait or \
+                 until after it.",
+                limit = WAIT_MAX
+            ));
+            return Err(error.for_readers(tr!("The servers never stop sending messages.")));
+        }
+        if let Action::TimeOut(name) = action {
+            let candidate = self.cast.server(line, name)?;
+            if self.run.stepper.leader() == Some(candidate) {
+                self.elect(candidate);
+            }
+        }
+        self.next_action = self.run.now() + self.run.layout.latency;
+        Ok(())
+    }
+
+    fn start_picture(&mut self, line: &Line) -> Outcome {
+        for earlier in &self.statements[..self.index] {
+            if earlier.statement == Statement::StartPicture {
+                return Err(line.error(tr!("The picture can start only once.")));
+            }
+            if earlier.statement == Statement::Show {
+                return Err(line.error(tr!("The picture must start before the line with show.")));
+            }
+        }
+        // A part of a scenario may end here, and then shows its preparation.
+        let goes_on = |it: &Line| it.is_wait() || matches!(it.statement, Statement::Act(_));
+        if self.statements[self.index..].iter().any(goes_on) {
+            self.settings.link.since = Some(self.run.now().as_us());
+            // The events of this instant belong to the starting state.
+            self.run.advance_to(self.run.now() + Time::us(1));
+        } else if !matches!(self.extent, Extent::First(_)) {
+            return Err(line.error(tr!(
+                "The picture would be empty, because no action or wait follows this line."
+            )));
         }
         Ok(())
     }
@@ -307,10 +352,7 @@ impl Resolver<'_> {
         if !matches!(self.extent, Extent::First(_)) {
             self.await_losses()?;
         }
-        if self.extent != Extent::AsWritten {
-            self.settings.allow_length(self.run.now());
-        }
-        let length = self.settings.fit_length(self.run.now(), self.run.layout.latency)?;
+        let length = self.fit_length()?;
         // A hold that is never released applies to the rest of the run too.
         self.run.advance_to(length);
         self.check_limits(last_line)?;
@@ -326,6 +368,26 @@ impl Resolver<'_> {
         self.settings.link.ev = self.run.layout.names.write_inputs(&self.run.inputs);
         self.settings.link.names = self.cast.names.to_link_value();
         Ok(())
+    }
+
+    /// Returns the length of the link's run.
+    fn fit_length(&mut self) -> Outcome<Time> {
+        let Layout { protocol, latency, .. } = self.run.layout;
+        let (mut end, mut margin) = (self.run.now(), latency);
+        if protocol != Protocol::Store {
+            // Such a run ends by itself, so a final wait adds nothing to it.
+            (end, margin) = (self.run.last_activity, latency * 2);
+            let link = &mut self.settings.link;
+            link.moment = link.moment.map(|it| it.min(end.as_us()));
+            link.since = link.since.filter(|it| *it < end.as_us());
+        }
+        if protocol == Protocol::TwoPhaseCommit {
+            return Ok(end);
+        }
+        if self.extent != Extent::AsWritten {
+            self.settings.allow_length(end);
+        }
+        self.settings.fit_length(end, margin)
     }
 
     /// Waits until each `lose` has lost its message.

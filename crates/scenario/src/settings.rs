@@ -4,15 +4,16 @@ use crate::cast::{self, Cast};
 use crate::characters::excerpt;
 use crate::directory;
 use crate::error::{ScenarioError, intended};
+use crate::protocol::{self, COMMIT_LINK, PAXOS_LINK};
 use crate::roles::Role;
 use crate::statement::{Event, Line, Scenario, Statement};
 use crate::stores::{self, DIAGRAMS, Entries};
 use figure::sketch::{NODES_MAX, SEQUENCE_VIEW};
-use figure::stepper::{Layout, Stepper};
+use figure::stepper::{Layout, Protocol, Stepper};
 use figure::{Entry, Figure};
 use i18n::tr;
 use machine::{NodeId, Time};
-use params::{Link, Spec};
+use params::{Detail, Link, Spec};
 use std::collections::BTreeMap;
 
 /// The settings with which little happens besides the statements. Stored scenarios rely on them.
@@ -26,6 +27,10 @@ pub const DEFAULTS: [(&str, &str); 8] = [
     ("sync", "0"),
     ("timeout", "60s"),
 ];
+
+/// The setting with which each consensus diagram waits for the statements, after the diagram's id.
+pub const MANUAL: [(&str, &str, &str); 2] =
+    [("flp-triangle", "protocol", "paxos"), ("layers", "start", "manual")];
 
 /// The shortest election timeout in latencies. With less, a slow network keeps deposing its leaders.
 const ELECTION_LATENCIES: u64 = 5;
@@ -55,9 +60,14 @@ impl Settings {
         let (link, line) = (scenario.link.clone(), scenario.link_line);
         let mut settings = Self { entry: entry(scenario, entries)?, link, line };
         settings.link.view.get_or_insert_with(|| SEQUENCE_VIEW.id.to_owned());
+        if MANUAL.iter().any(|it| it.0 == settings.entry.id) {
+            return settings.prepare_consensus(scenario);
+        }
         for (key, value) in DEFAULTS {
             settings.add(key, value);
         }
+        protocol::check(&scenario.statements, Protocol::Store)
+            .or_else(|error| settings.open().and(Err(error)))?;
         if scenario.statements.iter().any(Line::is_timeout) {
             settings.add("elections", "manual");
         }
@@ -79,6 +89,34 @@ impl Settings {
         Ok((settings, cast, stepper))
     }
 
+    fn prepare_consensus(
+        mut self,
+        scenario: &Scenario,
+    ) -> Result<(Self, Cast, Box<dyn Stepper>), ScenarioError> {
+        self.link = with_manual_start(self.link, self.entry);
+        self.link.detail.get_or_insert(Detail::Brief);
+        // Two-phase commit would ignore this key, or refuse its value without naming the right key.
+        if let Some(nodes) = self.value("n").filter(|_| self.is_commit()) {
+            let count = nodes.parse::<u8>().ok().filter(|it| (3..=6).contains(it));
+            let corrected = count.map(|count| {
+                let mut link = scenario.link.clone();
+                link.pairs.retain(|(key, _)| !key.trim().eq_ignore_ascii_case("n"));
+                link.pairs.push(("participants".to_owned(), (count - 1).to_string()));
+                link
+            });
+            let message = tr!(
+                "In a scenario of two-phase commit, the setting participants replaces n. It does \
+                 not count the coordinator."
+            );
+            return Err(link_error(scenario, message.to_owned(), corrected));
+        }
+        let stepper = self.start()?;
+        let layout = stepper.layout();
+        protocol::check(&scenario.statements, layout.protocol)?;
+        let cast = Cast::new(scenario, Vec::new(), &layout, false)?;
+        Ok((self, cast, stepper))
+    }
+
     /// Checks a scenario's link, whatever its statements are.
     pub fn check(scenario: &Scenario, entries: Entries<'_>) -> Result<(), ScenarioError> {
         let alone = Scenario { statements: Vec::new(), ..scenario.clone() };
@@ -96,6 +134,10 @@ impl Settings {
 
     fn is_set(&self, key: &str) -> bool {
         self.value(key).is_some()
+    }
+
+    fn is_commit(&self) -> bool {
+        self.value("show").is_some_and(|it| it.trim().eq_ignore_ascii_case("commit"))
     }
 
     /// Returns true if the link selects a product, whose defaults replace those of the diagram.
@@ -121,7 +163,7 @@ impl Settings {
 
     /// Opens the link, without computing its run. A warning is an error.
     pub fn open(&self) -> Result<Figure, ScenarioError> {
-        let figure = self.entry.open(&Link { moment: None, ..self.link.clone() });
+        let figure = self.entry.open(&Link { moment: None, since: None, ..self.link.clone() });
         match figure.warnings().first() {
             Some(warning) => Err(self.error(&warning.message)),
             None => Ok(figure),
@@ -129,7 +171,15 @@ impl Settings {
     }
 
     fn start(&self) -> Result<Box<dyn Stepper>, ScenarioError> {
-        let stepper = self.open()?.stepper().expect("each of the DIAGRAMS runs a store");
+        let stepper = self.open()?.stepper().ok_or_else(|| {
+            self.error(tr!(
+                "The protocol of this link takes no scenario. Start with {paxos} for Paxos, with \
+                 {commit} for two-phase commit, or with {raft} for Raft.",
+                paxos = PAXOS_LINK,
+                commit = COMMIT_LINK,
+                raft = "cap?mode=cp"
+            ))
+        })?;
         let view = self.entry.view_index(self.link.view.as_deref()).unwrap_or(None);
         if self.entry.is_sketch(view) && usize::from(stepper.layout().names.servers) > NODES_MAX {
             return Err(self.error(tr!(
@@ -142,16 +192,20 @@ impl Settings {
 
     /// Removes a length that is too short for a scenario that lasts until `end`.
     pub fn allow_length(&mut self, end: Time) {
-        let spec = self.spec("len").expect("each of the DIAGRAMS has a length");
+        let spec = self.spec("len").expect("a store and Paxos have a length");
         self.link.pairs.retain(|(key, text)| key != "len" || spec.parse(text, 0).0 >= end.as_us());
     }
 
     /// Makes the run last for `margin` after the scenario's `end`, and returns the run's length.
     pub fn fit_length(&mut self, end: Time, margin: Time) -> Result<Time, ScenarioError> {
-        let spec = self.spec("len").expect("each of the DIAGRAMS has a length");
+        let spec = self.spec("len").expect("a store and Paxos have a length");
         let end = end.max(Time::us(self.link.moment.unwrap_or(0)));
         let fitted = spec.clamp((end + margin).as_us().next_multiple_of(LENGTH_UNIT.as_us()));
         let length = Time::us(self.value("len").map_or(fitted, |text| spec.parse(text, fitted).0));
+        if fitted < end.as_us() {
+            let limit = Time::us(fitted);
+            return Err(self.error(tr!("A scenario can last at most {limit} s.")));
+        }
         if length < end {
             return Err(self.error(tr!(
                 "The scenario lasts {end} s, but the run ends at {length} s. Remove len and t \
@@ -174,6 +228,18 @@ impl Settings {
         }
         Ok(address)
     }
+}
+
+/// Returns a link whose consensus protocol waits for the statements, unless the link says otherwise.
+pub fn with_manual_start(link: Link, entry: &'static Entry) -> Link {
+    let mut settings = Settings { link, entry, line: 0 };
+    for (_, key, value) in MANUAL.into_iter().filter(|it| it.0 == entry.id) {
+        // Each diagram has other protocols too, so the link must name this one.
+        if settings.is_set("paxos") || settings.is_commit() {
+            settings.add(key, value);
+        }
+    }
+    settings.link
 }
 
 /// Returns the scenario's diagram, unless the link names another diagram or an unknown setting.

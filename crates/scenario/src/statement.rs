@@ -50,6 +50,17 @@ pub enum Statement {
     Until(Event),
     /// `show`
     Show,
+    /// `start the picture`
+    StartPicture,
+    /// `expect B decides X`
+    ExpectDecision {
+        /// The node.
+        server: String,
+        /// The expected value, or `None` for `nothing`.
+        value: Option<String>,
+    },
+    /// `expect no decision`
+    ExpectNoDecision,
     /// `expect Bob reads 1`
     ExpectRead {
         /// The client whose latest request is checked.
@@ -67,6 +78,17 @@ pub enum Statement {
 pub enum Action {
     /// `Alice writes 2 to y at A`, or `Bob reads y at B`
     Request(Request),
+    /// `A proposes X`
+    Propose {
+        /// The proposer.
+        server: String,
+        /// The proposed value.
+        value: String,
+    },
+    /// `A starts the transaction`
+    StartTransaction(String),
+    /// `B votes no`
+    VoteNo(String),
     /// `A crashes`
     Crash(String),
     /// `A restarts`, or `A restarts empty`
@@ -144,6 +166,8 @@ pub enum Event {
     AnotherLeads,
     /// `Alice is done`
     Done(String),
+    /// `B decides`
+    Decides(String),
 }
 
 /// A claim about the run up to its line.
@@ -189,9 +213,14 @@ impl Statement {
                 names.extend(key.iter_mut().map(|it| (NameUse::Key, it)));
                 server.iter_mut().collect()
             }
-            Self::ExpectRead { client, value } => {
+            Self::ExpectRead { client: name, value }
+            | Self::ExpectDecision { server: name, value } => {
                 names.extend(value.iter_mut().map(|it| (NameUse::Value, it)));
-                vec![client]
+                vec![name]
+            }
+            Self::Act(Action::Propose { server, value }) => {
+                names.push((NameUse::Value, value));
+                vec![server]
             }
             Self::Expect(Claim::Event(pattern)) => {
                 names.extend(pattern.fields.iter_mut().map(|(field, word)| match field.as_str() {
@@ -207,9 +236,16 @@ impl Statement {
                 | Action::Pause(name)
                 | Action::Resume(name)
                 | Action::TimeOut(name)
+                | Action::StartTransaction(name)
+                | Action::VoteNo(name)
                 | Action::ClockRate { server: name, .. },
             )
-            | Self::Until(Event::Leads(name) | Event::AcquiresLock(name) | Event::Done(name)) => {
+            | Self::Until(
+                Event::Leads(name)
+                | Event::AcquiresLock(name)
+                | Event::Done(name)
+                | Event::Decides(name),
+            ) => {
                 vec![name]
             }
             Self::Act(Action::Partition(groups)) => groups.iter_mut().flatten().collect(),
@@ -224,6 +260,8 @@ impl Statement {
             | Self::Wait(_)
             | Self::Until(Event::AnotherLeads)
             | Self::Show
+            | Self::StartPicture
+            | Self::ExpectNoDecision
             | Self::Expect(Claim::Verdict { .. }) => Vec::new(),
         };
         names.extend(processes.into_iter().map(|it| (NameUse::Process, it)));
@@ -243,6 +281,18 @@ impl Line {
 
     pub(crate) fn is_timeout(&self) -> bool {
         matches!(self.statement, Statement::Act(Action::TimeOut(_)))
+    }
+
+    pub(crate) fn is_vote(&self) -> bool {
+        matches!(self.statement, Statement::Act(Action::VoteNo(_)))
+    }
+
+    /// Returns the line's written or proposed value, if it has one.
+    pub(crate) fn new_value(&self) -> Option<&str> {
+        match &self.statement {
+            Statement::Act(Action::Propose { value, .. }) => Some(value),
+            _ => self.request()?.value.as_deref(),
+        }
     }
 
     /// Returns true for `wait` and `until`.

@@ -4,7 +4,8 @@ use figure::Entry;
 use params::Link;
 
 /// The ids of the diagrams that take scenarios.
-pub const DIAGRAMS: [&str; 5] = ["cap", "quorums", "pacelc", "guardian", "evidence"];
+pub const DIAGRAMS: [&str; 7] =
+    ["cap", "quorums", "pacelc", "guardian", "evidence", "flp-triangle", "layers"];
 
 /// The ids of the keys, in the order of their numbers.
 pub const KEYS: [&str; 6] = ["x", "y", "z", "u", "v", "w"];

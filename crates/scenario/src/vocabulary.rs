@@ -2,24 +2,35 @@
 
 use crate::forms::{self, FORMS};
 use crate::parse;
+use crate::protocol::{self, COMMIT_LINK, OUTCOMES, PAXOS_LINK};
 use crate::roles::Role;
-use crate::statement::{Line, Request};
+use crate::settings;
+use crate::statement::Line;
 use crate::stores::{self, DIAGRAMS, Entries};
+use figure::stepper::{Layout, Protocol};
 use machine::NodeId;
 use params::Link;
 use serde::Serialize;
+
+/// The events of `until EVENT`. Only a store has the first two.
+const EVENTS: [&str; 3] =
+    ["SERVER leads", "SERVER acquires the lock", "SERVER receives a|an KIND from SERVER"];
 
 /// The fixed words of scenarios, and the names in one text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Vocabulary {
-    /// The forms of the statements.
+    /// The forms of the statements that the link's protocol has, or that a store has.
     pub forms: Vec<FormHelp>,
+    /// The singular and the plural for each kind of message of that protocol.
+    pub kinds: Vec<[&'static str; 2]>,
+    /// The events that `until EVENT` can wait for in that protocol, in the syntax of the forms.
+    pub events: Vec<&'static str>,
     /// The words that identify statements, such as `writes`.
     pub keywords: Vec<String>,
     /// The other fixed words, such as `at` and `updates`.
     pub words: Vec<String>,
-    /// The ids of the diagrams that take scenarios.
+    /// The shortest first line for each diagram that takes scenarios.
     pub diagrams: Vec<String>,
     /// The letters of the link's servers.
     pub servers: Vec<String>,
@@ -29,7 +40,7 @@ pub struct Vocabulary {
     pub clients: Vec<String>,
     /// The text's keys.
     pub keys: Vec<String>,
-    /// The text's written values.
+    /// The text's written or proposed values, or the decisions of two-phase commit.
     pub values: Vec<String>,
 }
 
@@ -49,10 +60,13 @@ pub struct FormHelp {
 #[must_use]
 pub fn vocabulary(text: &str, entries: Entries<'_>) -> Vocabulary {
     let (link, lines) = parse::unfinished(text, entries);
-    let servers = server_count(&link, entries).unwrap_or(0);
-    let names = |name_in: fn(&Request) -> Option<&str>| {
+    let layout = layout(&link, entries);
+    let (protocol, servers) =
+        layout.map_or((Protocol::Store, 0), |it| (it.protocol, it.names.servers));
+    let is_store = protocol == Protocol::Store;
+    let names = |name_in: fn(&Line) -> Option<&str>| {
         let mut names = Vec::new();
-        for name in lines.iter().filter_map(Line::request).filter_map(name_in).map(parse::spelled) {
+        for name in lines.iter().filter_map(name_in).map(parse::spelled) {
             if !names.contains(&name) {
                 names.push(name);
             }
@@ -60,20 +74,32 @@ pub fn vocabulary(text: &str, entries: Entries<'_>) -> Vocabulary {
         names
     };
     let owned = |words: &[&str]| words.iter().map(|it| (*it).to_owned()).collect();
-    let help = FORMS.map(|it| FormHelp { syntax: it.syntax, example: it.example, help: it.help() });
+    let forms = FORMS.iter().filter(|it| it.scope.contains(&protocol));
+    let help = forms.map(|it| FormHelp { syntax: it.syntax, example: it.example, help: it.help() });
+    let roles = Role::ALL.map(Role::phrase);
     Vocabulary {
-        forms: help.into(),
+        forms: help.collect(),
+        kinds: protocol::kinds(protocol).collect(),
+        events: EVENTS[if is_store { 0 } else { 2 }..].to_vec(),
         keywords: owned(&forms::keywords()),
         words: owned(&forms::words()),
-        diagrams: owned(&DIAGRAMS),
+        diagrams: owned(&DIAGRAMS.map(first_line)),
         servers: (0..servers).map(|index| NodeId(index).to_string()).collect(),
-        roles: owned(&Role::ALL.map(Role::phrase)),
-        clients: names(|it| Some(&it.client)),
-        keys: names(|it| it.key.as_deref()),
-        values: names(|it| it.value.as_deref()),
+        roles: owned(if is_store { &roles } else { &[] }),
+        clients: names(|it| Some(&it.request()?.client)),
+        keys: names(|it| it.request()?.key.as_deref()),
+        values: match protocol {
+            Protocol::TwoPhaseCommit => owned(&OUTCOMES),
+            _ => names(Line::new_value),
+        },
     }
 }
 
-fn server_count(link: &Link, entries: Entries<'_>) -> Option<u8> {
-    Some(stores::entry(link, entries)?.open(link).stepper()?.layout().names.servers)
+fn first_line(diagram: &'static str) -> &'static str {
+    [PAXOS_LINK, COMMIT_LINK].into_iter().find(|it| it.starts_with(diagram)).unwrap_or(diagram)
+}
+
+fn layout(link: &Link, entries: Entries<'_>) -> Option<Layout> {
+    let entry = stores::entry(link, entries)?;
+    Some(entry.open(&settings::with_manual_start(link.clone(), entry)).stepper()?.layout())
 }

@@ -144,6 +144,8 @@ fn every_example_meets_its_expectations_and_words_are_completed() {
         wait_until_drawn(&reader);
         reader.wait_for_text("#feedback", " met.");
     }
+    reader.run("location.hash = 'example=read-your-writes'", &[]);
+    wait_in_editor(&reader, ".cm-line", "Read your writes");
     click_line(&reader, -1);
     type_text(&reader, "Al");
     wait_in_editor(&reader, "[role=option]", "Alice");
@@ -159,6 +161,23 @@ fn open_text(text: &str) -> Reader {
     reader.reload();
     wait_until_drawn(&reader);
     reader
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_scenario_of_paxos_is_completed_and_checked() {
+    let reader = open_text("flp-triangle?protocol=paxos&n=3\nC crashes\n");
+    let before = reader.picture_hash();
+    click_line(&reader, -1);
+    type_text(&reader, "A pro");
+    wait_in_editor(&reader, "[role=option]", "proposes");
+    type_text(&reader, "poses X\nexpect B decides X\nexpect C decides X\n");
+    wait_in_editor(&reader, ".met", "expect B decides X");
+    wait_in_editor(&reader, ".unmet", "expect C decides X");
+    reader.wait_for_picture_change(&before);
+    type_text(&reader, "hold pro");
+    wait_in_editor(&reader, "[role=option]", "promises");
+    reader.assert_no_errors("with Paxos");
 }
 
 #[test]

@@ -62,6 +62,30 @@ fn the_caption_stays_while_the_expectations_hold() {
 }
 
 #[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_scenario_of_consensus_follows_its_slider() {
+    for (first, action, decision) in [
+        ("flp-triangle?protocol=paxos&n=3", "A proposes X", "X"),
+        ("layers?show=commit", "A starts the transaction", "commit"),
+    ] {
+        let text = format!("{first}&lat=20ms\n{action}\nwait 300ms\nexpect B decides {decision}");
+        let plain = scenario::compile(&text, diagrams::ENTRIES).expect("a scenario").link;
+        let body = format!(
+            "<bivalent-figure bare params=lat src='{}'>\
+             <span slot=caption>B decides soon.</span></bivalent-figure>",
+            scenario::with_text(&plain, &text).expect("a short text")
+        );
+        let steps = [
+            ("0", "figure.figure.module.endsWith('-scenario') && seconds(figure) > 0"),
+            ("slide('lat', '30ms')", "figure.figure.report.scenario && !dimmed() && !sentence()"),
+            ("slide('lat', '200ms')", "sentence().includes('Now B decides later.') && isHidden()"),
+            ("inside('.reset').click()", "!sentence() && !isHidden()"),
+        ];
+        follow(&body, &steps);
+    }
+}
+
+#[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_action_ends_the_scenario_until_undo() {
     let body = format!("<bivalent-figure controls src='{}'></bivalent-figure>", link());

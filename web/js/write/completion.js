@@ -6,13 +6,20 @@
 /** @typedef {{ label: string, apply: string, detail?: string }} Completion */
 
 /* eslint-disable messages/no-bare-text -- These are the words of scenarios, which are the same in every language. */
-/** @type {Record<string, string[]>} the placeholders that stand for several phrases */
-const PHRASES = {
-  KIND: ["message", "update", "ack", "vote", "heartbeat"],
-  KINDS: ["messages", "updates", "acks", "votes", "heartbeats"],
-  EVENT: ["SERVER leads", "SERVER acquires the lock", "SERVER receives a|an KIND from SERVER"],
+/**
+ * Returns the placeholders that stand for several phrases.
+ * @param {Vocabulary} vocabulary
+ * @returns {Record<string, string[]>}
+ */
+const phrasesOf = ({ kinds, events }) => ({
+  KIND: kinds.map(([singular]) => singular),
+  KINDS: kinds.map(([, plural]) => plural),
+  EVENT: events,
   CLAIM: ["VERDICT holds|violated"],
-};
+});
+
+/** The settings that every first line can have. */
+const SETTINGS = ["detail=brief", "detail=logs", "detail=full"];
 /* eslint-enable messages/no-bare-text */
 
 /** @param {string} part */
@@ -20,13 +27,16 @@ const isPlaceholder = (part) => /^[A-Z]+$/.test(part);
 
 /**
  * @param {string} syntax
+ * @param {Record<string, string[]>} phrases
  * @returns {string[][]}
  */
-function patternsOf(syntax) {
+function patternsOf(syntax, phrases) {
   const [, optional, part, rest] = /^\s*(?:\[(.*?)\]|(\S+))(.*)/.exec(syntax) ?? [];
   if (rest == null) return [[]];
-  const choices = optional ? ["", optional] : /\w\|\w/.test(part) ? part.split("|") : PHRASES[part];
-  return choices ? choices.flatMap((choice) => patternsOf(choice + rest)) : patternsOf(rest).map((others) => [part, ...others]);
+  const choices = optional ? ["", optional] : /\w\|\w/.test(part) ? part.split("|") : phrases[part];
+  return choices
+    ? choices.flatMap((choice) => patternsOf(choice + rest, phrases))
+    : patternsOf(rest, phrases).map((others) => [part, ...others]);
 }
 
 /**
@@ -70,7 +80,13 @@ export function completions(before, vocabulary, { isLink = false, isRequested = 
   const words = before.replace(/^\s*(?:[-*+•]|\d+[.)])\s/, "").match(/"[^"]*"?|\S+/g) ?? [];
   const typed = before.endsWith(words.at(-1) ?? "\n") ? (words.pop() ?? "") : "";
   if (/^\s*#/.test(before) || words.includes("#")) return { typed, options: [] };
+  const setting = isLink && /[?&]([^?&]*)$/.exec(typed);
+  if (setting) {
+    const labels = SETTINGS.filter((it) => it.startsWith(setting[1]) && (isRequested || (setting[1].length > 2 && it !== setting[1])));
+    return { typed: setting[1], options: labels.map((label) => ({ label, apply: label })) };
+  }
   const { clients, keys, values, diagrams } = vocabulary;
+  const phrases = phrasesOf(vocabulary);
   const servers = [...vocabulary.servers, ...vocabulary.roles];
   // A written value must be new, so only an expectation repeats one.
   const expected = words[0]?.toLowerCase() === "expect" ? values : [];
@@ -79,7 +95,7 @@ export function completions(before, vocabulary, { isLink = false, isRequested = 
   const found = new Map();
   let canEnd = !words.length;
   for (const { syntax, example } of isLink ? [{ syntax: "DIAGRAM", example: "" }] : vocabulary.forms) {
-    for (const [part, ...rest] of patternsOf(syntax).flatMap((pattern) => remainders(pattern, words, vocabulary))) {
+    for (const [part, ...rest] of patternsOf(syntax, phrases).flatMap((pattern) => remainders(pattern, words, vocabulary))) {
       canEnd ||= !part;
       const detail = part === syntax.match(/[a-z]+/)?.[0] && example !== part ? example : undefined;
       for (const label of !part ? [] : isPlaceholder(part) ? (names[part] ?? []) : [part]) {

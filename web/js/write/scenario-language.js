@@ -55,7 +55,7 @@ const tokenizer = (keywords) => ({
     const word = stream.match(/^(?:"[^"]*"|\S+)/)[0].replace(/\.$/, "");
     if (state.hasKeyword || !keywords.includes(word.toLowerCase())) return null;
     state.hasKeyword = true;
-    if (word.toLowerCase() === "times") stream.match(/^\s+out\b/i);
+    if (/^(times|votes|starts?)$/i.test(word)) stream.match(/^\s+(out|no|the\s+(transaction|picture))\b/i);
     return "keyword";
   },
 });

@@ -139,6 +139,15 @@ fn a_variant_of_a_link_with_a_text_is_performed_in_both_runs() {
 }
 
 #[test]
+fn a_scenario_of_consensus_is_performed_too() {
+    let link = "flp-triangle?protocol=paxos&n=3";
+    let statements = "C crashes\nstart the picture\nA proposes X\nexpect B decides X";
+    let claim = "expect = with lat=200ms: event: decide node=B value=1";
+    assert!(html(&[link, statements, "perform", claim]).contains("scenario="));
+    assert!(error(&[link, statements, "expect no decision"]).is_false_claim);
+}
+
+#[test]
 fn a_linked_phrase_is_checked_against_the_performed_run() {
     let block = |option| chapter(&[LINK, "Alice writes 1 at A\nBob reads at B", "bare", option]);
     let build = |option| expand(&format!("[Slow](fig:?lat=500ms)\n{}", block(option)), HTML);

@@ -10,10 +10,12 @@ use machine::Time;
 
 /// Parses a whole line. The rule with a subject comes first, so a client may be called "Show".
 pub fn statement(tokens: &[Token<'_>]) -> Option<Statement> {
-    [Words::with_subject, Words::expected_read, Words::imperative].into_iter().find_map(|rule| {
-        let mut words = Words(tokens);
-        rule(&mut words).filter(|_| words.0.is_empty())
-    })
+    [Words::with_subject, Words::expected_read, Words::expected_decision, Words::imperative]
+        .into_iter()
+        .find_map(|rule| {
+            let mut words = Words(tokens);
+            rule(&mut words).filter(|_| words.0.is_empty())
+        })
 }
 
 /// The words that remain to be read.
@@ -32,6 +34,9 @@ impl Words<'_> {
                 let key = self.name();
                 self.request(Request { client: subject, value: None, key, server: None })?
             }
+            "proposes" => Action::Propose { server: subject, value: self.name()? },
+            "starts" if self.skip_phrase("the transaction") => Action::StartTransaction(subject),
+            "votes" if self.skip("no") => Action::VoteNo(subject),
             "crashes" => Action::Crash(subject),
             "restarts" => Action::Restart { server: subject, is_empty: self.skip("empty") },
             "pauses" => Action::Pause(subject),
@@ -52,6 +57,15 @@ impl Words<'_> {
         let client = self.after("expect")?.name()?;
         let value = if self.after("reads")?.skip("nothing") { None } else { Some(self.name()?) };
         Some(Statement::ExpectRead { client, value })
+    }
+
+    fn expected_decision(&mut self) -> Option<Statement> {
+        if self.after("expect")?.skip_phrase("no decision") {
+            return Some(Statement::ExpectNoDecision);
+        }
+        let server = self.process()?;
+        let value = if self.after("decides")?.skip("nothing") { None } else { Some(self.name()?) };
+        Some(Statement::ExpectDecision { server, value })
     }
 
     fn imperative(&mut self) -> Option<Statement> {
@@ -88,6 +102,7 @@ impl Words<'_> {
                 Statement::Wait(Time::us(params::parse_duration_us(&text).ok()?))
             }
             "until" => Statement::Until(self.event()?),
+            "start" if self.skip_phrase("the picture") => Statement::StartPicture,
             "show" => Statement::Show,
             "expect" => Statement::Expect(claim(&self.rest())?),
             _ => return None,
@@ -101,6 +116,7 @@ impl Words<'_> {
         let subject = self.process()?;
         match self.keyword()?.as_str() {
             "leads" => Some(Event::Leads(subject)),
+            "decides" => Some(Event::Decides(subject)),
             "is" if self.skip("done") => Some(Event::Done(subject)),
             "acquires" if self.skip("the") && self.skip("lock") => {
                 Some(Event::AcquiresLock(subject))
@@ -124,7 +140,7 @@ impl Words<'_> {
 
     fn class(&mut self) -> Option<Option<MessageClass>> {
         let word = self.keyword()?;
-        CLASSES.iter().find(|(words, _)| words.contains(&word.as_str())).map(|(_, class)| *class)
+        CLASSES.iter().find(|(words, ..)| words.contains(&word.as_str())).map(|it| it.1)
     }
 
     /// Reads a list such as `A B C` or `A, B and C`.

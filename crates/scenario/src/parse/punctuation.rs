@@ -50,13 +50,13 @@ impl Processes {
 
     /// Returns false if a line is certain to fail because of one of its names.
     fn allow(&self, line: &Line) -> bool {
-        let is_request = line.request().is_some();
+        let declares_names = line.request().is_some() || line.new_value().is_some();
         line.statement.clone().names_mut().into_iter().all(|(usage, name)| match usage {
             NameUse::Process => {
                 let seen = appearance(Kind::Process, name);
                 is_server_id(&seen) || Role::named(name).is_some() || self.0.contains(&seen)
             }
-            _ => !is_request || name.chars().count() <= LENGTH_MAX,
+            _ => !declares_names || name.chars().count() <= LENGTH_MAX,
         })
     }
 }

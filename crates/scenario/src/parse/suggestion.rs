@@ -17,7 +17,7 @@ use i18n::tr;
 const WORDS_MAX: usize = 24;
 
 /// Phrases that authors try, each with the phrase of the grammar.
-const SYNONYMS: [(&str, &str); 25] = [
+const SYNONYMS: [(&str, &str); 30] = [
     ("drop", "lose"),
     ("delay", "hold"),
     ("deliver", "release"),
@@ -43,6 +43,11 @@ const SYNONYMS: [(&str, &str); 25] = [
     ("the new leader", "the leader"),
     ("another server", "another node"),
     ("finishes", "is done"),
+    ("begins", "starts"),
+    ("starts a transaction", "starts the transaction"),
+    ("start picture", "start the picture"),
+    ("votes abort", "votes no"),
+    ("learns", "decides"),
 ];
 
 /// The verbs with which authors try to send a message of their own.
@@ -66,7 +71,8 @@ pub fn error((number, typed): (usize, &str)) -> ScenarioError {
     let message = if is_sending(&words) {
         tr!(
             "\"{text}\" is not a statement, because only the protocol sends messages. Let a client \
-             read or write, and control the resulting messages with hold, lose and until."
+             read or write, or let a node propose. Control the resulting messages with hold, lose \
+             and until."
         )
     } else if has_spaced_name(&words) {
         tr!("\"{text}\" is not a statement. The nearest form is \"{syntax}\". A name that has a \
@@ -126,7 +132,7 @@ fn replacements(words: &[Token<'_>], at: usize) -> Vec<(usize, usize, &'static s
             || (is_server_id(&name) && name.starts_with(char::is_uppercase))
     };
     let follows_number = at > 0 && words[at - 1].to_string().parse::<u64>().is_ok();
-    let is_one_message = |word: &Token<'_>| CLASSES.iter().any(|([one, _], _)| word.is(one));
+    let is_one_message = |word: &Token<'_>| CLASSES.iter().any(|([one, _], ..)| word.is(one));
     found.extend(match () {
         () if is_any(&["on", "from", "via"]) && is_server(&rest[1..]) => Some((at, 1, "at")),
         () if follows_number && is_server(rest) => Some((at, 0, "at")),
@@ -146,8 +152,8 @@ fn replacements(words: &[Token<'_>], at: usize) -> Vec<(usize, usize, &'static s
     found
 }
 
-/// Returns the line with a percent sign, without a possessive, with a claim's colon, and with its
-/// verb after the server.
+/// Returns the line with a percent sign, without a possessive, with a claim's colon or its verb
+/// `decides`, and with its verb after the server.
 fn rewritten(line: &str) -> Vec<String> {
     let mut lines = Vec::new();
     // A smaller number is more likely a factor.
@@ -158,6 +164,10 @@ fn rewritten(line: &str) -> Vec<String> {
     lines.extend(possessive.map(|(server, rest)| format!("the clock of {server}{rest}")));
     let (first, rest) = line.split_once(' ').unwrap_or_default();
     match first.to_ascii_lowercase().as_str() {
+        "expect" if rest.ends_with(" commits") || rest.ends_with(" aborts") => {
+            let (node, verb) = rest.rsplit_once(' ').unwrap_or_default();
+            lines.push(format!("{first} {node} decides {}", verb.trim_end_matches('s')));
+        }
         "expect" => lines.push(format!("{first} {}", rest.replacen(' ', ": ", 1))),
         "crash" => lines.push(format!("{rest} crashes")),
         verb @ ("restart" | "pause" | "resume") => lines.push(format!("{rest} {verb}s")),
@@ -173,8 +183,10 @@ fn nearest_form(words: &[Token<'_>]) -> Form {
         let distances = words.iter().map(|word| distance(&word.to_string(), form.keyword));
         let relative = distances.map(|mistakes| 100 * mistakes / form.keyword.len());
         let shared = form.syntax.split(' ').filter(|it| words.iter().any(|word| word.is(it)));
-        // Of the forms of `until`, the general one wins unless another shares two more words.
-        let is_specific = shared.count() > 2;
+        // Of the forms of `until`, the general one wins unless another shares two more words, or
+        // a word for a decision.
+        let is_specific =
+            shared.clone().count() > 2 || shared.into_iter().any(|it| it.starts_with("deci"));
         (relative.zip(0..).min(), form.example.contains(':') != has_colon, !is_specific)
     };
     FORMS.into_iter().min_by_key(rank).unwrap_or(FORMS[0])

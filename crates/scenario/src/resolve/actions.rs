@@ -3,6 +3,7 @@
 use super::run::Filter;
 use super::{Outcome, Resolver};
 use crate::statement::{Action, Line, Messages, Request};
+use figure::stepper::Protocol;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;
 use machine::{NodeId, NodeSet, command};
@@ -12,6 +13,9 @@ impl Resolver<'_> {
     pub(super) fn act(&mut self, line: &Line, action: &Action) -> Outcome {
         let (intervention, obstacle) = match action {
             Action::Request(request) => return self.request(line, request),
+            Action::Propose { server, value } => return self.propose(line, server, value),
+            Action::StartTransaction(server) => return self.start_transaction(line, server),
+            Action::VoteNo(server) => return self.vote_no(line, server),
             Action::Release(messages) => return self.release(line, messages.as_ref()),
             Action::Partition(groups) => return self.partition(line, groups),
             Action::Cut { from, to, is_two_way } => return self.cut(line, from, to, *is_two_way),
@@ -46,7 +50,7 @@ impl Resolver<'_> {
             Intervention::Timeout(node) if self.run.stepper.leader() == Some(node) => {
                 tr!("{name} is already the leader.", name = self.marked(node))
             }
-            Intervention::Timeout(node) => {
+            Intervention::Timeout(node) if self.run.layout.protocol == Protocol::Store => {
                 tr!("{name} cannot start an election.", name = self.marked(node))
             }
             _ => obstacle.clone(),
@@ -73,7 +77,9 @@ impl Resolver<'_> {
     }
 
     fn timeout_obstacle(&self, node: NodeId, name: &str) -> String {
-        if !self.run.layout.has_election_timers {
+        if self.run.layout.protocol == Protocol::TwoPhaseCommit {
+            tr!("{name} cannot time out, because it is not waiting for a message.")
+        } else if !self.run.layout.has_election_timers {
             tr!("This store has no election timers. Choose one that has, such as cap?mode=cp.")
                 .to_owned()
         } else if self.run.stepper.leader() == Some(node) {

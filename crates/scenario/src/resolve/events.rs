@@ -19,6 +19,7 @@ impl Resolver<'_> {
             Event::AcquiresLock(name) => self.until_leads(line, name, true),
             Event::Receives(messages) => self.until_receives(line, messages),
             Event::AnotherLeads => self.until_another_leads(line),
+            Event::Decides(name) => self.until_decides(line, name).map(Some),
             Event::Done(client) => self.until_done(line, client),
         }
     }
@@ -30,6 +31,7 @@ impl Resolver<'_> {
             Event::Leads(name) => tr!("{name} does not become the leader.", name = marked(name)?),
             Event::AcquiresLock(name) => tr!("{name} does not get the lock.", name = marked(name)?),
             Event::AnotherLeads => tr!("No other server becomes the leader.").to_owned(),
+            Event::Decides(name) => tr!("{name} does not decide.", name = marked(name)?),
             Event::Done(name) => tr!("{name} gets no answer.", name = marked(name)?),
             Event::Receives(messages) => {
                 let Filter { from, to, .. } = self.filters(line, messages)?[0];

@@ -4,7 +4,7 @@
 //! an intervention for each matching message, as soon as the message has its number.
 
 use super::elections::Elections;
-use crate::performance::Operation;
+use crate::performance::{Decision, Operation};
 use figure::stepper::{Layout, Message, MessageClass, StepEvent, Stepper};
 use machine::{NodeId, NodeSet, Time};
 use sim::{INPUTS_MAX, Input, Intervention, MsgId};
@@ -40,8 +40,10 @@ impl Filter {
 
     /// Returns true if the message is one of these.
     pub fn matches(self, message: &Message) -> bool {
-        self.link() == (message.from, message.to)
-            && (self.class.is_none() || self.class == message.class)
+        let is_outcome = matches!(message.class, Some(MessageClass::Commit | MessageClass::Abort));
+        let selects =
+            |class| Some(class) == message.class || (class == MessageClass::Decision && is_outcome);
+        self.link() == (message.from, message.to) && self.class.is_none_or(selects)
     }
 }
 
@@ -77,6 +79,10 @@ pub struct Run {
     pub arrivals: Vec<Message>,
     /// The servers that have ever acquired the lock.
     pub lock_holders: NodeSet,
+    /// The decisions so far, in order.
+    pub decisions: Vec<Decision>,
+    /// The servers that have ever sent a message of the class `Vote`.
+    pub voters: NodeSet,
     /// The latest election of each server.
     pub elections: Elections,
     /// The effects of each statement.
@@ -93,6 +99,8 @@ pub struct Run {
     /// The future interventions on single messages.
     scheduled: BTreeMap<(Time, MsgId), Intervention>,
     event_count: u64,
+    /// The time of the latest intervention or message.
+    pub last_activity: Time,
 }
 
 impl Run {
@@ -105,6 +113,8 @@ impl Run {
             operations: Vec::new(),
             arrivals: Vec::new(),
             lock_holders: NodeSet::default(),
+            decisions: Vec::new(),
+            voters: NodeSet::default(),
             elections: Elections::default(),
             effects: vec![Effects::default(); statement_count],
             holds: Vec::new(),
@@ -114,6 +124,7 @@ impl Run {
             awaited: BTreeSet::new(),
             scheduled: BTreeMap::new(),
             event_count: 0,
+            last_activity: Time::ZERO,
         };
         run.record(None);
         run.finish_instant();
@@ -165,6 +176,11 @@ impl Run {
     /// Returns a client's latest request with its index.
     pub fn latest_operation(&self, client: NodeId) -> Option<(usize, &Operation)> {
         self.operations.iter().enumerate().rfind(|(_, it)| it.client == client)
+    }
+
+    /// Returns a node's latest decision.
+    pub fn decision(&self, node: NodeId) -> Option<Decision> {
+        self.decisions.iter().rfind(|it| it.node == node).copied()
     }
 
     /// Advances by whole instants until `is_done`. Returns false at the deadline or at a limit.
@@ -300,6 +316,7 @@ impl Run {
     fn apply(&mut self, intervention: Intervention, cause: Option<usize>) -> bool {
         self.inputs.push(Input { at: self.now(), intervention: intervention.clone() });
         let has_effect = self.stepper.intervene(intervention);
+        self.last_activity = self.now();
         self.record(cause);
         self.finish_instant();
         has_effect
@@ -354,6 +371,7 @@ impl Run {
         let (mut heartbeat_sender, mut voter) = (None, None);
         self.event_count += 1;
         for event in self.stepper.take_events() {
+            self.last_activity = self.now();
             match event {
                 StepEvent::Sent(mut message) => {
                     // The answer to a heartbeat counts as one, or the number of acks would depend
@@ -362,6 +380,9 @@ impl Run {
                         && heartbeat_sender == Some(message.to)
                     {
                         message.class = Some(MessageClass::Heartbeat);
+                    }
+                    if message.class == Some(MessageClass::Vote) {
+                        self.voters.insert(message.from);
                     }
                     let id = message.id;
                     self.flights
@@ -403,6 +424,9 @@ impl Run {
                 }
                 StepEvent::Elected(node) => self.elections.win(&*self.stepper, node, voter),
                 StepEvent::AcquiredLock(node) => _ = self.lock_holders.insert(node),
+                StepEvent::Decided(node, value) => {
+                    self.decisions.push(Decision { node, value, at: self.now() });
+                }
             }
         }
     }

@@ -84,11 +84,10 @@ fn a_correction_that_could_change_the_meaning_is_not_offered() {
 #[test]
 fn an_unsuitable_link_is_reported_before_the_statements_and_without_a_guess() {
     for (text, part) in [
-        (
-            "layers?show=commit&n=3; A crashes",
-            "preset links, which the manual's page diagram-layers",
-        ),
-        ("flp-triangle?paxos=adopt; A proposes X", "diagram-flp-triangle"),
+        ("modes?n=3; A crashes", "preset links, which the manual's page diagram-modes"),
+        ("flp-triangle; A proposes X", "flp-triangle?protocol=paxos for Paxos"),
+        ("layers?show=pbft; A crashes", "layers?show=commit for two-phase commit"),
+        ("layers?show=commit&start=auto; A crahses", "takes no scenario"),
         ("guardian?stored=on", "these have it: cap, quorums, pacelc."),
         ("pacelc?show=commit", "no setting \"show\""),
         ("cap?names=A:R&D", "%26"),

@@ -1,9 +1,11 @@
 //! Scenarios from their text to the run of their link.
 
 mod characters;
+mod consensus;
 mod errors;
 mod examples;
 mod performance;
+mod pictures;
 mod properties;
 mod reading;
 mod roles;

@@ -1,6 +1,8 @@
 //! Seeded property tests of the parser and the compiler.
 
 use crate::replay;
+use figure::FactKind;
+use machine::Time;
 use proptest::prelude::*;
 use proptest::sample::select;
 use scenario::{FORMS, compile, is_statement, parse};
@@ -28,6 +30,19 @@ fn statement() -> impl Strategy<Value = String> {
         "[ABC] (crashes|restarts|pauses|resumes|times out)",
         "(hold|hold|lose the next) (message|update|ack) from [AB] to [ABC]",
         "release|heal|partition [ABC]|cut A to [BC]|wait [0-3]?[0-9]ms",
+        "start the picture",
+    ]
+}
+
+fn consensus_statement() -> impl Strategy<Value = String> {
+    prop_oneof![
+        "[ABC] proposes [XYZ]|A starts the transaction",
+        "[ABC] proposes [XYZ]|[BC] votes no|[ABC] times out",
+        "[ABC] (crashes|restarts|pauses|resumes)",
+        "(hold|lose the next) (message|prepare|promise|accept|vote|decision) from [ABC] to [ABC]",
+        "until [ABC] (decides|receives a message from [ABC])",
+        "expect ([ABC] decides (X|commit|nothing)|no decision)",
+        "release|heal|partition [ABC]|cut A to [BC]|wait [0-3]?[0-9]ms|start the picture|show",
     ]
 }
 
@@ -42,7 +57,7 @@ proptest! {
     }
 
     #[test]
-    fn decoration_changes_no_statement(line in statement(), bullet in " {0,2}([-*+•] |[1-9][.)] )?", end in "\\.? ?(\r\n){0,2}") {
+    fn decoration_changes_no_statement(line in prop_oneof![statement(), consensus_statement()], bullet in " {0,2}([-*+•] |[1-9][.)] )?", end in "\\.? ?(\r\n){0,2}") {
         let statement = |text: String| parse(&text, diagrams::ENTRIES).map(|it| it.statements[0].statement.clone());
         let decorated = statement(format!("\u{feff}cap\r\n{bullet}{line}{end}"))?;
         prop_assert_eq!(decorated, statement(format!("cap\n{line}"))?);
@@ -67,5 +82,23 @@ proptest! {
                 }
             }
         }
+    }
+
+    /// The replay must have the compiler's decisions, and no faults can make these differ.
+    #[test]
+    fn every_consensus_link_replays_the_same_decisions_and_keeps_agreement(
+        link in "flp-triangle\\?protocol=paxos&n=[35]|layers\\?show=commit&participants=[23]",
+        mut lines in prop::collection::vec(consensus_statement(), 4..20),
+    ) {
+        let run = loop {
+            match scenario::perform(&format!("{link}\n{}", lines.join("\n")), diagrams::ENTRIES) {
+                Ok(run) => break run,
+                Err(error) => drop(lines.remove(error.line - 2)),
+            }
+        };
+        let events = figure::claim::events(&replay(&run.compiled.link), Time::ZERO..=Time::MAX);
+        let replayed = events.iter().filter(|(_, it)| it.kind == FactKind::Decide).map(|it| it.0);
+        prop_assert!(replayed.eq(run.decisions.iter().map(|it| it.at)), "{:?}", run);
+        prop_assert!(run.decisions.windows(2).all(|it| it[0].value == it[1].value), "{:?}", run);
     }
 }

@@ -118,6 +118,52 @@ fn a_link_with_its_text_has_the_run_of_the_plain_link() {
 }
 
 #[test]
+fn a_false_expectation_about_a_decision_gives_the_actual_decision() {
+    let adoption = lessons::scenarios::all().find(|it| it.id == "paxos-adoption").expect("a text");
+    let commit = "layers?show=commit; A starts the transaction";
+    let paxos = "flp-triangle?protocol=paxos&n=3";
+    for (text, (id, value), sentence) in [
+        (adoption.text.to_owned(), ("without", "adoption"), "Now C decides Y."),
+        (format!("{commit}; expect B decides commit"), ("veto", "1"), "Now B decides to abort."),
+        (commit.to_owned(), ("veto", "1"), "Now A decides to abort."),
+        (
+            format!("{commit}; wait 70ms; expect B decides commit"),
+            ("lat", "50ms"),
+            "Now B decides later.",
+        ),
+        (
+            format!("{commit}; wait 30ms; expect no decision"),
+            ("lat", "5ms"),
+            "Now A decides to commit.",
+        ),
+        (
+            format!("{paxos}; partition A B; A proposes X; expect B decides X"),
+            ("n", "5"),
+            "Now B does not decide.",
+        ),
+        (
+            format!("{paxos}; partition A B; A proposes X; until B decides"),
+            ("n", "5"),
+            "The scenario stops early. B does not decide.",
+        ),
+    ] {
+        let deviation = moved(&mut opened(&text), id, value).unwrap_or_default();
+        assert!(deviation.ends_with(sentence), "{text}: {deviation}");
+    }
+}
+
+#[test]
+fn the_start_of_the_picture_follows_a_slider() {
+    let text = ELECTION.replace("Bob reads at", "start the picture; Bob reads at");
+    let mut figure = opened(&text);
+    let before = figure.link(false).since;
+    assert_eq!(moved(&mut figure, "lat", "100ms"), None);
+    let direct = Link::parse(&compiled(&text.replace("n=3", "n=3&lat=100ms")).link).0.since;
+    assert!(before.is_some() && direct > before);
+    assert_eq!(figure.link(false).since, direct);
+}
+
+#[test]
 fn a_false_expectation_gives_the_actual_outcome() {
     let mut figure = opened(&STALE.replace("stored=on", "stored=on&names=2:paid"));
     assert_eq!(moved(&mut figure, "lat", "500ms"), None);

@@ -1,0 +1,153 @@
+//! The contents of a scenario's picture at each level of detail, and from the time in `since` on.
+
+use crate::{compiled, replay};
+use figure::Figure;
+use figure::sketch::{Detail, Look, Sketch};
+use machine::Time;
+use params::Link;
+
+const DEPOSED: &str = "guardian?guard=read-index&n=3; A times out; Alice writes 1 at A; \
+    partition A | B C; B times out; Bob writes 2 at B; Alice reads at A";
+const FENCING: &str = "evidence?check=storage&clock=monotonic&buffer=250ms&n=2; \
+    Alice writes 1 at A; A pauses; until B acquires the lock; wait 300ms";
+
+fn figure(text: &str, keys: &str) -> Figure {
+    let link = Link::parse(&compiled(text).link).0;
+    replay(&format!("{}?{}", link.diagram, link.query_with(keys)))
+}
+
+fn sketch(figure: &Figure) -> &Sketch {
+    &figure.sheet().expect("a sketch").runs[0].1
+}
+
+/// Returns the successive remarks and states of an actor.
+fn notes(sketch: &Sketch, actor: usize) -> Vec<String> {
+    let note = |(_, look): &(Time, Look)| {
+        format!("{} {}", look.remark.as_ref().map_or("", |it| &it.0), look.state).trim().to_owned()
+    };
+    let mut notes = Vec::from_iter(sketch.actors[actor].looks.iter().map(note));
+    notes.retain(|it| !it.is_empty());
+    notes.dedup();
+    notes
+}
+
+/// Returns the different contents of the messages between nodes, in order.
+fn contents(sketch: &Sketch) -> Vec<&str> {
+    let between = sketch.messages.iter().filter(|it| it.from.max(it.to) < sketch.node_count());
+    let mut contents = Vec::from_iter(between.map(|it| &*it.contents));
+    contents.dedup();
+    contents
+}
+
+#[test]
+fn brief_raft_states_each_term_once_and_logs_only_on_request() {
+    let [full, brief, logs] = Detail::ALL.map(|it| figure(DEPOSED, &format!("detail={}", it.id())));
+    assert!(full.fingerprint() == brief.fingerprint() && full.fingerprint() == logs.fingerprint());
+    assert!(contents(sketch(&full)).contains(&"no-op, term 2"));
+    let expected = ["vote?", "yes", "write 1", "ack", "vote?", "yes", "write 2", "ack"];
+    assert_eq!(contents(sketch(&brief)), expected);
+    assert_eq!(notes(sketch(&brief), 1), ["candidate term 2", "leader term 2"]);
+    assert_eq!(notes(sketch(&logs), 2), ["log t1", "log t1 t2", "log t1 t2 t2"]);
+}
+
+#[test]
+fn a_split_vote_shows_the_candidates_and_each_vote() {
+    let text = "cap?mode=cp&n=4; hold messages from A to C; hold messages from D to B; \
+        A times out; wait 0ms; D times out; wait 100ms; release; wait 100ms; A times out";
+    let figure = figure(text, "detail=brief");
+    let notes = [0, 1, 2, 3].map(|node| notes(sketch(&figure), node));
+    assert_eq!(notes[0], ["candidate term 1", "candidate again term 2", "leader term 2"]);
+    assert_eq!([&notes[1][..], &notes[2]].concat(), ["votes for A", "votes for D"]);
+    let ballots = sketch(&figure).messages.iter().filter(|it| it.contents == "vote?");
+    assert_eq!(ballots.count(), 9, "three candidacies with three requests each");
+    assert_eq!(notes[3], ["candidate term 1", "not elected"]);
+}
+
+#[test]
+fn brief_fencing_has_four_lanes_and_shows_a_load_only_if_it_explains_the_refusal() {
+    let write = "Bob writes 2 at B; until Bob receives an ack from B";
+    let written = figure(&format!("{FENCING}; {write}; A resumes"), "detail=brief");
+    assert_eq!(sketch(&written).actors.len(), 4);
+    let expected = ["lock?", "granted", "write 2, token 2", "ack", "write 1, token 1", "refused"];
+    assert_eq!(contents(sketch(&written)), expected);
+    assert!(notes(sketch(&written), 0).iter().any(|it| it.starts_with("Alice writes 1: refused")));
+    let loaded = figure(&format!("{FENCING}; A resumes"), "detail=brief");
+    let expected = ["lock?", "granted", "load, token 2", "write 1, token 1", "refused"];
+    assert_eq!(contents(sketch(&loaded)), expected);
+}
+
+#[test]
+fn two_keys_are_drawn_alike() {
+    let text = "pacelc?store=timeline&n=3; hold messages from A to B C; Alice writes 1 to x at A; \
+        Bob writes 2 to y at B; Carol reads x at C; release";
+    let figure = figure(text, "");
+    let sketch = sketch(&figure);
+    let badges = sketch.actors[2].looks.iter().map(|(_, look)| &*look.value.text);
+    assert_eq!(Vec::from_iter(badges), ["\u{2013}", "y=2", "x=1"]);
+    assert_eq!(sketch.actors[2].look(sketch.end).expect("a look").details(), "y=2");
+    assert_eq!(
+        [0, 1, 2].map(|it| notes(sketch, it).concat()),
+        ["leader for x", "leader for y", ""]
+    );
+    assert_eq!(sketch.requests[2].result.as_ref().expect("a result").text, "reads x (empty): stale");
+}
+
+#[test]
+fn a_read_repair_of_the_coordinator_has_its_reply_and_a_label() {
+    let text = "cap?n=3&r=1&w=1; Alice writes 1 at A; hold messages from A to B; \
+        Alice writes 2 at A; Bob reads at B; Bob reads at B";
+    let figure = figure(text, "");
+    let sketch = sketch(&figure);
+    assert_eq!(notes(sketch, 1), ["read repair"]);
+    assert!(sketch.messages.iter().any(|it| (it.from, it.to, &*it.contents) == (2, 1, "value 2")));
+}
+
+#[test]
+fn the_time_before_since_appears_only_as_the_starting_state() {
+    let whole = figure(DEPOSED, "detail=brief");
+    let write = &sketch(&whole).requests[1];
+    let since = write.begun + Time::ms(10);
+    let mut figure = figure(DEPOSED, &format!("detail=brief&since={since}"));
+    let sketch = sketch(&figure);
+    assert_eq!((sketch.start, figure.now()), (since, since));
+    assert_eq!(sketch.requests[0], *write);
+    assert_eq!(contents(sketch), ["write 2", "ack"]);
+    assert_eq!(notes(sketch, 1), ["leader term 2"]);
+    assert!(sketch.cuts_at(since).contains(&(0, 1)));
+    assert_eq!(sketch.actors[3].look(since).expect("a look").remark, None);
+    let view = figure.entry().view_index(Some("sequence")).expect("a view");
+    assert_eq!(figure.cycle(view).time_after(0), since);
+    assert_eq!(figure.narration().time_after(1), since);
+    assert_eq!(figure.visible_step(view, since, false), Some(since));
+    figure.seek(Time::ZERO);
+    let shared = replay(&figure.link(true).to_string()).link(false);
+    assert_eq!((shared.detail, shared.since), (Some(Detail::Brief), Some(since.as_us())));
+}
+
+#[test]
+fn since_stays_between_the_same_steps_of_a_stretched_script() {
+    let link = "cap?n=3&pace=manual&part=none&jitter=0&len=1s&ev=ic1-1@0.1,ic1-1@0.3&since=0.25";
+    let mut figure = replay(link);
+    figure.adjust("lat", "300ms");
+    while figure.work(4_096) {}
+    assert!(figure.picture_start() > Time::ms(300));
+    assert!(matches!(&sketch(&figure).requests[..], [it] if it.begun > figure.picture_start()));
+    figure.adjust("lat", "20ms");
+    assert_eq!(figure.picture_start(), Time::ms(250));
+}
+
+#[test]
+fn a_late_since_is_ignored_with_a_warning() {
+    for keys in ["since=2&t=1", "since=3", "since=9"] {
+        let link = Link::parse(&format!("cap?len=3s&part=none&{keys}")).0;
+        let entry = diagrams::ENTRIES.iter().find(|it| it.id == "cap").expect("a diagram");
+        let mut figure = entry.open(&link);
+        while figure.work(4_096) {}
+        assert_eq!(
+            Vec::from_iter(figure.warnings().iter().map(|it| &*it.key)),
+            ["since"],
+            "{keys}"
+        );
+        assert_eq!((figure.picture_start(), sketch(&figure).start), (Time::ZERO, Time::ZERO));
+    }
+}
