@@ -19,6 +19,9 @@ const FILES: &[(&str, &str)] = files![
     "figure-8"
 ];
 
+const CONSENSUS_FILES: &[(&str, &str)] =
+    files!["paxos-adoption", "paxos-duel", "commit-blocked", "raft-split-vote"];
+
 /// A textbook's figure as a scenario.
 #[derive(Clone, Copy, Debug, serde::Serialize)]
 pub struct ExampleScenario {
@@ -28,12 +31,18 @@ pub struct ExampleScenario {
     pub title: &'static str,
     /// The whole text.
     pub text: &'static str,
+    /// The name of the manual's page that has the example.
+    #[serde(skip)]
+    pub page: &'static str,
 }
 
-/// Returns the examples, simplest first.
+/// Returns the examples, in the order of the manual.
 pub fn all() -> impl Iterator<Item = ExampleScenario> {
-    FILES.iter().map(|&(id, text)| {
-        let title = text.lines().next().unwrap_or(id).trim_start_matches("# ");
-        ExampleScenario { id, title, text }
+    let pages = [("scenarios", FILES), ("consensus-scenarios", CONSENSUS_FILES)];
+    pages.into_iter().flat_map(|(page, files)| {
+        files.iter().map(move |&(id, text)| {
+            let title = text.lines().next().unwrap_or(id).trim_start_matches("# ");
+            ExampleScenario { id, title, text, page }
+        })
     })
 }

@@ -14,7 +14,9 @@ fn each_example_meets_its_expectations_at_three_latencies_with_five_seeds() {
         };
         for latency in latencies {
             for seed in 1..=5 {
-                met(&example.text.replace(link, &format!("{link}&{latency}&seed={seed}")));
+                let text = example.text.replace(link, &format!("{link}&{latency}&seed={seed}"));
+                let uses_numbers = met(&text).uses_message_numbers;
+                assert!(!uses_numbers || example.page == "scenarios", "{}", example.id);
             }
         }
     }
@@ -32,6 +34,13 @@ fn each_example_fails_without_its_cause() {
         ("check=storage", "check=holder"),
         ("\nheal", ""),
         ("own-term", "own-term&on=on"),
+        ("n=3", "n=3&without=adoption"),
+        ("hold messages from A to B\nrelease C to B", "release\nwait 1s"),
+        ("A crashes\n", "heal\n"),
+        (
+            "hold messages from A to C\nhold messages from D to B\nA times out\nwait 0ms\nD times out\nrelease\n",
+            "",
+        ),
     ];
     assert_eq!(changes.len(), scenarios::all().count());
     for (example, (cause, replacement)) in scenarios::all().zip(changes) {
