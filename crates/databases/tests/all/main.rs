@@ -13,6 +13,7 @@ mod leaderless;
 mod mongodb;
 mod mysql;
 mod pasted;
+mod pictures;
 mod random_run;
 mod real_comparison;
 mod real_record;
