@@ -100,8 +100,7 @@ fn manual_pages() -> impl Iterator<Item = Item> {
 
 fn scenarios() -> impl Iterator<Item = Item> {
     lessons::scenarios::all().map(|example| {
-        let (kind, address) =
-            (tr!("search result" => "Manual"), manual::scenario_path(example.title));
+        let (kind, address) = (tr!("search result" => "Manual"), manual::scenario_path(example));
         item(example.title, kind, address, &format!("scenario {}", example.id))
     })
 }

@@ -149,9 +149,21 @@ fn every_scenario_in_the_manual_meets_its_expectations() {
 }
 
 #[test]
+fn the_readme_shows_the_picture_of_its_scenario() {
+    let readme = read("README.md");
+    let blocks = split(&readme).1;
+    let block = blocks.iter().find(|block| block.info == "scenario").expect("a scenario");
+    let link = compile_plain(block.lines.join("\n")).out;
+    let picture = call(&["render", link.trim(), "--size", "700", "--no-link"], b"");
+    assert_eq!((picture.status, picture.err.as_str()), (0, ""));
+    assert!(readme.contains("](docs/scenario.svg)"));
+    expect_test::expect_file![root().join("docs/scenario.svg")].assert_eq(&picture.out);
+}
+
+#[test]
 fn the_manual_has_every_example_under_its_name() {
-    let page = read("docs/scenarios.md");
     for example in lessons::scenarios::all() {
+        let page = read(&format!("docs/{}.md", example.page));
         let (_, section) =
             page.split_once(&format!("\n### {}\n", example.title)).expect(example.id);
         assert_eq!(split(section).1[0].lines.join("\n"), example.text.trim_end());

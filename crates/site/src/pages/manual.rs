@@ -10,7 +10,8 @@ use minijinja::{Value, context};
 pub const FOLDER: &str = "docs";
 
 /// The pages whose examples run above their code.
-const LIVE_TOPICS: [&str; 2] = ["small-steps", "scenarios"];
+const LIVE_TOPICS: [&str; 4] =
+    ["making-figures", "small-steps", "scenarios", "consensus-scenarios"];
 
 /// A page of the manual.
 struct Topic {
@@ -56,7 +57,9 @@ const GROUPS: [(&str, &[Topic]); 4] = [
     (
         "For authors",
         topics![
+            "making-figures": "Start with a scenario, and learn when to use anything else.",
             "scenarios": "Write a run in words, and get its space-time diagram.",
+            "consensus-scenarios": "Scenarios of Paxos, two-phase commit and Raft.",
             "small-steps": "Build an explanation from sketches and pairs of runs.",
             "stories": "Your own steps, captions, names and questions, in the browser, in HTML or in a file.",
             "embedding": "Put a live figure in a web page.",
@@ -134,8 +137,8 @@ pub fn diagram_path(id: &str) -> String {
 }
 
 /// Returns the address of an example scenario in the manual.
-pub fn scenario_path(title: &str) -> String {
-    format!("{}#{}", path("scenarios"), markdown::github_slug(title))
+pub fn scenario_path(example: lessons::scenarios::ExampleScenario) -> String {
+    format!("{}#{}", path(example.page), markdown::github_slug(example.title))
 }
 
 fn path(name: &str) -> String {
@@ -274,10 +277,11 @@ mod tests {
 
     #[test]
     fn every_example_scenario_is_live_at_its_address() {
-        let topic = all_topics().find(|topic| topic.name == "scenarios").unwrap();
-        let html = topic.document().unwrap().html;
         for example in lessons::scenarios::all() {
-            let id = scenario_path(example.title).replace("docs/scenarios/#", " id=\"") + "\"";
+            let topic = all_topics().find(|topic| topic.name == example.page).unwrap();
+            let html = topic.document().unwrap().html;
+            let start = format!("docs/{}/#", example.page);
+            let id = scenario_path(example).replace(&start, " id=\"") + "\"";
             let section = html.split("<h3").find(|section| section.starts_with(&id)).expect(&id);
             assert!(section.contains("<bivalent-figure bare src="), "{section}");
             assert!(section.contains("&amp;scenario="), "{section}");
