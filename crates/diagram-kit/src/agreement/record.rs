@@ -29,6 +29,8 @@ pub struct Record {
     pub byzantine: NodeSet,
     /// The events at all processes.
     pub events: Vec<RecordedEvent>,
+    /// The indices of the `events` in which a process restarts with an empty disk.
+    disk_losses: Vec<usize>,
     /// The blocked links after each change of the network.
     pub blocked_links: Vec<(Time, BlockedLinks)>,
     /// Each pause (true) and each resumption (false) of a process. A crash also ends a pause.
@@ -160,9 +162,29 @@ impl Record {
         NodeSet::first(self.proposals.len()).minus(self.byzantine).minus(self.down_at(now))
     }
 
-    /// Returns the honest processes that are up at `now` and have not decided.
+    /// Returns the restarts with an empty disk up to `now`.
+    pub fn disk_losses(&self, now: Time) -> impl Iterator<Item = &RecordedEvent> {
+        self.disk_losses.iter().map(|index| &self.events[*index]).filter(move |it| it.at <= now)
+    }
+
+    /// Returns the processes that have decided by `now`, and have not lost their disks since.
+    pub fn decided(&self, now: Time) -> NodeSet {
+        let mut decided = NodeSet::default();
+        for (index, event) in self.events_until(now).iter().enumerate() {
+            match event.kind {
+                EventKind::Noted(Note::Decided(_)) => _ = decided.insert(event.node),
+                EventKind::Restarted if self.disk_losses.contains(&index) => {
+                    decided.remove(event.node);
+                }
+                _ => {}
+            }
+        }
+        decided
+    }
+
+    /// Returns the honest processes that are up at `now` and have no decision.
     pub fn undecided(&self, now: Time) -> NodeSet {
-        self.running(now).minus(self.decisions(now).map(|(_, node, _)| node).collect())
+        self.running(now).minus(self.decided(now))
     }
 
     /// Returns the verdict on termination if every honest process is down at `now`. Only running
@@ -377,7 +399,10 @@ impl<P: ObservableConsensus> Observer<P> for RecordWriter<P> {
         match event {
             SimEvent::Noted(node, note) => self.record_event(at, *node, EventKind::Noted(**note)),
             SimEvent::Crashed(node) => self.record_event(at, *node, EventKind::Crashed),
-            SimEvent::Restarted(node, _) => self.record_event(at, *node, EventKind::Restarted),
+            SimEvent::Restarted(node, wiped) => {
+                self.record.disk_losses.extend(wiped.then_some(self.record.events.len()));
+                self.record_event(at, *node, EventKind::Restarted);
+            }
             SimEvent::Paused(node) => self.record.pauses.push((at, *node, true)),
             SimEvent::Resumed(node) => self.record.pauses.push((at, *node, false)),
             SimEvent::ConnectivityChanged(blocked) => {
@@ -462,6 +487,7 @@ impl<P: ObservableConsensus> Recorder<P> for RecordWriter<P> {
 
     fn rewind_to(&mut self, position: &RecordPosition) {
         self.record.events.truncate(position.events_len);
+        self.record.disk_losses.retain(|index| *index < position.events_len);
         self.record.blocked_links.truncate(position.blocked_links_len);
         self.record.pauses.truncate(position.pauses_len);
         self.record.arrivals.truncate(position.arrivals_len);

@@ -7,8 +7,8 @@ use super::competition::{paxos_state, steps_until};
 use super::params::{Competition, GivenUp, Params, Selection};
 use super::protocol::Protocol;
 use super::run::Run;
+use diagram_kit::agreement::RecordWriter;
 use diagram_kit::agreement::notation::bit;
-use diagram_kit::agreement::{EventKind, RecordWriter};
 use diagram_kit::parts::menu;
 use figure::names::node::marked;
 use figure::{Action, MenuItem};
@@ -16,7 +16,7 @@ use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use params::Warning;
 use protocols::consensus::Bit;
-use sim::{Input, Intervention, NodeNames};
+use sim::{Intervention, NodeNames};
 
 /// The largest value that a process can propose. The smallest is 1.
 const VALUE_MAX: Bit = 5;
@@ -83,16 +83,6 @@ pub fn proposals(run: &Run, now: Time) -> impl Iterator<Item = (NodeId, Bit)> {
 /// Returns the value that a process has last proposed up to `now`.
 pub fn proposal(run: &Run, node: NodeId, now: Time) -> Option<Bit> {
     proposals(run, now).filter(|(proposer, _)| *proposer == node).last().map(|(_, value)| value)
-}
-
-/// Returns the time and the process of each restart with an empty disk up to `now`.
-pub fn disk_losses(run: &Run, now: Time) -> impl Iterator<Item = (Time, NodeId)> {
-    let events = run.record().record.events_until(now).iter();
-    let restarts = events.filter(|it| it.kind == EventKind::Restarted).map(|it| (it.at, it.node));
-    restarts.filter(|&(at, node)| {
-        let intervention = Intervention::Restart { node, wiped: true };
-        run.setup().inputs.contains(&Input { at, intervention })
-    })
 }
 
 /// Returns the menu of a process. It proposes its earlier value again, or else an unused value.

@@ -3,7 +3,6 @@
 use super::claim::Witness;
 use super::competition::{self, Chosen};
 use super::finding::{Finding, Progress, Safety};
-use super::manual;
 use super::narration::rule;
 use super::report::ReportInput;
 use diagram_kit::agreement::notation::bit;
@@ -63,7 +62,7 @@ impl<'a> ManualOutcome<'a> {
 
     /// Describes the first restart with an empty disk up to `now`.
     fn disk_loss(&self, now: Time) -> Option<String> {
-        let (_, node) = manual::disk_losses(self.report.run, now).next()?;
+        let node = self.report.record().disk_losses(now).next()?.node;
         Some(tr!(
             "{name} has lost its disk, but Paxos needs every process to remember its promise and \
              its accepted value.",
@@ -137,7 +136,7 @@ impl Outcome for ManualOutcome<'_> {
         let choices @ [_, second] = competition::conflicting_choices(run, self.report.now)?;
         let breach = competition::steps_until(run, second.at).iter().find_map(competition::breach);
         let disk_loss = self.disk_loss(second.at);
-        let cure = (disk_loss.is_none()).then(|| Cure {
+        let cure = disk_loss.is_none().then(|| Cure {
             label: tr!("Restore the rule"),
             settings: vec![("without", "none".to_owned())],
         });

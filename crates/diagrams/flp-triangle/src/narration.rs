@@ -4,7 +4,7 @@ use super::claim::Witness;
 use super::params::Timing;
 use super::protocol::{Msg, Protocol};
 use super::report::ReportInput;
-use super::{competition, manual, text};
+use super::{competition, text};
 use diagram_kit::agreement::{EventKind, FirstMessage, ObservableConsensus as _};
 use diagram_kit::parts::text::paragraph;
 use figure::names::node::marked;
@@ -36,8 +36,8 @@ impl ReportInput<'_> {
             }
             events.retain(|cue| cue.at >= undisturbed_until);
         } else if witness.is_leaderless() {
-            for (at, node) in manual::disk_losses(self.run, self.now) {
-                let name = marked(node);
+            for loss in self.record().disk_losses(self.now) {
+                let (at, name) = (loss.at, marked(loss.node));
                 let text = tr!("{name} restarts with an empty disk, and has forgotten everything.");
                 events.retain(|cue| (cue.kind, cue.at) != (CueKind::Restart, at));
                 cues.push(Cue::new(CueKind::Restart, at, text));

@@ -96,7 +96,7 @@ impl ReportInput<'_> {
     pub fn outside_model(&self) -> Option<&'static str> {
         let crashes_allowed = usize::from(self.params.crash);
         if self.witness().is_manual() {
-            let loss = manual::disk_losses(self.run, self.now).next();
+            let loss = self.record().disk_losses(self.now).next();
             loss.map(|_| tr!("The loss of a disk is outside the model."))
         } else if !self.record().losses_until(self.now).is_empty() {
             Some(tr!("Message loss is outside the model."))

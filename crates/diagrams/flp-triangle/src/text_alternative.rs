@@ -12,7 +12,6 @@ use figure::TextAlternative;
 use figure::names::node::marked;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
-use protocols::consensus::Consensus as _;
 
 /// Returns a table with the claim as its caption, and a row for each assumption and process.
 pub fn text_alternative(params: &Params, run: &Run) -> TextAlternative {
@@ -30,9 +29,7 @@ pub fn text_alternative(params: &Params, run: &Run) -> TextAlternative {
         let proposal =
             record.proposals[node.index()].or_else(|| manual::proposal(run, node, world.now()));
         let decided = record.decisions(world.now()).filter(|(_, decider, _)| *decider == node);
-        // A process that has lost its disk has forgotten its decision.
-        let remembers =
-            !is_manual || world.state(node).is_none_or(|it| Protocol::decision(it).is_some());
+        let remembers = record.decided(world.now()).contains(node);
         let decided = decided.last().filter(|_| remembers).map(|(.., value)| bit(value));
         let state = world.state(node).map(Protocol::describe_state);
         let values = match (proposal.map(bit), decided) {

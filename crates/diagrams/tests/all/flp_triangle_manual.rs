@@ -95,6 +95,8 @@ fn a_vote_survives_a_crash_but_not_the_loss_of_a_disk() {
     let figure = manual(&script("w"));
     assert_eq!(status(&figure.report(), "agreement"), VerdictStatus::Violated);
     assert!(figure.reason().expect("a reason").text.contains("B has lost its disk"));
+    let forgetful = manual("ev=iA-1@0,xB@0.2,wB@0.22").report();
+    assert_eq!(forgetful.headline.sentence, "B has not decided yet.");
 }
 
 #[test]
@@ -155,6 +157,9 @@ fn a_brief_sketch_marks_a_retry_and_names_the_ballot_of_an_overtaken_request() {
     assert_eq!(labels[..4], ["prepare 1", "accept 1, ballot 1", "prepare 4", "accept 1"]);
     let mut remarks = sketch.actors[0].looks.iter().filter_map(|it| it.1.remark.as_ref());
     assert!(remarks.any(|(text, _)| plain(text) == "proposes 1 again"));
+    let on_cut_link = sketch.messages.iter().filter(|it| it.from != 1 && it.to != 1);
+    let on_cut_link: Vec<_> = on_cut_link.map(|it| plain(&it.contents)).collect();
+    assert_eq!(on_cut_link, ["prepare 1", "prepare 3"]);
 }
 
 #[test]

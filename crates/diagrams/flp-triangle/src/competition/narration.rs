@@ -10,7 +10,7 @@ use diagram_kit::parts::text::series;
 use figure::names::node::marked;
 use figure::{Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
-use protocols::consensus::paxos::{Message, Vote};
+use protocols::consensus::paxos::{Ballot, Message, Vote};
 
 /// The number of ballots whose steps are narrated.
 const BALLOTS_MAX: usize = 4;
@@ -106,7 +106,6 @@ pub fn breach(step: &Step<Protocol>) -> Option<String> {
 fn step_cue(step: &Step<Protocol>, missing_rule: MissingRule) -> Option<Cue> {
     let (at, name, flight) = (step.at, marked(step.node), step.sent.first()?);
     let Msg::Paxos(msg) = flight.msg else { return None };
-    let fact = |kind, ballot: u32| Fact::new(kind).with("node", step.node).with("ballot", ballot);
     // A held message has no time of arrival yet.
     let due = if flight.is_held() { at } else { flight.due };
     if let Some(text) = breach(step) {
@@ -115,13 +114,6 @@ fn step_cue(step: &Step<Protocol>, missing_rule: MissingRule) -> Option<Cue> {
         return Some(Cue::new(kind, at, text).until(due));
     }
     let cue = match msg {
-        Message::Accept(ballot, value) if missing_rule == MissingRule::Adoption => {
-            let text = tr!(
-                "{name} proposes its own value, {value}, in ballot {ballot}.",
-                value = bit(value)
-            );
-            Cue::new(CueKind::Propose, at, text)
-        }
         Message::Prepare(ballot) => {
             let text = match paxos_state(&step.state)?.commanded().map(bit) {
                 Some(value) => tr!(
@@ -145,26 +137,7 @@ fn step_cue(step: &Step<Protocol>, missing_rule: MissingRule) -> Option<Cue> {
             let text = tr!("{name} promises to reject every ballot below {ballot}.");
             Cue::new(CueKind::Promise, at, sentences(&text, &report))
         }
-        Message::Accept(ballot, value) => match paxos_state(&step.state)?.reported_vote() {
-            Some((voted, _)) => {
-                let text = tr!(
-                    "{name} must propose {value}, because {value} is the reported value with the \
-                     highest ballot, which is ballot {voted}.",
-                    value = bit(value)
-                );
-                let fact =
-                    fact(FactKind::HighestVote, ballot).with("voted", voted).with("value", value);
-                Cue::new(CueKind::Adopt, at, text).stating(fact)
-            }
-            None => {
-                let text = tr!(
-                    "No promise reported an accepted value, so {name} asks the others to accept \
-                     its own value, {value}.",
-                    value = bit(value)
-                );
-                Cue::new(CueKind::Propose, at, text).stating(fact(FactKind::NoVoteReported, ballot))
-            }
-        },
+        Message::Accept(ballot, value) => proposal_cue(step, (ballot, value), missing_rule)?,
         Message::Accepted(ballot, value) => {
             let value = bit(value);
             Cue::new(CueKind::Accepted, at, tr!("{name} accepts {value} in ballot {ballot}."))
@@ -178,11 +151,47 @@ fn step_cue(step: &Step<Protocol>, missing_rule: MissingRule) -> Option<Cue> {
             let text =
                 tr!("{name} rejects ballot {ballot}, because it has promised the higher ballot \
                  {promised}.");
-            Cue::new(CueKind::Rejected, at, text).stating(fact(FactKind::HigherPromise, promised))
+            Cue::new(CueKind::Rejected, at, text).stating(fact(
+                FactKind::HigherPromise,
+                step,
+                promised,
+            ))
         }
         Message::Chosen(_) | Message::Query | Message::Alive => return None,
     };
     Some(cue.until(due))
+}
+
+/// Explains the value of an accept request.
+fn proposal_cue(step: &Step<Protocol>, request: Vote, missing_rule: MissingRule) -> Option<Cue> {
+    let (at, name, (ballot, number)) = (step.at, marked(step.node), request);
+    let value = bit(number);
+    Some(match paxos_state(&step.state)?.reported_vote() {
+        _ if missing_rule == MissingRule::Adoption => {
+            let text = tr!("{name} proposes its own value, {value}, in ballot {ballot}.");
+            Cue::new(CueKind::Propose, at, text)
+        }
+        Some((voted, _)) => {
+            let text =
+                tr!("{name} must propose {value}, because {value} is the reported value with the \
+                 highest ballot, which is ballot {voted}.");
+            let fact = fact(FactKind::HighestVote, step, ballot).with("voted", voted);
+            Cue::new(CueKind::Adopt, at, text).stating(fact.with("value", number))
+        }
+        None => {
+            let text = tr!(
+                "No promise reported an accepted value, so {name} asks the others to accept its \
+                 own value, {value}."
+            );
+            let fact = fact(FactKind::NoVoteReported, step, ballot);
+            Cue::new(CueKind::Propose, at, text).stating(fact)
+        }
+    })
+}
+
+/// Returns a fact about a step's process and a ballot.
+fn fact(kind: FactKind, step: &Step<Protocol>, ballot: Ballot) -> Fact {
+    Fact::new(kind).with("node", step.node).with("ballot", ballot)
 }
 
 /// Returns the sentence that explains a choice, and its fact.

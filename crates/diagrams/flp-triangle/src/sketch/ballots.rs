@@ -10,7 +10,7 @@ use crate::run::Run;
 use diagram_kit::agreement::notation::{bit, circle};
 use diagram_kit::agreement::{ObservableConsensus as _, Step};
 use figure::RunTarget;
-use figure::sketch::{Detail, Ending, Fill, Look, Sketch, Status};
+use figure::sketch::{Detail, Ending, Fill, Look, NODES_MAX, Sketch, Status};
 use i18n::tr;
 use machine::Time;
 use protocols::consensus::paxos::{Message, Paxos, State};
@@ -41,7 +41,14 @@ pub fn redraw(sketch: &mut Sketch, run: &Run, detail: Detail) {
         let mut statuses = statuses.iter().map(|(at, look)| (*at, look.status)).peekable();
         let mut steps = steps.iter().filter(|step| step.node.index() == index).peekable();
         let input = record.proposals[index];
-        let mut lane = Lane { input, first_decision, detail, state: None, look: Look::default() };
+        let mut lane = Lane {
+            input,
+            first_decision,
+            proposed: None,
+            detail,
+            state: None,
+            look: Look::default(),
+        };
         loop {
             let times = [steps.peek().map(|step| step.at), statuses.peek().map(|(at, _)| *at)];
             let Some(at) = times.into_iter().flatten().min() else { break };
@@ -59,6 +66,7 @@ pub fn redraw(sketch: &mut Sketch, run: &Run, detail: Detail) {
     }
     if detail.is_brief() {
         hide_idle_decisions(sketch);
+        hide_doomed_copies(sketch);
         name_overtaken_ballots(sketch, steps);
     }
     let changes = sketch.actors.iter().flat_map(|actor| &actor.looks).map(|(at, _)| *at);
@@ -80,6 +88,29 @@ fn hide_idle_decisions(sketch: &mut Sketch) {
         it.value.fill != Fill::Solid || !is_idle
     });
     sketch.messages = messages;
+}
+
+/// Hides the copies of a broadcast whose loss is no news, if another copy gets through. Such a copy
+/// goes to a crashed process, or over a cut link that has already lost the previous message.
+fn hide_doomed_copies(sketch: &mut Sketch) {
+    let messages = std::mem::take(&mut sketch.messages);
+    let mut is_losing = [[false; NODES_MAX]; NODES_MAX];
+    for broadcast in
+        messages.chunk_by(|a, b| (a.from, a.sent, &a.value) == (b.from, b.sent, &b.value))
+    {
+        let gets_through = broadcast.iter().any(|it| it.ending == Ending::Delivered);
+        for message in broadcast {
+            let (from, to, sent) = (message.from, message.to, message.sent);
+            let is_lost = message.ending != Ending::Delivered;
+            let is_cut = is_lost && sketch.cuts_at(sent).contains(&(from, to));
+            let is_repeated = std::mem::replace(&mut is_losing[from][to], is_cut) && is_cut;
+            let is_down =
+                sketch.actors[to].look(sent).is_some_and(|it| it.status == Status::Crashed);
+            if !(gets_through && is_lost && (is_repeated || is_down)) {
+                sketch.messages.push(message.clone());
+            }
+        }
+    }
 }
 
 /// Adds the ballot to each accept request that one of its receivers gets after a higher promise.
@@ -121,6 +152,8 @@ struct Lane<'a> {
     input: Option<Bit>,
     /// The first decision of any process.
     first_decision: Option<Bit>,
+    /// The value of the latest proposal, unless its remark has called it a retry.
+    proposed: Option<Bit>,
     detail: Detail,
     state: Option<&'a State>,
     look: Look,
@@ -146,24 +179,34 @@ impl<'a> Lane<'a> {
     }
 
     /// Returns the words for a step, unless its arrows and its circle show all of it.
-    fn remark(&self, step: &Step<Protocol>, old: &State, new: &State) -> Option<(String, Token)> {
+    fn remark(
+        &mut self,
+        step: &Step<Protocol>,
+        old: &State,
+        new: &State,
+    ) -> Option<(String, Token)> {
         let [known, decision] = [old, new].map(Paxos::decision);
         let own = new.commanded().or(self.input);
         let sent = step.sent.first().and_then(|flight| match flight.msg {
             Msg::Paxos(message) => Some(message),
             _ => None,
         });
-        let is_retry = old.attempt().is_some() && old.commanded() == new.commanded();
         let reported = new.reported_vote().map(|(_, value)| value);
         Some(match (sent, decision) {
             _ if new.promised() < old.promised() || decision < known => {
                 (tr!("empty disk").to_owned(), Red)
             }
             _ if breaks_promise(step).is_some() => (tr!("breaks its promise").to_owned(), Red),
-            (Some(Message::Prepare(_)), _) if is_retry => {
-                (tr!("proposes {value} again", value = bit(own?)), Ink)
+            (Some(Message::Prepare(_)), _) => {
+                // A sequence marks only a new remark, so successive proposals alternate their words.
+                let is_retry = self.proposed.take() == own;
+                self.proposed = own.filter(|_| !is_retry);
+                let value = bit(own?);
+                (
+                    if is_retry { tr!("proposes {value} again") } else { tr!("proposes {value}") },
+                    Ink,
+                )
             }
-            (Some(Message::Prepare(_)), _) => (tr!("proposes {value}", value = bit(own?)), Ink),
             (Some(Message::Accept(_, value)), _) if own != Some(value) => {
                 (tr!("adopts {value}", value = bit(value)), Ink)
             }
