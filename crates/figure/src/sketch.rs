@@ -257,6 +257,8 @@ pub struct Sketch {
     pub ignores_later_difference: bool,
     /// The time up to which the run is recorded.
     pub end: Time,
+    /// True if the recording has reached its limit of events before the run's end.
+    pub is_truncated: bool,
 }
 
 impl Sketch {

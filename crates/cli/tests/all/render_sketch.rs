@@ -92,6 +92,16 @@ fn an_export_has_the_whole_scenario_or_warns() {
 }
 
 #[test]
+fn an_export_warns_if_its_recording_ends_early() {
+    let text =
+        b"cap?mode=cp&n=5\nA times out\nAlice writes 1 at A\nwait 170s\nwait 170s\nBob reads at A";
+    let link = call(&["scenario", "--plain", "-"], text).out;
+    let warning = |options| bivalent(&format!("render {} {options}", link.trim())).err;
+    assert!(warning("").contains("too many events"));
+    assert_eq!(warning("--at 2"), "");
+}
+
+#[test]
 fn a_legend_explains_only_the_symbols_in_the_picture() {
     let sequence = svg("--view sequence --legend");
     for name in ["Partition or cut link", "Message", "Request, from its start to its answer"] {

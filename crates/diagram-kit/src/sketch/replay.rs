@@ -78,7 +78,7 @@ impl<M: Machine> Replay<'_, M> {
         }
         // An intervention may have delayed or held a message since it was sent.
         world.in_flight_messages().for_each(|it| recorder.end(it, it.due, it.loss));
-        Sketch { end: world.now(), ..recorder.sketch }
+        Sketch { end: world.now(), is_truncated: world.events() >= EVENTS_MAX, ..recorder.sketch }
     }
 }
 

@@ -4,6 +4,7 @@ use super::{PrintOptions, print_scene};
 use crate::Figure;
 use crate::sketch::PRINT_HEIGHT_MAX;
 use i18n::tr;
+use machine::Time;
 
 /// The reason why a picture shows only a part of its run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -12,6 +13,8 @@ pub enum Excerpt {
     TooLow(u32),
     /// The whole run exceeds the limit of a picture.
     TooLong,
+    /// The run has more events than a sketch records, so the picture ends at this time.
+    Truncated(Time),
 }
 
 impl Excerpt {
@@ -22,6 +25,10 @@ impl Excerpt {
             Self::TooLow(height) => tr!(
                 "The picture shows only a part of the run. The whole run needs a height of {height} pixels."
             ),
+            Self::Truncated(time) => tr!(
+                "The picture ends at {time} s, because the run has too many events. Shorten the \
+                 waits, or end the picture earlier."
+            ),
             Self::TooLong => tr!(
                 "The picture shows only a part of the run, because the whole run needs a height of \
                  more than {limit} pixels. Shorten the run, or end the picture earlier.",
@@ -31,10 +38,16 @@ impl Excerpt {
     }
 }
 
-/// Returns the reason, if the picture is a sequence that omits events before the playhead.
+/// Returns the reason, if the picture is a sequence that omits a part of its run.
 pub fn excerpt(figure: &mut Figure, options: &PrintOptions) -> Option<Excerpt> {
     let is_excerpt = |figure: &mut Figure, options| print_scene(figure, options).is_excerpt;
-    if !figure.entry().is_sequence(options.view) || !is_excerpt(figure, options) {
+    let sheet = figure.entry().is_sequence(options.view).then(|| figure.sheet())?.ok()?;
+    // Without requests, a sequence ends with its outcome, however long the run is.
+    let is_truncated = sheet.runs.iter().any(|(_, it)| it.is_truncated && !it.requests.is_empty());
+    if is_truncated && sheet.chosen_time.is_none_or(|at| at > sheet.end()) {
+        return Some(Excerpt::Truncated(sheet.end()));
+    }
+    if !is_excerpt(figure, options) {
         return None;
     }
     let mut whole = PrintOptions { is_size_exact: false, ..options.clone() };

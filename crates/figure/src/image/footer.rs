@@ -8,7 +8,7 @@ use crate::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
 use scene::metrics::{ellipsize, text_width, wrap};
 use scene::{Address, Hit, Item, Point, Rect, Scene, Shape, Style, TextStyle, Token};
-use std::mem::{Discriminant, discriminant};
+use std::mem::discriminant;
 
 /// The distance of the legend and the link from the sides.
 const MARGIN: f32 = 8.0;
@@ -34,9 +34,11 @@ const LINK_SHARE_MAX: f32 = 0.25;
 /// Extends all scenes downwards by the same height: with a legend of those `symbols` that any of
 /// them contains, and then with the link.
 pub fn append_footers(scenes: &mut [Scene], symbols: &[LegendSymbol], link: Option<&PrintedLink>) {
-    let is_used = |symbol: &&LegendSymbol| scenes.iter().any(|scene| is_drawn(symbol, scene));
-    let mut drawn: Vec<&LegendSymbol> = symbols.iter().filter(is_used).collect();
-    drawn.dedup_by_key(|symbol| symbol.name);
+    let in_use = |symbol: &LegendSymbol| {
+        Some((symbol.label(), scenes.iter().find_map(|scene| drawn_sample(symbol, scene))?))
+    };
+    let mut drawn: Vec<_> = symbols.iter().filter_map(in_use).collect();
+    drawn.dedup_by_key(|(name, _)| *name);
     for scene in scenes {
         append_legend(scene, &drawn);
         if let Some(link) = link {
@@ -45,7 +47,7 @@ pub fn append_footers(scenes: &mut [Scene], symbols: &[LegendSymbol], link: Opti
     }
 }
 
-fn append_legend(scene: &mut Scene, drawn: &[&LegendSymbol]) {
+fn append_legend(scene: &mut Scene, drawn: &[(&str, Scene)]) {
     if drawn.is_empty() {
         return;
     }
@@ -60,10 +62,10 @@ fn append_legend(scene: &mut Scene, drawn: &[&LegendSymbol]) {
     let indent = sample_width + SAMPLE_GAP;
     for row in drawn.chunks(columns as usize) {
         let mut row_lines = 1;
-        for (column, symbol) in row.iter().enumerate() {
+        for (column, (name, sample)) in row.iter().enumerate() {
             let corner = Point::new(MARGIN + column as f32 * column_width, y);
-            append_scene(scene, Scene { hits: Vec::new(), ..sample(symbol) }, corner);
-            let name_lines = wrap(symbol.label(), LEGEND_TEXT.font, column_width - indent - MARGIN);
+            append_scene(scene, Scene { hits: Vec::new(), ..sample.clone() }, corner);
+            let name_lines = wrap(name, LEGEND_TEXT.font, column_width - indent - MARGIN);
             row_lines = row_lines.max(name_lines.len());
             for (line, text) in name_lines.into_iter().enumerate() {
                 let at = corner.offset(indent, sample_height / 2.0 + line as f32 * LINE_HEIGHT);
@@ -82,33 +84,45 @@ fn sample(symbol: &LegendSymbol) -> Scene {
     sample
 }
 
-/// Returns true if the scene has an object with this symbol, and has the shapes and colours of the
-/// symbol's sample. Another view may draw the same object differently from the sample. A symbol
-/// without an id needs no object, but exactly the styles of its sample.
-fn is_drawn(symbol: &LegendSymbol, scene: &Scene) -> bool {
+/// Returns a symbol's sample, if the scene has an object with this symbol, and has the shapes and
+/// colours of the sample. Another view may draw the same object differently from the sample.
+fn drawn_sample(symbol: &LegendSymbol, scene: &Scene) -> Option<Scene> {
     if symbol.id.is_empty() {
-        let is_present = |part| scene.items.iter().filter_map(untinted).any(|it| it == part);
-        return sample(symbol).items.iter().filter_map(untinted).all(is_present);
+        return sketch_sample(symbol, scene);
     }
     let is_present = |part| scene.items.iter().filter_map(appearance).any(|it| it == part);
-    scene.hits.iter().any(|hit| hit.symbol == symbol.id)
-        && sample(symbol).items.iter().filter_map(appearance).all(is_present)
+    let sample = scene.hits.iter().any(|hit| hit.symbol == symbol.id).then(|| sample(symbol))?;
+    sample.items.iter().filter_map(appearance).all(is_present).then_some(sample)
 }
 
-/// Returns the kind and the style of a sketch's item, with blue in place of any value's colour.
-fn untinted(item: &Item) -> Option<(Discriminant<Item>, Style)> {
-    let (Item::Rect { style, .. }
-    | Item::Circle { style, .. }
-    | Item::Mark { style, .. }
-    | Item::Line { style, .. }
-    | Item::Path { style, .. }) = item
-    else {
-        return None;
+/// Returns the sample of a sketch's symbol, in the first colour of a value in which the scene has
+/// all of its styles.
+fn sketch_sample(symbol: &LegendSymbol, scene: &Scene) -> Option<Scene> {
+    let mut items = scene.items.clone();
+    let mut is_present = |part: &mut Item| {
+        let (kind, style) = (discriminant(part), style_of(part).copied());
+        items.iter_mut().any(|it| discriminant(it) == kind && style_of(it).copied() == style)
     };
-    let tints = [Token::Green, Token::Orange, Token::Purple, Token::Cyan];
-    let blue = |it| if tints.contains(&it) { Token::Blue } else { it };
-    let (fill, stroke) = (style.fill.map(blue), style.stroke.map(blue));
-    Some((discriminant(item), Style { fill, stroke, ..*style }))
+    let tints = [Token::Blue, Token::Green, Token::Orange, Token::Purple, Token::Cyan];
+    tints.into_iter().find_map(|tint| {
+        let mut sample = sample(symbol);
+        for style in sample.items.iter_mut().filter_map(style_of) {
+            let tokens = style.fill.iter_mut().chain(&mut style.stroke);
+            tokens.filter(|it| **it == Token::Blue).for_each(|it| *it = tint);
+        }
+        sample.items.iter_mut().all(&mut is_present).then_some(sample)
+    })
+}
+
+fn style_of(item: &mut Item) -> Option<&mut Style> {
+    match item {
+        Item::Rect { style, .. }
+        | Item::Circle { style, .. }
+        | Item::Mark { style, .. }
+        | Item::Line { style, .. }
+        | Item::Path { style, .. } => Some(style),
+        _ => None,
+    }
 }
 
 /// Returns the shape of an item, which is `None` for a line or a path, and its first colour that is

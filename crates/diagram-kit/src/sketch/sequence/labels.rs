@@ -130,8 +130,10 @@ impl<'a> Placer<'a> {
     pub fn place(&mut self, mut label: Label, subject: &Subject<'_>) {
         let own = if let Subject::Lines(lines) = subject { *lines } else { &[] };
         let mut narrow = (1.3 * label.half_size(WIDTH_MAX).x).max(62.0);
-        // A name or a number alone on a line would look like a label of its own.
-        let is_orphan = |line: &String| line.chars().count() < 3 && line.is_ascii();
+        // A digit or a one-letter name stays on the line of the word before it.
+        let is_orphan = |line: &String| {
+            line.len() < 3 || matches!(line.as_bytes(), [b'0'..=b'9', b' ' | b',', ..])
+        };
         while narrow < WIDTH_MAX
             && wrap(&label.text, label.style.font, narrow).iter().skip(1).any(is_orphan)
         {
@@ -189,18 +191,17 @@ impl<'a> Placer<'a> {
                     || symbols.iter().any(|it| it.distance(center) < nearest && !is_end(it))
             }
         };
+        if is_misleading {
+            return UNCLEAR;
+        }
         let is_own = |it: &Rect| matches!(subject, Subject::Symbol(own) if own == it);
         // The labels of two arrows would read as one if they touched.
         let mut labels = self.labels.iter().filter_map(|it| it.rect);
         let touches_label = matches!(subject, Subject::Lines(_))
             && labels.any(|it| it.overlaps(rect.inset(-4.0, -4.0)));
-        match touches_label
-            || symbols.iter().any(|it| !is_own(it) && it.overlaps(rect.inset(0.0, -8.0)))
-        {
-            _ if is_misleading => UNCLEAR,
-            true => AMBIGUITY,
-            false => 0.0,
-        }
+        let touches_symbol =
+            symbols.iter().any(|it| !is_own(it) && it.overlaps(rect.inset(0.0, -8.0)));
+        if touches_label || touches_symbol { AMBIGUITY } else { 0.0 }
     }
 
     fn is_free(&self, rect: Rect) -> bool {
