@@ -35,7 +35,7 @@ fn each_example_fails_without_its_cause() {
         ("\nheal", ""),
         ("own-term", "own-term&on=on"),
         ("n=3", "n=3&without=adoption"),
-        ("hold messages from A to B\nrelease C to B", "release\nwait 1s"),
+        ("hold messages from B to A\n", ""),
         ("A crashes\n", "heal\n"),
         (
             "hold messages from A to C\nhold messages from D to B\nA times out\nwait 0ms\nD times out\nrelease\n",
