@@ -22,7 +22,7 @@ import { Results } from "./results.js";
 import { followHeight, stepThroughSketch } from "./sketch-views.js";
 import { follow, stillness } from "./surroundings.js";
 import { loadTexts, requestPrecomputed, startTexts } from "./texts.js";
-import { failureAlert, momentText } from "./wording.js";
+import { failureAlert, momentText, stepName } from "./wording.js";
 import { Transport } from "./transport.js";
 import { Voice } from "./voice.js";
 import { selectLanguage, tr } from "../i18n.js";
@@ -399,16 +399,9 @@ export class Figure extends EventTarget {
     return new URL(`${this.language?.folder ?? ""}${link.split("?")[0]}/${search(link)}`, base).href;
   }
 
-  /** The name of one step of the present run, or nothing if the run counts time. */
-  get stepName() {
-    const { clock, timed_when: [id, value] = [] } = this.entry;
-    const at = id ? (this.controls?.rows.findIndex((row) => row.spec.id === id) ?? -1) : -1;
-    return at >= 0 && this.controls.values?.[at]?.text === value ? undefined : clock;
-  }
-
   /** A moment in words, as this figure counts. */
   says(time, digits) {
-    return momentText(this.stepName, time, digits);
+    return momentText(stepName(this), time, digits);
   }
 
   // What a reader can do.

@@ -4,6 +4,7 @@
 import { clamp } from "./shell.js";
 import { SPEEDS } from "./transport.js";
 import { tr } from "../i18n.js";
+import { stepName } from "./wording.js";
 
 /** @import { Choice } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
@@ -70,7 +71,7 @@ function towards(from, key) {
  */
 function changeSpeed(figure, by) {
   const { playback, transport } = figure;
-  const index = SPEEDS.indexOf(playback.speed ?? (figure.stepName ? 2 : 0.1));
+  const index = SPEEDS.indexOf(playback.speed ?? (stepName(figure) ? 2 : 0.1));
   transport.setSpeed(SPEEDS[clamp(index + by, 0, SPEEDS.length - 1)]);
   figure.status(tr("Speed {speed}", { speed: transport.speed.selectedOptions[0].text }));
 }

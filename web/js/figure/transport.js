@@ -5,6 +5,7 @@ import { Dropdown } from "./dropdown.js";
 import { switchLoops } from "./loop-switch.js";
 import { Moments } from "./moments.js";
 import { tr } from "../i18n.js";
+import { stepName } from "./wording.js";
 
 /** The fixed speeds, in virtual seconds per second. */
 export const SPEEDS = [1e-3, 2e-3, 5e-3, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10];
@@ -61,7 +62,7 @@ export class Transport {
     /** @param {number} speed */
     const label = (speed) => {
       const factor = speed < 1 ? `1/${Math.round(1 / speed)}` : `${speed}×`;
-      return this.figure.stepName ? tr("{factor} steps/s", { factor }) : tr("{factor} real time", { factor });
+      return stepName(this.figure) ? tr("{factor} steps/s", { factor }) : tr("{factor} real time", { factor });
     };
     const options = SPEEDS.map((speed) => h("option", { value: speed }, label(speed)));
     this.speed = h("select", { "aria-label": tr("Speed") }, h("option", { value: "" }, tr("automatic", {}, "speed")), ...options);

@@ -1,6 +1,7 @@
 // A figure's event log up to the playhead, and its status line.
 
 import { h, text } from "./dom.js";
+import { stepName } from "./wording.js";
 
 /** The number of log lines that are kept. */
 const FEED = 400;
@@ -30,7 +31,7 @@ export class Voice {
     this.back(this.figure.call("now"));
     const lines = added.length ? added : this.feed;
     const line = lines.findLast(({ minor }) => !minor) ?? lines.at(-1);
-    this.say(!line ? "" : this.figure.stepName ? line.words : `${this.figure.says(line.at)}: ${line.words}`);
+    this.say(!line ? "" : stepName(this.figure) ? line.words : `${this.figure.says(line.at)}: ${line.words}`);
   }
 
   /** @param {string} words the new text of the status line */

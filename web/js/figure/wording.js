@@ -14,6 +14,16 @@ export function momentText(clock, time, digits) {
 }
 
 /**
+ * Returns the name of one step of a figure's present run, or nothing if that run counts time.
+ * @param {import("./figure.js").Figure} figure
+ */
+export function stepName({ entry, controls }) {
+  const [id, value] = entry.timed_when ?? [];
+  const isTimed = id && controls.values?.[controls.rows.findIndex((row) => row.spec.id === id)].text === value;
+  return isTimed ? undefined : entry.clock;
+}
+
+/**
  * Returns the alert that replaces a figure which has stopped.
  * @param {string} reason
  * @param {() => string} address returns the address that opens the run again
