@@ -82,8 +82,8 @@ impl SketchedConsensus for Protocol {
 
     fn brief_contents(msg: &Msg) -> String {
         match msg {
-            Msg::Commit(CommitMessage::VoteYes) => tr!("yes").to_owned(),
-            Msg::Commit(CommitMessage::VoteNo) => tr!("no").to_owned(),
+            Msg::Commit(CommitMessage::VoteYes) => tr!("vote" => "yes").to_owned(),
+            Msg::Commit(CommitMessage::VoteNo) => tr!("vote" => "no").to_owned(),
             // The nodes show their views and rounds.
             _ => message_label(msg),
         }

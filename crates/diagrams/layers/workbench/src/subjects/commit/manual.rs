@@ -189,8 +189,8 @@ impl Workbench<'_> {
                 (EventKind::Noted(Note::Decided(value)), is_coordinator) => {
                     decided.insert(node);
                     // Other cues narrate a no vote, a timeout and the last decisions.
-                    let is_told = !is_coordinator && decided.contains(COORDINATOR);
-                    if !is_told || record.undecided(at).is_empty() {
+                    let follows = !is_coordinator && decided.contains(COORDINATOR);
+                    if !follows || record.undecided(at).is_empty() {
                         continue;
                     }
                     let is_commit = *value == atomic_commit::COMMIT;
