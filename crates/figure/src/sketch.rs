@@ -232,7 +232,8 @@ pub struct RequestResult {
     pub token: Token,
 }
 
-/// The links between nodes that are cut at one time, each as its sender and its receiver.
+/// The links that are cut at one time, each as its sender and its receiver. A client's link is
+/// listed only if the same link of the client's own node works.
 pub type Cuts = Vec<(usize, usize)>;
 
 /// One run.

@@ -49,7 +49,8 @@ impl<'a> Links<'a> {
         let (nodes, cuts) = (sketch.node_count(), sketch.cuts_at(now));
         let requests = &sketch.requests[..sketch.requests.partition_point(|it| it.begun <= now)];
         let server = |client| requests.iter().rfind(|it| it.client == client).map(|it| it.server);
-        let (mut routes, mut barriers) = (Vec::new(), Vec::new());
+        let (mut routes, walls) = (Vec::new(), partition(layout, cuts));
+        let mut barriers = walls.clone().unwrap_or_default();
         for (a, b) in (0..sketch.actors.len()).flat_map(|b| (0..b).map(move |a| (a, b))) {
             let joins = |link: (usize, usize)| link == (a, b) || link == (b, a);
             let is_used = messages.iter().any(|it| joins((it.message.from, it.message.to)));
@@ -57,20 +58,20 @@ impl<'a> Links<'a> {
                 _ if is_used => false,
                 None => nodes > 4 && b - a > 1 && b - a < nodes - 1,
                 Some(home) if server(b).unwrap_or(home) == a => false,
-                Some(home) if home == a => true,
+                Some(home) if home == a || cuts.iter().copied().any(joins) => true,
                 Some(_) => continue,
             };
             let route = Route::new(layout, a, b);
             routes.push(((a, b), route, if is_faint { LINK.alpha(90) } else { LINK }));
-            if cuts.iter().copied().any(joins) {
+            if cuts.iter().copied().any(joins) && (walls.is_none() || b >= nodes) {
                 let reach = if nodes == 2 { layout.places[a].radius + 4.0 } else { 13.0 };
                 // The links between opposite nodes all cross in the middle of the ring.
-                let share = if nodes > 2 && 2 * (b - a) == nodes { 0.3 } else { 0.5 };
+                let share = if nodes > 2 && b < nodes && 2 * (b - a) == nodes { 0.3 } else { 0.5 };
                 let along = route.length() * share;
                 barriers.push([-reach, reach].map(|by| route.at(along, by)).into());
             }
         }
-        Self { layout, cuts, routes, barriers: partition(layout, cuts).unwrap_or(barriers) }
+        Self { layout, cuts, routes, barriers }
     }
 
     /// Returns the start and the tip of an arrow for each link that is cut in only one direction.

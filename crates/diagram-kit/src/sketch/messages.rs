@@ -60,7 +60,9 @@ impl<'a> Placed<'a> {
             Ending::Undeliverable => length - start - CROSS_ROOM + 6.0,
             Ending::Lost => {
                 let shares = space.barriers.iter().filter_map(|it| crossing(route.line, *it));
-                length * shares.reduce(f32::min).unwrap_or(0.6) - half - CROSS_ROOM
+                // The barrier of a bent route is in its middle, where the straight line misses it.
+                let share = if route.bend == 0.0 { 0.6 } else { 0.5 };
+                length * shares.reduce(f32::min).unwrap_or(share) - half - CROSS_ROOM
             }
         });
         let progress = |from: Time, to: Time| {

@@ -156,9 +156,17 @@ impl<M: Machine> Observer<M> for Recorder<'_, M> {
             SimEvent::Arrived(flight) => self.end(flight, at, None),
             SimEvent::Lost(flight, reason) => self.end(flight, at, Some(reason)),
             SimEvent::ConnectivityChanged(blocked) => {
-                let nodes = NodeSet::first(self.sketch.node_count());
+                let actors = &self.sketch.actors;
+                let nodes = NodeSet::first(actors.len());
                 let links = nodes.iter().flat_map(|from| nodes.iter().map(move |to| (from, to)));
-                let cuts = links.filter(|(from, to)| blocked.is_blocked(*from, *to));
+                let home = |id: NodeId| actors[id.index()].home.map_or(id, |it| NodeId(it as u8));
+                // A client shares its node's side of a partition, which needs no links of its own.
+                let cuts = links.filter(|&(from, to)| {
+                    let homes = (home(from), home(to));
+                    blocked.is_blocked(from, to)
+                        && (homes == (from, to) || !blocked.is_blocked(homes.0, homes.1))
+                        && (homes.0 == from || homes.1 == to)
+                });
                 self.sketch
                     .cuts
                     .push((at, cuts.map(|(from, to)| (from.index(), to.index())).collect()));

@@ -10,7 +10,7 @@ use scene::Token;
 /// Turns the requests into remarks of the servers, and removes the clients with their messages. The
 /// sketch stays as it is if a client asks another machine, or shares its own with another client.
 pub fn merge_clients(sketch: &mut Sketch) {
-    let (nodes, Sketch { actors, messages, requests, .. }) = (sketch.node_count(), sketch);
+    let (nodes, Sketch { actors, messages, requests, cuts, .. }) = (sketch.node_count(), sketch);
     let is_local = |client: usize, server| actors[client].home == Some(server);
     let mut between = messages.iter().map(|it| (it.from.max(it.to), it.from.min(it.to)));
     let is_alone =
@@ -59,4 +59,7 @@ pub fn merge_clients(sketch: &mut Sketch) {
     actors.truncate(nodes);
     messages.retain(|it| it.from.max(it.to) < nodes);
     requests.clear();
+    for (_, links) in cuts {
+        links.retain(|(from, to)| *from.max(to) < nodes);
+    }
 }

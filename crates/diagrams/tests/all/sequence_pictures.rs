@@ -235,6 +235,7 @@ fn no_message_arrives_through_a_wall() {
 fn a_cut_without_a_wall_is_named_until_it_heals() {
     for (script, notes) in [
         ("kAC@0.9,ic1-1@1,h@1.2", ["cut between A and C", "healed between A and C"]),
+        ("kc1B@0.9,ic1-1@1,h@1.2", ["cut between B and Client 1", "healed between B and Client 1"]),
         ("oCA@0.9,ic1-1@1,h@1.2", ["cut from C to A", "healed from C to A"]),
         ("oAB@0.9,oAC@0.9,ic1-1@1,h@1.2", ["cut from A to B, C", "healed from A to B, C"]),
     ] {
@@ -242,6 +243,16 @@ fn a_cut_without_a_wall_is_named_until_it_heals() {
         let words = texts(&scene).iter().map(|it| it.0).collect::<Vec<_>>().join(" ");
         assert!(notes.iter().all(|note| words.contains(note)), "{words}");
     }
+}
+
+#[test]
+fn cuts_that_a_client_bypasses_are_no_wall() {
+    let count = |fault: &str| {
+        let text = format!("cap?n=3&r=1&w=1\nAlice writes 1 at A\n{fault}\nAlice reads at C");
+        let link = scenario::compile(&text, diagrams::ENTRIES).expect(fault).link;
+        walls(&frame(&mut run(&link), 700.0, 12)).len()
+    };
+    assert_eq!(["cut C and A B", "partition A B | C"].map(count), [0, 1]);
 }
 
 #[test]

@@ -46,7 +46,11 @@ impl Sketch {
             self.requests.retain(|it| it.client != index);
             self.messages.retain(|it| it.from != index && it.to != index);
             let ends = self.messages.iter_mut().flat_map(|it| [&mut it.from, &mut it.to]);
-            for actor in ends.chain(self.requests.iter_mut().map(|it| &mut it.client)) {
+            let cuts = self.cuts.iter_mut().flat_map(|(_, links)| {
+                links.retain(|(from, to)| *from != index && *to != index);
+                links.iter_mut().flat_map(|(from, to)| [from, to])
+            });
+            for actor in ends.chain(cuts).chain(self.requests.iter_mut().map(|it| &mut it.client)) {
                 *actor -= usize::from(*actor > index);
             }
         }

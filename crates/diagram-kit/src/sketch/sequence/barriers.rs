@@ -1,5 +1,6 @@
 //! The *barriers* of a panel: the zigzag lines along its [walls](super::cuts).
 
+use super::cuts::homes;
 use super::labels::{Label, Line, Placer, Subject};
 use super::panel::Builder;
 use figure::sketch::Message;
@@ -26,8 +27,8 @@ impl Builder<'_> {
                 (self.axis.x(*from).unwrap_or(0.0), self.axis.x(to).unwrap_or(self.length));
             let times = self.times(*from, to);
             let order = &self.story.order;
-            for position in (0..order.0.len()).filter(|it| order.has_wall(cuts, *it)) {
-                let y = self.y(order.0[position]) - self.grid.pitch / 2.0;
+            for position in (0..order.nodes.len()).filter(|it| order.has_wall(cuts, *it)) {
+                let y = self.y(order.nodes[position]) - self.grid.pitch / 2.0;
                 let line = (Point::new(left, y), Point::new(right, y));
                 match barriers.iter_mut().find(|it| it.line.1 == line.0) {
                     Some(earlier) => (earlier.line.1, earlier.times[1]) = (line.1, times[1]),
@@ -40,8 +41,7 @@ impl Builder<'_> {
 
     /// Returns the position of the first barrier on a lost message's way, if a cut link loses it.
     pub fn stopping_barrier(&self, message: &Message, barriers: &[Barrier]) -> Option<f32> {
-        let node = |actor: usize| self.sketch.actors[actor].home.unwrap_or(actor);
-        let link = (node(message.from), node(message.to));
+        let link = homes(self.sketch, (message.from, message.to));
         let times = self.times(message.sent, message.ended);
         let at = times
             .into_iter()

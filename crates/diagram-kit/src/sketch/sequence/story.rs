@@ -53,7 +53,7 @@ impl Story {
             }
         }
         let order = Order::new(sheet).with_nodes_of(sketch);
-        let mut lanes = order.0.clone();
+        let mut lanes = order.nodes.clone();
         for (index, actor) in sketch.actors.iter().enumerate().skip(lanes.len()) {
             if observers.contains(&index) || sheet.runs.iter().any(|(_, it)| is_active(it, actor)) {
                 lanes
@@ -67,7 +67,7 @@ impl Story {
             }
         }
         for (at, old, new) in cuts::changes(sketch) {
-            changes.extend(Change::of_cuts(at, order.notes(sketch, old, new)));
+            changes.extend(Change::of_cuts(at, &lanes, order.notes(sketch, old, new)));
         }
         machine::sort_by_key(&mut changes, |change| change.at);
         Self { order, lanes, observers, changes }
@@ -75,7 +75,7 @@ impl Story {
 
     /// Returns the notes for the loose cuts with which a row begins.
     pub fn initial_cuts(&self, sketch: &Sketch, at: Time) -> Vec<Change> {
-        Change::of_cuts(Time::ZERO, self.order.notes(sketch, &[], sketch.cuts_at(at)))
+        Change::of_cuts(Time::ZERO, &self.lanes, self.order.notes(sketch, &[], sketch.cuts_at(at)))
     }
 
     /// Returns the lane of an actor that takes part in the run.
@@ -85,10 +85,10 @@ impl Story {
 }
 
 impl Change {
-    /// Returns one change for each node that has [notes](Order::notes) about its links.
-    fn of_cuts(at: Time, notes: Vec<(usize, String, bool)>) -> Vec<Self> {
+    /// Returns one change for each lane that has [notes](Order::notes) about its links.
+    fn of_cuts(at: Time, lanes: &[usize], notes: Vec<(usize, String, bool)>) -> Vec<Self> {
         let mut changes: Vec<Self> = Vec::new();
-        for (actor, text, is_cut) in notes {
+        for (actor, text, is_cut) in notes.into_iter().filter(|it| lanes.contains(&it.0)) {
             let (symbol, token) =
                 if is_cut { (Symbol::Cut, Token::Red) } else { (Symbol::Dot, Token::Ink) };
             let note = (text, TEXT.bold().token(token));
@@ -160,10 +160,11 @@ fn is_active(sketch: &Sketch, client: &Actor) -> bool {
 /// do not cross it, unless it would then be on the wrong side of a partition.
 fn client_position(sheet: &Sheet, order: &Order, lanes: &[usize], node: usize) -> usize {
     // These are positions among the nodes.
-    let (home, last) = (order.position(node), order.0.len().saturating_sub(1));
+    let (home, last) = (order.position(node), order.nodes.len().saturating_sub(1));
     let cuts = || sheet.runs.iter().flat_map(|(_, sketch)| &sketch.cuts);
-    let reaches = |other: usize| cuts().all(|(_, it)| !order.separates(it, (node, order.0[other])));
-    let lane = |other: usize| lanes.iter().position(|it| *it == order.0[other]).unwrap_or(0);
+    let reaches =
+        |other: usize| cuts().all(|(_, it)| !order.separates(it, (node, order.nodes[other])));
+    let lane = |other: usize| lanes.iter().position(|it| *it == order.nodes[other]).unwrap_or(0);
     let prefers_first = 2 * home < last.max(1) && (lane(0) == 0 || (home == 0 && last > 0));
     match (reaches(0), reaches(last)) {
         (true, reaches_last) if prefers_first || !reaches_last => lane(0),
