@@ -136,7 +136,7 @@ pub struct Message {
 pub enum MessageClass {
     /// A write, a new value or new log entries.
     Update,
-    /// The answer to an update, a heartbeat, a read, a write or a decision.
+    /// The answer to an update, a heartbeat, a read or a write.
     Ack,
     /// The answer to a request for a vote, or to a similar query.
     Vote,
