@@ -39,7 +39,7 @@ pub const SYMBOLS: [LegendSymbol; 21] = [
     symbol(REQUEST, |it| bar(it, Style::fill(Token::Blue))),
     symbol(REQUEST, |it| bar(it, Style::fill(Token::Ink))),
     symbol(tr!(const "Request with an anomaly or a failure"), |it| {
-        bar(it, Style::fill(Token::Red))
+        bar(it, Style::fill(Token::Red));
     }),
     symbol(tr!(const "Request without an answer"), |it| bar(it, styles::PENDING)),
     symbol(CRASH, |it| it.mark(CENTER, Shape::Cross, 6.0, styles::CRASH)),

@@ -69,7 +69,7 @@ impl SketchedConsensus for Protocol {
             }
             // The coordinator, process 0, has no vote.
             Self::Commit(it) => {
-                erase_others(&mut it.inner.votes, own.and_then(|it| it.checked_sub(1)))
+                erase_others(&mut it.inner.votes, own.and_then(|it| it.checked_sub(1)));
             }
             Self::Data(_) | Self::Operations(_) | Self::Bank(_) => {}
         }
