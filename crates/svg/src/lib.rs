@@ -10,10 +10,9 @@ mod write;
 pub use escape::{escape, escape_content};
 
 use escape::push_escaped;
-use scene::number::push_pixels;
 use scene::{Hit, Scene, Style, Token};
 use sheet::StyleSheet;
-use write::{Body, push_attribute};
+use write::{Body, push_attribute, push_length};
 
 /// The source of a picture's colours.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -77,9 +76,9 @@ fn push_root(out: &mut String, scene: &Scene, options: &Options, class: &str) {
     push_attribute(out, "width", scene.width);
     push_attribute(out, "height", scene.height);
     out.push_str(" viewBox=\"0 0 ");
-    push_pixels(out, scene.width);
+    push_length(out, scene.width);
     out.push(' ');
-    push_pixels(out, scene.height);
+    push_length(out, scene.height);
     out.push_str("\" class=\"");
     out.push_str(class);
     if options.standalone && options.theme == Coloring::Auto {

@@ -1,10 +1,12 @@
-//! The style sheet of a picture, with one CSS class for each style that it uses.
+//! The style sheet of a picture. An element has one CSS class for each of its colours, and one for
+//! the rest of its style, so that the dark theme overrides each colour only once.
 //!
-//! A class name encodes its style: `f7a24` is fill token 7 with alpha 24. A *token* is a colour
-//! that is named by its role. Widths and sizes are in hundredths of a pixel. The letters are:
+//! A class name encodes its style: `f7` is fill token 7. A *token* is a colour that is named by its
+//! role. Widths and sizes are in hundredths of a pixel. The letters are:
 //!
-//! - for shapes: `f` fill, `s` stroke, `w` width, `d` dashed, `o` dotted, `a` alpha, `n` no paint;
-//! - for text: `t` size, `b` bold, `m` middle anchor, `e` end anchor, `c` colour;
+//! - for colours: `f` fill, `s` stroke;
+//! - for shapes: `w` width, `d` dashed, `o` dotted, `a` alpha;
+//! - for text: `t` size, `b` bold, `m` middle anchor, `e` end anchor;
 //! - for charts: `k0` is any series of chart 0, and `k0-1` is its series 1.
 //!
 //! Every rule is scoped to the root element's class, so that pictures in one page cannot restyle
@@ -31,7 +33,7 @@ pub(crate) struct StyleSheet {
 struct Rule {
     class: String,
     declarations: String,
-    /// The colours that the dark media query overrides. It is empty if they are the same.
+    /// The colour that the dark media query overrides. It is empty if that is the same.
     dark: String,
 }
 
@@ -59,25 +61,9 @@ impl StyleSheet {
 
     /// Writes a `class` attribute for a fill and stroke.
     pub(crate) fn push_style(&mut self, out: &mut String, style: Style) {
-        let mut class = String::new();
-        if let Some(fill) = style.fill {
-            push_key(&mut class, 'f', fill as u32);
-        }
-        if let Some(stroke) = style.stroke {
-            push_key(&mut class, 's', stroke as u32);
-            push_key(&mut class, 'w', hundredths(style.width));
-            match style.dash {
-                Dash::Solid => {}
-                Dash::Dashed => class.push('d'),
-                Dash::Dotted => class.push('o'),
-            }
-        }
-        if class.is_empty() {
-            class.push('n');
-        } else if style.alpha < 255 {
-            push_key(&mut class, 'a', u32::from(style.alpha));
-        }
-        self.push_class(out, class, |sheet| sheet.style_rule(style));
+        let fill = style.fill.map(|token| self.color_rule('f', "fill", token));
+        let stroke = style.stroke.map(|token| self.color_rule('s', "stroke", token));
+        self.push_classes(out, [fill, stroke, shape_rule(style)]);
     }
 
     /// Writes a `class` attribute for text.
@@ -88,18 +74,8 @@ impl StyleSheet {
         anchor: Anchor,
         token: Token,
     ) {
-        let mut class = String::new();
-        push_key(&mut class, 't', hundredths(font.size));
-        if font.bold {
-            class.push('b');
-        }
-        match anchor {
-            Anchor::Start => {}
-            Anchor::Middle => class.push('m'),
-            Anchor::End => class.push('e'),
-        }
-        push_key(&mut class, 'c', token as u32);
-        self.push_class(out, class, |sheet| sheet.text_rule(font, anchor, token));
+        let fill = self.color_rule('f', "fill", token);
+        self.push_classes(out, [Some(fill), None, Some(text_rule(font, anchor))]);
     }
 
     /// Opens the group of a series.
@@ -114,7 +90,11 @@ impl StyleSheet {
     /// Writes all rules.
     pub(crate) fn push_css(&self, out: &mut String) {
         let root = self.root_class();
-        out.extend([".", root, "{stroke-linejoin:round;font-variant-numeric:tabular-nums}"]);
+        out.extend([
+            ".",
+            root,
+            "{fill:none;stroke-linejoin:round;font-variant-numeric:tabular-nums}",
+        ]);
         out.extend([".", root, " text{font-family:", tokens::FAMILY, "}"]);
         for rule in &self.rules {
             out.extend([".", root, " .", &rule.class, "{", &rule.declarations, "}"]);
@@ -141,72 +121,72 @@ impl StyleSheet {
         }
     }
 
-    /// Writes a `class` attribute, and adds the class's rule on its first use.
-    fn push_class(&mut self, out: &mut String, class: String, rule: impl FnOnce(&Self) -> Rule) {
+    /// Writes a `class` attribute, and adds each class's rule on its first use.
+    fn push_classes(&mut self, out: &mut String, rules: [Option<Rule>; 3]) {
         out.push_str(" class=\"");
-        out.push_str(&class);
+        for (index, rule) in rules.into_iter().flatten().enumerate() {
+            out.extend([if index > 0 { " " } else { "" }, &rule.class]);
+            if !self.rules.iter().any(|known| known.class == rule.class) {
+                self.rules.push(rule);
+            }
+        }
         out.push('"');
-        if !self.rules.iter().any(|known| known.class == class) {
-            self.rules.push(Rule { class, ..rule(self) });
-        }
     }
 
-    fn style_rule(&self, style: Style) -> Rule {
-        let mut rule = self.color_rule(style.fill, style.stroke);
-        let css = &mut rule.declarations;
-        if style.stroke.is_some() {
-            css.push_str(";stroke-width:");
-            push_number(css, style.width);
-            css.push_str(match style.dash {
-                Dash::Solid => "",
-                Dash::Dashed => ";stroke-dasharray:4 3",
-                Dash::Dotted => ";stroke-dasharray:1 3",
-            });
-        }
-        if style.alpha < 255 {
-            let painted = [(style.fill, ";fill-opacity:"), (style.stroke, ";stroke-opacity:")];
-            for (_, property) in painted.into_iter().filter(|(token, _)| token.is_some()) {
-                css.push_str(property);
-                push_number(css, f32::from(style.alpha) / 255.0);
-            }
-        }
-        rule
-    }
-
-    fn text_rule(&self, font: Font, anchor: Anchor, token: Token) -> Rule {
-        let mut rule = self.color_rule(Some(token), None);
-        let css = &mut rule.declarations;
-        css.push_str(";font-size:");
-        push_number(css, font.size);
-        css.push_str("px");
-        if font.bold {
-            css.push_str(";font-weight:600");
-        }
-        css.push_str(match anchor {
-            Anchor::Start => "",
-            Anchor::Middle => ";text-anchor:middle",
-            Anchor::End => ";text-anchor:end",
-        });
-        rule
-    }
-
-    /// Starts a rule with its colours.
-    fn color_rule(&self, fill: Option<Token>, stroke: Option<Token>) -> Rule {
-        let colors = |theme: Option<Theme>| {
-            let value = |token| match theme {
-                Some(theme) => tokens::color(token, theme).hex(),
-                None => format!("var(--{})", tokens::name(token)),
-            };
-            let fill = fill.map_or_else(|| "none".to_owned(), value);
-            match stroke {
-                Some(token) => format!("fill:{fill};stroke:{}", value(token)),
-                None => format!("fill:{fill}"),
-            }
+    fn color_rule(&self, prefix: char, property: &str, token: Token) -> Rule {
+        let declaration = |theme: Option<Theme>| match theme {
+            Some(theme) => format!("{property}:{}", tokens::color(token, theme).hex()),
+            None => format!("{property}:var(--{})", tokens::name(token)),
         };
-        let (declarations, dark) = (colors(self.theme), colors(Some(Theme::Dark)));
+        let (declarations, dark) = (declaration(self.theme), declaration(Some(Theme::Dark)));
         let dark = if dark == declarations { String::new() } else { dark };
-        Rule { declarations, dark, ..Rule::default() }
+        let mut rule = Rule { declarations, dark, ..Rule::default() };
+        push_key(&mut rule.class, prefix, token as u32);
+        rule
     }
+}
+
+/// Returns the rule for a shape's stroke and opacity, unless the shape is only an opaque fill.
+fn shape_rule(style: Style) -> Option<Rule> {
+    let mut rule = Rule::default();
+    let Rule { class, declarations: css, .. } = &mut rule;
+    if style.stroke.is_some() {
+        let (letter, dashes) = match style.dash {
+            Dash::Solid => ("", ""),
+            Dash::Dashed => ("d", ";stroke-dasharray:4 3"),
+            Dash::Dotted => ("o", ";stroke-dasharray:1 3"),
+        };
+        push_key(class, 'w', hundredths(style.width));
+        class.push_str(letter);
+        css.push_str("stroke-width:");
+        push_number(css, style.width);
+        css.push_str(dashes);
+    }
+    if style.alpha < 255 {
+        push_key(class, 'a', u32::from(style.alpha));
+        for property in ["fill-opacity:", "stroke-opacity:"] {
+            css.extend([if css.is_empty() { "" } else { ";" }, property]);
+            push_number(css, f32::from(style.alpha) / 255.0);
+        }
+    }
+    (!rule.class.is_empty()).then_some(rule)
+}
+
+fn text_rule(font: Font, anchor: Anchor) -> Rule {
+    let mut rule = Rule::default();
+    let Rule { class, declarations: css, .. } = &mut rule;
+    let weight = if font.bold { ("b", ";font-weight:600") } else { ("", "") };
+    let anchor = match anchor {
+        Anchor::Start => ("", ""),
+        Anchor::Middle => ("m", ";text-anchor:middle"),
+        Anchor::End => ("e", ";text-anchor:end"),
+    };
+    push_key(class, 't', hundredths(font.size));
+    class.extend([weight.0, anchor.0]);
+    css.push_str("font-size:");
+    push_number(css, font.size);
+    css.extend(["px", weight.1, anchor.1]);
+    rule
 }
 
 /// Writes one part of a class name, such as `f7`.

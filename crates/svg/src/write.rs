@@ -69,7 +69,7 @@ impl<'a> Body<'a> {
                     if index > 0 {
                         self.out.push(' ');
                     }
-                    push_pixels(&mut self.out, value);
+                    push_length(&mut self.out, value);
                 }
                 self.out.push_str("\">\n");
             }
@@ -155,12 +155,21 @@ impl<'a> Body<'a> {
     }
 }
 
+/// Writes a length to the nearest tenth of a pixel.
+pub(crate) fn push_length(out: &mut String, value: f32) {
+    push_pixels(out, to_tenths(value));
+}
+
+fn to_tenths(length: f32) -> f32 {
+    (length * 10.0).round() / 10.0
+}
+
 /// Writes an attribute that is a length in pixels.
 pub(crate) fn push_attribute(out: &mut String, name: &str, value: f32) {
     out.push(' ');
     out.push_str(name);
     out.push_str("=\"");
-    push_pixels(out, value);
+    push_length(out, value);
     out.push('"');
 }
 
@@ -177,7 +186,7 @@ fn push_command(out: &mut String, command: char, points: &[Point]) {
     out.push(command);
     for (index, value) in points.iter().flat_map(|point| [point.x, point.y]).enumerate() {
         let number_start = out.len();
-        push_pixels(out, value);
+        push_length(out, value);
         // A minus sign already separates two numbers.
         if index > 0 && out.as_bytes().get(number_start) != Some(&b'-') {
             out.insert(number_start, ' ');
@@ -187,12 +196,14 @@ fn push_command(out: &mut String, command: char, points: &[Point]) {
 
 /// Writes a circle as two semicircles: from its leftmost point to the right, and back.
 fn push_circle(out: &mut String, at: Point, radius: f32) {
+    // The diameter must be exactly twice the written radius.
+    let radius = to_tenths(radius);
     push_command(out, 'M', &[at.offset(-radius, 0.0)]);
     for dx_in_radii in [2.0, -2.0] {
         push_command(out, 'a', &[Point::new(radius, radius)]);
         // The arc's rotation, large-arc flag and sweep flag. Its relative end point follows.
         out.push_str(" 0 1 0 ");
-        push_pixels(out, dx_in_radii * radius);
+        push_length(out, dx_in_radii * radius);
         out.push_str(" 0");
     }
     out.push('Z');
