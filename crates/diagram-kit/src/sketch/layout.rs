@@ -126,7 +126,7 @@ impl<'a> Layout<'a> {
         let (last_row, has_clients) = (nodes.saturating_sub(1) / 2, sketch.actors.len() > nodes);
         let height = area.h + overlap(sketch);
         let fitting_radius = (height / row_count(sketch) - ROW_EXTRA) / 2.0;
-        let radius = fitting_radius.clamp(RADIUS_MIN, full_radius(sketch, area.w));
+        let radius = fitting_radius.max(RADIUS_MIN).min(full_radius(sketch, area.w));
         let spare = height - row_count(sketch) * (2.0 * radius + ROW_EXTRA);
         let has_room_below = nodes > 2 && spare >= REMARK_HEIGHT - 0.5;
         let top = area.y + REMARK_HEIGHT + HALO + radius;

@@ -93,7 +93,7 @@ impl<'a> Placed<'a> {
         let search = |(dx, dy): (f32, f32), steps: u8| {
             let distances = (0..=steps).map(|step| 4.0 * f32::from(step));
             distances.flat_map(|by| shifts.map(|(x, y)| (x * by, y * by))).find_map(|(x, y)| {
-                let position = ((along + x).clamp(0.0, self.route.length()), right + y);
+                let position = ((along + x).max(0.0).min(self.route.length()), right + y);
                 let body = Rect::around(self.route.at(position.0, position.1), dx, dy);
                 let moved = Self { position, body, ..self };
                 let is_clear = |cross| space.texts.iter().all(|it| it.distance(cross) > 4.0);

@@ -231,7 +231,7 @@ fn estimate_cheapest(params: &Params, reference: Cost) -> Option<(f64, Time)> {
     let (messages, unit) = (reference.message_cost(params), reference.lifetime.as_s_f64());
     let balance = |falling: f64| {
         let seconds = unit * libm::sqrt(falling / downtime);
-        let seconds = seconds.clamp(STANDARD_LIFETIMES[0].as_s_f64(), LIFETIME_MAX);
+        let seconds = seconds.max(STANDARD_LIFETIMES[0].as_s_f64()).min(LIFETIME_MAX);
         (seconds, Time::us(rounded(seconds * 1e6).0 as u64))
     };
     let (_, mut lifetime) = balance(messages);

@@ -110,7 +110,7 @@ fn sides(row: Rect) -> [Rect; 2] {
 /// Returns the position of a lifetime in the middle of a row.
 fn position(row: Rect, lifetime: f64) -> Point {
     let ([_, axis], (low, high)) = (sides(row), LIFETIMES);
-    let share = libm::log(lifetime.clamp(low, high) / low) / libm::log(high / low);
+    let share = libm::log(lifetime.max(low).min(high) / low) / libm::log(high / low);
     Point::new(axis.x + axis.w * share as f32, axis.center().y)
 }
 

@@ -55,7 +55,7 @@ pub fn draw(
     let mut services = Vec::from_iter((0..canvas.composed.len() as u8).rev());
     services.retain(|it| matches!(canvas.graph.service(*it).role, Role::Cache(_) | Role::Store(_)));
     let area = scene.bounds().inset(6.0, 4.0);
-    let height = (area.h - CLIENTS_HEIGHT).clamp(0.0, ROW_HEIGHT_MAX * services.len() as f32);
+    let height = (area.h - CLIENTS_HEIGHT).max(0.0).min(ROW_HEIGHT_MAX * services.len() as f32);
     let rows = Rect { h: height, ..area.centered(area.w, height + CLIENTS_HEIGHT) };
     let (names, plot) = rows.split_left(if scene.is_narrow() { 84.0 } else { 136.0 });
     let (start, end) = (first.saturating_sub(margin / 3), holdings.end);

@@ -177,7 +177,7 @@ impl PathView<'_> {
             // A long name rises until it clears the diamonds.
             let name = message_name(turn.delivery.to, turn.delivery.from);
             let margin = (self.pitch - metrics::text_width(&name, SMALL.font)) / 2.0;
-            let bottom = from.y - (radius * 1.3 - margin).clamp(radius * 0.4, radius * 0.9);
+            let bottom = from.y - (radius * 1.3 - margin).max(radius * 0.4).min(radius * 0.9);
             let room = Rect::new(from.x, bottom - 16.0, self.pitch, 16.0);
             let short = suspected(turn.delivery.from).map_or("", |_| tr!("suspicion"));
             scene.fit_text(room, &[&name, short], SMALL.middle().token(token));

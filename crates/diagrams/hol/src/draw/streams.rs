@@ -189,7 +189,7 @@ impl Panel<'_> {
     fn period_rect(&self, row: Rect, from: Time, to: Time) -> Rect {
         let extra = if to >= self.picture.now { self.packet_width } else { 0.0 };
         let ends = [self.rows.x(from.as_us()), self.rows.x(to.as_us()) + extra];
-        let [left, right] = ends.map(|x| x.clamp(row.x, row.right()));
+        let [left, right] = ends.map(|x| x.max(row.x).min(row.right()));
         Rect { x: left, w: (right - left).max(0.0), ..row }
     }
 
@@ -316,7 +316,7 @@ impl Panel<'_> {
             1
         };
         let pitch = (self.rows.x(packet_time.as_us()) - self.rows.x(0)) * packets_per_cycle as f32;
-        let width = (pitch - 3.0).clamp(4.0, self.packet_width - 3.0);
+        let width = (pitch - 3.0).max(4.0).min(self.packet_width - 3.0);
         let mut arrivals = self.arrivals(stream);
         let crowded = pitch < CROWDED_PITCH || arrivals.len() > HITS_MAX;
         arrivals.retain(|arrival| !crowded || arrival.outcome == Outcome::Lost);
@@ -326,7 +326,7 @@ impl Panel<'_> {
             let rect = Rect {
                 x,
                 w: width,
-                ..row.inset(0.0, ((row.h - NUMBERED_HEIGHT) / 2.0).clamp(0.0, row.h * 0.13))
+                ..row.inset(0.0, ((row.h - NUMBERED_HEIGHT) / 2.0).max(0.0).min(row.h * 0.13))
             };
             self.draw_packet(rect, outcome, packet.shown_number(), scene);
             let symbol = match outcome {
