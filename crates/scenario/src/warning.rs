@@ -43,7 +43,7 @@ pub type Ambiguities = Vec<(usize, Ambiguity)>;
 
 /// Returns one warning for each ambiguity, in the order of the lines.
 pub fn warnings(mut ambiguities: Ambiguities, reading: Reading) -> Vec<ScenarioWarning> {
-    ambiguities.sort_by_key(|(line, _)| *line);
+    machine::sort_by_key(&mut ambiguities, |(line, _)| *line);
     let warning = |(line, ambiguity): &(usize, Ambiguity)| {
         let message = match reading {
             Reading::Apparent => ambiguity.apparent_reading(),

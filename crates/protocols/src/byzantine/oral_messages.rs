@@ -147,8 +147,11 @@ impl SynchronousProtocol for OralMessages {
 
     /// Stores the commander's order at the root of its tree. A lieutenant's tree starts empty.
     fn start(&self, me: NodeId) -> Tree {
-        let root = (me == COMMANDER).then(|| (Path::default(), self.order[0]));
-        Tree(root.into_iter().collect())
+        let mut tree = BTreeMap::new();
+        if me == COMMANDER {
+            tree.insert(Path::default(), self.order[0]);
+        }
+        Tree(tree)
     }
 
     /// Relays the values of the previous round, except those that passed through the receiver.

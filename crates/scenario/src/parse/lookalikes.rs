@@ -7,7 +7,7 @@ use crate::warning::{Ambiguities, Ambiguity};
 use figure::Server;
 use params::Link;
 use scene::target::Field;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// The kinds of things that have names. Things of different kinds can share a name.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -58,7 +58,8 @@ pub fn unify(link: &Link, lines: &mut [Line], ambiguities: &mut Ambiguities) {
         NameUse::Key => Kind::Key,
         NameUse::Value => Kind::Value,
     };
-    let in_link: BTreeSet<_> = names_in(link).collect();
+    let mut in_link: Vec<_> = names_in(link).collect();
+    machine::sort(&mut in_link);
     let mut spellings = BTreeMap::<_, Vec<String>>::new();
     let mut add = |kind, name: &str| {
         spellings.entry((kind, appearance(kind, name))).or_default().push(name.to_owned());

@@ -10,7 +10,6 @@ use crate::roles::Role;
 use crate::statement::{Line, NameUse};
 use figure::names::LENGTH_MAX;
 use params::Link;
-use std::collections::BTreeSet;
 
 /// The opening quotation marks, and the marks that can close them.
 const QUOTES: [(&str, &str); 9] = [
@@ -33,7 +32,7 @@ const COMMENT_STARTS_MAX: usize = 8;
 pub type Quotation = (String, String);
 
 /// The appearances of the names that a text gives to servers and clients.
-pub struct Processes(BTreeSet<String>);
+pub struct Processes(Vec<String>);
 
 impl Processes {
     /// Returns the names that the link gives.
