@@ -33,6 +33,19 @@ impl Form {
     pub fn help(&self) -> &'static str {
         translate(self.help)
     }
+
+    /// Returns a valid line with the messages, the verdicts and the values of a protocol.
+    #[must_use]
+    pub fn example_in(&self, protocol: Protocol) -> &'static str {
+        match (self.syntax, protocol) {
+            (_, Protocol::Store) => self.example,
+            _ if self.keyword == "lose" => "lose the next prepare from A to B",
+            ("until EVENT", _) => "until B receives a prepare from A",
+            ("expect CLAIM", _) => "expect agreement: holds",
+            ("expect SERVER decides VALUE", Protocol::TwoPhaseCommit) => "expect B decides commit",
+            _ => self.example,
+        }
+    }
 }
 
 /// The forms of all statements.
@@ -224,7 +237,7 @@ pub const FORMS: [Form; 28] = [
         syntax: "expect no decision",
         example: "expect no decision",
         scope: CONSENSUS,
-        help: tr!(const "No node may have decided."),
+        help: tr!(const "Every node must still be undecided."),
     },
     Form {
         keyword: "expect",

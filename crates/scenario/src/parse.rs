@@ -58,7 +58,8 @@ pub fn apparent(
     let rest = lines.get(1..).unwrap_or_default();
     let (statements, invalid) = statements(&scenario.link, rest, ambiguities);
     scenario.statements = statements;
-    Ok((scenario, invalid.map(suggestion::error)))
+    let protocol = crate::protocol::of_diagram(&scenario.link.diagram);
+    Ok((scenario, invalid.map(|line| suggestion::error(line, protocol))))
 }
 
 /// Returns the literal reading of a text, if it has one.

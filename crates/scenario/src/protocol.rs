@@ -11,6 +11,7 @@ use i18n::tr;
 /// A first line for each consensus protocol.
 pub const PAXOS_LINK: &str = "flp-triangle?protocol=paxos";
 pub const COMMIT_LINK: &str = "layers?show=commit";
+pub const RAFT_LINK: &str = "cap?mode=cp";
 
 /// The largest number of different values in a scenario of Paxos.
 pub const PROPOSALS_MAX: usize = 5;
@@ -33,10 +34,7 @@ pub fn check(lines: &[Line], protocol: Protocol) -> Result<(), ScenarioError> {
         let is_missing =
             |(_, it, scope): &(_, _, Scope)| *it == class && !scope.contains(&protocol);
         if let Some(([kind, _], ..)) = CLASSES.into_iter().find(is_missing) {
-            return Err(line.error(tr!(
-                "This protocol has no message of the kind \"{kind}\". Its kinds are: {kinds}.",
-                kinds = kinds(protocol).map(|it| it[0]).collect::<Vec<_>>().join(", ")
-            )));
+            return Err(line.error(missing_kind(kind, protocol)));
         }
         let is_role = |(usage, name): (NameUse, &mut String)| {
             usage == NameUse::Process && Role::named(name).is_some()
@@ -50,6 +48,23 @@ pub fn check(lines: &[Line], protocol: Protocol) -> Result<(), ScenarioError> {
         }
     }
     Ok(())
+}
+
+/// Returns the error for a kind of message that a protocol lacks.
+pub fn missing_kind(kind: &str, protocol: Protocol) -> String {
+    tr!(
+        "This protocol has no message of the kind \"{kind}\". Its kinds are: {kinds}.",
+        kinds = kinds(protocol).map(|it| it[0]).collect::<Vec<_>>().join(", ")
+    )
+}
+
+/// Returns the protocol that the scenarios of a diagram drive.
+pub fn of_diagram(id: &str) -> Protocol {
+    match id {
+        "flp-triangle" => Protocol::Paxos,
+        "layers" => Protocol::TwoPhaseCommit,
+        _ => Protocol::Store,
+    }
 }
 
 fn scope(statement: &Statement) -> Scope {

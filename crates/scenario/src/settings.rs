@@ -4,7 +4,7 @@ use crate::cast::{self, Cast};
 use crate::characters::excerpt;
 use crate::directory;
 use crate::error::{ScenarioError, intended};
-use crate::protocol::{self, COMMIT_LINK, PAXOS_LINK};
+use crate::protocol::{self, COMMIT_LINK, PAXOS_LINK, RAFT_LINK};
 use crate::roles::Role;
 use crate::statement::{Event, Line, Scenario, Statement};
 use crate::stores::{self, DIAGRAMS, Entries};
@@ -13,7 +13,7 @@ use figure::stepper::{Layout, Protocol, Stepper};
 use figure::{Entry, Figure};
 use i18n::tr;
 use machine::{NodeId, Time};
-use params::{Detail, Link, Spec};
+use params::{Detail, InvalidValue, Link, Spec};
 use std::collections::BTreeMap;
 
 /// The settings with which little happens besides the statements. Stored scenarios rely on them.
@@ -110,7 +110,15 @@ impl Settings {
             );
             return Err(link_error(scenario, message.to_owned(), corrected));
         }
-        let stepper = self.start()?;
+        let (stepper, figure) = (self.start()?, self.open()?);
+        let is_ignored =
+            |it: &&Spec| self.is_set(it.id) && !it.applies(|id| figure.param_value(id));
+        if let Some(spec) = self.entry.specs.iter().find(is_ignored).filter(|_| self.is_commit()) {
+            return Err(self.error(tr!(
+                "The setting {key} has no effect on a scenario of two-phase commit. Remove it.",
+                key = spec.id
+            )));
+        }
         let layout = stepper.layout();
         protocol::check(&scenario.statements, layout.protocol)?;
         let cast = Cast::new(scenario, Vec::new(), &layout, false)?;
@@ -165,7 +173,16 @@ impl Settings {
     pub fn open(&self) -> Result<Figure, ScenarioError> {
         let figure = self.entry.open(&Link { moment: None, since: None, ..self.link.clone() });
         match figure.warnings().first() {
-            Some(warning) => Err(self.error(&warning.message)),
+            Some(warning) => {
+                // A warning about a value also names its replacement, but nothing runs here.
+                let spec = self.entry.specs.iter().find(|it| it.id == warning.key);
+                let pair = self.link.pairs.iter().rfind(|(key, _)| *key == warning.key);
+                let invalid = spec.zip(pair).and_then(|(spec, (_, text))| {
+                    let error = spec.parse_strict(text).err()?;
+                    (error == InvalidValue::Malformed).then(|| spec.describe_invalid(text, error))
+                });
+                Err(self.error(invalid.as_ref().unwrap_or(&warning.message)))
+            }
             None => Ok(figure),
         }
     }
@@ -177,7 +194,7 @@ impl Settings {
                  {commit} for two-phase commit, or with {raft} for Raft.",
                 paxos = PAXOS_LINK,
                 commit = COMMIT_LINK,
-                raft = "cap?mode=cp"
+                raft = RAFT_LINK
             ))
         })?;
         let view = self.entry.view_index(self.link.view.as_deref()).unwrap_or(None);
@@ -247,8 +264,18 @@ fn entry(scenario: &Scenario, entries: Entries<'_>) -> Result<&'static Entry, Sc
     let Scenario { link, link_line, .. } = scenario;
     let (name, diagrams) = (excerpt(&link.diagram), DIAGRAMS.join(", "));
     if !directory::is_diagram(&link.diagram) {
-        let message = tr!("\"{name}\" is not one of the diagrams that take scenarios: {diagrams}.");
         let meant = intended(&link.diagram, DIAGRAMS);
+        let message = if meant.is_some() {
+            tr!("\"{name}\" is not one of the diagrams that take scenarios: {diagrams}.")
+        } else {
+            tr!(
+                "\"{name}\" is not one of the diagrams that take scenarios: {diagrams}. Start with \
+                 {paxos} for Paxos, with {commit} for two-phase commit, or with {raft} for Raft.",
+                paxos = PAXOS_LINK,
+                commit = COMMIT_LINK,
+                raft = RAFT_LINK
+            )
+        };
         let corrected = meant.map(|it| Link { diagram: it.to_owned(), ..link.clone() });
         return Err(link_error(scenario, message, corrected));
     }

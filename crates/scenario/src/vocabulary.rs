@@ -75,7 +75,11 @@ pub fn vocabulary(text: &str, entries: Entries<'_>) -> Vocabulary {
     };
     let owned = |words: &[&str]| words.iter().map(|it| (*it).to_owned()).collect();
     let forms = FORMS.iter().filter(|it| it.scope.contains(&protocol));
-    let help = forms.map(|it| FormHelp { syntax: it.syntax, example: it.example, help: it.help() });
+    let help = forms.map(|it| FormHelp {
+        syntax: it.syntax,
+        example: it.example_in(protocol),
+        help: it.help(),
+    });
     let roles = Role::ALL.map(Role::phrase);
     Vocabulary {
         forms: help.collect(),

@@ -10,14 +10,16 @@ use super::tokens::{self, Token};
 use crate::characters::excerpt;
 use crate::error::{ScenarioError, distance, is_misspelling};
 use crate::forms::{self, CLASSES, FORMS, Form};
+use crate::protocol;
 use crate::roles::Role;
+use figure::stepper::Protocol;
 use i18n::tr;
 
 /// The largest number of words in a line that gets a correction.
 const WORDS_MAX: usize = 24;
 
 /// Phrases that authors try, each with the phrase of the grammar.
-const SYNONYMS: [(&str, &str); 30] = [
+const SYNONYMS: [(&str, &str); 35] = [
     ("drop", "lose"),
     ("delay", "hold"),
     ("deliver", "release"),
@@ -48,39 +50,83 @@ const SYNONYMS: [(&str, &str); 30] = [
     ("start picture", "start the picture"),
     ("votes abort", "votes no"),
     ("learns", "decides"),
+    ("nack", "reject"),
+    ("nacks", "rejects"),
+    ("becomes leader", "leads"),
+    ("becomes the leader", "leads"),
+    ("is elected", "leads"),
 ];
 
 /// The verbs with which authors try to send a message of their own.
 const SENDING: [&str; 5] = ["sends", "send", "broadcasts", "forwards", "replies"];
 
 /// Returns the error for a line that is not a statement.
-pub fn error((number, typed): (usize, &str)) -> ScenarioError {
+pub fn error((number, typed): (usize, &str), protocol: Protocol) -> ScenarioError {
     let (text, comment) = punctuation::normalized(typed);
     let Some(mut words) = tokens::split(&text) else {
         return ScenarioError::new(number, tr!("A quotation mark in this line is not closed."));
     };
-    let repaired = (words.len() <= WORDS_MAX).then(|| repaired(&words)).flatten();
+    let repaired = (words.len() <= WORDS_MAX).then(|| repaired(&words, protocol)).flatten();
+    let repaired = repaired.filter(|it| !it.contains(char::is_control));
     words.truncate(WORDS_MAX);
     let text = excerpt(typed);
-    if let Some(repaired) = repaired.filter(|it| !it.contains(char::is_control)) {
-        let syntax = nearest_form(&tokens::split(&repaired).unwrap_or(words)).syntax;
+    if let Some(kind) = unknown_kind(&words) {
+        let is_own = |word: &str| protocol::kinds(protocol).any(|it| it.contains(&word));
+        let suggestion = repaired.filter(|it| it.split(' ').any(is_own));
+        let error = ScenarioError::new(number, protocol::missing_kind(&excerpt(&kind), protocol));
+        return ScenarioError { suggestion, ..error }.with_comment(comment);
+    }
+    if let Some(repaired) = repaired {
+        let syntax = nearest_form(&tokens::split(&repaired).unwrap_or(words), None).syntax;
         let message = tr!("\"{text}\" is not a statement. The nearest form is \"{syntax}\".");
         return ScenarioError::new(number, message).suggesting(repaired).with_comment(comment);
     }
-    let Form { syntax, example, .. } = nearest_form(&words);
-    let message = if is_sending(&words) {
+    let form = nearest_form(&words, Some(protocol));
+    let (syntax, example) = (form.syntax, form.example_in(protocol));
+    let message = if let Some(advice) = advice(&words, &text, protocol) {
+        advice
+    } else if is_sending(&words) {
         tr!(
             "\"{text}\" is not a statement, because only the protocol sends messages. Let a client \
              read or write, or let a node propose. Control the resulting messages with hold, lose \
              and until."
         )
-    } else if has_spaced_name(&words) {
+    } else if protocol == Protocol::Store && has_spaced_name(&words) {
         tr!("\"{text}\" is not a statement. The nearest form is \"{syntax}\". A name that has a \
              space needs quotation marks.")
     } else {
         tr!("\"{text}\" is not a statement. The nearest form is \"{syntax}\", as in \"{example}\".")
     };
     ScenarioError::new(number, message)
+}
+
+/// Returns the word in the place of a kind of message, if the line has no other mistake.
+fn unknown_kind(words: &[Token<'_>]) -> Option<String> {
+    let at = words.iter().position(|word| word.is("from"))?.checked_sub(1)?;
+    statement(&[&words[..at], &[Token::Keyword("message")], &words[at + 1..]].concat())?;
+    Some(words[at].to_string())
+}
+
+/// Returns the error for a line that dictates an outcome of the protocol, or that asks about one.
+fn advice(words: &[Token<'_>], text: &str, protocol: Protocol) -> Option<String> {
+    let has = |tried: &[&str]| words.iter().any(|word| tried.iter().any(|it| word.is(it)));
+    let is_about_leader = has(&["leads", "elected"])
+        || (has(&["is", "becomes"]) && words.last().is_some_and(|it| it.is("leader")));
+    Some(match protocol {
+        Protocol::Store if is_about_leader => tr!(
+            "\"{text}\" is not a statement. \"A times out\" starts an election, \"until A leads\" \
+             waits for its result, and \"expect event: leader node=A\" checks that result."
+        ),
+        Protocol::Paxos if has(&["chosen", "chooses"]) => tr!(
+            "\"{text}\" is not a statement. A node decides when it learns the chosen value. Wait \
+             for that with \"until B decides\", or check it with \"expect B decides X\"."
+        ),
+        Protocol::TwoPhaseCommit if has(&["votes"]) && has(&["yes", "commit"]) => tr!(
+            "\"{text}\" is not a statement, because a participant votes yes by default. Remove \
+             this line."
+        ),
+        _ => return None,
+    })
 }
 
 /// Returns true if the line's first verb is one of [`SENDING`].
@@ -102,15 +148,20 @@ fn has_spaced_name(words: &[Token<'_>]) -> bool {
 }
 
 /// Returns the first valid line that one edit gives. The likeliest edits come first.
-fn repaired(words: &[Token<'_>]) -> Option<String> {
+fn repaired(words: &[Token<'_>], protocol: Protocol) -> Option<String> {
     let valid = |line: &[Token<'_>]| statement(line).map(|_| tokens::join(line));
     let edit = |(at, removed, phrase): (usize, usize, &str)| {
         let inserted: Vec<_> = phrase.split_whitespace().map(Token::Keyword).collect();
         valid(&[&words[..at], &inserted, &words[at + removed..]].concat())
     };
     let rewritten = || rewritten(&tokens::join(words));
-    (0..words.len())
-        .find_map(|at| replacements(words, at).into_iter().find_map(edit))
+    let coordinator = words.windows(2).position(|it| it[0].is("the") && it[1].is("coordinator"));
+    coordinator
+        .filter(|_| protocol == Protocol::TwoPhaseCommit)
+        .and_then(|at| valid(&[&words[..at], &[Token::Word("A")], &words[at + 2..]].concat()))
+        .or_else(|| {
+            (0..words.len()).find_map(|at| replacements(words, at).into_iter().find_map(edit))
+        })
         .or_else(|| rewritten().into_iter().find_map(|it| valid(&tokens::split(&it)?)))
 }
 
@@ -176,8 +227,9 @@ fn rewritten(line: &str) -> Vec<String> {
     lines
 }
 
-/// Returns the form whose keyword is most like an early word of the line.
-fn nearest_form(words: &[Token<'_>]) -> Form {
+/// Returns the form whose keyword is most like an early word of the line, among the forms of a
+/// protocol or among all.
+fn nearest_form(words: &[Token<'_>], protocol: Option<Protocol>) -> Form {
     let has_colon = tokens::join(words).contains(':');
     let rank = |form: &Form| {
         let distances = words.iter().map(|word| distance(&word.to_string(), form.keyword));
@@ -189,5 +241,6 @@ fn nearest_form(words: &[Token<'_>]) -> Form {
             shared.clone().count() > 2 || shared.into_iter().any(|it| it.starts_with("deci"));
         (relative.zip(0..).min(), form.example.contains(':') != has_colon, !is_specific)
     };
-    FORMS.into_iter().min_by_key(rank).unwrap_or(FORMS[0])
+    let forms = FORMS.into_iter().filter(|form| protocol.is_none_or(|it| form.scope.contains(&it)));
+    forms.min_by_key(rank).unwrap_or(FORMS[0])
 }

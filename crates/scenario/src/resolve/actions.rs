@@ -77,7 +77,9 @@ impl Resolver<'_> {
     }
 
     fn timeout_obstacle(&self, node: NodeId, name: &str) -> String {
-        if self.run.layout.protocol == Protocol::TwoPhaseCommit {
+        if self.run.decision(node).is_some() {
+            tr!("{name} cannot time out, because it has already decided.")
+        } else if self.run.layout.protocol == Protocol::TwoPhaseCommit {
             tr!("{name} cannot time out, because it is not waiting for a message.")
         } else if !self.run.layout.has_election_timers {
             tr!("This store has no election timers. Choose one that has, such as cap?mode=cp.")

@@ -112,6 +112,17 @@ fn an_impossible_last_line_names_the_alternative() {
         (PAXOS, "A crashes; A proposes X", "not running"),
         (PAXOS, "partition A; A proposes X; until A decides", "reaches a majority"),
         (PAXOS, &format!("{values}; A proposes 1; A proposes 6"), "at most 5 different values"),
+        (PAXOS, "expect X is chosen", "expect B decides X"),
+        (PAXOS, "expect B wins", "expect SERVER decides VALUE"),
+        (PAXOS, "lose the next nack from B to A", "Try: lose the next reject from B to A"),
+        (PAXOS, "hold proposals from A to B", "kinds are: message, prepare, promise"),
+        (COMMIT, "B votes yes", "yes by default"),
+        (COMMIT, "The coordinator crashes", "Try: A crashes"),
+        (START, "wait 1s; B times out", "already decided"),
+        ("cap?mode=cp", "A becomes leader", "\"A times out\" starts an election"),
+        ("cap?mode=cp", "expect A leads", "expect event: leader node=A"),
+        ("cap?mode=cp", "until A becomes leader", "Try: until A leads"),
+        ("cap?mode=cp", "lose the next AppendEntries from A to B", "kinds are: message, update"),
         (COMMIT, "A proposes X", "SERVER starts the transaction"),
         (COMMIT, "lose the next ack from B to A", "prepare, vote, commit, abort, decision"),
         (COMMIT, "B starts the transaction", "Only the coordinator, A"),
@@ -141,6 +152,35 @@ fn an_impossible_last_line_names_the_alternative() {
     let error = error("layers?show=commit&n=3; A crashes");
     let corrected = Some("layers?show=commit&participants=2");
     assert_eq!((error.line, error.suggestion.as_deref()), (1, corrected));
+}
+
+#[test]
+fn the_example_in_an_error_is_valid_for_the_protocol() {
+    for start in [PAXOS, COMMIT, "cap"] {
+        for form in scenario::FORMS {
+            let error = error(&format!("{start}; {} to to", form.keyword));
+            let example = error.message.rsplit('"').nth(1).expect("an example");
+            let result = scenario::compile(&format!("{start}\n{example}"), diagrams::ENTRIES);
+            let problem = result.err().map(|it| it.message).unwrap_or_default();
+            let is_foreign = ["has no statement", "of the kind", "verdict", "not a statement"];
+            assert!(!is_foreign.iter().any(|it| problem.contains(it)), "{start}: {problem}");
+        }
+    }
+    assert_eq!(error(&format!("{COMMIT}; hold nacks from B to A")).suggestion, None);
+}
+
+#[test]
+fn an_unsuitable_first_line_names_the_remedy() {
+    for (text, part) in [
+        ("paxos", "flp-triangle?protocol=paxos for Paxos"),
+        ("raft?n=3", "cap?mode=cp for Raft"),
+        ("2pc", "layers?show=commit for two-phase commit"),
+        ("layers?show=commit&len=20", "setting len has no effect"),
+        ("layers?show=commit&down=1", "setting down has no effect"),
+    ] {
+        assert!(error(text).message.contains(part), "{text}");
+    }
+    met("layers?show=commit&participants=3&lat=5ms&seed=2&sched=random");
 }
 
 #[test]
