@@ -127,8 +127,8 @@ fn a_brief_sketch_has_textbook_labels_and_one_colour_for_each_value() {
     let sketch = brief(PARTIAL_ACCEPT);
     let mut labels: Vec<_> = sketch.messages.iter().map(|it| plain(&it.contents)).collect();
     labels.dedup();
-    let first = ["prepare 1", "promise", "accept 1", "accepted"];
-    let second = ["prepare 3", "promise: 1 from 1", "accept 1", "accepted", "decision"];
+    let first = ["prepare 1", "promise 1", "accept 1: 1", "accepted"];
+    let second = ["prepare 3", "promise 3: 1 from 1", "accept 3: 1", "accepted", "decision"];
     assert_eq!(labels, [&first[..], &second[..]].concat());
     let looks = sketch.actors[2].looks.iter().map(|(_, look)| {
         (look.value.fill, look.remark.as_ref().map(|it| plain(&it.0)).unwrap_or_default())
@@ -150,16 +150,30 @@ fn a_brief_sketch_has_textbook_labels_and_one_colour_for_each_value() {
 }
 
 #[test]
-fn a_brief_sketch_marks_a_retry_and_names_the_ballot_of_an_overtaken_request() {
+fn a_brief_sketch_marks_a_retry_and_names_competing_ballots() {
     let sketch = brief("ev=kAC@0,iA-1@0.02,qAB@0.05,iC-2@0.08,qCB@0.11,iA-1@0.15,uAB@0.16");
     let requests = sketch.messages.iter().filter(|it| (it.from, it.to) == (0, 1));
     let labels: Vec<_> = requests.map(|it| plain(&it.contents)).collect();
-    assert_eq!(labels[..4], ["prepare 1", "accept 1, ballot 1", "prepare 4", "accept 1"]);
-    let mut remarks = sketch.actors[0].looks.iter().filter_map(|it| it.1.remark.as_ref());
-    assert!(remarks.any(|(text, _)| plain(text) == "proposes 1 again"));
-    let on_cut_link = sketch.messages.iter().filter(|it| it.from != 1 && it.to != 1);
-    let on_cut_link: Vec<_> = on_cut_link.map(|it| plain(&it.contents)).collect();
-    assert_eq!(on_cut_link, ["prepare 1", "prepare 3"]);
+    assert_eq!(labels[..4], ["prepare 1", "accept 1: 1", "prepare 4", "accept 4: 1"]);
+    assert!(sketch.messages.iter().any(|it| plain(&it.contents) == "reject: promised 3"));
+    let remarks = sketch.actors[0].looks.iter().filter_map(|it| it.1.remark.as_ref());
+    let remarks: Vec<_> = remarks.map(|(text, _)| plain(text)).collect();
+    assert_eq!(remarks[..3], ["proposes 1", "accepts 1", "proposes 1 again"]);
+    let alone = brief("ev=iA-1@0").messages;
+    assert!(
+        ["promise", "accept 1"].iter().all(|it| alone.iter().any(|m| plain(&m.contents) == *it))
+    );
+}
+
+#[test]
+fn a_brief_sketch_draws_doomed_copies_only_if_they_cost_the_majority() {
+    for (faults, count) in
+        [("kAC@0", 0), ("qAC@0", 0), ("kAC@0,kAB@0", 1), ("qAC@0,qAB@0", 1), ("qAC@0.03", 3)]
+    {
+        let sketch = brief(&format!("ev={faults},iA-1@0.001"));
+        let copies = sketch.messages.iter().filter(|it| (it.from, it.to) == (0, 2));
+        assert_eq!(copies.count(), count, "{faults}");
+    }
 }
 
 #[test]

@@ -148,6 +148,36 @@ fn the_brief_sketch_has_the_words_of_a_textbook() {
 }
 
 #[test]
+fn the_brief_sketch_says_blocked_only_when_the_decision_is_missed() {
+    for (faults, since) in [("", 40), (",xA@0.07", 70), (",tC@0.035,xA@0.07", 35)] {
+        let figure = manual(&format!("detail=brief&ev=iA-1@0,oAC@0.025{faults}"));
+        let blocked = sketch(&figure).actors[2].looks.iter().find(|it| it.1.remark.is_some());
+        assert_eq!(blocked.map(|it| it.0), Some(Time::ms(since)), "{faults}");
+    }
+}
+
+#[test]
+fn the_brief_sketch_has_a_question_for_the_decision_and_no_interrupted_send() {
+    for (crash, commits) in [("0.040001", 2), ("0.04", 1)] {
+        let figure = manual(&format!("detail=brief&ev=iA-1@0,oAC@0.025,xA@{crash},tC@0.1"));
+        let contents: Vec<_> = sketch(&figure).messages.iter().map(|it| &*it.contents).collect();
+        let first = ["prepare", "prepare", "yes", "yes"];
+        assert_eq!(
+            contents,
+            [&first, &["commit"; 2][..commits], &["yes again: decision?"]].concat()
+        );
+    }
+}
+
+#[test]
+fn the_brief_sketch_omits_a_cut_that_lasts_only_while_the_coordinator_is_down() {
+    for (rest, has_cut) in [("", false), (",h@0.1,rA@0.2", false), (",rA@0.2", true)] {
+        let figure = manual(&format!("detail=brief&ev=iA-1@0,oAC@0.04,xA@0.04{rest}"));
+        assert_eq!(!sketch(&figure).cuts.is_empty(), has_cut, "{rest}");
+    }
+}
+
+#[test]
 fn the_brief_sketch_of_an_automatic_start_omits_futile_retries() {
     let link = "layers?show=commit&down=1&when=2&ev=rA@40";
     let (full, brief) = (run(link), run(&format!("{link}&detail=brief")));

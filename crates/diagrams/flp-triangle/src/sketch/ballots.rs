@@ -1,8 +1,8 @@
 //! The textbook notation for Paxos without a leader.
 //!
 //! A circle is an accepted value if it is pale, and a decision if it is solid. A proposal is only a
-//! remark, because it binds no process. A brief sketch names a ballot in its prepare request, and
-//! again only in an accept request that a higher ballot overtakes.
+//! remark, because it binds no process. A brief sketch names a ballot in its prepare request. Its
+//! promises and accept requests repeat the number only if the run has several ballots.
 
 use crate::competition::{breaks_promise, paxos_state, steps_until};
 use crate::protocol::{Msg, Protocol};
@@ -10,7 +10,7 @@ use crate::run::Run;
 use diagram_kit::agreement::notation::{bit, circle};
 use diagram_kit::agreement::{ObservableConsensus as _, Step};
 use figure::RunTarget;
-use figure::sketch::{Detail, Ending, Fill, Look, NODES_MAX, Sketch, Status};
+use figure::sketch::{self, Detail, Ending, Fill, Look, Sketch, Status};
 use i18n::tr;
 use machine::Time;
 use protocols::consensus::paxos::{Message, Paxos, State};
@@ -26,7 +26,7 @@ pub fn label(message: Message) -> String {
             tr!("promise: {value} from {ballot}", value = bit(value))
         }
         Message::Accepted(..) => tr!("accepted").to_owned(),
-        Message::Nack(_) => tr!("Paxos message" => "reject").to_owned(),
+        Message::Nack(ballot) => tr!("reject: promised {ballot}"),
         Message::Chosen(_) => tr!("decision").to_owned(),
         _ => Protocol::message_label(&Msg::Paxos(message)),
     }
@@ -55,7 +55,8 @@ pub fn redraw(sketch: &mut Sketch, run: &Run, detail: Detail) {
             while let Some(step) = steps.next_if(|step| step.at == at) {
                 lane.follow(step);
             }
-            if let Some((_, status)) = statuses.next_if(|(since, _)| *since == at) {
+            while let Some((_, status)) = statuses.next_if(|(since, _)| *since == at) {
+                actor.show(at, lane.look.clone());
                 lane.look.status = status;
                 lane.look.remark.take_if(|_| status == Status::Crashed);
             }
@@ -67,7 +68,7 @@ pub fn redraw(sketch: &mut Sketch, run: &Run, detail: Detail) {
     if detail.is_brief() {
         hide_idle_decisions(sketch);
         hide_doomed_copies(sketch);
-        name_overtaken_ballots(sketch, steps);
+        name_ballots(sketch, steps);
     }
     let changes = sketch.actors.iter().flat_map(|actor| &actor.looks).map(|(at, _)| *at);
     let ends = sketch.messages.iter().map(|it| it.ended).filter(|at| *at <= sketch.end);
@@ -90,48 +91,57 @@ fn hide_idle_decisions(sketch: &mut Sketch) {
     sketch.messages = messages;
 }
 
-/// Hides the copies of a broadcast whose loss is no news, if another copy gets through. Such a copy
-/// goes to a crashed process, or over a cut link that has already lost the previous message.
+/// Hides the copies of a broadcast that cannot arrive, if it reaches a majority without them. Such a
+/// copy goes to a crashed process, over a cut link, or over a link that holds all of its messages.
 fn hide_doomed_copies(sketch: &mut Sketch) {
     let messages = std::mem::take(&mut sketch.messages);
-    let mut is_losing = [[false; NODES_MAX]; NODES_MAX];
-    for broadcast in
-        messages.chunk_by(|a, b| (a.from, a.sent, &a.value) == (b.from, b.sent, &b.value))
-    {
-        let gets_through = broadcast.iter().any(|it| it.ending == Ending::Delivered);
-        for message in broadcast {
-            let (from, to, sent) = (message.from, message.to, message.sent);
-            let is_lost = message.ending != Ending::Delivered;
-            let is_cut = is_lost && sketch.cuts_at(sent).contains(&(from, to));
-            let is_repeated = std::mem::replace(&mut is_losing[from][to], is_cut) && is_cut;
-            let is_down =
-                sketch.actors[to].look(sent).is_some_and(|it| it.status == Status::Crashed);
-            if !(gets_through && is_lost && (is_repeated || is_down)) {
-                sketch.messages.push(message.clone());
-            }
+    let is_doomed = |message: &sketch::Message| {
+        let (link, sent) = ((message.from, message.to), message.sent);
+        if message.ended > sketch.end && message.held.is_some() {
+            return !messages.iter().any(|it| (it.from, it.to) == link && it.ended <= sketch.end);
         }
+        let is_down =
+            sketch.actors[link.1].look(sent).is_some_and(|it| it.status == Status::Crashed);
+        message.ending != Ending::Delivered && (is_down || sketch.cuts_at(sent).contains(&link))
+    };
+    let mut shown = Vec::new();
+    for broadcast in
+        messages.chunk_by(|a, b| (a.from, a.sent, &a.contents) == (b.from, b.sent, &b.contents))
+    {
+        // The sender is part of the majority.
+        let has_majority =
+            broadcast.iter().filter(|it| !is_doomed(it)).count() >= sketch.actors.len() / 2;
+        shown.extend(broadcast.iter().filter(|it| !(has_majority && is_doomed(it))).cloned());
     }
+    sketch.messages = shown;
 }
 
-/// Adds the ballot to each accept request that one of its receivers gets after a higher promise.
-fn name_overtaken_ballots(sketch: &mut Sketch, steps: &[Step<Protocol>]) {
-    let overtaken = |step: &Step<Protocol>| match step.received.as_ref()?.msg {
-        Msg::Paxos(Message::Accept(ballot, _)) => {
-            (ballot < paxos_state(&step.state)?.promised()).then_some(ballot)
-        }
+/// Adds the ballot to each promise and each accept request, if the run has several ballots.
+fn name_ballots(sketch: &mut Sketch, steps: &[Step<Protocol>]) {
+    let flights = steps.iter().flat_map(|step| &step.sent);
+    let mut ballots = flights.clone().filter_map(|flight| match flight.msg {
+        Msg::Paxos(Message::Prepare(ballot) | Message::Accept(ballot, _)) => Some(ballot),
         _ => None,
-    };
-    let overtaken: Vec<_> = steps.iter().filter_map(overtaken).collect();
+    });
+    let first = ballots.next();
+    if ballots.all(|ballot| Some(ballot) == first) {
+        return;
+    }
     // The sketch has some of the sent messages, in the same order.
     let mut messages = sketch.messages.iter_mut().peekable();
-    for flight in steps.iter().flat_map(|step| &step.sent) {
+    for flight in flights {
         let target = RunTarget::Message(flight.id.0).into();
-        if let Some(message) = messages.next_if(|it| it.target == target)
-            && let Msg::Paxos(Message::Accept(ballot, value)) = flight.msg
-            && overtaken.contains(&ballot)
-        {
-            message.contents = tr!("accept {value}, ballot {ballot}", value = bit(value));
-        }
+        let Some(message) = messages.next_if(|it| it.target == target) else { continue };
+        message.contents = match flight.msg {
+            Msg::Paxos(Message::Accept(ballot, value)) => {
+                tr!("accept {ballot}: {value}", value = bit(value))
+            }
+            Msg::Paxos(Message::Promise(ballot, None)) => tr!("promise {ballot}"),
+            Msg::Paxos(Message::Promise(ballot, Some((earlier, value)))) => {
+                tr!("promise {ballot}: {value} from {earlier}", value = bit(value))
+            }
+            _ => continue,
+        };
     }
 }
 
@@ -169,7 +179,8 @@ impl<'a> Lane<'a> {
         self.look.value = decided.or(accepted).unwrap_or_default();
         let remark = self.remark(step, before, state);
         let ends_ballot = before.attempt().is_some() && state.attempt().is_none();
-        if remark.is_some() || ends_ballot || decision != Paxos::decision(before) {
+        let is_outdated = ends_ballot || (self.detail.is_brief() && state.vote() != before.vote());
+        if remark.is_some() || is_outdated || decision != Paxos::decision(before) {
             self.look.remark = remark;
         }
         if !self.detail.is_brief() {
@@ -192,6 +203,7 @@ impl<'a> Lane<'a> {
             _ => None,
         });
         let reported = new.reported_vote().map(|(_, value)| value);
+        let accepted = |state: &State| state.vote().map(|(_, value)| value);
         Some(match (sent, decision) {
             _ if new.promised() < old.promised() || decision < known => {
                 (tr!("empty disk").to_owned(), Red)
@@ -210,9 +222,14 @@ impl<'a> Lane<'a> {
             (Some(Message::Accept(_, value)), _) if own != Some(value) => {
                 (tr!("adopts {value}", value = bit(value)), Ink)
             }
-            (Some(Message::Accept(_, value)), _) => {
-                (tr!("ignores {value}", value = bit(reported.filter(|it| *it != value)?)), Red)
-            }
+            (Some(Message::Accept(_, value)), _) => match reported.filter(|it| *it != value) {
+                Some(other) => (tr!("ignores {value}", value = bit(other)), Red),
+                // No arrow brings the value that a proposer accepts from itself.
+                None if self.detail.is_brief() && accepted(old) != accepted(new) => {
+                    (tr!("accepts {value}", value = bit(value)), Ink)
+                }
+                None => return None,
+            },
             (_, Some(value)) if known.is_none() => {
                 let differs = decision != self.first_decision;
                 let is_news = differs || sent.is_some() || !self.detail.is_brief();

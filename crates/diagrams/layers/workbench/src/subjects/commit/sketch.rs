@@ -5,12 +5,12 @@
 //! commit without colour.
 
 use super::atomic_commit::COORDINATOR;
-use super::phases::{Period, Phase, periods};
+use super::phases::{Obstacle, Period, Phase, periods};
 use crate::Workbench;
 use crate::sketch::aborted;
 use diagram_kit::agreement::EventKind;
 use figure::run::Run as _;
-use figure::sketch::{Detail, Fill, Look, Sketch, Value};
+use figure::sketch::{Detail, Ending, Fill, Look, Sketch, Status, Value};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::consensus::Note;
@@ -31,6 +31,7 @@ pub fn full(bench: Workbench<'_>) -> Sketch {
 
 /// Returns the brief sketch.
 pub fn brief(bench: Workbench<'_>) -> Sketch {
+    let periods = periods(bench.run);
     let mut sketch = with_looks(bench, Detail::Brief, &|period, now| {
         let value = match period.phase {
             Phase::Collecting => Value::default(),
@@ -41,16 +42,67 @@ pub fn brief(bench: Workbench<'_>) -> Sketch {
             Phase::Aborted => Value::new(tr!("abort"), Fill::Hollow),
         };
         let state = if has_timed_out(bench, period.node, now) { tr!("timed out") } else { "" };
-        Look { value, remark: remark(period), state: state.to_owned(), ..Look::default() }
+        let remark = remark(period).filter(|_| !is_cut_harmless(bench, &periods, period, now));
+        Look { value, remark, state: state.to_owned(), ..Look::default() }
     });
     // A role that continues through a crash is not written again at the restart.
     for (_, look) in sketch.actors.iter_mut().take(1).flat_map(|actor| &mut actor.looks) {
         look.remark = role(COORDINATOR);
     }
-    if !bench.params.is_manual() {
+    name_repeated_votes(&mut sketch, &periods);
+    if bench.params.is_manual() {
+        remove_interrupted_sends(&mut sketch, bench);
+    } else {
         remove_retries(&mut sketch, bench.params.step());
     }
     sketch
+}
+
+/// Returns true if a participant is cut off, but does not miss the decision yet. It does so after
+/// its timeout, or after the decision unless the coordinator's crash or pause marks that moment.
+fn is_cut_harmless(bench: Workbench<'_>, periods: &[Period], period: &Period, now: Time) -> bool {
+    let record = bench.narrator().record();
+    let is_decided = record.decisions(now).any(|(_, node, _)| node == COORDINATOR);
+    let stays_blocked = periods
+        .iter()
+        .any(|it| (it.node, it.phase, Some(it.start)) == (period.node, Phase::Blocked, period.end));
+    let has_asked = record.events_until(now).iter().any(|event| {
+        event.node == period.node && matches!(event.kind, EventKind::Noted(Note::Suspects(_)))
+    });
+    period.obstacle == Some(Obstacle::Partition) && !has_asked && (!is_decided || stays_blocked)
+}
+
+/// Labels each repeated vote of a prepared participant as the question that it is.
+fn name_repeated_votes(sketch: &mut Sketch, periods: &[Period]) {
+    for message in &mut sketch.messages {
+        let is_repeated = periods.iter().any(|it| {
+            matches!(it.phase, Phase::Prepared | Phase::Blocked)
+                && it.node.index() == message.from
+                && it.start < message.sent
+        });
+        if is_repeated {
+            tr!("yes again: decision?").clone_into(&mut message.contents);
+        }
+    }
+}
+
+/// Removes each message that is lost as the coordinator crashes at the instant of sending it. No
+/// process can tell that from a crash just before the send, which is how a textbook draws it. The
+/// cuts go too, if they only ever affect the messages of the crashed coordinator.
+fn remove_interrupted_sends(sketch: &mut Sketch, bench: Workbench<'_>) {
+    let events = &bench.narrator().record().events;
+    sketch.messages.retain(|message| {
+        let crash = (message.sent, COORDINATOR, &EventKind::Crashed);
+        (message.from, message.ending) != (COORDINATOR.index(), Ending::Lost)
+            || !events.iter().any(|it| (it.at, it.node, &it.kind) == crash)
+    });
+    let (cuts, coordinator) = (&sketch.cuts, &sketch.actors[COORDINATOR.index()]);
+    let is_down = |at| coordinator.look(at).is_some_and(|it| it.status == Status::Crashed);
+    let changes = cuts.iter().map(|it| it.0).chain(coordinator.looks.iter().map(|it| it.0));
+    let mut links = changes.flat_map(|at| sketch.cuts_at(at).iter().map(move |it| (at, it.0)));
+    if links.all(|(at, from)| from == COORDINATOR.index() && is_down(at)) {
+        sketch.cuts.clear();
+    }
 }
 
 /// Sketches the run with the look of each period at a time.
@@ -63,9 +115,10 @@ fn with_looks(
     // A message that is held forever must not extend a run that ends by itself.
     let end = bench.run.known_end().filter(|_| bench.params.is_manual());
     let bench = Workbench { now: bench.now.min(end.unwrap_or(Time::MAX)), ..bench };
+    // A process still runs at the end of a period if it crashes later in the same instant.
     bench.refined_sketch(detail, 1, &|at, look| match periods
         .iter()
-        .find(|it| it.node == at.node && it.contains(at.now))
+        .rfind(|it| it.node == at.node && (it.contains(at.now) || it.end == Some(at.now)))
     {
         Some(period) => *look = look_of(period, at.now),
         None => look.remark = role(at.node),
