@@ -36,7 +36,7 @@ fn each_example_fails_without_its_cause() {
         ("own-term", "own-term&on=on"),
         ("n=3", "n=3&without=adoption"),
         ("hold messages from B to A\n", ""),
-        ("A crashes\n", "heal\n"),
+        ("A crashes\n", "wait 100ms\nheal\n"),
         (
             "hold messages from A to C\nhold messages from D to B\nA times out\nwait 0ms\nD times out\nrelease\n",
             "",
