@@ -67,6 +67,7 @@ fn figure_8_shows_the_entry_on_the_crashed_leaders_disk() {
     figure.seek(Time::ms(1_120));
     let logs = picture(&mut figure, "logs");
     assert!(logs.contains("no-op\nterm 2\nkept on disk"), "{logs}");
+    assert!(logs.contains("not known committed") && !logs.contains("uncommitted"), "{logs}");
     let main = figure.entry().views[0].id;
     let texts = picture(&mut figure, main);
     assert!(

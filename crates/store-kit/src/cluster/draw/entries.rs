@@ -39,8 +39,8 @@ pub fn term_label(log: &LogView, number: u32) -> String {
 /// Describes the length of a log.
 pub fn describe_log(log: &LogView) -> String {
     tr!(
-        "Log: {count} entry, {committed} committed"
-            | "Log: {count} entries, {committed} committed" % log.last,
+        "Log: {count} entry, {committed} known to be committed"
+            | "Log: {count} entries, {committed} known to be committed" % log.last,
         committed = log.commit
     )
 }

@@ -8,7 +8,7 @@ use super::entries::{describe_log, draw_entry_box, entry_labels, term_label};
 use super::{ViewInput, server, state_symbol, target};
 use crate::cluster::record::EventKind;
 use crate::cluster::snapshot::{ProcessStatus, ProcessView};
-use crate::cluster::store::{LogEntry, LogView, NEVER_WRITTEN, Role, SHOWN_KEY};
+use crate::cluster::store::{EntryContent, LogEntry, LogView, NEVER_WRITTEN, Role, SHOWN_KEY};
 use crate::cluster::text;
 use crate::cluster::text_alternative::role_name;
 use diagram_kit::lanes::HAIRLINE;
@@ -20,6 +20,7 @@ use figure::sentences;
 use i18n::{tr, translate};
 use machine::NodeId;
 use protocols::store::client::{Op, Outcome, Value};
+use protocols::store::reason::Reason;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics, number};
 
 const SMALL: TextStyle = TextStyle::new(13.0);
@@ -59,8 +60,11 @@ struct Table<'a> {
 pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     let snapshot = input.snapshot;
     let (names_width, remarks_width) = if area.is_narrow() { (98.0, 0.0) } else { (160.0, 170.0) };
+    // A narrow legend of logs wraps.
+    let legend_height =
+        LEGEND_HEIGHT + if area.is_narrow() && snapshot.has_logs { LINE_HEIGHT } else { 0.0 };
     let (width, height) =
-        (area.w - names_width - remarks_width, area.h - HEADER_HEIGHT - LEGEND_HEIGHT);
+        (area.w - names_width - remarks_width, area.h - HEADER_HEIGHT - legend_height);
     if width < GRID_WIDTH_MIN || height < ROW_MIN {
         return;
     }
@@ -98,7 +102,7 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
         let at = Point::new(area.x, grid.bottom() + LEGEND_OFFSET);
         first_fit(scene, area, at, &[&text], SMALL.muted());
     } else {
-        table.draw_legend(scene, legend);
+        table.draw_legend(scene, &legend);
     }
 }
 
@@ -109,7 +113,28 @@ fn any_log(node: &ProcessView) -> Option<&LogView> {
 
 /// The kinds of cell in a table: the message key of the meaning, the colour, and true for a filled
 /// cell.
-type Legend = &'static [(&'static str, Token, bool)];
+type Legend = Vec<(&'static str, Token, bool)>;
+
+/// Returns true if the newest `leader` removes an entry of `log` on contact.
+fn conflicts(log: &LogView, entry: &LogEntry, leader: Option<&LogView>) -> bool {
+    leader.is_some_and(|leader| {
+        let leader_entry = leader.entries.iter().find(|it| it.index == entry.index);
+        // Past the end of the leader's log, an entry of an older term will be overwritten.
+        let is_surplus = entry.index > leader.last && entry.term < leader.term;
+        // A replica in a later term does not follow this leader.
+        log.term <= leader.term && leader_entry.map_or(is_surplus, |it| it.term != entry.term)
+    })
+}
+
+/// Draws the box of an entry that conflicts, and adds its kind to the legend.
+fn draw_conflict(scene: &mut Scene, rect: Rect, is_committed: bool, legend: &mut Legend) {
+    draw_entry_box(scene, rect, Token::Red, is_committed);
+    let meaning =
+        if is_committed { tr!(const "committed, but conflicts") } else { tr!(const "conflicts") };
+    if !legend.contains(&(meaning, Token::Red, is_committed)) {
+        legend.push((meaning, Token::Red, is_committed));
+    }
+}
 
 impl Table<'_> {
     fn node(&self, row: usize) -> &ProcessView {
@@ -170,16 +195,23 @@ impl Table<'_> {
         let term = any_log(node).map(|log| term_label(log, log.term));
         let sides = self.input.sides;
         // The first side is the largest.
-        let is_cut_off = sides.len() > 1 && !sides[0].side.contains(id);
+        let mut is_cut_off = sides.len() > 1 && !sides[0].side.contains(id);
+        let mut at = at.offset(radius + 7.0, 0.0);
+        let bounds = Rect { w: self.grid.x - rect.x, ..rect };
+        let has_third_line = self.area.is_narrow() && rect.h >= TWO_LINES_HEIGHT + LINE_HEIGHT;
+        if is_cut_off && has_third_line && term.is_some() {
+            let below = at.offset(0.0, LINE_HEIGHT);
+            first_fit(scene, bounds, below, &[tr!("cut off")], SMALL.token(Token::Red));
+            (at.y, is_cut_off) = (at.y - LINE_HEIGHT / 2.0, false);
+        }
         let (long, short) = match (term, is_cut_off) {
-            (Some(term), true) => (attributes(&[&term, tr!("cut off")]), term),
+            (Some(term), true) => (attributes(&[&term, tr!("cut off")]), tr!("cut off").to_owned()),
             (None, true) => (String::new(), tr!("cut off").to_owned()),
             (term, false) => (String::new(), term.unwrap_or_default()),
         };
         let style = SMALL.token(if is_cut_off { Token::Red } else { Token::Muted });
-        let bounds = Rect { w: self.grid.x - rect.x, ..rect };
         let lines: [(&[&str], TextStyle); 2] = [(&[role], SMALL), (&[&long, &short], style)];
-        Self::draw_lines(scene, bounds, at.offset(radius + 7.0, 0.0), lines);
+        Self::draw_lines(scene, bounds, at, lines);
         let hit = Hit::new(target(self.input.names, id), server::label(self.input, id), bounds);
         scene.add_hit(hit.symbol(state_symbol(node)));
     }
@@ -210,15 +242,20 @@ impl Table<'_> {
         first_fit(scene, self.grid, at, texts, SMALL.muted());
     }
 
-    fn draw_legend(&self, scene: &mut Scene, legend: Legend) {
+    fn draw_legend(&self, scene: &mut Scene, legend: &Legend) {
         let (indent, text_offset, item_spacing) = (10.0, 14.0, 36.0);
         let mut at = Point::new(self.area.x + indent, self.grid.bottom() + LEGEND_OFFSET);
         for &(meaning, token, filled) in legend {
-            let (meaning, text_at) = (translate(meaning), at.offset(text_offset, 0.0));
+            let meaning = translate(meaning);
+            let width = metrics::text_width(meaning, SMALL.font);
+            if at.x + text_offset + width > self.area.right() {
+                at = Point::new(self.area.x + indent, at.y + LINE_HEIGHT);
+            }
+            let text_at = at.offset(text_offset, 0.0);
             if first_fit(scene, self.area, text_at, &[meaning], SMALL.muted()).is_some() {
                 draw_entry_box(scene, Rect::around(at, 9.0, 6.0), token, filled);
             }
-            at.x += metrics::text_width(meaning, SMALL.font) + item_spacing;
+            at.x += width + item_spacing;
         }
     }
 
@@ -233,31 +270,40 @@ impl Table<'_> {
         }
         let leaders = nodes.iter().filter(|node| node.server.role == Role::Leader);
         let leader = leaders.filter_map(|node| node.log.as_ref()).max_by_key(|log| log.term);
-        let mut has_conflict = false;
+        let mut legend = vec![
+            (tr!(const "known committed"), Token::Blue, true),
+            (tr!(const "not known committed"), Token::Blue, false),
+        ];
         for row in 0..self.rows.len() {
             match &self.node(row).log {
-                Some(log) => has_conflict |= self.draw_log(scene, (row, first), log, leader),
-                None => self.draw_stored_log(scene, row, first),
+                Some(log) => self.draw_log(scene, (row, first), log, leader, &mut legend),
+                None => self.draw_stored_log(scene, (row, first), leader, &mut legend),
             }
         }
-        let legend: Legend = &[
-            (tr!(const "committed"), Token::Blue, true),
-            (tr!(const "uncommitted"), Token::Blue, false),
-            (tr!(const "conflicts"), Token::Red, false),
-        ];
-        if has_conflict { legend } else { &legend[..2] }
+        legend
+    }
+
+    /// Returns true if any server has executed the write in an entry, which proves its commit.
+    fn is_executed(&self, entry: &LogEntry) -> bool {
+        let EntryContent::Write(key, value) = entry.content else { return false };
+        let operations = self.input.analysis.operations();
+        let Some(write) = operations.iter().find(|it| it.op == Op::Write(key, value)) else {
+            return false;
+        };
+        let (execution, now) = (Reason::Executed(write.id, entry.index), self.input.snapshot.at);
+        self.input.record.reasons.iter().any(|(at, _, reason)| *at <= now && *reason == execution)
     }
 
     /// Draws a log from the index `first`. An entry is red if it conflicts with the log of the
-    /// newest `leader`, which removes it on contact. Returns true if there is such an entry.
+    /// newest `leader`, which removes it on contact.
     fn draw_log(
         &self,
         scene: &mut Scene,
         (row, first): (usize, u32),
         log: &LogView,
         leader: Option<&LogView>,
-    ) -> bool {
-        let mut has_conflict = false;
+        legend: &mut Legend,
+    ) {
         let snapshot = self.installed_snapshot(self.rows[row]);
         if snapshot == Some(log.last) && log.entries.iter().all(|entry| entry.index < first) {
             let text = tr!("snapshot up to entry {index}", index = log.last);
@@ -271,18 +317,13 @@ impl Table<'_> {
             );
         }
         for entry in log.entries.iter().filter(|entry| entry.index >= first) {
-            let conflicts = leader.is_some_and(|leader| {
-                let leader_entry = leader.entries.iter().find(|it| it.index == entry.index);
-                // Past the end of the leader's log, an entry of an older term will be overwritten.
-                let is_surplus = entry.index > leader.last && entry.term < leader.term;
-                // A replica in a later term does not follow this leader.
-                log.term <= leader.term
-                    && leader_entry.map_or(is_surplus, |it| it.term != entry.term)
-            });
             let rect = self.cell(row, (entry.index - first) as usize);
-            has_conflict |= conflicts;
-            let token = if conflicts { Token::Red } else { Token::Blue };
-            draw_entry_box(scene, rect, token, entry.index <= log.commit);
+            let is_known = entry.index <= log.commit;
+            if conflicts(log, entry, leader) {
+                draw_conflict(scene, rect, is_known || self.is_executed(entry), legend);
+            } else {
+                draw_entry_box(scene, rect, Token::Blue, is_known);
+            }
             let title = self.draw_entry_text(scene, rect, (log, entry), SMALL);
             let label = sentences(&title, &describe_log(log));
             scene.add_hit(Hit::pointer_only(ClusterTarget::Log, label, rect).symbol("log"));
@@ -293,7 +334,7 @@ impl Table<'_> {
             }
         }
         let commit = match log.commit {
-            0 => tr!("nothing committed").to_owned(),
+            0 => tr!("knows of no commit").to_owned(),
             index => tr!("committed up to entry {index}"),
         };
         let (event, token) = match snapshot {
@@ -301,17 +342,27 @@ impl Table<'_> {
             None => (self.latest_truncation(self.rows[row]).unwrap_or_default(), Token::Red),
         };
         self.draw_remark(scene, row, [(&[&commit], SMALL), (&[&event], SMALL.token(token))]);
-        has_conflict
     }
 
-    /// Draws the log on a crashed replica's disk from the index `first`, in grey.
-    fn draw_stored_log(&self, scene: &mut Scene, row: usize, first: u32) {
+    /// Draws the log on a crashed replica's disk from the index `first`, in grey. A committed
+    /// entry that conflicts with the log of the newest `leader` is red.
+    fn draw_stored_log(
+        &self,
+        scene: &mut Scene,
+        (row, first): (usize, u32),
+        leader: Option<&LogView>,
+        legend: &mut Legend,
+    ) {
         let Some(log) = self.node(row).stored_log.as_ref().filter(|log| log.last >= first) else {
             return self.draw_placeholder(scene, row, &[]);
         };
         for entry in log.entries.iter().filter(|entry| entry.index >= first) {
             let rect = self.cell(row, (entry.index - first) as usize);
-            scene.rect(rect, 3.0, Style::stroke(Token::Gray, 1.25).dotted());
+            if conflicts(log, entry, leader) && self.is_executed(entry) {
+                draw_conflict(scene, rect, true, legend);
+            } else {
+                scene.rect(rect, 3.0, Style::stroke(Token::Gray, 1.25).dotted());
+            }
             let title = self.draw_entry_text(scene, rect, (log, entry), SMALL.muted());
             let label = sentences(&title, tr!("This entry is on the disk of a crashed replica."));
             scene.add_hit(Hit::pointer_only(ClusterTarget::Log, label, rect).symbol("log"));
@@ -380,7 +431,7 @@ impl Table<'_> {
         }
         let values: Vec<Value> = writes.iter().map(|(value, _)| *value).collect();
         (0..self.rows.len()).for_each(|row| self.draw_stored(scene, row, &values));
-        &[]
+        Vec::new()
     }
 
     /// Draws the values that a replica stores, in the columns of their writes.
