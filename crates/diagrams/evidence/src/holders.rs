@@ -1,9 +1,7 @@
 //! Draws each lock holder and the client on its machine as one actor, as textbooks do.
 
-use figure::RunTarget;
-use figure::names::node::marked;
+use diagram_kit::parts::text::attributes;
 use figure::sketch::{Look, Sketch};
-use i18n::tr;
 use machine::Time;
 use scene::Token;
 
@@ -25,20 +23,14 @@ pub fn merge_clients(sketch: &mut Sketch) {
     for node in 0..nodes {
         let mut remarks: Vec<(Time, (String, Token))> = Vec::new();
         for request in requests.iter().filter(|it| it.server == node) {
-            let Some(RunTarget::Process(id)) = actors[request.client].target.decode() else {
-                continue;
-            };
-            let remark = |request: &str| tr!("{client} {request}", client = marked(id));
-            remarks.push((request.begun, (remark(&request.text), Token::Ink)));
+            remarks.push((request.begun, (request.text.clone(), Token::Ink)));
             let Some(result) = &request.result else { continue };
             // The result belongs to the step in which the server replies.
             let mut replies =
                 messages.iter().filter(|it| (it.from, it.to) == (node, request.client));
             let reply = replies.rfind(|it| it.ended == result.at);
-            remarks.push((
-                reply.map_or(result.at, |it| it.sent),
-                (remark(&result.text), result.token),
-            ));
+            remarks
+                .push((reply.map_or(result.at, |it| it.sent), (result.text.clone(), result.token)));
         }
         let actor = &mut actors[node];
         let plain = actor.clone();
@@ -46,13 +38,17 @@ pub fn merge_clients(sketch: &mut Sketch) {
         times.extend(remarks.iter().map(|(at, _)| *at));
         machine::sort(&mut times);
         let (mut own, mut shown) = (None, None);
-        for at in times {
-            let Some(look) = plain.look(at) else { continue };
+        times.dedup();
+        for (at, look) in times.iter().flat_map(|&at| plain.looks_at(at).map(move |it| (at, it))) {
+            let mut news = "";
             if look.remark != own {
                 own.clone_from(&look.remark);
                 shown.clone_from(&own);
+                news = own.as_ref().map_or("", |it| &it.0);
             }
-            shown = remarks.iter().rfind(|it| it.0 == at).map(|it| it.1.clone()).or(shown);
+            if let Some((_, (request, token))) = remarks.iter().rfind(|it| it.0 == at) {
+                shown = Some((attributes(&[news, request]), *token));
+            }
             actor.show(at, Look { remark: shown.clone(), ..look.clone() });
         }
     }

@@ -46,8 +46,8 @@ fn brief_raft_states_each_term_once_and_logs_only_on_request() {
     assert!(contents(sketch(&full)).contains(&"no-op, term 2"));
     let expected = ["vote?", "yes", "write 1", "ack", "vote?", "yes", "write 2", "ack"];
     assert_eq!(contents(sketch(&brief)), expected);
-    assert_eq!(notes(sketch(&brief), 1), ["candidate term 2", "leader term 2"]);
-    assert_eq!(notes(sketch(&logs), 2), ["log t1", "log t1 t2", "log t1 t2 t2"]);
+    assert_eq!(notes(sketch(&brief), 1), ["times out candidate, term 2", "leader term 2"]);
+    assert_eq!(notes(sketch(&logs), 2), ["log t1 t1", "log t1 t1 t2", "log t1 t1 t2 t2"]);
 }
 
 #[test]
@@ -56,11 +56,49 @@ fn a_split_vote_shows_the_candidates_and_each_vote() {
         A times out; wait 0ms; D times out; wait 100ms; release; wait 100ms; A times out";
     let figure = figure(text, "detail=brief");
     let notes = [0, 1, 2, 3].map(|node| notes(sketch(&figure), node));
-    assert_eq!(notes[0], ["candidate term 1", "candidate again term 2", "leader term 2"]);
+    let lost = ["times out candidate, term 1", "2 votes, needs 3 candidate, term 1"];
+    assert_eq!(notes[0], [lost, ["times out again candidate, term 2", "leader term 2"]].concat());
     assert_eq!([&notes[1][..], &notes[2]].concat(), ["votes for A", "votes for D"]);
     let ballots = sketch(&figure).messages.iter().filter(|it| it.contents == "vote?");
-    assert_eq!(ballots.count(), 9, "three candidacies with three requests each");
-    assert_eq!(notes[3], ["candidate term 1", "not elected"]);
+    assert_eq!(ballots.count(), 7, "two requests of each rival, and three of the winner");
+    assert_eq!(notes[3], [lost[0], lost[1], "follower"]);
+}
+
+#[test]
+fn a_refused_candidate_learns_why_and_asks_no_crashed_server() {
+    let text = "cap?mode=cp&n=3; A times out; cut A and C; Alice writes 1 at A; A crashes; \
+        start the picture; heal; C times out";
+    let figure = figure(text, "detail=logs");
+    let sketch = sketch(&figure);
+    assert_eq!(contents(sketch), ["vote?", "no, log is behind"]);
+    assert!(sketch.messages.iter().all(|it| it.to != 0));
+    assert_eq!(notes(sketch, 2), ["times out, term 2 log t1", "1 vote, needs 2 log t1"]);
+}
+
+#[test]
+fn a_deposed_leader_gets_only_the_messages_that_change_it() {
+    let text = "cap?mode=cp&n=3&checkquorum=off; A times out; partition A | B C; \
+        Alice writes 1 at A; B times out; Bob writes 2 at B; wait 200ms; start the picture; heal; \
+        wait 500ms; Carol reads at A";
+    let figure = figure(text, "detail=brief");
+    let contents = contents(sketch(&figure));
+    assert!(contents.ends_with(&["leader's log", "read", "value 2"]), "{contents:?}");
+    assert!(!contents.contains(&"log differs") && !contents.contains(&"write 2"), "{contents:?}");
+}
+
+#[test]
+fn a_new_holder_that_refuses_a_write_keeps_its_lock_and_gives_the_reason() {
+    let text = FENCING.replace("wait 300ms", "Bob writes 2 at B");
+    let figure = figure(&text, "detail=brief");
+    let expected = ["has the lock, writes 2 token 2", "writes 2: refused, not caught up token 2"];
+    assert_eq!(notes(sketch(&figure), 1)[..2], expected);
+}
+
+#[test]
+fn a_brief_read_at_the_stale_replica_shows_its_repair() {
+    let text =
+        "cap?n=3&r=2&w=2&stored=on; C crashes; Alice writes 2 at A; C restarts; Bob reads at C";
+    assert_eq!(notes(sketch(&figure(text, "detail=brief")), 2), ["read repair"]);
 }
 
 #[test]
@@ -68,11 +106,23 @@ fn brief_fencing_has_four_lanes_and_shows_a_load_only_if_it_explains_the_refusal
     let write = "Bob writes 2 at B; until Bob receives an ack from B";
     let written = figure(&format!("{FENCING}; {write}; A resumes"), "detail=brief");
     assert_eq!(sketch(&written).actors.len(), 4);
-    let expected = ["lock?", "granted", "write 2, token 2", "ack", "write 1, token 1", "refused"];
+    let expected = [
+        "lock?",
+        "granted",
+        "lock?",
+        "granted",
+        "write 2, token 2",
+        "ack",
+        "write 1, token 1",
+        "refused",
+    ];
     assert_eq!(contents(sketch(&written)), expected);
-    assert!(notes(sketch(&written), 0).iter().any(|it| it.starts_with("Alice writes 1: refused")));
+    assert!(
+        notes(sketch(&written), 0).iter().any(|it| it.starts_with("writes 1: refused, old token"))
+    );
     let loaded = figure(&format!("{FENCING}; A resumes"), "detail=brief");
-    let expected = ["lock?", "granted", "load, token 2", "write 1, token 1", "refused"];
+    let expected =
+        ["lock?", "granted", "lock?", "granted", "load, token 2", "write 1, token 1", "refused"];
     assert_eq!(contents(sketch(&loaded)), expected);
 }
 
@@ -89,7 +139,10 @@ fn two_keys_are_drawn_alike() {
         [0, 1, 2].map(|it| notes(sketch, it).concat()),
         ["leader for x", "leader for y", ""]
     );
-    assert_eq!(sketch.requests[2].result.as_ref().expect("a result").text, "reads x (empty): stale");
+    assert_eq!(
+        sketch.requests[2].result.as_ref().expect("a result").text,
+        "reads x (empty): stale"
+    );
 }
 
 #[test]

@@ -80,12 +80,16 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
         let has_wait =
             survey.delayed.iter().any(|it| Some(*it) != initial && it.answered_by(report.now));
         let is_slow = C::config(self.params).network.latency() >= SLOW_LATENCY;
+        let has_fault = report.was_partitioned() || report.has_crash_or_pause();
         let shows_durations = if detail.is_product() {
-            let has_anomaly = report.linearizability_violation().is_some();
-            !(report.was_partitioned() || report.has_crash_or_pause() || has_anomaly)
+            !has_fault && report.linearizability_violation().is_none()
         } else {
             has_wait && (is_slow || C::teaches_latency(self.params))
         };
+        // In a run with a fault, the subject is that fault, and not the steps of a read.
+        if detail.is_brief_protocol() && has_fault && !shows_durations {
+            survey.traffic.hide_successful_confirmations();
+        }
         let wording = Wording { report, values, shows_durations, detail };
         StoreLabels::new(&self.run.setup().machine.server, survey, wording, initial)
     }

@@ -112,9 +112,11 @@ impl Detail {
     /// Returns the visible part of a message.
     pub fn payload(self, mut payload: Payload) -> Payload {
         let is_grant = matches!(payload.kind, Kind::Control(_)) && !payload.is_essential;
+        let is_refusal = matches!(payload.kind, Kind::Rejection(_));
         if self.is_concise() {
             payload.tag.take_if(|tag| match tag {
-                Tag::Term(_) | Tag::Epoch(_) => true,
+                // A refusal's term is its reason.
+                Tag::Term(_) | Tag::Epoch(_) => self.is_product() || !is_refusal,
                 // The new holder shows its token.
                 Tag::Token(_) => is_grant,
                 _ => false,

@@ -1,5 +1,6 @@
 //! Answers the questions of a sketch's replay from the [`Survey`] of the run.
 
+use super::survey::look_time;
 use super::payload::{Kind, Payload};
 use super::requests::{Ended, Wording};
 use super::stores::{self, SketchedStore};
@@ -61,7 +62,8 @@ impl<'a, S> StoreLabels<'a, S> {
 impl<S: SketchedStore> Labels<Cluster<S>> for StoreLabels<'_, S> {
     fn look(&self, world: &World<S>, node: NodeId) -> Look {
         let looks = &self.looks[node.index()];
-        let begun = &looks[..looks.partition_point(|(since, _)| *since <= world.now())];
+        let now = look_time(world.now(), world.state(node).is_none());
+        let begun = &looks[..looks.partition_point(|(since, _)| *since <= now)];
         begun.last().map(|(_, look)| look.clone()).unwrap_or_default()
     }
 

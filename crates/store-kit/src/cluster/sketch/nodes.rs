@@ -83,12 +83,14 @@ impl NodeState {
     }
 
     /// Lists the term of each of the last entries: `log t1 t3`. The empty entry with which every
-    /// log begins is left out.
-    fn log_text(&self) -> Option<String> {
+    /// log begins gets no label of its own, except at a candidate. A full sketch never lists it.
+    fn log_text(&self, detail: Detail) -> Option<String> {
         let log = self.log.as_ref().filter(|_| self.shows_log)?;
-        let count = log.entries.len().min(log.last.saturating_sub(1) as usize).min(ENTRIES_SHOWN);
-        let shown = &log.entries[log.entries.len() - count..];
-        let omission = (shown.first()?.index > 2).then(|| "…".to_owned());
+        let is_complete = detail.lists_logs() && (log.last > 1 || self.role == Some(CANDIDATE));
+        let skipped = u32::from(!is_complete);
+        let count = log.entries.len().min(log.last.saturating_sub(skipped) as usize);
+        let shown = &log.entries[log.entries.len() - count.min(ENTRIES_SHOWN)..];
+        let omission = (shown.first()?.index > skipped + 1).then(|| "…".to_owned());
         let terms = shown.iter().map(|entry| format!("t{}", entry.term));
         Some(tr!(
             "log {entries}",
@@ -108,9 +110,11 @@ pub enum Incident {
     Fenced(u32),
     SteppedDown,
     /// A candidate has become a follower.
-    NotElected,
-    /// A candidate has timed out, and has begun another election.
-    CandidateAgain,
+    Follows,
+    /// A timeout has made the server a candidate. The flag is true if it already was one.
+    TimedOut(bool),
+    /// A candidate has received this number of votes, and needs that number.
+    Tally(usize, usize),
 }
 
 /// The reason for a change of value that no message has just brought.
@@ -145,11 +149,13 @@ pub struct Node {
 
 impl Node {
     /// Records the state after a step, and the incident that the server has noted in it.
-    /// Returns the change of its values, as if no message had brought it.
+    /// A step without an input message is a timeout or a start. Returns the change of the server's
+    /// values, as if no message had brought it.
     pub fn update(
         &mut self,
         state: NodeState,
         noted: Option<Incident>,
+        has_input: bool,
         detail: Detail,
     ) -> Option<LocalChange> {
         let change = self.change_to(&state, detail);
@@ -160,12 +166,13 @@ impl Node {
             self.incident = None;
         }
         let overwritten = state.overwritten(&self.state).filter(|_| !self.is_down);
-        let was_candidate = self.state.role == Some(CANDIDATE) && detail.is_concise();
+        let was_candidate = self.state.role == Some(CANDIDATE);
         let new_role = match state.role {
             None if self.state.role == Some(LEADER) => Some(Incident::SteppedDown),
-            None if was_candidate => Some(Incident::NotElected),
-            Some(CANDIDATE) if was_candidate && state.tag != self.state.tag => {
-                Some(Incident::CandidateAgain)
+            _ if !detail.is_brief_protocol() => None,
+            None if was_candidate => Some(Incident::Follows),
+            Some(CANDIDATE) if !has_input && state.tag != self.state.tag => {
+                Some(Incident::TimedOut(was_candidate))
             }
             _ => None,
         };
@@ -213,6 +220,30 @@ impl Node {
         };
         let latest_key = self.latest_key;
         *self = Self { state, latest_key, is_down: true, has_followed: true, ..Self::default() };
+    }
+
+    /// Makes a candidate show its votes. Returns false unless it is a candidate with this term.
+    pub fn show_tally(&mut self, term: Option<Tag>) -> bool {
+        let state = &self.state;
+        let log = state.log.as_ref().filter(|_| state.role == Some(CANDIDATE) && state.tag == term);
+        let Some((votes, needed)) = log.and_then(|it| it.quorum) else { return false };
+        self.incident = Some(Incident::Tally(votes, needed));
+        true
+    }
+
+    /// Returns the server's role.
+    pub fn role(&self) -> Option<(&'static str, Token)> {
+        self.state.role
+    }
+
+    /// Returns true if the server replicates a log.
+    pub fn has_log(&self) -> bool {
+        self.state.log.is_some()
+    }
+
+    /// Returns true if the server has crashed.
+    pub fn is_down(&self) -> bool {
+        self.is_down
     }
 
     /// Returns the timestamp of the server's value.
@@ -287,12 +318,20 @@ impl Node {
             (Some(Incident::LeaseExpired), ..) => (tr!("old lease expired").into(), Token::Ink),
             (Some(Incident::Fenced(epoch)), ..) => (tr!("refuses token {epoch}"), Token::Red),
             (Some(Incident::SteppedDown), ..) => (tr!("stepped down").into(), Token::Ink),
-            (Some(Incident::NotElected), ..) => (tr!("not elected").into(), Token::Ink),
+            (Some(Incident::Follows), ..) => (tr!("follower").into(), Token::Muted),
+            (Some(Incident::Tally(votes, needed)), ..) => (
+                tr!("{count} vote, needs {needed}" | "{count} votes, needs {needed}" % votes),
+                Token::Red,
+            ),
             // The state has room only for the log.
+            (Some(Incident::TimedOut(_)), _, Some(Tag::Term(term))) if detail.lists_logs() => {
+                (tr!("times out, term {term}"), Token::Ink)
+            }
+            (Some(Incident::TimedOut(false)), ..) => (tr!("times out").into(), Token::Ink),
+            (Some(Incident::TimedOut(true)), ..) => (tr!("times out again").into(), Token::Ink),
             (_, Some(CANDIDATE), Some(Tag::Term(term))) if detail.lists_logs() => {
                 (tr!("candidate, term {term}"), CANDIDATE.1)
             }
-            (Some(Incident::CandidateAgain), ..) => (tr!("candidate again").into(), CANDIDATE.1),
             _ if has_several_leaders => (self.leadership(values)?, LEADER.1),
             (_, Some(LEADER), _) => (detail.leader(self.has_followed).into(), LEADER.1),
             (_, Some((role, token)), _) => (translate(role).into(), token),
@@ -324,7 +363,13 @@ impl Node {
             LocalChange::Applied(value) => tr!("applies {value}", value = values.word(value)),
             LocalChange::Dropped(value) => tr!("discards {value}", value = values.word(value)),
         });
-        let parts = tag.map(Tag::text).or_else(skew).into_iter().chain(state.log_text());
+        let tag = tag.map(|tag| match (tag, self.incident) {
+            (Tag::Term(term), Some(Incident::TimedOut(_) | Incident::Tally(..))) => {
+                tr!("candidate, term {term}")
+            }
+            _ => tag.text(),
+        });
+        let parts = tag.or_else(skew).into_iter().chain(state.log_text(detail));
         let others = KEYS.into_iter().filter(|it| *it != self.latest_key);
         let others = others.filter(|key| !state.held(*key).is_empty());
         Look {

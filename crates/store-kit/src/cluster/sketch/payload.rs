@@ -46,6 +46,8 @@ pub enum Kind {
     Rejection(&'static str),
     /// A leader's message without entries.
     Heartbeat,
+    /// A heartbeat with which a leader confirms its leadership before it answers a read.
+    Confirmation,
     /// A message of PBFT.
     Agreement(Phase, Bit),
     /// Any other message, with the key of its word.
@@ -125,6 +127,8 @@ pub enum Tag {
     InSync(NodeSet),
     /// The number of writes that share one message.
     Batch(usize),
+    /// The reason to refuse a candidate whose log is behind the voter's.
+    LogBehind,
 }
 
 impl Tag {
@@ -134,6 +138,7 @@ impl Tag {
             Self::Epoch(epoch) => tr!("epoch {epoch}"),
             Self::InSync(members) => tr!("in sync: {set}", set = text::set(members)),
             Self::Batch(count) => tr!("batch of {count} write" | "batch of {count} writes" % count),
+            Self::LogBehind => tr!("log is behind").into(),
             Self::View(view) => tr!("view {view}"),
             Self::Token(epoch) => tr!("token {epoch}"),
             Self::Holder(node) => tr!("leased to {node}", node = text::server(node.0)),
@@ -209,6 +214,7 @@ impl Payload {
             Kind::Vote(true) => tr!("vote" => "yes").into(),
             Kind::Vote(false) => tr!("vote" => "no").into(),
             Kind::Heartbeat => tr!("heartbeat").into(),
+            Kind::Confirmation => tr!("leader?").into(),
             Kind::Agreement(Phase::Propose, value) => tr!("propose {value}"),
             Kind::Agreement(Phase::Prepare, value) => tr!("prepare {value}"),
             Kind::Agreement(Phase::Commit, value) => tr!("commit {value}"),

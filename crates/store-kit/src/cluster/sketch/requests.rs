@@ -3,6 +3,7 @@
 use super::detail::Detail;
 use super::values::Values;
 use crate::cluster::analysis::connectivity_at;
+use crate::cluster::record::Circumstance;
 use crate::cluster::store::{NEVER_WRITTEN, SHOWN_KEY};
 use crate::cluster::{ClientOperation, ClusterReport, text};
 use figure::RunTarget;
@@ -10,6 +11,7 @@ use figure::sketch::{Fill, Request, RequestResult};
 use i18n::tr;
 use machine::Time;
 use protocols::store::client::{Op, Outcome, Value};
+use protocols::store::reason::Obstacle;
 use scene::{Token, number};
 
 /// The duration from which a product's sketch states a request's wait, which its bar does not show.
@@ -96,7 +98,7 @@ impl Wording<'_> {
                 (words, self.token(written))
             }
             (_, Some(Outcome::Refused)) => {
-                ([tr!("{request}: refused"), tr!("refused").into()], Token::Red)
+                ([self.refusal(operation, &request), tr!("refused").into()], Token::Red)
             }
             // A product's server can also end a write with an error, as when it steps down.
             (Op::Write(..), _) if self.detail.is_product() => {
@@ -105,6 +107,22 @@ impl Wording<'_> {
             _ => ([tr!("{request}: timed out"), tr!("timed out").into()], Token::Red),
         };
         Ended { label, remark, token }
+    }
+
+    /// Returns the label of a refused request. A brief sketch adds the commonest recorded reasons.
+    fn refusal(&self, operation: &ClientOperation, request: &str) -> String {
+        let ended = operation.ended.filter(|_| self.detail.is_brief_protocol());
+        let failure = ended.and_then(|at| self.report.record.failure(operation.id, at));
+        let Some(Circumstance::Obstacle(obstacle, _)) = failure.map(|it| it.circumstance) else {
+            return tr!("{request}: refused");
+        };
+        match obstacle {
+            Obstacle::NoLeader(_) => tr!("{request}: refused, no leader"),
+            Obstacle::NoLease => tr!("{request}: refused, no lease"),
+            Obstacle::Behind => tr!("{request}: refused, not caught up"),
+            Obstacle::Fenced(_) => tr!("{request}: refused, old token"),
+            _ => tr!("{request}: refused"),
+        }
     }
 
     /// Returns the label, the remark and the colour of a read that has returned `result`.

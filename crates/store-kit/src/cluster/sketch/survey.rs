@@ -3,8 +3,8 @@
 
 use super::detail::{Detail, term_bit};
 use super::nodes::{CANDIDATE, Incident, LEADER, LocalChange, Node, NodeState};
-use super::payload::{Kind, Tag};
-use super::stores::{self, SketchedStore};
+use super::payload::{Kind, Payload, Tag};
+use super::stores::{self, LOG_DIFFERS, SketchedStore};
 use super::traffic::{Traffic, Transmission};
 use super::values::Values;
 use crate::cluster::store::{Cluster, Msg, World};
@@ -17,6 +17,7 @@ use machine::{ClockReading, Event, NodeId, Time};
 use protocols::store::client::{
     ClientNote, Note, Op, OpId, Outcome, Process, ProcessDisk, Value, WireMessage,
 };
+use protocols::store::reason::Reason;
 use sim::{InFlightMessage, Observer, ProcessState, Setup, SimEvent};
 use std::collections::VecDeque;
 
@@ -40,6 +41,8 @@ pub struct Past<'a> {
     node: Node,
     /// The `node` of the last look.
     drawn: Option<Node>,
+    /// The number of looks before the one with a candidate's tally, which a later reply replaces.
+    before_tally: Option<usize>,
     /// A client's latest request, and true while it is pending.
     operation: Option<(&'a ClientOperation, bool)>,
     /// The messages that have arrived and are not yet handled, as during a pause.
@@ -80,6 +83,7 @@ impl<'a> Survey<'a> {
             survey,
             input: None,
             incident: None,
+            is_log_behind: false,
             step_start: 0,
         };
         let mut world = World::new(setup, &mut surveyor);
@@ -139,6 +143,8 @@ struct Surveyor<'a, 'b, S: SketchedStore> {
     input: Option<usize>,
     /// The incident that the current step has noted.
     incident: Option<Incident>,
+    /// True if the current step refuses a vote because of the candidate's log.
+    is_log_behind: bool,
     /// The index of the first message that the current step sends.
     step_start: usize,
 }
@@ -171,6 +177,9 @@ impl<S: SketchedStore> Surveyor<'_, '_, S> {
         {
             cause.kind = Kind::Control(tr!(const "commit"));
         }
+        if self.detail.is_brief_protocol() {
+            self.omit_futile(from, to, &mut payload);
+        }
         // The cause of a request for votes is a pre-vote.
         let cause =
             self.input.filter(|_| !(self.detail.is_product() && payload.kind == Kind::Ballot));
@@ -188,6 +197,53 @@ impl<S: SketchedStore> Surveyor<'_, '_, S> {
             is_handled,
         };
         self.survey.traffic.add(message, request.map(|it| it.op));
+    }
+
+    /// Leaves out the messages of a replicated log that change nothing: those to a crashed server,
+    /// entries that do not continue the receiver's log, unless the sketch lists the logs, and a
+    /// candidate's request to a rival, unless it can ask nobody else.
+    fn omit_futile(&mut self, from: NodeId, to: NodeId, payload: &mut Payload) {
+        let Survey { traffic, processes, .. } = &mut self.survey;
+        let is_down = processes.get(to.index()).is_some_and(|it| it.node.is_down());
+        payload.is_essential &= !(is_down && processes[from.index()].node.has_log());
+        if let Some(cause) = self.input.map(|it| &mut traffic.messages[it])
+            && payload.kind == LOG_DIFFERS
+            && !self.detail.lists_logs()
+        {
+            (cause.has_effect, cause.payload.is_essential) = (false, false);
+        }
+        let is_rival = |id: NodeId| processes[id.index()].node.role() == Some(CANDIDATE);
+        if let Some(index) =
+            self.input.filter(|_| payload.kind == Kind::Vote(false) && is_rival(from))
+        {
+            let ballot = traffic.messages[index].payload;
+            let asks_voter = |it: &Transmission| {
+                (it.from, it.payload) == (to, ballot) && !it.is_lost && !is_rival(it.to)
+            };
+            if traffic.messages.iter().any(asks_voter) {
+                traffic.messages[index].payload.is_essential = false;
+            }
+        }
+    }
+
+    /// Marks a candidate's last reply with its votes, so that a lost election has a visible end.
+    fn update_tally(&mut self, id: NodeId, input: Option<usize>) {
+        let (messages, past) =
+            (&self.survey.traffic.messages, &mut self.survey.processes[id.index()]);
+        let reply =
+            input.map(|it| &messages[it]).filter(|it| matches!(it.payload.kind, Kind::Vote(_)));
+        let ballot = reply.and_then(|it| it.cause).map(|it| messages[it].payload);
+        let Some(ballot) = ballot.filter(|it| it.kind == Kind::Ballot) else { return };
+        let is_counted = ballot.is_essential && past.node.show_tally(ballot.tag);
+        if let Some(count) =
+            past.before_tally.take_if(|_| is_counted || past.node.role() == Some(LEADER))
+        {
+            past.looks.truncate(count);
+            past.drawn = None;
+        }
+        if is_counted {
+            past.before_tally = Some(past.looks.len());
+        }
     }
 
     /// Records the state of a server after a step that has handled the message `input`, and has sent
@@ -211,7 +267,7 @@ impl<S: SketchedStore> Surveyor<'_, '_, S> {
             candidacies.push((id, term));
         }
         let (node, incident) = (&mut processes[id.index()].node, self.incident.take());
-        if let Some(change) = node.update(state, incident, self.detail) {
+        if let Some(change) = node.update(state, incident, input.is_some(), self.detail) {
             let input = input.filter(|it| traffic.messages[*it].from != id);
             let brings = |value| {
                 input.is_some_and(|it| traffic.messages[it].payload.kind.value() == Some(value))
@@ -222,8 +278,11 @@ impl<S: SketchedStore> Surveyor<'_, '_, S> {
                 }
                 _ => None,
             };
-            let is_repair = carrier
-                .is_some_and(|it| matches!(traffic.messages[it].payload.kind, Kind::Found(_)));
+            let kind = |index: usize| traffic.messages[index].payload.kind;
+            let answers_read =
+                |it: &usize| traffic.messages[*it].cause.map(kind) == Some(Kind::Query);
+            let reply = input.filter(answers_read).filter(|_| self.detail.is_brief_protocol());
+            let is_repair = carrier.or(reply).is_some_and(|it| matches!(kind(it), Kind::Found(_)));
             node.local_change = if is_repair {
                 Some(LocalChange::ReadRepair)
             } else {
@@ -233,12 +292,16 @@ impl<S: SketchedStore> Surveyor<'_, '_, S> {
         if let Some(Incident::Fenced(token)) = incident {
             traffic.reveal(id, &|it| matches!(it.tag, Some(Tag::Token(newer)) if newer > token));
         }
+        if incident == Some(Incident::LeaseExpired) && self.detail.is_brief_protocol() {
+            traffic.reveal_request(first_sent);
+        }
+        let is_log_behind = std::mem::take(&mut self.is_log_behind);
         for Transmission { payload, .. } in &mut traffic.messages[first_sent..] {
             // A message need not repeat the timestamp that its sender shows.
             payload.tag.take_if(|tag| Some(*tag) == node.timestamp());
-            // A candidate has voted for itself.
-            payload.is_essential &=
-                !(self.detail.is_concise() && is_candidate && payload.kind == Kind::Vote(false));
+            if is_log_behind && payload.kind == Kind::Vote(false) {
+                payload.tag = Some(Tag::LogBehind);
+            }
         }
         self.survey.has_rollback |= node.has_rolled_back();
     }
@@ -275,6 +338,9 @@ impl<S: SketchedStore> Observer<Cluster<S>> for Surveyor<'_, '_, S> {
                 }
                 _ => {}
             },
+            SimEvent::Noted(_, Note::Reason(Reason::LogBehind(_))) => {
+                self.is_log_behind = self.detail.is_brief_protocol();
+            }
             SimEvent::Crashed(node) => {
                 let past = &mut self.survey.processes[node.index()];
                 past.inbox.clear();
@@ -323,6 +389,9 @@ impl<S: SketchedStore> Observer<Cluster<S>> for Surveyor<'_, '_, S> {
                 self.survey.processes[node.index()].node.has_followed |=
                     state.role != Some(LEADER) && world.now() > self.setup.machine.workload.begin;
                 self.update_server(node, state, input, step_start);
+                if self.detail.is_brief_protocol() {
+                    self.update_tally(node, input);
+                }
             }
             ProcessState::Down(ProcessDisk::Server(disk)) => {
                 self.survey.processes[node.index()].node.crash(S::stored_log(disk));
@@ -344,10 +413,20 @@ impl<S: SketchedStore> Observer<Cluster<S>> for Surveyor<'_, '_, S> {
                 message.payload = Kind::Control(tr!(const "commit")).routine();
             }
             let is_rollback = past.node.has_rolled_back() && previous.remark != look.remark;
-            if is_rollback && self.detail.is_concise() && !self.detail.lists_logs() {
+            if is_rollback && self.detail.is_brief_protocol() {
+                message.payload = Kind::Control(tr!(const "leader's log")).routine();
+            } else if is_rollback && self.detail.is_product() && !self.detail.lists_logs() {
                 message.payload = Kind::Control(tr!(const "newer log")).routine();
             }
         }
-        past.looks.push((world.now(), look));
+        // A tally is final once the server looks different for another reason.
+        past.before_tally.take_if(|count| *count < past.looks.len() && previous != Some(&look));
+        let at = look_time(world.now(), world.state(node).is_none());
+        past.looks.push((past.looks.last().map_or(at, |(last, _)| at.max(*last)), look));
     }
+}
+
+/// Returns the time under which a look is listed. A crash follows the steps of its own instant.
+pub fn look_time(now: Time, is_down: bool) -> Time {
+    now + Time::us(is_down.into())
 }

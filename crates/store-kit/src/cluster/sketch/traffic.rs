@@ -10,9 +10,8 @@
 
 use super::payload::{Kind, Payload};
 use crate::cluster::store::NEVER_WRITTEN;
-use i18n::tr;
 use machine::NodeId;
-use protocols::store::client::{Op, OpId, Value};
+use protocols::store::client::{Op, OpId, Outcome, Value};
 use sim::MsgId;
 use std::collections::BTreeSet;
 
@@ -68,7 +67,7 @@ impl Traffic {
                 *payload = Kind::Repair(value).routine().tagged(payload.tag);
             }
             (Kind::Heartbeat, _, Some(Kind::Query)) => {
-                *payload = Kind::Control(tr!(const "leader?")).essential().tagged(payload.tag);
+                *payload = Kind::Confirmation.essential().tagged(payload.tag);
                 message.operation = cause.and_then(|it| it.operation);
             }
             _ => {}
@@ -101,6 +100,33 @@ impl Traffic {
         let index = visible.or_else(|| self.messages.iter().rposition(fits))?;
         self.messages[index].has_effect = true;
         Some(index)
+    }
+
+    /// Shows the last message that the sender of the message `reply` has had from its receiver.
+    pub fn reveal_request(&mut self, reply: usize) {
+        let Some(&Transmission { from, to, .. }) = self.messages.get(reply) else { return };
+        let mut earlier = self.messages[..reply].iter_mut();
+        if let Some(request) = earlier.rfind(|it| it.is_handled && (it.to, it.from) == (from, to)) {
+            request.has_effect = true;
+        }
+    }
+
+    /// Hides each confirmation of a leadership that has let a read succeed.
+    pub fn hide_successful_confirmations(&mut self) {
+        for index in 0..self.messages.len() {
+            let Transmission { payload, cause, .. } = self.messages[index];
+            let is_confirmation = |it: &Transmission| it.payload.kind == Kind::Confirmation;
+            if matches!(payload.kind, Kind::Response(Outcome::Read(..)))
+                && let Some(asked) = cause.and_then(|ack| self.messages[ack].cause)
+                && is_confirmation(&self.messages[asked])
+            {
+                let query = self.messages[asked].cause;
+                self.messages[index].cause = query;
+                for it in self.messages.iter_mut().filter(|it| it.cause == query) {
+                    it.payload.is_essential &= !is_confirmation(it);
+                }
+            }
+        }
     }
 
     /// Returns the visible messages, in the order of their ids.
