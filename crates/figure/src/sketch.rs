@@ -136,16 +136,28 @@ pub struct Actor {
     /// The index of a client's own node. A node has `None`.
     pub home: Option<usize>,
     /// Each appearance with the time at which it begins, in order. The first begins at zero.
+    /// Several begin at the same time if a fault directly follows another change.
     pub looks: Vec<(Time, Look)>,
 }
 
 impl Actor {
     /// Gives the actor an appearance from `at` on. The times of successive calls must not decrease.
+    /// It replaces an appearance of the same time, unless a fault separates the two.
     pub fn show(&mut self, at: Time, look: Look) {
-        self.looks.pop_if(|(since, _)| *since == at);
+        let is_separate = matches!(&self.looks[..], [.., (_, before), (_, last)]
+            if last.status != look.status
+                && (look.status != Status::Running || before.status != last.status));
+        self.looks.pop_if(|(since, _)| *since == at && !is_separate);
         if self.looks.last().is_none_or(|(_, last)| *last != look) {
             self.looks.push((at, look));
         }
+    }
+
+    /// Returns the appearances that begin at a time, or else the one that lasts through it.
+    pub fn looks_at(&self, now: Time) -> impl Iterator<Item = &Look> {
+        let begun = &self.looks[..self.looks.partition_point(|(since, _)| *since <= now)];
+        let first = begun.partition_point(|(since, _)| *since < now);
+        begun[first.min(begun.len().saturating_sub(1))..].iter().map(|(_, look)| look)
     }
 
     /// Returns the appearance at a time.

@@ -44,7 +44,7 @@ const UPRIGHT_PAGE_HEIGHT: f32 = 560.0;
 /// The height of the note that a page is only a part of the run.
 const NOTE_HEIGHT: f32 = 18.0;
 /// The number of plans that a sheet keeps.
-const PLANS_MAX: usize = 4;
+const PLANS_MAX: usize = 6;
 
 /// The events of a sheet, and its latest plans. No plan depends on the playhead.
 struct Layouts {
@@ -90,6 +90,12 @@ impl Layouts {
         let natural = self.plan(sheet, grid, part.clone());
         if natural.height() <= area.h + 0.5 {
             return Some(natural);
+        }
+        let mut tight = grid.within(area.h, natural.rows.len())?;
+        tight.height_max = area.h + 0.5;
+        let tight = self.plan(sheet, tight, part.clone());
+        if tight.height() <= area.h + 0.5 {
+            return Some(tight);
         }
         Some(self.plan(sheet, grid.within(area.h - NOTE_HEIGHT, natural.rows.len())?, part))
     }

@@ -28,8 +28,9 @@ fn add_states(actor: &mut Actor, vectors: &[(Time, String)]) {
     let mut times: Vec<_> = actor.looks.drain(..).map(|(at, _)| at).collect();
     times.extend(vectors.iter().map(|(at, _)| *at));
     machine::sort_by_key(&mut times, |at| *at);
-    for at in times {
-        let Some(mut look) = plain.look(at).cloned() else { continue };
+    times.dedup();
+    for (at, look) in times.iter().flat_map(|&at| plain.looks_at(at).map(move |it| (at, it))) {
+        let mut look = look.clone();
         if let Some((_, vector)) = vectors.iter().rfind(|(since, _)| *since <= at) {
             look.state = attributes(&[vector, &look.state]);
         }

@@ -104,6 +104,7 @@ mod random_use;
 mod resting;
 mod scene_stays;
 mod scripted_controls;
+mod sequence_order;
 mod sequence_pictures;
 mod setbacks;
 mod sketch_pictures;

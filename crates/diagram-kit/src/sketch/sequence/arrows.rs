@@ -80,14 +80,25 @@ impl Builder<'_> {
     }
 
     /// Labels the arrows. Equal messages share a label if they are in flight together, and have the
-    /// same sender or the same receiver.
+    /// same sender or the same receiver, unless a message with other contents is among them.
     pub fn label_arrows(&self, arrows: &[Arrow], placer: &mut Placer<'_>) {
         let mut groups: Vec<(String, &Arrow, Vec<Line>)> = Vec::new();
         for arrow in arrows {
             let message = &self.sketch.messages[arrow.message];
-            let text = self.words(message, arrows);
+            let text = self.words(message);
+            let others = arrows.iter().map(|it| &self.sketch.messages[it.message]);
+            let mut rivals = others.filter(|it| {
+                (it.sent < message.ended && message.sent < it.ended && !self.has_bar(it))
+                    && (&it.contents, &it.value.text) != (&message.contents, &message.value.text)
+            });
+            let shares_sender = !rivals.clone().any(|it| {
+                (it.from, it.sent) == (message.from, message.sent) && it.to != message.to
+            });
+            let shares_receiver = !rivals.any(|it| it.to == message.to && it.from != message.from);
             let is_like = |other: &Message| {
-                message.sent < other.ended && (message.from == other.from || message.to == other.to)
+                message.sent < other.ended
+                    && ((message.from == other.from && (shares_sender || message.to == other.to))
+                        || (message.to == other.to && shares_receiver))
             };
             let mut equal = groups.iter_mut().filter(|(other, ..)| *other == text);
             match equal.rfind(|(_, first, _)| is_like(&self.sketch.messages[first.message])) {
@@ -105,27 +116,22 @@ impl Builder<'_> {
         }
     }
 
-    /// Returns a message's label. It omits contents that a bar or another arrow already shows.
-    fn words(&self, message: &Message, arrows: &[Arrow]) -> String {
-        let has_bar = !self.sketch.requests.is_empty()
-            && [message.from, message.to].iter().any(|it| self.sketch.actors[*it].home.is_some());
-        let is_prompt_copy = |other: &Message| {
-            (other.from, other.sent, &other.contents)
-                == (message.from, message.sent, &message.contents)
-                && other.label.is_empty()
-                && other.ending == Ending::Delivered
-                && !message.label.is_empty()
-        };
-        let has_copy = arrows.iter().any(|it| is_prompt_copy(&self.sketch.messages[it.message]));
+    /// Returns true if a message belongs to a client whose requests are bars.
+    fn has_bar(&self, message: &Message) -> bool {
+        !self.sketch.requests.is_empty()
+            && [message.from, message.to].iter().any(|it| self.sketch.actors[*it].home.is_some())
+    }
+
+    /// Returns a message's label. It omits contents that a bar already shows.
+    fn words(&self, message: &Message) -> String {
         let contents = match &*message.contents {
-            _ if has_bar || has_copy => "",
+            _ if self.has_bar(message) => "",
             "" => &message.value.text,
             contents => contents,
         };
         let is_ignored = message.ending == Ending::Ignored;
         let label = match &*message.label {
             "" if is_ignored => tr!("ignored").to_owned(),
-
             label if is_ignored => tr!("{label}: ignored"),
             label => label.to_owned(),
         };

@@ -19,7 +19,7 @@ const PITCH_MIN: f32 = 17.0;
 /// The smallest useful length of upright lanes.
 const LENGTH_MIN: f32 = 90.0;
 /// The space outside the first and the last level lane.
-const LEVEL_MARGIN: f32 = 34.0;
+const LEVEL_MARGIN: f32 = 39.0;
 /// The largest number of messages in a run that is not busy.
 const FEW_MESSAGES: usize = 12;
 /// The radius of a value's circle.
@@ -46,6 +46,8 @@ pub struct Grid {
     pub pitch: f32,
     /// The extra space between two rows.
     pub row_gap: f32,
+    /// The height into which all rows should fit, even if that needs tight spacing.
+    pub height_max: f32,
     margin: f32,
     gaps: f32,
     runs: f32,
@@ -75,8 +77,9 @@ impl Grid {
             header,
             name_lines: 1,
             length: width - header - 4.0,
-            pitch: (280.0 / gaps / runs).clamp(if runs > 1.0 { 56.0 } else { 64.0 }, pitch_max),
+            pitch: (280.0 / gaps / runs).max(if runs > 1.0 { 56.0 } else { 64.0 }).min(pitch_max),
             row_gap: ROW_GAP,
+            height_max: f32::MAX,
             margin: LEVEL_MARGIN,
             gaps,
             runs,
@@ -111,6 +114,11 @@ impl Grid {
         };
         let several = (2..=rows).rev().map(with_rows).find(|it| it.pitch >= PITCH_LABELLED);
         several.or_else(|| Some(with_rows(1)).filter(|it| it.pitch >= PITCH_MIN))
+    }
+
+    /// Returns true if the columns get only the room that their symbols need.
+    pub fn is_tight(&self) -> bool {
+        self.height_max < f32::MAX
     }
 
     /// Returns the position of a lane.

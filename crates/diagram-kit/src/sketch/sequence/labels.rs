@@ -8,7 +8,7 @@ use super::barriers::Barrier;
 use super::grid::Grid;
 use super::panel::Builder;
 use crate::sketch::links::crossing;
-use figure::sketch::RequestResult;
+use figure::sketch::{Ending, RequestResult};
 use machine::Time;
 use scene::metrics::{text_width, wrap};
 use scene::{Point, Rect, TextStyle};
@@ -31,6 +31,8 @@ const INTERRUPTION: f32 = 4.0 * CROSSING;
 const SHARES: [f32; 11] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.25, 0.17, 0.8, 0.125, 0.07, 0.9];
 /// The cost of a place beside another symbol or arrow, which the label might seem to name.
 const AMBIGUITY: f32 = 3.0;
+/// The largest share of its arrow that a clear label covers.
+const HIDDEN_MAX: f32 = 0.25;
 /// The cost from which a place is not clear.
 const UNCLEAR: f32 = 6.0;
 
@@ -51,6 +53,8 @@ pub struct Label {
     pub rect: Option<Rect>,
     /// True if the label has a place close to its subject, which no other line crosses.
     pub is_clear: bool,
+    /// The symbol or the bar that the label names.
+    pub owner: Option<Rect>,
 }
 
 impl Label {
@@ -65,6 +69,7 @@ impl Label {
             wrap_width: WIDTH_MAX,
             rect: None,
             is_clear: false,
+            owner: None,
         }
     }
 
@@ -106,6 +111,8 @@ pub struct Placer<'a> {
     symbols: usize,
     /// Each arrow and barrier, with the distance that a label keeps from it.
     lines: Vec<(Line, f32)>,
+    /// The arrows that end in a cross.
+    lost: Vec<Line>,
     pub labels: Vec<Label>,
 }
 
@@ -122,14 +129,24 @@ impl<'a> Placer<'a> {
         let lines = arrows.iter().map(|it| (it.line, 0.0));
         let lines = lines.chain(barriers.iter().map(|it| (it.line, 3.0))).collect();
         let (grid, lanes) = (builder.grid, builder.story.lanes.len());
-        let bounds = Rect::new(0.0, 0.0, builder.length, grid.breadth());
-        Self { grid, bounds, lanes, solids, symbols, lines, labels: Vec::new() }
+        // Labels keep off the edge if two lines of text still fit outside the lanes.
+        let edge = (grid.y(0) - 2.0 * LINE_HEIGHT - 5.0).clamp(0.0, 3.0);
+        let bounds = Rect::new(0.0, edge, builder.length, grid.breadth() - 2.0 * edge);
+        let is_lost = |it: &&Arrow| {
+            let ending = builder.sketch.messages[it.message].ending;
+            it.ends && matches!(ending, Ending::Lost | Ending::Undeliverable)
+        };
+        let lost = arrows.iter().filter(is_lost).map(|it| it.line).collect();
+        Self { grid, bounds, lanes, solids, symbols, lines, lost, labels: Vec::new() }
     }
 
     /// Gives a label the cheapest free place, if there is one.
     pub fn place(&mut self, mut label: Label, subject: &Subject<'_>) {
         let own = if let Subject::Lines(lines) = subject { *lines } else { &[] };
-        let mut narrow = (1.3 * label.half_size(WIDTH_MAX).x).max(62.0);
+        label.owner = if let Subject::Symbol(rect) = subject { Some(*rect) } else { None };
+        let words = label.text.split(' ').map(|it| text_width(it, label.style.font) + 1.0);
+        let least = if self.grid.is_upright && label.result.is_none() { 44.0 } else { 62.0 };
+        let mut narrow = words.fold(1.3 * label.half_size(WIDTH_MAX).x, f32::max).max(least);
         // A digit or a one-letter name stays on the line of the word before it.
         let is_orphan = |line: &String| {
             line.len() < 3 || matches!(line.as_bytes(), [b'0'..=b'9', b' ' | b',', ..])
@@ -187,21 +204,26 @@ impl<'a> Placer<'a> {
                 let nearest = own.iter().map(distance).fold(f32::MAX, f32::min);
                 let is_end =
                     |it: &Rect| own.iter().any(|(a, b)| it.distance(*a).min(it.distance(*b)) < 2.0);
-                lines.any(|it| !own.contains(it) && distance(it) < nearest + 2.0)
+                lines.any(|it| !own.contains(it) && distance(it) < 1.5 * nearest + 2.0)
                     || symbols.iter().any(|it| it.distance(center) < nearest && !is_end(it))
             }
         };
-        if is_misleading {
+        let is_own = |it: &Rect| matches!(subject, Subject::Symbol(own) if own == it);
+        // The labels of two things would read as one phrase if they were close.
+        let reach = self.grid.turn(Point::new(-14.0, -3.0));
+        let others = self.labels.iter().filter(|it| !it.owner.as_ref().is_some_and(is_own));
+        let joins_label =
+            others.filter_map(|it| it.rect).any(|it| it.overlaps(rect.inset(reach.x, reach.y)));
+        let names_cross = self.lost.iter().any(|it| {
+            rect.distance(it.1) < 14.0
+                && !matches!(subject, Subject::Lines(own) if own.contains(it))
+        });
+        if is_misleading || joins_label || names_cross {
             return UNCLEAR;
         }
-        let is_own = |it: &Rect| matches!(subject, Subject::Symbol(own) if own == it);
-        // The labels of two arrows would read as one if they touched.
-        let mut labels = self.labels.iter().filter_map(|it| it.rect);
-        let touches_label = matches!(subject, Subject::Lines(_))
-            && labels.any(|it| it.overlaps(rect.inset(-4.0, -4.0)));
         let touches_symbol =
             symbols.iter().any(|it| !is_own(it) && it.overlaps(rect.inset(0.0, -8.0)));
-        if touches_label || touches_symbol { AMBIGUITY } else { 0.0 }
+        if touches_symbol { AMBIGUITY } else { 0.0 }
     }
 
     fn is_free(&self, rect: Rect) -> bool {
@@ -209,23 +231,28 @@ impl<'a> Placer<'a> {
         self.bounds.covers(rect) && !self.solids.iter().any(|solid| solid.overlaps(rect))
     }
 
-    /// Returns the cost of the lines through a rectangle, and true if only lanes and `own` cross it.
+    /// Returns the cost of the lines through a rectangle, and true if it interrupts no arrow but
+    /// the only one that it names.
     fn crossings(&self, rect: Rect, own: &[Line]) -> (f32, bool) {
         let lanes = (0..self.lanes).map(|lane| self.grid.y(lane));
         let lanes = lanes.filter(|y| (rect.y - 1.0..rect.bottom() + 1.0).contains(y)).count();
         // Most labels are wider than the space between two upright lanes.
-        let mut cost = lanes as f32 * if self.grid.is_upright { 2.0 } else { 0.8 * CROSSING };
+        let mut cost = lanes as f32 * if self.grid.is_upright { 2.0 } else { 1.3 * CROSSING };
         let mut is_clear = true;
         for (line, distance) in &self.lines {
-            if inside(*line, rect.inset(-distance, -distance)).is_some() {
+            if let Some((enter, exit)) = inside(*line, rect.inset(-distance, -distance)) {
                 let is_own = own.contains(line);
                 let is_barrier = *distance > 0.0;
                 cost += match (is_barrier, is_own) {
                     (true, _) => INTERRUPTION,
-                    (false, true) => 0.6 * CROSSING,
+                    // A label on its only arrow is unmistakable, but must leave most of it visible.
+                    (false, true) if own.len() == 1 => AMBIGUITY + 0.8 * CROSSING * (exit - enter),
+                    (false, true) => 0.8 * CROSSING,
                     (false, false) => CROSSING,
                 };
-                is_clear &= is_own;
+                // Upright lanes can always grow until a label fits beside its arrow.
+                let is_slight = !self.grid.is_upright && exit - enter < HIDDEN_MAX;
+                is_clear &= is_own && own.len() == 1 && is_slight;
             } else if !own.is_empty() && !own.contains(line) {
                 // The label could be mistaken for that of an arrow close by.
                 cost += inside(*line, rect.inset(-9.0, -9.0)).map_or(0.0, |_| AMBIGUITY);

@@ -4,7 +4,7 @@ use super::arrows::Arrow;
 use super::grid::{Grid, NAME};
 use super::labels::{LINE_HEIGHT, Label, Line, inside};
 use super::panel::{BAR, Panel};
-use super::story::{Change, Story, Symbol};
+use super::story::{Change, Place, Story, Symbol};
 use super::styles;
 use crate::lanes::{HAIRLINE, draw_arrow_end};
 use crate::sketch::actors::draw_disc;
@@ -118,9 +118,16 @@ impl Painter<'_> {
         let looks = &self.sketch.actors[index].looks;
         let first = looks.partition_point(|(at, _)| *at <= axis.since).saturating_sub(1);
         let mut from = 0.0;
-        for (index, (_, look)) in looks.iter().enumerate().skip(first) {
-            let next = looks.get(index + 1).map(|(at, _)| axis.interpolate(*at, *length));
-            let to = next.unwrap_or(head).min(head);
+        for (position, (_, look)) in looks.iter().enumerate().skip(first) {
+            let next = looks.get(position + 1).map(|(at, next)| {
+                // A lane changes its style at the symbol of a fault, which may be after its column.
+                let is_fault =
+                    |it: &Change| it.place != Place::Column && (it.actor, it.at) == (index, *at);
+                let fault = self.panel.changes.iter().find(|(it, _)| is_fault(it));
+                let fault = fault.filter(|_| next.status != look.status);
+                fault.map_or_else(|| axis.interpolate(*at, *length), |(_, rect)| rect.center().x)
+            });
+            let to = next.unwrap_or(head).min(head).max(from);
             let style = match (look.status, look.value.fill) {
                 (Status::Crashed, _) => HAIRLINE.dashed(),
                 (Status::Paused, _) => styles::PAUSED,

@@ -5,7 +5,7 @@ use super::barriers::Barrier;
 use super::columns::Axis;
 use super::grid::{Grid, NAME};
 use super::labels::{Label, Placer, Subject};
-use super::story::{Change, Story, Symbol};
+use super::story::{Change, Place, Story, Symbol};
 use figure::sketch::Sketch;
 use machine::Time;
 use scene::{Point, Rect, TEXT, Token};
@@ -14,6 +14,8 @@ use scene::{Point, Rect, TEXT, Token};
 pub const BAR: f32 = 4.5;
 /// The length of the lanes that shows the cuts with which a row begins.
 pub const CUT_LEAD: f32 = 26.0;
+/// The length of a lane between two symbols of the same time.
+const SYMBOL_GAP: f32 = 16.0;
 
 /// The layout of one run in one row.
 pub struct Panel {
@@ -48,6 +50,24 @@ pub fn symbol_size(grid: &Grid, symbol: &Symbol) -> Point {
         Symbol::Crash => Point::new(7.0, 7.0),
         Symbol::Cut => grid.turn(Point::new(11.0, 4.0)),
         Symbol::Dot => Point::new(3.0, 3.0),
+    }
+}
+
+/// Returns the distance by which the change at an index is drawn after its column.
+pub fn shift(grid: &Grid, changes: &[Change], index: usize) -> f32 {
+    let (change, half) = (&changes[index], |it: &Change| symbol_size(grid, &it.symbol).x);
+    match change.place {
+        Place::Column => 0.0,
+        Place::Later => {
+            let earlier = changes[..index].iter().rposition(|it| it.meets(change));
+            let end = earlier.map_or(0.0, |it| shift(grid, changes, it) + half(&changes[it]));
+            end + SYMBOL_GAP + half(change)
+        }
+        Place::WithFault => {
+            let fault =
+                changes.iter().position(|it| (it.at, it.place) == (change.at, Place::Later));
+            fault.map_or(0.0, |it| shift(grid, changes, it))
+        }
     }
 }
 
@@ -96,9 +116,11 @@ impl Builder<'_> {
         let nodes = 0..self.sketch.node_count();
         let initial = nodes.filter_map(|it| Change::initial(self.sketch, it, self.axis.since));
         let all = &self.story.changes;
-        let later = all[all.partition_point(|it| it.at < self.axis.since)..].iter();
-        let later = later.take_while(|it| it.at <= self.axis.until());
-        let later = later.filter_map(|it| Some((self.axis.x(it.at)?, it.clone())));
+        let later = all.iter().enumerate().skip(all.partition_point(|it| it.at < self.axis.since));
+        let later = later.take_while(|(_, it)| it.at <= self.axis.until());
+        let later = later.filter_map(|(index, it)| {
+            Some((self.axis.x(it.at)? + shift(self.grid, all, index), it.clone()))
+        });
         let with_rect = |(x, change): (f32, Change)| {
             let half = symbol_size(self.grid, &change.symbol);
             let rect = Rect::around(Point::new(x, self.y(change.actor)), half.x, half.y);

@@ -5,8 +5,8 @@
 
 use super::grid::Grid;
 use super::labels::LINE_HEIGHT;
-use super::panel::{Builder, CUT_LEAD, Panel, symbol_size};
-use super::story::Change;
+use super::panel::{Builder, CUT_LEAD, Panel, shift, symbol_size};
+use super::story::{Change, Place};
 use super::{HEIGHT_MAX, Layouts};
 use figure::sketch::{PRINT_HEIGHT_MAX, Sheet};
 use machine::Time;
@@ -23,13 +23,15 @@ const TOUCH: f32 = 4.0;
 const PAUSE: f32 = 12.0;
 /// The room that each attempt adds on both sides of a crowded column.
 const WIDENING: f32 = 4.5;
+/// The largest room in a level row for a label that has a place. More would mostly add rows.
+const MARGIN_MAX: f32 = 27.0;
 /// The number of attempts for a run that is shown whole, and for a part of a longer one.
 const ATTEMPTS: usize = 14;
 const ATTEMPTS_FOR_PART: usize = 5;
 /// The largest factor by which a level row is stretched to fill its width.
 const STRETCH_MAX: f32 = 7.0;
 /// The number of unclear labels that are as bad as one more row.
-const LABELS_PER_ROW: usize = 2;
+const LABELS_PER_ROW: usize = 1;
 /// The unused length that is worth one arrow fewer across the end of a row.
 const LENGTH_PER_CUT_ARROW: f32 = 70.0;
 
@@ -64,20 +66,26 @@ impl Plan {
             }
             let faults = [dropped.len(), rows.len() * LABELS_PER_ROW + crossed.len()];
             let height = height(&grid, &rows);
+            if height > grid.height_max && !best.1.is_empty() {
+                break;
+            }
             if best.0[0] == 0 && (height > HEIGHT_MAX || rows.len() * LABELS_PER_ROW >= best.0[1]) {
                 break;
             }
             if faults < best.0 {
                 best = (faults, rows);
             }
+            let limit = if dropped.is_empty() && !grid.is_upright { MARGIN_MAX } else { f32::MAX };
             let crowded = if dropped.is_empty() { crossed } else { dropped };
-            if crowded.is_empty() || height > PRINT_HEIGHT_MAX {
-                break;
-            }
+            let mut has_widened = false;
             for (index, column) in spacing.columns.iter_mut().enumerate() {
-                if crowded.as_flattened().contains(&Some(index)) {
+                if column.margin < limit && crowded.as_flattened().contains(&Some(index)) {
                     column.margin += WIDENING;
+                    has_widened = true;
                 }
+            }
+            if !has_widened || height > PRINT_HEIGHT_MAX {
+                break;
             }
         }
         if let ([row], 0) = (&mut best.1[..], part.start)
@@ -130,6 +138,8 @@ struct Column {
     step: f32,
     /// The extra room for labels on each side.
     margin: f32,
+    /// The distance to the last symbol that is drawn after the column.
+    trail: f32,
 }
 
 impl Column {
@@ -153,17 +163,20 @@ impl<'a> Spacing<'a> {
         (0..sheet.runs.len()).for_each(|run| spacing.add_run(run));
         let mut xs: Vec<f32> = Vec::new();
         let mut lane_ends: Vec<(usize, f32)> = Vec::new();
+        let mut trail = 0.0;
         for column in &mut spacing.columns {
             let previous = xs.last().copied().unwrap_or(0.0);
             let arrivals = column.senders.iter().map(|(sender, slant)| xs[*sender] + slant);
-            let mut x = arrivals.fold(previous + column.step, f32::max);
+            let mut x = arrivals.fold(previous + trail + column.step, f32::max);
             for (lane, half) in &column.touches {
                 let ends = lane_ends.iter().filter(|(other, _)| other == lane);
                 x = ends.map(|(_, end)| end + half).fold(x, f32::max);
             }
-            lane_ends.extend(column.touches.iter().map(|(lane, half)| (*lane, x + half)));
+            let end = x + column.trail;
+            lane_ends.extend(column.touches.iter().map(|(lane, half)| (*lane, end + half)));
             column.step = x - previous;
             xs.push(x);
+            trail = column.trail;
         }
         spacing
     }
@@ -176,11 +189,16 @@ impl<'a> Spacing<'a> {
 
     fn add_run(&mut self, run: usize) {
         let (sketch, story) = (&self.sheet.runs[run].1, &self.layouts.stories[run]);
-        for change in &story.changes {
+        for (index, change) in story.changes.iter().enumerate() {
             let half = symbol_size(self.grid, &change.symbol).x + 2.0;
             // Beside an upright lane, each note takes a line of its length.
-            let notes = if self.grid.is_upright { change.notes.len() as f32 } else { 0.0 };
-            self.touch(run, (change.actor, change.at), half.max(notes * (LINE_HEIGHT / 2.0 + 4.0)));
+            let has_room = self.grid.is_upright && !self.grid.is_tight();
+            let notes = if has_room { change.notes.len() as f32 } else { 0.0 };
+            let half = half.max(notes * (LINE_HEIGHT / 2.0 + 4.0));
+            if let Some(column) = self.touch(run, (change.actor, change.at), half) {
+                let trail = &mut self.columns[column].trail;
+                *trail = trail.max(shift(self.grid, &story.changes, index));
+            }
         }
         for message in &sketch.messages {
             self.connect(run, [(message.from, message.sent), (message.to, message.ended)]);
@@ -220,6 +238,9 @@ impl<'a> Spacing<'a> {
     /// Returns the distance between the ends of an arrow at which it passes the symbols that other
     /// lanes have at the same times, as in a broadcast.
     fn slant(&self, run: usize, ends: [(usize, Time); 2]) -> f32 {
+        if self.grid.is_tight() {
+            return SLANT;
+        }
         let story = &self.layouts.stories[run];
         let lanes = ends.map(|(actor, _)| story.lane(actor));
         let span = lanes[0].abs_diff(lanes[1]);
@@ -230,11 +251,15 @@ impl<'a> Spacing<'a> {
             SLANT + SLANT_PER_LANE * span.saturating_sub(2) as f32
         };
         for ((_, at), end) in ends.into_iter().zip(lanes) {
-            let later = &story.changes[story.changes.partition_point(|it| it.at < at)..];
-            for change in later.iter().take_while(|it| it.at == at) {
+            let first = story.changes.partition_point(|it| it.at < at);
+            let later = story.changes.iter().enumerate().skip(first);
+            for (index, change) in later.take_while(|(_, it)| it.at == at) {
                 let lane = story.lane(change.actor);
                 if lanes[0].min(lanes[1]) < lane && lane < lanes[0].max(lanes[1]) {
-                    let room = symbol_size(self.grid, &change.symbol).x + 4.0;
+                    let mut room = symbol_size(self.grid, &change.symbol).x + 4.0;
+                    if end == lanes[0] && change.place != Place::Column {
+                        room += shift(self.grid, &story.changes, index) + TOUCH;
+                    }
                     slant = slant.max(room * span as f32 / lane.abs_diff(end) as f32);
                 }
             }
@@ -275,11 +300,11 @@ impl<'a> Spacing<'a> {
         let (columns, start) = (&self.columns[first..], self.part.start + first);
         let lead = self.lead(start);
         let mut xs = vec![columns[0].half_length() + TOUCH];
-        let mut ends = vec![2.0 * xs[0] + PAUSE];
+        let mut ends = vec![2.0 * xs[0] + columns[0].trail + PAUSE];
         for (index, [previous, column]) in columns.array_windows().enumerate() {
             let x = xs[index] + previous.margin + column.step + column.margin;
             xs.push(x.max(column.half_length()));
-            ends.push(ends[index].max(xs[index + 1] + column.half_length() + PAUSE));
+            ends.push(ends[index].max(xs[index + 1] + column.trail + column.half_length() + PAUSE));
         }
         let room = (self.grid.length - lead).max(1.0);
         let count = break_after(columns, &ends, room) + 1;

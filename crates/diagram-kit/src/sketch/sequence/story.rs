@@ -1,7 +1,7 @@
 //! The lanes of one run, and the changes that each lane shows.
 
 use super::cuts::{self, Order};
-use figure::sketch::{Actor, Look, Sheet, Sketch, Status, Value};
+use figure::sketch::{Actor, Ending, Look, Sheet, Sketch, Status, Value};
 use i18n::tr;
 use machine::Time;
 use scene::{TEXT, TextStyle, Token};
@@ -17,6 +17,16 @@ pub enum Symbol {
     Dot,
 }
 
+/// The place of a change among the events of its time.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Place {
+    Column,
+    /// After the messages and the earlier changes of its lane, as a fault that follows them.
+    Later,
+    /// Level with such a fault on another lane, as its consequence.
+    WithFault,
+}
+
 /// A visible change of an actor.
 #[derive(Clone)]
 pub struct Change {
@@ -24,6 +34,7 @@ pub struct Change {
     pub actor: usize,
     pub symbol: Symbol,
     pub notes: Vec<(String, TextStyle)>,
+    pub place: Place,
 }
 
 /// The contents of one run, apart from its messages, requests and partitions.
@@ -49,7 +60,13 @@ impl Story {
             if let Some((actor, input)) = actor.zip(input) {
                 let note = (tr!("first difference: {input}", input = input.text), TEXT.bold());
                 let at = input.at.max(sketch.start);
-                changes.push(Change { at, actor, symbol: Symbol::Dot, notes: vec![note] });
+                changes.push(Change {
+                    at,
+                    actor,
+                    symbol: Symbol::Dot,
+                    notes: vec![note],
+                    place: Place::Column,
+                });
             }
         }
         let order = Order::new(sheet).with_nodes_of(sketch);
@@ -60,16 +77,33 @@ impl Story {
                     .insert(client_position(sheet, &order, &lanes, actor.home.unwrap_or(0)), index);
             }
         }
+        let differences = changes.len();
         for &actor in &lanes {
             let steps = sketch.actors[actor].looks.array_windows();
             for [(_, old), (at, new)] in steps.filter(|[_, (at, _)]| *at > sketch.start) {
-                changes.extend(Change::between(sketch, actor, *at, [old, new]));
+                let Some(mut change) = Change::between(sketch, actor, *at, [old, new]) else {
+                    continue;
+                };
+                // The messages of a restart or a resumption belong to its own symbol.
+                let stops = old.status != new.status && new.status != Status::Running;
+                if changes[differences..].last().is_some_and(|it| change.meets(it))
+                    || (stops && change.meets_message(sketch))
+                {
+                    change.place = Place::Later;
+                }
+                changes.push(change);
             }
         }
         for (at, old, new) in cuts::changes(sketch) {
-            changes.extend(Change::of_cuts(at, &lanes, order.notes(sketch, old, new)));
+            for mut change in Change::of_cuts(at, &lanes, order.notes(sketch, old, new)) {
+                if changes.iter().any(|it| change.meets(it)) || change.meets_message(sketch) {
+                    change.place = Place::Later;
+                }
+                changes.push(change);
+            }
         }
         machine::sort_by_key(&mut changes, |change| change.at);
+        changes.chunk_by_mut(|a, b| a.at == b.at).for_each(|it| align_with_fault(sketch, it));
         Self { order, lanes, observers, changes }
     }
 
@@ -85,6 +119,20 @@ impl Story {
 }
 
 impl Change {
+    /// Returns true if two changes have the same lane and the same time.
+    pub fn meets(&self, other: &Self) -> bool {
+        (self.actor, self.at) == (other.actor, other.at)
+    }
+
+    /// Returns true if the actor sends or receives a message at the time of the change.
+    fn meets_message(&self, sketch: &Sketch) -> bool {
+        sketch.messages.iter().any(|it| {
+            let arrives = matches!(it.ending, Ending::Delivered | Ending::Ignored);
+            (it.from, it.sent) == (self.actor, self.at)
+                || (arrives && (it.to, it.ended) == (self.actor, self.at))
+        })
+    }
+
     /// Returns one change for each lane that has [notes](Order::notes) about its links.
     fn of_cuts(at: Time, lanes: &[usize], notes: Vec<(usize, String, bool)>) -> Vec<Self> {
         let mut changes: Vec<Self> = Vec::new();
@@ -94,7 +142,13 @@ impl Change {
             let note = (text, TEXT.bold().token(token));
             match changes.iter_mut().find(|it| it.actor == actor) {
                 Some(change) => change.notes.push(note),
-                None => changes.push(Self { at, actor, symbol, notes: vec![note] }),
+                None => changes.push(Self {
+                    at,
+                    actor,
+                    symbol,
+                    notes: vec![note],
+                    place: Place::Column,
+                }),
             }
         }
         changes
@@ -115,7 +169,7 @@ impl Change {
         };
         let mut notes = Vec::from_iter(status.map(|(text, style)| (text.to_owned(), style)));
         if new.status == Status::Crashed {
-            return Some(Self { at, actor, symbol: Symbol::Crash, notes });
+            return Some(Self { at, actor, symbol: Symbol::Crash, notes, place: Place::Column });
         }
         // The bars of a client's requests already show its outcomes.
         let has_bars = sketch.actors[actor].home.is_some() && !sketch.requests.is_empty();
@@ -130,7 +184,13 @@ impl Change {
         notes.retain(|(text, _)| !text.is_empty());
         let is_new = old.value != new.value && new.value != Value::default();
         let symbol = if is_new { Symbol::Value(new.value.clone()) } else { Symbol::Dot };
-        (symbol != Symbol::Dot || !notes.is_empty()).then_some(Self { at, actor, symbol, notes })
+        (symbol != Symbol::Dot || !notes.is_empty()).then_some(Self {
+            at,
+            actor,
+            symbol,
+            notes,
+            place: Place::Column,
+        })
     }
 
     /// Returns the state with which a node's lane begins in a row, if there is any to show.
@@ -144,6 +204,20 @@ impl Change {
             (look.status, look.remark) = (Status::Running, Some((tr!("down").into(), Token::Red)));
         }
         Self::between(sketch, actor, Time::ZERO, [&Look::default(), &look])
+    }
+}
+
+/// Moves the notes that no message causes to a later fault, among the changes of one time.
+fn align_with_fault(sketch: &Sketch, changes: &mut [Change]) {
+    if changes.iter().all(|it| it.place != Place::Later) {
+        return;
+    }
+    for index in 0..changes.len() {
+        let change = &changes[index];
+        let is_alone = changes.iter().filter(|it| it.meets(change)).count() == 1;
+        if is_alone && change.symbol == Symbol::Dot && !change.meets_message(sketch) {
+            changes[index].place = Place::WithFault;
+        }
     }
 }
 
