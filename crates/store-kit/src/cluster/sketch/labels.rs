@@ -1,9 +1,9 @@
 //! Answers the questions of a sketch's replay from the [`Survey`] of the run.
 
-use super::survey::look_time;
 use super::payload::{Kind, Payload};
 use super::requests::{Ended, Wording};
 use super::stores::{self, SketchedStore};
+use super::survey::look_time;
 use super::survey::{Activity, Past, Survey};
 use crate::cluster::store::{Cluster, Msg, World};
 use crate::cluster::{ClientOperation, text};
