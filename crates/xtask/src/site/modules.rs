@@ -89,10 +89,13 @@ pub(super) fn write_optimised(programs: &[&str], out: &Path) -> Result<()> {
     programs.sort_by_cached_key(|it| Reverse(fs::metadata(it).map_or(0, |file| file.len())));
     in_parallel(&programs, |program| {
         let name = program.file_stem().and_then(|name| name.to_str()).unwrap_or_default();
-        bind(program, &["--remove-name-section", "--sort-functions"], out)?;
+        let module = out.join(format!("{name}_bg.wasm"));
+        bind(program, &["--remove-name-section"], out)?;
         if shrink::MODULES.contains(&name) {
-            shrink::shrink(&out.join(format!("{name}_bg.wasm")))?;
+            shrink::shrink(&module)?;
         }
+        // The order depends on the functions' final code, so sorting comes last.
+        tools::run(tools::command("wasm-bindgen").arg("--sort-functions").arg(&module))?;
         minify(&out.join(format!("{name}.js")))
     })
 }
