@@ -29,7 +29,7 @@ use i18n::tr;
 use machine::Time;
 use paint::Painter;
 use plan::{Plan, Row};
-use scene::{Point, Rect, Scene};
+use scene::{Point, Rect, Scene, TEXT};
 use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
@@ -133,7 +133,11 @@ pub fn draw(sheet: &Sheet, playhead: Time, scene: &mut Scene) {
     }
     let height = plan::height(grid, page);
     let mut y = area.y + if grid.is_upright { 0.0 } else { (area.h - height).max(0.0) / 2.0 };
-    for row in page {
+    for (index, row) in page.iter().enumerate() {
+        if index > 0 && grid.row_gap > 0.0 {
+            let at = Point::new(area.x + MARGIN, y - grid.row_gap / 4.0);
+            scene.text_middle(at, tr!("(continued)"), TEXT.muted());
+        }
         for (run, panel) in row.panels.iter().enumerate() {
             let ((title, sketch), story) = (&sheet.runs[run], &layouts.stories[run]);
             if !title.is_empty() {

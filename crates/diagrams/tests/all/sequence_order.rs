@@ -101,3 +101,61 @@ fn a_run_is_spaced_tightly_to_fit_a_given_height() {
     assert!(!tight.is_excerpt);
     assert_eq!(tight.time_bands.len(), natural.time_bands.len());
 }
+
+fn arrows(scene: &Scene) -> Vec<[Point; 2]> {
+    scene.hits.iter().filter_map(|hit| hit.line).map(Into::into).collect()
+}
+
+fn circles(scene: &Scene) -> Vec<Point> {
+    let centers = scene.items.iter().filter_map(|item| match item {
+        Item::Circle { center, .. } => Some(*center),
+        _ => None,
+    });
+    centers.collect()
+}
+
+#[test]
+fn a_dot_separates_two_messages_that_continue_through_a_lane() {
+    let text = "quorums?n=3&w=2&r=2&detail=brief; Alice writes 1 at A; Bob reads at C";
+    for width in [360.0, 700.0] {
+        let scene = picture(text, width, None);
+        let across =
+            |[from, to]: [Point; 2]| if width < 480.0 { to.x - from.x } else { to.y - from.y };
+        let mut relays = 0;
+        for first in arrows(&scene) {
+            for second in arrows(&scene) {
+                if first[1].distance(second[0]) < 13.0 && across(first) * across(second) > 0.0 {
+                    assert!(circles(&scene).iter().any(|it| it.distance(first[1]) < 14.0));
+                    relays += 1;
+                }
+            }
+        }
+        assert!(relays > 0);
+    }
+}
+
+#[test]
+fn a_delayed_arrow_passes_no_dot_of_another_lane() {
+    let text = "cap?mode=cp&n=4&detail=brief; hold messages from A to C; \
+        hold messages from D to B; A times out; wait 0ms; D times out; \
+        until A receives a vote from B; release; wait 150ms; D times out";
+    for width in [360.0, 700.0] {
+        let scene = picture(text, width, None);
+        for [from, to] in arrows(&scene) {
+            for dot in circles(&scene) {
+                let is_end = dot.distance(from).min(dot.distance(to)) < 14.0;
+                assert!(is_end || dot.distance_to_line(from, to) > 6.0, "{width}: {dot:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn two_rows_are_a_last_resort_and_the_second_is_marked() {
+    let text = "cap?mode=cp&n=3&checkquorum=off&detail=brief; A times out; start the picture; \
+        partition A | B C; Alice writes X at A; B times out; Bob writes Y at B; heal; \
+        wait 300ms";
+    let rows = |scene: &Scene| (places(scene, "Bob").len(), places(scene, "(continued)").len());
+    assert_eq!(rows(&picture(text, 700.0, None)), (1, 0));
+    assert_eq!(rows(&picture(text, 500.0, None)), (2, 1));
+}

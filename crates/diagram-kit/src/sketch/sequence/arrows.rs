@@ -9,8 +9,8 @@ use figure::sketch::{Ending, Fill, Message};
 use i18n::tr;
 use scene::{Point, Rect, Style, TEXT, Token};
 
-/// The distance between a crashed node's lane and the cross of a message to it.
-const UNDELIVERABLE_GAP: f32 = 9.0;
+/// The distance between a cross and the barrier or the crashed node's lane that stops its message.
+const CROSS_GAP: f32 = 9.0;
 /// The largest number of arrows that enter a row from an earlier one. The newest are drawn.
 const ENTERING_MAX: usize = 40;
 
@@ -51,8 +51,10 @@ impl Builder<'_> {
             let waiting = short_by(LOSS_GAP * self.grid.pitch);
             let end = match message.ending {
                 Ending::Delivered | Ending::Ignored => goal,
-                Ending::Undeliverable => short_by(UNDELIVERABLE_GAP),
-                Ending::Lost => self.stopping_barrier(message, barriers).unwrap_or(waiting),
+                Ending::Undeliverable => short_by(CROSS_GAP),
+                Ending::Lost => self.stopping_barrier(message, barriers).map_or(waiting, |y| {
+                    y - CROSS_GAP.min(self.grid.pitch / 6.0).copysign(goal - start)
+                }),
             };
             let passing =
                 if message.ending == Ending::Lost { start.midpoint(end) } else { waiting };

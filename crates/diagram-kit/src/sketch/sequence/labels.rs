@@ -161,7 +161,7 @@ impl<'a> Placer<'a> {
             let half = self.grid.turn(label.half_size(width));
             let spots = match subject {
                 Subject::Symbol(rect) => self.beside_symbol(*rect, half),
-                Subject::Lines(lines) => beside_lines(lines, half, self.grid.pitch),
+                Subject::Lines(lines) => self.beside_lines(lines, half),
             };
             let centers = self.bounds.inset(half.x, half.y);
             for spot in spots {
@@ -172,6 +172,7 @@ impl<'a> Placer<'a> {
                     continue;
                 }
                 let (lines, is_uncrossed) = self.crossings(rect, own);
+                let lines = lines + label.owner.map_or(0.0, |it| self.intrusion(rect, it));
                 let extra = lines + self.ambiguity(rect, subject);
                 if cost + extra < best {
                     best = cost + extra;
@@ -194,9 +195,17 @@ impl<'a> Placer<'a> {
         let is_misleading = match subject {
             Subject::Symbol(own) => {
                 let way = (own.nearest(center), center);
-                symbols
+                let is_near =
+                    |it: &&Rect| *it != own && it.distance(center) < own.distance(center) + 8.0;
+                // A note that seems to be another actor's is worse than an interrupted arrow.
+                if symbols
                     .iter()
-                    .any(|it| it != own && it.distance(center) < own.distance(center) + 8.0)
+                    .filter(is_near)
+                    .any(|it| (it.center().y - own.center().y).abs() > 1.0)
+                {
+                    return UNCLEAR + CROSSING;
+                }
+                symbols.iter().any(|it| is_near(&it))
                     || lines.any(|it| crossing(way, *it).is_some_and(|share| share > 0.1))
             }
             Subject::Lines(own) => {
@@ -224,6 +233,18 @@ impl<'a> Placer<'a> {
         let touches_symbol =
             symbols.iter().any(|it| !is_own(it) && it.overlaps(rect.inset(0.0, -8.0)));
         if touches_symbol { AMBIGUITY } else { 0.0 }
+    }
+
+    /// Returns the cost of a place at which a symbol's label nears or crosses another upright lane.
+    fn intrusion(&self, rect: Rect, owner: Rect) -> f32 {
+        let lanes = (0..self.lanes).map(|lane| Point::new(rect.x, self.grid.y(lane)));
+        let others =
+            lanes.filter(|it| self.grid.is_upright && (it.y - owner.center().y).abs() > 1.0);
+        match others.map(|it| rect.inset(0.0, PADDING).distance(it)).fold(f32::MAX, f32::min) {
+            ..1.0 => UNCLEAR,
+            1.0..11.0 => WRAPPING - 0.5,
+            _ => 0.0,
+        }
     }
 
     fn is_free(&self, rect: Rect) -> bool {
@@ -270,7 +291,7 @@ impl<'a> Placer<'a> {
             let at = center.offset(dx, dy);
             // A label must be nearer to its own lane than to any other.
             let is_outside = !(self.grid.y(0)..=self.grid.y(self.lanes - 1)).contains(&at.y);
-            if is_outside || dy.abs() <= self.grid.pitch / 2.0 + 1.0 {
+            if is_outside || dy.abs() <= self.grid.pitch / 2.0 + 2.5 {
                 spots.push(Spot { center: at, cost, from_x: 0.0 });
             }
         };
@@ -291,29 +312,35 @@ impl<'a> Placer<'a> {
         }
         spots
     }
-}
 
-/// Returns the places that touch one of some lines with a side or a corner, and those on the lines.
-/// The best are between an arrow's sender and the next lane, where no other actor seems to send it.
-fn beside_lines(lines: &[Line], half: Point, pitch: f32) -> Vec<Spot> {
-    let mut spots = Vec::new();
-    for share in SHARES {
-        for &(from, to) in lines {
-            let at = from.lerp(to, share);
-            let best = 0.5 * (pitch / (from.y - to.y).abs().max(1.0)).min(1.0);
-            for dy in [-1.0, 1.0, 0.0] {
-                for dx in [0.0, 1.0, -1.0] {
-                    let gap = if (from.y - to.y).abs() < 1.0 { 4.0 } else { 0.5 };
-                    let center = at.offset(dx * (half.x + 0.5), dy * (half.y + gap));
-                    // Beyond the ends of an arrow, a label seems to belong to a lane.
-                    let overhang = (center.y - from.y.max(to.y)).max(from.y.min(to.y) - center.y);
-                    let cost = 4.0 * (share - best).abs() + if overhang > 0.0 { 2.0 } else { 0.0 };
-                    spots.push(Spot { center, cost, from_x: at.x });
+    /// Returns the places that touch one of some lines with a side or a corner, and those on the lines.
+    /// The best are between an arrow's sender and the next lane, where no other actor seems to send it.
+    fn beside_lines(&self, lines: &[Line], half: Point) -> Vec<Spot> {
+        let (mut spots, pitch) = (Vec::new(), self.grid.pitch);
+        let has_arrival = lines.iter().any(|it| !self.lost.contains(it));
+        for share in SHARES {
+            for &(from, to) in lines {
+                let at = from.lerp(to, share);
+                // A shared label belongs at a message that arrives.
+                let base =
+                    if has_arrival && self.lost.contains(&(from, to)) { AMBIGUITY } else { 0.0 };
+                let best = 0.5 * (pitch / (from.y - to.y).abs().max(1.0)).min(1.0);
+                for dy in [-1.0, 1.0, 0.0] {
+                    for dx in [0.0, 1.0, -1.0] {
+                        let gap = if (from.y - to.y).abs() < 1.0 { 4.0 } else { 0.5 };
+                        let center = at.offset(dx * (half.x + 0.5), dy * (half.y + gap));
+                        // Beyond the ends of an arrow, a label seems to belong to a lane.
+                        let overhang =
+                            (center.y - from.y.max(to.y)).max(from.y.min(to.y) - center.y);
+                        let cost =
+                            4.0 * (share - best).abs() + if overhang > 0.0 { 2.0 } else { 0.0 };
+                        spots.push(Spot { center, cost: base + cost, from_x: at.x });
+                    }
                 }
             }
         }
+        spots
     }
-    spots
 }
 
 /// Returns the shares of a line between which it is inside a rectangle.

@@ -6,7 +6,7 @@ use super::columns::Axis;
 use super::grid::{Grid, NAME};
 use super::labels::{Label, Placer, Subject};
 use super::story::{Change, Place, Story, Symbol};
-use figure::sketch::Sketch;
+use figure::sketch::{Ending, Message, Sketch};
 use machine::Time;
 use scene::{Point, Rect, TEXT, Token};
 
@@ -16,6 +16,8 @@ pub const BAR: f32 = 4.5;
 pub const CUT_LEAD: f32 = 26.0;
 /// The length of a lane between two symbols of the same time.
 const SYMBOL_GAP: f32 = 16.0;
+/// The radius of a relay's dot, and the gap between that dot and its arrows.
+const RELAY: (f32, f32) = (3.5, 2.0);
 
 /// The layout of one run in one row.
 pub struct Panel {
@@ -73,10 +75,20 @@ pub fn shift(grid: &Grid, changes: &[Change], index: usize) -> f32 {
 
 impl Builder<'_> {
     pub fn build(self) -> Panel {
-        let (changes, bars, barriers) = (self.changes(), self.bars(), self.barriers());
+        let (mut changes, bars, barriers) = (self.changes(), self.bars(), self.barriers());
         let solids = changes.iter().map(|it| it.1).chain(bars.iter().map(|it| it.1));
         let solids: Vec<Rect> = solids.collect();
-        let arrows = self.arrows(&solids, &barriers);
+        let (mut ends, mut relays) = (solids.clone(), Vec::new());
+        for message in &self.sketch.messages {
+            if let Some(at) =
+                self.relay(message).filter(|at| !ends.iter().any(|it| it.contains(*at)))
+            {
+                let rect = Rect::around(at, RELAY.0, RELAY.0);
+                ends.push(rect.inset(-RELAY.1, -RELAY.1));
+                relays.push((Change::dot(message.ended, message.to, Vec::new()), rect));
+            }
+        }
+        let arrows = self.arrows(&ends, &barriers);
         let mut placer = Placer::new(&self, solids, &arrows, &barriers);
         // The most important labels come first, and get the best places.
         for &(index, bar) in &bars {
@@ -99,7 +111,20 @@ impl Builder<'_> {
         self.label_arrows(&arrows, &mut placer);
         Self::label_barriers(&barriers, &mut placer);
         let labels = placer.labels;
+        changes.append(&mut relays);
         Panel { axis: self.axis, length: self.length, changes, bars, barriers, arrows, labels }
+    }
+
+    /// Returns the end of a message if it is a *relay*: another message leaves there on the other
+    /// side of the lane. Without a symbol between them, the two would look like one.
+    fn relay(&self, message: &Message) -> Option<Point> {
+        let at = Point::new(self.axis.x(message.ended)?, self.y(message.to));
+        let continues = |next: &Message| {
+            (next.from, next.sent) == (message.to, message.ended)
+                && (self.y(next.to) - at.y) * (at.y - self.y(message.from)) > 0.0
+        };
+        let arrives = matches!(message.ending, Ending::Delivered | Ending::Ignored);
+        (arrives && self.sketch.messages.iter().any(continues)).then_some(at)
     }
 
     /// Returns the position of an actor's lane.

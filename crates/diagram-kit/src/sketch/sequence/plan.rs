@@ -4,11 +4,11 @@
 //! finds no clear place then get more, and the layout is repeated. The best attempt is kept.
 
 use super::grid::Grid;
-use super::labels::LINE_HEIGHT;
+use super::labels::{LINE_HEIGHT, Label};
 use super::panel::{Builder, CUT_LEAD, Panel, shift, symbol_size};
 use super::story::{Change, Place};
 use super::{HEIGHT_MAX, Layouts};
-use figure::sketch::{PRINT_HEIGHT_MAX, Sheet};
+use figure::sketch::{Ending, Message, PRINT_HEIGHT_MAX, Sheet};
 use machine::Time;
 use std::ops::Range;
 
@@ -18,6 +18,8 @@ const STEP: f32 = 4.0;
 const SLANT: f32 = 17.0;
 /// The distance that each lane on its way adds. The first two add none to a row of limited length.
 const SLANT_PER_LANE: f32 = 9.0;
+/// The share of the distance between two lanes by which a lost message may end before its receiver.
+const LOSS_SHORTFALL: f32 = 0.65;
 /// The room on each side of an arrow's end, and the extra room before a request or a partition.
 const TOUCH: f32 = 4.0;
 const PAUSE: f32 = 12.0;
@@ -32,6 +34,12 @@ const ATTEMPTS_FOR_PART: usize = 5;
 const STRETCH_MAX: f32 = 7.0;
 /// The number of unclear labels that are as bad as one more row.
 const LABELS_PER_ROW: usize = 1;
+/// The number of unclear labels that are worth a single row instead of two.
+const LABELS_FOR_SINGLE_ROW: usize = 3;
+/// The distance that an arrow keeps from an event on a lane that it crosses.
+const CLEARANCE: f32 = 7.0;
+/// The largest distance by which an arrow's end is moved to keep that clearance.
+const DETOUR_MAX: f32 = 70.0;
 /// The unused length that is worth one arrow fewer across the end of a row.
 const LENGTH_PER_CUT_ARROW: f32 = 70.0;
 
@@ -52,7 +60,29 @@ pub struct Plan {
 }
 
 impl Plan {
+    /// Returns the plan of a part. It prefers one tight row to two, if that is about as legible.
     pub fn new(sheet: &Sheet, layouts: &Layouts, grid: Grid, part: Range<usize>) -> Self {
+        let plan = Self::spaced(sheet, layouts, grid, part.clone());
+        if plan.rows.len() == 2 && part.start == 0 && !grid.is_upright && !grid.is_tight() {
+            let mut tight = grid;
+            tight.height_max = grid.row_height(grid.length) + 0.5;
+            let single = Self::spaced(sheet, layouts, tight, part);
+            let unclear = |plan: &Self| plan.labels().filter(|it| !it.is_clear).count();
+            if single.rows.len() == 1
+                && single.labels().all(|it| it.rect.is_some())
+                && unclear(&single) <= unclear(&plan) + LABELS_FOR_SINGLE_ROW
+            {
+                return Self { grid, ..single };
+            }
+        }
+        plan
+    }
+
+    fn labels(&self) -> impl Iterator<Item = &Label> {
+        self.rows.iter().flat_map(|row| &row.panels).flat_map(|panel| &panel.labels)
+    }
+
+    fn spaced(sheet: &Sheet, layouts: &Layouts, grid: Grid, part: Range<usize>) -> Self {
         let mut spacing = Spacing::new(sheet, layouts, &grid, part.clone());
         let mut best = ([usize::MAX; 2], Vec::new());
         for _ in 0..if part.start == 0 { ATTEMPTS } else { ATTEMPTS_FOR_PART } {
@@ -125,6 +155,28 @@ pub fn height(grid: &Grid, rows: &[Row]) -> f32 {
     rows.iter().map(|row| grid.row_height(row.length) + grid.row_gap).sum::<f32>() - grid.row_gap
 }
 
+/// An event on a lane that an arrow crosses while it is in flight.
+#[derive(Clone)]
+struct Obstacle {
+    /// The columns of the arrow's start and of the event.
+    columns: [usize; 2],
+    /// The share of the arrow that is before the lane, and the distance from its start to the lane.
+    share: f32,
+    depth: f32,
+    /// The distance that the arrow keeps from the event's centre.
+    radius: f32,
+}
+
+impl Obstacle {
+    /// Returns the x of the arrow's end, which is later than `end` if the arrow would hit the event.
+    fn avoid(&self, [start, event]: [f32; 2], end: f32) -> f32 {
+        let slope = (event - start) / self.depth;
+        let room = self.radius * (1.0 + slope * slope).sqrt();
+        let [early, late] = [-room, room].map(|it| start + (event + it - start) / self.share);
+        if (early..late).contains(&end) && late - end < DETOUR_MAX { late } else { end }
+    }
+}
+
 /// The room that one column needs.
 #[derive(Clone, Default)]
 struct Column {
@@ -132,6 +184,8 @@ struct Column {
     touches: Vec<(usize, f32)>,
     /// Each earlier column from which a message arrives, with the distance that it needs.
     senders: Vec<(usize, f32)>,
+    /// The obstacles of the arrows that end in the column.
+    obstacles: Vec<Obstacle>,
     /// The number of messages and requests that continue after the column.
     open: u16,
     /// The smallest distance from the previous column.
@@ -201,7 +255,12 @@ impl<'a> Spacing<'a> {
             }
         }
         for message in &sketch.messages {
-            self.connect(run, [(message.from, message.sent), (message.to, message.ended)]);
+            let shortfall = if message.ending == Ending::Lost { LOSS_SHORTFALL } else { 0.0 };
+            self.connect(
+                run,
+                [(message.from, message.sent), (message.to, message.ended)],
+                shortfall,
+            );
             if message.held.is_some() && message.ended > sketch.end {
                 // A message that never arrives still needs room for its slant.
                 self.touch(run, (message.from, message.sent), SLANT);
@@ -209,7 +268,14 @@ impl<'a> Spacing<'a> {
         }
         for request in &sketch.requests {
             let ended = request.result.as_ref().map_or(Time::MAX, |result| result.at);
-            self.connect(run, [request.begun, ended].map(|at| (request.client, at)));
+            self.connect(run, [request.begun, ended].map(|at| (request.client, at)), 0.0);
+        }
+        for message in &sketch.messages {
+            if matches!(message.ending, Ending::Delivered | Ending::Ignored)
+                && !self.grid.is_tight()
+            {
+                self.add_obstacles(run, message);
+            }
         }
         let requests = sketch.requests.iter().map(|request| request.begun);
         for at in requests.chain(sketch.cuts.iter().map(|(at, _)| *at)) {
@@ -219,25 +285,47 @@ impl<'a> Spacing<'a> {
         }
     }
 
+    fn add_obstacles(&mut self, run: usize, message: &Message) {
+        let [Some(from), Some(to)] = [message.sent, message.ended].map(|at| self.index(run, at))
+        else {
+            return;
+        };
+        let (story, runs) = (&self.layouts.stories[run], self.sheet.runs.len());
+        let depth = |actor| self.grid.y(story.lane(actor)) - self.grid.y(story.lane(message.from));
+        let mut obstacles = Vec::new();
+        for index in from + 1..to {
+            for &(lane, half) in self.columns[index].touches.iter().filter(|it| it.0 % runs == run)
+            {
+                let [before, whole] = [lane / runs, message.to].map(depth);
+                let share = before / whole;
+                if 0.0 < share && share < 1.0 {
+                    let (columns, radius) = ([from, index], half + CLEARANCE);
+                    obstacles.push(Obstacle { columns, share, depth: before, radius });
+                }
+            }
+        }
+        self.columns[to].obstacles.append(&mut obstacles);
+    }
+
     fn touch(&mut self, run: usize, (actor, at): (usize, Time), half: f32) -> Option<usize> {
         let index = self.index(run, at)?;
         self.columns[index].touches.push((actor * self.sheet.runs.len() + run, half));
         Some(index)
     }
 
-    fn connect(&mut self, run: usize, ends: [(usize, Time); 2]) {
+    fn connect(&mut self, run: usize, ends: [(usize, Time); 2], shortfall: f32) {
         if let [Some(from), Some(to)] = ends.map(|end| self.touch(run, end, TOUCH))
             && from < to
         {
-            let slant = self.slant(run, ends);
+            let slant = self.slant(run, ends, shortfall);
             self.columns[to].senders.push((from, slant));
             self.columns[from..to].iter_mut().for_each(|column| column.open += 1);
         }
     }
 
     /// Returns the distance between the ends of an arrow at which it passes the symbols that other
-    /// lanes have at the same times, as in a broadcast.
-    fn slant(&self, run: usize, ends: [(usize, Time); 2]) -> f32 {
+    /// lanes have at the same times, as in a broadcast. The arrow ends `shortfall` lanes early.
+    fn slant(&self, run: usize, ends: [(usize, Time); 2], shortfall: f32) -> f32 {
         if self.grid.is_tight() {
             return SLANT;
         }
@@ -260,7 +348,9 @@ impl<'a> Spacing<'a> {
                     if end == lanes[0] && change.place != Place::Column {
                         room += shift(self.grid, &story.changes, index) + TOUCH;
                     }
-                    slant = slant.max(room * span as f32 / lane.abs_diff(end) as f32);
+                    let distance =
+                        lane.abs_diff(end) as f32 - if end == lanes[1] { shortfall } else { 0.0 };
+                    slant = slant.max(room * (span as f32 - shortfall) / distance);
                 }
             }
         }
@@ -302,7 +392,10 @@ impl<'a> Spacing<'a> {
         let mut xs = vec![columns[0].half_length() + TOUCH];
         let mut ends = vec![2.0 * xs[0] + columns[0].trail + PAUSE];
         for (index, [previous, column]) in columns.array_windows().enumerate() {
-            let x = xs[index] + previous.margin + column.step + column.margin;
+            let mut x = xs[index] + previous.margin + column.step + column.margin;
+            for obstacle in column.obstacles.iter().filter(|it| it.columns[0] >= first) {
+                x = obstacle.avoid(obstacle.columns.map(|it| xs[it - first]), x);
+            }
             xs.push(x.max(column.half_length()));
             ends.push(ends[index].max(xs[index + 1] + column.trail + column.half_length() + PAUSE));
         }

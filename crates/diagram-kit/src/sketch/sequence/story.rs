@@ -60,13 +60,7 @@ impl Story {
             if let Some((actor, input)) = actor.zip(input) {
                 let note = (tr!("first difference: {input}", input = input.text), TEXT.bold());
                 let at = input.at.max(sketch.start);
-                changes.push(Change {
-                    at,
-                    actor,
-                    symbol: Symbol::Dot,
-                    notes: vec![note],
-                    place: Place::Column,
-                });
+                changes.push(Change::dot(at, actor, vec![note]));
             }
         }
         let order = Order::new(sheet).with_nodes_of(sketch);
@@ -119,6 +113,11 @@ impl Story {
 }
 
 impl Change {
+    /// Returns a dot in the column of its time.
+    pub fn dot(at: Time, actor: usize, notes: Vec<(String, TextStyle)>) -> Self {
+        Self { at, actor, symbol: Symbol::Dot, notes, place: Place::Column }
+    }
+
     /// Returns true if two changes have the same lane and the same time.
     pub fn meets(&self, other: &Self) -> bool {
         (self.actor, self.at) == (other.actor, other.at)
