@@ -113,6 +113,8 @@ pub struct Look {
     pub remark: Option<(String, Token)>,
     /// The state on which a node's protocol depends, such as "term 2". It may be empty.
     pub state: String,
+    /// A number that changes when the node stores the same value again, such as a ballot.
+    pub version: u32,
 }
 
 impl Look {
@@ -209,10 +211,13 @@ pub struct Message {
 
 impl Message {
     /// Returns the names by which a linked word finds the message: the first words of its contents
-    /// and of its label.
+    /// and of its label. A message that is labelled for its delay is both "held" and "delayed".
     pub fn names(&self) -> impl Iterator<Item = &str> {
         let words = [&self.contents, &self.label].map(|text| text.split([' ', ',', ':']).next());
-        words.into_iter().flatten().filter(|word| !word.is_empty())
+        let is_delayed = self.held.is_some() && !self.label.is_empty();
+        let synonyms = [tr!("held"), tr!("delayed")]
+            .map(|word| Some(word).filter(|it| is_delayed && *it != self.label));
+        words.into_iter().chain(synonyms).flatten().filter(|word| !word.is_empty())
     }
 }
 

@@ -249,6 +249,10 @@ impl<P: SketchedConsensus> Labels<P> for ConsensusLabels<'_, P> {
         }
     }
 
+    fn is_brief(&self) -> bool {
+        self.style.detail.is_brief()
+    }
+
     fn inbox_text(&self, from: NodeId, message: &P::Msg) -> String {
         tr!("{value}, from {name}", value = P::message_label(message), name = marked(from))
     }

@@ -29,6 +29,10 @@ pub trait Labels<M: Machine> {
     fn contents(&self, _message: &InFlightMessage<M::Msg>) -> String {
         String::new()
     }
+    /// Returns true if the sketch is brief, and so calls a held message "delayed".
+    fn is_brief(&self) -> bool {
+        false
+    }
     /// Returns the words for any message in an inbox, such as "2, from A".
     fn inbox_text(&self, from: NodeId, message: &M::Msg) -> String;
     /// Returns true if the protocol that runs reads clocks. A type that offers several protocols
@@ -119,7 +123,8 @@ impl<M: Machine> Recorder<'_, M> {
                 _ => false,
             };
             if message.label.is_empty() && self.inputs.iter().any(holds_it) {
-                tr!("held").clone_into(&mut message.label);
+                let label = if self.labels.is_brief() { tr!("delayed") } else { tr!("held") };
+                label.clone_into(&mut message.label);
             }
         }
         message.ended = at;

@@ -132,7 +132,7 @@ impl ClusterDiagram for Evidence {
     fn sketch(at: ClusterAt<'_, Self>, detail: Detail) -> Option<Sketch> {
         let mut sketch = at.sketch(detail);
         if detail.is_brief() && at.params.checks != Validator::Leader {
-            super::holders::merge_clients(&mut sketch);
+            super::holders::merge_clients(&mut sketch, !at.params.is_raft());
         }
         Some(sketch)
     }

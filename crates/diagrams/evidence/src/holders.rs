@@ -1,13 +1,14 @@
 //! Draws each lock holder and the client on its machine as one actor, as textbooks do.
 
 use diagram_kit::parts::text::attributes;
-use figure::sketch::{Look, Sketch};
+use figure::sketch::{Actor, Ending, Look, Message, Request, Sketch, Status};
+use i18n::tr;
 use machine::Time;
 use scene::Token;
 
 /// Turns the requests into remarks of the servers, and removes the clients with their messages. The
 /// sketch stays as it is if a client asks another machine, or shares its own with another client.
-pub fn merge_clients(sketch: &mut Sketch) {
+pub fn merge_clients(sketch: &mut Sketch, has_leases: bool) {
     let (nodes, Sketch { actors, messages, requests, cuts, .. }) = (sketch.node_count(), sketch);
     let is_local = |client: usize, server| actors[client].home == Some(server);
     let mut between = messages.iter().map(|it| (it.from.max(it.to), it.from.min(it.to)));
@@ -21,33 +22,28 @@ pub fn merge_clients(sketch: &mut Sketch) {
         return;
     }
     for node in 0..nodes {
-        let mut remarks: Vec<(Time, (String, Token))> = Vec::new();
-        for request in requests.iter().filter(|it| it.server == node) {
-            remarks.push((request.begun, (request.text.clone(), Token::Ink)));
-            let Some(result) = &request.result else { continue };
-            // The result belongs to the step in which the server replies.
-            let mut replies =
-                messages.iter().filter(|it| (it.from, it.to) == (node, request.client));
-            let reply = replies.rfind(|it| it.ended == result.at);
-            remarks
-                .push((reply.map_or(result.at, |it| it.sent), (result.text.clone(), result.token)));
-        }
         let actor = &mut actors[node];
+        let mut remarks = Vec::new();
+        for request in requests.iter().filter(|it| it.server == node) {
+            add_remarks(&mut remarks, request, actor, messages, has_leases);
+        }
         let plain = actor.clone();
         let mut times = Vec::from_iter(actor.looks.drain(..).map(|(at, _)| at));
-        times.extend(remarks.iter().map(|(at, _)| *at));
+        times.extend(remarks.iter().map(|it| it.0));
         machine::sort(&mut times);
         let (mut own, mut shown) = (None, None);
         times.dedup();
-        for (at, look) in times.iter().flat_map(|&at| plain.looks_at(at).map(move |it| (at, it))) {
+        // A server handles a request before a pause of the same instant.
+        let looks = |at| look_before(&plain, at).into_iter().chain(plain.looks_at(at));
+        for (at, look) in times.iter().flat_map(|&at| looks(at).map(move |it| (at, it))) {
             let mut news = "";
             if look.remark != own {
                 own.clone_from(&look.remark);
                 shown.clone_from(&own);
                 news = own.as_ref().map_or("", |it| &it.0);
             }
-            if let Some((_, (request, token))) = remarks.iter().rfind(|it| it.0 == at) {
-                shown = Some((attributes(&[news, request]), *token));
+            if let Some((_, request, token)) = remarks.iter().rfind(|it| it.0 == at) {
+                shown = Some((attributes(&[news, request]), *token)).filter(|it| !it.0.is_empty());
             }
             actor.show(at, Look { remark: shown.clone(), ..look.clone() });
         }
@@ -57,5 +53,49 @@ pub fn merge_clients(sketch: &mut Sketch) {
     requests.clear();
     for (_, links) in cuts {
         links.retain(|(from, to)| *from.max(to) < nodes);
+    }
+}
+
+fn look_before(actor: &Actor, at: Time) -> Option<&Look> {
+    actor.looks.iter().rfind(|(since, _)| *since < at).map(|(_, look)| look)
+}
+
+/// Adds a server's remarks about one request. A remark is empty if an arrow or a circle shows its step.
+fn add_remarks(
+    remarks: &mut Vec<(Time, String, Token)>,
+    request: &Request,
+    server: &Actor,
+    messages: &[Message],
+    has_leases: bool,
+) {
+    let Request { client, server: node, begun, .. } = *request;
+    let asked = messages.iter().find(|it| (it.from, it.sent) == (client, begun));
+    let written = asked.map_or("", |it| &it.value.text);
+    if let Some(asked) = asked.filter(|it| it.ending == Ending::Delivered) {
+        let mut handled = Some(asked.ended);
+        if look_before(server, asked.ended).is_some_and(|it| it.status == Status::Paused) {
+            remarks.push((asked.ended, tr!("request waits").to_owned(), Token::Muted));
+            let mut looks = server.looks.iter();
+            let end = looks.find(|(at, it)| *at >= asked.ended && it.status != Status::Paused);
+            handled = end.filter(|(_, it)| it.status == Status::Running).map(|(at, _)| *at);
+        }
+        let passes_on =
+            |it: &Message| it.from == node && Some(it.sent) == handled && it.value.text == written;
+        let text = match () {
+            () if written.is_empty() => &request.text,
+            () if messages.iter().any(passes_on) => "",
+            // The write stays in the holder's buffer, and later leaves without another check.
+            () if has_leases => tr!("checks its lease"),
+            () => &request.text,
+        };
+        remarks.extend(handled.map(|at| (at, text.to_owned(), Token::Ink)));
+    }
+    if let Some(result) = &request.result {
+        // The result belongs to the step in which the server replies.
+        let reply =
+            messages.iter().rfind(|it| (it.from, it.to, it.ended) == (node, client, result.at));
+        let text =
+            if written.is_empty() || result.token == Token::Red { &*result.text } else { "" };
+        remarks.push((reply.map_or(result.at, |it| it.sent), text.to_owned(), result.token));
     }
 }

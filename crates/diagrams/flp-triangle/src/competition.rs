@@ -149,6 +149,8 @@ pub struct Chosen {
     pub value: Bit,
     /// The majority.
     pub acceptors: NodeSet,
+    /// The acceptor that has completed the majority.
+    pub last: NodeId,
 }
 
 /// Returns the first value that is chosen by `now`, even if no process knows of the choice yet.
@@ -189,7 +191,8 @@ fn choices(run: &Run, now: Time) -> impl Iterator<Item = Chosen> {
         let (_, acceptors) = &mut voters[index];
         acceptors.insert(step.node);
         let is_majority = 2 * acceptors.len() > run.setup().nodes;
-        is_majority.then_some(Chosen { at: step.at, ballot, value, acceptors: *acceptors })
+        let (at, last) = (step.at, step.node);
+        is_majority.then_some(Chosen { at, ballot, value, acceptors: *acceptors, last })
     })
 }
 

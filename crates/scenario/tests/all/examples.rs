@@ -38,7 +38,7 @@ fn each_example_fails_without_its_cause() {
         ("hold messages from B to A\n", ""),
         ("A crashes\n", "wait 100ms\nheal\n"),
         (
-            "hold messages from A to C\nhold messages from D to B\nA times out\nwait 0ms\nD times out\nrelease\n",
+            "hold messages from B to D\nhold messages from C to A\nB times out\nwait 0ms\nC times out\nrelease\n",
             "",
         ),
     ];

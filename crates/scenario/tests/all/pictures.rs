@@ -2,7 +2,7 @@
 
 use crate::{compiled, replay};
 use figure::Figure;
-use figure::sketch::{Detail, Look, Sketch};
+use figure::sketch::{Detail, Fill, Look, Sketch};
 use machine::Time;
 use params::Link;
 
@@ -60,7 +60,7 @@ fn a_split_vote_shows_the_candidates_and_each_vote() {
     assert_eq!(notes[0], [lost, ["times out again candidate, term 2", "leader term 2"]].concat());
     assert_eq!([&notes[1][..], &notes[2]].concat(), ["votes for A", "votes for D"]);
     let ballots = sketch(&figure).messages.iter().filter(|it| it.contents == "vote?");
-    assert_eq!(ballots.count(), 7, "two requests of each rival, and three of the winner");
+    assert_eq!(ballots.count(), 9, "three requests in each of three candidacies");
     assert_eq!(notes[3], [lost[0], lost[1], "follower"]);
 }
 
@@ -90,7 +90,7 @@ fn a_deposed_leader_gets_only_the_messages_that_change_it() {
 fn a_new_holder_that_refuses_a_write_keeps_its_lock_and_gives_the_reason() {
     let text = FENCING.replace("wait 300ms", "Bob writes 2 at B");
     let figure = figure(&text, "detail=brief");
-    let expected = ["has the lock, writes 2 token 2", "writes 2: refused, not caught up token 2"];
+    let expected = ["has the lock token 2", "writes 2: refused, not caught up token 2"];
     assert_eq!(notes(sketch(&figure), 1)[..2], expected);
 }
 
@@ -124,6 +124,71 @@ fn brief_fencing_has_four_lanes_and_shows_a_load_only_if_it_explains_the_refusal
     let expected =
         ["lock?", "granted", "lock?", "granted", "load, token 2", "write 1, token 1", "refused"];
     assert_eq!(contents(sketch(&loaded)), expected);
+}
+
+#[test]
+fn a_holder_only_checks_its_lease_before_a_pause_and_does_nothing_during_it() {
+    let buffered = figure(&format!("{FENCING}; A resumes"), "detail=brief");
+    assert_eq!(
+        notes(sketch(&buffered), 0)[..2],
+        ["has the lock token 1", "checks its lease token 1"]
+    );
+    let text = "evidence?check=storage&n=2; Alice writes 1 at A; A pauses; Alice writes 2 at A; \
+        wait 50ms; A resumes";
+    let notes = notes(sketch(&figure(text, "detail=brief")), 0);
+    assert_eq!(notes, ["has the lock token 1", "token 1", "request waits token 1", "token 1"]);
+}
+
+#[test]
+fn a_held_message_is_delayed_in_a_brief_picture_and_has_both_names() {
+    for start in [
+        "cap?nodes=2&r=1&w=1; hold messages from A to B; Alice writes 1 at A",
+        "flp-triangle?protocol=paxos; hold messages from A to B; A proposes X",
+        "layers?show=commit; hold messages from A to B; A starts the transaction",
+    ] {
+        for (keys, label) in [("detail=brief", "delayed"), ("detail=full", "held")] {
+            let figure = figure(&format!("{start}; wait 50ms; release"), keys);
+            let held = sketch(&figure).messages.iter().find(|it| it.held.is_some()).expect(start);
+            assert_eq!(held.label, label, "{start}");
+            assert!(["held", "delayed"].iter().all(|word| held.names().any(|it| it == *word)));
+        }
+    }
+}
+
+#[test]
+fn paxos_marks_the_choice_and_each_acceptance() {
+    let text = "flp-triangle?protocol=paxos; hold messages from A to C; A proposes X; \
+        until B receives an accept from A; A crashes; wait 100ms; C proposes Y; \
+        expect event: accepted node=B ballot=1 value=X";
+    crate::met(text);
+    let figure = figure(text, "");
+    let sketch = sketch(&figure);
+    assert_eq!(notes(sketch, 1), ["X is chosen"]);
+    let accepted = sketch.actors[1].looks.iter().filter(|(_, it)| it.value.fill == Fill::Pale);
+    assert_eq!(Vec::from_iter(accepted.map(|(_, it)| it.version)), [1, 3]);
+}
+
+#[test]
+fn an_uncommitted_value_has_a_colour_and_is_overwritten_only_by_a_visible_one() {
+    for (write, remark) in [("", "discards X"), ("Bob writes Y at B; ", "X overwritten")] {
+        let text = format!(
+            "cap?mode=cp&n=3&checkquorum=off; A times out; partition A | B C; Alice writes X at A; \
+             B times out; {write}heal; wait 500ms"
+        );
+        let figure = figure(&text, "detail=brief");
+        let sketch = sketch(&figure);
+        assert!(notes(sketch, 0).contains(&remark.to_owned()), "{:?}", notes(sketch, 0));
+        let copy = sketch.messages.iter().find(|it| it.contents == "write X").expect("a copy");
+        assert_eq!(copy.value.fill, Fill::Solid);
+    }
+}
+
+#[test]
+fn an_event_that_is_expected_too_early_is_reported_with_its_time() {
+    let compiled =
+        compiled("cap?mode=cp&n=3; A times out; expect event: leader node=B; B times out");
+    let message = &compiled.lines[1].expectation.as_ref().expect("an expectation").message;
+    assert!(message.contains("happens only after this line, at 0."), "{message}");
 }
 
 #[test]

@@ -58,8 +58,8 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
     fn labels(&self, level: Level) -> StoreLabels<'a, C::Store> {
         let (report, initial) = (self.report, self.initial_write());
         let operations = report.analysis.operations();
-        let mut values = Values::new(operations, initial.is_some());
         let mut detail = Detail::of(level, C::product_sketch(self.params));
+        let mut values = Values::new(operations, initial.is_some(), detail.is_brief_protocol());
         let mut survey = Survey::of(&self.replay(), operations, &values, detail);
         let is_unconfirmed = |it: &ClientOperation| {
             matches!(it.op, Op::Write(..))

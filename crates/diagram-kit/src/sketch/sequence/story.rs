@@ -181,7 +181,8 @@ impl Change {
         let others = new.other_values.iter().filter(|value| !is_known(value));
         notes.extend(others.map(|value| (value.text.clone(), TEXT)));
         notes.retain(|(text, _)| !text.is_empty());
-        let is_new = old.value != new.value && new.value != Value::default();
+        let is_new =
+            (old.value != new.value || old.version != new.version) && new.value != Value::default();
         let symbol = if is_new { Symbol::Value(new.value.clone()) } else { Symbol::Dot };
         (symbol != Symbol::Dot || !notes.is_empty()).then_some(Self {
             at,

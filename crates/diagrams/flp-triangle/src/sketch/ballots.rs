@@ -2,13 +2,15 @@
 //!
 //! A circle is an accepted value if it is pale, and a decision if it is solid. A proposal is only a
 //! remark, because it binds no process. A brief sketch names a ballot in its prepare request. Its
-//! promises and accept requests repeat the number only if the run has several ballots.
+//! promises and accept requests repeat the number only if the run has several ballots. It
+//! has a circle for each acceptance, and a remark at the one that makes a value chosen.
 
-use crate::competition::{breaks_promise, paxos_state, steps_until};
+use crate::competition::{breaks_promise, chosen, conflicting_choices, paxos_state, steps_until};
 use crate::protocol::{Msg, Protocol};
 use crate::run::Run;
 use diagram_kit::agreement::notation::{bit, circle};
 use diagram_kit::agreement::{ObservableConsensus as _, Step};
+use diagram_kit::parts::text::attributes;
 use figure::RunTarget;
 use figure::sketch::{self, Detail, Ending, Fill, Look, Sketch, Status};
 use i18n::tr;
@@ -36,6 +38,8 @@ pub fn label(message: Message) -> String {
 pub fn redraw(sketch: &mut Sketch, run: &Run, detail: Detail) {
     let (record, steps) = (&run.record().record, steps_until(run, sketch.end));
     let first_decision = record.decisions(sketch.end).next().map(|(.., value)| value);
+    let conflict = conflicting_choices(run, sketch.end).map(|[_, second]| second);
+    let choices = [(chosen(run, sketch.end), Ink), (conflict, Red)];
     for (index, actor) in sketch.actors.iter_mut().enumerate() {
         let statuses = std::mem::take(&mut actor.looks);
         let mut statuses = statuses.iter().map(|(at, look)| (*at, look.status)).peekable();
@@ -54,6 +58,11 @@ pub fn redraw(sketch: &mut Sketch, run: &Run, detail: Detail) {
             let Some(at) = times.into_iter().flatten().min() else { break };
             while let Some(step) = steps.next_if(|step| step.at == at) {
                 lane.follow(step);
+            }
+            for (choice, token) in choices.into_iter().filter(|_| detail.is_brief()) {
+                if let Some(choice) = choice.filter(|it| (it.at, it.last.index()) == (at, index)) {
+                    lane.mark_choice(choice.value, token);
+                }
             }
             while let Some((_, status)) = statuses.next_if(|(since, _)| *since == at) {
                 actor.show(at, lane.look.clone());
@@ -183,10 +192,19 @@ impl<'a> Lane<'a> {
         if remark.is_some() || is_outdated || decision != Paxos::decision(before) {
             self.look.remark = remark;
         }
-        if !self.detail.is_brief() {
+        if self.detail.is_brief() {
+            self.look.version = state.vote().map_or(0, |(ballot, _)| ballot);
+        } else {
             let number = state.promised();
             self.look.state = if number > 0 { tr!("ballot {number}") } else { String::new() };
         }
+    }
+
+    /// Adds to the remark of the latest acceptance that it has completed a majority.
+    fn mark_choice(&mut self, value: Bit, token: Token) {
+        let (earlier, token) = self.look.remark.take().unwrap_or((String::new(), token));
+        let choice = tr!("{value} is chosen", value = bit(value));
+        self.look.remark = Some((attributes(&[&earlier, &choice]), token));
     }
 
     /// Returns the words for a step, unless its arrows and its circle show all of it.

@@ -56,6 +56,10 @@ impl Detail {
         Self { level, product: product.map(|it| it.leader), shows_commits, contested_terms: 0 }
     }
 
+    pub fn is_brief(self) -> bool {
+        self.level.is_brief()
+    }
+
     pub fn is_concise(self) -> bool {
         self.is_product() || self.level.is_brief()
     }

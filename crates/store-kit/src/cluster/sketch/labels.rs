@@ -103,6 +103,10 @@ impl<S: SketchedStore> Labels<Cluster<S>> for StoreLabels<'_, S> {
         tr!("{contents}, from {sender}", sender = name(report.names, from))
     }
 
+    fn is_brief(&self) -> bool {
+        self.wording.detail.is_brief()
+    }
+
     fn reads_clock(&self) -> bool {
         self.store.reads_clock()
     }

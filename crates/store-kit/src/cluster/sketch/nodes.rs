@@ -308,9 +308,19 @@ impl Node {
         let state = &self.state;
         let has_several_leaders = state.led_keys.is_some() && values.has_other_keys();
         let vote = state.vote.map(|(_, it)| tr!("votes for {node}", node = text::server(it.0)));
+        let has_newer = |value| {
+            let held = state.held(self.latest_key);
+            held.iter().any(|it| values.latest(&[*it, value]) != Some(value))
+        };
         Some(match (self.incident, state.role, state.tag) {
             (Some(Incident::Overwritten(value)), ..) if detail.is_product() => {
                 (tr!("undoes {value}", value = values.word(value)), Token::Red)
+            }
+            // The entry that replaces the value may be a no-op, which a brief sketch hides.
+            (Some(Incident::Overwritten(value)), ..)
+                if detail.is_brief_protocol() && !has_newer(value) =>
+            {
+                (tr!("discards {value}", value = values.word(value)), Token::Red)
             }
             (Some(Incident::Overwritten(value)), ..) => {
                 (tr!("{value} overwritten", value = values.word(value)), Token::Red)
@@ -380,6 +390,7 @@ impl Node {
             state: parts
                 .chain(local_change)
                 .fold(String::new(), |text, part| attributes(&[&text, &part])),
+            version: 0,
         }
     }
 }

@@ -200,8 +200,7 @@ impl<S: SketchedStore> Surveyor<'_, '_, S> {
     }
 
     /// Leaves out the messages of a replicated log that change nothing: those to a crashed server,
-    /// entries that do not continue the receiver's log, unless the sketch lists the logs, and a
-    /// candidate's request to a rival, unless it can ask nobody else.
+    /// and entries that do not continue the receiver's log, unless the sketch lists the logs.
     fn omit_futile(&mut self, from: NodeId, to: NodeId, payload: &mut Payload) {
         let Survey { traffic, processes, .. } = &mut self.survey;
         let is_down = processes.get(to.index()).is_some_and(|it| it.node.is_down());
@@ -211,18 +210,6 @@ impl<S: SketchedStore> Surveyor<'_, '_, S> {
             && !self.detail.lists_logs()
         {
             (cause.has_effect, cause.payload.is_essential) = (false, false);
-        }
-        let is_rival = |id: NodeId| processes[id.index()].node.role() == Some(CANDIDATE);
-        if let Some(index) =
-            self.input.filter(|_| payload.kind == Kind::Vote(false) && is_rival(from))
-        {
-            let ballot = traffic.messages[index].payload;
-            let asks_voter = |it: &Transmission| {
-                (it.from, it.payload) == (to, ballot) && !it.is_lost && !is_rival(it.to)
-            };
-            if traffic.messages.iter().any(asks_voter) {
-                traffic.messages[index].payload.is_essential = false;
-            }
         }
     }
 
@@ -234,7 +221,7 @@ impl<S: SketchedStore> Surveyor<'_, '_, S> {
             input.map(|it| &messages[it]).filter(|it| matches!(it.payload.kind, Kind::Vote(_)));
         let ballot = reply.and_then(|it| it.cause).map(|it| messages[it].payload);
         let Some(ballot) = ballot.filter(|it| it.kind == Kind::Ballot) else { return };
-        let is_counted = ballot.is_essential && past.node.show_tally(ballot.tag);
+        let is_counted = past.node.show_tally(ballot.tag);
         if let Some(count) =
             past.before_tally.take_if(|_| is_counted || past.node.role() == Some(LEADER))
         {

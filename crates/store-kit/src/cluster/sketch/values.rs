@@ -8,7 +8,7 @@ use crate::cluster::store::{NEVER_WRITTEN, SHOWN_KEY};
 use crate::cluster::{ClientOperation, text};
 use figure::sketch::{self, Fill};
 use i18n::tr;
-use protocols::store::client::{Key, Op, Value};
+use protocols::store::client::{Key, Op, Outcome, Value};
 use scene::Token;
 use std::collections::BTreeMap;
 
@@ -21,6 +21,8 @@ struct Position {
     key: Key,
     /// The number of earlier writes.
     rank: usize,
+    /// True if the register starts with this value, provided that a later write replaces it.
+    is_first: bool,
 }
 
 /// The written values of one run, which are all different.
@@ -35,11 +37,14 @@ pub struct Values {
 }
 
 impl Values {
-    pub fn new(operations: &[ClientOperation], has_initial_write: bool) -> Self {
+    /// In a brief sketch, no register starts with the value of a write that has not succeeded.
+    pub fn new(operations: &[ClientOperation], has_initial_write: bool, is_brief: bool) -> Self {
         let (mut positions, mut counts) = (BTreeMap::new(), vec![0; usize::from(Key::MAX) + 1]);
         for operation in operations {
             let Op::Write(key, value) = operation.op else { continue };
-            positions.insert(value, Position { key, rank: counts[usize::from(key)] });
+            let rank = counts[usize::from(key)];
+            let is_first = rank == 0 && (!is_brief || operation.outcome == Some(Outcome::Written));
+            positions.insert(value, Position { key, rank, is_first });
             counts[usize::from(key)] += 1;
         }
         Self { positions, counts, has_initial_write, stranded: Vec::new() }
@@ -86,11 +91,11 @@ impl Values {
 
     /// Returns the circle of a node or a message that holds the value.
     pub fn circle(&self, value: Value) -> sketch::Value {
-        let Some(&Position { key, rank }) = self.positions.get(&value) else {
+        let Some(&Position { key, rank, is_first }) = self.positions.get(&value) else {
             return sketch::Value::new(text::value_or(value, "\u{2013}"), Fill::Hollow);
         };
         let later = self.counts[usize::from(key)] - rank - 1;
-        if rank == 0 && (later > 0 || (self.has_initial_write && key == SHOWN_KEY)) {
+        if (is_first && later > 0) || self.is_initial(value) {
             return sketch::Value::new(self.word(value), Fill::Hollow);
         }
         let tint = TINTS[later % TINTS.len()];
