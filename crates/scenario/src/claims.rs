@@ -34,8 +34,8 @@ pub fn check(
                 check_verdict(line, id, status, &figure.verdicts_at(now))?
             }
             Claim::Event(pattern) => {
-                let past = &events[..events.partition_point(|(at, _)| *at <= now)];
-                check_event(line, pattern, past, cast)?
+                let parts = events.split_at(events.partition_point(|(at, _)| *at <= now));
+                check_event(line, pattern, parts.into(), cast)?
             }
         });
     }
@@ -71,7 +71,7 @@ fn check_verdict(
 fn check_event(
     line: &Line,
     pattern: &EventPattern,
-    events: &[(Time, Fact)],
+    [events, future]: [&[(Time, Fact)]; 2],
     cast: &Cast,
 ) -> Result<ExpectationResult, ScenarioError> {
     let kind = pattern.kind.as_str();
@@ -86,15 +86,21 @@ fn check_event(
         Fact { kind: fact.kind, fields: fields.collect() }
     };
     let found = events.iter().rfind(|(at, fact)| with_ids.matches(*at, fact));
-    let message = match (found, events.iter().rfind(|(_, fact)| fact.kind.id() == kind)) {
-        (Some((at, fact)), _) => {
+    let later = future.iter().find(|(at, fact)| with_ids.matches(*at, fact));
+    let message = match (found, later, events.iter().rfind(|(_, fact)| fact.kind.id() == kind)) {
+        (Some((at, fact)), ..) => {
             tr!("The event \"{event}\" happened at {at} s.", event = with_words(fact))
         }
-        (None, Some((_, fact))) => tr!(
+        (None, Some((at, fact)), _) => tr!(
+            "The event \"{event}\" happens only after this line, at {at} s. Move the line down, or \
+             put a wait before it.",
+            event = with_words(fact)
+        ),
+        (None, None, Some((_, fact))) => tr!(
             "No such event has happened. The latest event of this kind is \"{event}\".",
             event = with_words(fact)
         ),
-        (None, None) => tr!("No event of the kind \"{kind}\" has happened."),
+        (None, None, None) => tr!("No event of the kind \"{kind}\" has happened."),
     };
     let actual =
         Actual::Sentence(tr!("An event that the scenario expects no longer happens.").to_owned());

@@ -24,6 +24,14 @@ pub fn kinds(protocol: Protocol) -> impl Iterator<Item = [&'static str; 2]> {
     CLASSES.into_iter().filter(move |(.., scope)| scope.contains(&protocol)).map(|it| it.0)
 }
 
+/// Lists an example of each event for which `until` can wait, except a message's arrival.
+pub fn events(protocol: Protocol) -> &'static str {
+    match protocol {
+        Protocol::Store => "B leads, another node leads, B acquires the lock, Alice is done",
+        Protocol::Paxos | Protocol::TwoPhaseCommit => "B decides",
+    }
+}
+
 /// Fails at the first line whose statement, role or kind of message the protocol lacks.
 pub fn check(lines: &[Line], protocol: Protocol) -> Result<(), ScenarioError> {
     for line in lines {
@@ -53,7 +61,8 @@ pub fn check(lines: &[Line], protocol: Protocol) -> Result<(), ScenarioError> {
 /// Returns the error for a kind of message that a protocol lacks.
 pub fn missing_kind(kind: &str, protocol: Protocol) -> String {
     tr!(
-        "This protocol has no message of the kind \"{kind}\". Its kinds are: {kinds}.",
+        "A statement cannot select messages by \"{kind}\" here. The kinds are: {kinds}. The kind \
+         \"message\" matches every message.",
         kinds = kinds(protocol).map(|it| it[0]).collect::<Vec<_>>().join(", ")
     )
 }

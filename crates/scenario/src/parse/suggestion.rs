@@ -60,6 +60,9 @@ const SYNONYMS: [(&str, &str); 35] = [
 /// The verbs with which authors try to send a message of their own.
 const SENDING: [&str; 5] = ["sends", "send", "broadcasts", "forwards", "replies"];
 
+/// The words with which authors try to add a note to the picture.
+const NOTING: [&str; 3] = ["note", "note:", "annotate"];
+
 /// Returns the error for a line that is not a statement.
 pub fn error((number, typed): (usize, &str), protocol: Protocol) -> ScenarioError {
     let (text, comment) = punctuation::normalized(typed);
@@ -91,6 +94,12 @@ pub fn error((number, typed): (usize, &str), protocol: Protocol) -> ScenarioErro
              read or write, or let a node propose. Control the resulting messages with hold, lose \
              and until."
         )
+    } else if syntax == "until EVENT" {
+        tr!(
+            "\"{text}\" is not a statement. The nearest form is \"{syntax}\", as in \"{example}\". \
+             The other events are: {events}. For anything else, use wait.",
+            events = protocol::events(protocol)
+        )
     } else if protocol == Protocol::Store && has_spaced_name(&words) {
         tr!("\"{text}\" is not a statement. The nearest form is \"{syntax}\". A name that has a \
              space needs quotation marks.")
@@ -112,14 +121,21 @@ fn advice(words: &[Token<'_>], text: &str, protocol: Protocol) -> Option<String>
     let has = |tried: &[&str]| words.iter().any(|word| tried.iter().any(|it| word.is(it)));
     let is_about_leader = has(&["leads", "elected"])
         || (has(&["is", "becomes"]) && words.last().is_some_and(|it| it.is("leader")));
+    let is_note = words.first().is_some_and(|it| NOTING.iter().any(|verb| it.is(verb)));
     Some(match protocol {
+        _ if is_note => tr!(
+            "\"{text}\" is not a statement, because a picture has no notes of your own. Put the \
+             note in the caption."
+        ),
         Protocol::Store if is_about_leader => tr!(
             "\"{text}\" is not a statement. \"A times out\" starts an election, \"until A leads\" \
              waits for its result, and \"expect event: leader node=A\" checks that result."
         ),
         Protocol::Paxos if has(&["chosen", "chooses"]) => tr!(
-            "\"{text}\" is not a statement. A node decides when it learns the chosen value. Wait \
-             for that with \"until B decides\", or check it with \"expect B decides X\"."
+            "\"{text}\" is not a statement. A value is chosen when a majority has accepted it in one \
+             ballot. Check each of those nodes except the proposer with a line such as \"expect \
+             event: accepted node=B ballot=1 value=X\". \"expect B decides X\" checks that B has \
+             learned the value."
         ),
         Protocol::TwoPhaseCommit if has(&["votes"]) && has(&["yes", "commit"]) => tr!(
             "\"{text}\" is not a statement, because a participant votes yes by default. Remove \

@@ -113,6 +113,10 @@ fn an_impossible_last_line_names_the_alternative() {
         (PAXOS, "partition A; A proposes X; until A decides", "reaches a majority"),
         (PAXOS, &format!("{values}; A proposes 1; A proposes 6"), "at most 5 different values"),
         (PAXOS, "expect X is chosen", "expect B decides X"),
+        (PAXOS, "expect X is chosen", "expect event: accepted node=B ballot=1 value=X"),
+        (COMMIT, "note B holds locks", "no notes"),
+        ("cap?mode=cp", "until A steps down", "B leads, another node leads"),
+        ("cap?n=3", "lose the next read from B to A", "\"message\" matches every message"),
         (PAXOS, "expect B wins", "expect SERVER decides VALUE"),
         (PAXOS, "lose the next nack from B to A", "Try: lose the next reject from B to A"),
         (PAXOS, "hold proposals from A to B", "kinds are: message, prepare, promise"),
@@ -162,7 +166,7 @@ fn the_example_in_an_error_is_valid_for_the_protocol() {
             let example = error.message.rsplit('"').nth(1).expect("an example");
             let result = scenario::compile(&format!("{start}\n{example}"), diagrams::ENTRIES);
             let problem = result.err().map(|it| it.message).unwrap_or_default();
-            let is_foreign = ["has no statement", "of the kind", "verdict", "not a statement"];
+            let is_foreign = ["has no statement", "cannot select", "verdict", "not a statement"];
             assert!(!is_foreign.iter().any(|it| problem.contains(it)), "{start}: {problem}");
         }
     }

@@ -146,7 +146,11 @@ fn a_false_expectation_says_what_happened() {
             "Al writes 1; Al reads; expect linearizable: violated",
             "\"violated\" for linearizable, got \"holds\"",
         ),
-        ("expect event: crash; A crashes", "No event"),
+        (
+            "expect event: crash; A crashes",
+            "The event \"crash node=A\" happens only after this line",
+        ),
+        ("expect event: crash; A pauses", "No event"),
         ("Al writes 5; Al reads; expect event: read value=1", "read node=Al value=5"),
     ] {
         let compiled = compiled(&format!("{LAZY}; {statements}"));
