@@ -5,7 +5,6 @@
 /** @import { Vocabulary } from "../../types/page.d.ts" */
 /** @typedef {{ label: string, apply: string, detail?: string }} Completion */
 
-/* eslint-disable messages/no-bare-text -- These are the words of scenarios, which are the same in every language. */
 /**
  * Returns the placeholders that stand for several phrases.
  * @param {Vocabulary} vocabulary
@@ -20,7 +19,6 @@ const phrasesOf = ({ kinds, events }) => ({
 
 /** The settings that every first line can have. */
 const SETTINGS = ["detail=brief", "detail=logs", "detail=full"];
-/* eslint-enable messages/no-bare-text */
 
 /** @param {string} part */
 const isPlaceholder = (part) => /^[A-Z]+$/.test(part);
