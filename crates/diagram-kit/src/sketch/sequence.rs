@@ -94,7 +94,7 @@ impl Layouts {
         let mut tight = grid.within(area.h, natural.rows.len())?;
         tight.height_max = area.h + 0.5;
         let tight = self.plan(sheet, tight, part.clone());
-        if tight.height() <= area.h + 0.5 {
+        if tight.height() <= area.h + 0.5 && tight.has_all_labels() {
             return Some(tight);
         }
         Some(self.plan(sheet, grid.within(area.h - NOTE_HEIGHT, natural.rows.len())?, part))

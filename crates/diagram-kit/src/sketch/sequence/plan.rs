@@ -69,13 +69,18 @@ impl Plan {
             let single = Self::spaced(sheet, layouts, tight, part);
             let unclear = |plan: &Self| plan.labels().filter(|it| !it.is_clear).count();
             if single.rows.len() == 1
-                && single.labels().all(|it| it.rect.is_some())
+                && single.has_all_labels()
                 && unclear(&single) <= unclear(&plan) + LABELS_FOR_SINGLE_ROW
             {
                 return Self { grid, ..single };
             }
         }
         plan
+    }
+
+    /// Returns true if every label has found a place.
+    pub fn has_all_labels(&self) -> bool {
+        self.labels().all(|it| it.rect.is_some())
     }
 
     fn labels(&self) -> impl Iterator<Item = &Label> {
