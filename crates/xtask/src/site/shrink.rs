@@ -33,8 +33,10 @@ pub(super) fn shrink(module: &Path) -> Result<()> {
     wasm_opt.arg(tools::wasm_opt()).arg(module).arg("--output").arg(module);
     wasm_opt.args(FEATURES.map(|feature| format!("--enable-{feature}")));
     wasm_opt.args(SKIPPED_PASSES.map(|pass| format!("--skip-pass={pass}")));
-    // A second round saves a little more, which only this module's budget needs.
-    wasm_opt.args(module.ends_with("pacelc_bg.wasm").then_some("-Oz"));
+    // Rebuilding the control flow doubles the time and saves another 0.5 %, which only this module needs.
+    if module.ends_with("pacelc_bg.wasm") {
+        wasm_opt.args(["--flatten", "--rereloop", "-Oz"]);
+    }
     // The first kilobyte of the memory is the far end of the stack.
     tools::run(wasm_opt.args(["-Oz", "--low-memory-unused"]))
 }
