@@ -24,7 +24,9 @@ const CRASH: &str = tr!(const "Crash");
 /// The symbols. Of two with the same name, a legend has the first that its picture shows.
 pub const SYMBOLS: [LegendSymbol; 21] = [
     symbol(tr!(const "New or decided value"), |it| disc(it, Fill::Solid)),
-    symbol(tr!(const "Value that is not yet known to be confirmed or decided"), |it| disc(it, Fill::Pale)),
+    symbol(tr!(const "Value that is not yet known to be confirmed or decided"), |it| {
+        disc(it, Fill::Pale);
+    }),
     symbol(tr!(const "Older or undecided value, or none"), |it| disc(it, Fill::Hollow)),
     symbol(tr!(const "Client"), |it| draw_person(it, CENTER, 7.0, Status::Running)),
     symbol(tr!(const "Message"), |it| arrow(it, styles::arrow(Token::Muted))),
