@@ -21,8 +21,7 @@ pub fn merge_clients(sketch: &mut Sketch, has_leases: bool) {
     {
         return;
     }
-    for node in 0..nodes {
-        let actor = &mut actors[node];
+    for (node, actor) in actors.iter_mut().enumerate().take(nodes) {
         let mut remarks = Vec::new();
         for request in requests.iter().filter(|it| it.server == node) {
             add_remarks(&mut remarks, request, actor, messages, has_leases);
