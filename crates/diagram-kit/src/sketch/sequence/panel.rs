@@ -111,7 +111,10 @@ impl Builder<'_> {
         self.label_arrows(&arrows, &mut placer);
         Self::label_barriers(&barriers, &mut placer);
         let labels = placer.labels;
-        changes.append(&mut relays);
+        // A label on a relay already separates its two arrows.
+        let is_covered =
+            |dot: Rect| labels.iter().filter_map(|it| it.rect).any(|it| it.overlaps(dot));
+        changes.extend(relays.into_iter().filter(|(_, dot)| !is_covered(*dot)));
         Panel { axis: self.axis, length: self.length, changes, bars, barriers, arrows, labels }
     }
 
