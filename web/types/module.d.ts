@@ -631,7 +631,8 @@ export class Whole {
     code(link: string): string;
     /**
      * Sets up the picture for print, in the link's view and at the link's time. `from` is the start
-     * of its time axis in seconds. Returns a note if the view cannot start there.
+     * of its time axis in seconds. Returns a note if the view cannot start there, or if a
+     * sequence is too long to be shown whole.
      *
      * # Errors
      * Fails if `from` is given and is not before the link's time, or the view has no time axis.
