@@ -243,7 +243,7 @@ impl Witness {
         matches!(self, Self::Adoption | Self::Duel | Self::Unsafe)
     }
 
-    /// Returns true if a process proposes only when it is told to.
+    /// Returns true if a process proposes only on command.
     pub fn is_manual(self) -> bool {
         matches!(self, Self::Manual | Self::ManualUnsafe)
     }

@@ -11,7 +11,7 @@
 //! - `run` configures the simulation: the network, the crash and the adversary. The adversary is a
 //!   list of planned interventions that inspect the messages in flight.
 //! - `competition` configures and narrates the runs of Paxos in which two proposers compete.
-//! - `manual` configures the runs of Paxos in which a process proposes only when it is told to, and
+//! - `manual` configures the runs of Paxos in which a process proposes only on command, and
 //!   has their menus. `manual_outcome` puts their results into words.
 //! - `crashes` keeps the slider for crashes equal to the number of crashes in the run.
 //! - `stabilization` checks the messages against the bound on delays, and describes its states.

@@ -206,9 +206,7 @@ pub fn rule(witness: Witness) -> &'static str {
             tr!("In Paxos, a value is chosen when a majority has accepted it in one ballot.")
         }
         Witness::Manual | Witness::ManualUnsafe => {
-            tr!(
-                "The processes run Paxos, and each starts a ballot only when it is told to propose."
-            )
+            tr!("The processes run Paxos, and each starts a ballot only on command.")
         }
         Witness::Timeouts => tr!("Each waits for a timeout, so even the late votes count."),
         Witness::Rounds => tr!("They exchange all known values twice, and decide the smallest."),

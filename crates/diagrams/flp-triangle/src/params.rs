@@ -88,7 +88,7 @@ choice! {
     pub enum Selection {
         /// The properties select the protocol, which runs by itself.
         Auto "auto" => "selected by the properties",
-        /// Single-decree Paxos runs, and a process proposes only when it is told to.
+        /// Single-decree Paxos runs, and a process proposes only on command.
         Paxos "paxos" => "Paxos with manual proposals",
     }
 }

@@ -1,4 +1,4 @@
-//! The runs of `flp-triangle` in which a process of Paxos proposes only when it is told to.
+//! The runs of `flp-triangle` in which a process of Paxos proposes only on command.
 
 use crate::consensus_sketches::sketch;
 use crate::first_screen::{SIZES, draw, main_texts};
