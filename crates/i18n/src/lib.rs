@@ -44,6 +44,7 @@ thread_local! {
     #[cfg(not(target_arch = "wasm32"))]
     static TRANSLATOR: Cell<Option<Translator>> = const { Cell::new(None) };
     static CATALOGUE: Cell<Option<&'static Catalogue>> = const { Cell::new(None) };
+    static IS_TOUCH: Cell<bool> = const { Cell::new(false) };
 }
 
 /// The catalogue of every thread that has none of its own.
@@ -64,6 +65,26 @@ pub fn set_process_catalogue(catalogue: &'static Catalogue) {
 #[must_use]
 pub fn catalogue() -> Option<&'static Catalogue> {
     CATALOGUE.get().or_else(|| PROCESS_CATALOGUE.get().copied())
+}
+
+/// Words the hints of this thread for a touch screen, or for a mouse, which is the default.
+pub fn set_touch(is_touch: bool) {
+    IS_TOUCH.set(is_touch);
+}
+
+/// Returns the wording of a hint that fits the reader's pointer. Both are whole messages.
+///
+/// ```
+/// use i18n::{by_pointer, set_touch, tr};
+///
+/// let hint = || by_pointer(tr!("Click a node."), tr!("Tap a node."));
+/// assert_eq!(hint(), "Click a node.");
+/// set_touch(true);
+/// assert_eq!(hint(), "Tap a node.");
+/// ```
+#[must_use]
+pub fn by_pointer<T>(mouse: T, touch: T) -> T {
+    if IS_TOUCH.get() { touch } else { mouse }
 }
 
 /// Returns the translation of a text that is not in the source code, such as a lesson's caption.
