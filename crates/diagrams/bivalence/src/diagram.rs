@@ -8,9 +8,11 @@ use super::ENTRY;
 use super::draw::{Camera, DragRegions, ExplanationTab, LEVELS, Picture};
 use super::finding::{RunOutcome, Searching};
 use super::order::Settings;
+use super::painting::{Paint, Rules};
 use super::params::{CoinRule, Params, Protocol};
 use super::play::{self, ScheduleInput, UserChoice};
 use super::probability::UndecidedCurves;
+use super::puzzle::Puzzle;
 use super::report::ReportInput;
 use super::schedule::{Schedule, ScheduleNotation, step_of};
 use super::snapshot::{Endpoints, Snapshot};
@@ -28,7 +30,7 @@ use figure::{
 use i18n::tr;
 use machine::Time;
 use params::Warning;
-use scene::{Point, Scene, Target};
+use scene::{Point, Scene, Style, Target, Token};
 
 /// The approximate cost, in simulator events, of one random run for the probability curves.
 const EVENTS_PER_MEASURED_RUN: u32 = 500;
@@ -56,6 +58,18 @@ struct ViewState {
     camera: Camera,
     /// The delivery that the user asked to have explained, with the step at which it is pending.
     picked: Option<(u32, Endpoints)>,
+}
+
+/// Returns the puzzle that the link shows, if it shows one.
+fn puzzle<'a>(at: RunAt<'a, Bivalence>) -> Option<Box<dyn Puzzle + 'a>> {
+    let _ = at;
+    None
+}
+
+/// Removes the paintings that the link's puzzle does not allow.
+fn fit_paintings(settings: &mut Settings) -> Option<Warning> {
+    let (rules, runs) = (Rules { cells: 0, paints: Paint::ALL }, 0);
+    settings.texts.paint.fit(rules, runs)
 }
 
 impl Bivalence {
@@ -110,17 +124,19 @@ impl Diagram for Bivalence {
 
     /// Disables clocks if the coin is revealed early, because that graph is too large to search.
     fn normalize(settings: &mut Settings) -> Vec<Warning> {
+        let mut warnings = Vec::from_iter(fit_paintings(settings));
         let params = &mut settings.values;
         let is_too_large =
             params.protocol == Protocol::BenOr && params.toss == CoinRule::Early && params.clocks;
         if !is_too_large {
-            return Vec::new();
+            return warnings;
         }
         params.clocks = false;
         let message =
             tr!("Timeouts are switched off, because with a coin that is revealed early they \
                        produce too many states to search.");
-        vec![Warning { key: "clocks".to_owned(), message: message.to_owned() }]
+        warnings.push(Warning { key: "clocks".to_owned(), message: message.to_owned() });
+        warnings
     }
 
     /// Discards the user's choices when the game changes, because they may be impossible in it.
@@ -198,6 +214,10 @@ impl Diagram for Bivalence {
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
+        if let Some(puzzle) = puzzle(at) {
+            into.rect(into.bounds(), 0.0, Style::fill(Token::Surface));
+            return puzzle.draw(into.bounds(), into);
+        }
         let Some(played) = at.run.played() else {
             super::draw::placeholder(frame, at.run.state_graph.search().graph().states(), into);
             return;
@@ -230,6 +250,9 @@ impl Diagram for Bivalence {
     }
 
     fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
+        if let Some(puzzle) = puzzle(at) {
+            return Box::new(puzzle);
+        }
         match self.report_input(at) {
             Some(report) => Box::new(RunOutcome::new(report)),
             None => Box::new(Searching),
@@ -253,10 +276,16 @@ struct Query<'a> {
 
 impl Account for Query<'_> {
     fn verdicts(&self) -> Vec<Verdict> {
+        if let Some(puzzle) = puzzle(self.at) {
+            return puzzle.verdicts();
+        }
         self.diagram.report_input(self.at).map_or_else(Vec::new, |report| report.verdicts())
     }
 
     fn metrics(&self) -> Vec<Metric> {
+        if let Some(puzzle) = puzzle(self.at) {
+            return puzzle.metrics();
+        }
         self.diagram.report_input(self.at).map_or_else(Vec::new, |report| report.metrics())
     }
 
@@ -275,6 +304,9 @@ impl Account for Query<'_> {
     }
 
     fn text_alternative(&self) -> TextAlternative {
+        if let Some(puzzle) = puzzle(self.at) {
+            return puzzle.text_alternative();
+        }
         let alternative = |played: &super::schedule::PlayedRun| {
             super::text_alternative::text_alternative(
                 &self.diagram.snapshot,
@@ -337,6 +369,9 @@ impl Objects for Query<'_> {
     }
 
     fn menu(&self, target: &Target) -> Vec<figure::MenuItem> {
+        if let Some(puzzle) = puzzle(self.at) {
+            return Vec::from_iter(puzzle.click(target));
+        }
         if self.at.run.played().is_none() {
             return Vec::new();
         }

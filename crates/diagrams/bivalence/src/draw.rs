@@ -1,6 +1,7 @@
 //! Draws the views: the path, all branches, the processes, the proof steps and the state graph.
 
 mod bands;
+pub mod cell;
 mod explanation;
 mod futures;
 pub mod glyph;

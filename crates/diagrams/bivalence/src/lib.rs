@@ -22,11 +22,13 @@
 //!   describe the run as text.
 //! - `sketch` turns the run into a sketch, and `knowledge` records the inputs of an observer.
 //!   `order` parses an author's exact order of deliveries.
+//! - `painting` holds the reader's claims in a `puzzle`, whose result replaces that of the run.
 //! - `replay` turns a counterexample from the model checker into a link to this diagram.
 //! - `params` declares the parameters, and `diagram` implements the `Diagram` trait.
 
 mod fault_model;
 mod order;
+mod painting;
 mod params;
 
 mod detector_game;
@@ -45,6 +47,7 @@ mod state_graph;
 mod finding;
 mod knowledge;
 mod narration;
+mod puzzle;
 mod report;
 mod sketch;
 mod tasks;

@@ -1,8 +1,9 @@
-//! The link keys with which an author stages a run: an exact order of deliveries, and a single step
-//! of the proof.
+//! The link keys with which an author stages a run: an exact order of deliveries, a single step of
+//! the proof, and the paintings of that step if it is a puzzle.
 
 use super::draw::ExplanationTab;
 use super::game::PROCESSES;
+use super::painting::Paintings;
 use super::params::Params;
 use figure::page_text;
 use i18n::tr;
@@ -12,8 +13,9 @@ use params::{TextParams, TextSpec, WithTexts};
 /// The largest number of items in an order.
 const ITEMS_MAX: usize = 200;
 
-/// The index of the key `order` in [`Staging::ALL`].
+/// The indices of the keys `order` and `paint` in [`Staging::ALL`].
 const ORDER: usize = 0;
+const PAINT: usize = 2;
 
 /// The values of the key `proof`.
 const PROOF_STEPS: [(&str, ExplanationTab); 7] = [
@@ -36,6 +38,8 @@ pub struct Staging {
     pub order: Vec<(Item, String)>,
     /// The only step that the view of the proof shows.
     pub proof: Option<ExplanationTab>,
+    /// The reader's paintings, if that step is a puzzle.
+    pub paint: Paintings,
 }
 
 /// One item of an order.
@@ -94,9 +98,19 @@ impl TextParams for Staging {
                        `round`, `futures`, `moments` or `flip`."
             )),
         },
+        TextSpec {
+            id: "paint",
+            help: page_text(tr!(
+                const "the paintings of a puzzle, with the present one last: `00,1-`. Each has \
+                       `0`, `1`, `b` (bivalent) or `-` (unpainted) for every free cell."
+            )),
+        },
     ];
 
     fn text(&self, index: usize) -> Option<String> {
+        if index == PAINT {
+            return self.paint.text();
+        }
         if index == ORDER {
             let items: Vec<&str> = self.order.iter().map(|(_, text)| text.as_str()).collect();
             return (!items.is_empty()).then(|| items.join(","));
@@ -105,6 +119,9 @@ impl TextParams for Staging {
     }
 
     fn parse_text(&mut self, index: usize, text: &str) -> Result<(), String> {
+        if index == PAINT {
+            return self.paint.parse(text);
+        }
         if index != ORDER {
             self.proof = PROOF_STEPS.iter().find(|(id, _)| *id == text).map(|(_, tab)| *tab);
             if self.proof.is_none() && !text.is_empty() {

@@ -1,0 +1,42 @@
+//! The questions that every puzzle answers. A puzzle takes the place of the run in a figure's
+//! result, checks, metrics and text alternative.
+
+use figure::{Headline, MenuItem, Metric, Outcome, OutcomeKind, Reason, TextAlternative, Verdict};
+use machine::Time;
+use scene::{Rect, Scene, Target};
+
+/// A puzzle with the reader's present painting.
+pub trait Puzzle {
+    /// Draws the puzzle.
+    fn draw(&self, area: Rect, scene: &mut Scene);
+    /// Returns the result. Its sentence is also the caption.
+    fn headline(&self) -> Headline;
+    /// Returns the time at which the picture is complete.
+    fn moment(&self) -> Time;
+    /// Returns the checks of the painting.
+    fn verdicts(&self) -> Vec<Verdict>;
+    /// Returns the counts that the picture shows.
+    fn metrics(&self) -> Vec<Metric>;
+    /// Returns the picture as a table.
+    fn text_alternative(&self) -> TextAlternative;
+    /// Returns the action of a click on a target.
+    fn click(&self, target: &Target) -> Option<MenuItem>;
+}
+
+impl Outcome for Box<dyn Puzzle + '_> {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::of(&Puzzle::headline(&**self).tone)
+    }
+
+    fn headline(&self) -> Headline {
+        Puzzle::headline(&**self)
+    }
+
+    fn moment(&self) -> Option<Time> {
+        Some(Puzzle::moment(&**self))
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        None
+    }
+}
