@@ -41,13 +41,13 @@ macro_rules! pages {
 }
 
 /// The file name and the text of each page.
-const PAGES: [(&str, &str); 33] = pages!(
+const PAGES: [(&str, &str); 34] = pages!(
     "getting-started" "diagrams" "links" "command-line" "histories" "sweeps" "model-checking"
     "embedding" "books" "stories" "lessons" "deploying" "output-formats" "limits" "performance"
     "compatibility" "contributing" "glossary" "your-data" "challenges" "accessibility"
     "challenge-files" "translating"
     "readers-guide" "recipes" "design" "corrected-results" "small-steps" "scenarios" "databases"
-    "making-figures" "consensus-scenarios" "corrected-results-earlier"
+    "making-figures" "consensus-scenarios" "corrected-results-earlier" "README"
 );
 
 const REGION_START: &str = "<!-- generated: ";

@@ -7,6 +7,9 @@ use std::path::{Path, PathBuf};
 /// The largest size of the README, in bytes.
 const README_MAX: usize = 7_000;
 
+/// The complete index of the manual.
+const INDEX: &str = "docs/README.md";
+
 /// The largest length of a page of the manual, in words.
 const PAGE_WORDS_MAX: usize = 6_000;
 
@@ -127,13 +130,19 @@ fn a_damaged_region_is_an_error() {
 }
 
 #[test]
-fn the_readme_is_short_and_lists_every_page() {
+fn the_readme_is_short_and_links_to_the_index() {
     let readme = read("README.md");
     assert!(readme.len() <= README_MAX, "the README has {} bytes", readme.len());
-    let table = section(&readme, "Documentation");
-    for page in pages().into_iter().filter(|page| !page.starts_with("docs/diagram-")) {
-        assert!(table.contains(&format!("]({page}) |")), "the README's table lacks {page}");
-        assert!(read(&page).starts_with("# "), "{page} must start with its title");
+    assert!(section(&readme, "Documentation").contains(&format!("]({INDEX})")));
+}
+
+#[test]
+fn the_index_lists_every_page() {
+    let index = read(INDEX);
+    for page in pages().iter().filter(|it| *it != INDEX && !it.starts_with("docs/diagram-")) {
+        let file = page.trim_start_matches("docs/");
+        assert!(index.contains(&format!("]({file}) |")), "{INDEX} lacks {file}");
+        assert!(read(page).starts_with("# "), "{page} must start with its title");
     }
 }
 

@@ -41,7 +41,7 @@ macro_rules! topics {
     };
 }
 
-/// The pages by audience, as in the README.
+/// The pages by audience. `docs/README.md` is the same index for readers of the repository.
 const GROUPS: [(&str, &[Topic]); 4] = [
     (
         "For readers",
@@ -245,13 +245,18 @@ mod tests {
     }
 
     #[test]
-    fn the_pages_are_grouped_as_in_the_readme() {
-        let readme = include_str!("../../../../README.md");
-        for (title, topics) in GROUPS {
-            let table = readme.split("\n\n").find(|it| it.starts_with(&format!("| {title} |")));
-            let links = table.expect(title).split("](docs/").skip(1);
-            let listed: Vec<_> = links.filter_map(|link| link.split('.').next()).collect();
-            assert_eq!(topics.iter().map(|it| it.name).collect::<Vec<_>>(), listed, "{title}");
+    fn the_repository_has_the_same_index_as_the_site() {
+        let index = include_str!("../../../../docs/README.md");
+        let sections: Vec<_> = index.split("\n## ").skip(1).collect();
+        assert_eq!(sections.len(), GROUPS.len());
+        let row = |Topic { name, summary, markdown }: &Topic| {
+            let title = markdown.lines().next().unwrap().trim_start_matches("# ");
+            format!("| [{title}]({name}.md) | {summary} |")
+        };
+        for (section, (title, topics)) in sections.into_iter().zip(GROUPS) {
+            assert_eq!(section.lines().next(), Some(title));
+            let rows: Vec<_> = section.lines().filter(|line| line.starts_with("| [")).collect();
+            assert_eq!(rows, topics.iter().map(row).collect::<Vec<_>>());
         }
     }
 
