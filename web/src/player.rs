@@ -69,6 +69,12 @@ pub fn has_known_key(id: &str, query: &str) -> Result<bool, JsError> {
     Ok(Link::keys_in(query).any(|key| Link::is_common_key(&key) || ids().any(|id| id == key)))
 }
 
+/// Words all later hints for a touch screen, or for a mouse.
+#[wasm_bindgen]
+pub fn set_touch(is_touch: bool) {
+    i18n::set_touch(is_touch);
+}
+
 /// A live figure and its most recently drawn scene.
 #[wasm_bindgen]
 pub struct Player {

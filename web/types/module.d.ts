@@ -723,6 +723,11 @@ export function second_link(first: string, against: string): string;
 export function select_catalogue(number: number): void;
 
 /**
+ * Words all later hints for a touch screen, or for a mouse.
+ */
+export function set_touch(is_touch: boolean): void;
+
+/**
  * Returns a compiled link that also carries its scenario's text, unless it would be too long.
  */
 export function with_scenario_text(link: string, text: string): string | undefined;

@@ -278,7 +278,11 @@ target: string,
 /**
  * The note, such as "Click to read".
  */
-text: string, };
+text: string,
+/**
+ * The note on a touch screen, such as "Tap to read".
+ */
+touch: string, };
 
 /**
  * An exercise for the reader. The diagram's Rust code decides when a run completes it.

@@ -88,6 +88,8 @@ pub struct Entry {
     pub causal: &'static [&'static str],
     /// One sentence of instructions, which appears under the picture when no guide is running.
     pub hint: &'static str,
+    /// The wording of `hint` on a touch screen, if that differs.
+    pub touch_hint: Option<&'static str>,
     /// The drag gesture that the picture supports.
     pub gesture: Gesture,
     /// The names of the models that the page offers for model checking.
@@ -142,6 +144,7 @@ impl Entry {
             // Messages, processes and operations, by the prefixes of `RunTarget`.
             causal: &["m", "n", "o"],
             hint: tr!(const "Point at anything in the picture."),
+            touch_hint: None,
             gesture: Gesture::Idle,
             process: |node| node.to_string(),
             models: &[],
@@ -152,6 +155,15 @@ impl Entry {
             sampler: if D::SAMPLING.is_some() { Some(sampling::sample::<D>) } else { None },
             start: Figure::start::<D>,
         }
+    }
+
+    /// Returns the translated hint for the reader's pointer.
+    #[must_use]
+    pub fn shown_hint(&self) -> &'static str {
+        // An author's translation may lack the second wording, which would then be English.
+        let is_known = |key: &&str| i18n::catalogue().is_none_or(|it| it.get(key, 1).is_some());
+        let touch = self.touch_hint.filter(is_known).unwrap_or(self.hint);
+        i18n::translate(i18n::by_pointer(self.hint, touch))
     }
 
     /// Returns the seed parameter. A diagram without one has no randomness and cannot be swept.
@@ -258,7 +270,7 @@ const ALL_VIEWS: &str = "all";
 static MANY_RUNS: View = View::new("runs", tr!(const "Many runs"))
     .about(tr!(
         const "The chart shows many runs at each value of one slider. Each dot is one run. \
-               Click a dot to open it."
+               Select a dot to open it."
     ))
     .timeless();
 

@@ -128,7 +128,7 @@ impl Schema {
             clock,
             timed_when: entry.timed_when,
             still: entry.clock == Clock::Static,
-            hint: translate(entry.hint),
+            hint: entry.shown_hint(),
             gesture: Some(entry.gesture).filter(|gesture| *gesture != Gesture::Idle),
             views: entry.tabs().map(View::translated).collect(),
             retired: entry.retired,

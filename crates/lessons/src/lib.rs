@@ -98,6 +98,8 @@ pub struct Invitation {
     pub target: String,
     /// The note, such as "Click to read".
     pub text: String,
+    /// The note on a touch screen, such as "Tap to read".
+    pub touch: String,
 }
 
 impl Lesson {

@@ -16,6 +16,7 @@ const TEXT_PATHS: &[&str] = &[
     "question",
     "prompt",
     "invitation.text",
+    "invitation.touch",
     "simplifications",
     "definitions",
     "errata.claim",

@@ -4,6 +4,8 @@ use crate::reader::Reader;
 use lessons::Step;
 use seeds::cases;
 use serde_json::json;
+use suite::browser::{BrowserConfig, Screen, Theme};
+use suite::site;
 
 /// Lists the faults of a screen with an open question.
 const QUESTION_FAULTS: &str = "const box = css => document.querySelector(css).getBoundingClientRect(); \
@@ -101,6 +103,18 @@ fn every_guide_can_be_followed_with_reduced_motion_and_completes_no_task() {
         assert_eq!(reader.count(".tasks .done"), 0, "the guide of {} completes a task", entry.id);
         assert_eq!(reader.console_errors(), [""; 0], "{}", entry.id);
     }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_touch_screen_is_asked_for_a_tap() {
+    let reader = Reader::blank(&BrowserConfig::new(Screen::PHONE, Theme::Light));
+    reader.open_page("cap/");
+    reader.wait_for_text(".invitation", "Tap to read");
+    let hint = "const { Player } = await imported(arguments[0], 'cap.js'); \
+                return new Player('cap').schema().hint";
+    let hint = reader.run_async(hint, &[json!(site::url())]);
+    assert!(hint.as_str().is_some_and(|hint| hint.starts_with("Tap a client")), "{hint}");
 }
 
 #[test]

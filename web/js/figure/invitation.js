@@ -1,6 +1,6 @@
 // The note in a page's picture that invites the first click, such as "Click to read".
 
-import { h, show } from "./dom.js";
+import { byPointer, h, show } from "./dom.js";
 
 /** @import { Invitation } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
@@ -11,7 +11,8 @@ import { h, show } from "./dom.js";
  * @param {Figure} figure
  * @param {Invitation} invitation
  */
-export function invite(figure, { target, text }) {
+export function invite(figure, invitation) {
+  const [target, text] = [invitation.target, byPointer(invitation.text, invitation.touch)];
   const { stage, guide } = figure;
   // The objects have their own labels for a screen reader.
   const el = h("div.invitation", { "aria-hidden": "true", hidden: true }, text);

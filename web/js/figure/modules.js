@@ -1,5 +1,6 @@
 // Loads code on demand: the WebAssembly modules, and the scripts that most visits do not need.
 
+import { byPointer } from "./dom.js";
 import { showsText } from "./scenario-text.js";
 import { build, importAsset, site } from "../site/addresses.js";
 import { checkRelease } from "../site/release.js";
@@ -111,5 +112,7 @@ export const module = (name) =>
     const exports = await importAsset(`modules/${name}.js`);
     // In a draft, several names share one module.
     await once(exports.default, exports.default);
+    // Only the modules with diagrams have hints.
+    exports.set_touch?.(byPointer(false, true));
     return exports;
   });

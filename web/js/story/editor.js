@@ -16,7 +16,7 @@ import { CopyField } from "../panels/share-links.js";
 import { styles } from "../panels/share.js";
 import { mark } from "../figure/panel-address.js";
 import { save } from "../figure/save.js";
-import { button, h, show, text } from "../figure/shell.js";
+import { button, byPointer, h, show, text } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
 import { tr } from "../i18n.js";
 
@@ -25,8 +25,13 @@ import { tr } from "../i18n.js";
 /** @import { Draft, DraftStep } from "./draft.js" */
 
 const instructions = () =>
-  tr(
-    "Play the run or drag the time slider. Click a node or a client in the picture to crash it, partition it or send a request. Then type a caption under the picture, and add the moment as a step.",
+  byPointer(
+    tr(
+      "Play the run or drag the time slider. Click a node or a client in the picture to crash it, partition it or send a request. Then type a caption under the picture, and add the moment as a step.",
+    ),
+    tr(
+      "Play the run or drag the time slider. Tap a node or a client in the picture to crash it, partition it or send a request. Then type a caption under the picture, and add the moment as a step.",
+    ),
   );
 const savedNote = () => tr("The draft is saved in this browser.");
 

@@ -1,6 +1,6 @@
 // Shows the adversary's answer: the outcome, the goals, the warnings, and the bounds that were searched.
 
-import { button, h, show } from "../figure/shell.js";
+import { button, byPointer, h, show } from "../figure/shell.js";
 import { part, showHeadline } from "./parts.js";
 import { tr } from "../i18n.js";
 import { sentences } from "../sentences.js";
@@ -51,7 +51,14 @@ export function showResult(report, challenge, shown, choose) {
 export function showPlayedResult({ status, title }) {
   if (status === "lost") showHeadline("violated", title, tr("You have played a run that breaks the protocol."));
   if (status !== "unknown") return;
-  showHeadline("waiting", tr("You are the adversary"), tr("Choose the next step below, or click a circle in the picture."));
+  showHeadline(
+    "waiting",
+    tr("You are the adversary"),
+    byPointer(
+      tr("Choose the next step below, or click a circle in the picture."),
+      tr("Choose the next step below, or tap a circle in the picture."),
+    ),
+  );
   part("goals").replaceChildren();
 }
 

@@ -98,6 +98,7 @@ pub static ENTRY: Entry = Entry {
                consensus protocol undecided forever."
     )),
     hint: tr!(const "Click a message at the end of a dashed line to deliver it next."),
+    touch_hint: Some(tr!(const "Tap a message at the end of a dashed line to deliver it next.")),
     controls: &["player", "coin", "clocks", "protocol"],
     legend: legend::LEGEND,
     clock: Clock::Steps(tr!(const "delivery")),

@@ -25,6 +25,9 @@ pub static ENTRY: Entry = Entry {
                cannot guarantee both."
     )),
     hint: tr!(const "Click a client to read or write, a replica to crash it, or a link to cut it."),
+    touch_hint: Some(
+        tr!(const "Tap a client to read or write, a replica to crash it, or a link to cut it."),
+    ),
     charted: Some("lat"),
     controls: &["mode", "lat", "loss", "crash"],
     views: VIEWS,

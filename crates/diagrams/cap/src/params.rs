@@ -67,7 +67,7 @@ params! {
         "prevote" pre_vote: Switch = false, label "pre-vote", when ("mode", "cp");
         /// A leader steps down if it has not heard from a majority for an election timeout. [Ongaro 2014, sec. 6.2]
         "checkquorum" check_quorum: Switch = true, label "CheckQuorum", when ("mode", "cp");
-        /// Number of replicas, counted from the last, that start outside the cluster. Click one to add it as a learner, and then to promote it to voter. [Ongaro 2014, sec. 4.2.1]
+        /// Number of replicas, counted from the last, that start outside the cluster. Select one to add it as a learner, and then to promote it to voter. [Ongaro 2014, sec. 4.2.1]
         "spare" spare: Count("replicas") = 0, in 0..=4, link 15, label "spare replicas", when ("mode", "cp");
         /// The rule that resolves two concurrent writes to a key.
         "merge" conflict: Choice(Conflict) = Conflict::Siblings, label "conflicts", when ("mode", "ap");

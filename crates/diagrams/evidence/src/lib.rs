@@ -55,6 +55,10 @@ pub static ENTRY: Entry = Entry {
         const "Click a replica to pause or crash it. The view Cluster, under Inspect, has all \
                servers and links."
     ),
+    touch_hint: Some(tr!(
+        const "Tap a replica to pause or crash it. The view Cluster, under Inspect, has all \
+               servers and links."
+    )),
     charted: Some("pause"),
     controls: &["check", "lease", "pause", "lat", "loss", "crash"],
     charts: CHARTS,

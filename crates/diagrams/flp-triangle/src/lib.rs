@@ -68,6 +68,10 @@ pub static ENTRY: Entry = Entry {
         const "Choose a property to give up. If the triangle is shown, you can also click its \
                edges."
     ),
+    touch_hint: Some(tr!(
+        const "Choose a property to give up. If the triangle is shown, you can also tap its \
+               edges."
+    )),
     legend: &legend::LEGEND,
     views: VIEWS,
     keeps_violations: true,

@@ -56,6 +56,9 @@ pub static ENTRY: Entry = Entry {
     hint: tr!(
         const "Click a design on the frontier to make it yours, or open the map to move a replica."
     ),
+    touch_hint: Some(tr!(
+        const "Tap a design on the frontier to make it yours, or open the map to move a replica."
+    )),
     controls: &["store", "x", "y", "scale", "loss", "crash"],
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,

@@ -63,6 +63,10 @@ pub static ENTRY: Entry = Entry {
         const "Click + to add a service, or a service to change or remove it. Click the client to \
                send a request."
     ),
+    touch_hint: Some(tr!(
+        const "Tap + to add a service, or a service to change or remove it. Tap the client to \
+               send a request."
+    )),
     charted: Some("cache"),
     controls: &["store", "cache", "lat", "loss", "crash"],
     claims: &[diagram::UPPER_BOUND, diagram::COMPOSED, diagram::OWN_WRITES],
@@ -77,7 +81,7 @@ views! {
     Lanes => View::new("guarantees", tr!(const "Guarantees")),
     Editor => View::new("chain", tr!(const "Editor")).about(tr!(
         const "Each arrow is a call, from the clients on the right to the stores on the left. Drag \
-               a tool onto a service to change the chain, or click a service."
+               a tool onto a service to change the chain, or select a service."
     )),
     Table => View::new("vector", tr!(const "Table")).about(tr!(
         const "The whole chain offers at most what its weakest service offers. Where it offers \

@@ -63,6 +63,10 @@ pub static ENTRY: Entry = Entry {
         const "Choose a mechanism, then click a replica in the selected run to crash or pause it. \
                Faults apply to both runs."
     ),
+    touch_hint: Some(tr!(
+        const "Choose a mechanism, then tap a replica in the selected run to crash or pause it. \
+               Faults apply to both runs."
+    )),
     pictured: &["on"],
     controls: &["guard", "on", "f", "lat", "loss", "crash"],
     subject: Some("guard"),

@@ -56,6 +56,7 @@ pub static ENTRY: Entry = Entry {
                streams whose data it carried."
     )),
     hint: tr!(const "Click a packet to drop it from both connections."),
+    touch_hint: Some(tr!(const "Tap a packet to drop it from both connections.")),
     charted: Some("k"),
     controls: &["k", "mode", "d", "rtt", "loss"],
     legend: legend::LEGEND,

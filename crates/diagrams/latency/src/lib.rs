@@ -62,6 +62,10 @@ pub static ENTRY: Entry = Entry {
         const "Click a level to run it, or drag the target. To move a replica, open the map and \
                click a region."
     ),
+    touch_hint: Some(tr!(
+        const "Tap a level to run it, or drag the target. To move a replica, open the map and \
+               tap a region."
+    )),
     charted: Some("scale"),
     page_has_chart: false,
     pictured: &["level"],
@@ -78,7 +82,7 @@ views! {
     TradeOff => View::new("curve", tr!(const "Trade-off")),
     AllLevels => View::new("costs", tr!(const "All levels")).with_tab().timeless().about(tr!(
         const "Each row lists the reads and writes that wait for the same replicas, measured \
-               without faults. Click one to run the store that way."
+               without faults. Select one to run the store that way."
     )),
     Map => geography::MAP_VIEW,
     Messages => geography::MESSAGES_VIEW,

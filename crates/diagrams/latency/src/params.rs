@@ -97,7 +97,7 @@ params! {
         /// The guarantee of each read in the run on screen.
         "level" level: Choice(ConsistencyLevel) = ConsistencyLevel::ReadIndex, label "consistency \
          level";
-        /// The available regions. Measured round-trip times are Azure medians over the 30 days to 9 April 2024. Click a region on the map to place a replica.
+        /// The available regions. Measured round-trip times are Azure medians over the 30 days to 9 April 2024. Select a region on the map to place a replica.
         "net" spread: Choice(Spread) = Spread::Planet, label "regions";
         /// The path of a write at four levels: eventual, monotonic reads, read your writes and causal.
         "writes" writes: Choice(WritePath) = WritePath::Raft, label "writes at weak levels";

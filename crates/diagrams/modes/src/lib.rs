@@ -56,6 +56,10 @@ pub static ENTRY: Entry = Entry {
         const "Click a node in the picture to make it fail, then watch how long the system takes \
                to react."
     ),
+    touch_hint: Some(tr!(
+        const "Tap a node in the picture to make it fail, then watch how long the system takes \
+               to react."
+    )),
     charted: Some("wait"),
     page_has_chart: false,
     controls: &[

@@ -60,6 +60,9 @@ pub static ENTRY: Entry = Entry {
                Else, choose Latency or Consistency."
     )),
     hint: tr!(const "Click a leaf to make that choice, or a product name to run its model."),
+    touch_hint: Some(
+        tr!(const "Tap a leaf to make that choice, or a product name to run its model."),
+    ),
     charted: Some("scale"),
     page_has_chart: false,
     controls: &[
@@ -115,7 +118,7 @@ views! {
     Stores => View::new("costs", tr!(const "Mechanisms")).with_tab().timeless().about(
         tr!(
             const "Each row comes from separate tests with the leader cut off, so its numbers differ \
-                   from the tree's. Click a row to run it."
+                   from the tree's. Select a row to run it."
         ),
     ),
     Map => geography::MAP_VIEW,

@@ -40,7 +40,7 @@ params! {
         in_sync: Group(InSync), when ("store", "kafka"), or_when &[("db", "kafka")], group "Kafka";
         /// The bound on clock error. A write waits for twice this bound, and the wait overlaps with replication. Spanner's authors report 1 to 7 ms. [Corbett 2012]
         "eps" uncertainty: Duration = ms(4), in 0..=ms(250), link secs(10), label "clock uncertainty", when ("store", "spanner"), or_when &[("db", "spanner")];
-        /// The available regions. Measured round-trip times are Azure medians over the 30 days to 9 April 2024. Click a region on the map to place a replica.
+        /// The available regions. Measured round-trip times are Azure medians over the 30 days to 9 April 2024. Select a region on the map to place a replica.
         "net" spread: Choice(Spread) = Spread::Continents, label "regions";
         /// The random variation of each delay, as a share of that delay.
         "jitter" jitter: Share = percent(5), in 0..=percent(50), label "jitter";

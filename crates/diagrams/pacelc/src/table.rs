@@ -137,7 +137,11 @@ fn draw_product(settings: &Settings, auxiliary: &Auxiliary, area: Rect, scene: &
         room = rest;
     }
     let note = tr!("A product is tested separately, and has no price.");
-    let invitation = if scene.print { "" } else { tr!("Click here to compare mechanisms.") };
+    let hint = i18n::by_pointer(
+        tr!("Click here to compare mechanisms."),
+        tr!("Tap here to compare mechanisms."),
+    );
+    let invitation = if scene.print { "" } else { hint };
     let note = &*figure::sentences(note, invitation);
     let rect = scene.fit_text(room.split_top(48.0).0, &[note], text.muted());
     scene.add_hit(Hit::new(PacelcTarget::Product(Product::None.id()), note, rect));

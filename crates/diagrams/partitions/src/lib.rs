@@ -66,6 +66,7 @@ pub static ENTRY: Entry = Entry {
                if it had crashed."
     )),
     hint: tr!(const "Choose a kind of fault, or click a link or a node to make it fail."),
+    touch_hint: Some(tr!(const "Choose a kind of fault, or tap a link or a node to make it fail.")),
     charted: Some("to"),
     page_has_chart: false,
     pictured: &["kind"],

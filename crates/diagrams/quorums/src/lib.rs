@@ -54,6 +54,10 @@ pub static ENTRY: Entry = Entry {
         const "Lower R or W until the two quorums separate. Click a replica to crash it, or a \
                client to send a request."
     ),
+    touch_hint: Some(tr!(
+        const "Lower R or W until the two quorums separate. Tap a replica to crash it, or a \
+               client to send a request."
+    )),
     charted: Some("r"),
     controls: &["n", "r", "w", "lat", "loss", "crash"],
     choices: 3,

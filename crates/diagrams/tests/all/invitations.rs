@@ -32,12 +32,33 @@ fn covered(scene: &Scene, rect: Rect) -> Option<&Item> {
 }
 
 #[test]
+fn no_hint_asks_for_a_click_on_a_touch_screen() {
+    let says = |text: &str, verb| text.to_lowercase().split(' ').any(|word| word == verb);
+    for entry in diagrams::ENTRIES {
+        i18n::set_touch(false);
+        assert_eq!(entry.shown_hint(), entry.hint);
+        i18n::set_touch(true);
+        assert_eq!(says(entry.shown_hint(), "tap"), says(entry.hint, "click"), "{}", entry.id);
+        let lesson = lessons::of(entry.id);
+        let note = &lesson.invitation.as_ref().expect(entry.id).touch;
+        assert!(says(note, "tap"), "{note}");
+        let tasks = lesson.tasks.iter().flat_map(|task| &task.hints).map(String::as_str);
+        let views = entry.tabs().map(|view| view.about);
+        let helps = entry.specs.iter().map(|spec| spec.help);
+        for text in tasks.chain(views).chain(helps).chain([entry.shown_hint()]) {
+            assert!(!says(text, "click"), "{text}");
+        }
+    }
+}
+
+#[test]
 #[ignore = "slow: cargo xtask test"]
 fn the_invitation_covers_nothing_and_its_object_offers_the_action_at_every_width() {
     let mut problems = Vec::new();
     for entry in selected() {
         let lesson = lessons::of(entry.id);
-        let lessons::Invitation { target, text } = lesson.invitation.as_ref().expect(entry.id);
+        let lessons::Invitation { target, text, touch } =
+            lesson.invitation.as_ref().expect(entry.id);
         // These actions depend on the object's state.
         let verb =
             ["crash", "read", "cut", "drop", "deliver"].into_iter().find(|it| text.ends_with(it));
@@ -45,7 +66,7 @@ fn the_invitation_covers_nothing_and_its_object_offers_the_action_at_every_width
         let mut figure = open(&opening.link);
         finish(&mut figure);
         figure.seek(opening.at);
-        for size in SIZES {
+        for (size, text) in SIZES.into_iter().flat_map(|size| [(size, text), (size, touch)]) {
             let scene = draw(&mut figure, 0, size);
             let mut report =
                 |problem| problems.push(format!("{} at {size:?}: {problem}", entry.id));

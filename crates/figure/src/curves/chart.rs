@@ -82,10 +82,10 @@ pub fn draw_chart(shown: Option<(&Curves, &SliderCurve)>, scene: &mut Scene) {
     let note = match curves.progress(curve) {
         Progress::Final if scene.print || is_small => tr!("Dots are runs."),
         Progress::Final if panels[0].is_stacked => tr!(
-            "Each dot is one run: click it to see that run. Areas are shares of all runs together."
+            "Each dot is one run: select it to see that run. Areas are shares of all runs together."
         ),
         Progress::Final => {
-            tr!("Each dot is one run: click it to see that run. Lines are means, and bands are \
+            tr!("Each dot is one run: select it to see that run. Lines are means, and bands are \
              95\u{a0}% intervals.")
         }
         Progress::Pending | Progress::Coarse => tr!("The runs are still being computed."),

@@ -10,7 +10,7 @@ use scene::{Point, Rect, Scene, Style, Token};
 
 /// The tab of the world map.
 pub const MAP_VIEW: View = View::new("map", tr!(const "Map")).with_tab().about(tr!(
-    const "The arrows are the messages that your last request waited for. Click a region to \
+    const "The arrows are the messages that your last request waited for. Select a region to \
            move a replica, the leader or your client."
 ));
 

@@ -74,6 +74,7 @@ impl Survey<'_> {
             self.see_controls(&mut figure, &views);
             // The caption shows the hint after a reader has left the story's run.
             self.log.see(Place::Changed, [translate(entry.hint)]);
+            self.log.see(Place::Changed, entry.touch_hint.map(translate));
             if self.explores {
                 self.see_fault_tests(&mut entry.open(&link), steps);
                 self.explore(&mut figure, &views);
