@@ -35,6 +35,14 @@ export function selectLanguage(language) {
 export const lengthOf = (text, ideograph) => [...text].reduce((sum, letter) => sum + (letter < "\u2e80" ? 1 : ideograph), 0);
 
 /**
+ * Returns one value for a mouse, and another for a touch screen, such as the two wordings of a hint.
+ * @template T
+ * @param {T} mouse
+ * @param {T} touch
+ */
+export const byPointer = (mouse, touch) => (globalThis.matchMedia?.("(pointer:coarse)").matches ? touch : mouse);
+
+/**
  * @overload
  * @param {Key} key
  * @param {Record<string, string | number>} [args]

@@ -51,14 +51,6 @@ export const trusted = (() => {
   }
 })();
 
-/**
- * Returns one value for a mouse, and another for a touch screen, such as the two wordings of a hint.
- * @template T
- * @param {T} mouse
- * @param {T} touch
- */
-export const byPointer = (mouse, touch) => (globalThis.matchMedia?.("(pointer:coarse)").matches ? touch : mouse);
-
 /** A picture on a button, from a path drawn in a square of 16. */
 export const icon = (d) => s("svg", { viewBox: "0 0 16 16", class: "icon", "aria-hidden": "true" }, s("path", { d }));
 

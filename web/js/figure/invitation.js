@@ -1,6 +1,7 @@
 // The note in a page's picture that invites the first click, such as "Click to read".
 
-import { byPointer, h, show } from "./dom.js";
+import { h, show } from "./dom.js";
+import { byPointer } from "../i18n.js";
 
 /** @import { Invitation } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */

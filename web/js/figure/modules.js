@@ -1,9 +1,9 @@
 // Loads code on demand: the WebAssembly modules, and the scripts that most visits do not need.
 
-import { byPointer } from "./dom.js";
 import { showsText } from "./scenario-text.js";
 import { build, importAsset, site } from "../site/addresses.js";
 import { checkRelease } from "../site/release.js";
+import { byPointer } from "../i18n.js";
 
 /** The scripts that load on demand. The bundler puts each into a file of its own. */
 const SCRIPTS = {

@@ -16,9 +16,9 @@ import { CopyField } from "../panels/share-links.js";
 import { styles } from "../panels/share.js";
 import { mark } from "../figure/panel-address.js";
 import { save } from "../figure/save.js";
-import { button, byPointer, h, show, text } from "../figure/shell.js";
+import { button, h, show, text } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
-import { tr } from "../i18n.js";
+import { byPointer, tr } from "../i18n.js";
 
 /** @import { Texts } from "../../types/page.d.ts" */
 /** @import { Figure } from "../figure/figure.js" */

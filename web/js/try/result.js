@@ -1,8 +1,8 @@
 // Shows the adversary's answer: the outcome, the goals, the warnings, and the bounds that were searched.
 
-import { button, byPointer, h, show } from "../figure/shell.js";
+import { button, h, show } from "../figure/shell.js";
 import { part, showHeadline } from "./parts.js";
-import { tr } from "../i18n.js";
+import { byPointer, tr } from "../i18n.js";
 import { sentences } from "../sentences.js";
 
 /** @import { ChallengeReport, ChallengeText, GoalResult } from "../../types/page.d.ts" */
