@@ -8,6 +8,7 @@ use super::params::{Params, Player};
 use super::play::{self, Run, ScheduleInput, UserChoice};
 use super::probability::UndecidedCurves;
 use super::state_graph::StateGraph;
+use super::wall::Wall;
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::run::{Notation, Run as RunTrait};
 use figure::sentences;
@@ -24,6 +25,8 @@ const INITIAL_STATES: u32 = 12_000;
 pub struct Schedule {
     /// The protocol's state graph.
     pub state_graph: StateGraph,
+    /// The wall that the link shows. It has its own runs, so the graph is then never searched.
+    pub wall: Option<Wall>,
     params: Params,
     order: Vec<(Item, String)>,
     choices: Vec<ScheduleInput>,
@@ -49,6 +52,7 @@ impl Schedule {
         let params = &settings.values;
         let mut schedule = Self {
             state_graph: StateGraph::new(game::open(params)),
+            wall: settings.texts.wall().map(Wall::new),
             params: params.clone(),
             order: settings.texts.order.clone(),
             choices,
@@ -63,7 +67,8 @@ impl Schedule {
     pub fn change(&mut self, settings: &Settings, choices: Vec<ScheduleInput>) {
         let params = &settings.values;
         let game = |params: &Params| (params.protocol, params.toss, params.crashed, params.clocks);
-        if game(params) != game(&self.params) || params.seed != self.params.seed {
+        let has_wall = self.wall.is_some() || settings.texts.wall().is_some();
+        if has_wall || game(params) != game(&self.params) || params.seed != self.params.seed {
             *self = Self::open(settings, choices);
             return;
         }
@@ -107,7 +112,7 @@ impl Schedule {
     /// Returns the fingerprint of the deliveries, suspicions and decisions. Delivery N happens at
     /// second N.
     pub fn fingerprint(&self) -> Fingerprint {
-        let mut fingerprint = Fingerprint::default();
+        let mut fingerprint = self.wall.as_ref().map(Wall::fingerprint).unwrap_or_default();
         let Some(PlayedRun { run, .. }) = &self.played else { return fingerprint };
         let steps = (1..).map(Time::s).zip(run.turns.iter().zip(&run.executions[1..]));
         for (at, (turn, after)) in steps.filter(|(_, (turn, _))| !turn.delivery.is_clock()) {
@@ -128,7 +133,7 @@ impl Schedule {
 
     /// Searches up to `states` more states. Returns true if more remain.
     fn explore(&mut self, states: u32) -> bool {
-        if self.played.is_some() {
+        if self.played.is_some() || self.wall.is_some() {
             return false;
         }
         if self.state_graph.work(states) {
@@ -156,6 +161,11 @@ impl Schedule {
     }
 }
 
+/// Returns the reason why a wall ignores every choice of a delivery.
+fn fixed_runs() -> &'static str {
+    tr!("The runs of a wall are fixed, so their deliveries cannot be chosen.")
+}
+
 /// Converts a playback time to a number of deliveries.
 pub fn step_of(at: Time) -> u32 {
     (at.as_us() / Time::s(1).as_us()) as u32
@@ -176,7 +186,8 @@ impl RunTrait for Schedule {
     }
 
     fn known_end(&self) -> Option<Time> {
-        self.played.as_ref().map(|played| Time::s(played.run.len().into()))
+        let end = self.played.as_ref().map(|played| Time::s(played.run.len().into()));
+        end.or(self.wall.as_ref().map(|_| Time::ZERO))
     }
 
     fn computed_until(&self) -> Time {
@@ -215,6 +226,9 @@ impl RunTrait for Schedule {
     /// Applies a choice after `at` deliveries, and rebuilds the rest of the run. An impossible
     /// choice is rolled back.
     fn intervene(&mut self, ScheduleInput { at, choice }: ScheduleInput) -> Result<(), String> {
+        if self.wall.is_some() {
+            return Err(fixed_runs().to_owned());
+        }
         if self.played.is_none() {
             return Err(tr!("The graph is still being searched.").to_owned());
         }
@@ -249,6 +263,12 @@ impl RunTrait for Schedule {
     }
 
     fn warnings(&self, _notation: &ScheduleNotation) -> Vec<Warning> {
+        if self.wall.is_some() {
+            let given = [("order", self.order.len()), ("ev", self.choices.len())];
+            let keys = given.into_iter().filter(|(_, count)| *count > 0);
+            let warning = |key: &str| Warning { key: key.to_owned(), message: fixed_runs().into() };
+            return keys.map(|(key, _)| warning(key)).collect();
+        }
         let order = self.played.as_ref().and_then(|it| it.run.annotations.rejection.as_ref());
         let warnings = [("order", order), ("ev", self.rejection())].map(|(key, reason)| {
             let message = sentences(reason?, tr!("The run is shown up to that point."));

@@ -1,0 +1,101 @@
+//! Draws one run of a wall: as a triangle of nodes, or as lanes along which it plays.
+
+use crate::draw::cell;
+use crate::wall::run::{NODES, WallRun};
+use crate::wall::{PaintedWall, text};
+use figure::names::node::marked;
+use i18n::tr;
+use machine::NodeId;
+use scene::{HAIRLINE, Point, Rect, Scene, Style, TEXT, TextStyle, Token, tokens};
+
+/// The radius of a small node.
+const RADIUS: f32 = 10.0;
+/// The share of a played run in which its messages travel. The decisions appear afterwards.
+const TRAVEL: f32 = 0.85;
+
+/// Draws a node with its proposal. A node that crashes is dashed.
+fn disc(run: &WallRun, node: NodeId, (at, radius): (Point, f32), scene: &mut Scene) {
+    let style = Style::stroke(Token::Ink, radius / 8.0).filled(Token::Surface);
+    scene.circle(at, radius, if run.network.crashes(node) { style.dashed() } else { style });
+    let style = TextStyle::new(radius.max(13.0)).bold().middle();
+    scene.text_middle(at, run.proposals[node.index()].to_string(), style);
+}
+
+fn arrow(from: Point, to: Point, (token, width): (Token, f32), scene: &mut Scene) {
+    scene.line(from, to.toward(from, 3.0), Style::stroke(token, width));
+    scene.arrow_head(from, to, 2.0 + width, Style::fill(token));
+}
+
+/// Draws the nodes of a run, and an arrow for each message of its first round that arrives.
+///
+/// With a `focus`, the triangle is large. The messages to that node stand out, and the other nodes
+/// have an observer's ring.
+pub fn triangle(run: &WallRun, area: Rect, focus: Option<NodeId>, scene: &mut Scene) {
+    let radius = if focus.is_some() { 17.0 } else { RADIUS };
+    let (ring, label) = (if focus.is_some() { 5.0 } else { 0.0 }, 14.0);
+    let inner = area.inset(radius + ring + 1.0, radius + ring);
+    let bottom = inner.bottom() - label;
+    let places = [(inner.center().x, inner.y), (inner.x, bottom), (inner.right(), bottom)];
+    let places = places.map(|(x, y)| Point::new(x, y));
+    for delivery in run.deliveries.iter().filter(|it| it.round == 0) {
+        let (from, to) = (places[delivery.from.index()], places[delivery.to.index()]);
+        // Each direction keeps to its own side, so that two opposite arrows do not overlap.
+        let side = 0.33 * radius / from.distance(to).max(1.0);
+        let shifted = |point: Point| point.offset((to.y - from.y) * side, (from.x - to.x) * side);
+        let gap = radius + ring + 1.0;
+        let style =
+            if focus == Some(delivery.to) { (Token::Ink, 2.6) } else { (Token::Muted, 1.25) };
+        arrow(shifted(from.toward(to, gap)), shifted(to.toward(from, gap)), style, scene);
+    }
+    for (node, at) in NODES.into_iter().zip(places) {
+        if focus.is_some_and(|focus| focus != node) {
+            scene.circle(at, radius + ring, Style::fill(Token::Yellow));
+        }
+        disc(run, node, (at, radius), scene);
+        let distance = radius + ring + 9.0;
+        let at =
+            if node == NODES[0] { at.offset(-distance, 0.0) } else { at.offset(0.0, distance) };
+        scene.fit_text(Rect::around(at, 8.0, 8.0), &[&marked(node)], TEXT.muted().middle());
+    }
+}
+
+/// Plays a run from left to right: the proposals, the messages and the painted decisions.
+pub fn lanes(painted: &PaintedWall<'_>, index: usize, area: Rect, scene: &mut Scene) {
+    let (wall, progress) = (painted.wall, (1.0 - scene.glide.change) / TRAVEL);
+    let run = &wall.runs[index];
+    let (title, area) = area.centered(area.w.min(480.0), area.h).split_left(56.0);
+    scene.fit_text(title, &[&tr!("Run {number}", number = index + 1)], TEXT.bold());
+    let (start, end) = (area.x + 22.0 + RADIUS, area.right() - 84.0);
+    let rounds = f32::from(wall.rounds);
+    let place = |node: NodeId, round: u8| {
+        let x = start + RADIUS + (end - start - RADIUS) * f32::from(round) / rounds;
+        Point::new(x, area.y + area.h * (f32::from(node.0) + 0.5) / 3.0)
+    };
+    for node in NODES {
+        let y = place(node, 0).y;
+        let room = Rect::new(area.x, y - 8.0, 18.0, 16.0);
+        scene.fit_text(room, &[&marked(node)], TEXT.muted().middle());
+        let room = Rect::new(end + 2.0, y - RADIUS, 82.0, 2.0 * RADIUS);
+        if let Some(brick) = wall.brick(index, node) {
+            scene.line(place(node, 0), place(node, wall.rounds), HAIRLINE);
+            let paint = brick.paint(&painted.painting);
+            if progress >= 1.0 {
+                cell::shape(scene, room, paint, if paint.is_some() { 0.0 } else { 1.0 });
+                let (token, symbol) = cell::look(paint);
+                let style = TEXT.bold().middle().token(tokens::text_on(token));
+                scene.fit_text(room, &[text::decision(paint), symbol], style);
+            }
+        } else {
+            scene.fit_text(room, &[tr!("crashed")], TEXT.muted().middle());
+        }
+        disc(run, node, (Point::new(start, y), RADIUS), scene);
+    }
+    for delivery in &run.deliveries {
+        let share = (progress * rounds - f32::from(delivery.round)).min(1.0);
+        let (from, to) =
+            (place(delivery.from, delivery.round), place(delivery.to, delivery.round + 1));
+        if share > 0.05 {
+            arrow(from, from.lerp(to, share), (Token::Ink, 1.5), scene);
+        }
+    }
+}

@@ -1,0 +1,149 @@
+//! A wall as a puzzle: its result, its counts, its text alternative and its clicks.
+
+use crate::painting::PuzzleTarget;
+use crate::puzzle::Puzzle;
+use crate::wall::run::NODES;
+use crate::wall::{Brick, PaintedWall, WallKind, WallTarget, text};
+use figure::names::node::marked;
+use figure::{Action, Headline, MenuItem, Metric, TextAlternative, Tone, Verdict, VerdictStatus};
+use i18n::tr;
+use machine::Time;
+use scene::{Rect, Scene, Target};
+
+/// The id of the wall's only check.
+const AGREEMENT: &str = "agreement";
+
+impl Puzzle for PaintedWall<'_> {
+    fn draw(&self, area: Rect, scene: &mut Scene) {
+        crate::draw::wall::draw(self, area, scene);
+    }
+
+    fn headline(&self) -> Headline {
+        let (wall, runs) = (self.wall, self.wall.runs.len());
+        let (count, total) = (wall.disagreements(&self.painting), wall.painting_count());
+        if wall.kind == WallKind::Bricks {
+            let node = marked(wall.first_to_tell());
+            let sentence = tr!("Only {node} can tell the two runs apart.");
+            return Headline::new(Tone::Measured, tr!("Two neighbouring runs"), sentence);
+        }
+        if count > 0 {
+            let sentence = if self.tried(usize::MAX).len() == total && fewest(self) > 0 {
+                tr!("You have tried all {total} protocols, and each of them breaks agreement.")
+            } else if wall.kind == WallKind::OneRound && self.painting == wall.preset() {
+                tr!("This painting is FloodMin. It breaks agreement in {count} of the {runs} runs.")
+            } else {
+                tr!("Your protocol breaks agreement in {count} of the {runs} runs.")
+            };
+            let title = text::disagreements(count);
+            return Headline::new(Tone::Violated, title, sentence).explained_by(AGREEMENT);
+        }
+        if self.painting.contains(&None) {
+            let sentence =
+                tr!("Give every free brick a decision, and the wall tests your protocol.");
+            return Headline::new(Tone::Waiting, tr!("The protocol is unfinished"), sentence);
+        }
+        let sentence =
+            tr!("A wall shows only some runs, so this does not prove a protocol correct.");
+        Headline::new(Tone::Measured, tr!("These {runs} runs agree"), sentence)
+    }
+
+    fn moment(&self) -> Time {
+        Time::ZERO
+    }
+
+    /// Agreement never holds, because the wall leaves most runs out.
+    fn verdicts(&self) -> Vec<Verdict> {
+        let Headline { tone, sentence, .. } = self.headline();
+        let status =
+            if tone == Tone::Violated { VerdictStatus::Violated } else { VerdictStatus::Unknown };
+        let verdict = Verdict::new(AGREEMENT, tr!("agreement"), status, sentence);
+        Vec::from_iter((self.wall.kind != WallKind::Bricks).then_some(verdict))
+    }
+
+    fn metrics(&self) -> Vec<Metric> {
+        let wall = self.wall;
+        let metric = |id, label, count: usize| Metric::count(id, label, count as u64);
+        let shared = wall.bricks.iter().filter(|brick| brick.runs.len() > 1).count();
+        let mut metrics = vec![
+            metric("runs", tr!("runs"), wall.runs.len()),
+            metric("bricks", tr!("bricks"), wall.bricks.len()),
+            metric("shared", tr!("bricks that span several runs"), shared),
+        ];
+        if wall.kind != WallKind::Bricks {
+            metrics.extend([
+                metric("free", tr!("free bricks"), wall.rules().cells),
+                metric(
+                    "disagreeing",
+                    tr!("runs that disagree"),
+                    wall.disagreements(&self.painting),
+                ),
+                metric("fewest", tr!("fewest runs that disagree, in any painting"), fewest(self)),
+            ]);
+        }
+        metrics
+    }
+
+    fn text_alternative(&self) -> TextAlternative {
+        let wall = self.wall;
+        let is_painted = wall.kind != WallKind::Bricks;
+        let describe = |brick: &Brick| {
+            if is_painted {
+                return text::brick(brick, brick.paint(&self.painting));
+            }
+            text::knowledge(brick, wall.kind).swap_remove(0)
+        };
+        let row = |(index, run)| {
+            let mut row = vec![text::run(run, index)];
+            let cell = |node| wall.brick(index, node).map_or(tr!("crashed").to_owned(), describe);
+            row.extend(NODES.map(cell));
+            let result = text::agreement(wall.agrees(index, &self.painting));
+            row.extend(is_painted.then(|| result.to_owned()));
+            row
+        };
+        let mut header = vec![tr!("Run").to_owned()];
+        header.extend(NODES.map(marked));
+        header.extend(is_painted.then(|| tr!("Result").to_owned()));
+        let caption = tr!(
+            "A wall of {runs} runs and {bricks} bricks. A brick spans the runs that its node \
+             cannot tell apart.",
+            runs = wall.runs.len(),
+            bricks = wall.bricks.len()
+        );
+        TextAlternative { caption, header, rows: wall.runs.iter().enumerate().map(row).collect() }
+    }
+
+    fn click(&self, target: &Target) -> Option<MenuItem> {
+        let (wall, paintings) = (self.wall, self.paintings);
+        if let Some(PuzzleTarget::Free(cell)) = target.decode() {
+            return paintings.click(cell, wall.rules());
+        }
+        let set = |query: &str| Action::Set(query.to_owned());
+        let (action, label) = match (target.decode()?, wall.kind) {
+            (_, WallKind::Bricks) => return None,
+            (WallTarget::Column(number), _) if (1..=wall.runs.len()).contains(&number) => {
+                (paintings.play(number - 1), tr!("Play this run"))
+            }
+            (WallTarget::Tried(number), WallKind::Exchange | WallKind::OneRound) => {
+                (paintings.show(wall.painting(number)), tr!("Show this painting"))
+            }
+            (button, kind) => {
+                let (_, label) = text::buttons(kind).into_iter().find(|it| it.0 == button)?;
+                let action = match (button, kind) {
+                    (WallTarget::Preset, _) => paintings.show(wall.preset()),
+                    (_, WallKind::OneRound) => set("proof=two-rounds"),
+                    _ => set("proof=one-round"),
+                };
+                (action, label)
+            }
+        };
+        Some(MenuItem::direct(action, label))
+    }
+}
+
+/// Returns the smallest number of runs in disagreement, over all paintings.
+fn fewest(painted: &PaintedWall<'_>) -> usize {
+    let wall = painted.wall;
+    let counts =
+        (0..wall.painting_count()).map(|number| wall.disagreements(&wall.painting(number)));
+    counts.min().unwrap_or_default()
+}
