@@ -5,7 +5,7 @@ use flate2::{Compression, read::GzEncoder};
 use serde_json::{Value, json};
 use std::fs;
 use std::io;
-use suite::book::{BuiltBook, LOAD_ALL_FIGURES, folder};
+use suite::book::{BuiltBook, LOAD_ALL_FIGURES, OPEN_FOLDS, folder};
 use suite::browser::{Browser, Screen, Theme};
 use suite::site;
 use xtask::server::Server;
@@ -107,7 +107,7 @@ fn sketches(browser: &Browser) {
 fn book(browser: &Browser) {
     let server = Server::start(&xtask::site::dist(), 0).expect("a free port");
     browser.open(&BuiltBook::chapter(folder("bench"), &server.url()).single_page_url());
-    browser.run_async(LOAD_ALL_FIGURES, &[]);
+    browser.run_async(&format!("{OPEN_FOLDS} {LOAD_ALL_FIGURES}"), &[]);
     let gzipped_size = |file| {
         io::copy(&mut GzEncoder::new(fs::File::open(file)?, Compression::best()), &mut io::sink())
     };

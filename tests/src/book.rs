@@ -16,7 +16,7 @@ use xtask::engine::Engine;
 use xtask::tools;
 
 /// A script that scrolls to each figure that starts automatically, and waits until the figure is
-/// interactive and fully computed.
+/// interactive and fully computed. It skips the figures in closed folds.
 pub const LOAD_ALL_FIGURES: &str = "
     const frame = () => new Promise(requestAnimationFrame);
     for (const figure of document.querySelectorAll('bivalent-figure:not([reveal=interaction])')) {
@@ -24,6 +24,10 @@ pub const LOAD_ALL_FIGURES: &str = "
         do figure.scrollIntoView(), await frame();
         while (!figure.figure?.player || figure.figure.working || figure.shadowRoot.querySelector('.held'));
     }";
+
+/// A script that opens all folds of the chapter.
+pub const OPEN_FOLDS: &str =
+    "for (const fold of document.querySelectorAll('main details')) fold.open = true;";
 
 /// The flags with which Chromium prints a page to `chapter.pdf`.
 const PRINT_FLAGS: [&str; 9] = [
@@ -136,7 +140,7 @@ impl BuiltBook {
         let section = |file: &String| {
             let text = self.read(&format!("markdown/{file}"));
             let (heading, rest) = text.split_once('\n').expect("a heading");
-            let rest = unfolded(&with_html_aside_headings(rest));
+            let rest = unfolded(&with_html_inner_headings(rest));
             format!("{heading}\n\n<div id=\"section-{file}\"></div>\n{rest}\n\n")
         };
         let mut text: String = files.iter().map(section).collect();
@@ -179,25 +183,26 @@ fn unfolded(text: &str) -> String {
         .replace("</details>", "</div>")
 }
 
-/// Writes the headings inside each `<aside>` as HTML. At a Markdown heading, Pandoc ends a
-/// `<section>` of the EPUB, which would overlap the `<aside>` and make the XHTML malformed.
-fn with_html_aside_headings(text: &str) -> String {
+/// Writes the headings inside each fold as HTML. At a Markdown heading, Pandoc ends a
+/// `<section>` of the EPUB, which would overlap the fold and make the XHTML malformed.
+fn with_html_inner_headings(text: &str) -> String {
     let mut out = String::new();
-    let mut in_aside = false;
+    let mut in_fold = false;
     for line in text.lines() {
         match line {
-            "<aside>" => in_aside = true,
-            "</aside>" => in_aside = false,
+            "<details>" => in_fold = true,
+            "</details>" => in_fold = false,
             _ => {}
         }
-        match line.strip_prefix("## ").filter(|_| in_aside) {
-            Some(heading) => {
+        match line.split_once(' ').filter(|(marks, _)| in_fold && ["##", "###"].contains(marks)) {
+            Some((marks, heading)) => {
                 // A translated heading has the form `TITLE {#ID}`.
                 let explicit = heading.strip_suffix('}').and_then(|it| it.rsplit_once(" {#"));
                 let (title, id) = explicit.unwrap_or((heading, heading));
                 // Use the typographic apostrophe, as Pandoc does in Markdown text.
                 let html = svg::escape_content(title).replace('\'', "\u{2019}");
-                _ = write!(out, "<h2 id=\"{}\">{html}</h2>", anchor(id));
+                let level = marks.len();
+                _ = write!(out, "<h{level} id=\"{}\">{html}</h{level}>", anchor(id));
             }
             None => out += line,
         }

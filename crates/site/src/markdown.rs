@@ -62,6 +62,22 @@ pub fn headings(source: &str) -> Vec<Section> {
     headings.into_iter().map(|(_, section)| section).collect()
 }
 
+/// Returns a part of the chapter as plain text, without its code blocks and figures.
+pub fn prose(source: &str) -> String {
+    let (mut text, mut is_code) = (String::new(), false);
+    for event in Parser::new_ext(source, CHAPTER_OPTIONS) {
+        match event {
+            Event::Start(Tag::CodeBlock(_)) => is_code = true,
+            Event::End(TagEnd::CodeBlock) => is_code = false,
+            Event::Text(part) | Event::Code(part) if !is_code => text.push_str(&part),
+            Event::End(TagEnd::Emphasis | TagEnd::Strong | TagEnd::Link) => {}
+            Event::End(_) | Event::SoftBreak | Event::HardBreak => text.push(' '),
+            _ => {}
+        }
+    }
+    text.trim_end().to_owned()
+}
+
 /// Converts a section of the chapter. Each heading moves one level down, and links to itself.
 /// The headings get their ids from `english`, which is the source or its original. `used_ids` holds
 /// the ids of the headings in the earlier sections.
@@ -91,11 +107,6 @@ pub fn convert_section(
         Event::End(TagEnd::Heading(level)) => {
             Event::Html(format!("</a></{}>\n", demote(level)).into())
         }
-        // A browser's reader mode would remove an `<aside>`.
-        Event::Html(html) if html.trim_end() == "<aside>" => {
-            Event::Html("<section role=\"note\">\n".into())
-        }
-        Event::Html(html) if html.trim_end() == "</aside>" => Event::Html("</section>\n".into()),
         other => other,
     });
     to_html(events.collect(), resolve)
@@ -141,18 +152,24 @@ fn assign_heading_ids(
     for start in 0..events.len() {
         let Event::Start(Tag::Heading { level, .. }) = events[start] else { continue };
         let title = plain_text(&events[start..]);
-        let slug = github_slug(&title);
-        let (mut id, mut repeats) = (slug.clone(), 0);
-        while !used.insert(id.clone()) {
-            repeats += 1;
-            id = format!("{slug}-{repeats}");
-        }
+        let id = unused_id(&title, used);
         if let Event::Start(Tag::Heading { id: attribute, .. }) = &mut events[start] {
             *attribute = Some(id.clone().into());
         }
         sections.push((level, Section { id, title }));
     }
     sections
+}
+
+/// Returns the id for a title, and adds it to `used`. A repeated title gets a number.
+pub fn unused_id(title: &str, used: &mut BTreeSet<String>) -> String {
+    let slug = github_slug(title);
+    let (mut id, mut repeats) = (slug.clone(), 0);
+    while !used.insert(id.clone()) {
+        repeats += 1;
+        id = format!("{slug}-{repeats}");
+    }
+    id
 }
 
 /// Returns the id that GitHub gives a heading.
@@ -240,15 +257,12 @@ mod tests {
     }
 
     #[test]
-    fn a_side_section_has_its_heading_and_its_markdown() {
-        let source = "# CAP\n\n<aside>\n\n## Banks\n\n*Money*\n\n</aside>\n\n## Proof\n";
-        let ids: Vec<_> = headings(source).into_iter().map(|section| section.id).collect();
-        assert_eq!(ids, ["cap", "banks", "proof"]);
-        let html =
-            convert_section(source, source, &mut BTreeSet::new(), |it| Target::Url(it.to_owned()));
-        let expected = "<section role=\"note\">\n<h3 id=\"banks\"><a href=\"#banks\">Banks</a></h3>\n\
-                        <p><em>Money</em></p>\n</section>\n<h3 id=\"proof\">";
-        assert!(html.as_ref().unwrap().contains(expected), "{html:?}");
+    fn prose_has_the_visible_words_without_code_blocks() {
+        let source = "## A *b*\n\n[c](d \"e\"), `f`\ng\n\n```bivalent\nh\n```\n\n| i | j |\n|-|-|";
+        assert_eq!(
+            prose(source).split_whitespace().collect::<Vec<_>>().join(" "),
+            "A b c, f g i j"
+        );
     }
 
     #[test]

@@ -67,6 +67,7 @@ pub fn index() -> Vec<Item> {
         .chain(examples())
         .chain(reference_items())
         .chain(manual_pages())
+        .chain(chapter_folds())
         .collect()
 }
 
@@ -124,6 +125,14 @@ fn chapter_headings() -> impl Iterator<Item = Item> {
     let heading =
         move |it: Section| item(&it.title, kind, format!("{}#{}", read::PAGE.path, it.id), "");
     [page].into_iter().chain(read::outline().flatten().map(heading))
+}
+
+/// Any word of a fold finds it, because a reader who skims the chapter cannot see that word.
+fn chapter_folds() -> impl Iterator<Item = Item> {
+    read::all_folds().into_iter().map(|fold| {
+        let kind = tr!("Optional passage in {title}", title = fold.section);
+        item(&fold.title, &kind, format!("{}#{}", read::PAGE.path, fold.id), &fold.text)
+    })
 }
 
 /// An example opens at its first step, because its opening moment often shows only the outcome.
@@ -218,11 +227,11 @@ mod tests {
     use flate2::{Compression, write::GzEncoder};
 
     #[test]
-    fn the_gzipped_index_is_at_most_30_kb() {
+    fn the_gzipped_index_is_at_most_40_kb() {
         let mut packed = GzEncoder::new(Vec::new(), Compression::best());
         serde_json::to_writer(&mut packed, &index()).expect("JSON");
         let bytes = packed.finish().expect("gzip").len();
-        assert!(bytes <= 30 * 1024, "{bytes} bytes");
+        assert!(bytes <= 40 * 1024, "{bytes} bytes");
     }
 
     #[test]

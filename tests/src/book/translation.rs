@@ -29,7 +29,8 @@ const FONTS: [Fonts; 1] = [Fonts {
     punctuation: "U+2014,U+201C-201D,U+2026",
     // Chinese has no italics. The references are English.
     rules: "body{line-height:1.7}\nem{font-style:normal;font-weight:600}\n\
-            img~a em{font-weight:inherit}\n#references~ul em{font-style:italic;font-weight:inherit}\n",
+            img~a em{font-weight:inherit}\n\
+            #references~* em{font-style:italic;font-weight:inherit}\n",
 }];
 
 /// The folder within the book's output folder that receives the translated source.
@@ -175,12 +176,14 @@ fn with_translated_links(text: &str, language: &Language) -> String {
     out
 }
 
-/// Writes the English style sheets, with the language's label for side sections and its fonts.
+/// Writes the script, and the English style sheets with the language's label for folds and its fonts.
 fn write_style_sheets(source: &Path, language: &Language) {
-    let label = translate_content("Side section").replace(['"', '\\', '\n', '\u{200b}'], "");
-    fs::write(source.join("book.css"), read_source("book.css")).expect("a file");
+    let label = translate_content("Optional").replace(['"', '\\', '\n', '\u{200b}'], "");
+    for file in ["book.css", "folds.js"] {
+        fs::write(source.join(file), read_source(file)).expect("a file");
+    }
     for file in ["epub.css", "print.css"] {
-        let mut css = read_source(file).replace("Side section: ", &format!("{label} · "));
+        let mut css = read_source(file).replace("\"Optional\"", &format!("\"{label}\""));
         // The notice is a quotation, and its link must be visible on paper too.
         css += "blockquote a{text-decoration:underline}\n";
         if let Some(Fonts { families: [family, _], punctuation, rules, .. }) = fonts(language) {

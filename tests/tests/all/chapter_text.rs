@@ -1,5 +1,7 @@
 //! The source of the chapter, in `content/chapter/`: its length, its figures, its anchors and its
 //! citations.
+//!
+//! The *main path* is everything outside the folds, with the titles of the folds.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -11,18 +13,31 @@ fn section(file: &str) -> String {
     fs::read_to_string(chapter_source().join(file)).expect(file)
 }
 
+fn chapter() -> String {
+    chapter_files().iter().map(|file| section(file) + "\n").collect()
+}
+
 /// Returns the pieces of the chapter between its code fences. Prose and code blocks alternate.
 fn pieces() -> Vec<String> {
-    let text: String = chapter_files().iter().map(|file| section(file) + "\n").collect();
-    text.split("```").map(str::to_owned).collect()
+    chapter().split("```").map(str::to_owned).collect()
+}
+
+/// Returns a text without the section "References", and that section.
+fn split_references(text: &str) -> (String, String) {
+    let (before, rest) = text.split_once("\n## References\n").unwrap_or((text, ""));
+    let (references, after) = rest.split_at(rest.find("\n#").unwrap_or(rest.len()));
+    (format!("{before}{after}"), references.to_owned())
 }
 
 /// Returns the prose without the section "References", and that section.
 fn prose_and_references() -> (String, String) {
-    let prose: String = pieces().into_iter().step_by(2).collect();
-    let (before, rest) = prose.split_once("\n## References\n").unwrap_or((&prose, ""));
-    let (references, after) = rest.split_at(rest.find("\n#").unwrap_or(rest.len()));
-    (format!("{before}{after}"), references.to_owned())
+    split_references(&pieces().into_iter().step_by(2).collect::<String>())
+}
+
+/// Returns the main path of a text, without the references.
+fn main_path(markdown: &str) -> String {
+    let path = without(markdown, "</summary>", "</details>").replace("<details>\n<summary>", "");
+    split_references(&path).0
 }
 
 /// Returns the contents of the `bivalent` blocks, without their comments.
@@ -46,10 +61,9 @@ fn without(text: &str, open: &str, close: &str) -> String {
     kept
 }
 
-/// Counts the words that a reader sees, and therefore neither folded text nor the addresses and
-/// titles of links.
+/// Counts the words of a text, without the addresses and titles of its links.
 fn word_count(prose: &str) -> usize {
-    let text = without(&without(prose, "<details>", "</details>"), "](", ")");
+    let text = without(prose, "](", ")");
     text.split_whitespace().filter(|word| word.contains(char::is_alphanumeric)).count()
 }
 
@@ -62,10 +76,10 @@ fn cap_comes_before_flp() {
     assert!(position_of("04-cap.md") < position_of("03-flp.md"));
 }
 
-/// Returns the numbers of words before, between and after the figures of a text.
+/// Returns the numbers of words before, between and after the figures of a text's main path.
 fn gaps(markdown: &str) -> Vec<usize> {
     let (mut gaps, mut words) = (Vec::new(), 0);
-    for (index, piece) in markdown.split("```").enumerate() {
+    for (index, piece) in main_path(markdown).split("```").enumerate() {
         if index % 2 == 0 {
             words += word_count(piece);
         } else if piece.starts_with("bivalent\n") {
@@ -79,8 +93,9 @@ fn gaps(markdown: &str) -> Vec<usize> {
 #[test]
 fn a_gap_counts_only_visible_prose_and_ends_only_at_a_figure() {
     let text = "One [two](a \"b\")\n```python\nx\n```\nthree\n```bivalent\ncap\nA crashes\n```\n\
-                <details>\n<summary>Hint</summary>\n\nFolded\n\n</details>\n\nfour";
-    assert_eq!(gaps(text), [3, 1]);
+                <details>\n<summary>Hint</summary>\n\nFolded\n\n```bivalent\ncap\n```\n\n\
+                </details>\n\nfour";
+    assert_eq!(gaps(text), [3, 2]);
 }
 
 #[test]
@@ -105,16 +120,17 @@ fn each_section_before_the_exercises_has_a_median_of_at_most_150_words_between_f
     }
 }
 
-/// The style sheets move every quotation that directly precedes a figure into the margin.
+/// The style sheets move every quotation that is one paragraph in italics into the margin.
 #[test]
-fn each_of_the_six_margin_questions_is_beside_a_figure() {
-    let text = pieces().join("```");
-    let before_figures = text.split("```bivalent\n");
-    let paragraphs = before_figures.filter_map(|before| before.trim_end().rsplit("\n\n").next());
-    let questions: Vec<_> = paragraphs.filter(|it| it.starts_with('>')).collect();
-    for question in &questions {
-        assert!(question.starts_with("> *") && question.ends_with("?*"), "{question}");
+fn each_of_the_six_margin_questions_ends_a_section_of_the_main_path() {
+    let text = without(&chapter(), "<details>", "</details>");
+    let blocks: Vec<_> = text.split("\n\n").map(str::trim).filter(|it| !it.is_empty()).collect();
+    let mut questions = Vec::new();
+    for pair in blocks.windows(2).filter(|pair| pair[0].starts_with("> *")) {
+        assert!(pair[0].ends_with("?*") && pair[1].starts_with('#'), "{pair:?}");
+        questions.push(pair[0]);
     }
+    assert_eq!(questions.len(), chapter().matches("\n\n> *").count(), "a question is folded");
     for subject in ["invariant", "act now", "uncertainty", "degrade", "boundary", "physics"] {
         let count = questions.iter().filter(|question| question.contains(subject)).count();
         assert_eq!(count, 1, "questions with {subject:?} among {questions:?}");
@@ -127,24 +143,31 @@ fn each_exercise_has_a_figure_to_try_and_then_a_folded_hint_and_answer() {
     let exercises: Vec<_> = text.split("\n### ").skip(1).collect();
     assert_eq!(exercises.len(), 3);
     for exercise in exercises {
+        let exercise = exercise.split("\n## ").next().expect(exercise);
         let (_, rest) = exercise.split_once("```bivalent\n").expect(exercise);
         let (figure, rest) = rest.split_once("```").expect(exercise);
         assert!(option(figure, "params").is_some_and(|ids| ids != "none"), "no control: {figure}");
         assert!(option(figure, "instruction").is_some(), "no task: {figure}");
         assert!(figure.contains("\nexpect = \"with "), "no other design is checked: {figure}");
         let titles = rest.split("<summary>").skip(1).filter_map(|fold| fold.split('<').next());
-        assert_eq!(titles.collect::<Vec<_>>(), ["Hint", "Worked answer"], "{exercise}");
+        assert!(titles.collect::<Vec<_>>().ends_with(&["Hint", "Worked answer"]), "{exercise}");
     }
     assert!(text.contains("](../databases/)"), "the chapter does not lead to the databases");
 }
 
-/// A heading in a fold would make the EPUB's XHTML malformed, and a figure would not be printed.
+/// The page and the books write a fold's title and its headings as HTML, without reading Markdown.
 #[test]
-fn every_fold_has_no_figure_and_the_form_that_the_books_can_unfold() {
-    for rest in pieces().join("```").split("<details").skip(1) {
+fn every_fold_has_the_form_that_the_page_and_the_books_can_read() {
+    for rest in chapter().split("<details").skip(1) {
+        // A nested fold would leave the outer one without its end.
         let (fold, _) = rest.split_once("\n\n</details>\n\n").expect(rest);
-        assert!(fold.starts_with(">\n<summary>") && fold.contains("</summary>\n\n"), "{fold}");
-        assert!(!fold.contains("\n#") && !fold.contains("```bivalent"), "{fold}");
+        let (title, body) = fold.split_once("</summary>\n\n").expect(fold);
+        let title = title.strip_prefix(">\n<summary>").expect(fold);
+        let lines = body.split("```").step_by(2).flat_map(str::lines);
+        for text in lines.filter(|line| line.starts_with('#')).chain([title]) {
+            assert!(!text.contains(['*', '`', '<', '[', '\n']), "{text} is not plain text");
+            assert!(!text.starts_with("# "), "the section {text} is folded");
+        }
     }
 }
 
@@ -198,10 +221,29 @@ fn every_figure_with_an_observer_checks_whether_the_runs_look_the_same() {
 }
 
 #[test]
-fn the_chapter_has_7_000_to_13_000_words() {
-    let (prose, _) = prose_and_references();
-    let words = word_count(&prose);
-    assert!((7_000..=13_000).contains(&words), "{words} words");
+fn the_main_path_has_at_most_7_500_words_and_75_figures() {
+    let gaps = gaps(&chapter());
+    let (words, figures) = (gaps.iter().sum::<usize>(), gaps.len() - 1);
+    assert!((5_000..=7_500).contains(&words) && figures <= 75, "{words} words, {figures} figures");
+}
+
+#[test]
+fn the_chapter_with_its_folds_has_11_000_to_15_000_words_and_at_least_115_figures() {
+    let (words, figures) = (word_count(&prose_and_references().0), figures().len());
+    assert!((11_000..=15_000).contains(&words), "{words} words");
+    assert!(figures >= 115, "{figures} figures");
+}
+
+/// A figure links to its diagram's page, unless it is bare.
+#[test]
+fn every_diagram_is_one_click_from_the_main_path() {
+    let path = main_path(&chapter());
+    let blocks = path.split("```").filter_map(|piece| piece.strip_prefix("bivalent\n"));
+    let framed = blocks.filter(|block| !block.contains("\nbare\n"));
+    let shown: Vec<_> = framed.filter_map(|block| block.split(['?', '\n']).next()).collect();
+    let is_far = |id: &&str| !shown.contains(id) && !path.contains(&format!("](../{id}/"));
+    let far: Vec<_> = diagrams::ENTRIES.iter().map(|entry| entry.id).filter(is_far).collect();
+    assert_eq!(far, [""; 0]);
 }
 
 /// Returns the anchors of the headings, the figures and the spans in a part of the chapter.

@@ -1,13 +1,16 @@
 //! The chapter as a book: its live figures in mdBook, its EPUB and its PDF, and builds that must
 //! fail.
 
-use crate::chapter_page::{BUDGET, assert_folds_open_on_request_and_in_print, gzipped_size};
+use crate::chapter_folds::assert_folds_open_on_request_and_in_print;
+use crate::chapter_page::{BUDGET, gzipped_size};
 use crate::host_page::open_in_column;
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::fs;
 use std::sync::OnceLock;
-use suite::book::{BuiltBook, LOAD_ALL_FIGURES, chapter_files, chapter_redirects, folder};
+use suite::book::{
+    BuiltBook, LOAD_ALL_FIGURES, OPEN_FOLDS, chapter_files, chapter_redirects, folder,
+};
 use suite::browser::{Browser, BrowserConfig, Capability, Screen, Theme};
 use translations::east_asian;
 use xtask::server::Server;
@@ -77,9 +80,9 @@ fn the_chapter_has_every_diagram_in_print_in_epub_and_in_pdf() {
         (20..=max_pages).contains(&pages),
         "the PDF has {pages} pages, and may have {max_pages}"
     );
-    for side_section in book.read("chapter.md").split("<aside>").skip(1) {
-        let inside = side_section.split("</aside>").next().unwrap_or_default();
-        assert!(!inside.contains("\n#"), "a Markdown heading would break the EPUB's <aside>");
+    for fold in book.read("chapter.md").split("<div class=\"fold\">").skip(1) {
+        let inside = fold.split("\n</div>").next().unwrap_or_default();
+        assert!(!inside.contains("\n##"), "a Markdown heading would break a fold of the EPUB");
     }
 }
 
@@ -132,7 +135,10 @@ fn the_released_address_of_a_moved_anchor_leads_to_its_content() {
     for old in chapter_redirects().keys() {
         let (_, id) = old.split_once('#').expect("an anchor");
         browser.open(&book.page(&old[1..]));
-        browser.wait_for(old, &format!("return document.querySelector(':target')?.id === '{id}'"));
+        // Some of these anchors are in folds.
+        let target = "const target = document.querySelector(':target');";
+        let is_shown = format!("{target} return target?.id === '{id}' && target.checkVisibility()");
+        browser.wait_for(old, &is_shown);
     }
 }
 
@@ -248,7 +254,7 @@ fn a_whole_chapter_runs_from_one_module_within_its_budget() {
     let (book, server) = chapter();
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     browser.open(&book.single_page_url());
-    browser.run_async(LOAD_ALL_FIGURES, &[]);
+    browser.run_async(&format!("{OPEN_FOLDS} {LOAD_ALL_FIGURES}"), &[]);
     let overflowing = "return [...document.querySelectorAll('[slot=poster]')].filter(still => still.checkVisibility() \
                        && still.getBoundingClientRect().bottom > still.parentNode.getBoundingClientRect().bottom).length";
     assert_eq!(browser.run(overflowing, &[]), 0, "static images cover the text after them");

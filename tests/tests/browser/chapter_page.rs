@@ -1,15 +1,16 @@
 //! The chapter's page `read/`: its download size, its layout, and its static images.
 
+use crate::chapter_folds::assert_folds_have_loaded_nothing;
 use crate::reader::strings;
 use flate2::{Compression, read::GzEncoder};
 use std::path::Path;
 use std::{fs, io};
-use suite::book::LOAD_ALL_FIGURES;
-use suite::browser::{Browser, BrowserConfig, Capability, Screen, Theme};
+use suite::book::{LOAD_ALL_FIGURES, OPEN_FOLDS};
+use suite::browser::{Browser, BrowserConfig, Screen, Theme};
 use suite::site;
 use xtask::engine::Engine;
 
-/// The most bytes, after gzip, that the chapter may load from the site.
+/// The most bytes, after gzip, that the chapter's main path may load from the site.
 pub const BUDGET: u64 = 2_500_000;
 
 /// Returns the size of a file after `gzip -9`.
@@ -18,7 +19,8 @@ pub fn gzipped_size(file: &Path) -> u64 {
     io::copy(&mut GzEncoder::new(file, Compression::best()), &mut io::sink()).expect("a size")
 }
 
-fn open(config: &BrowserConfig) -> Browser {
+/// Starts a browser at the top of the chapter.
+pub fn open(config: &BrowserConfig) -> Browser {
     let browser = Browser::start_with(config);
     browser.open(&format!("{}read/", site::url()));
     browser
@@ -48,10 +50,7 @@ fn the_page_loads_its_figures_on_demand_within_its_budget_and_resizes_them() {
     }
 
     browser.run_async(LOAD_ALL_FIGURES, &[]);
-    let idle = "return [...document.querySelectorAll('bivalent-figure')]
-        .filter((it) => !it.figure?.player || it.matches('.static')).map((it) => it.src)";
-    assert_eq!(strings(&browser.run(idle, &[])), [""; 0], "these figures are not live");
-    assert_eq!(browser.console_errors(), [""; 0]);
+    assert_folds_have_loaded_nothing(&browser);
     let sizes: Vec<_> = server.served().into_iter().map(|it| (gzipped_size(&it), it)).collect();
     let total: u64 = sizes.iter().map(|(size, _)| size).sum();
     let fetched = |name: &str| sizes.iter().any(|(_, file)| file.ends_with(name));
@@ -61,6 +60,14 @@ fn the_page_loads_its_figures_on_demand_within_its_budget_and_resizes_them() {
     let parts = ["<text", "<desc", "aria-label"].map(|part| poster.contains(part));
     assert_eq!(parts, [true, false, false], "a poster holds only its picture");
     assert!(total <= BUDGET, "the page loads {total} bytes: {sizes:?}");
+
+    browser.run_async(&format!("{OPEN_FOLDS} {LOAD_ALL_FIGURES}"), &[]);
+    let idle = "return [...document.querySelectorAll('bivalent-figure')]
+        .filter((it) => !it.figure?.player || it.matches('.static')).map((it) => it.src)";
+    assert_eq!(strings(&browser.run(idle, &[])), [""; 0], "these figures are not live");
+    assert_eq!(browser.console_errors(), [""; 0]);
+    let with_folds: u64 = server.served().iter().map(|file| gzipped_size(file)).sum();
+    println!("the main path loads {total} bytes, and the page with open folds {with_folds}");
     assert_no_picture_is_stretched(&browser);
 }
 
@@ -71,6 +78,7 @@ fn the_text_stays_in_place_when_the_figures_load() {
         let browser = open(&BrowserConfig::new(screen, theme));
         let moved = format!(
             "await customElements.whenDefined('bivalent-figure');
+             {OPEN_FOLDS}
              const figures = [...document.querySelectorAll('bivalent-figure')];
              const before = figures.map((it) => it.offsetHeight);
              const moved = new Set();
@@ -90,39 +98,17 @@ fn the_text_stays_in_place_when_the_figures_load() {
     }
 }
 
-/// Checks that a page's hints and answers are folded on the screen, and visible on paper.
-pub fn assert_folds_open_on_request_and_in_print(browser: &Browser) {
-    let folds = "[...document.querySelectorAll('main details')]";
-    let shown =
-        format!("return {folds}.filter((it) => it.lastElementChild.checkVisibility()).length");
-    assert_eq!(browser.run(&shown, &[]), 0);
-    browser.run("document.querySelector('main summary').click()", &[]);
-    assert_eq!(browser.run(&shown, &[]), 1);
-    if Capability::PrintMedia.is_supported() {
-        browser.emulate_print();
-        assert_eq!(browser.run(&shown, &[]), browser.run(&format!("return {folds}.length"), &[]));
-    }
-}
-
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn the_answers_are_folded_except_in_print() {
-    assert_folds_open_on_request_and_in_print(&open(&BrowserConfig::new(
-        Screen::DESKTOP,
-        Theme::Light,
-    )));
-}
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn a_margin_question_is_beside_its_figure_or_above_it_on_a_phone() {
-    let positions = "const questions = document.querySelectorAll('blockquote:has(+div>bivalent-figure)');
+fn a_margin_question_is_beside_the_end_of_its_section_or_after_it_on_a_phone() {
+    let positions = "const questions = document.querySelectorAll('article > blockquote');
         return [...new Set([...questions].map((it) => {
-            const [text, figure] = [it, it.nextElementSibling].map((it) => it.getBoundingClientRect());
-            if (text.bottom <= figure.top) return 'above';
-            return text.left >= 0 && text.right <= figure.left ? 'beside' : it.textContent;
+            const [question, text] = [it, it.previousElementSibling].map((it) => it.getBoundingClientRect());
+            if (question.top >= text.bottom) return 'after';
+            const isLevel = Math.abs(question.bottom - text.bottom) < 30;
+            return isLevel && question.left >= 0 && question.right <= text.left ? 'beside' : it.textContent;
         }))]";
-    for (screen, position) in [(Screen::DESKTOP, "beside"), (Screen::PHONE, "above")] {
+    for (screen, position) in [(Screen::DESKTOP, "beside"), (Screen::PHONE, "after")] {
         let browser = open(&BrowserConfig::new(screen, Theme::Light));
         assert_eq!(strings(&browser.run(positions, &[])), [position]);
     }
@@ -152,7 +138,10 @@ fn a_reader_without_scripts_or_webassembly_gets_the_static_images() {
         [BrowserConfig { scripts: false, ..config }, BrowserConfig { wasm: false, ..config }]
     {
         let browser = open(&config);
-        for css in ["bivalent-figure[bare]", "bivalent-figure:not([bare])"] {
+        browser.run(OPEN_FOLDS, &[]);
+        for css in
+            ["bivalent-figure[bare]", "bivalent-figure:not([bare])", "details bivalent-figure"]
+        {
             let shown = format!(
                 "const figure = document.querySelector('{css}');
                  figure.scrollIntoView();
@@ -168,6 +157,7 @@ fn a_reader_without_scripts_or_webassembly_gets_the_static_images() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_small_figure_loads_its_texts_when_the_reader_first_uses_it() {
     let browser = open(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
+    browser.run(OPEN_FOLDS, &[]);
     let element = "const element = document.querySelector('#fig-lease-cost bivalent-figure');";
     let start = "const figure = await element.start(); await figure.texts; \
                  return figure.notes != null && figure.examples.length === 0";
@@ -182,6 +172,7 @@ fn a_small_figure_loads_its_texts_when_the_reader_first_uses_it() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_typed_count_fits_its_field() {
     let browser = open(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
+    browser.run(OPEN_FOLDS, &[]);
     let overflow = "const element = document.querySelector('#fig-lease-cost bivalent-figure');
         element.scrollIntoView();
         const fields = element.shadowRoot?.querySelectorAll('.row.count [type=text]') ?? [];

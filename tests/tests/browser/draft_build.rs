@@ -5,7 +5,7 @@ use seeds::cases;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
-use suite::book::LOAD_ALL_FIGURES;
+use suite::book::{LOAD_ALL_FIGURES, OPEN_FOLDS};
 use suite::browser::{BrowserConfig, Screen, Theme};
 use suite::site;
 use xtask::site::tested_draft;
@@ -62,7 +62,7 @@ impl Visit {
         for page in ["incidents/", "tours/", "chapter/", "docs/", "docs/links/", "read/"] {
             self.open(page, "h1");
         }
-        self.reader.run_async(LOAD_ALL_FIGURES, &[]);
+        self.reader.run_async(&format!("{OPEN_FOLDS} {LOAD_ALL_FIGURES}"), &[]);
         self.wait_for_element("canvas", "reading the chapter");
     }
 
@@ -80,7 +80,7 @@ impl Visit {
         }
         for name in ["Legend and keyboard shortcuts", "Glossary"] {
             self.open("cap/", ".alternative");
-            self.reader.press_in_header_menu(name);
+            self.reader.press_named(name);
             self.wait_for_element("dialog[open]", name);
         }
         self.open("cap/", ".alternative");

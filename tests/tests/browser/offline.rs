@@ -4,7 +4,7 @@ use crate::static_host::{LIVE, StaticHost, wait_until_stored};
 use seeds::cases;
 use serde_json::json;
 use std::fs;
-use suite::book::LOAD_ALL_FIGURES;
+use suite::book::{LOAD_ALL_FIGURES, OPEN_FOLDS};
 use suite::browser::{Browser, Capability, Screen, Theme};
 
 #[test]
@@ -17,12 +17,12 @@ fn after_one_visit_to_the_chapter_every_page_opens_without_a_network() {
     for page in cases(suite::site::pages(), 0) {
         browser.open(&format!("{}{page}?seed=3", host.url));
         browser.wait_for("a figure", LIVE);
-        browser.press_in_header_menu("Legend and keyboard shortcuts");
+        browser.press_named("Legend and keyboard shortcuts");
         browser.wait_for("the help", "return document.querySelector('dialog')?.open");
     }
     for page in ["read/", "incidents/kafka-2013/"] {
         browser.open(&format!("{}{page}", host.url));
-        browser.run_async(LOAD_ALL_FIGURES, &[]);
+        browser.run_async(&format!("{OPEN_FOLDS} {LOAD_ALL_FIGURES}"), &[]);
         let failures = "const figures = [...document.querySelectorAll('bivalent-figure')];
             const images = [...document.querySelectorAll('bivalent-figure img')];
             const stored = await Promise.all(images.map(async (it) => (await fetch(it.src)).ok));
@@ -188,6 +188,6 @@ fn a_feature_that_fails_to_load_reports_it_and_other_features_still_work() {
         "the reason",
         "return /^This feature could not be opened/.test(document.querySelector('.say').textContent)",
     );
-    browser.press_in_header_menu("Legend and keyboard shortcuts");
+    browser.press_named("Legend and keyboard shortcuts");
     browser.wait_for("the help", "return document.querySelector('dialog')?.open");
 }

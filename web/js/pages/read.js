@@ -1,7 +1,10 @@
 // The chapter's page. It can be read without this script, and bivalent.js runs its figures.
 
+import "../../../content/chapter/folds.js";
+import { followReader } from "./reading-place.js";
 import { pageLanguage, themeButton } from "../site/basics.js";
 
+followReader();
 // Some browsers let the keyboard scroll a wide table or code block only if it can take the focus.
 for (const block of document.querySelectorAll("pre, table")) block.setAttribute("tabindex", "0");
 // The style sheet hides the list of a story's steps, unless the figure fails.

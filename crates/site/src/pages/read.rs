@@ -1,18 +1,21 @@
 //! The chapter, as one long page. Its source is the mdBook in `content/chapter/`, and the library
 //! of the mdBook preprocessor expands its figures.
 
+mod folds;
+
 use super::{Page, Site};
 use crate::images::Selection;
 use crate::markdown::{self, Section, Target};
 use crate::templates::list;
 use crate::{images, modules, versions};
-use anyhow::{Result, anyhow};
+use anyhow::{Result, anyhow, ensure};
 use i18n::tr;
 use mdbook_bivalent::{BlockError, HostPage, OutputTarget, expand_in};
 use minijinja::{Value, context};
 use std::borrow::Cow;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
+use std::fmt::Write;
 
 /// The page's address, title and description.
 pub const PAGE: Page<'_> = Page {
@@ -56,10 +59,70 @@ pub fn outline() -> impl Iterator<Item = Vec<Section>> {
     })
 }
 
+/// Returns the reading time of each section's main path, in minutes. A translation takes the
+/// English times.
+fn section_minutes() -> impl Iterator<Item = usize> {
+    sources().map(|(_, text)| folds::minutes(&folds::main_path(text)).max(1))
+}
+
+/// Returns the reading time of the whole main path, in minutes.
+fn minutes() -> usize {
+    section_minutes().sum()
+}
+
 /// Returns the table of contents, as a template list.
-pub fn contents() -> Value {
+fn contents() -> Value {
     let sections = outline().filter_map(|headings| headings.into_iter().next());
-    list(sections, |Section { id, title }| context! { id, title })
+    list(sections.zip(section_minutes()), |(Section { id, title }, minutes)| {
+        context! { id, title, minutes }
+    })
+}
+
+/// An optional passage, in the language of the build.
+pub struct Fold {
+    /// The HTML id, which comes from the English title.
+    pub id: String,
+    /// The title as plain text.
+    pub title: String,
+    /// The title of the section that has the fold.
+    pub section: String,
+    /// The prose as plain text.
+    pub text: String,
+    minutes: usize,
+}
+
+/// Returns all folds, in their order.
+pub fn all_folds() -> Vec<Fold> {
+    let (mut all, mut ids) = (Vec::new(), BTreeSet::new());
+    for (_, english) in sources() {
+        let text = translated(english);
+        let section = markdown::prose(text.lines().next().unwrap_or_default());
+        all.extend(folds::of(english).zip(folds::of(&text)).map(|(original, fold)| Fold {
+            id: markdown::unused_id(&format!("fold {}", original.title), &mut ids),
+            title: markdown::prose(fold.title),
+            section: section.clone(),
+            text: markdown::prose(fold.body),
+            minutes: folds::minutes(original.body),
+        }));
+    }
+    all
+}
+
+/// Gives each fold in the chapter's HTML its id, and the notes that the style sheet shows.
+fn with_fold_attributes(html: &str) -> Result<String> {
+    let (mut pieces, all) = (html.split(folds::START), all_folds());
+    let mut marked = pieces.next().unwrap_or_default().to_owned();
+    ensure!(pieces.clone().count() == all.len(), "the folds differ from those of the source");
+    let label = svg::escape(tr!("Optional"));
+    for (Fold { id, title, minutes, .. }, piece) in all.into_iter().zip(pieces) {
+        let (_, rest) = piece.split_once("</summary>").unwrap_or_default();
+        write!(marked, "<details id=\"{id}\"><summary data-label=\"{label}\"")?;
+        if minutes > 0 {
+            write!(marked, " data-time=\"{}\"", svg::escape(&tr!("{minutes} min")))?;
+        }
+        write!(marked, ">{}</summary>{rest}", svg::escape_content(&title))?;
+    }
+    Ok(marked)
 }
 
 /// Returns the path and content of the page and of its static images. The figures of diagrams
@@ -96,13 +159,13 @@ pub fn files(site: &Site<'_>, selection: Selection<'_>) -> Result<Vec<(String, S
         })?;
         html += &markdown::convert_section(&expanded, text, &mut ids, resolve)?;
     }
+    html = with_fold_attributes(&html)?;
     if site.language.is_some() {
         html = for_translated_page(&html);
     }
-    // The style sheet shows this label above each side section.
-    let section = format!("<section data-label=\"{}\" ", svg::escape(tr!("Side section")));
-    let html = Value::from_safe_string(html.replace("<section ", &section));
-    let content = context! { sections => contents(), html, messages => modules::ALL };
+    let html = Value::from_safe_string(html);
+    let content =
+        context! { sections => contents(), minutes => minutes(), html, messages => modules::ALL };
     let mut files = images.files.into_inner();
     files.push((PAGE.file(), site.render(&PAGE, content)?));
     Ok(files)
