@@ -18,6 +18,7 @@ mod space;
 mod visibility;
 
 pub use actors::draw_disc;
+pub use inbox::draw_equality;
 pub use replay::{EVENTS_MAX, Labels, Replay};
 pub use sequence::draw as draw_sequence;
 

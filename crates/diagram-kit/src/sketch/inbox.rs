@@ -104,15 +104,21 @@ fn draw_sign(scene: &mut Scene, sheet: &Sheet, at: Point, now: Time) {
     if !differs && sheet.observations.iter().any(|it| it.is_pending(now)) {
         return;
     }
-    let style = Style::stroke(Token::Ink, 3.0);
+    draw_equality(scene, at, 1.0, !differs);
+}
+
+/// Draws "=" or "≠" between two inboxes. At the scale 1, the sign is 20 pixels wide.
+pub fn draw_equality(scene: &mut Scene, at: Point, scale: f32, is_equal: bool) {
+    let style = Style::stroke(Token::Ink, 3.0 * scale);
+    let point = |dx: f32, dy: f32| at.offset(dx * scale, dy * scale);
     for dy in [-4.0, 4.0] {
-        scene.line(at.offset(-10.0, dy), at.offset(10.0, dy), style);
+        scene.line(point(-10.0, dy), point(10.0, dy), style);
     }
-    let (target, label) = if differs {
-        scene.line(at.offset(5.0, -11.0), at.offset(-5.0, 11.0), style);
-        (SketchTarget::Unequal, tr!("The inputs differ"))
-    } else {
+    let (target, label) = if is_equal {
         (SketchTarget::Equal, tr!("The inputs are the same"))
+    } else {
+        scene.line(point(5.0, -11.0), point(-5.0, 11.0), style);
+        (SketchTarget::Unequal, tr!("The inputs differ"))
     };
     scene.add_hit(Hit::pointer_only(target, label, Rect::around(at, 12.0, 12.0)));
 }

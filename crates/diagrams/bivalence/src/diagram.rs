@@ -7,17 +7,19 @@
 use super::ENTRY;
 use super::draw::{Camera, DragRegions, ExplanationTab, LEVELS, Picture};
 use super::finding::{RunOutcome, Searching};
-use super::order::Settings;
+use super::order::{Settings, Staging};
 use super::painting::{Paint, Rules};
 use super::params::{CoinRule, Params, Protocol};
 use super::play::{self, ScheduleInput, UserChoice};
 use super::probability::UndecidedCurves;
 use super::puzzle::Puzzle;
 use super::report::ReportInput;
+use super::rival::{self, Chain};
 use super::schedule::{Schedule, ScheduleNotation, step_of};
 use super::snapshot::{Endpoints, Snapshot};
 use super::target::BivalenceTarget;
 use super::tasks::TaskChecker;
+use super::wall::{PaintedWall, Wall, WallKind};
 use super::{target, text};
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
@@ -62,13 +64,28 @@ struct ViewState {
 
 /// Returns the puzzle that the link shows, if it shows one.
 fn puzzle<'a>(at: RunAt<'a, Bivalence>) -> Option<Box<dyn Puzzle + 'a>> {
-    let _ = at;
-    None
+    let paintings = &at.params.texts.paint;
+    match at.params.texts.proof? {
+        ExplanationTab::Starts => Some(rival::puzzle(Chain::Starts, paintings)),
+        ExplanationTab::Column => Some(rival::puzzle(Chain::Column, paintings)),
+        ExplanationTab::Wall(_) => Some(Box::new(PaintedWall::new(at.run.wall.as_ref()?, paintings))),
+        _ => None,
+    }
 }
 
 /// Removes the paintings that the link's puzzle does not allow.
 fn fit_paintings(settings: &mut Settings) -> Option<Warning> {
-    let (rules, runs) = (Rules { cells: 0, paints: Paint::ALL }, 0);
+    if let Some(kind) = settings.texts.wall() {
+        // The paintings of the first round wait for the reader's return from the second.
+        let wall = Wall::new(if kind == WallKind::TwoRounds { WallKind::OneRound } else { kind });
+        let runs = if kind == WallKind::Bricks { 0 } else { wall.runs.len() };
+        return settings.texts.paint.fit(wall.rules(), runs);
+    }
+    let (rules, runs) = match settings.texts.proof {
+        Some(ExplanationTab::Starts) => (Chain::Starts.rules(), 0),
+        Some(ExplanationTab::Column) => (Chain::Column.rules(), 0),
+        _ => (Rules { cells: 0, paints: Paint::ALL }, 0),
+    };
     settings.texts.paint.fit(rules, runs)
 }
 
@@ -137,6 +154,13 @@ impl Diagram for Bivalence {
                        produce too many states to search.");
         warnings.push(Warning { key: "clocks".to_owned(), message: message.to_owned() });
         warnings
+    }
+
+    /// Leaves a wall when the reader moves a control, because no control affects a wall.
+    fn follow_control(before: &Settings, after: &mut Settings) {
+        if after.texts.wall().is_some() && after.values != before.values {
+            after.texts = Staging::default();
+        }
     }
 
     /// Discards the user's choices when the game changes, because they may be impossible in it.

@@ -6,12 +6,14 @@ mod explanation;
 mod futures;
 pub mod glyph;
 mod graph;
+mod oldest;
 mod path;
 mod probability;
 mod processes;
 mod round;
 mod tree;
 mod viewport;
+pub mod wall;
 
 use super::ViewId;
 use super::layers::GraphLayers;
@@ -20,6 +22,7 @@ use super::play::{Chooser, Run};
 use super::probability::UndecidedCurves;
 use super::snapshot::{ConfigStatus, Snapshot};
 use super::state_graph::StateGraph;
+use super::wall::WallKind;
 use i18n::tr;
 pub use path::EXIT;
 pub use processes::draw_message_mark;
@@ -81,6 +84,12 @@ pub enum ExplanationTab {
     Moments,
     /// Two adjacent moments at which m forces opposite decisions, which the proof refutes.
     Flip,
+    /// The puzzle in which the reader claims the decision that each of four starts forces.
+    Starts,
+    /// The puzzle in which the reader claims the decision that m forces at each moment of a run.
+    Column,
+    /// A wall of runs, which the reader paints.
+    Wall(WallKind),
 }
 
 impl ExplanationTab {

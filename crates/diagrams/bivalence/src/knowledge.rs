@@ -1,6 +1,6 @@
 //! Records the inputs of one process, by repeating a run on the real state machines.
 
-use super::execution::Observed;
+use super::execution::{Execution, Observed, PendingMessage};
 use super::game::{self, suspected};
 use super::params::{Params, Protocol};
 use super::play::Run;
@@ -21,35 +21,69 @@ pub fn knowledge(
     end: u32,
 ) -> Result<Knowledge, Incomparable> {
     let node = game::process(id).ok_or_else(|| Incomparable::UnknownNode(id.to_owned()))?;
-    let input = |step: u32, kind, value, text| {
-        let is_listed = step > run.annotations.start;
-        Input { at: Time::s(step.into()), kind, value, clock: None, text, is_listed }
-    };
     let mut execution = run.executions[0].clone();
-    let state = execution.observe(node);
-    let text = match state {
-        Some(_) => tr!("starts with {value}", value = bit(run.input(node))),
-        None => tr!("crashed").to_owned(),
-    };
-    let mut inputs = vec![input(0, InputKind::Start, Typed::new(state), text)];
+    let mut record = initial(params, &mut execution, node, run.input(node));
     for (step, turn) in (1..=end).zip(&run.turns) {
         turn.execute(&mut execution, run.shift(step - 1), step);
-        inputs.extend(execution.take_observed().into_iter().map(|observed| {
-            let (kind, text) = match &observed {
-                Observed::Message(from, message) => (InputKind::Message, describe(*from, message)),
-                Observed::Coin(value) => (InputKind::Choice, tr!("the coin shows {value}")),
-                Observed::Suspicion(_) => {
-                    let suspect = suspected(turn.delivery.from).map(name).unwrap_or_default();
-                    (InputKind::Timeout, tr!("suspects {suspect}"))
-                }
-                Observed::Clock { .. } => (InputKind::Timeout, tr!("reliable timeouts").to_owned()),
-            };
-            input(step, kind, Typed::new(observed), text)
-        }));
+        let is_listed = step > run.annotations.start;
+        add_inputs(&mut record, &mut execution, turn.delivery.from, (step, is_listed));
     }
+    Ok(record)
+}
+
+/// Returns the record of a process of the voting protocol after exactly these deliveries, of which
+/// an inbox omits the first `unlisted`.
+pub fn after_messages(
+    params: &Params,
+    start: &Execution,
+    node: NodeId,
+    messages: &[PendingMessage],
+    unlisted: usize,
+) -> Knowledge {
+    let mut execution = start.clone();
+    let proposal = start.summaries()[node.index()].value.unwrap_or_default();
+    let mut record = initial(params, &mut execution, node, proposal);
+    for (step, message) in (1..).zip(messages) {
+        execution.deliver_exactly(message, 0, step);
+        add_inputs(&mut record, &mut execution, message.from, (step, step as usize > unlisted));
+    }
+    record
+}
+
+/// Starts to observe a process, and returns its record before the first delivery.
+fn initial(params: &Params, execution: &mut Execution, node: NodeId, proposal: u8) -> Knowledge {
+    let state = execution.observe(node);
+    let text = match state {
+        Some(_) => tr!("starts with {value}", value = bit(proposal)),
+        None => tr!("crashed").to_owned(),
+    };
+    let (kind, value) = (InputKind::Start, Typed::new(state));
+    let inputs = vec![Input { at: Time::ZERO, kind, value, clock: None, text, is_listed: false }];
     let rules = (params.protocol == Protocol::BenOr).then_some((params.toss, params.clocks));
     let program = Typed::new((params.protocol, rules));
-    Ok(Knowledge { target: target(node), name: name(node), program, inputs, full_at: None })
+    Knowledge { target: target(node), name: name(node), program, inputs, full_at: None }
+}
+
+/// Adds the inputs that the observed process has received in one delivery from `sender`.
+fn add_inputs(
+    record: &mut Knowledge,
+    execution: &mut Execution,
+    sender: NodeId,
+    (step, is_listed): (u32, bool),
+) {
+    record.inputs.extend(execution.take_observed().into_iter().map(|observed| {
+        let (kind, text) = match &observed {
+            Observed::Message(from, message) => (InputKind::Message, describe(*from, message)),
+            Observed::Coin(value) => (InputKind::Choice, tr!("the coin shows {value}")),
+            Observed::Suspicion(_) => {
+                let suspect = suspected(sender).map(name).unwrap_or_default();
+                (InputKind::Timeout, tr!("suspects {suspect}"))
+            }
+            Observed::Clock { .. } => (InputKind::Timeout, tr!("reliable timeouts").to_owned()),
+        };
+        let (at, value) = (Time::s(step.into()), Typed::new(observed));
+        Input { at, kind, value, clock: None, text, is_listed }
+    }));
 }
 
 /// Describes a message for an inbox. Ben-Or's two phases are called votes and reports here.

@@ -23,6 +23,8 @@
 //! - `sketch` turns the run into a sketch, and `knowledge` records the inputs of an observer.
 //!   `order` parses an author's exact order of deliveries.
 //! - `painting` holds the reader's claims in a `puzzle`, whose result replaces that of the run.
+//! - `rival` has the two puzzles of the FLP proof.
+//! - `wall` computes the walls from runs of their own, and `wall_puzzle` makes them puzzles.
 //! - `replay` turns a counterexample from the model checker into a link to this diagram.
 //! - `params` declares the parameters, and `diagram` implements the `Diagram` trait.
 
@@ -43,12 +45,14 @@ mod replay;
 mod schedule;
 mod snapshot;
 mod state_graph;
+mod wall;
 
 mod finding;
 mod knowledge;
 mod narration;
 mod puzzle;
 mod report;
+mod rival;
 mod sketch;
 mod tasks;
 #[cfg(feature = "files")]
@@ -61,6 +65,7 @@ mod menu;
 mod target;
 mod text;
 mod text_alternative;
+mod wall_puzzle;
 
 pub use play::TURNS_MAX;
 pub use replay::replay;

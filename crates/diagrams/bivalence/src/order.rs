@@ -5,6 +5,7 @@ use super::draw::ExplanationTab;
 use super::game::PROCESSES;
 use super::painting::Paintings;
 use super::params::Params;
+use super::wall::WallKind;
 use figure::page_text;
 use i18n::tr;
 use machine::NodeId;
@@ -18,7 +19,7 @@ const ORDER: usize = 0;
 const PAINT: usize = 2;
 
 /// The values of the key `proof`.
-const PROOF_STEPS: [(&str, ExplanationTab); 7] = [
+const PROOF_STEPS: [(&str, ExplanationTab); 13] = [
     ("inputs", ExplanationTab::Inputs),
     ("reorder", ExplanationTab::Diamond),
     ("delay", ExplanationTab::Delay),
@@ -26,6 +27,12 @@ const PROOF_STEPS: [(&str, ExplanationTab); 7] = [
     ("futures", ExplanationTab::Futures),
     ("moments", ExplanationTab::Moments),
     ("flip", ExplanationTab::Flip),
+    ("starts", ExplanationTab::Starts),
+    ("column", ExplanationTab::Column),
+    ("bricks", ExplanationTab::Wall(WallKind::Bricks)),
+    ("exchange", ExplanationTab::Wall(WallKind::Exchange)),
+    ("one-round", ExplanationTab::Wall(WallKind::OneRound)),
+    ("two-rounds", ExplanationTab::Wall(WallKind::TwoRounds)),
 ];
 
 /// All settings in a link.
@@ -40,6 +47,14 @@ pub struct Staging {
     pub proof: Option<ExplanationTab>,
     /// The reader's paintings, if that step is a puzzle.
     pub paint: Paintings,
+}
+
+impl Staging {
+    /// Returns the wall that the link shows, if it shows one.
+    #[must_use]
+    pub fn wall(&self) -> Option<WallKind> {
+        if let Some(ExplanationTab::Wall(kind)) = self.proof { Some(kind) } else { None }
+    }
 }
 
 /// One item of an order.
@@ -95,7 +110,8 @@ impl TextParams for Staging {
             id: "proof",
             help: page_text(tr!(
                 const "the only step in the view of the proof: `inputs`, `reorder`, `delay`, \
-                       `round`, `futures`, `moments` or `flip`."
+                       `round`, `futures`, `moments` or `flip`. The puzzles `starts`, `column`, \
+                       `bricks`, `exchange`, `one-round` and `two-rounds` replace the run."
             )),
         },
         TextSpec {
@@ -125,11 +141,8 @@ impl TextParams for Staging {
         if index != ORDER {
             self.proof = PROOF_STEPS.iter().find(|(id, _)| *id == text).map(|(_, tab)| *tab);
             if self.proof.is_none() && !text.is_empty() {
-                let message = tr!(
-                    "proof: the value must be inputs, reorder, delay, round, futures, moments or \
-                     flip."
-                );
-                return Err(message.to_owned());
+                let values = PROOF_STEPS.map(|(id, _)| id).join(", ");
+                return Err(tr!("proof: the value must be one of these: {values}."));
             }
             return Ok(());
         }

@@ -58,6 +58,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         ExplanationTab::Futures => super::futures::draw_tree(picture, scene, body),
         ExplanationTab::Moments => super::futures::draw_moments(picture, scene, body),
         ExplanationTab::Flip => super::futures::draw_flip(scene, body),
+        // A puzzle draws itself, in place of every view.
+        ExplanationTab::Starts | ExplanationTab::Column | ExplanationTab::Wall(_) => {}
     }
 }
 

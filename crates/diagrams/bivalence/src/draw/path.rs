@@ -4,10 +4,10 @@
 //! in the last column, and earlier ones leave to the left. Thick arrows are the run's deliveries.
 //! Thin *exits* lead out of the bivalent band, as other orders of messages would. They are dotted
 //! if they take several deliveries. The *pending* deliveries, which can happen next, are
-//! listed right of the bands.
+//! listed right of the bands, and the module `oldest` adds a row below them.
 
 use super::bands::{Bands, TINT, band_of};
-use super::{PENDING, Picture, glyph, taken_style};
+use super::{PENDING, Picture, glyph, oldest, taken_style};
 use crate::game::{PROCESSES, detector, suspected};
 use crate::params::Protocol;
 use crate::play::Chooser;
@@ -66,7 +66,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     };
     let name_width = metrics::text_width(&message_name(NodeId(1), longest_sender), SMALL.font);
     let pending_width = name_width + if area.is_narrow() { 25.0 } else { 44.0 };
-    let [body, axis] = area.inset(4.0, 2.0).rows([Share(1.0), Fixed(20.0)], 3.0);
+    let (above, queue) = area.split_top(area.h - oldest::height(picture, area));
+    let [body, axis] = above.inset(4.0, 2.0).rows([Share(1.0), Fixed(20.0)], 3.0);
     let [body, pending] = body.columns([Share(1.0), Fixed(pending_width)], gap);
     let bands = Bands::draw(picture, scene, body, area.w, false);
     let (now_x, first_x) = (body.right() - radius * 1.4, bands.field.x + radius * 1.9);
@@ -80,6 +81,12 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     });
     let axis_title = Rect { x: axis.x + 6.0, w: first_x - axis.x - 16.0, ..axis };
     scene.fit_text(axis_title, &[tr!("Messages delivered"), tr!("Deliveries")], SMALL.muted());
+    if queue.h > 0.0 {
+        let (title, row) = queue.split_left(view.bands.field.x - queue.x);
+        let title = Rect { x: axis_title.x, w: title.right() - axis_title.x, ..title };
+        scene.fit_text(title, &[tr!("Oldest message")], SMALL.muted());
+        scene.clip(row, |scene| oldest::draw(picture.run, scene, row, (&columns, view.pitch)));
+    }
 }
 
 impl PathView<'_> {
