@@ -11,6 +11,9 @@ import { tr } from "../i18n.js";
 /** The smallest width at which all views fit side by side, in CSS pixels. */
 const SIDE_BY_SIDE = 620;
 
+/** A page's picture is magnified if it is wider than the first length, in a window that is higher than the second. */
+const [PLAIN_WIDTH, PLAIN_WINDOW_HEIGHT] = [900, 800];
+
 /** What a finger hits for sure, in CSS pixels. (WCAG 2.2, 2.5.8) */
 const FINGER = 24;
 
@@ -41,8 +44,11 @@ export class Stage {
     this.actions = () => figure.call("menu", "") ?? [];
     /** How much more time the picture shows than by itself. */
     this.zoom = 1;
+    /** The size of the scene. */
     this.width = 0;
     this.height = 0;
+    /** The CSS pixels of the picture for each pixel of the scene. It exceeds 1 on a large screen, so that labels grow too. */
+    this.magnification = 1;
     /** The last value of `scale`, which is slow to read because it forces a layout. */
     this.enlarged = 1;
     this.canvas = h("canvas", { role: "img", "aria-label": figure.entry.title });
@@ -200,14 +206,19 @@ export class Stage {
   measure() {
     const { clientWidth, clientHeight } = this.area;
     if (!clientWidth || !clientHeight) return false;
-    this.width = clientWidth;
-    this.height = clientHeight;
+    // A sequence sets the picture's height from the result, so the window's height is used. An embed keeps its host's type size.
+    const room = this.figure.host === this.figure.root ? Math.min(clientWidth / PLAIN_WIDTH, innerHeight / PLAIN_WINDOW_HEIGHT) : 1;
+    this.magnification = clamp(Math.floor(100 * room) / 100, 1, 4);
+    this.width = clientWidth / this.magnification;
+    this.height = clientHeight / this.magnification;
+    this.overlay.setAttribute("viewBox", `0 0 ${this.width} ${this.height}`);
+    this.area.style.setProperty("--magnification", this.magnification);
     this.enlarged = this.scale;
     if (this.figure.seen) this.frame();
     return this.figure.seen;
   }
 
-  /** The factor by which CSS transforms and zoom enlarge the picture. */
+  /** The factor by which the magnification, CSS transforms and zoom enlarge the picture. */
   get scale() {
     const shown = Math.round((100 * this.area.getBoundingClientRect().width) / this.width) / 100;
     return clamp(shown || 1, 1, 4);
@@ -505,11 +516,12 @@ export class Stage {
     if (!hit) return;
     text(this.tip, this.figure.call("describe", hit.target) ?? hit.label);
     const area = this.area.getBoundingClientRect();
-    const scale = area.width / this.width || 1;
+    const { clientWidth } = this.area;
+    const scale = area.width / clientWidth || 1;
     const x = (hit.rect.left + hit.rect.width / 2 - area.left) / scale - this.tip.offsetWidth / 2;
     const above = (hit.rect.top - area.top) / scale - this.tip.offsetHeight - 6;
     const y = above < 0 ? (hit.rect.bottom - area.top) / scale + 6 : above;
-    this.tip.style.setProperty("left", `${Math.max(0, Math.min(x, this.width - this.tip.offsetWidth))}px`);
+    this.tip.style.setProperty("left", `${Math.max(0, Math.min(x, clientWidth - this.tip.offsetWidth))}px`);
     this.tip.style.setProperty("top", `${y}px`);
   }
 }
