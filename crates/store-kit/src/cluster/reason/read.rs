@@ -174,7 +174,7 @@ impl ClusterReport<'_> {
         let delay = replicas.iter().map(|it| self.delay(writer, it)).min();
         if let Some(delay) = delay.filter(|delay| sent + *delay > origin.at) {
             let delay = scene::number::duration(delay.as_us());
-            let sentence = tr!("With {delay} of latency, it would also have come too late.");
+            let sentence = tr!("With {delay} of latency, the write would also have come too late.");
             causes.push(state(FactKind::PeersSlow, sentence));
         }
         causes
