@@ -281,7 +281,7 @@ impl Browser {
 
     /// Clicks the control whose accessible name equals `name`, or else starts with `name`. The case
     /// of the first letter is ignored. If a dialog is open, only the dialog is searched. A control in
-    /// a figure's dropdown or under "More settings" is reached as a reader would, by opening that first.
+    /// a figure's dropdown, under "More settings" or in a dialog's fold is reached by opening that first.
     ///
     /// # Panics
     /// Panics if no reachable control has that name.
@@ -295,7 +295,7 @@ impl Browser {
              const within = document.querySelector('dialog[open]') ?? document; \
              const openerOf = el => !el.closest('[hidden]') && [ \
                el.closest('.dropdown')?.querySelector('[aria-expanded=false]'), \
-               el.closest('.sections > :not([open])')?.querySelector('summary'), \
+               el.closest('.sections > :not([open]), dialog details:not([open])')?.querySelector('summary'), \
              ].find(opener => opener?.checkVisibility()); \
              const controls = [...within.querySelectorAll('button,a,summary,label,[role=tab],[role=button]')]; \
              const all = [...controls.filter(el => el.checkVisibility()), ...controls.filter(openerOf)]; \
@@ -339,14 +339,6 @@ impl Browser {
         let keys = shift(KeyAction::Down { value: key::SHIFT }).into_iter();
         let keys = keys.chain((0..count).flat_map(tab));
         self.press_all(keys.chain(shift(KeyAction::Up { value: key::SHIFT })));
-    }
-
-    /// Opens the header's menu, and presses the entry with this name.
-    pub fn press_in_header_menu(&self, name: &str) {
-        let is_wide =
-            self.run("return document.querySelector('.top .wide').checkVisibility()", &[]);
-        self.click(if is_wide == true { ".top .wide button" } else { ".top button.narrow" });
-        self.press_named(name);
     }
 
     fn press_all(&self, keys: impl IntoIterator<Item = KeyAction>) {

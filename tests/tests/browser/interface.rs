@@ -65,7 +65,7 @@ fn a_story_link_and_a_draft_of_release_0_2_0_open() {
     reader.open_page("cap/");
     reader.press_named("Share");
     reader.wait_for_text("dialog", "Your own story");
-    reader.click("dialog section:nth-of-type(2) button");
+    reader.press_named("Make a story");
     let fields = "[...document.querySelectorAll('.editor :is(input, textarea)')]";
     for text in ["A \"lost\" <write>", "Paris", "Paris is isolated.", "Who leads?", "A new leader."]
     {

@@ -45,7 +45,7 @@ fn regions_are_picked_on_the_map_and_the_copied_link_has_them() {
 
     drop(sender.clipboard());
     sender.press_named("Share");
-    sender.wait_for_text("dialog", "Link to the start");
+    sender.wait_for_text("dialog", "HTML element");
     sender.press_named("Copy: Link");
     sender.wait_for_text("dialog", "Copied");
     let link = sender.clipboard();

@@ -20,7 +20,7 @@ fn a_copied_link_opens_an_identical_run() {
     // Reading the clipboard once grants the page the permission to use it.
     drop(sender.clipboard());
     sender.press_named("Share");
-    sender.wait_for_text("dialog", "Link to the start");
+    sender.wait_for_text("dialog", "HTML element");
     sender.press_named("Copy: Link");
     sender.wait_for_text("dialog", "Copied");
     let link = sender.clipboard();

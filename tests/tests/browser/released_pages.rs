@@ -130,7 +130,7 @@ fn only_the_editor_shows_a_highlight_that_is_not_drawn() {
 
     reader.press_named("Share");
     reader.wait_for_text("dialog", "Your own story");
-    reader.click("dialog section:nth-of-type(2) button");
+    reader.press_named("Make a story");
     reader.press_named("Start from a copy of “Mine”");
     reader.press_named("Preview the story");
     reader.wait_for_text(".notice", "It cannot highlight \"n:Z\"");

@@ -1,5 +1,6 @@
 //! The Share dialog (links, embed code and exported files).
 
+use crate::header::shown;
 use crate::reader::{Reader, strings};
 use serde_json::{Value, json};
 use suite::browser::key;
@@ -17,7 +18,7 @@ pub(crate) const CAPTURE_DOWNLOADS: &str = "
 impl Reader {
     fn open_share_dialog(&self) {
         self.press_named("Share");
-        self.wait_for_text("dialog", "Link to the start");
+        self.wait_for_text("dialog", "HTML element");
     }
 
     /// Waits for a download that [`CAPTURE_DOWNLOADS`] intercepts, and returns its text.
@@ -34,17 +35,19 @@ fn the_dialog_offers_links_and_embed_code() {
     let reader = Reader::on_desktop("cap/?mode=cp&seed=11&t=1.5");
     reader.open_share_dialog();
     reader.assert_no_errors("with the dialog open");
+    assert_eq!(shown(&reader, "dialog .copy > span"), ["Link", "HTML element"]);
+    assert_eq!(shown(&reader, "dialog button"), ["Copy", "Copy", "Close"]);
     let fields = "return [...document.querySelectorAll('.copy')].map(row => row.querySelector('input,textarea').value)";
     let (base, fp) = (site::url(), suite::runs::fp("cap?mode=cp&seed=11"));
     assert_eq!(
         strings(&reader.run(fields, &[])),
         [
             format!("{base}cap/?v=1&mode=cp&seed=11&t=1.5&fp={fp}"),
-            format!("{base}cap/?v=1&mode=cp&seed=11&fp={fp}"),
             format!(
                 "<script type=\"module\" src=\"{base}bivalent.js\"></script>\n\
                  <bivalent-figure live-caption src=\"cap?v=1&amp;mode=cp&amp;seed=11&amp;t=1.5&amp;fp={fp}\"></bivalent-figure>"
             ),
+            format!("{base}cap/?v=1&mode=cp&seed=11&fp={fp}"),
             format!(
                 "<iframe src=\"{base}cap/?embed&amp;v=1&amp;mode=cp&amp;seed=11&amp;t=1.5&amp;fp={fp}\" sandbox=\"allow-scripts\" \
                  width=\"700\" height=\"560\" title=\"CAP: what a partition forces\"></iframe>"
@@ -163,7 +166,7 @@ fn a_run_exports_pictures_a_history_and_a_trace() {
         reader.press_named(label);
         reader.wait_for_download(name)
     });
-    reader.click("dialog a[href$='/check/']");
+    reader.press_named("check and draw a history");
     reader.wait_for_text("#source", "the example");
     for history in histories {
         reader.check_history(&history);

@@ -53,7 +53,7 @@ fn a_teacher_makes_a_story_by_clicking() {
     let teacher = Reader::on_desktop(RUN);
     teacher.press_named("Share");
     teacher.wait_for_text("dialog", "Your own story");
-    teacher.click("dialog section:nth-of-type(2) button");
+    teacher.press_named("Make a story");
     teacher.wait_for_text(".editor", "The story has no step yet.");
     teacher.fill_editor_field(".editor", "Title", "A \"lost\" <write>");
     teacher.fill_editor_field(".editor", "Node B", "Paris");

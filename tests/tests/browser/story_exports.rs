@@ -68,6 +68,8 @@ impl Reader {
     fn open_exports(&self) {
         self.run(CAPTURE_DOWNLOADS, &[]);
         self.press_named("Share");
+        self.wait_for_text("dialog", "for slides");
+        self.click("dialog details:has(.exports) summary");
         self.wait_for_text(".exports", "Save a GIF");
     }
 

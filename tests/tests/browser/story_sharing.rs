@@ -296,6 +296,7 @@ fn share_moves_neither_the_side_panel_nor_its_own_buttons() {
     let before = reader.run(sizes, &[]);
     reader.press_named("Share");
     reader.wait_for_text("dialog", "For a lecture");
+    reader.press_named("For a lecture");
     let opened = boxes("dialog.share, dialog.share button");
     assert_eq!(reader.run(sizes, &[]), before);
     reader.wait_for(

@@ -33,6 +33,13 @@ const tooLarge = () =>
  */
 const sendable = async (address) => (await packed(address)).replaceAll(",", "%2C");
 
+/**
+ * Makes a closed part of the dialog.
+ * @param {string} title
+ * @param {...(Node | null)} content
+ */
+export const fold = (title, ...content) => h("details", {}, h("summary", {}, title), ...content);
+
 /** The largest number of lines that a field shows. */
 const ROWS_MAX = 3;
 
@@ -46,7 +53,8 @@ export async function linkSection(figure, closed) {
   const { story: shown, storyStep } = figure.guide;
   const status = h("p.hide", { role: "status" });
   const fields = labels().map((label) => new CopyField(label, status));
-  const rows = h("div", {}, ...fields.map(({ el }) => el));
+  const [link, start, element, ...others] = fields.map(({ el }) => el);
+  const more = fold(tr("More links and embed codes"), start, ...others);
   const sketch = new CopyField(figure.stage.showsSequence ? tr("Embed as a sequence") : tr("Embed as a sketch"), status);
   const pending = h(
     "p",
@@ -68,11 +76,11 @@ export async function linkSection(figure, closed) {
     const code = told ? "" : sketchCode(figure, base);
     if (code) sketch.show(code);
     if (!code) sketch.el.remove();
-    else if (!sketch.el.parentNode) rows.append(sketch.el);
-    const start = told
+    else if (!sketch.el.parentNode) more.append(sketch.el);
+    const opens = told
       ? tr("The first link and the embed codes open at step {number} of {total}.", { number: storyStep, total: told.steps.length })
       : tr("The first link and the embed codes open at this moment and in this view.");
-    text(about, start);
+    text(about, opens);
     text(warning, problem);
     show(warning, Boolean(problem));
     // The note keeps its place once it has appeared, so that the buttons below it do not move.
@@ -94,14 +102,14 @@ export async function linkSection(figure, closed) {
   const choice =
     shown &&
     h("label.pinned", {}, include, shown.title ? tr("Include the story “{title}”", { title: shown.title }) : tr("Include the story"));
-  const parts = [choice, warning, about, rows, await versions, pending, status];
+  const parts = [choice, warning, link, element, about, await versions, pending, status];
   const address = () => {
     const told = story();
     return told
       ? storyAddress(told, figure.address(figure.entry.id, base), storyStep)
       : sendable(figure.address(permalink(figure, true), base));
   };
-  return { el: h("section", {}, h("h3", {}, tr("Copy", {}, "heading")), ...parts), story, address };
+  return { el: h("div", {}, h("section", {}, ...parts), more), story, address };
 }
 
 /**

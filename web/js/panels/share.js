@@ -4,7 +4,7 @@ import { Job } from "../workers/job.js";
 import { exportControls } from "../export/controls.js";
 import { openDialog } from "../figure/menu.js";
 import { showQrCode } from "./qr-code.js";
-import { linkSection } from "./share-links.js";
+import { fold, linkSection } from "./share-links.js";
 import { save } from "../figure/save.js";
 import { button, h, permalink, text } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
@@ -51,7 +51,7 @@ export async function share(figure) {
       dialog.close();
     });
   const scenario = figure.page && scenarioSection(new URL(`${figure.language?.folder ?? ""}write/`, figure.base));
-  const sections = [links.el, story, scenario, room, files && files.el, files && exportSection(figure), own, more].filter(Boolean);
+  const sections = [links.el, files && files.el, files && exportSection(figure), room, story, scenario, own, more].filter(Boolean);
   const dialog = openDialog(host, figure.guide.story ? tr("Share this story") : tr("Share this run"), ...sections);
   dialog.classList.add("share");
   dialog.addEventListener("close", () => {
@@ -82,13 +82,11 @@ export async function styles(root) {
   }
 }
 
-const section = (title, ...content) => h("section", {}, h("h3", {}, title), ...content);
-
 /** The animations of the open story or of the run, and the story's offline file. */
 function exportSection(figure) {
   const { story } = figure.guide;
   const title = story ? tr("Save the story for slides or offline use") : tr("Save the narrated run for slides");
-  return section(title, exportControls(figure, story && (() => story)));
+  return fold(title, exportControls(figure, story && (() => story)));
 }
 
 /** What can be kept as a file. The whole run is computed once, in a worker, when the first is asked for. */
@@ -116,7 +114,7 @@ export class Files {
           new Blob([await job.ask(method, format)], { type }),
         ]),
       );
-    this.el = section(
+    this.el = fold(
       tr("Save as a file"),
       row(
         tr("Picture"),
@@ -249,7 +247,7 @@ const size = (bytes) => (bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `${(byte
  * @param {() => void} showCode
  */
 const lectureSection = (present, showCode) =>
-  section(
+  fold(
     tr("For a lecture"),
     h(
       "p.lecture",
@@ -261,7 +259,7 @@ const lectureSection = (present, showCode) =>
 
 /** @param {() => void} open opens the story editor */
 const storySection = (open) =>
-  section(
+  fold(
     tr("Your own story"),
     h("p", {}, tr("Lead your readers through a run with your own steps, captions, names and questions.")),
     button(tr("Make a story"), open),
@@ -269,7 +267,7 @@ const storySection = (open) =>
 
 /** @param {URL} href the address of the scenario editor */
 const scenarioSection = (href) =>
-  section(
+  fold(
     tr("Your own scenario"),
     h("p", {}, tr("Describe a run in a few sentences, and get its sequence diagram.")),
     h("p", {}, h("a", { href }, tr("Write a scenario"))),
@@ -280,7 +278,7 @@ const scenarioSection = (href) =>
  * @param {URL} base
  */
 const checkerSection = (base) =>
-  section(
+  fold(
     tr("Your own history"),
     h(
       "p",
