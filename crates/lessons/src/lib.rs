@@ -56,9 +56,7 @@ static TABLE_ERRATA: LazyLock<ErrataFile> = LazyLock::new(|| {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Lesson {
-    /// The heading under which the gallery lists the diagram. Consecutive diagrams share a heading.
-    pub group: String,
-    /// The question that the diagram answers, shown on its gallery card.
+    /// The question that the diagram answers. The search matches its words.
     pub question: String,
     /// An open question that connects the diagram with the reader's own system.
     pub prompt: String,

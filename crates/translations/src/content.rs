@@ -12,7 +12,6 @@ use toml::{Spanned, Table, Value};
 /// for all its values. Ids, links, expectations, code and sources are never translated.
 const TEXT_PATHS: &[&str] = &[
     // Lessons, and the stories of incidents
-    "group",
     "question",
     "prompt",
     "invitation.text",
@@ -42,8 +41,6 @@ const TEXT_PATHS: &[&str] = &[
     "starts.title",
     "starts.script",
     "solution",
-    // The card of a tour, which also has a `title`
-    "about",
     // Incidents
     "incident.title",
     "incident.summary",

@@ -18,11 +18,8 @@ fn each_diagram_has_one_lesson() {
 }
 
 #[test]
-fn diagrams_are_numbered_in_order_and_groups_are_not_split() {
+fn diagrams_are_numbered_in_order() {
     assert!(ENTRIES.iter().map(|entry| usize::from(entry.number)).eq(1..=ENTRIES.len()));
-    let mut groups: Vec<_> = ENTRIES.iter().map(|entry| &lessons::of(entry.id).group).collect();
-    groups.dedup();
-    assert_eq!(groups.iter().collect::<BTreeSet<_>>().len(), groups.len(), "{groups:?}");
 }
 
 #[test]

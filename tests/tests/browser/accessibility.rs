@@ -126,11 +126,7 @@ fn no_panel_or_dialog_traps_the_keyboard() {
     }
     reader.open_until("cap/", ".alternative");
     for name in ["Share", "Glossary", "Legend and keyboard shortcuts"] {
-        if name == "Share" {
-            reader.press_named(name);
-        } else {
-            reader.press_in_header_menu(name);
-        }
+        reader.press_named(name);
         reader.wait_for(name, "return document.querySelector('dialog[open]') !== null");
         reader.assert_no_trap(name, "dialog[open]");
         reader.press(key::ESCAPE);

@@ -162,13 +162,12 @@ fn the_selected_theme_applies_and_persists() {
     let reader = Reader::on_desktop("cap/?t=1");
     let background = "return getComputedStyle(document.body).backgroundColor";
     let (light_background, picture) = (reader.run(background, &[]), reader.picture_hash());
-    reader.press_in_header_menu("Theme: automatic");
+    reader.press_named("Theme: automatic");
     reader.press_named("Theme: light");
     assert_eq!(reader.text("#theme"), "Theme: dark");
     assert_ne!(reader.run(background, &[]), light_background);
     reader.wait_for_picture_change(&picture);
     reader.open_run("cap/?t=1");
-    reader.press_named("More");
     assert_eq!(reader.text("#theme"), "Theme: dark");
 }
 

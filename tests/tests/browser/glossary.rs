@@ -36,7 +36,7 @@ fn clicking_a_term_shows_its_definition() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_glossary_search_finds_a_term_by_its_alias() {
     let reader = Reader::without_motion("cap/");
-    reader.press_in_header_menu("Glossary");
+    reader.press_named("Glossary");
     reader.wait_for_text("dialog", "On this page");
     reader.wait_for_text("dialog section", "linearizable");
     reader.assert_no_errors("with the glossary");

@@ -66,6 +66,30 @@ fn every_page_is_usable_on_a_dark_phone() {
     on_each_page(Screen::PHONE, Theme::Dark, 2, assert_fits_and_is_accessible);
 }
 
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_large_screen_magnifies_the_picture_with_its_buttons() {
+    let font_size = "const canvas = document.querySelector('.area canvas'); \
+                     return 13 * canvas.getContext('2d').getTransform().a";
+    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    let large = Screen { width: 1920, height: 1080, ..Screen::DESKTOP };
+    for (screen, sizes) in [(Screen::DESKTOP, 13.0..13.01), (large, 16.0..18.0)] {
+        browser.set_screen(screen);
+        browser.open(&format!("{}cap/", site::url()));
+        browser.wait_for("the picture's buttons", "return document.querySelector('.hits button')");
+        let size = browser.number(font_size);
+        assert!(sizes.contains(&size), "the smallest label has {size} px");
+        // The canvas finds the object that is drawn under the button.
+        let point = "const button = document.querySelector('.hits [aria-label^=\"Replica E\"]'); \
+                     const { x, y, width, height } = button.getBoundingClientRect(); \
+                     const at = { clientX: x + width / 2, clientY: y + height / 2 }; \
+                     const options = { ...at, pointerType: 'mouse', bubbles: true }; \
+                     document.querySelector('.area canvas').dispatchEvent(new PointerEvent('pointermove', options)); \
+                     return document.querySelector('.tip').textContent.includes('Replica E')";
+        browser.wait_for("the replica's tooltip", point);
+    }
+}
+
 /// Returns the visible elements that match `css` and end below the first screen.
 fn below_the_first_screen(browser: &Browser, css: &str) -> Vec<String> {
     let script = format!(
@@ -188,7 +212,7 @@ fn every_kind_of_page_declares_the_content_security_policy() {
          return policies.filter((policy) => policy.includes(\"script-src 'self'\")).length >= 2";
     // Each page's script labels the theme button, which shows that the policy lets the script run.
     let script_ran =
-        "return document.querySelector('.top').textContent.includes('Theme: automatic')";
+        "return document.querySelector('.foot-page').textContent.includes('Theme: automatic')";
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     for page in [
         "",

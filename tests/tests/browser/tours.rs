@@ -16,8 +16,9 @@ fn open_page(screen: Screen, theme: Theme, page: &str) -> Reader {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_prediction_made_by_keyboard_is_checked_and_stored() {
-    let reader = Reader::without_motion("");
-    reader.press_named("Tour 1");
+    let reader = Reader::without_motion("cap/");
+    reader.open(&format!("{}tours/", site::url()));
+    reader.click(".overview ol a[href='#hang']");
     reader.wait_for(
         "the step",
         "return document.querySelector('#hang details') && document.activeElement.id === 'hang'",
@@ -117,6 +118,6 @@ fn a_story_explains_its_terms() {
     reader.wait_for_text(".meaning", "A consensus protocol for a replicated log");
     reader.assert_no_errors("a term's meaning");
     reader.press(key::ESCAPE);
-    reader.press_in_header_menu("Glossary");
+    reader.press_named("Glossary");
     reader.wait_for_text("dialog", "split brain");
 }

@@ -1,28 +1,65 @@
-// The front page's figure: a picture, its sentence, the diagram's own choice and a link to its page.
+// The front page's figure: a picture that plays once, its sentence, a choice, a slider and a link to its page.
 
-import { h } from "../figure/shell.js";
+import { button, h, text } from "../figure/shell.js";
+import { tr } from "../i18n.js";
 
-/** @param {import("../figure/figure.js").Figure} figure a figure that shows an example's opening */
+/** @import { Figure } from "../figure/figure.js" */
+
+/** @param {Figure} figure a figure that shows an example's opening */
 export function showAsFront(figure) {
   const { root, stage, controls, entry } = figure;
   const frame = /** @type {HTMLElement} */ (root.querySelector(".plate"));
   const link = /** @type {HTMLAnchorElement} */ (document.querySelector(".begin"));
   const page = link.href;
-  const [choice] = controls.rows.filter(({ spec }) => spec.id === entry.controls[0]);
+  const rows = entry.controls.slice(0, 2).map((id) => controls.rows.find(({ spec }) => spec.id === id)?.el);
+  const settings = h("div.controls", {}, ...rows);
+  // A paused figure answers a change with the new outcome and its sentence.
+  for (const type of ["input", "change"]) settings.addEventListener(type, () => figure.pause(), true);
+  // The sentence has a fixed room here, so it can follow the slider during a drag.
+  settings.addEventListener("pointerdown", () => (controls.down = false));
   frame.hidden = true;
   // The picture leaves `stage.pin`, which keeps the caption and any answer to "Show the causes".
-  frame.before(h("div.front", {}, stage.area, h("div", {}, stage.pin, choice.el, link)));
-  /** Opens the example for the chosen value, whose sentence explains the new picture. */
-  const openExample = (/** @type {Event} */ event) => {
-    const { value } = /** @type {HTMLInputElement} */ (event.target);
-    const valueIn = (/** @type {string} */ run) => new URLSearchParams(run.split("?")[1]).get(choice.spec.id) ?? choice.spec.default;
-    const opening = figure.examples.map(({ steps }) => steps[0]).find((step) => valueIn(step.link) === value);
-    if (!opening) return;
-    event.stopPropagation();
-    figure.openLink(`${opening.link}&t=${opening.at / 1e6}`, false);
-  };
-  choice.el.addEventListener("change", openExample, true);
+  frame.before(h("div.front", {}, stage.area, h("div", {}, stage.pin, settings, h("p", {}, replayButton(figure), link))));
   // The diagram's page continues with the run that the reader sees here.
   figure.addEventListener("report", () => (link.href = figure.touched ? figure.address(figure.link(true)) : page));
   stage.measure();
+}
+
+/**
+ * Makes the button that plays the run up to the moment on the screen. It plays once by itself, unless motion is reduced.
+ * @param {Figure} figure
+ */
+function replayButton(figure) {
+  const { guide, playback } = figure;
+  /** @type {{ run: string, end: number } | null} the replay that has begun and not yet ended */
+  let replay = null;
+  const toggle = () => {
+    if (figure.playing) return figure.pause();
+    if (!replay) {
+      replay = { run: figure.plain, end: figure.moment };
+      figure.seek(0);
+    }
+    figure.toggle();
+    playback.pauseAt(replay.end);
+  };
+  const el = button(tr("Replay"), toggle);
+  figure.addEventListener("report", () => {
+    if (replay?.run !== figure.plain) replay = null;
+    if (replay && figure.moment >= replay.end) {
+      replay = null;
+      // The narration gives way to the sentence about the whole run.
+      if (guide.active) guide.steps?.goTo(guide.index, true);
+      else guide.suspend();
+    }
+    text(el, figure.playing ? tr("Pause") : replay ? tr("Play") : tr("Replay"));
+  });
+  const started = new AbortController();
+  const startOnce = () => {
+    // The guide has a step once the figure has reached the example's opening.
+    if (!guide.step || playback.isSeeking || figure.working) return;
+    started.abort();
+    if (!figure.still && !figure.touched && !replay) toggle();
+  };
+  figure.addEventListener("report", startOnce, started);
+  return el;
 }

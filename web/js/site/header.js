@@ -6,7 +6,7 @@ export function keepPlaceAcrossLanguages() {
   /** @param {Event} event */
   const update = ({ target }) => {
     const link = /** @type {HTMLAnchorElement} */ (target);
-    if (link.matches?.(".top a[lang]")) link.href = link.pathname + location.search + location.hash;
+    if (link.matches?.(":is(.top,.foot-page) a[lang]")) link.href = link.pathname + location.search + location.hash;
   };
   for (const type of ["click", "focusin", "pointerdown"]) addEventListener(type, update, true);
 }
@@ -17,11 +17,9 @@ export function closeMenuAfterUse() {
   const close = ({ type, target }) => {
     const menu = document.getElementById("site-menu");
     if (!menu?.matches(":popover-open") || !(target instanceof Element)) return;
-    // The theme's button has three states, so it leaves the menu open.
-    const isChosen = type === "click" && menu.contains(target) && target.closest("a,button:not(#theme,.theme)");
+    const isChosen = type === "click" && menu.contains(target) && target.closest("a");
     const hasLeft = type === "focusin" && !target.closest("#site-menu,[popovertarget=site-menu]");
     if (isChosen || hasLeft) menu.hidePopover();
   };
-  // The menu closes before an entry opens its dialog, which then returns the focus to the menu's button.
   for (const type of ["click", "focusin"]) addEventListener(type, close, true);
 }

@@ -51,15 +51,20 @@ const PREFIXES: &[(&str, &[&str])] = &[
     ("scenario", &["crates/databases/", "crates/scenario/"]),
     ("databases", &["content/databases/"]),
     (INTERFACE, &["web/js/"]),
-    ("site", &["content/scenarios/", "content/tours/", "crates/site/"]),
+    ("site", &["content/scenarios/", "crates/site/"]),
     ("chapter", &["content/chapter/"]),
     ("glossary", &["content/glossary.toml"]),
     ("incidents", &["content/incidents/", "crates/lessons/src/story/incident.rs"]),
 ];
 
-/// The paths that are not searched. The reference stays English.
-const EXCLUDED: [&str; 4] =
-    ["content/reference", "content/table-errata.toml", "content/translations", "crates/i18n"];
+/// The paths that are not searched. The reference and the tours stay English.
+const EXCLUDED: [&str; 5] = [
+    "content/reference",
+    "content/table-errata.toml",
+    "content/tours",
+    "content/translations",
+    "crates/i18n",
+];
 
 /// Returns the messages of every domain. The texts of parameters come from this program, because
 /// macros compose them at compile time.

@@ -65,14 +65,14 @@ fn a_reworded_text_becomes_fuzzy_and_fails_nothing() {
 }
 
 #[test]
-fn of_a_tour_only_the_card_is_extracted() {
+fn a_tour_is_not_extracted() {
     let checkout = checkout("messages-tour", b"");
     let tour = "title = 'Name'\nabout = 'Goal'\nsteps = [{ title = 'Step', caption = 'Step' }]";
     write(&checkout, "content/tours/a.toml", tour);
     assert_eq!(messages(&checkout, "update").0, 0);
     let po = fs::read_to_string(checkout.join(SITE_PO)).expect("a file");
     let has = |text: &str| po.contains(&format!("msgid \"{text}\""));
-    assert_eq!(["Name", "Goal", "Step"].map(has), [true, true, false]);
+    assert_eq!(["Name", "Goal", "Step"].map(has), [false; 3]);
 }
 
 #[test]

@@ -82,7 +82,7 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
     assert_every_example_and_default_run_has_an_image(&dir);
     assert_reference_is_valid(&dir);
     assert_links_resolve(&dir.join("read/index.html"));
-    assert!(gallery.contains("href=\"./cap/\">Explore this diagram<"), "{gallery}");
+    assert_front_page_is_a_short_way_to_every_page(&dir, &gallery);
     let tours = fs::read_to_string(dir.join("tours/index.html")).expect("the tours");
     assert!(tours.contains(" alt=\"The cluster at "), "no image of a step is described");
     assert_cards_have_a_title_and_a_picture(&dir);
@@ -92,6 +92,18 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
     for absolute in ["sitemap.xml", "404.html"] {
         assert!(!dir.join(absolute).exists(), "{absolute} needs the site's address");
     }
+}
+
+/// The front page keeps its anchors, and leads to each page. The chapter leads to the tours.
+fn assert_front_page_is_a_short_way_to_every_page(dir: &Path, html: &str) {
+    let values = |name: &'static str| tags(html).filter_map(move |tag| attribute(tag, name));
+    assert!(["figure", "diagrams"].iter().all(|id| values("id").any(|it| it == *id)), "{html}");
+    assert!(html.matches("<a ").count() <= 35, "{html}");
+    for page in "read databases try write check compare incidents chapter docs".split(' ') {
+        assert!(values("href").any(|it| it == format!("./{page}/")), "{page} in {html}");
+    }
+    let chapter = fs::read_to_string(dir.join("read/index.html")).expect("the chapter");
+    assert!(!html.contains("tours/") && chapter.contains("href=\"../tours/"));
 }
 
 /// Checks that the reference page has no inline code and no broken links.
@@ -278,6 +290,7 @@ fn a_folder_that_is_not_a_site_is_left_unchanged() {
 #[ignore = "slow: cargo xtask test"]
 fn every_page_has_the_policy_and_the_manual_has_no_broken_links() {
     let dir = site_folder("policy");
+    fs::write(dir.join("licences.txt"), "").expect("written");
     let path = dir.to_str().expect("text");
     let built = call(&["site", path, "--only", "cap", "--base", "https://example.org"], b"");
     assert_eq!(built.status, 0, "{}", built.err);

@@ -1,12 +1,11 @@
 //! The gallery, which is the site's front page.
 
-use super::{Page, Site, products, read, variables};
+use super::{Page, Site, variables};
 use crate::templates::list;
 use anyhow::Result;
 use diagrams::ENTRIES;
 use figure::Entry;
-use i18n::{tr, translate, translate_content};
-use lessons::tours::{self, Tour};
+use i18n::{tr, translate};
 use minijinja::{Value, context};
 
 const PAGE: Page<'_> = Page {
@@ -28,29 +27,11 @@ pub fn render(site: &Site<'_>) -> Result<String> {
         page_id => "",
         messages => featured().id,
         live => variables::live_figure(site, featured()),
-        products => products::featured(),
-        sections => read::contents(),
-        tours => list(tours::all(), tour_card),
-        groups => list(ENTRIES.chunk_by(|a, b| group_title(a) == group_title(b)), group),
+        cards => list(ENTRIES.iter().copied(), card),
     };
     site.render(&PAGE, content)
 }
 
-fn group_title(entry: &Entry) -> &'static str {
-    &lessons::of(entry.id).group
-}
-
-/// Lists the cards of consecutive diagrams that share a heading.
-fn group(entries: &[&Entry]) -> Value {
-    context! { title => group_title(entries[0]), cards => list(entries.iter().copied(), card) }
-}
-
-/// Describes a tour for its card, which is translated although the tour is not.
-fn tour_card(Tour { title, about, steps, .. }: &Tour) -> Value {
-    let [title, about] = [title, about].map(|text| translate_content(text));
-    context! { title, about, first_step => &steps[0].id }
-}
-
 fn card(&Entry { id, number, title, .. }: &Entry) -> Value {
-    context! { id, number, title => translate(title), question => &lessons::of(id).question }
+    context! { id, number, title => translate(title) }
 }

@@ -22,8 +22,8 @@ pub const PAGE: Page<'_> = Page {
 /// The asset from which the page computes its answers.
 pub const DATA_FILE: &str = "databases.json";
 
-/// The products that the front page names. The page opens on the first.
-const FEATURED: [&str; 5] = ["mongodb", "dynamodb", "cosmos", "cassandra", "kafka"];
+/// The product that the page opens on.
+const OPENING: &str = "mongodb";
 
 /// Returns the contents of [`DATA_FILE`].
 pub fn data() -> Result<String> {
@@ -34,12 +34,6 @@ pub fn data() -> Result<String> {
 /// Returns the address within the site that opens a product with its defaults.
 pub fn address(product: &Product) -> String {
     format!("{}?db={}", PAGE.path, product.id)
-}
-
-/// Lists the links for the front page.
-pub fn featured() -> Value {
-    let find = |id: &&str| catalogue().products.iter().find(|it| it.id == *id);
-    list(FEATURED.iter().filter_map(find), link)
 }
 
 /// Lists the links to the products that a text names.
@@ -63,7 +57,7 @@ pub fn render(site: &Site<'_>, images: Selection<'_>) -> Result<String> {
     let content = context! {
         products => products?,
         questions => list(questions, question),
-        opening => FEATURED[0],
+        opening => OPENING,
         data_file => site.in_language(DATA_FILE),
         diagram,
         messages => modules::with_compiler(diagram),

@@ -58,10 +58,6 @@ pub fn assert_complete(dir: &Path) {
             assert!(translated.iter().any(|id| id == anchor), "{anchor} is gone");
         }
         assert_incidents_are_translated(dir, language.tag, &whole);
-        let front_page = read(&dir.join(language.tag), "index.html");
-        for text in lessons::tours::all().iter().flat_map(|tour| [&tour.title, &tour.about]) {
-            assert!(front_page.contains(&svg::escape(&shown(&whole, text))), "{text}");
-        }
         assert_data_is_translated(dir, language, &whole);
         assert_only_its_readers_store_it(dir, language.tag);
     }
