@@ -42,13 +42,19 @@
     if (link?.pathname === location.pathname) reveal(link.hash);
   });
 
-  /** @type {HTMLDetailsElement[]} */
-  const openedForPrint = [];
+  // While the browser fetches the images for print, a figure that came into view would start, and be printed half drawn.
+  // The style sheets therefore keep the contents of a fold with this class off the screen.
+  const PRINT_ONLY = "print-only";
   addEventListener("beforeprint", () => {
-    openedForPrint.push(...folds.filter((fold) => !fold.open));
-    for (const fold of folds) fold.open = true;
+    for (const fold of folds) {
+      if (!fold.open) fold.classList.add(PRINT_ONLY);
+      fold.open = true;
+    }
   });
   addEventListener("afterprint", () => {
-    for (const fold of openedForPrint.splice(0)) fold.open = false;
+    for (const fold of folds) {
+      if (fold.classList.contains(PRINT_ONLY)) fold.open = false;
+      fold.classList.remove(PRINT_ONLY);
+    }
   });
 }

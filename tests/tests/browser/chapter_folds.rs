@@ -1,6 +1,6 @@
 //! The folds of the chapter's page: links into them, their figures, the search and print.
 
-use crate::chapter_page::open;
+use crate::chapter_page::{assert_folds_have_loaded_nothing, open};
 use crate::reader::strings;
 use serde_json::json;
 use suite::browser::{Browser, BrowserConfig, Capability, Screen, Theme, key};
@@ -72,17 +72,6 @@ fn a_fold_loads_its_figures_only_when_it_is_opened() {
     browser.wait_for("the folded figure", &format!("{fold} {figure}"));
 }
 
-/// Checks that no figure in a fold has started, or has fetched its static image.
-pub fn assert_folds_have_loaded_nothing(browser: &Browser) {
-    let loaded =
-        "const hasImage = (it) => arguments[0] && it.querySelector('img').naturalWidth > 0;
-        return [...document.querySelectorAll('details bivalent-figure')]
-            .filter((it) => it.figure || hasImage(it)).map((it) => it.src)";
-    // WebKit fetches no image for print, so the page fetches all of them beforehand.
-    let has_lazy_images = Engine::selected() != Engine::WebKit;
-    assert_eq!(strings(&browser.run(loaded, &[json!(has_lazy_images)])), [""; 0]);
-}
-
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_search_finds_folded_text_and_opens_its_fold() {
@@ -92,7 +81,7 @@ fn the_search_finds_folded_text_and_opens_its_fold() {
     let [id, words] = &strings(&browser.run(read, &[json!(FOLDED[0])]))[..] else {
         panic!("the fold has no text");
     };
-    browser.open(&site::url());
+    browser.open(site::url());
     browser.type_into(".search input", words);
     let result = format!(".search a[href$='read/#{id}']");
     browser.wait_for(words, &format!("return Boolean(document.querySelector({result:?}))"));
@@ -111,7 +100,7 @@ pub fn assert_folds_open_on_request_and_in_print(browser: &Browser) {
     if Capability::PrintMedia.is_supported() {
         browser.emulate_print();
         let count = browser.run(&format!("return {folds}.length"), &[]);
-        assert_eq!([&shown, OPEN_COUNT].map(|it| browser.run(it, &[]) == count), [true; 2]);
+        assert_eq!([shown.as_str(), OPEN_COUNT].map(|it| browser.run(it, &[]) == count), [true; 2]);
         browser.run("dispatchEvent(new Event('afterprint'))", &[]);
         assert_eq!(browser.run(OPEN_COUNT, &[]), 1);
     }
@@ -125,18 +114,23 @@ fn the_folds_are_closed_except_in_print() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn printing_loads_the_pictures_of_the_folds() {
+fn printing_loads_the_pictures_of_the_folds_and_starts_none_of_their_figures() {
     // Only Chromium's driver can print.
     if Engine::selected() != Engine::Chromium {
         return;
     }
     let browser = desktop();
-    let count_at_the_end = "addEventListener('afterprint', () => {
+    let count_at_the_end = "document.querySelector('details').scrollIntoView();
+    addEventListener('afterprint', () => {
         const images = [...document.querySelectorAll('details [slot=poster] img')];
-        window.printed = [images.length > 0, images.filter((it) => !it.naturalWidth).length];
+        const started = [...document.querySelectorAll('details bivalent-figure')].filter((it) => it.figure);
+        window.printed = [images.length > 0, images.filter((it) => !it.naturalWidth).length, started.length];
     })";
     browser.run(count_at_the_end, &[]);
     browser.devtools("Page.printToPDF", &json!({ "pageRanges": "1" }));
-    assert_eq!(browser.wait_for("the printed pictures", "return window.printed"), json!([true, 0]));
+    assert_eq!(
+        browser.wait_for("the printed pictures", "return window.printed"),
+        json!([true, 0, 0])
+    );
     assert_eq!(browser.run(OPEN_COUNT, &[]), 0);
 }

@@ -1,8 +1,8 @@
 //! The chapter's page `read/`: its download size, its layout, and its static images.
 
-use crate::chapter_folds::assert_folds_have_loaded_nothing;
 use crate::reader::strings;
 use flate2::{Compression, read::GzEncoder};
+use serde_json::json;
 use std::path::Path;
 use std::{fs, io};
 use suite::book::{LOAD_ALL_FIGURES, OPEN_FOLDS};
@@ -24,6 +24,17 @@ pub fn open(config: &BrowserConfig) -> Browser {
     let browser = Browser::start_with(config);
     browser.open(&format!("{}read/", site::url()));
     browser
+}
+
+/// Checks that no figure in a fold has started, or has fetched its static image.
+pub fn assert_folds_have_loaded_nothing(browser: &Browser) {
+    let loaded =
+        "const hasImage = (it) => arguments[0] && it.querySelector('img').naturalWidth > 0;
+        return [...document.querySelectorAll('details bivalent-figure')]
+            .filter((it) => it.figure || hasImage(it)).map((it) => it.src)";
+    // WebKit fetches no image for print, so the page fetches all of them beforehand.
+    let has_lazy_images = Engine::selected() != Engine::WebKit;
+    assert_eq!(strings(&browser.run(loaded, &[json!(has_lazy_images)])), [""; 0]);
 }
 
 #[test]

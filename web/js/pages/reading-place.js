@@ -1,6 +1,6 @@
 // Shows the reader's place in the chapter on the button of the contents, and offers that place at the next visit.
 //
-// The *place* is the last heading that the reader has passed. Its id is the same in every language.
+// The *place* is the heading of the passage at the top of the window. Its id is the same in every language.
 
 import { stored } from "../figure/dom.js";
 
@@ -13,7 +13,6 @@ const READING_LINE = 0.3;
 const part = (css) => /** @type {HTMLElement} */ (document.querySelector(css));
 const [contents, list, button] = [".contents", ".contents [popover]", ".contents button"].map(part);
 const links = [...list.querySelectorAll("a")];
-const sections = [...document.querySelectorAll("article h2")];
 const headings = [...document.querySelectorAll("article :is(h2,h3,h4)")];
 
 /** @param {Element} heading */
@@ -23,10 +22,13 @@ const isPassed = (heading) => !heading.closest("details:not([open])") && heading
 let place;
 
 function followPlace() {
-  const heading = headings.filter(isPassed).pop();
+  const passed = headings.filter(isPassed);
+  // If several headings are in view, the reader has yet to read the text after the first.
+  const heading = passed.find((one) => one.getBoundingClientRect().top >= 0) ?? passed[passed.length - 1];
   if (heading === place) return;
   place = heading;
-  const current = links[sections.filter(isPassed).length - 1];
+  const sections = passed.slice(0, passed.indexOf(heading) + 1).filter((one) => one.matches("h2"));
+  const current = links[sections.length - 1];
   for (const link of links) link.setAttribute("aria-current", link === current ? "location" : "false");
   part(".contents .position").textContent = (current ?? button).dataset.position ?? "";
   part(".contents .title").textContent = current?.firstElementChild?.textContent ?? "";
