@@ -44,7 +44,7 @@ fn draw_starts(claims: &Claims<'_>, scene: &mut Scene, area: Rect) {
     scene.fit_text(title, &titles, TEXT.bold().middle());
     let cells = row.columns(STARTS.map(|_| Share(1.0)), if area.w < 520.0 { 12.0 } else { 26.0 });
     for (cell, inputs) in cells.iter().zip(STARTS) {
-        let room = Rect { x: cell.x, w: cell.w, ..labels };
+        let room = Rect { x: cell.x, w: cell.w, h: 16.0, ..labels };
         scene.fit_text(room, &[&text::inputs(inputs)], TEXT.middle());
     }
     draw_cells(claims, scene, &cells);
@@ -73,9 +73,11 @@ fn draw_column(claims: &Claims<'_>, scene: &mut Scene, area: Rect) {
         let (next, is_compared) = (state(row + 1), shown == Some(row));
         let ends = (at.toward(next, STATE_RADIUS + 1.0), next.toward(at, STATE_RADIUS + 1.0));
         draw_delivery(scene, ends, is_compared.then_some(STEP));
-        let label = tr!("message" => "{from} to {to}", from = name(from), to = name(to));
+        let (sender, receiver) = (name(from), name(to));
+        let short = tr!("message" => "{from} to {to}", from = sender, to = receiver);
+        let labels = [&*tr!("{receiver} hears {sender}"), &short];
         let room = Rect::new(at.x + 11.0, at.y + pitch / 2.0 - 9.0, right.x - at.x - 11.0, 18.0);
-        scene.fit_text(room, &[&label], if is_compared { TEXT } else { TEXT.muted() });
+        scene.fit_text(room, &labels, if is_compared { TEXT } else { TEXT.muted() });
     }
     draw_cells(claims, scene, &cells);
 }
