@@ -5,20 +5,15 @@
 import { AltText } from "./alt-text.js";
 import { button, clamp, h, list, s, show, text, wheeled, zoomButtons } from "./dom.js";
 import { drawsSketch } from "./sketch-views.js";
+import { FINGER, joinStops, spaceStops } from "./tab-stops.js";
 import { ALL_VIEWS, Tabs } from "./tabs.js";
-import { tr } from "../i18n.js";
+import { byPointer, tr } from "../i18n.js";
 
 /** The smallest width at which all views fit side by side, in CSS pixels. */
 const SIDE_BY_SIDE = 620;
 
 /** A page's picture is magnified if it is wider than the first length, in a window that is higher than the second. */
 const [PLAIN_WIDTH, PLAIN_WINDOW_HEIGHT] = [900, 800];
-
-/** What a finger hits for sure, in CSS pixels. (WCAG 2.2, 2.5.8) */
-const FINGER = 24;
-
-/** Of more things of one kind one alone is a stop of the keyboard. */
-const STOPS = 12;
 
 /** @import { Choice, Hit } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
@@ -294,44 +289,7 @@ export class Stage {
     });
     // A button loses the focus when its place in the order changes.
     focused?.focus({ preventScroll: true });
-    if (matchMedia("(pointer:coarse)").matches) this.spaceStops(hits);
-    else this.joinStops(hits);
-  }
-
-  /**
-   * Of many or small things of one kind the last that had the focus is a stop of the keyboard; arrows lead to the others: see keys.js.
-   * @param {Hit[]} hits
-   */
-  joinStops(hits) {
-    /** @type {Record<string, any[]>} */
-    const kinds = {};
-    for (const { target } of hits) (kinds[target.split(":")[0]] ??= []).push(this.hits.kept.get(target));
-    for (const all of Object.values(kinds)) {
-      const many = all.length > (all.some((el) => el.small) ? 1 : STOPS);
-      const stop = all.find((el) => el.others && !el.tabIndex) ?? all[0];
-      for (const el of all) {
-        el.others = many ? all : null;
-        el.tabIndex = many && el !== stop ? -1 : 0;
-      }
-    }
-  }
-
-  /**
-   * Of small things that a finger cannot tell apart, the largest alone takes part in keyboard order; a tap goes
-   * to the nearest all the same, and a screen reader finds each.
-   * @param {Hit[]} hits
-   */
-  spaceStops(hits) {
-    /** @type {Hit[]} */
-    const stops = [];
-    for (const hit of [...hits].sort((a, b) => b.w * b.h - a.w * a.h)) {
-      const [x, y] = [hit.x + hit.w / 2, hit.y + hit.h / 2];
-      const near = (stop) =>
-        Math.abs(stop.x + stop.w / 2 - x) < FINGER + stop.w / 2 && Math.abs(stop.y + stop.h / 2 - y) < FINGER + stop.h / 2;
-      const crowded = Math.min(hit.w, hit.h) < FINGER && stops.some(near);
-      if (!crowded) stops.push(hit);
-      this.hits.kept.get(hit.target).tabIndex = crowded ? -1 : 0;
-    }
+    byPointer(joinStops, spaceStops)(hits, this.hits.kept);
   }
 
   hitButton(target) {
