@@ -30,7 +30,7 @@ const FONTS: [Fonts; 1] = [Fonts {
     // Chinese has no italics. The references are English.
     rules: "body{line-height:1.7}\nem{font-style:normal;font-weight:600}\n\
             img~a em{font-weight:inherit}\n\
-            #references~* em{font-style:italic;font-weight:inherit}\n",
+            #references~ul em{font-style:italic;font-weight:inherit}\n",
 }];
 
 /// The folder within the book's output folder that receives the translated source.
