@@ -11,6 +11,9 @@ use diagrams::ENTRIES;
 use i18n::{tr, translate, translate_content};
 use lessons::tours::{self, TourStep};
 
+/// The asset that holds the entries of [`chapter_folds`].
+pub const FOLDS_FILE: &str = "search-folds.json";
+
 /// A search entry: its title, its kind, its address within the site, and extra keywords.
 pub type Item = [String; 4];
 
@@ -67,7 +70,6 @@ pub fn index() -> Vec<Item> {
         .chain(examples())
         .chain(reference_items())
         .chain(manual_pages())
-        .chain(chapter_folds())
         .collect()
 }
 
@@ -127,12 +129,14 @@ fn chapter_headings() -> impl Iterator<Item = Item> {
     [page].into_iter().chain(read::outline().flatten().map(heading))
 }
 
+/// Returns the entries of the chapter's folds, which a page loads only if the [`index`] has few results.
 /// Any word of a fold finds it, because a reader who skims the chapter cannot see that word.
-fn chapter_folds() -> impl Iterator<Item = Item> {
-    read::all_folds().into_iter().map(|fold| {
+pub fn chapter_folds() -> Vec<Item> {
+    let entry = |fold: read::Fold| {
         let kind = tr!("Optional passage in {title}", title = fold.section);
         item(&fold.title, &kind, format!("{}#{}", read::PAGE.path, fold.id), &fold.text)
-    })
+    };
+    read::all_folds().into_iter().map(entry).collect()
 }
 
 /// An example opens at its first step, because its opening moment often shows only the outcome.
@@ -227,11 +231,11 @@ mod tests {
     use flate2::{Compression, write::GzEncoder};
 
     #[test]
-    fn the_gzipped_index_is_at_most_40_kb() {
+    fn the_gzipped_index_is_at_most_30_kb() {
         let mut packed = GzEncoder::new(Vec::new(), Compression::best());
         serde_json::to_writer(&mut packed, &index()).expect("JSON");
         let bytes = packed.finish().expect("gzip").len();
-        assert!(bytes <= 40 * 1024, "{bytes} bytes");
+        assert!(bytes <= 30 * 1024, "{bytes} bytes");
     }
 
     #[test]
@@ -245,7 +249,7 @@ mod tests {
             ("chapter/#", pages::reference::render(&site).expect("a page")),
             ("tours/#", pages::tours::render(&site).expect("a page")),
         ];
-        let index = index();
+        let index = [index(), chapter_folds()].concat();
         for (folder, page) in &pages {
             let linked = page.split("href=\"#").skip(1).filter_map(|rest| rest.split('"').next());
             let indexed =

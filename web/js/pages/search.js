@@ -8,12 +8,12 @@ const SHOWN = 12;
 /** @type {any} */
 const form = document.querySelector(".search");
 const [field, status, found] = ["input", "p", "ul"].map((tag) => form.querySelector(tag));
-/** @type {Promise<string[][]> | null} the title, kind, address and keywords of each item */
-let index = null;
+/** @type {Record<string, Promise<string[][]>>} the title, kind, address and keywords of each item, by file */
+let files = {};
 
 field.addEventListener("input", () =>
   search().catch(() => {
-    index = null;
+    files = {};
     text(status, tr("The search index could not be loaded. Type again to retry."));
   }),
 );
@@ -36,10 +36,27 @@ document.addEventListener("keydown", (event) => {
 });
 
 async function search() {
-  const items = await (index ??= read("search"));
+  const items = await (files.index ??= read("search"));
+  const count = show(items);
+  // The text of the chapter's folds is loaded only if the list has room for more results.
+  if (count >= SHOWN) return;
+  const query = field.value;
+  const folds = await (files.folds ??= read("search-folds"));
+  if (query === field.value) show(items, folds);
+}
+
+/**
+ * Lists the items that match the field's text, and returns their number.
+ * @param {string[][]} items
+ * @param {string[][]} [lastItems] items that come after all others
+ */
+function show(items, lastItems = []) {
   const words = (plain(field.value).match(/[\p{L}\p{N}]+/gu) ?? []).flatMap(splitChinese);
   const has = (...texts) => words.length && words.every((word) => plain(texts.join(" ")).includes(word));
-  const matches = new Set([...items.filter(([title]) => has(title)), ...items.filter(([title, kind, , more]) => has(title, kind, more))]);
+  const matches = new Set([
+    ...items.filter(([title]) => has(title)),
+    ...[...items, ...lastItems].filter(([title, kind, , more]) => has(title, kind, more)),
+  ]);
   // In a translated index, the address of a page that is only in English leaves the language's folder.
   const attributes = (/** @type {string} */ href) => (href.startsWith("../") ? { href, hreflang: "en" } : { href });
   const link = ([title, kind, href]) => h("li", {}, h("a", attributes(href), title, " ", h("small", {}, kind)));
@@ -54,6 +71,7 @@ async function search() {
         ? tr("Results: {number}.", { number: matches.size })
         : tr("Results: none.");
   text(status, words.length ? count : "");
+  return matches.size;
 }
 
 /** Converts text to lower case and removes its accents. */
