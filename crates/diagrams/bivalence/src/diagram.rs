@@ -141,7 +141,7 @@ impl Diagram for Bivalence {
 
     /// Disables clocks if the coin is revealed early, because that graph is too large to search.
     fn normalize(settings: &mut Settings) -> Vec<Warning> {
-        let mut warnings = Vec::from_iter(fit_paintings(settings));
+        let mut warnings: Vec<_> = fit_paintings(settings).into_iter().collect();
         let params = &mut settings.values;
         let is_too_large =
             params.protocol == Protocol::BenOr && params.toss == CoinRule::Early && params.clocks;
@@ -394,7 +394,7 @@ impl Objects for Query<'_> {
 
     fn menu(&self, target: &Target) -> Vec<figure::MenuItem> {
         if let Some(puzzle) = puzzle(self.at) {
-            return Vec::from_iter(puzzle.click(target));
+            return puzzle.click(target).into_iter().collect();
         }
         if self.at.run.played().is_none() {
             return Vec::new();

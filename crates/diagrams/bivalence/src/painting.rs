@@ -93,14 +93,15 @@ impl Paintings {
             let paints = Paint::ALL.iter().copied().map(Some);
             paints.chain([None]).find(|paint| Paint::code(*paint) == code)
         };
-        for (item, number) in text.split(',').map(str::trim).filter(|it| !it.is_empty()).zip(1..) {
+        for (item, number) in
+            text.split(',').map(str::trim).filter(|it| !it.is_empty()).zip(1_u32..)
+        {
             let run = item.strip_prefix("run").and_then(|it| it.parse::<u8>().ok()?.checked_sub(1));
             let has_room = item.len() <= CELLS_MAX && self.list.len() < PAINTINGS_MAX;
             match (run, item.chars().map(cell).collect()) {
                 (Some(run), _) => self.run = Some(run.into()),
                 (None, Some(painting)) if has_room => self.list.push(painting),
                 _ => {
-                    let number: u32 = number;
                     return Err(tr!(
                         "paint: item {number} and all later items were ignored. Give at most \
                          {limit} paintings, each with 0, 1, b or - for every free cell.",

@@ -9,8 +9,12 @@ use scene::{Rect, Scene, Target};
 pub trait Puzzle {
     /// Draws the puzzle.
     fn draw(&self, area: Rect, scene: &mut Scene);
-    /// Returns the result. Its sentence is also the caption.
+    /// Returns the result.
     fn headline(&self) -> Headline;
+    /// Returns the caption.
+    fn caption(&self) -> String {
+        self.headline().sentence
+    }
     /// Returns the time at which the picture is complete.
     fn moment(&self) -> Time;
     /// Returns the checks of the painting.
@@ -34,6 +38,10 @@ impl Outcome for Box<dyn Puzzle + '_> {
 
     fn moment(&self) -> Option<Time> {
         Some(Puzzle::moment(&**self))
+    }
+
+    fn caption(&self) -> String {
+        Puzzle::caption(&**self)
     }
 
     fn reason(&self) -> Option<Reason> {

@@ -1,6 +1,6 @@
 //! A wall as a puzzle: its result, its counts, its text alternative and its clicks.
 
-use crate::painting::PuzzleTarget;
+use crate::painting::{Paint, PuzzleTarget};
 use crate::puzzle::Puzzle;
 use crate::wall::run::NODES;
 use crate::wall::{Brick, PaintedWall, WallKind, WallTarget, text};
@@ -47,6 +47,33 @@ impl Puzzle for PaintedWall<'_> {
         Headline::new(Tone::Measured, tr!("These {runs} runs agree"), sentence)
     }
 
+    /// Describes the played run, or else the first run whose nodes disagree.
+    fn caption(&self) -> String {
+        let wall = self.wall;
+        let conflict = |run: usize| {
+            let decides = |paint| {
+                let paint_of = |node| wall.brick(run, node)?.paint(&self.painting);
+                NODES.into_iter().find(|node| paint_of(*node) == Some(paint)).map(marked)
+            };
+            let (first, second) = (decides(Paint::Zero)?, decides(Paint::One)?);
+            Some(tr!(
+                "In run {number}, {first} decides 0, but {second} decides 1.",
+                number = run + 1
+            ))
+        };
+        if let Some(index) = self.paintings.run {
+            return text::run(&wall.runs[index], index);
+        }
+        match wall.kind {
+            WallKind::Bricks => None,
+            WallKind::TwoRounds if shared(self) == 0 => {
+                Some(tr!("After two rounds, no brick spans two of these runs.").to_owned())
+            }
+            _ => (0..wall.runs.len()).find_map(conflict),
+        }
+        .unwrap_or_else(|| self.headline().sentence)
+    }
+
     fn moment(&self) -> Time {
         Time::ZERO
     }
@@ -57,17 +84,16 @@ impl Puzzle for PaintedWall<'_> {
         let status =
             if tone == Tone::Violated { VerdictStatus::Violated } else { VerdictStatus::Unknown };
         let verdict = Verdict::new(AGREEMENT, tr!("agreement"), status, sentence);
-        Vec::from_iter((self.wall.kind != WallKind::Bricks).then_some(verdict))
+        if self.wall.kind == WallKind::Bricks { Vec::new() } else { vec![verdict] }
     }
 
     fn metrics(&self) -> Vec<Metric> {
         let wall = self.wall;
         let metric = |id, label, count: usize| Metric::count(id, label, count as u64);
-        let shared = wall.bricks.iter().filter(|brick| brick.runs.len() > 1).count();
         let mut metrics = vec![
             metric("runs", tr!("runs"), wall.runs.len()),
             metric("bricks", tr!("bricks"), wall.bricks.len()),
-            metric("shared", tr!("bricks that span several runs"), shared),
+            metric("shared", tr!("bricks that span several runs"), shared(self)),
         ];
         if wall.kind != WallKind::Bricks {
             metrics.extend([
@@ -138,6 +164,11 @@ impl Puzzle for PaintedWall<'_> {
         };
         Some(MenuItem::direct(action, label))
     }
+}
+
+/// Returns the number of bricks that span several runs.
+fn shared(painted: &PaintedWall<'_>) -> usize {
+    painted.wall.bricks.iter().filter(|brick| brick.runs.len() > 1).count()
 }
 
 /// Returns the smallest number of runs in disagreement, over all paintings.

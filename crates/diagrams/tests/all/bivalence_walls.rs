@@ -70,6 +70,8 @@ fn the_four_paintings_of_one_exchange_leave_2_2_4_and_2_runs_in_disagreement() {
     assert_eq!(counts(&figures[0]), [8, 10, 2]);
     assert_eq!(figures.each_ref().map(disagreeing), [2, 2, 4, 2]);
     assert_eq!(figures[2].report().headline.title, "4 runs disagree");
+    let caption = figures[0].report().caption;
+    assert_eq!(caption.as_deref(), Some("In run 5, A decides 0, but B decides 1."));
 }
 
 #[test]
@@ -238,8 +240,14 @@ fn every_wall_is_legible_and_has_large_targets() {
         ("two-rounds", ""),
         ("two-rounds", "run2"),
     ] {
-        for size in [(326.0, 330.0), (360.0, 340.0), (560.0, 330.0), (700.0, 330.0), (900.0, 460.0)]
-        {
+        for size in [
+            (326.0, 330.0),
+            (310.0, 500.0),
+            (340.0, 500.0),
+            (560.0, 330.0),
+            (700.0, 330.0),
+            (900.0, 460.0),
+        ] {
             let scene = draw(&mut wall(proof, paint), size, false);
             let mut found = scene.illegible_texts(13.0);
             found.extend(scene.validate().err());

@@ -9,7 +9,7 @@ use scene::{Hit, Point, Rect, Scene, Style, TEXT, TextStyle, Token, metrics, tok
 
 /// The height of the hint, and the room that it leaves for the labels of its cell.
 const HINT_HEIGHT: f32 = 22.0;
-const LABEL_WIDTH_MIN: f32 = 28.0;
+const LABEL_WIDTH_MIN: f32 = 23.0;
 
 /// One cell of a puzzle.
 pub struct Cell<'a> {

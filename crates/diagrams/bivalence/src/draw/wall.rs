@@ -1,6 +1,7 @@
 //! Draws a wall: a column for each run, and across the columns a row of bricks for each node.
 //!
-//! The *head* of a column shows its run as a triangle of nodes, or as its proposals if it is narrow.
+//! The *head* of a column shows its run as a triangle of nodes, or as its proposals if the wall
+//! is too low for that.
 
 mod footer;
 mod nodes;
@@ -14,16 +15,19 @@ use i18n::tr;
 use machine::NodeId;
 use scene::{Hit, Rect, Scene, Shape, Style, TEXT, TextStyle, Token};
 
-/// The heights of the row of titles, of the two kinds of head, and of the row of results.
+/// The heights of the row of titles, of the three kinds of head, and of the row of results.
 const TITLES: f32 = 20.0;
 const TRIANGLE: f32 = 86.0;
+const NARROW_TRIANGLE: f32 = 112.0;
 const PROPOSALS: f32 = 38.0;
 const RESULTS: f32 = 22.0;
-/// The smallest width of a column with a triangle.
+/// The smallest width of a column with the usual triangle.
 const TRIANGLE_WIDTH: f32 = 72.0;
 /// The range of the height of a row of bricks, with its joint.
 const ROW_MIN: f32 = 39.0;
 const ROW_MAX: f32 = 52.0;
+/// The space above and below a triangle.
+const HEAD_PADDING: f32 = 4.0;
 /// The gap between two bricks.
 const JOINT: f32 = 4.0;
 
@@ -64,30 +68,32 @@ pub fn draw(painted: &PaintedWall<'_>, area: Rect, scene: &mut Scene) {
     let is_wide = (width - names) / wall.runs.len() as f32 >= TRIANGLE_WIDTH;
     let footer = footer::height(painted, is_wide, scene.print);
     let spare = area.h - (TITLES + RESULTS + footer);
-    let has_triangles = is_wide && spare >= TRIANGLE + 3.0 * ROW_MIN;
-    let head = if has_triangles { TRIANGLE } else { PROPOSALS };
+    let triangle = if is_wide { TRIANGLE } else { NARROW_TRIANGLE };
+    let has_triangles = spare >= triangle + 3.0 * ROW_MIN;
+    let head = if has_triangles { triangle } else { PROPOSALS };
     let rows = 3.0 * ((spare - head) / 3.0).clamp(ROW_MIN, ROW_MAX);
     let height = TITLES + head + rows + RESULTS + footer;
     let top = area.y + ((area.h - height) / 2.0).max(0.0);
     let frame = Rect::new(area.center().x - width / 2.0, top, width, height);
     let rect = Rect::new(frame.x + names, top + TITLES + head, width - names, rows);
     let grid = Grid { rect, runs: wall.runs.len(), joint: JOINT };
-    draw_titles(Rect { y: top, h: TITLES - 2.0, ..rect }, has_triangles, scene);
-    (0..grid.runs).for_each(|run| draw_column(painted, grid, (run, has_triangles), scene));
+    draw_titles(Rect { y: top, h: TITLES - 2.0, ..rect }, is_wide && has_triangles, scene);
+    (0..grid.runs).for_each(|run| draw_column(painted, grid, (run, head), scene));
     for node in NODES {
         let room = Rect { x: frame.x, w: names, ..grid.place(0, node) };
         scene.fit_text(room, &[&marked(node)], TextStyle::new(15.0).bold());
+        if has_triangles && !is_wide {
+            let heads = Rect { y: top + TITLES, h: head, ..room }.inset(0.0, HEAD_PADDING);
+            let y = nodes::narrow_place(heads, node).y - 8.0;
+            scene.fit_text(Rect { y, h: 16.0, ..room }, &[&marked(node)], TEXT.muted());
+        }
     }
     // The columns come after the bricks in the keyboard's order.
     let columns = std::mem::take(&mut scene.hits);
     for (index, brick) in wall.bricks.iter().enumerate() {
         let paint = brick.paint(&painted.painting);
         let wordings = text::knowledge(brick, wall.kind);
-        let mut detail: Vec<&str> = wordings.iter().map(String::as_str).collect();
-        if !is_wide {
-            // All bricks of a narrow wall use the notation of its heads.
-            detail.drain(..detail.len().saturating_sub(1));
-        }
+        let detail: Vec<&str> = wordings.iter().map(String::as_str).collect();
         let target = brick.free.map_or(PuzzleTarget::Fixed(index), PuzzleTarget::Free);
         let (name, title) = (text::brick(brick, paint), text::decision(paint));
         let cell = Cell { target, paint, name, title, detail: &detail };
@@ -99,8 +105,8 @@ pub fn draw(painted: &PaintedWall<'_>, area: Rect, scene: &mut Scene) {
     }
 }
 
-fn draw_titles(row: Rect, has_triangles: bool, scene: &mut Scene) {
-    if !has_triangles {
+fn draw_titles(row: Rect, is_wide: bool, scene: &mut Scene) {
+    if !is_wide {
         let [a, b, c] = NODES.map(marked);
         let title = tr!("Each column is a run, with the proposals of {a}, {b}, {c}");
         scene.fit_text(row, &[&title, tr!("each column is one run")], TEXT.muted().middle());
@@ -113,15 +119,10 @@ fn draw_titles(row: Rect, has_triangles: bool, scene: &mut Scene) {
     scene.fit_text(right, &[tr!("all propose 1")], TEXT.bold().end());
 }
 
-/// Draws a run's background, its head, its result, and the hole that a crashed node leaves.
-fn draw_column(
-    painted: &PaintedWall<'_>,
-    grid: Grid,
-    (index, has_triangle): (usize, bool),
-    scene: &mut Scene,
-) {
+/// Draws a run's background, its head, its result, and the hole that a crashed node leaves. `h` is
+/// the height of the head.
+fn draw_column(painted: &PaintedWall<'_>, grid: Grid, (index, h): (usize, f32), scene: &mut Scene) {
     let (run, bricks) = (&painted.wall.runs[index], grid.column(index).inset(1.0, 0.0));
-    let h = if has_triangle { TRIANGLE } else { PROPOSALS };
     let head = Rect { y: bricks.y - h, h, ..bricks };
     let foot = Rect { y: bricks.bottom(), h: RESULTS, ..bricks };
     let agrees = painted.wall.agrees(index, &painted.painting);
@@ -133,8 +134,8 @@ fn draw_column(
     } else if is_refuted {
         scene.rect(column, 7.0, Style::stroke(Token::Red, 2.0));
     }
-    if has_triangle {
-        nodes::triangle(run, head.inset(2.0, 4.0), None, scene);
+    if h > PROPOSALS {
+        nodes::triangle(run, head.inset(2.0, HEAD_PADDING), None, scene);
     } else {
         let proposals = text::digits(run.proposals.map(Some), "");
         scene.fit_text(head, &[&proposals], TextStyle::new(14.0).bold().middle());
@@ -153,7 +154,7 @@ fn draw_column(
     let name =
         tr!("{name}: {meaning}", name = text::agreement(agrees), meaning = text::run(run, index));
     scene.add_hit(Hit::pointer_only(WallTarget::Column(index + 1), name.clone(), foot));
-    scene.add_hit(Hit::new(WallTarget::Column(index + 1), name, head));
+    scene.add_hit(Hit::new(WallTarget::Column(index + 1), name, head.inset(-JOINT / 2.0, 0.0)));
 }
 
 /// Draws two runs with unpainted bricks, and says which nodes can tell the runs apart.

@@ -37,20 +37,21 @@ pub fn agreement(agrees: Option<bool>) -> &'static str {
 /// Returns the wordings of a brick's knowledge, best first.
 #[must_use]
 pub fn knowledge(brick: &Brick, kind: WallKind) -> Vec<String> {
-    let mut wordings = Vec::new();
     let mut heard = NODES.into_iter().zip(brick.seen).filter(|(node, _)| *node != brick.node);
     let other = heard.find_map(|(node, value)| Some((marked(node), value?)));
     match (kind, brick.seen[brick.node.index()], other) {
         // After two rounds, a node knows more than the proposals.
-        (WallKind::TwoRounds, ..) => return wordings,
-        (WallKind::Bricks | WallKind::Exchange, Some(own), Some((node, value))) => {
-            wordings.push(tr!("I have {own}, and {node} has {value}"));
-            wordings.push(tr!("{node} has {value}"));
-        }
-        _ => wordings.push(tr!("knows {proposals}", proposals = digits(brick.seen, " "))),
+        (WallKind::TwoRounds, ..) => Vec::new(),
+        (WallKind::Bricks | WallKind::Exchange, Some(own), Some((node, value))) => vec![
+            tr!("I have {own}, and {node} has {value}"),
+            tr!("{node} has {value}"),
+            tr!("{name}: {meaning}", name = node, meaning = value),
+        ],
+        _ => vec![
+            tr!("knows {proposals}", proposals = digits(brick.seen, " ")),
+            digits(brick.seen, ""),
+        ],
     }
-    wordings.push(digits(brick.seen, ""));
-    wordings
 }
 
 /// Describes a brick, and the reason for its paint.

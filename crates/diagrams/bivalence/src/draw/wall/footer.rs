@@ -63,13 +63,14 @@ pub fn draw(painted: &PaintedWall<'_>, area: Rect, is_wide: bool, scene: &mut Sc
 
 fn draw_thumbnails(painted: &PaintedWall<'_>, row: Rect, scene: &mut Scene) {
     let (wall, total) = (painted.wall, painted.wall.painting_count());
-    let label = if scene.print {
-        tr!("All {total} protocols")
-    } else {
-        tr!("Your claims: {tried} of {total}", tried = painted.tried(usize::MAX).len())
-    };
     let (room, row) = row.split_left((row.w / 6.0).max(64.0));
-    scene.fit_text(room.inset(1.0, 0.0), &[&label], TEXT.bold());
+    if scene.print {
+        scene.fit_text(room, &[&tr!("All {total} protocols")], TEXT.bold());
+    } else {
+        let title = scene.fit_text_top(room.inset(0.0, 8.0), &[tr!("Your claims")], TEXT.bold());
+        let count = tr!("{tried} of {total}", tried = painted.tried(usize::MAX).len());
+        scene.fit_text(Rect { y: title.bottom(), h: 16.0, ..room }, &[&count], TEXT.muted());
+    }
     let pitch = row.w / THUMBNAILS as f32;
     for (slot, number) in shown(painted, scene.print).into_iter().enumerate() {
         let place = Rect { x: row.x + pitch * slot as f32, w: pitch, ..row };
