@@ -56,6 +56,8 @@ static TABLE_ERRATA: LazyLock<ErrataFile> = LazyLock::new(|| {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Lesson {
+    /// Unused. The lesson files of earlier releases have this key, and must stay readable.
+    pub group: Option<String>,
     /// The question that the diagram answers. The search matches its words.
     pub question: String,
     /// An open question that connects the diagram with the reader's own system.
@@ -96,7 +98,8 @@ pub struct Invitation {
     pub target: String,
     /// The note, such as "Click to read".
     pub text: String,
-    /// The note on a touch screen, such as "Tap to read".
+    /// The note on a touch screen, such as "Tap to read". The files of earlier releases lack it.
+    #[serde(default)]
     pub touch: String,
 }
 

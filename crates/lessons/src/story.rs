@@ -120,7 +120,7 @@ struct StoryFile {
 #[derive(Deserialize)]
 struct Outline {
     /// Only a diagram's lesson file has this key.
-    group: Option<IgnoredAny>,
+    prompt: Option<IgnoredAny>,
     #[serde(default)]
     examples: Vec<Spanned<ExampleOutline>>,
 }
@@ -168,7 +168,7 @@ pub(crate) fn parse_with_account(text: &str) -> Result<(Vec<Story>, Option<Accou
         let message = "the file has no story; a story starts with the line [[examples]]";
         return Err(Problem::new(1, message));
     }
-    let is_lesson_file = outline.group.is_some();
+    let is_lesson_file = outline.prompt.is_some();
     let StoryFile { incident, examples } = if is_lesson_file {
         StoryFile { incident: None, examples: deserialize::<Lesson>(text)?.examples }
     } else {

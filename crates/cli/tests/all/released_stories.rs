@@ -136,3 +136,11 @@ fn no_spelling_of_a_status_lets_a_false_claim_pass() {
         assert_eq!(failed, [false_claims, &others].concat(), "{err}");
     }
 }
+
+#[test]
+fn every_present_lesson_file_is_read_as_stories() {
+    for id in ENTRIES.iter().map(|entry| entry.id) {
+        let stories = story::parse(&crate::manual::read(&format!("content/lessons/{id}.toml")));
+        assert_eq!(stories.expect(id).len(), lessons::of(id).examples.len(), "{id}");
+    }
+}
