@@ -68,7 +68,9 @@ fn puzzle<'a>(at: RunAt<'a, Bivalence>) -> Option<Box<dyn Puzzle + 'a>> {
     match at.params.texts.proof? {
         ExplanationTab::Starts => Some(rival::puzzle(Chain::Starts, paintings)),
         ExplanationTab::Column => Some(rival::puzzle(Chain::Column, paintings)),
-        ExplanationTab::Wall(_) => Some(Box::new(PaintedWall::new(at.run.wall.as_ref()?, paintings))),
+        ExplanationTab::Wall(_) => {
+            Some(Box::new(PaintedWall::new(at.run.wall.as_ref()?, paintings)))
+        }
         _ => None,
     }
 }
