@@ -1,9 +1,9 @@
 //! The walls: puzzles in which the reader tries to be a consensus protocol.
 //!
 //! A *column* is a run, and a *brick* is what one node knows at the end of it. A brick spans the
-//! neighbouring runs that its node cannot tell apart. A node acts only on what it knows, so a
-//! painting of the bricks with decisions is a protocol. A wall shows only some runs. It can refute
-//! a protocol, but never prove one correct.
+//! neighbouring runs that its node cannot tell apart. A node acts only on what it knows, so every
+//! protocol gives a painting of the bricks with decisions. A wall shows only some runs.
+//! It can refute a protocol, but never prove one correct.
 
 pub mod run;
 pub mod text;

@@ -28,19 +28,19 @@ impl Puzzle for PaintedWall<'_> {
         }
         if count > 0 {
             let sentence = if self.tried(usize::MAX).len() == total && fewest(self) > 0 {
-                tr!("You have tried all {total} protocols, and each of them breaks agreement.")
+                tr!("You have tried all {total} paintings, and each of them breaks agreement.")
             } else if wall.kind == WallKind::OneRound && self.painting == wall.preset() {
                 tr!("This painting is FloodMin. It breaks agreement in {count} of the {runs} runs.")
             } else {
-                tr!("Your protocol breaks agreement in {count} of the {runs} runs.")
+                tr!("Your painting breaks agreement in {count} of the {runs} runs.")
             };
             let title = text::disagreements(count);
             return Headline::new(Tone::Violated, title, sentence).explained_by(AGREEMENT);
         }
         if self.painting.contains(&None) {
             let sentence =
-                tr!("Give every free brick a decision, and the wall tests your protocol.");
-            return Headline::new(Tone::Waiting, tr!("The protocol is unfinished"), sentence);
+                tr!("Give every free brick a decision, and the wall tests your painting.");
+            return Headline::new(Tone::Waiting, tr!("The painting is unfinished"), sentence);
         }
         let sentence =
             tr!("A wall shows only some runs, so this does not prove a protocol correct.");

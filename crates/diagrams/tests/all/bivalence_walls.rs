@@ -135,7 +135,7 @@ fn all_32_paintings_of_one_round_fail() {
     let mut figure = wall("one-round", &paintings.join(","));
     assert_eq!(counts(&figure), [7, 9, 5]);
     assert_eq!(bricks(&figure).concat().iter().filter(|it| it.is_none()).count(), 6);
-    assert!(figure.report().headline.sentence.contains("all 32 protocols"));
+    assert!(figure.report().headline.sentence.contains("all 32 paintings"));
     assert!(click(&mut figure, "preset").ends_with(",11111,00000"));
     assert!(figure.fits_in_link() && figure.warnings().is_empty());
     assert_eq!(disagreeing(&figure), 1);
@@ -182,6 +182,22 @@ fn a_played_run_ends_with_the_painted_decisions() {
     for (paint, ones) in [("00", 1), ("10", 2), ("11", 3)] {
         let played = count(&format!("{paint},run5"), "decide 1");
         assert_eq!(played - count(paint, "decide 1"), ones, "{paint}");
+    }
+}
+
+#[test]
+fn a_phone_shows_the_numbers_of_the_runs_and_the_own_proposal_in_each_brick() {
+    for (proof, paint, labels) in [
+        ("exchange", "00,01", ["run 8", "I have 1, C has 0", "both have 1"]),
+        ("one-round", "10000,00000", ["run 7", "A=1 C=0", "FloodMin is painted"]),
+        ("one-round", "00000,10000", ["run 1", "1, 0, 0", "Paint FloodMin"]),
+    ] {
+        let text = |item| if let Item::Text { text, .. } = item { Some(text) } else { None };
+        let scene = draw(&mut wall(proof, paint), (370.0, 500.0), false);
+        let texts: Vec<String> = scene.items.into_iter().filter_map(text).collect();
+        for label in labels {
+            assert!(texts.iter().any(|text| text == label), "{label}: {texts:?}");
+        }
     }
 }
 

@@ -1,7 +1,7 @@
 //! Draws a wall: a column for each run, and across the columns a row of bricks for each node.
 //!
-//! The *head* of a column shows its run as a triangle of nodes, or as its proposals if the wall
-//! is too low for that.
+//! The *head* of a column shows the run's number, and the run as a triangle of nodes. If the wall
+//! is too narrow or too low for legible arrows, it shows only the proposals.
 
 mod footer;
 mod nodes;
@@ -15,21 +15,42 @@ use i18n::tr;
 use machine::NodeId;
 use scene::{Hit, Rect, Scene, Shape, Style, TEXT, TextStyle, Token};
 
-/// The heights of the row of titles, of the three kinds of head, and of the row of results.
-const TITLES: f32 = 20.0;
-const TRIANGLE: f32 = 86.0;
-const NARROW_TRIANGLE: f32 = 112.0;
-const PROPOSALS: f32 = 38.0;
+/// The heights of the title, of a run's number, and of the row of results.
+const TITLE: f32 = 20.0;
+const NUMBER: f32 = 20.0;
 const RESULTS: f32 = 22.0;
-/// The smallest width of a column with the usual triangle.
+/// The heights of a run as a triangle, as a stack of proposals, and as a line of proposals.
+const TRIANGLE: f32 = 86.0;
+const STACK: f32 = 80.0;
+const LINE: f32 = 18.0;
+/// The smallest width of a column with a triangle.
 const TRIANGLE_WIDTH: f32 = 72.0;
 /// The range of the height of a row of bricks, with its joint.
 const ROW_MIN: f32 = 39.0;
 const ROW_MAX: f32 = 52.0;
-/// The space above and below a triangle.
+/// The space above and below a triangle or a stack.
 const HEAD_PADDING: f32 = 4.0;
 /// The gap between two bricks.
 const JOINT: f32 = 4.0;
+
+/// The way in which the head of a column shows its run.
+#[derive(Clone, Copy, PartialEq)]
+enum Head {
+    Triangle,
+    Stack,
+    Line,
+}
+
+impl Head {
+    /// Returns the height, without the run's number.
+    fn height(self) -> f32 {
+        match self {
+            Self::Triangle => TRIANGLE,
+            Self::Stack => STACK,
+            Self::Line => LINE,
+        }
+    }
+}
 
 /// The rectangle of all bricks, which the runs and the nodes divide evenly.
 #[derive(Clone, Copy)]
@@ -67,24 +88,31 @@ pub fn draw(painted: &PaintedWall<'_>, area: Rect, scene: &mut Scene) {
     let (width, names) = (area.w.min(860.0), 18.0);
     let is_wide = (width - names) / wall.runs.len() as f32 >= TRIANGLE_WIDTH;
     let footer = footer::height(painted, is_wide, scene.print);
-    let spare = area.h - (TITLES + RESULTS + footer);
-    let triangle = if is_wide { TRIANGLE } else { NARROW_TRIANGLE };
-    let has_triangles = spare >= triangle + 3.0 * ROW_MIN;
-    let head = if has_triangles { triangle } else { PROPOSALS };
-    let rows = 3.0 * ((spare - head) / 3.0).clamp(ROW_MIN, ROW_MAX);
-    let height = TITLES + head + rows + RESULTS + footer;
+    let spare = area.h - (NUMBER + RESULTS + footer);
+    let (title, head) = match spare - 3.0 * ROW_MIN {
+        room if is_wide && room >= TRIANGLE => (0.0, Head::Triangle),
+        room if room >= TITLE + STACK => (TITLE, Head::Stack),
+        _ => (TITLE, Head::Line),
+    };
+    let rows = 3.0 * ((spare - title - head.height()) / 3.0).clamp(ROW_MIN, ROW_MAX);
+    let above = title + NUMBER + head.height();
+    let height = above + rows + RESULTS + footer;
     let top = area.y + ((area.h - height) / 2.0).max(0.0);
     let frame = Rect::new(area.center().x - width / 2.0, top, width, height);
-    let rect = Rect::new(frame.x + names, top + TITLES + head, width - names, rows);
+    let rect = Rect::new(frame.x + names, top + above, width - names, rows);
     let grid = Grid { rect, runs: wall.runs.len(), joint: JOINT };
-    draw_titles(Rect { y: top, h: TITLES - 2.0, ..rect }, is_wide && has_triangles, scene);
+    if head != Head::Triangle {
+        let [a, b, c] = NODES.map(marked);
+        let title = tr!("The proposals of {a}, {b} and {c} in each run");
+        scene.fit_text(Rect { y: top, h: TITLE - 2.0, ..rect }, &[&title], TEXT.muted().middle());
+    }
     (0..grid.runs).for_each(|run| draw_column(painted, grid, (run, head), scene));
     for node in NODES {
         let room = Rect { x: frame.x, w: names, ..grid.place(0, node) };
         scene.fit_text(room, &[&marked(node)], TextStyle::new(15.0).bold());
-        if has_triangles && !is_wide {
-            let heads = Rect { y: top + TITLES, h: head, ..room }.inset(0.0, HEAD_PADDING);
-            let y = nodes::narrow_place(heads, node).y - 8.0;
+        if head == Head::Stack {
+            let stack = Rect { y: rect.y - STACK, h: STACK, ..room }.inset(0.0, HEAD_PADDING);
+            let y = nodes::stack_place(stack, node).y - 8.0;
             scene.fit_text(Rect { y, h: 16.0, ..room }, &[&marked(node)], TEXT.muted());
         }
     }
@@ -105,23 +133,14 @@ pub fn draw(painted: &PaintedWall<'_>, area: Rect, scene: &mut Scene) {
     }
 }
 
-fn draw_titles(row: Rect, is_wide: bool, scene: &mut Scene) {
-    if !is_wide {
-        let [a, b, c] = NODES.map(marked);
-        let title = tr!("Each column is a run, with the proposals of {a}, {b}, {c}");
-        scene.fit_text(row, &[&title, tr!("each column is one run")], TEXT.muted().middle());
-        return;
-    }
-    let (left, rest) = row.inset(JOINT, 0.0).split_left(row.w / 4.0);
-    let (middle, right) = rest.split_left(rest.w - left.w);
-    scene.fit_text(left, &[tr!("all propose 0")], TEXT.bold());
-    scene.fit_text(middle, &[tr!("each column is one run")], TEXT.muted().middle());
-    scene.fit_text(right, &[tr!("all propose 1")], TEXT.bold().end());
-}
-
-/// Draws a run's background, its head, its result, and the hole that a crashed node leaves. `h` is
-/// the height of the head.
-fn draw_column(painted: &PaintedWall<'_>, grid: Grid, (index, h): (usize, f32), scene: &mut Scene) {
+/// Draws a run's background, its head, its result, and the hole that a crashed node leaves.
+fn draw_column(
+    painted: &PaintedWall<'_>,
+    grid: Grid,
+    (index, kind): (usize, Head),
+    scene: &mut Scene,
+) {
+    let h = NUMBER + kind.height();
     let (run, bricks) = (&painted.wall.runs[index], grid.column(index).inset(1.0, 0.0));
     let head = Rect { y: bricks.y - h, h, ..bricks };
     let foot = Rect { y: bricks.bottom(), h: RESULTS, ..bricks };
@@ -134,11 +153,15 @@ fn draw_column(painted: &PaintedWall<'_>, grid: Grid, (index, h): (usize, f32), 
     } else if is_refuted {
         scene.rect(column, 7.0, Style::stroke(Token::Red, 2.0));
     }
-    if h > PROPOSALS {
-        nodes::triangle(run, head.inset(2.0, HEAD_PADDING), None, scene);
-    } else {
-        let proposals = text::digits(run.proposals.map(Some), "");
-        scene.fit_text(head, &[&proposals], TextStyle::new(14.0).bold().middle());
+    let ((title, picture), number) = (head.split_top(NUMBER), index + 1);
+    scene.fit_text(title, &[&tr!("run {number}"), &number.to_string()], TEXT.muted().middle());
+    match kind {
+        Head::Triangle => nodes::triangle(run, picture.inset(2.0, HEAD_PADDING), None, scene),
+        Head::Stack => nodes::stack(run, picture.inset(0.0, HEAD_PADDING), scene),
+        Head::Line => {
+            let proposals = text::digits(run.proposals.map(Some), " ");
+            scene.fit_text(picture, &[&proposals], TEXT.bold().middle());
+        }
     }
     for node in NODES.into_iter().filter(|node| run.network.crashes(*node)) {
         let wordings = [tr!("crashed"), "\u{d7}"];
@@ -153,8 +176,8 @@ fn draw_column(painted: &PaintedWall<'_>, grid: Grid, (index, h): (usize, f32), 
     }
     let name =
         tr!("{name}: {meaning}", name = text::agreement(agrees), meaning = text::run(run, index));
-    scene.add_hit(Hit::pointer_only(WallTarget::Column(index + 1), name.clone(), foot));
-    scene.add_hit(Hit::new(WallTarget::Column(index + 1), name, head.inset(-JOINT / 2.0, 0.0)));
+    scene.add_hit(Hit::pointer_only(WallTarget::Column(number), name.clone(), foot));
+    scene.add_hit(Hit::new(WallTarget::Column(number), name, head.inset(-JOINT / 2.0, 0.0)));
 }
 
 /// Draws two runs with unpainted bricks, and says which nodes can tell the runs apart.

@@ -34,24 +34,36 @@ pub fn agreement(agrees: Option<bool>) -> &'static str {
     }
 }
 
-/// Returns the wordings of a brick's knowledge, best first.
+/// Returns the wordings of a brick's knowledge, best first. Each has the node's own proposal.
 #[must_use]
 pub fn knowledge(brick: &Brick, kind: WallKind) -> Vec<String> {
-    let mut heard = NODES.into_iter().zip(brick.seen).filter(|(node, _)| *node != brick.node);
-    let other = heard.find_map(|(node, value)| Some((marked(node), value?)));
-    match (kind, brick.seen[brick.node.index()], other) {
-        // After two rounds, a node knows more than the proposals.
-        (WallKind::TwoRounds, ..) => Vec::new(),
-        (WallKind::Bricks | WallKind::Exchange, Some(own), Some((node, value))) => vec![
-            tr!("I have {own}, and {node} has {value}"),
-            tr!("{node} has {value}"),
-            tr!("{name}: {meaning}", name = node, meaning = value),
-        ],
-        _ => vec![
-            tr!("knows {proposals}", proposals = digits(brick.seen, " ")),
-            digits(brick.seen, ""),
-        ],
+    // After two rounds, a node knows more than the proposals.
+    let Some(own) = brick.seen[brick.node.index()].filter(|_| kind != WallKind::TwoRounds) else {
+        return Vec::new();
+    };
+    let (mut heard, mut named, mut values) = (Vec::new(), Vec::new(), Vec::new());
+    for (node, value) in NODES.into_iter().zip(brick.seen) {
+        let (name, Some(value)) = (marked(node), value) else { continue };
+        named.push(format!("{name}={value}"));
+        values.push(value.to_string());
+        heard.extend((node != brick.node).then_some((name, value)));
     }
+    let mut wordings = match heard.as_slice() {
+        [(node, value)] => {
+            let mut wordings = vec![
+                tr!("I have {own}, and {node} has {value}"),
+                tr!("I have {own}, {node} has {value}"),
+            ];
+            wordings.extend((*value == own).then(|| tr!("both have {value}")));
+            wordings
+        }
+        [(node, value), (other, second)] => {
+            vec![tr!("I have {own}, {node} has {value}, {other} has {second}")]
+        }
+        _ => Vec::new(),
+    };
+    wordings.extend([named.join(" "), values.join(", "), values.join(" "), values.concat()]);
+    wordings
 }
 
 /// Describes a brick, and the reason for its paint.

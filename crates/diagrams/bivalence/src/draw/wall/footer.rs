@@ -55,8 +55,15 @@ pub fn draw(painted: &PaintedWall<'_>, area: Rect, is_wide: bool, scene: &mut Sc
     let places = &places[places.len() - buttons.len()..];
     for ((target, label), place) in buttons.into_iter().zip(places) {
         let rect = place.inset(2.0, 2.0);
-        scene.rect(rect, 6.0, Style::stroke(Token::Muted, 1.25));
-        scene.fit_text(rect.inset(4.0, 0.0), &[label], TEXT.middle());
+        // A preset that is already painted keeps its hit, so that the keyboard's focus stays.
+        let (label, style) =
+            if target == WallTarget::Preset && painted.painting == painted.wall.preset() {
+                (tr!("FloodMin is painted"), TEXT.muted())
+            } else {
+                scene.rect(rect, 6.0, Style::stroke(Token::Muted, 1.25));
+                (label, TEXT)
+            };
+        scene.fit_text(rect.inset(4.0, 0.0), &[label], style.middle());
         scene.add_hit(Hit::new(target, label, rect));
     }
 }
@@ -65,9 +72,10 @@ fn draw_thumbnails(painted: &PaintedWall<'_>, row: Rect, scene: &mut Scene) {
     let (wall, total) = (painted.wall, painted.wall.painting_count());
     let (room, row) = row.split_left((row.w / 6.0).max(64.0));
     if scene.print {
-        scene.fit_text(room, &[&tr!("All {total} protocols")], TEXT.bold());
+        scene.fit_text(room, &[&tr!("All {total} paintings")], TEXT.bold());
     } else {
-        let title = scene.fit_text_top(room.inset(0.0, 8.0), &[tr!("Your claims")], TEXT.bold());
+        let title =
+            scene.fit_text_top(room.inset(0.0, 8.0), &[tr!("Paintings tried")], TEXT.bold());
         let count = tr!("{tried} of {total}", tried = painted.tried(usize::MAX).len());
         scene.fit_text(Rect { y: title.bottom(), h: 16.0, ..room }, &[&count], TEXT.muted());
     }

@@ -1,4 +1,4 @@
-//! Draws one run of a wall: as a triangle of nodes, or as lanes along which it plays.
+//! Draws one run of a wall: as a triangle or a stack of nodes, or as lanes along which it plays.
 
 use crate::draw::cell;
 use crate::wall::run::{NODES, WallRun};
@@ -26,29 +26,29 @@ fn arrow(from: Point, to: Point, (token, width): (Token, f32), scene: &mut Scene
     scene.arrow_head(from, to, 2.0 + width, Style::fill(token));
 }
 
-/// Returns the place of a node in a narrow triangle, which has one row for each node.
-pub fn narrow_place(area: Rect, node: NodeId) -> Point {
-    let inner = area.inset(RADIUS - 1.0, RADIUS);
-    let x = if node == NODES[1] { inner.right() } else { inner.x };
-    Point::new(x, inner.y + inner.h * f32::from(node.0) / 2.0)
+/// Returns the place of a node in a stack, which has one row for each node.
+pub fn stack_place(area: Rect, node: NodeId) -> Point {
+    Point::new(area.center().x, area.y + area.h * (f32::from(node.0) + 0.5) / 3.0)
+}
+
+/// Draws the nodes of a run below each other, without their names and messages.
+pub fn stack(run: &WallRun, area: Rect, scene: &mut Scene) {
+    for node in NODES {
+        disc(run, node, (stack_place(area, node), RADIUS), scene);
+    }
 }
 
 /// Draws the nodes of a run, and an arrow for each message of its first round that arrives.
 ///
 /// With a `focus`, the triangle is large. The messages to that node stand out, and the other nodes
-/// have an observer's ring. A narrow triangle leaves the names to the wall.
+/// have an observer's ring.
 pub fn triangle(run: &WallRun, area: Rect, focus: Option<NodeId>, scene: &mut Scene) {
     let radius = if focus.is_some() { 17.0 } else { RADIUS };
     let (ring, label) = (if focus.is_some() { 5.0 } else { 0.0 }, 14.0);
     let inner = area.inset(radius + ring + 1.0, radius + ring);
     let bottom = inner.bottom() - label;
     let places = [(inner.center().x, inner.y), (inner.x, bottom), (inner.right(), bottom)];
-    let is_narrow = area.w < 0.6 * area.h && focus.is_none();
-    let places = if is_narrow {
-        NODES.map(|node| narrow_place(area, node))
-    } else {
-        places.map(|(x, y)| Point::new(x, y))
-    };
+    let places = places.map(|(x, y)| Point::new(x, y));
     for delivery in run.deliveries.iter().filter(|it| it.round == 0) {
         let (from, to) = (places[delivery.from.index()], places[delivery.to.index()]);
         // Each direction keeps to its own side, so that two opposite arrows do not overlap.
@@ -64,9 +64,6 @@ pub fn triangle(run: &WallRun, area: Rect, focus: Option<NodeId>, scene: &mut Sc
             scene.circle(at, radius + ring, Style::fill(Token::Yellow));
         }
         disc(run, node, (at, radius), scene);
-        if is_narrow {
-            continue;
-        }
         let distance = radius + ring + 9.0;
         let at =
             if node == NODES[0] { at.offset(-distance, 0.0) } else { at.offset(0.0, distance) };
@@ -84,7 +81,7 @@ pub fn lanes(painted: &PaintedWall<'_>, index: usize, area: Rect, scene: &mut Sc
     let rounds = f32::from(wall.rounds);
     let place = |node: NodeId, round: u8| {
         let x = start + RADIUS + (end - start - RADIUS) * f32::from(round) / rounds;
-        Point::new(x, area.y + area.h * (f32::from(node.0) + 0.5) / 3.0)
+        Point::new(x, stack_place(area, node).y)
     };
     for node in NODES {
         let y = place(node, 0).y;
