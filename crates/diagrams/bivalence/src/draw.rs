@@ -2,6 +2,7 @@
 
 mod bands;
 pub mod cell;
+mod chain;
 mod explanation;
 mod futures;
 pub mod glyph;
@@ -76,10 +77,12 @@ pub enum ExplanationTab {
     Inputs,
     /// The probability that a run is still undecided.
     Probability,
-    /// The first round of votes and reports. Only the key `proof` selects this and the next two.
+    /// The first round of votes and reports. Only the key `proof` selects this and the later ones.
     Round,
     /// A small tree of the current state's futures.
     Futures,
+    /// The states of the run, as one long chain.
+    Chain,
     /// The moments at which the author's message m could arrive.
     Moments,
     /// Two adjacent moments at which m forces opposite decisions, which the proof refutes.

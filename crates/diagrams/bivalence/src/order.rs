@@ -19,12 +19,13 @@ const ORDER: usize = 0;
 const PAINT: usize = 2;
 
 /// The values of the key `proof`.
-const PROOF_STEPS: [(&str, ExplanationTab); 13] = [
+const PROOF_STEPS: [(&str, ExplanationTab); 14] = [
     ("inputs", ExplanationTab::Inputs),
     ("reorder", ExplanationTab::Diamond),
     ("delay", ExplanationTab::Delay),
     ("round", ExplanationTab::Round),
     ("futures", ExplanationTab::Futures),
+    ("chain", ExplanationTab::Chain),
     ("moments", ExplanationTab::Moments),
     ("flip", ExplanationTab::Flip),
     ("starts", ExplanationTab::Starts),
@@ -110,8 +111,9 @@ impl TextParams for Staging {
             id: "proof",
             help: page_text(tr!(
                 const "the only step in the view of the proof: `inputs`, `reorder`, `delay`, \
-                       `round`, `futures`, `moments` or `flip`. The puzzles `starts`, `column`, \
-                       `bricks`, `exchange`, `one-round` and `two-rounds` replace the run."
+                       `round`, `futures`, `chain`, `moments` or `flip`. The puzzles `starts`, \
+                       `column`, `bricks`, `exchange`, `one-round` and `two-rounds` replace the \
+                       run."
             )),
         },
         TextSpec {

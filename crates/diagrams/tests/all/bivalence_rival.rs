@@ -184,3 +184,19 @@ fn the_oldest_message_waits_and_then_arrives() {
         assert!(!texts(&scene).concat().contains("Oldest"), "{keys}");
     }
 }
+
+#[test]
+fn the_chain_has_every_state_and_is_endless_only_once_the_adversary_repeats_a_state() {
+    for size in [(700.0, 300.0), (340.0, 300.0)] {
+        for (keys, step, diamonds, is_endless) in
+            [("", 28, 29, true), ("", 3, 4, false), ("&inputs=111", 3, 0, false)]
+        {
+            let mut figure = run(&format!("bivalence?proof=chain&len=28{keys}"));
+            figure.seek(Time::s(step));
+            let scene = picture(&mut figure, "why", size);
+            let shown = texts(&scene);
+            assert_eq!(shown.iter().filter(|it| **it == "0|1").count(), diamonds, "{shown:?}");
+            assert_eq!(shown.concat().contains("forever"), is_endless, "{shown:?}");
+        }
+    }
+}

@@ -230,7 +230,9 @@ fn the_tree_of_futures_and_the_round_follow_the_run() {
 #[test]
 fn the_authors_pictures_are_legible_on_a_phone() {
     let notices = ["proof=moments", "proof=round&protocol=wait-all"];
-    for keys in [ROUND, MOMENTS, "proof=futures", "proof=flip"].into_iter().chain(notices) {
+    for keys in
+        [ROUND, MOMENTS, "proof=futures", "proof=chain", "proof=flip"].into_iter().chain(notices)
+    {
         let mut figure = staged(keys);
         let view = figure.entry().view_ids().position(|id| id == "why").expect("a view");
         for width in [320.0, 640.0] {

@@ -6,7 +6,7 @@
 //!   messages first and stays bivalent.
 //! - *Probability*: a chart, which the module `probability` draws.
 //!
-//! The key `proof` can also select a picture of the modules `round` and `futures`.
+//! The key `proof` can also select a picture of the modules `round`, `futures` and `chain`.
 
 use super::{ExplanationTab, MARGIN, Picture, glyph, heading};
 use crate::game::{self, event};
@@ -56,6 +56,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         ExplanationTab::Probability => super::probability::draw(picture, scene, body),
         ExplanationTab::Round => super::round::draw(picture, scene, body),
         ExplanationTab::Futures => super::futures::draw_tree(picture, scene, body),
+        ExplanationTab::Chain => super::chain::draw(picture, scene, body),
         ExplanationTab::Moments => super::futures::draw_moments(picture, scene, body),
         ExplanationTab::Flip => super::futures::draw_flip(scene, body),
         // A puzzle draws itself, in place of every view.
