@@ -8,6 +8,7 @@ use super::finding::stalled_since;
 use super::protocol::{Msg, Protocol, State};
 use super::report::ReportInput;
 use super::text;
+use super::voting::Voting;
 use diagram_kit::agreement::notation::{self, bit, circle};
 use diagram_kit::agreement::{
     NodeAt, ObservableConsensus, SketchStyle, SketchedConsensus, erase_others,
@@ -20,6 +21,7 @@ use protocols::consensus::ben_or::{self, Payload};
 use protocols::consensus::flood_set::Values;
 use protocols::consensus::paxos::Message;
 use scene::Token;
+use scene::number::duration;
 
 impl SketchedConsensus for Protocol {
     fn known_to(&self, node: Option<NodeId>) -> Self {
@@ -73,7 +75,7 @@ fn paxos_look(message: Message) -> (Value, String) {
         Message::Prepare(ballot) => (dot, tr!("prepare, ballot {ballot}")),
         Message::Promise(_, None) => (dot, tr!("promise").to_owned()),
         Message::Promise(_, Some((_, value))) => {
-            (pale(value), tr!("promise, already accepted {value}", value = bit(value)))
+            (pale(value), tr!("promise, holds {value}", value = bit(value)))
         }
         Message::Accept(ballot, value) => {
             (pale(value), tr!("accept {value}, ballot {ballot}", value = bit(value)))
@@ -144,11 +146,19 @@ impl ReportInput<'_> {
         Sketch { outcome: self.endless_recurrence().map(|it| it.at).or(sketch.outcome), ..sketch }
     }
 
-    /// Shows the coin or the ballot of an undecided process, and the values that it holds.
+    /// Shows the coin, the timeout or the ballot of an undecided process, and the values that it holds.
     fn show_progress(&self, at: &NodeAt<'_, State>, look: &mut Look) {
         match (at.state, at.coin) {
             (_, Some(value)) if self.witness() == Witness::Coin => {
                 look.remark = Some((tr!("coin: {value}", value = bit(value)), Token::Ink));
+            }
+            (State::BenOr(_), _) => {
+                if let Protocol::BenOr(Voting { timeout: Some(timeout), .. }) =
+                    self.run.setup().machine
+                {
+                    let duration = duration(timeout.as_us());
+                    look.remark = Some((tr!("waits {duration}"), Token::Ink));
+                }
             }
             (State::Paxos(state), _) if state.promised() > 0 => {
                 if let Some((_, value)) = state.vote() {
