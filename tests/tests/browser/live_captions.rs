@@ -67,6 +67,7 @@ fn an_exercise_is_solved_only_while_every_condition_is_met() {
     let steps = [
         ("slide('lat', '30ms')", "sentence().includes('Exercise solved')"),
         ("slide('lat', '60ms')", "sentence() && !sentence().includes('solved')"),
+        ("0", "sentence().startsWith('Not yet:')"),
         ("figure.goal = 'linearizable', await figure.start(), slide('lat', '400ms')", "sentence()"),
         ("0", "!figure.figure.working && !sentence().includes('solved')"),
         ("figure.goal = 'lat<=fast'", "shown('.notice')[0]?.textContent.includes('lat<=fast')"),

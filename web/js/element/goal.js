@@ -1,7 +1,7 @@
 // The attribute `goal`: the conditions under which a reader has solved an exercise.
 
 import { wordsIn } from "./attributes.js";
-import { readAmount } from "./ranges.js";
+import { readAmount, writeAmount } from "./ranges.js";
 import { tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -23,21 +23,28 @@ function limitIn({ entry: { specs } }, condition) {
 }
 
 /**
- * Returns true if a computed run meets every condition. A verdict must be tested, and hold at the end of the run.
+ * Returns a sentence for each condition that a computed run does not meet, or null if there is no goal.
+ * A verdict must be tested, and hold at the end of the run. The sentence is empty if it is not violated either.
  * @param {Figure} figure
  * @param {string | null} goal
  */
-export function isGoalMet(figure, goal) {
+export function shortfalls(figure, goal) {
   const conditions = wordsIn(goal);
-  if (!conditions?.length) return false;
+  if (!conditions?.length) return null;
   const [now, values] = [figure.call("now"), figure.call("values")];
   figure.call("seek", figure.call("end"));
   const { verdicts } = figure.call("report") ?? figure.report;
   figure.call("seek", now);
-  return conditions.every((condition) => {
+  return conditions.flatMap((condition) => {
     const sum = limitIn(figure, condition);
-    if (!sum) return verdicts.some(({ id, standing, waiting }) => id === condition && standing === "holds" && !waiting);
-    return sum.indexes.reduce((total, at) => total + values[at].raw, 0) <= sum.limit;
+    if (sum) {
+      const excess = sum.indexes.reduce((total, at) => total + values[at].raw, 0) - sum.limit;
+      if (excess <= 0) return [];
+      return tr("Not yet: the total is {amount} too high.", { amount: writeAmount(figure.entry.specs[sum.indexes[0]], excess) });
+    }
+    const verdict = verdicts.find(({ id }) => id === condition);
+    if (verdict?.standing === "holds" && !verdict.waiting) return [];
+    return verdict?.standing === "violated" ? tr("Not yet: {verdict}.", { verdict: verdict.label }) : "";
   });
 }
 

@@ -1,7 +1,7 @@
 // Puts the figure's own sentence in the place of an author's caption that no longer describes the run.
 
 import { isOn } from "./attributes.js";
-import { isGoalMet } from "./goal.js";
+import { shortfalls } from "./goal.js";
 import { make } from "./markup.js";
 import { sentences } from "../sentences.js";
 import { tr } from "../i18n.js";
@@ -27,11 +27,13 @@ export const OUTDATED = { holds: false, sentence: "", isSolved: false };
  */
 export function accountOf(figure, owner) {
   const { scenario } = figure.report;
-  const isSolved = !figure.working && isGoalMet(figure, owner.getAttribute("goal"));
+  const unmet = figure.working ? null : shortfalls(figure, owner.getAttribute("goal"));
+  const [isSolved, reason] = [unmet?.length === 0, unmet?.find(Boolean)];
   // The caption of an exercise describes the faulty design, so it never holds for a solution.
-  if (scenario && !scenario.deviation && !isSolved) return { ...OUTDATED, holds: true };
+  if (scenario && !scenario.deviation && !isSolved && !reason) return { ...OUTDATED, holds: true };
   const isReplaced = isSolved || (isOn(owner, "live-caption") && Boolean(captionOf(owner)));
-  return { holds: false, sentence: scenario?.deviation ?? (isReplaced ? conclusionOf(figure) : ""), isSolved };
+  const sentence = scenario?.deviation ?? (isReplaced ? conclusionOf(figure) : "");
+  return { holds: false, sentence: reason && sentence ? sentences(reason, sentence) : (reason ?? sentence), isSolved };
 }
 
 /** @param {Element} owner */
@@ -86,8 +88,8 @@ const resizes = new ResizeObserver((entries) => entries.forEach(({ target }) => 
  */
 function fit(box) {
   const el = box.querySelector(".sentence");
-  const caption = captionOf(/** @type {ShadowRoot} */ (box.getRootNode()).host)?.getBoundingClientRect();
   box.classList.remove("crowded", "tight");
+  const caption = captionOf(/** @type {ShadowRoot} */ (box.getRootNode()).host)?.getBoundingClientRect();
   box.classList.toggle("replaced", Boolean(caption?.height));
   if (!el || !caption?.height) return;
   // The box of an inline caption is a little lower than its lines.

@@ -67,7 +67,7 @@ export function readAmount(spec, text) {
 }
 
 /** @param {Parameter} spec @param {number} raw */
-function writeAmount({ kind }, raw) {
+export function writeAmount({ kind }, raw) {
   const unit = kind === "duration" ? (raw < 1e6 ? "ms" : "s") : kind === "share" ? "%" : "";
   return raw / UNITS[kind][unit] + unit;
 }
