@@ -13,7 +13,7 @@ import { byPointer } from "../i18n.js";
  * @param {Invitation} invitation
  */
 export function invite(figure, invitation) {
-  const [target, text] = [invitation.target, byPointer(invitation.text, invitation.touch)];
+  const [target, text] = [invitation.target, byPointer(invitation.text, invitation.touch || invitation.text)];
   const { stage, guide } = figure;
   // The objects have their own labels for a screen reader.
   const el = h("div.invitation", { "aria-hidden": "true", hidden: true }, text);
