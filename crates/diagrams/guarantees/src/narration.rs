@@ -235,7 +235,7 @@ impl TripNarrator<'_> {
             }
             (Source::Store, _, None) if self.passed_cache().is_some() => {
                 tr!("No cache had a valid copy left, so {client} reads the latest value, {value}, \
-                     from {service}. The next read could be stale.")
+                     from {service}.")
             }
             (Source::Store, _, None) => {
                 tr!("No cache answers the read, so {client} gets the latest value, {value}, from \

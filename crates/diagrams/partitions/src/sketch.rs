@@ -54,8 +54,9 @@ pub fn knowledge(
     let mut record =
         replay.knowledge(name, Typed::new(program), &mut Heartbeats::towards(node, params))?;
     // In this diagram, "timeout" means a suspicion, and not each tick of the detectors' timer.
+    // A tick only tells the node that time has passed without a message.
     for tick in record.inputs.iter_mut().filter(|input| input.kind == InputKind::Timeout) {
-        tick.text = tr!("a timer tick").into();
+        tick.text = tr!("no message").into();
     }
     Ok(record)
 }

@@ -173,7 +173,7 @@ fn draw_system(run: &LoadRun, samples: &[Sample], area: Rect, scene: &mut Scene)
         let token = if last.conditions.is_reachable() { Token::Ink } else { Token::Line };
         draw_arrow(scene, &[Point::new(from, y), Point::new(to, y)], token);
     }
-    draw_queue(last, params, queue, scene);
+    draw_queue(samples, params, queue, scene);
 
     let wordings = describe_answers(samples, params);
     let is_failing = last.is_failing() && last.conditions.load > 0;
@@ -212,8 +212,9 @@ fn describe_answers(samples: &[Sample], params: &Load) -> [&'static str; 2] {
 }
 
 /// Draws the queue as a gauge that fills from the server's side. The requests that will wait for
-/// longer than their timeout are red.
-fn draw_queue(last: &Sample, params: &Load, area: Rect, scene: &mut Scene) {
+/// longer than their timeout are red, and so is the whole backlog once every answer is late.
+fn draw_queue(samples: &[Sample], params: &Load, area: Rect, scene: &mut Scene) {
+    let (last, has) = (&samples[samples.len() - 1], |total| sample::has_recent(samples, total));
     let line = Fixed(TEXT.font.line_height());
     let [title, gauge, note] = area.centered(area.w, 62.0).rows([line, Share(1.0), line], 2.0);
     let (queued, limit) = (last.queued, params.queue);
@@ -231,15 +232,17 @@ fn draw_queue(last: &Sample, params: &Load, area: Rect, scene: &mut Scene) {
         );
     } else if timely < limit as f64 {
         let (edge, tail) = (front(timely).x, front(queued as f64).x);
+        let is_all_late = last.has_backlog(params) && has(Total::Late) && !has(Total::Succeeded);
+        let head = if is_all_late { gauge.right() } else { edge };
         scene.rect(
-            Rect { x: tail, w: (edge - tail).max(0.0), ..gauge },
+            Rect { x: tail, w: (head - tail).max(0.0), ..gauge },
             0.0,
             Style::fill(Token::Red),
         );
         let (top, bottom) = (Point::new(edge, gauge.y), Point::new(edge, gauge.bottom() + 3.0));
         scene.line(top, bottom, Style::stroke(Token::Ink, 1.5));
         let count = number::decimal(timely, 0);
-        let long = tr!("behind the first {count}, requests wait past their timeout");
+        let long = tr!("a queue of over {count} outlasts the timeout");
         let rect =
             scene.fit_text(note, &[&long, &tr!("too late beyond {count}")], TEXT.muted().middle());
         scene.add_hit(Hit::pointer_only(ModesTarget::Curve("timeout"), long, rect));

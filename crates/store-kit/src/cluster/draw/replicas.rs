@@ -38,6 +38,8 @@ const COMPACT_ANNOTATED_MIN: f32 = 19.0;
 
 /// The smallest radius at which a replica's tag shows its term.
 const TERM_RADIUS_MIN: f32 = 22.0;
+/// The smallest radius at which the tag of uncommitted entries stays clear of a replica's value.
+const UNCOMMITTED_RADIUS_MIN: f32 = 28.0;
 
 /// The distances from a replica's rim to its timer and its note.
 const TIMER_GAP: f32 = 5.0;
@@ -81,7 +83,7 @@ impl LargeCluster<'_> {
         all.iter().for_each(|id| self.draw_role(scene, id));
         for id in all.iter() {
             let shows_log = self.layout.has_logs && self.draw_log(scene, id);
-            if !shows_log {
+            if !shows_log && self.layout.radius >= UNCOMMITTED_RADIUS_MIN {
                 self.draw_uncommitted(scene, id);
             }
         }
