@@ -280,7 +280,7 @@ target: string,
  */
 text: string,
 /**
- * The note on a touch screen, such as "Tap to read".
+ * The note on a touch screen, such as "Tap to read". The files of earlier releases lack it.
  */
 touch: string, };
 
