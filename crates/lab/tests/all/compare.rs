@@ -36,6 +36,7 @@ fn examples(key: &str) -> (&'static str, [&'static str; 2]) {
         "at" => ("", ["hotstuff", "pbft"]),
         "order" => ("", ["AB,BC", "BC,AB"]),
         "proof" => ("", ["delay", "inputs"]),
+        "paint" => ("proof=exchange&", ["01", "10"]),
         "find" => ("", ["Bracha", "Rabin"]),
         _ => panic!("add two example values for the text parameter {key}"),
     }
