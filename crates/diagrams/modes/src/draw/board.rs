@@ -42,7 +42,7 @@ pub fn draw_gauge(scene: &mut Scene, rect: Rect, remaining: f32) {
 pub fn draw(context: &DrawContext<'_, OperatingModes>, area: Rect, scene: &mut Scene) {
     let titles = [
         tr!("Time left until each replica (row) gives up on each peer (column)"),
-        tr!("Who (row) still hears whom (column)"),
+        tr!("Each replica (row) hears these peers"),
     ];
     first_fit(scene, area, Point::new(area.x + 16.0, area.y + 18.0), &titles, SMALL.muted());
     let (names_x, header_y) = (area.x + 22.0, area.y + 48.0);
