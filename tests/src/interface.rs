@@ -3,13 +3,14 @@
 use serde_json::Value;
 use std::collections::BTreeSet;
 
-const RECORDS: [&str; 6] = [
+const RECORDS: [&str; 7] = [
     include_str!("../compatibility/interface-0.1.0.json"),
     include_str!("../compatibility/interface-0.2.0.json"),
     include_str!("../compatibility/interface-0.3.0.json"),
     include_str!("../compatibility/interface-0.4.0.json"),
     include_str!("../compatibility/interface-0.5.0.json"),
     include_str!("../compatibility/interface-0.6.0.json"),
+    include_str!("../compatibility/interface-0.7.0.json"),
 ];
 
 /// Returns a part of the interface, such as `flags`, from each release that has recorded it.

@@ -8,14 +8,16 @@ const { scenarioIn } = await import("../js/write/scenario-link.js");
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 
-test("every released link of the editor opens its text and its run, and every example keeps its id", async () => {
-  const corpus = read("tests/compatibility/links-0.6.0.tsv");
-  const lines = read("tests/compatibility/scenario-links-0.6.0.tsv").trim().split("\n");
-  assert.equal(lines.length, 9);
-  for (const [id, link] of lines.map((line) => line.split("\t"))) {
-    const { text, run } = await scenarioIn(link.slice(link.indexOf("#")), []);
-    assert.equal(text, read(`tests/compatibility/files-0.6.0/scenarios/${id}.txt`));
-    assert.ok(corpus.includes(`${run}\t`), `${id} has another run`);
-    assert.notEqual(read(`content/scenarios/${id}.txt`), "");
-  }
-});
+for (const [release, count] of Object.entries({ "0.6.0": 9, "0.7.0": 13 })) {
+  test(`every link of the editor of ${release} opens its text and its run, and every example keeps its id`, async () => {
+    const corpus = read(`tests/compatibility/links-${release}.tsv`);
+    const lines = read(`tests/compatibility/scenario-links-${release}.tsv`).trim().split("\n");
+    assert.equal(lines.length, count);
+    for (const [id, link] of lines.map((line) => line.split("\t"))) {
+      const { text, run } = await scenarioIn(link.slice(link.indexOf("#")), []);
+      assert.equal(text, read(`tests/compatibility/files-${release}/scenarios/${id}.txt`));
+      assert.ok(corpus.includes(`${run}\t`) || corpus.includes(`${run}&scenario=`), `${id} has another run`);
+      assert.notEqual(read(`content/scenarios/${id}.txt`), "");
+    }
+  });
+}

@@ -2,11 +2,12 @@
 
 use figure::VerdictStatus;
 use figure::image;
+use serde_json::json;
 use sha2::{Digest, Sha256};
 use std::sync::Mutex;
 
 /// The links of each release, and the SHA-256 hash of that file.
-const CORPUS: [(&str, &str); 6] = [
+const CORPUS: [(&str, &str); 7] = [
     (
         include_str!("../../compatibility/links-0.1.0.tsv"),
         "7939d014ed4c7fdeacf55a6d4e62434fcb5ebfa23188b4d7870f0c9e8758e705",
@@ -31,6 +32,10 @@ const CORPUS: [(&str, &str); 6] = [
         include_str!("../../compatibility/links-0.6.0.tsv"),
         "4a92d4278a61b2e7372244e345dd03f746f1782ee62596051326fb3ff2a9f82c",
     ),
+    (
+        include_str!("../../compatibility/links-0.7.0.tsv"),
+        "e006cf7d1fb74551ba4e45be5c0c85c024f787b8815fa574b83581c24ef85f16",
+    ),
 ];
 const CORRECTIONS: &str = include_str!("../../compatibility/corrections.tsv");
 
@@ -42,8 +47,9 @@ fn link_of(line: &str) -> &str {
     line.split('\t').next().unwrap_or_default()
 }
 
-/// The corpus line that the current code gives for a link.
-fn replayed(link: &str) -> String {
+/// Returns the line that the current code gives in place of a recorded line.
+fn replayed(recorded: &str) -> String {
+    let link = link_of(recorded);
     let (mut figure, _) = lab::open::link(link).expect(link);
     // Only the verdicts of these two diagrams depend on auxiliary runs, which are slow.
     if ["frontier", "pacelc"].contains(&figure.entry().id) {
@@ -51,7 +57,8 @@ fn replayed(link: &str) -> String {
     }
     while figure.work(image::SLICE) {}
     figure.seek(figure.end());
-    let verdicts = figure.report().verdicts.into_iter().map(|verdict| {
+    let report = figure.report();
+    let verdicts = report.verdicts.iter().map(|verdict| {
         let status = match verdict.status {
             VerdictStatus::Holds => "holds",
             VerdictStatus::Violated => "violated",
@@ -60,10 +67,16 @@ fn replayed(link: &str) -> String {
         format!("{}={status}", verdict.id)
     });
     let fingerprint = figure.fingerprint().expect("a complete run");
-    format!("{link}\t{fingerprint}\t{}", verdicts.collect::<Vec<_>>().join(" "))
+    let line = format!("{link}\t{fingerprint}\t{}", verdicts.collect::<Vec<_>>().join(" "));
+    // The fingerprint does not cover a puzzle's painting, so a puzzle's line also has the metrics.
+    if recorded.split('\t').count() < 4 {
+        return line;
+    }
+    let metrics = report.metrics.iter().map(|it| format!("{}={}", it.id, json!(it.amount)));
+    format!("{line}\t{}", metrics.collect::<Vec<_>>().join(" "))
 }
 
-/// A line matches if it has the recorded fingerprint and verdicts. It may have more verdicts.
+/// A line matches if it has the recorded fingerprint, verdicts and metrics. It may have more of them.
 fn matches(recorded: &str, replayed: &str) -> bool {
     let fields: Vec<&str> = replayed.split(['\t', ' ']).collect();
     recorded.split(['\t', ' ']).all(|field| fields.contains(&field))
@@ -78,7 +91,7 @@ fn replay(wanted: impl Fn(&str) -> bool) {
     rayon_core::scope(|scope| {
         for recorded in &lines {
             scope.spawn(|_| {
-                let now = replayed(link_of(recorded));
+                let now = replayed(recorded);
                 if !matches(recorded, &now) {
                     let report = format!("recorded: {}\nnow:      {now}", *recorded);
                     changed.lock().expect("no thread panicked").push(report);

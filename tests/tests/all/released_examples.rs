@@ -20,9 +20,15 @@ fn no_released_example_is_removed_from_the_record() {
         *counts.entry(example.release).or_insert(0) += 1;
     }
     // A link that several of these releases had is recorded once, under the latest.
-    for (release, count) in
-        [("0.1.0", 18), ("0.2.0", 38), ("0.3.0", 152), ("0.4.0", 26), ("0.5.0", 26), ("0.6.0", 28)]
-    {
+    for (release, count) in [
+        ("0.1.0", 18),
+        ("0.2.0", 38),
+        ("0.3.0", 152),
+        ("0.4.0", 26),
+        ("0.5.0", 26),
+        ("0.6.0", 28),
+        ("0.7.0", 12),
+    ] {
         assert_eq!(counts[release], count, "{release}");
     }
 }

@@ -6,6 +6,7 @@ use crate::reader::Reader;
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
+use suite::browser::{Browser, Screen, Theme};
 use suite::interface::{missing_fields, recorded_entries, recorded_items, strings};
 use suite::site;
 use xtask::tools::{command, run};
@@ -71,6 +72,20 @@ fn a_story_link_and_a_draft_of_release_0_2_0_open() {
     {
         reader.wait_for(text, &format!("return {fields}.some(it => it.value === {})", json!(text)));
     }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn the_place_in_the_chapter_that_release_0_7_0_stored_is_offered() {
+    let record = include_str!("../../compatibility/browser-0.7.0.json");
+    let record: Value = serde_json::from_str(record).expect("JSON");
+    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    browser.open(&format!("{}docs/", site::url()));
+    browser.run("Object.assign(localStorage, arguments[0])", &[record["storage"].clone()]);
+    browser.open(&format!("{}read/", site::url()));
+    let offer = "const link = document.querySelector('.resume a');
+        return link.checkVisibility() && link.hash === '#can-you-make-them-agree'";
+    browser.wait_for("the link to the stored place", offer);
 }
 
 #[test]

@@ -44,13 +44,14 @@ fn the_story_lesson_and_incident_files_of_every_release_are_valid() {
     };
     rayon_core::scope(|scope| {
         let all: &[_] = &["stories", "incidents", "lessons"];
-        // Version 0.5.0 has the incidents of 0.4.0.
+        // Versions 0.5.0 and 0.7.0 have the incidents of their predecessors.
         for (release, kinds) in [
             ("0.2.0", all),
             ("0.3.0", all),
             ("0.4.0", all),
             ("0.5.0", &["stories", "lessons"]),
             ("0.6.0", &["incidents", "lessons"]),
+            ("0.7.0", &["lessons"]),
         ] {
             for story in kinds.iter().flat_map(|kind| recorded_stories(release, kind)) {
                 scope.spawn(|_| check(story));

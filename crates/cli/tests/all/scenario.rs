@@ -176,12 +176,42 @@ fn released_scenarios_still_meet_their_expectations() {
     let folders = releases.flatten().flat_map(|it| fs::read_dir(it.path().join("scenarios")));
     let files: Vec<_> = folders.flatten().flatten().map(|file| file.path()).collect();
     assert!(!files.is_empty());
-    let recorded = read("tests/compatibility/links-0.6.0.tsv");
+    let corpus = ["0.6.0", "0.7.0"].map(|it| read(&format!("tests/compatibility/links-{it}.tsv")));
+    let links = corpus.iter().flat_map(|lines| lines.lines()).flat_map(|it| it.split('\t').next());
+    let plain: Vec<_> = links.flat_map(|link| link.split("&scenario=").next()).collect();
     for file in files {
         let path = file.to_str().expect("a path in UTF-8");
         let output = call(&["scenario", "--plain", path], b"");
         assert_eq!(output.status, 0, "{}", output.err);
-        let is_recorded = recorded.contains(&format!("{}\t", output.out.trim()));
-        assert!(is_recorded || !path.contains("files-0.6.0"), "{path}: {}", output.out);
+        assert!(plain.contains(&output.out.trim()), "{path}: {}", output.out);
+    }
+}
+
+/// The test `corpus` replays the runs of these links.
+#[test]
+fn every_released_link_keeps_its_text_and_is_performed_again() {
+    let corpus = read("tests/compatibility/links-0.7.0.tsv");
+    let links = corpus.lines().flat_map(|line| line.split('\t').next());
+    let mut texts = Vec::new();
+    for address in links.filter(|link| link.contains("&scenario=")) {
+        let (link, warnings) = Link::parse(address);
+        assert!(warnings.is_empty(), "{address}: {warnings:?}");
+        let (mut figure, _) = lab::open::link(address).expect(address);
+        figure.follow_scenario(&link, scenario::performer);
+        assert!(figure.adjust("seed", "99").warning.is_none(), "{address}");
+        assert!(figure.report().scenario.is_some(), "{address} is not performed again");
+        texts.push(carried_text(address).expect(address));
+    }
+    let statements = |text: &str| -> Vec<String> {
+        text.lines()
+            .filter(|it| !it.is_empty() && !it.starts_with('#'))
+            .map(str::to_owned)
+            .collect()
+    };
+    let carried: Vec<_> = texts.iter().map(|text| statements(text)).collect();
+    let files = fs::read_dir(root().join("tests/compatibility/files-0.7.0/scenarios"));
+    for file in files.expect("the texts").flatten().map(|file| file.path()) {
+        let text = fs::read_to_string(&file).expect("a text");
+        assert!(carried.contains(&statements(&text)), "no link carries {}", file.display());
     }
 }

@@ -8,9 +8,10 @@ use std::process::{Command, Stdio};
 
 const RECORDS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/compatibility");
 
-/// The markup that the tests count: figures, bare figures, pairs, linked words and phrases.
-const MARKUP: [&str; 5] =
-    ["<bivalent-figure ", " bare=", " observer=", " data-highlight=", " data-set="];
+/// The markup that the tests count: figures, bare figures, pairs, linked words, linked phrases and
+/// links with a scenario's text.
+const MARKUP: [&str; 6] =
+    ["<bivalent-figure ", " bare=", " observer=", " data-highlight=", " data-set=", ";scenario="];
 
 /// The chapter's settings without the strict options, with which reworded texts would fail.
 const SETTINGS: &str = "[preprocessor.bivalent]
@@ -30,11 +31,11 @@ fn recorded_book(folder: &str) -> Book {
     book
 }
 
-/// Builds a release's chapter, and counts each kind of [`MARKUP`] in it.
-fn build(release: &str) -> [usize; 5] {
+/// Builds a release's chapter with these further settings, and counts each kind of [`MARKUP`] in it.
+fn build(release: &str, switches: &str) -> [usize; 6] {
     let folder = &format!("{RECORDS}/files-{release}/chapter");
-    let context =
-        PreprocessorContext::new(folder.into(), SETTINGS.parse().expect("settings"), "html".into());
+    let settings = format!("{SETTINGS}\n{switches}").parse().expect("settings");
+    let context = PreprocessorContext::new(folder.into(), settings, "html".into());
     let mut command = Command::new(env!("CARGO_BIN_EXE_mdbook-bivalent"));
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut preprocessor = command.spawn().expect("the preprocessor");
@@ -49,11 +50,18 @@ fn build(release: &str) -> [usize; 5] {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn the_chapter_of_0_5_0_builds_and_its_claims_hold() {
-    assert_eq!(build("0.5.0"), [78, 65, 13, 102, 4]);
+    assert_eq!(build("0.5.0", ""), [78, 65, 13, 102, 4, 0]);
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn the_chapter_of_0_6_0_builds_and_its_claims_hold() {
-    assert_eq!(build("0.6.0"), [123, 109, 13, 112, 4]);
+    assert_eq!(build("0.6.0", ""), [123, 109, 13, 112, 4, 0]);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn the_chapter_of_0_7_0_builds_and_its_claims_hold() {
+    let switches = "perform = true\nlive-caption = true\nno-chart = true";
+    assert_eq!(build("0.7.0", switches), [123, 103, 8, 98, 5, 28]);
 }
