@@ -261,6 +261,28 @@ mod tests {
     }
 
     #[test]
+    fn every_released_page_and_anchor_exists() {
+        let mut gone = Vec::new();
+        for line in include_str!("../../../../tests/compatibility/manual-anchors.tsv").lines() {
+            let (address, anchors) = line.split_once('\t').expect(line);
+            let topic = all_topics().find(|topic| path(topic.name) == address);
+            let topic = topic.unwrap_or_else(|| panic!("the page {address} is gone"));
+            let html = markdown::convert(topic.markdown, resolve).unwrap().html;
+            // A code block can show such markup, but its `<` is escaped.
+            let tags = html.split('<').filter_map(|rest| Some(rest.split_once('>')?.0));
+            let ids: Vec<_> = tags.filter_map(|tag| tag.split(" id=\"").nth(1)).collect();
+            let count =
+                |anchor| ids.iter().filter(|id| id.split('"').next() == Some(anchor)).count();
+            let wrong = anchors.split(' ').filter(|anchor| count(*anchor) != 1);
+            gone.extend(wrong.map(|anchor| format!("{address}#{anchor}")));
+        }
+        assert_eq!(
+            gone, [""; 0],
+            "keep each once: as a heading, or as a <span id=\"...\"></span> before a link to its new place"
+        );
+    }
+
+    #[test]
     fn only_a_block_with_a_figure_runs_above_its_code() {
         let source = "# T\n\n```html\n<hr>\n```\n\n```html\n<br>\n\n*a*<bivalent-figure>\n```\n";
         let html = markdown::convert(&with_live_examples(source), resolve).unwrap().html;
