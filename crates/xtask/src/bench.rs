@@ -3,7 +3,7 @@
 //! The benchmarks are Cargo examples in the packages `suite` (the folder `tests/`) and `check`.
 //! A missed goal appears in the table, but does not fail the command.
 
-use crate::build_site;
+use crate::task::build_site;
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use std::fs;

@@ -3,6 +3,9 @@
 //! The crate installs and runs programs, and reads and writes files. It depends on no diagram and
 //! no protocol.
 
+// On any other system the library is empty, and the program says what to do.
+#![cfg(unix)]
+
 use std::env;
 use std::path::PathBuf;
 

@@ -5,8 +5,11 @@
 //!
 //! 1. Cargo compiles the modules and the `bivalent` command in parallel.
 //! 2. Trunk puts `lab` into a staging folder.
-//! 3. Trunk's hook starts a second `xtask` process. It calls [`complete`] to add the other modules,
-//!    the scripts and the pages.
+//! 3. Trunk's post-build hook starts a second `xtask` process. It calls [`complete`] to add the other
+//!    modules, the scripts and the pages.
+//!
+//! A plain `trunk build` has no first step. Its pre-build hook installs the tools, and the other
+//! steps compile what they need.
 
 mod bundle;
 mod draft;
@@ -201,6 +204,8 @@ fn compile(lab_profile: &str) -> Result<()> {
 fn trunk(lab_profile: &str, output: &Path) -> Result<()> {
     let mut trunk = tools::command("trunk");
     modules::with_flags(&mut trunk).args(["build", "--dist"]).arg(output);
+    // The tools are installed, so the pre-build hook in Trunk.toml has nothing to do.
+    trunk.env("BIVALENT_STARTED_BY_XTASK", "1");
     // Trunk refuses NO_COLOR=1, because it accepts only true and false.
     tools::run(trunk.args(["--cargo-profile", lab_profile]).env_remove("NO_COLOR"))
 }

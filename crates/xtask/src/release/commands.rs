@@ -1,13 +1,13 @@
 //! Builds the commands `bivalent` and `mdbook-bivalent`, and packs one archive for each platform.
 
 use super::{add_documents, release_name};
-use crate::licences;
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
+use xtask::licences;
 use xtask::tools::{command, run};
 
 /// The commands. Each has a package of the same name.

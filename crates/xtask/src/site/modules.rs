@@ -64,20 +64,13 @@ pub(super) const QUICK_PROFILE: &str = "quick";
 /// The profile of the modules that pages wait for.
 pub const WEB_PROFILE: &str = "web";
 
-/// The maximum memory of a module, in bytes. Allocation fails well before the address space ends at
-/// 4 GiB.
-const MEMORY_MAX: u64 = 2 << 30;
-
-/// Sets the compiler's flags for WebAssembly. They remove this machine's paths, so that a module
-/// has the same bytes everywhere.
+/// Adds to the compiler's flags for WebAssembly in .cargo/config.toml. The added flags remove this
+/// machine's paths, so that a module has the same bytes everywhere.
 pub(super) fn with_flags(command: &mut Command) -> &mut Command {
     let home = || PathBuf::from(env::var_os("HOME").unwrap_or_default()).join(".cargo");
     let crates = env::var_os("CARGO_HOME").map_or_else(home, PathBuf::from).join("registry/src");
     let folders = fs::read_dir(crates).into_iter().flatten().flatten();
     let flags = folders.map(|folder| format!("--remap-path-prefix={}=", folder.path().display()));
-    let flags = flags.chain([format!("-Clink-arg=--max-memory={MEMORY_MAX}")]);
-    // Loop strength reduction is tuned for native addressing modes, and makes a module 2% larger.
-    let flags = flags.chain(["-Cllvm-args=-disable-lsr".to_owned()]);
     let flags = flags.collect::<Vec<_>>().join(" ");
     command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", flags)
 }
