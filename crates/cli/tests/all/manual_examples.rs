@@ -146,7 +146,7 @@ fn has_tests(package: &str, args: &[&str]) -> bool {
 
 /// Looks up a task, its flags and its steps in the source of `cargo xtask`.
 fn is_valid_task(task: &str, args: &[&str]) -> bool {
-    let (main, checks) = (read("crates/xtask/src/main.rs"), read("crates/xtask/src/checks.rs"));
+    let (main, checks) = (read("crates/xtask/src/task.rs"), read("crates/xtask/src/checks.rs"));
     let (main, checks) = (main.to_lowercase(), checks.to_lowercase());
     let fields = between(&main, &format!("\n    {task} {{"), "}").concat();
     let is_task = !fields.is_empty() || main.contains(&format!("\n    {task},"));
