@@ -80,3 +80,28 @@ fn a_slider_that_returns_to_its_position_restores_the_opening() {
         reader.wait_for(id, "return state() === opening.state");
     }
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn resetting_all_settings_restores_the_opened_example() {
+    const STATE: &str = "return ['.caption p.serif', '.time'].map(css => document.querySelector(css).textContent).join()";
+    let reader = Reader::without_motion("cap/");
+    for id in ["cap", "evidence", "quorums"] {
+        reader.open_page(&format!("{id}/"));
+        reader.wait_for(
+            "the example",
+            "return !!document.querySelector('.examples [aria-current=true]')",
+        );
+        reader.wait_for_frames();
+        let (run, state) = (reader.run_hash(), reader.run(STATE, &[]));
+        assert!(!reader.is_shown(".controls .end"), "{id} has nothing to reset");
+        let move_sliders = "for (const range of document.querySelectorAll('.side > .controls .row:not([hidden]) [type=range]')) { \
+                              range.value = range.max; range.dispatchEvent(new Event('input')); \
+                              await new Promise(requestAnimationFrame) }";
+        reader.run_async(move_sliders, &[]);
+        reader.press_named("Reset all settings");
+        reader.wait_for(id, &format!("{STATE} === {state}"));
+        assert_eq!(reader.run_hash(), run, "{id}");
+        assert!(!reader.is_shown(".controls .end"), "{id} is reset");
+    }
+}

@@ -48,6 +48,7 @@ export class Reset {
     this.#outerRoot = /** @type {ShadowRoot} */ (host.getRootNode()).host?.localName === NAME ? host.closest(".root") : null;
     const original = isResumed ? new figure.Player(link) : null;
     this.#author = { link, plain: original?.link(false) ?? figure.plain, second: (original ?? figure.player)?.partner_link() };
+    if (original) figure.controls.setOrigin(null, original);
     original?.free();
     this.#place = { moment: figure.moment, view: figure.stage.view };
     resets.set(host, this);
@@ -90,7 +91,7 @@ export class Reset {
     const isNew = isChanged !== this.#showsChange;
     this.#showsChange = isChanged;
     if (isNew) this.button.ariaDisabled = String(!isChanged);
-    if (!isChanged) return void (isNew && this.#showAccount(null));
+    if (!isChanged && !figure.report.scenario?.failsAsWritten) return void ((isNew || this.#account) && this.#showAccount(null));
     const run = `${figure.plain} ${figure.call("partner_link")} ${figure.working}`;
     if (run === this.#accounted) return;
     figure.useLanguage();

@@ -2,6 +2,7 @@
 
 import { adjustParameter } from "./changes.js";
 import { assign, attribute, button, h, show, slide, text } from "./dom.js";
+import { Origin } from "./origin.js";
 import { PictureControls } from "./picture-controls.js";
 import { scaleOf, shareOf } from "./slider-scale.js";
 import { lengthOf, tr } from "../i18n.js";
@@ -21,7 +22,7 @@ function groups(rows) {
   return names.flatMap((name) => (name ? [h("fieldset", {}, h("legend", {}, name), ...of(name))] : of(name)));
 }
 
-/** @import { Parameter, Value } from "../../types/page.d.ts" */
+/** @import { Parameter, Player, Value } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
 export class Controls {
@@ -45,6 +46,9 @@ export class Controls {
 
   /** False while another view replaces the main picture, and with it the controls that it draws. */
   #showsMainPicture = true;
+
+  /** @type {Origin} */
+  #origin;
 
   /** @param {Figure} figure */
   constructor(figure) {
@@ -263,17 +267,29 @@ export class Controls {
   }
 
   /**
-   * Gives one control its default under the current settings. A narrowed slider may not reach that, and has its own.
+   * Makes a run the origin, to which the controls return.
+   * @param {number | null} moment the time at which that run opened, if it has one
+   * @param {Player | null} [player] that run, if the figure shows another
+   */
+  setOrigin(moment, player = this.figure.player) {
+    if (!player) return;
+    this.#origin = new Origin(player, moment);
+    this.show(this.figure.call("values"));
+  }
+
+  /**
+   * Returns one control to the origin's value. A narrowed slider may not reach that, and has its own.
    * @param {any} row
    */
   resetRow(row) {
-    this.set(row, row.ownDefault ?? this.values[this.rows.indexOf(row)].default);
+    this.set(row, row.ownDefault ?? this.#origin.valueFor(this.values, this.rows.indexOf(row)));
   }
 
   reset() {
-    this.rows.forEach((row, at) => {
-      if (this.values[at].text !== row.spec.default) this.showIssue(row, this.figure.set(row.spec.id, row.spec.default));
-    });
+    for (const row of this.rows) this.showIssue(row, null);
+    // The button is about to be hidden.
+    if (this.end.matches(":focus-within")) this.figure.more.querySelector("summary")?.focus();
+    this.#origin.restore(this.figure);
   }
 
   /** Shows the values the figure has, in the schema's order: `{ raw, text, display, default }`. */
@@ -282,15 +298,11 @@ export class Controls {
     const of = Object.fromEntries(this.rows.map((row, at) => [row.spec.id, values[at].text]));
     /** @param {[string, string]} condition a parameter, and its values with `|` between them */
     const isMet = ([id, allowed]) => allowed.split("|").includes(of[id]);
-    show(
-      this.end,
-      this.rows.some((row, at) => values[at].text !== row.spec.default),
-    );
+    show(this.end, this.#origin.differsFrom(values));
     this.rows.forEach((row, at) => {
       row.put(values[at]);
       const { when, or_when: alternatives = [], unless } = row.spec;
       show(row.el, (!when || [when, ...alternatives].some(isMet)) && !(unless && isMet(unless)));
-      row.el.classList.toggle("moved", values[at].text !== values[at].default);
     });
     this.el.classList.toggle("crowded", this.el.querySelectorAll(".row:not([hidden])").length > ROOMY_ROWS);
     if (this.helped?.el.hidden) text(this.help, "");

@@ -323,7 +323,7 @@ export class Figure extends EventTarget {
     this.asked?.close();
     if (query.has("why")) this.later("why", query.get("why"));
     this.voice.hush();
-    this.controls.show(this.call("values"));
+    this.controls.setOrigin(this.playback.linkedMoment);
     this.notes?.showDeeds(this.call("interventions"));
     this.notice.showIssues(this.call("issues"), true);
     this.stage.frame();

@@ -134,6 +134,7 @@ export class GuideSteps {
       figure.stage.frame();
       figure.refresh(at);
     }
+    figure.controls.setOrigin(at);
     // `figure.seek` would limit the time to the end of the run, which may still be unknown.
     figure.playback.seek(at);
     figure.loop.followPlayback();
