@@ -89,3 +89,31 @@ fn under_forced_colours_a_picture_has_the_background_of_its_theme() {
         "getComputedStyle(shown('canvas')[0]).backgroundColor === 'rgb(255, 255, 255)'",
     );
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn under_automatic_dark_mode_a_light_picture_keeps_a_light_background() {
+    if Engine::selected() != Engine::Chromium {
+        return;
+    }
+    let page = format!("<style>body {{ background: #fffff0 }}</style>{}", element("bare", ""));
+    let browser = open_in_column(Screen::DESKTOP, &page);
+    let ground = "getComputedStyle(inside('.root')).backgroundColor";
+    wait_until_true(&browser, &format!("{ground} === 'rgba(0, 0, 0, 0)'"));
+    let features = [json!({ "name": "prefers-color-scheme", "value": "dark" })];
+    browser.devtools("Emulation.setAutoDarkModeOverride", &json!({ "enabled": true }));
+    browser.devtools("Emulation.setEmulatedMedia", &json!({ "features": features }));
+    // The system colour `canvas` is white only where the browser does not darken.
+    let is_exempt = |parent: &str| {
+        format!(
+            "(probe => ({parent}.append(probe), probe.style.background = 'canvas', \
+             getComputedStyle(probe).backgroundColor === 'rgb(255, 255, 255)'))(document.createElement('i'))"
+        )
+    };
+    wait_until_true(&browser, &format!("{ground} === 'rgb(255, 255, 240)'"));
+    wait_until_true(&browser, &is_exempt("inside('.root')"));
+
+    browser.open(&format!("{}docs/", suite::site::url()));
+    browser.run("document.documentElement.dataset.theme = 'light'", &[]);
+    browser.wait_for("a light page", &format!("return {}", is_exempt("document.body")));
+}

@@ -4,7 +4,7 @@ import { hasTwoFigures, isBare, isObserved, isOn, isSmall, keyOf, sourceOf, tran
 import { controlRows, heightAt, narrowPoster, WIDTHS } from "./heights.js";
 import { STEP_PICTURE } from "./markup.js";
 import { hasStory, stepElements } from "./story-source.js";
-import { isOnDark } from "./surroundings.js";
+import { backgroundBehind, isAutoDark, isOnDark } from "./surroundings.js";
 
 /**
  * @param {HTMLElement} element
@@ -34,11 +34,17 @@ export function applyLayoutClasses(element, { classList, dataset, style }) {
 /**
  * @param {HTMLElement} element
  * @param {HTMLElement} root the outermost element of its shadow tree
+ * @param {HTMLElement} sensor the element that reveals the browser's automatic dark mode
  */
-export function applyTheme(element, root) {
+export function applyTheme(element, root, sensor) {
   const asked = element.getAttribute("theme");
   const fixed = asked === "light" || asked === "dark";
   if (!fixed && !element.isConnected) return;
   const theme = fixed ? asked : isOnDark(element) ? "dark" : "light";
   if (root.dataset.theme !== theme) root.dataset.theme = theme;
+  // Automatic dark mode would darken the page behind a transparent canvas, but not the canvas. A light figure
+  // therefore opts out, and paints the page's original background itself.
+  const isOnDarkened = theme === "light" && element.isConnected && isAutoDark(sensor);
+  root.classList.toggle("on-darkened", isOnDarkened);
+  if (isOnDarkened) root.style.setProperty("--page-ground", backgroundBehind(element) ?? "white");
 }

@@ -103,7 +103,7 @@ class BivalentFigure extends HTMLElement {
     [this, this.#shadow].forEach(offerDarkImages);
     watchSurroundings(this, this.#sensor, (settled) => this.#followSurroundings(settled));
     this.#children.observe(this, { childList: true, subtree: true, characterData: true, attributes: true });
-    applyTheme(this, this.#root);
+    applyTheme(this, this.#root, this.#sensor);
     this.#applyLayout();
     // An element that was only moved keeps running.
     if (!this.#figure && !this.#pair) this.#wait();
@@ -136,7 +136,7 @@ class BivalentFigure extends HTMLElement {
     if (name === "language") return this.#changeLanguage();
     this.#applyLayout();
     if (SHARED.includes(name)) this.#pair?.setAttribute(name, now);
-    if (name === "theme") applyTheme(this, this.#root);
+    if (name === "theme") applyTheme(this, this.#root, this.#sensor);
     if (["steps", "verdicts", "params"].includes(name)) this.#narrate();
     if (name === "moment") this.#openAtMoment(this.#source);
     if (!this.#starting && this.#connected && (name === "reveal" || name === "alt" || PARTS.includes(name))) this.#wait();
@@ -479,7 +479,7 @@ class BivalentFigure extends HTMLElement {
 
   /** @param {boolean} settled true if the change is over, so that it is worth measuring the figure */
   #followSurroundings(settled) {
-    applyTheme(this, this.#root);
+    applyTheme(this, this.#root, this.#sensor);
     const stage = settled && this.#figure?.player && this.#figure.stage;
     if (stage && stage.scale !== stage.enlarged) stage.measure();
   }

@@ -44,7 +44,9 @@ const BASE_STYLE = [
   ".root{--zero:calc(0*var(--bivalent-height));--full:calc(var(--zero) + 100%);--foot:64px;--guide:0px;",
   "box-sizing:border-box;margin:0;height:var(--full,auto);display:grid;grid-template:1fr/minmax(0,1fr) auto}",
   ".root>*{grid-column:1/-1}.body{display:flex;flex-direction:column;text-align:start}",
-  ".root[data-theme=dark]{color-scheme:dark}.root[data-theme=light]{color-scheme:light}",
+  ".root[data-theme=dark]{color-scheme:dark}.root[data-theme=light]{color-scheme:only light}",
+  // appearance.js explains this class. The shadow widens the background, and takes no room.
+  "@media screen{.root.root.on-darkened{--own:var(--bivalent-ground,var(--page-ground));background:var(--own);box-shadow:0 0 0 6px var(--own)}}",
   // site/images.js explains this property.
   ".root{--if-dark:initial}@media screen{.root[data-theme=dark]{--if-dark: }}",
   ".root.guided{--guide:130px}",
@@ -66,8 +68,8 @@ const BASE_STYLE = [
   // The button is in a corner, so that it does not cover the picture.
   ".start{position:absolute;inset:0;width:100%;border:0;background:none;font:600 16px system-ui;cursor:pointer;display:grid;place-items:end;padding:12px}",
   ".start span{padding:10px 18px;border-radius:6px;background:canvastext;color:canvas}",
-  // surroundings.js listens for this transition.
-  ".sensor{position:absolute;visibility:hidden;transition:color 1ms}",
+  // surroundings.js listens for this transition, and reads this background.
+  ".sensor{position:absolute;visibility:hidden;transition:color 1ms;color-scheme:light;background:canvas}",
   // An instruction has the attribute `hidden`. A figure that is still loading reserves its space.
   "slot[name=instruction]{display:none}::slotted([slot=instruction]){display:block!important}",
   "@media screen{.key,.narrated slot[name=steps]{display:none}",

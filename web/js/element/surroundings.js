@@ -57,12 +57,29 @@ export const unwatchSurroundings = (el) => watched.delete(el);
  * @param {Element} el
  */
 export function isOnDark(el) {
-  for (const ancestor of ancestors(el)) {
-    const [light, opacity] = lightness(getComputedStyle(ancestor).backgroundColor);
-    if (opacity > 0.5) return light < 0.5;
-  }
-  return lightness(getComputedStyle(el).color)[0] > 0.5;
+  const background = backgroundBehind(el);
+  return background ? lightness(background)[0] < 0.5 : lightness(getComputedStyle(el).color)[0] > 0.5;
 }
+
+/**
+ * Returns the colour that the page declares for the nearest background behind an element, if there is one.
+ * @param {Element} el
+ */
+export function backgroundBehind(el) {
+  for (const ancestor of ancestors(el)) {
+    const { backgroundColor } = getComputedStyle(ancestor);
+    if (lightness(backgroundColor)[1] > 0.5) return backgroundColor;
+  }
+  return null;
+}
+
+/**
+ * Returns true if the browser darkens light pages, as Chrome's automatic dark mode does. That changes no declared colour,
+ * but it makes the system colour `canvas` dark even in a light colour scheme.
+ * @param {Element} sensor an element with that scheme and that background
+ */
+export const isAutoDark = (sensor) =>
+  !matchMedia("(forced-colors: active)").matches && lightness(getComputedStyle(sensor).backgroundColor)[0] < 0.5;
 
 /**
  * Returns the lightness and the opacity of a computed colour, each from 0 to 1.
