@@ -26,6 +26,7 @@ mod environment;
 mod evidence;
 mod evidence_cost;
 mod explore;
+mod final_slash;
 mod flp_triangle;
 mod frame;
 mod front_page;

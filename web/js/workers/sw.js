@@ -64,9 +64,19 @@ function respond(request) {
   const file = listedName(address);
   const isAsset = file.startsWith("assets/");
   if (Object.hasOwn(DIGESTS, file)) return isAsset || searchParams.get("build") === BUILD ? stored(file) : newest(request, file);
-  // A page's relative addresses need the final slash, so a redirect adds it, as hosts do.
-  if (Object.hasOwn(DIGESTS, `${file}/`)) return Response.redirect(`${address}/${search}`);
+  if (Object.hasOwn(DIGESTS, `${file}/`)) return withSlash(request, `${address}/${search}`);
   return isAsset ? caches.match(address).then((response) => response ?? fetch(request)) : null;
+}
+
+/**
+ * Redirects to a page's address with the final slash, which its relative addresses need. If the host removes that slash,
+ * the two redirects would repeat forever, so the host then answers the request.
+ * @param {Request} request
+ * @param {string} address
+ */
+async function withSlash(request, address) {
+  const answer = await fetch(address, { method: "HEAD", redirect: "manual", signal: AbortSignal.timeout(HOST_TIMEOUT) }).catch(() => null);
+  return answer?.type === "opaqueredirect" ? fetch(request) : Response.redirect(address);
 }
 
 /**
