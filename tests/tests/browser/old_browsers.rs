@@ -31,7 +31,7 @@ fn an_old_browser_shows_the_static_picture_and_names_the_supported_browsers() {
             "const place = {container}, image = place.querySelector('img');
              document.querySelector('bivalent-figure')?.scrollIntoView();
              return image.naturalWidth > 0 && image.checkVisibility() && !place.querySelector('canvas')
-                 && /too old.*Safari 17, Chrome 120, Firefox 125/.test(place.textContent)"
+                 && /too old.*Safari 17, Chrome 120, Firefox 126/.test(place.textContent)"
         );
         browser.wait_for(&format!("the picture and the message at {address}"), &script);
     }
