@@ -12,6 +12,11 @@ const FOREIGN_ASSIGNMENT = {
   message: "Call a method instead of assigning a field of a figure, its playback or its loop.",
 };
 
+const ADDRESS_CHANGES = ["pushState", "replaceState"].map((property) => ({
+  property,
+  message: "Use js/site/history.js, which keeps within the browsers' rate limits.",
+}));
+
 // What a formatter and the type checker do not see. Names that are not defined are tsc's to find.
 export default [
   {
@@ -34,6 +39,7 @@ export default [
       "no-implied-eval": "error",
       "no-loss-of-precision": "error",
       "no-promise-executor-return": "error",
+      "no-restricted-properties": ["error", ...ADDRESS_CHANGES],
       // Pages of others may have put something into every object.
       "no-restricted-syntax": ["error", "ForInStatement", FOREIGN_ASSIGNMENT],
       "no-self-assign": "error",

@@ -140,3 +140,25 @@ fn a_replicas_name_labels_its_version() {
     let name = "document.querySelector('.hits [aria-label^=\"Replica A\"]')?.ariaLabel";
     reader.wait_for("the version", &format!("return {name}?.includes('x=2, version A2')"));
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn shortcuts_work_with_other_keyboard_layouts() {
+    let reader = Reader::without_motion("cap/?mode=cp&part=none&t=1");
+    let press = |event: &str| {
+        let event = format!("new KeyboardEvent('keydown', {{ {event}, bubbles: true }})");
+        reader.run(&format!("document.body.dispatchEvent({event})"), &[]);
+    };
+    // The first key is Russian, and the second has Caps Lock.
+    for undo in ["я", "Z"] {
+        press("key: 'з', code: 'KeyP'");
+        assert_eq!(reader.interventions().len(), 1);
+        press(&format!("key: '{undo}', code: 'KeyZ', ctrlKey: true"));
+        assert_eq!(reader.count(".deeds li"), 0);
+    }
+    press("key: ']', code: 'Digit9', ctrlKey: true, altKey: true");
+    reader.wait_for(
+        "another speed",
+        "return /Speed \\S*\\d/.test(document.querySelector('.figure').textContent)",
+    );
+}

@@ -141,3 +141,27 @@ fn foreign_keys_keep_the_opening_and_a_damaged_address_keeps_its_run() {
         assert_eq!((second, reader.is_shown(".notice")), (first, warns), "{received}");
     }
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_fragment_opens_its_panel_in_a_page_that_is_already_open() {
+    let reader = Reader::without_motion("cap/?v=1&mode=cp&t=1");
+    let seeds = |count: u8| {
+        format!(
+            "document.querySelector('.sweep:not([hidden]) [inputmode=numeric]')?.value === '{count}'"
+        )
+    };
+    let is_presented = "document.body.matches('.presented')";
+    let cases = [
+        ("lanes.", "location.search.includes('view=lanes')"),
+        ("sweep?seeds=4", &seeds(4)),
+        ("sweep?seeds=6", &seeds(6)),
+        ("present", is_presented),
+        ("linearizable", &format!("!{is_presented} && !!document.querySelector('.chip[open]')")),
+        ("judge", "location.pathname.endsWith('/check/')"),
+    ];
+    for (fragment, condition) in cases {
+        reader.run(&format!("location.hash = '{fragment}'"), &[]);
+        reader.wait_for(fragment, &format!("return {condition}"));
+    }
+}

@@ -1,6 +1,6 @@
 // The page that checks a history. It takes a file, pasted text, an example or a link, and runs the check in a worker.
 
-import { show, text, themeButton } from "../figure/shell.js";
+import { currentAddress, replaceAddress, show, text, themeButton } from "../figure/shell.js";
 import { Job } from "../workers/job.js";
 import { DROPPED, takeOver } from "./handover.js";
 import { linkTo, readLink } from "./history-link.js";
@@ -154,7 +154,7 @@ async function search(own) {
 
 /** Saves the reader's own history for a reload. An example or a link needs no saving. */
 function remember() {
-  const isOwn = !part("example").value && !location.hash.includes("history=") && field.value.trim();
+  const isOwn = !part("example").value && !currentAddress().hash.includes("history=") && field.value.trim();
   const text = source && source.size > SHOWN_MAX ? null : field.value;
   save(isOwn ? { name: source?.name ?? null, text, options: options() } : null);
 }
@@ -183,7 +183,7 @@ function setOptions(chosen) {
 
 /** Leaves the example or the link. The options of an example do not apply to the reader's own history. */
 function makeOwn() {
-  if (location.href !== location.origin + location.pathname) history.replaceState(null, "", location.pathname);
+  replaceAddress(location.pathname);
   if (part("example").value) setOptions({ model: "auto", init: "", isolation: "" });
   part("example").value = "";
 }

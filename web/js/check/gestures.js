@@ -1,6 +1,6 @@
 // Mouse, touch and keyboard input on the timeline.
 
-import { wheeled } from "../figure/shell.js";
+import { shortcutOf, wheeled } from "../figure/shell.js";
 
 /**
  * @typedef {object} Movable
@@ -94,7 +94,8 @@ function press(event, el, view) {
     "-": () => view.zoom(2),
     0: () => view.showAll(),
   };
-  if (!Object.hasOwn(actions, event.key) || event.ctrlKey || event.metaKey || event.altKey) return;
+  const shortcut = shortcutOf(event);
+  if (!Object.hasOwn(actions, shortcut)) return;
   event.preventDefault();
-  actions[event.key]();
+  actions[shortcut]();
 }

@@ -1,8 +1,8 @@
 // The explanations that a page adds to its live figure: the legend, and the meanings of its controls and metrics.
 
 import { openAt } from "./menu.js";
-import { mark } from "./panel-address.js";
-import { button, currentPanel, dark, h, section, show } from "./shell.js";
+import { followPanel, mark } from "./panel-address.js";
+import { button, dark, h, section, show } from "./shell.js";
 import { samples } from "./legend.js";
 import { tr } from "../i18n.js";
 
@@ -45,15 +45,16 @@ function defineMeasures(figure, measures) {
 /** Opens the view or the verdict that the address names, and keeps the open verdict in the address. */
 function remember(figure) {
   const { stage, panel } = figure;
-  const named = currentPanel();
-  if (named === "present") figure.later("present");
-  const view = stage.tabs.indexOf(named) ?? -1;
-  if (view >= 0) {
-    stage.look(view);
-    // From now on, the query names the view.
-    mark(named, false);
-  }
-  panel.openVerdict(named);
+  followPanel((named) => {
+    if (named === "present") figure.later("present");
+    const view = stage.tabs.indexOf(named) ?? -1;
+    if (view >= 0) {
+      stage.look(view);
+      // From now on, the query names the view.
+      mark(named, false);
+    }
+    panel.openVerdict(named);
+  });
   panel.chips.addEventListener("toggle", ({ target }) => mark(target.verdict.id, target.open), true);
 }
 

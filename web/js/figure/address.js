@@ -1,7 +1,8 @@
 // Links as addresses, and the address bar of a figure that has a page to itself.
 
-import { currentPanel, fragment, PAIR_MAX, withData } from "./fragment.js";
+import { dataIn, PAIR_MAX, panelIn, storyIn, storyKeys, withData } from "./fragment.js";
 import { later } from "./modules.js";
+import { currentAddress, pushAddress, replaceAddress } from "../site/basics.js";
 
 /** @import { Figure } from "./figure.js" */
 
@@ -48,6 +49,20 @@ export async function packed(link) {
   return script ? script.packed(link) : link;
 }
 
+/** The part of the page's fragment that names a panel, without the `#`. */
+export const currentPanel = () => panelIn(currentAddress().hash);
+
+/**
+ * A fragment with its `#`, or "" if it would be empty.
+ * @param {string} panel
+ * @param {string} [data] the compressed settings; by default those in the page's address
+ * @param {ReturnType<typeof storyIn>} [story] by default the story in the page's address
+ */
+export function fragment(panel, data = dataIn(currentAddress().hash), story = storyIn(currentAddress().hash)) {
+  const parts = [panel, story && storyKeys(story), data && `z=${data}`].filter(Boolean);
+  return parts.length ? `#${parts.join("&")}` : "";
+}
+
 export class AddressBar {
   timer = 0;
   #link;
@@ -70,7 +85,7 @@ export class AddressBar {
   /** Makes a link a new entry of the browser's history. */
   push(link) {
     this.#link = link;
-    history.pushState(null, "", location.pathname + search(link));
+    pushAddress(location.pathname + search(link));
   }
 
   /** Names the run, and while that stands still its moment. */
@@ -80,7 +95,8 @@ export class AddressBar {
     this.timer = setTimeout(async () => {
       this.timer = 0;
       // An untouched page keeps its short address.
-      if (!location.search && (figure.playback.isPreview || !figure.examples.length) && !figure.touched && !figure.stage.viewKeys()) return;
+      const isUntouched = (figure.playback.isPreview || !figure.examples.length) && !figure.touched && !figure.stage.viewKeys();
+      if (isUntouched && !currentAddress().search) return;
       const run = figure.link(!figure.playing);
       if (run == null) return;
       const view = figure.stage.viewKeys();
@@ -89,7 +105,7 @@ export class AddressBar {
       this.#link = link;
       const [query, data] = (await packed(search(link))).split("#z=");
       // The reader may have opened another run while the link was compressed.
-      if (this.#link === link) history.replaceState(null, "", location.pathname + query + fragment(currentPanel(), data ?? ""));
+      if (this.#link === link) replaceAddress(location.pathname + query + fragment(currentPanel(), data ?? ""));
     }, 400);
   }
 }

@@ -25,21 +25,13 @@ export const storyKeys = ({ data, step }) => `story=${data}${step > 1 ? `&step=$
  * The compressed settings in a fragment, or "".
  * @param {string} hash
  */
-const dataIn = (hash) => DATA.exec(hash)?.[1] ?? "";
-
-/** The part of the page's fragment that names a panel, without the `#`. */
-export const currentPanel = () => location.hash.replace(DATA, "").replace(STORY, "").slice(1);
+export const dataIn = (hash) => DATA.exec(hash)?.[1] ?? "";
 
 /**
- * A fragment with its `#`, or "" if it would be empty.
- * @param {string} panel
- * @param {string} [data] the compressed settings; by default those in the page's address
- * @param {ReturnType<typeof storyIn>} [story] by default the story in the page's address
+ * The part of a fragment that names a panel, without the `#`.
+ * @param {string} hash
  */
-export function fragment(panel, data = dataIn(location.hash), story = storyIn(location.hash)) {
-  const parts = [panel, story && storyKeys(story), data && `z=${data}`].filter(Boolean);
-  return parts.length ? `#${parts.join("&")}` : "";
-}
+export const panelIn = (hash) => hash.replace(DATA, "").replace(STORY, "").slice(1);
 
 /**
  * Moves a fragment's compressed settings into the query, because links have no fragment inside the page.

@@ -1,7 +1,7 @@
 // The figure's keyboard shortcuts, which help.js lists. A handled key is cancelled, and the element then
 // keeps it from the host page.
 
-import { clamp } from "./shell.js";
+import { clamp, shortcutOf } from "./shell.js";
 import { SPEEDS } from "./transport.js";
 import { tr } from "../i18n.js";
 import { stepName } from "./wording.js";
@@ -26,13 +26,12 @@ export function acts(figure) {
 
 /** Does what a key stands for, unless it is meant for something else. */
 export function pressed(figure, event) {
-  const { target, key } = event;
+  const [target, key] = [event.target, shortcutOf(event)];
   const elsewhere = target !== document.body && !figure.root.contains(target);
   if (!figure.shortcutsEnabled && key.length === 1 && key !== " ") return;
-  if (!figure.player || elsewhere || event.altKey || event.defaultPrevented) return;
+  if (!figure.player || elsewhere || !key || event.defaultPrevented) return;
   if (target.closest("[popover],dialog,select,textarea,input:not([type=range],[type=checkbox])")) return;
-  if (event.ctrlKey || event.metaKey) {
-    if (key !== "z") return;
+  if (key === "Ctrl+z") {
     event.preventDefault();
     return figure.notes.edits.undo();
   }

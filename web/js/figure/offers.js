@@ -1,6 +1,7 @@
 // The buttons under a diagram's own page that open its panels.
 
-import { button, currentPanel } from "./shell.js";
+import { followPanel } from "./panel-address.js";
+import { button } from "./shell.js";
 import { tr } from "../i18n.js";
 
 /** Offers the panels that stand below a figure. */
@@ -18,7 +19,12 @@ function offers(figure, label, name) {
   const open = button(label, () => figure.later(name, open));
   figure.notes.tools.append(open);
   // A link may lead to a panel, and say what it is to do.
-  if (currentPanel().split("?")[0] !== name) return;
-  open.closest("details").open = true;
-  open.click();
+  followPanel((named) => {
+    if (named.split("?")[0] !== name) return;
+    open.closest("details").open = true;
+    open.panel?.followAddress();
+    // The button would close an open panel.
+    if (open.panel?.el.hidden === false) open.panel.heading.focus();
+    else open.click();
+  });
 }

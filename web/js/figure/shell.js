@@ -1,7 +1,7 @@
 // All that a live figure needs, one file of the site: the build puts into it what it names. What is
 // loaded beside it or later takes from here what it shares with the figure, so that there is one of each.
 
-export { packed, permalink, same } from "./address.js";
+export { currentPanel, fragment, packed, permalink, same } from "./address.js";
 export * from "./dom.js";
 export { Figure } from "./figure.js";
 export * from "./fragment.js";
@@ -9,7 +9,8 @@ export { carriesText, later, module, pageLanguage } from "./modules.js";
 export { Pace } from "./pace.js";
 export { SIGNS, statusWords } from "./panel.js";
 export { keepPoster } from "./poster.js";
+export { shortcutOf } from "./shortcut.js";
 export { dark, themeButton } from "./theme.js";
-export { asset } from "../site/basics.js";
+export { asset, currentAddress, replaceAddress } from "../site/basics.js";
 export { isSupportedBrowser } from "../site/support.js";
 export { selectLanguage } from "../i18n.js";

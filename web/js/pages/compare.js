@@ -2,7 +2,7 @@
 
 import "../element/bivalent.js";
 import { Pair } from "../element/pair.js";
-import { later, themeButton } from "../figure/shell.js";
+import { later, replaceAddress, themeButton } from "../figure/shell.js";
 
 const asked = new URLSearchParams(location.search);
 /** @type {NodeListOf<HTMLInputElement>} */
@@ -29,5 +29,5 @@ if (links.every(Boolean)) {
 function changed(input, link) {
   input.value = link;
   asked.set(input.name, link);
-  history.replaceState(null, "", `?${asked}`);
+  replaceAddress(`?${asked}`);
 }

@@ -1,7 +1,7 @@
 // The pages of the incidents. The style sheet shows the run that the switch selects, and this script
 // keeps the switch in the address, as the fragment #fix.
 
-import { later, pageLanguage, themeButton } from "../figure/shell.js";
+import { later, pageLanguage, replaceAddress, themeButton } from "../figure/shell.js";
 
 const FIX = "#fix";
 
@@ -21,7 +21,7 @@ function connect(toggle) {
     showRun(toggle.checked);
   };
   toggle.addEventListener("change", () => {
-    history.replaceState(null, "", toggle.checked ? FIX : location.pathname + location.search);
+    replaceAddress(toggle.checked ? FIX : location.pathname + location.search);
     showRun(toggle.checked);
   });
   addEventListener("hashchange", followAddress);

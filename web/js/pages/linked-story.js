@@ -1,7 +1,7 @@
 // The story in the address of a diagram's page.
 
 import { lateStyles } from "../figure/late-styles.js";
-import { currentPanel, fragment, later, storyIn, text } from "../figure/shell.js";
+import { currentAddress, currentPanel, fragment, later, replaceAddress, storyIn, text } from "../figure/shell.js";
 import { protectedText } from "../story/byline.js";
 import { linkedChoice, linkedStory, openLinkedStory } from "../story/story.js";
 import { needsOwnPage, showOwnPage } from "./story-page.js";
@@ -84,6 +84,6 @@ export async function linked(figure) {
  * @param {number} step
  */
 function setStep(step) {
-  const story = storyIn(location.hash);
-  if (story && story.step !== step) history.replaceState(null, "", fragment(currentPanel(), undefined, { ...story, step }));
+  const story = storyIn(currentAddress().hash);
+  if (story && story.step !== step) replaceAddress(fragment(currentPanel(), undefined, { ...story, step }));
 }

@@ -9,7 +9,9 @@ import {
   later,
   module,
   pageLanguage,
+  replaceAddress,
   same,
+  shortcutOf,
   stored,
   storyIn,
   themeButton,
@@ -28,8 +30,12 @@ const main = document.querySelector("main");
 const live = part("figure");
 const poster = live.querySelector("img");
 
-const sent = restored(location);
-if (page && sent !== location.search + location.hash) history.replaceState(null, "", location.pathname + sent);
+if (page) {
+  const repairAddress = () => replaceAddress(location.pathname + restored(location));
+  repairAddress();
+  // A link that changes only the fragment does not load the page again. This event precedes its `hashchange`.
+  addEventListener("popstate", repairAddress);
+}
 
 if (page && new URLSearchParams(location.search).has("embed")) later("embed").catch(reportError);
 else {
@@ -65,7 +71,7 @@ async function opened(ownLanguage) {
   // No list of tracking keys is complete. The figure still reports the unknown keys, which may be typing mistakes.
   const query = page ? location.search.slice(1) : "";
   const unknown = query && !exports.has_known_key(id ?? "", query) ? `&${query}` : "";
-  if (unknown) history.replaceState(null, "", location.pathname + location.hash);
+  if (unknown) replaceAddress(location.pathname + location.hash);
   const linked = page && withData(location.search, location.hash);
   const run = (linked || (first ? `?${first}` : "")) + unknown;
   const figure = new Figure(live, id + run, {
@@ -174,13 +180,15 @@ function controls(figure) {
   share.addEventListener("click", () => figure.share());
   const help = () => figure.later("help");
   part("help").addEventListener("click", help);
-  if (location.hash.startsWith("#judge")) figure.later("judge");
+  const followHistoryLink = () => location.hash.startsWith("#judge") && figure.later("judge");
+  followHistoryLink();
+  addEventListener("hashchange", followHistoryLink);
   part("glossary").addEventListener("click", () => figure.later("glossary"));
   dropped((file) => figure.later("judge", file));
   figure.enableShortcuts(stored.get("bivalent-keys") !== "off");
   document.addEventListener("keydown", (event) => {
     if (
-      event.key === "?" &&
+      shortcutOf(event) === "?" &&
       figure.shortcutsEnabled &&
       !(event.target instanceof Element && event.target.closest("input,select,textarea,dialog"))
     )

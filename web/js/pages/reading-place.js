@@ -58,5 +58,7 @@ export function followReader() {
     "focusout",
     ({ relatedTarget: next }) => next instanceof Node && !contents.contains(next) && list.hidePopover(),
   );
-  if (location.hash === `#${contents.id}`) list.showPopover();
+  const followAddress = () => location.hash === `#${contents.id}` && list.togglePopover(true);
+  followAddress();
+  addEventListener("hashchange", followAddress);
 }

@@ -1,6 +1,6 @@
 // The front page's search for diagrams, terms, tours, examples and tables. The first keystroke loads its index.
 
-import { h, stored, text } from "../figure/shell.js";
+import { h, shortcutOf, stored, text } from "../figure/shell.js";
 import { fetchPageData } from "../site/page-data.js";
 import { tr } from "../i18n.js";
 
@@ -30,7 +30,8 @@ form.addEventListener("keydown", (event) => {
   all.at(to % all.length).focus();
 });
 document.addEventListener("keydown", (event) => {
-  if (event.key !== "/" || stored.get("bivalent-keys") === "off" || document.activeElement?.closest("input,textarea,dialog")) return;
+  if (shortcutOf(event) !== "/" || stored.get("bivalent-keys") === "off" || document.activeElement?.closest("input,textarea,dialog"))
+    return;
   event.preventDefault();
   field.focus();
 });

@@ -1,7 +1,7 @@
 // The page of the tours. Its style sheet shows the step that the address names, and this script tracks the reader's progress.
 
 import { h } from "../figure/dom.js";
-import { later } from "../site/basics.js";
+import { later, replaceAddress } from "../site/basics.js";
 import { activateSteps, predictions } from "./stop.js";
 import { themeButton } from "../figure/theme.js";
 import { tr } from "../i18n.js";
@@ -27,7 +27,7 @@ function takeProgress() {
   const all = predictions.read();
   for (const [id, choice] of new URLSearchParams(location.search)) if (part(id)?.dataset.link && !all.has(id)) all.set(id, choice);
   predictions.write(all);
-  history.replaceState(null, "", location.pathname + location.hash);
+  replaceAddress(location.pathname + location.hash);
 }
 
 function arrive() {

@@ -90,6 +90,9 @@ export class Below {
     this.quarter = quarter;
   }
 
+  /** Applies the settings that the page's address has for this panel. */
+  followAddress() {}
+
   /** Ends what is under way. */
   cancel() {}
 

@@ -2,7 +2,7 @@
 
 import { styles } from "./share.js";
 import { mark } from "../figure/panel-address.js";
-import { button } from "../figure/shell.js";
+import { button, currentPanel } from "../figure/shell.js";
 import { tr } from "../i18n.js";
 
 /** Shows it so, on the whole screen where the browser lets it, until the reader leaves. */
@@ -24,6 +24,7 @@ export async function present(figure) {
   body.classList.add("presented");
   figure.root.append(back);
   mark("present", true);
+  addEventListener("hashchange", () => currentPanel() === "present" || leave(), until);
   // Who follows a link has pressed nothing, and no browser gives the screen away for that.
   await screen.requestFullscreen?.().catch(() => {});
   document.addEventListener("fullscreenchange", () => document.fullscreenElement || leave(), until);

@@ -124,6 +124,12 @@ class Panel extends Below {
     const range = this.parameters.find(({ id }) => !/^(choice|switch)$/.test(kinds.get(id) ?? ""));
     if (range) this.vary[0].key.input.value = range.id;
     this.vary.forEach((one) => this.fillValues(one));
+    this.followAddress();
+  }
+
+  followAddress() {
+    // `offer` calls this method again when the parameters have arrived.
+    if (!this.parameters) return;
     this.recall();
     this.check();
   }
@@ -134,15 +140,16 @@ class Panel extends Below {
     this.seeds.input.value = asked.get("seeds") ?? this.seeds.input.value;
     asked.delete("seeds");
     const known = [...asked].filter(([id]) => this.parameters.some((one) => one.id === id));
-    known.slice(0, this.vary.length).forEach(([id, set], at) => {
-      const { key, values } = this.vary[at];
-      key.input.value = id;
-      this.fillValues(this.vary[at]);
-      values.input.value = set;
-    });
+    for (const [at, field] of known.length ? this.vary.entries() : []) {
+      const [id, set] = known[at] ?? ["", ""];
+      field.key.input.value = id;
+      this.fillValues(field);
+      field.values.input.value = set;
+    }
     const others = [...asked.keys()].filter((id) => !known.some(([one]) => one === id));
     const words = tr("The link also varies {parameters}, which this figure does not have.", { parameters: others.join(", ") });
-    if (others.length) this.heading.after(h("p", { role: "status" }, words));
+    this.linkNote?.remove();
+    if (others.length) this.heading.after((this.linkNote = h("p", { role: "status" }, words)));
   }
 
   /** Has the address lead to this sweep. */

@@ -5,6 +5,7 @@
 // its name, and keep reading the attributes `data-policy` and `data-build`.
 
 import { closeMenuAfterUse, keepPlaceAcrossLanguages } from "./header.js";
+import { replaceAddress } from "./history.js";
 import { loadImagesForPrint, offerDarkImages } from "./images.js";
 import { isOutdated } from "./release.js";
 import { isSupportedBrowser, supportedBrowsers } from "./support.js";
@@ -48,7 +49,7 @@ async function reloadIfOutdated() {
   const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
   // A reload has already asked the host for the page, so another one could repeat forever.
   if (visit?.type === "reload" || !(await isOutdated(new URL(".", script.src), script.dataset.build ?? ""))) return;
-  if (location.href !== address) history.replaceState(null, "", address);
+  if (location.href !== address) replaceAddress(address);
   location.reload();
 }
 

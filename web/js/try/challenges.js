@@ -1,5 +1,7 @@
 // The challenges that the page offers: the site's own, and teachers' challenges from links.
 
+import { replaceAddress } from "../figure/shell.js";
+
 /** @import { ChallengeText } from "../../types/page.d.ts" */
 
 /**
@@ -45,10 +47,7 @@ export function addLinked(challenge, home) {
  * @param {boolean} [isPlaying] true if the reader plays the adversary
  */
 export function setAddress(fragment, isPlaying = false) {
-  const { state } = history;
-  // Browsers limit the rate of these changes, and every keystroke asks for one.
-  if (fragment === location.hash && state?.isPlaying === isPlaying) return;
-  history.replaceState({ linked, isPlaying }, "", fragment);
+  replaceAddress(fragment, { linked, isPlaying });
 }
 
 /** Returns true if the reader was playing the adversary at this address. */

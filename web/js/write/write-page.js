@@ -1,7 +1,7 @@
 // The page `write/`: an author types a scenario, a worker compiles it, and the picture shows its run.
 
 import { keyOf, withKey } from "../element/attributes.js";
-import { pageLanguage, show, text, themeButton } from "../figure/shell.js";
+import { pageLanguage, replaceAddress, show, text, themeButton } from "../figure/shell.js";
 import { part } from "../try/parts.js";
 import { ScriptPane } from "../try/script-pane.js";
 import { Job } from "../workers/job.js";
@@ -53,7 +53,7 @@ const pane = new ScriptPane({
   onRun: () => part("play").click(),
   onChange(isReplaced) {
     // A reload must now open the draft.
-    if (location.hash) history.replaceState(null, "", location.pathname + location.search);
+    replaceAddress(location.pathname + location.search);
     if (isReplaced) chosen = 0;
     update(undefined);
   },

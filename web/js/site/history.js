@@ -1,0 +1,58 @@
+// The only script that changes the page's address. Browsers limit the rate of these changes, and Safari throws an
+// error beyond 100 in 30 seconds. A short burst of changes applies at once. After that, only the latest change applies,
+// once in each interval.
+
+/** The number of changes that may follow each other without a pause. */
+const BURST = 10;
+
+/** The time between two changes after a burst, in milliseconds. */
+const INTERVAL = 400;
+
+/**
+ * A change that has yet to apply. `from` is the address that it replaces.
+ * @type {{ from: string, to: string, state: unknown, addsEntry: boolean } | null}
+ */
+let pending = null;
+
+/** The number of recent changes. It falls by one in each interval. */
+let recent = 0;
+
+/** A reader who has moved to another address, as with the Back button, has overtaken the pending change. */
+const validChange = () => (pending?.from === location.href ? pending : null);
+
+/** Returns the page's address, including a change that has yet to apply. */
+export const currentAddress = () => new URL(validChange()?.to ?? location.href);
+
+/**
+ * Changes the address of the present entry in the browser's history.
+ * @param {string} address an address relative to the current one
+ * @param {unknown} [state] the data that a reload restores with it
+ */
+export const replaceAddress = (address, state = null) => request(address, state, Boolean(validChange()?.addsEntry));
+
+/**
+ * Adds an entry to the browser's history.
+ * @param {string} address an address relative to the current one
+ */
+export const pushAddress = (address) => request(address, null, true);
+
+/** @param {string} address @param {unknown} state @param {boolean} addsEntry */
+function request(address, state, addsEntry) {
+  pending = { from: location.href, to: new URL(address, currentAddress()).href, state, addsEntry };
+  if (recent < BURST) apply();
+}
+
+function apply() {
+  const change = validChange();
+  pending = null;
+  if (!change) return;
+  const { from, to, state, addsEntry } = change;
+  if (!addsEntry && to === from && JSON.stringify(state) === JSON.stringify(history.state)) return;
+  history[addsEntry ? "pushState" : "replaceState"](state, "", to);
+  if (recent++ === 0) setTimeout(endInterval, INTERVAL);
+}
+
+function endInterval() {
+  if (--recent > 0) setTimeout(endInterval, INTERVAL);
+  apply();
+}
