@@ -25,6 +25,7 @@ import { until, within } from "./wait.mjs";
  * @property {(member: Member, key: string) => Promise<number>} stored Returns a member's own value.
  * @property {() => Promise<unknown>} [repair] Acts as an operator for members that do not rejoin after the faults have ended.
  * @property {(members: Member[]) => Promise<Member[] | void>} [prepare] Gives A, B and C their roles in the model. It may return another order.
+ * @property {(members: Member[], write: () => Promise<unknown>) => Promise<void>} [failOverTwice] Makes the faults of double-failover.mjs.
  * @property {(endpoint: import("./network.mjs").ClientEndpoint, settings: Settings) => Promise<Client>} connect
  * @property {(error: Error) => boolean} isRefusal Returns true if a request has certainly had no effect.
  */

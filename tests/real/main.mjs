@@ -6,6 +6,7 @@
 import { createInterface } from "node:readline";
 import { measure } from "./benchmark.mjs";
 import { Cluster } from "./cluster.mjs";
+import { doubleFailover } from "./double-failover.mjs";
 import { perform } from "./interpreter.mjs";
 import { trial } from "./trial.mjs";
 import { within } from "./wait.mjs";
@@ -22,6 +23,7 @@ const TASKS = {
   },
   perform: (request) => perform(cluster, request),
   trial: (request) => trial(cluster, request),
+  doubleFailover: (request) => doubleFailover(cluster, request),
   measure: (request) => measure(cluster, request),
 };
 

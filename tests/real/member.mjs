@@ -64,14 +64,20 @@ export class Member {
     this.state = "running";
   }
 
+  /** @type {(program: string, signal: NodeJS.Signals) => void} Signals only the processes of the program with this path. */
+  signalProgram(program, signal) {
+    this.#signal(signal, (id) => fs.readFileSync(`/proc/${id}/cmdline`, "utf8").startsWith(`${program}\0`));
+  }
+
   /**
    * Signals the command and its descendants, and returns their ids. A process group would miss PostgreSQL's processes.
    * @param {NodeJS.Signals} signal
+   * @param {(id: number) => boolean} isTarget
    */
-  #signal(signal) {
+  #signal(signal, isTarget = () => true) {
     const ids = this.#child?.exitCode === null && this.#child.signalCode === null ? [this.#child.pid] : [];
     for (const id of ids) {
-      unlessGone(() => process.kill(id, signal));
+      unlessGone(() => isTarget(id) && process.kill(id, signal));
       ids.push(...children(id));
     }
     return ids;

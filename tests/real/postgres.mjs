@@ -21,6 +21,10 @@ const [SERVER_PORT, PATRONI_PORT, ETCD_PORT, ETCD_PEER_PORT] = [5432, 8008, 2379
 const READ_ONLY_TRANSACTION = "25006";
 /** The milliseconds in which Patroni must make a member follow the primary, before the member gets a new copy. */
 const REJOIN_LIMIT = 45_000;
+/** The milliseconds in which a resumed Patroni takes a free lock, if it is going to. */
+const TAKEOVER_LIMIT = 25_000;
+/** Patroni is the only Python program on a member's machine. */
+const PYTHON = `${process.env.REAL_PROGRAMS}/python3`;
 
 /** @type {typeof poll} Patroni acts only every few seconds, and its interface is expensive to poll. */
 const until = (goal, attempt, limit) => poll(goal, attempt, limit, 700);
@@ -115,7 +119,7 @@ export default class Postgres {
     fs.writeFileSync(file, JSON.stringify(configuration));
     // Patroni exits if etcd answers but has no majority when it starts. A service manager would start it again.
     const supervisor = ["bash", "--norc", "-c", 'for attempt in {1..30}; do "$@"; done', "supervisor"];
-    return [...supervisor, `${process.env.REAL_PROGRAMS}/python3`, "-I", "-m", "patroni", file];
+    return [...supervisor, PYTHON, "-I", "-m", "patroni", file];
   }
 
   async acceptsWrites(member) {
@@ -133,16 +137,36 @@ export default class Postgres {
   /** Patroni rewinds a former primary by itself. A member that still does not follow gets a new copy of the data. */
   repair() {
     return this.network.withoutDelays(async () => {
-      const allFollow = (limit) => until("the standbys", async () => (await this.#laggards(await this.#primary())).length === 0, limit);
       await this.#primary();
-      if (await allFollow(REJOIN_LIMIT).catch(() => false)) return;
+      if (await this.#allFollow(REJOIN_LIMIT).catch(() => false)) return;
       for (const member of await this.#laggards(await this.#primary())) {
         await member.crash();
         fs.rmSync(`${member.data}/postgres`, { recursive: true, force: true });
         member.start();
       }
-      await allFollow();
+      await this.#allFollow();
     });
+  }
+
+  /**
+   * Only Patroni pauses on A, so etcd keeps its majority when B crashes. B crashes before it has recorded its new timeline
+   * in etcd, which is the only thing that a running primary checks before it takes a free lock.
+   * @type {(members: Member[], write: () => Promise<unknown>) => Promise<void>}
+   */
+  async failOverTwice([a, b, c], write) {
+    a.signalProgram(PYTHON, "SIGSTOP");
+    await poll("the promotion of B", async () => !(await this.#isStandby(b)));
+    await write();
+    await b.crash();
+    await until("the lock of B to expire", async () => {
+      const { members: records } = await (await this.#askPatroni(c, "cluster")).json();
+      return !records.some(({ name, role }) => name === b.name && role === "leader");
+    });
+    a.signalProgram(PYTHON, "SIGCONT");
+    await until("A to take the lock", () => this.acceptsWrites(a), TAKEOVER_LIMIT).catch(() => false);
+    b.start();
+    // Patroni alone must reunite the members, or else the repair could be the cause of a lost write.
+    await this.network.withoutDelays(() => this.#allFollow());
   }
 
   /**
@@ -197,6 +221,11 @@ export default class Postgres {
   /** Waits for a primary that holds Patroni's lock. */
   #primary() {
     return until("a primary", () => firstAnswer(this.network.members, async (member) => (await this.acceptsWrites(member)) && member));
+  }
+
+  /** @param {number} [limit] Waits until both standbys replicate from the primary. */
+  #allFollow(limit) {
+    return until("the standbys", async () => (await this.#laggards(await this.#primary())).length === 0, limit);
   }
 
   /** @type {(primary: Member) => Promise<{ name: string, state: string }[]>} */

@@ -79,6 +79,11 @@ export class Workload {
     return write;
   }
 
+  /** @param {User} user Writes to a new key, and returns true if the write is confirmed. */
+  writeOnce(user) {
+    return this.#write(user, this.#keys++);
+  }
+
   async stop() {
     this.#isRunning = false;
     await Promise.all(this.#activities);

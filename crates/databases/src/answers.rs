@@ -91,7 +91,7 @@ impl Configuration<'_> {
             answer: verdict,
             label: wording::qualified_label(label, &caveats),
             link: first.link.clone(),
-            evidence: self.evidence(question, verdict, &runs),
+            evidence: self.evidence(question, verdict, basis, &runs),
             runs,
             basis: basis.map(|it| self.cite(it)),
             caveats: caveats.into_iter().chain(without_skew).map(|it| self.cite(it)).collect(),

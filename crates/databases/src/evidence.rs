@@ -1,21 +1,28 @@
 //! Says what the record of real servers has about an answer.
 //!
 //! Only observations of the same product with exactly the same settings count. An approximated
-//! value therefore has no evidence.
+//! value therefore has no evidence. Random trials count only if they make the fault that an answer
+//! is about.
 
-use crate::configuration::Configuration;
+use crate::configuration::{Configuration, assignments};
 use crate::report::{Evidence, EvidenceKind, Run, Verdict};
 use crate::wording;
 use i18n::tr;
-use vendors::{Question, RealOutcome, Settings};
+use vendors::{DOUBLE_FAILOVER, Question, RealOutcome, Settings, Statement, Trials, UntriedFault};
 
 impl Configuration<'_> {
-    /// Returns the evidence for the answer that has these runs.
-    pub(crate) fn evidence(&self, question: Question, verdict: Verdict, runs: &[Run]) -> Evidence {
+    /// Returns the evidence for the answer that has this basis and these runs.
+    pub(crate) fn evidence(
+        &self,
+        question: Question,
+        verdict: Verdict,
+        basis: Option<&Statement>,
+        runs: &[Run],
+    ) -> Evidence {
         let found = match question {
             Question::CutOff => self.same_service(runs),
             Question::Latency => self.measurement(),
-            _ => self.anomaly_evidence(question, verdict == Verdict::Yes),
+            _ => self.anomaly_evidence(question, verdict, basis),
         };
         found.unwrap_or_else(|| evidence(EvidenceKind::Model, tr!("Model only").to_owned(), &[]))
     }
@@ -45,58 +52,151 @@ impl Configuration<'_> {
         all.filter(move |it| it.question == question && self.is_subject(&it.product, &it.settings))
     }
 
-    /// Below a "Yes", a label must not read as a denial of the anomaly that the model has shown.
-    fn anomaly_evidence(&self, question: Question, is_shown: bool) -> Option<Evidence> {
+    fn anomaly_evidence(
+        &self,
+        question: Question,
+        verdict: Verdict,
+        basis: Option<&Statement>,
+    ) -> Option<Evidence> {
         let trials = self.catalogue.real.trials.iter();
         let trials = trials.filter(|it| it.count > 0 && self.is_subject(&it.product, &it.settings));
         let trials: Vec<_> = trials.collect();
-        let outcomes: Vec<_> = self.outcomes(question).collect();
-        let scripted = outcomes.iter().filter(|it| it.outcome == "anomaly").map(|it| &it.version);
-        let random = trials.iter().filter(|it| it.seen.get(&question).is_some_and(|it| *it > 0));
-        let seen = distinct(scripted.chain(random.map(|it| &it.version)));
-        let count: u32 =
-            trials.iter().filter(|it| !seen.contains(&&it.version)).map(|it| it.count).sum();
-        let tested = distinct(trials.iter().map(|it| &it.version).filter(|it| !seen.contains(it)));
-        if !seen.is_empty() {
-            let servers = self.servers(&seen);
-            let label = if tested.is_empty() {
-                tr!("Seen on real {servers}")
-            } else {
-                tr!(
-                    "Seen on real {servers}, but not in {count} fault trial on {others}"
-                        | "Seen on real {servers}, but not in {count} fault trials on {others}"
-                            % count,
-                    others = version_list(&tested)
-                )
-            };
-            Some(Evidence { trials: count, ..evidence(EvidenceKind::Seen, label, &seen) })
-        } else if count > 0 {
-            let label = if is_shown {
-                tr!(
-                    "Shown by the model; {count} fault trial on real {servers} did not hit this case"
-                        | "Shown by the model; {count} fault trials on real {servers} did not hit this case"
-                            % count,
-                    servers = self.servers(&tested)
-                )
-            } else {
-                tr!(
-                    "Not seen in {count} fault trial on real {servers}"
-                        | "Not seen in {count} fault trials on real {servers}" % count,
-                    servers = self.servers(&tested)
-                )
-            };
-            Some(Evidence { trials: count, ..evidence(EvidenceKind::Tested, label, &tested) })
+        let scripts: Vec<_> =
+            self.outcomes(question).filter(|it| it.outcome == "anomaly").collect();
+        let mut found = if trials.iter().any(|it| times_seen(it, question) > 0) {
+            self.seen_in_trials(question, &trials, &scripts)
+        } else if scripts.is_empty() {
+            self.not_seen(question, &trials, verdict, basis)?
         } else {
-            // Scenarios that were written for the model are too weak a test to count as one.
-            let versions = distinct(outcomes.iter().map(|it| &it.version));
-            let servers = self.servers(&versions);
-            let label = if is_shown {
-                tr!("Shown by the model; scripted runs on real {servers} did not hit this case")
-            } else {
-                tr!("Not seen in scripted runs on real {servers}; no random trials")
-            };
-            (!versions.is_empty()).then(|| evidence(EvidenceKind::Model, label, &versions))
+            self.seen_in_scripts(question, &trials, &scripts)
+        };
+        if found.trials > 0
+            && matches!(verdict, Verdict::No | Verdict::NotSeen)
+            && let Some(label) = self.with_weaker_settings(&found.label, question)
+        {
+            found.label = label;
         }
+        Some(found)
+    }
+
+    fn seen_in_trials(
+        &self,
+        question: Question,
+        trials: &[&Trials],
+        scripts: &[&RealOutcome],
+    ) -> Evidence {
+        let random = trials.iter().filter(|it| times_seen(it, question) > 0).map(|it| &it.version);
+        let seen = distinct(scripts.iter().map(|it| &it.version).chain(random));
+        let others = || trials.iter().filter(|it| !seen.contains(&&it.version));
+        let (count, servers) = (others().map(|it| it.count).sum::<u32>(), self.servers(&seen));
+        let label = if count == 0 {
+            tr!("Seen on real {servers}")
+        } else {
+            tr!(
+                "Seen on real {servers}, but not in {count} fault trial on {others}"
+                    | "Seen on real {servers}, but not in {count} fault trials on {others}" % count,
+                others = version_list(&distinct(others().map(|it| &it.version)))
+            )
+        };
+        Evidence { trials: count, ..evidence(EvidenceKind::Seen, label, &seen) }
+    }
+
+    /// The trials missed the anomaly even on a version that has it, so they cannot clear another
+    /// version. They count only below an answer that excludes the script's fault.
+    fn seen_in_scripts(
+        &self,
+        question: Question,
+        trials: &[&Trials],
+        scripts: &[&RealOutcome],
+    ) -> Evidence {
+        let seen = distinct(scripts.iter().map(|it| &it.version));
+        let (count, servers) = (trials.iter().map(|it| it.count).sum::<u32>(), self.servers(&seen));
+        if count > 0 && scripts.iter().all(|it| it.scenario == DOUBLE_FAILOVER) {
+            let label = tr!(
+                "Seen on real {servers} when a script crashed the new primary, but not in {count} trial of other faults"
+                    | "Seen on real {servers} when a script crashed the new primary, but not in {count} trials of other faults"
+                        % count
+            );
+            return Evidence { trials: count, ..evidence(EvidenceKind::Seen, label, &seen) };
+        }
+        let mut untested = distinct(trials.iter().map(|it| &it.version));
+        for performed in self.outcomes(question) {
+            if scripts.iter().any(|it| it.scenario == performed.scenario) {
+                untested.retain(|it| **it != performed.version);
+            }
+        }
+        let label = if untested.is_empty() {
+            tr!("Seen on real {servers} in a scripted run")
+        } else {
+            tr!(
+                "Seen on real {servers} in a scripted run; not tested on {others}, where that script did not run",
+                others = version_list(&untested)
+            )
+        };
+        evidence(EvidenceKind::Seen, label, &seen)
+    }
+
+    /// Below a "Yes", a label must not read as a denial of the anomaly that the model has shown.
+    fn not_seen(
+        &self,
+        question: Question,
+        trials: &[&Trials],
+        verdict: Verdict,
+        basis: Option<&Statement>,
+    ) -> Option<Evidence> {
+        let count: u32 = trials.iter().map(|it| it.count).sum();
+        let versions = if count > 0 {
+            distinct(trials.iter().map(|it| &it.version))
+        } else {
+            distinct(self.outcomes(question).map(|it| &it.version))
+        };
+        if versions.is_empty() {
+            return None;
+        }
+        let servers = self.servers(&versions);
+        let reasons: Vec<_> = basis.iter().flat_map(|it| &it.needs).map(|it| reason(*it)).collect();
+        if !reasons.is_empty() {
+            let label =
+                tr!("Not tested on real {servers}: {reasons}", reasons = wording::list(&reasons));
+            return Some(evidence(EvidenceKind::Model, label, &[]));
+        }
+        let label = match (verdict, count) {
+            (Verdict::Yes, 0) => {
+                tr!("Shown by the model; scripted runs on real {servers} did not hit this case")
+            }
+            (Verdict::Yes, _) => tr!(
+                "Shown by the model; {count} fault trial on real {servers} did not hit this case"
+                    | "Shown by the model; {count} fault trials on real {servers} did not hit this case"
+                        % count
+            ),
+            (_, 0) => tr!("Not seen in scripted runs on real {servers}; no random trials"),
+            _ => tr!("Not seen in {count} fault trial on real {servers}"
+                | "Not seen in {count} fault trials on real {servers}" % count),
+        };
+        // Scenarios that were written for the model are too weak a test to count as one.
+        let kind = if count > 0 { EvidenceKind::Tested } else { EvidenceKind::Model };
+        Some(Evidence { trials: count, ..evidence(kind, label, &versions) })
+    }
+
+    /// Adds the count of the most similar settings whose trials showed the anomaly, if there are
+    /// any. That count is a measure of the trials' strength.
+    fn with_weaker_settings(&self, label: &str, question: Question) -> Option<String> {
+        let all = || self.catalogue.real.trials.iter().filter(|it| it.product == self.product.id);
+        let changes = |trials: &Trials| {
+            let mut changes = trials.settings.clone();
+            changes.retain(|name, value| self.stated.get(name) != Some(value));
+            changes
+        };
+        let weaker = all().filter(|it| times_seen(it, question) > 0 && it.settings != self.stated);
+        let nearest = weaker.min_by_key(|it| changes(it).len())?;
+        let same = || all().filter(|it| it.settings == nearest.settings);
+        Some(tr!(
+            "{evidence} (with {settings}, {times} of {total} trials showed it)",
+            evidence = label,
+            settings = assignments(&changes(nearest)),
+            times = same().map(|it| times_seen(it, question)).sum::<u32>(),
+            total = same().map(|it| it.count).sum::<u32>()
+        ))
     }
 
     /// Finds the versions that served the same requests as the model in every cut-off region.
@@ -133,6 +233,22 @@ impl Configuration<'_> {
     fn servers(&self, versions: &[&String]) -> String {
         let name = self.product.server.as_ref().unwrap_or(&self.product.name);
         format!("{name} {}", version_list(versions))
+    }
+}
+
+fn times_seen(trials: &Trials, question: Question) -> u32 {
+    trials.seen.get(&question).copied().unwrap_or(0)
+}
+
+/// Returns the reason why the trials cannot show an anomaly that needs this fault.
+fn reason(fault: UntriedFault) -> &'static str {
+    match fault {
+        UntriedFault::CancelledCommit => tr!("the trials never cancel a commit"),
+        UntriedFault::DatabaseFailure => tr!("the trials never stop the database process alone"),
+        UntriedFault::PowerFailure => tr!("the trials never simulate a power failure"),
+        UntriedFault::DoubleFailover => {
+            tr!("the trials never crash a new primary while the old primary still runs")
+        }
     }
 }
 

@@ -239,7 +239,7 @@ pub struct Evidence {
     pub label: String,
     /// The versions that showed the anomaly or the outcome, or else those that were tried.
     pub versions: Vec<String>,
-    /// The number of random fault trials on versions that never showed the anomaly.
+    /// The number of random fault trials that the label counts against the anomaly.
     pub trials: u32,
 }
 

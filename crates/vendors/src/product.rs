@@ -1,6 +1,7 @@
 //! The format of `content/databases/PRODUCT.toml`.
 
 use crate::question::Question;
+use crate::record::UntriedFault;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -262,6 +263,9 @@ pub struct Statement {
     /// True for a promise that clock skew can break.
     #[serde(default)]
     pub needs_accurate_clocks: bool,
+    /// The faults of which the sentence's anomaly needs one, if the random trials make none of them.
+    #[serde(default)]
+    pub needs: Vec<UntriedFault>,
     /// A caveat in a few words, which follow the answer in parentheses.
     pub label: Option<String>,
     /// The anomaly that a caveat admits, as a noun phrase. A remedy that adds the caveat names it.

@@ -9,7 +9,7 @@
 //! | `product` | The id, the name, the version and the client. The model follows a product's first version. |
 //! | `script` | A scenario and the hash of the statements that the servers performed. Only a test reads it. |
 //! | `settings` | Each setting, as `name=value` |
-//! | `outcome` | The scenario, the question and the outcome |
+//! | `outcome` | The scenario or [`DOUBLE_FAILOVER`], the question and the outcome |
 //! | `trials` | The number of random fault trials, and `question=count` for each anomaly that some of them showed |
 //! | `latency` | `read` or `write`, the id of the same request in `latency` or else `-`, and the milliseconds from A, B and C |
 
@@ -17,6 +17,23 @@ use crate::product::Settings;
 use crate::question::Question;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+
+/// The id of the scenario that makes [`UntriedFault::DoubleFailover`]. Only real servers perform it.
+pub const DOUBLE_FAILOVER: &str = "double-failover";
+
+/// A fault that the random trials never make. They say nothing about an anomaly that needs one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum UntriedFault {
+    /// A client cancels a commit that is waiting for a replica.
+    CancelledCommit,
+    /// The database fails or restarts, while the other processes of its machine keep running.
+    DatabaseFailure,
+    /// A machine loses the data that its operating system has not yet written to the disk.
+    PowerFailure,
+    /// A new leader crashes directly after its promotion, while the old leader's database still runs.
+    DoubleFailover,
+}
 
 /// The observations of real servers.
 #[derive(Clone, Debug, Default, Deserialize, Serialize)]

@@ -3,11 +3,11 @@
 use crate::cluster::Cluster;
 use crate::comparison::{ANOMALY, admits, answer, excess_ms, is_close};
 use crate::history;
-use crate::jobs::{Task, performs};
+use crate::jobs::{Task, fails_over_twice, performs};
 use crate::subjects::Subject;
 use anyhow::{Context, Result, anyhow, ensure};
-use databases::{Question, RECOVERY_MARKER, Scenario};
-use scenario::Operation;
+use databases::{DOUBLE_FAILOVER, Question, RECOVERY_MARKER, Scenario};
+use scenario::{Operation, Reply};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -38,12 +38,13 @@ pub struct Results {
     pub problems: Vec<String>,
 }
 
-/// The reply of `tests/real/trial.mjs`.
+/// The reply of `tests/real/trial.mjs`, or of `double-failover.mjs`, which lists no faults.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct Trial {
     histories: Vec<Vec<Value>>,
     final_line: usize,
+    #[serde(default)]
     faults: Vec<String>,
 }
 
@@ -53,6 +54,7 @@ impl Results {
         self.client.clone_from(&cluster.client);
         match task {
             Task::Scenario(scenario) => self.add_scenario(cluster, scenario, group),
+            Task::DoubleFailover => self.add_double_failover(cluster, group),
             Task::Trial(seed) => self.add_trial(cluster, seed, group),
             Task::Benchmark => group.iter().try_for_each(|it| self.add_latencies(cluster, it)),
         }
@@ -115,6 +117,36 @@ impl Results {
                     }
                     _ => remaining.push(subject),
                 }
+            }
+        }
+        Ok(())
+    }
+
+    /// Performs the double failover, and repeats it for the subjects whose write was not lost.
+    fn add_double_failover(&mut self, cluster: &mut Cluster<'_>, group: &[Subject]) -> Result<()> {
+        let mut remaining: Vec<_> = group.iter().filter(|it| fails_over_twice(it)).collect();
+        for attempt in 1..=ATTEMPTS {
+            if remaining.is_empty() {
+                break;
+            }
+            let settings: Vec<_> = remaining.iter().map(|it| &it.model.settings).collect();
+            let Trial { histories, final_line, .. } =
+                cluster.request(&json!({"task": "doubleFailover", "settings": settings}))?;
+            for (subject, events) in std::mem::take(&mut remaining).into_iter().zip(histories) {
+                let file =
+                    save(cluster, &format!("{DOUBLE_FAILOVER}_{attempt}"), subject, &events)?;
+                let operations = history::operations(&events)?;
+                let is_lost = history::anomalies(&operations, Some(final_line))
+                    .contains(&Question::LostWrite);
+                if operations.iter().any(|it| it.reply == Some(Reply::Written)) {
+                    let outcome = if is_lost { ANOMALY } else { "no-anomaly" };
+                    println!("{file}: lost-write: {outcome}");
+                    let key = (DOUBLE_FAILOVER.to_owned(), Question::LostWrite);
+                    self.of(cluster, subject).note(key, outcome.to_owned());
+                } else {
+                    println!("{file}: inconclusive, because the write failed");
+                }
+                remaining.extend((!is_lost).then_some(subject));
             }
         }
         Ok(())

@@ -1,11 +1,11 @@
 //! Divides a product's test into *jobs*, and runs them on several clusters at once.
 
 use crate::cluster::{Cluster, Installation};
-use crate::comparison::version_caveat;
+use crate::comparison::{excludes_double_failover, version_caveat};
 use crate::experiment::Results;
 use crate::subjects::{Entry, Plan, Subject};
 use anyhow::{Context, Result};
-use databases::Scenario;
+use databases::{DOUBLE_FAILOVER, Question, Scenario};
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 use std::thread;
@@ -18,6 +18,8 @@ const CLUSTERS_PER_JOB: usize = 2;
 pub enum Task {
     /// One of the page's scenarios.
     Scenario(&'static Scenario),
+    /// The scenario of `tests/real/double-failover.mjs`, which no model performs.
+    DoubleFailover,
     /// A random trial, with its seed.
     Trial(u32),
     /// The measurement of latencies.
@@ -29,6 +31,7 @@ impl Task {
     pub fn name(self) -> String {
         match self {
             Self::Scenario(scenario) => scenario.id.clone(),
+            Self::DoubleFailover => DOUBLE_FAILOVER.to_owned(),
             Self::Trial(seed) => format!("trial-{seed}"),
             Self::Benchmark => "benchmark".to_owned(),
         }
@@ -58,6 +61,11 @@ pub fn performs(subject: &Subject, scenario: &Scenario, installation: &Installat
         && (installation.is_modelled || scenario.questions.iter().any(is_limited))
 }
 
+/// Returns true if a subject performs [`Task::DoubleFailover`].
+pub fn fails_over_twice(subject: &Subject) -> bool {
+    excludes_double_failover(&subject.model, Question::LostWrite)
+}
+
 /// Returns all jobs of a product.
 pub fn all<'a>(plan: &Plan, installations: &'a [Installation]) -> Vec<Job<'a>> {
     let mut jobs = Vec::new();
@@ -71,7 +79,9 @@ pub fn all<'a>(plan: &Plan, installations: &'a [Installation]) -> Vec<Job<'a>> {
             }
             let is_measured =
                 installation.is_modelled && subjects.iter().any(|it| it.strategies.is_some());
-            let tasks = scenarios.into_values().chain((1..=plan.trials).map(Task::Trial));
+            let double = subjects.iter().any(fails_over_twice).then_some(Task::DoubleFailover);
+            let tasks = double.into_iter().chain(scenarios.into_values());
+            let tasks = tasks.chain((1..=plan.trials).map(Task::Trial));
             let tasks = tasks.chain(is_measured.then_some(Task::Benchmark));
             jobs.extend(tasks.map(|task| Job { installation, group, task }));
         }

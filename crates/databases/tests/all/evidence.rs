@@ -1,8 +1,8 @@
 //! An answer's evidence is counted from the record, and only from the same settings.
 
-use crate::support::select;
+use crate::support::{configured, select};
 use databases::EvidenceKind::{Model, Seen, Tested};
-use databases::Question::{CutOff, Latency, LostWrite, StaleRead, UndoneRead};
+use databases::Question::{CutOff, Latency, LostWrite, OwnWrite, StaleRead, UndoneRead};
 use databases::{Catalogue, EvidenceKind, Placement, Question, Record};
 use lessons::databases::catalogue;
 
@@ -65,6 +65,89 @@ fn the_evidence_below_a_yes_does_not_deny_it() {
         let data = recorded(&["product mongodb MongoDB 8.3.7 driver", MAJORITY, row]);
         let label = format!("Shown by the model; {runs} on real MongoDB 8.3 did not hit this case");
         assert_eq!(evidence(&data, "mongodb", StaleRead), (kind, label));
+    }
+}
+
+#[test]
+fn trials_that_lack_the_fault_in_question_are_no_test() {
+    let postgres = "Not tested on real PostgreSQL 18.6:";
+    let alone = "the trials never stop the database process alone";
+    let undone = format!("{postgres} the trials never cancel a commit; {alone}");
+    let lost = format!("{postgres} {alone}");
+    let power = "Not tested on real Redis 8.8: the trials never simulate a power failure";
+    for (arguments, question, label) in [
+        ("postgres synchronous_mode=on", UndoneRead, undone.as_str()),
+        ("postgres synchronous_mode=on synchronous_mode_strict=true", UndoneRead, undone.as_str()),
+        ("postgres synchronous_standby_names=one", UndoneRead, undone.as_str()),
+        ("postgres synchronous_standby_names=one", LostWrite, lost.as_str()),
+        ("redis WAIT=2 appendonly=yes", LostWrite, power),
+        ("redis WAIT=2 appendonly=yes", StaleRead, power),
+        ("redis WAIT=2 appendonly=yes", OwnWrite, power),
+    ] {
+        let found = configured(arguments).answer(question).unwrap().evidence;
+        assert_eq!((found.kind, found.label.as_str(), found.trials), (Model, label, 0));
+    }
+}
+
+#[test]
+fn a_possible_anomaly_of_a_recorded_product_names_its_fault() {
+    let Catalogue { products, real, .. } = catalogue();
+    for product in products.iter().filter(|it| real.versions.contains_key(&it.id)) {
+        for statement in &product.possible {
+            assert!(!statement.needs.is_empty(), "{}", statement.text);
+        }
+    }
+}
+
+#[test]
+fn versions_differ_only_if_they_underwent_the_same_test() {
+    let seen = "Seen on real MongoDB 8.3 in a scripted run";
+    let untested = format!("{seen}; not tested on 8.0, where that script did not run");
+    for (older, label) in
+        [("", untested.as_str()), ("outcome paused-leader stale-read no-anomaly", seen)]
+    {
+        let data = recorded(&[
+            "product mongodb MongoDB 8.3.7 driver",
+            MAJORITY,
+            "trials 18",
+            "outcome paused-leader stale-read anomaly",
+            "product mongodb MongoDB 8.0.23 driver",
+            MAJORITY,
+            "trials 18",
+            older,
+        ]);
+        assert_eq!(evidence(&data, "mongodb", StaleRead), (Seen, label.to_owned()));
+    }
+}
+
+#[test]
+fn the_evidence_below_a_no_has_the_count_of_the_nearest_weak_setting() {
+    let weak = MAJORITY.replace("w=majority", "w=1");
+    let data = recorded(&[
+        "product mongodb MongoDB 8.3.7 driver",
+        &weak.replace("=local", "=majority"),
+        "trials 18 lost-write=9",
+        &weak,
+        "trials 18 lost-write=4",
+        MAJORITY,
+        "trials 18",
+        "product mongodb MongoDB 8.0.23 driver",
+        &weak,
+        "trials 10",
+    ]);
+    let label =
+        "Not seen in 18 fault trials on real MongoDB 8.3 (with w=1, 4 of 28 trials showed it)";
+    assert_eq!(evidence(&data, "mongodb", LostWrite), (Tested, label.to_owned()));
+}
+
+#[test]
+fn the_write_that_real_patroni_lost_is_reported_below_its_no() {
+    let start = "Seen on real PostgreSQL 18.6 when a script crashed the new primary, \
+                 but not in 6 trials of other faults (with ";
+    for strict in ["false", "true"] {
+        let arguments = format!("postgres synchronous_mode=on synchronous_mode_strict={strict}");
+        let (kind, label) = evidence(catalogue(), &arguments, LostWrite);
+        assert!(kind == Seen && label.starts_with(start), "{label}");
     }
 }
 

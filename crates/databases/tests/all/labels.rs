@@ -16,7 +16,18 @@ fn a_label_names_the_limits_of_its_answer_and_each_is_explained() {
         (
             "mysql",
             Latency,
-            "1 to 295 ms in three regions (a real write in Virginia took 305 ms); 1 to 2 ms in one region",
+            "1 to 295 ms in three regions (a real write in Virginia took about 300 ms); 1 to 2 ms in one region",
+        ),
+        (
+            "mysql super_read_only=ON",
+            LostWrite,
+            "No (unless all members crash at once and the group restarts without the primary's data)",
+        ),
+        (
+            "postgres synchronous_mode=on synchronous_mode_strict=true",
+            LostWrite,
+            "No (unless a waiting commit is cancelled or retried; \
+             unless a new primary crashes within seconds of its promotion)",
         ),
         ("cassandra", LostWrite, "Yes, and possible even with accurate clocks"),
         ("cassandra", UndoneRead, "Yes, and possible even with accurate clocks"),
@@ -36,6 +47,18 @@ fn a_label_names_the_limits_of_its_answer_and_each_is_explained() {
         let limits = label.split(';').count() - further_deployments;
         assert_eq!(answer.caveats.len(), limits, "{arguments}");
         assert_ne!(answer.answer, Verdict::Possible, "{arguments}");
+    }
+}
+
+#[test]
+fn an_answer_states_its_assumption_about_a_client_that_reconnects() {
+    for (arguments, question, words) in [
+        ("postgres synchronous_mode=on", LostWrite, "ON CONFLICT DO NOTHING"),
+        ("redis WAIT=1", LostWrite, "its own connection"),
+        ("redis WAIT=2", CutOff, "its own connection"),
+    ] {
+        let answer = configured(arguments).answer(question).unwrap();
+        assert!(answer.statements().any(|it| it.text.contains(words)), "{arguments}");
     }
 }
 

@@ -2,7 +2,8 @@
 //! committed record, and to each new one that `cargo xtask test --real` makes.
 
 use databases::{
-    Answer, Configuration, Question, RealOutcome, Record, Scenario, Settings, Trials, Verdict,
+    Answer, Configuration, DOUBLE_FAILOVER, Question, RealOutcome, Record, Scenario, Settings,
+    Trials, UntriedFault, Verdict,
 };
 use std::collections::BTreeMap;
 
@@ -23,13 +24,15 @@ const SOUGHT: [Known; 5] = [
     ("redis", "WAIT", "0", Question::LostWrite),
 ];
 
-/// The anomalies that both the real servers and the model must show in the same scenario.
-const REQUIRED: [Known; 5] = [
+/// The anomalies that the real servers must show in a scenario, as the model does if it has that
+/// scenario.
+const REQUIRED: [Known; 6] = [
     ("etcd", "consistency", "serializable", Question::StaleRead),
     ("mongodb", "w", "1", Question::LostWrite),
     ("mongodb", "readConcern", "local", Question::UndoneRead),
     ("mongodb", "readPreference", "secondary", Question::StaleRead),
     ("mysql", "group_replication_consistency", "BEFORE", Question::StaleRead),
+    ("postgres", "synchronous_mode_strict", "true", Question::LostWrite),
 ];
 
 /// Returns the model of a product with these settings.
@@ -75,6 +78,12 @@ pub fn version_caveat(model: &Configuration<'_>, question: Question, version: &s
     named.any(|it| format!("{version}.").starts_with(&format!("{it}.")))
 }
 
+/// Returns true if a limit of an answer names the fault of the scenario [`DOUBLE_FAILOVER`].
+pub fn excludes_double_failover(model: &Configuration<'_>, question: Question) -> bool {
+    let mut caveats = model.applicable(&model.product.caveats, question);
+    caveats.any(|it| it.needs.contains(&UntriedFault::DoubleFailover))
+}
+
 /// Returns true if an answer allows for its anomaly on one version of the servers. No other limit
 /// of a "No" excuses an anomaly, because the real clients stay within those limits.
 pub fn admits(model: &Configuration<'_>, question: Question, version: &str) -> bool {
@@ -87,13 +96,18 @@ pub fn admits(model: &Configuration<'_>, question: Question, version: &str) -> b
 /// Real timing can miss an anomaly of the model, or produce it in another scenario. An anomaly in
 /// a scenario therefore requires only the answer "Yes", or a limit that names the version. A random
 /// trial has faults that the models omit, so "Possible" is enough there. The service in a cut-off
-/// region must be the same.
+/// region must be the same. The double failover needs a limit that names it.
 pub fn contradictions(record: &Record) -> Vec<String> {
     let (mut problems, mut models) = (Vec::new(), BTreeMap::new());
     for real in &record.outcomes {
         let RealOutcome { product, version, settings, scenario, question, outcome } = real;
         let model = models.entry((product, settings)).or_insert_with(|| model(product, settings));
-        if !model.scenarios().any(|it| it.id == *scenario && it.questions.contains(question)) {
+        if scenario == DOUBLE_FAILOVER {
+            if !excludes_double_failover(model, *question) {
+                problems.push(format!("no limit of the answer names the fault of {real:?}"));
+            }
+        } else if !model.scenarios().any(|it| it.id == *scenario && it.questions.contains(question))
+        {
             problems.push(format!("the scenario no longer exists: {real:?}"));
         } else if outcome == ANOMALY || *question == Question::CutOff {
             let answer = answer(model, *question);
@@ -127,7 +141,8 @@ pub fn missing_anomalies(record: &Record, product: &str) -> Vec<String> {
         record.outcomes.iter().any(|it| {
             (it.product.as_str(), it.question, it.outcome.as_str()) == (id, question, ANOMALY)
                 && it.settings[name] == value
-                && shows(&answer(&model(id, &it.settings), question), it)
+                && (it.scenario == DOUBLE_FAILOVER
+                    || shows(&answer(&model(id, &it.settings), question), it))
         })
     };
     let is_found = |&(id, name, value, question): &Known| {

@@ -3,7 +3,7 @@
 use crate::real_comparison::{
     ANOMALY, answer, contradictions, excess_ms, is_close, missing_anomalies, model, script_rows,
 };
-use databases::{Question, Record, Settings};
+use databases::{DOUBLE_FAILOVER, Question, Record, Settings};
 use std::collections::BTreeSet;
 
 fn record() -> &'static Record {
@@ -29,6 +29,31 @@ fn the_real_latencies_are_close_to_the_models() {
         // A limit of the answer may state that real servers differ.
         assert!(is_close(excess) || !answer.caveats.is_empty(), "{excess:?} ms for {real:?}");
     }
+}
+
+#[test]
+fn a_label_quotes_only_a_real_latency_that_the_record_has() {
+    let writes = record().latencies.iter().filter(|it| it.product == "mysql" && it.is_write);
+    assert_eq!(writes.clone().count(), 3);
+    for real in writes {
+        let label = answer(&model("mysql", &real.settings), Question::Latency).label;
+        let rounded = (real.minima_ms[0] + 50) / 100 * 100;
+        assert!(label.contains(&format!("in Virginia took about {rounded} ms")), "{label}");
+    }
+}
+
+#[test]
+fn a_double_failover_needs_a_limit_that_names_it() {
+    let problems = |product: &str, settings: &str, scenario: &str| {
+        let text = format!(
+            "product\t{product}\tany\t1\tany\nsettings\t{settings}\n\
+             outcome\t{scenario}\tlost-write\t{ANOMALY}"
+        );
+        contradictions(&Record::parse(&text).expect("a record")).len()
+    };
+    assert_eq!(problems("postgres", "synchronous_mode=on", DOUBLE_FAILOVER), 0);
+    assert_eq!(problems("postgres", "synchronous_mode=on", "isolated-primary"), 1);
+    assert_eq!(problems("mysql", "super_read_only=ON", DOUBLE_FAILOVER), 1);
 }
 
 #[test]

@@ -63,6 +63,12 @@ fn a_read_only_start_is_the_remedy_for_mysqls_lost_write() {
 }
 
 #[test]
+fn a_remedy_quotes_the_limits_that_real_servers_have_shown() {
+    assert!(remedy("postgres", LostWrite).contains("unless a new primary crashes"));
+    assert!(remedy("mysql", UndoneRead).contains("unless all members crash"));
+}
+
+#[test]
 #[ignore = "slow: cargo xtask test --full"]
 fn every_remedy_that_adds_an_anomaly_says_so() {
     let admits = |it: &Answer| matches!(it.answer, Verdict::Yes | Verdict::Possible);
