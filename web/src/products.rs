@@ -2,7 +2,7 @@
 //! because every module would export a class of the library.
 
 use bivalent_web::to_js;
-use databases::{Catalogue, Settings};
+use databases::{Catalogue, Doubt, Settings};
 use wasm_bindgen::prelude::*;
 
 /// Answers the questions about database products.
@@ -29,13 +29,25 @@ impl Databases {
     }
 
     /// Runs a product's scenarios, and returns the answers or the reason why there are none.
+    /// `doubts` is the field of a pasted text's reading, as JSON.
     ///
     /// # Errors
-    /// Fails if `settings` is not a JSON object of strings.
+    /// Fails if `settings` is not a JSON object of strings, or `doubts` is not a list of doubts.
     #[wasm_bindgen(unchecked_return_type = "wire.DatabaseReport | wire.DatabaseError")]
-    pub fn answer(&self, product: &str, settings: &str) -> Result<JsValue, JsError> {
+    pub fn answer(
+        &self,
+        product: &str,
+        settings: &str,
+        doubts: Option<String>,
+    ) -> Result<JsValue, JsError> {
         let settings = Vec::from_iter(serde_json::from_str::<Settings>(settings)?);
-        let report = databases::answer(&self.0, product, &settings);
-        Ok(report.map_or_else(|error| to_js(&error), |report| to_js(&report)))
+        let doubts: Vec<Doubt> = doubts.map_or(Ok(Vec::new()), |it| serde_json::from_str(&it))?;
+        Ok(match databases::answer(&self.0, product, &settings) {
+            Ok(mut report) => {
+                report.add_doubts(&doubts);
+                to_js(&report)
+            }
+            Err(error) => to_js(&error),
+        })
     }
 }

@@ -96,7 +96,7 @@ export class Databases {
      * # Errors
      * Fails if `settings` is not a JSON object of strings.
      */
-    answer(product: string, settings: string): wire.DatabaseReport | wire.DatabaseError;
+    answer(product: string, settings: string, doubts?: string | null): wire.DatabaseReport | wire.DatabaseError;
     /**
      * Reads the site's file `databases.json`.
      *

@@ -61,8 +61,9 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if args.runs {
         return print_all_runs(&configuration, out);
     }
-    let input = Some(reading).filter(|it| !it.summary.is_empty());
-    let report = Report { input, ..configuration.report()? };
+    let mut report = configuration.report()?;
+    report.add_doubts(&reading.doubts);
+    report.input = Some(reading).filter(|it| !it.summary.is_empty());
     if args.json {
         writeln!(out, "{}", serde_json::to_string(&report)?)?;
     } else {
@@ -150,20 +151,24 @@ fn print_report(report: &Report, out: &mut dyn Write) -> Result<()> {
     writeln!(out, "A model of {}, {}", report.name, report.version)?;
     writeln!(out, "  Settings: {}", databases::assignments(&report.settings))?;
     writeln!(out, "  Replicas: {}", report.regions.join(", "))?;
-    for sentence in report.remarks.iter().chain([&report.reads]) {
+    for sentence in report.scope.iter().chain(&report.remarks).chain([&report.reads]) {
         write!(out, "{}", wrapped(sentence, 2))?;
+    }
+    if let Some(Reading { summary, .. }) = &report.input {
+        writeln!(out, "\nYour configuration")?;
+        for sentence in summary {
+            write!(out, "{}", wrapped(sentence, 2))?;
+        }
     }
     writeln!(out, "\nSummary")?;
     for answer in &report.answers {
         writeln!(out, "  {:<13}{}", answer.id.id(), answer.label)?;
     }
     writeln!(out, "  Each run below has a link, which `bivalent run` and `bivalent render` take.")?;
-    if let Some(Reading { summary, ignored, .. }) = &report.input {
-        writeln!(out, "\nYour configuration")?;
-        let others = format!("Other settings, which were not used: {}.", ignored.join(", "));
-        for sentence in summary.iter().chain(Some(&others).filter(|_| !ignored.is_empty())) {
-            write!(out, "{}", wrapped(sentence, 2))?;
-        }
+    if let Some(reading) = report.input.as_ref().filter(|it| !it.ignored.is_empty()) {
+        let others =
+            format!("Other settings, which were not used: {}.", reading.ignored.join(", "));
+        write!(out, "\n{}", wrapped(&others, 0))?;
     }
     for answer in &report.answers {
         print_answer(answer, out)?;

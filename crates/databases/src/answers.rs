@@ -22,6 +22,7 @@ impl Configuration<'_> {
             name: product.name.clone(),
             version: product.version.clone(),
             settings: self.stated.clone(),
+            scope: product.scope.clone(),
             remarks,
             input: None,
             link: self.link(),

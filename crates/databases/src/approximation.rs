@@ -5,7 +5,7 @@
 
 use crate::configuration::{Configuration, assignments};
 use crate::error::Error;
-use crate::report::{Answer, Availability, Citation, Verdict};
+use crate::report::{Answer, Citation, Verdict};
 use i18n::tr;
 use vendors::Question;
 
@@ -20,7 +20,7 @@ impl Configuration<'_> {
         // The other cases arise only from faults, and the latency is that of a healthy network.
         for case in cases.iter().skip(1).filter(|_| question != Question::Latency) {
             let answer = case.answer_case(question)?;
-            if severity(&answer) > severity(&worst) {
+            if case.severity(&answer) > worst_case.severity(&worst) {
                 (worst, worst_case) = (answer, case);
             }
         }
@@ -68,24 +68,4 @@ impl Configuration<'_> {
         }
         all
     }
-}
-
-/// Ranks the answers to one question. A worse answer has a higher rank.
-fn severity(answer: &Answer) -> (usize, usize) {
-    let loss = |it| match it {
-        Availability::Works => 0,
-        Availability::Delayed => 1,
-        Availability::Briefly => 2,
-        Availability::No => 3,
-    };
-    let rank = match answer.answer {
-        _ if answer.id == Question::CutOff => {
-            answer.cut_off.iter().map(|it| loss(it.reads) + loss(it.writes)).sum()
-        }
-        Verdict::Yes => 3,
-        Verdict::Possible => 2,
-        Verdict::NotSeen => 1,
-        Verdict::No | Verdict::Partly | Verdict::Measured => 0,
-    };
-    (rank, answer.caveats.len())
 }

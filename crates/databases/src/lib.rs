@@ -10,6 +10,7 @@ mod anomaly;
 mod answers;
 mod approximation;
 mod configuration;
+mod doubts;
 mod error;
 mod evidence;
 mod measurement;
@@ -20,6 +21,7 @@ mod report;
 mod risks;
 mod runs;
 mod sentence;
+mod severity;
 mod wording;
 
 pub use anomaly::{Anomaly, client_history, find_anomaly};

@@ -4,7 +4,7 @@
 
 use crate::error::{Error, ErrorKind};
 use i18n::tr;
-use vendors::{Catalogue, Product, Setting};
+use vendors::{Catalogue, Product, Setting, Unmodelled};
 
 /// The words of which the products' settings consist, in lower case.
 const VOCABULARY: &str = include_str!("vocabulary.txt");
@@ -32,9 +32,9 @@ pub fn settings<'a>(product: &'a Product, word: &str) -> Vec<&'a Setting> {
     product.settings.iter().filter(is_meant).collect()
 }
 
-/// Returns the setting whose name or alias a word seems to misspell. A short name tolerates fewer
-/// mistakes, because unrelated words are close to it.
-pub fn resembled<'a>(product: &'a Product, word: &str) -> Option<&'a Setting> {
+/// Returns the index of the setting whose name or alias a word seems to misspell. A short name
+/// tolerates fewer mistakes, because unrelated words are close to it.
+pub fn resembled(product: &Product, word: &str) -> Option<usize> {
     if word.len() > NAME_MAX {
         return None;
     }
@@ -44,7 +44,7 @@ pub fn resembled<'a>(product: &'a Product, word: &str) -> Option<&'a Setting> {
         let name = letters(name);
         strsim::osa_distance(&name, &word) <= (name.len() / 6).min(2)
     };
-    product.settings.iter().find(|it| is_close(&it.name) || it.aliases.iter().any(is_close))
+    product.settings.iter().position(|it| is_close(&it.name) || it.aliases.iter().any(is_close))
 }
 
 pub fn unknown_setting(product: &Product, name: &str) -> Error {
@@ -64,21 +64,23 @@ pub fn unknown_setting(product: &Product, name: &str) -> Error {
 /// Returns a modelled or approximated value in the vendor's spelling. An error has any advice on
 /// its second line.
 pub fn value<'a>(setting: &'a Setting, word: &str) -> Result<&'a String, Error> {
-    let Setting { name, values, approximated, unmodelled, .. } = setting;
-    let has_part = |parts: &[String]| parts.iter().any(|it| word.contains(it.as_str()));
+    let Setting { name, values, approximated, .. } = setting;
     let modelled = values
         .iter()
         .find(|it| is_among(word, [&it.name].into_iter().chain(&it.link).chain(&it.aliases)));
-    let named = modelled.map(|it| &it.name);
-    if let Some(found) =
-        named.or_else(|| approximated.iter().map(|it| &it.name).find(|it| is_among(word, [*it])))
-    {
+    let similar =
+        approximated.iter().find(|it| is_among(word, [&it.name].into_iter().chain(&it.aliases)));
+    if let Some(found) = modelled.map(|it| &it.name).or(similar.map(|it| &it.name)) {
         return Ok(found);
     }
-    let known = unmodelled.iter().find(|it| is_among(word, &it.names) || has_part(&it.contains));
-    let free_texts = approximated.iter().map(|it| (&it.name, &it.contains));
-    let mut free_texts = free_texts.chain(values.iter().map(|it| (&it.name, &it.contains)));
-    if let Some((found, _)) = free_texts.find(|it| known.is_none() && has_part(it.1)) {
+    let known = unmodelled(setting, word);
+    let similar = approximated.iter().find(|it| has_part(word, &it.contains));
+    let modelled = values
+        .iter()
+        .find(|it| has_part(word, &it.contains) || it.patterns.iter().any(|it| fits(word, it)));
+    if let Some(found) =
+        similar.map(|it| &it.name).or(modelled.map(|it| &it.name)).filter(|_| known.is_none())
+    {
         return Ok(found);
     }
     let quoted = known.and_then(|it| it.names.iter().find(|it| is_among(word, [*it])));
@@ -89,6 +91,27 @@ pub fn value<'a>(setting: &'a Setting, word: &str) -> Result<&'a String, Error> 
     message.extend(known.into_iter().flat_map(|it| ["\n", &it.advice]));
     let valid = values.iter().map(|it| &it.name).chain(approximated.iter().map(|it| &it.name));
     Err(Error { kind: ErrorKind::Value, message, valid: valid.cloned().collect() })
+}
+
+/// Returns the description of a value that the vendor documents and the model lacks.
+pub fn unmodelled<'a>(setting: &'a Setting, word: &str) -> Option<&'a Unmodelled> {
+    setting.unmodelled.iter().find(|it| is_among(word, &it.names) || has_part(word, &it.contains))
+}
+
+fn has_part(word: &str, parts: &[String]) -> bool {
+    parts.iter().any(|it| word.contains(it.as_str()))
+}
+
+/// Returns true if a word has the form of a [pattern](vendors::Value::patterns).
+fn fits(word: &str, pattern: &str) -> bool {
+    let [word, pattern] = [word, pattern].map(|it| it.to_ascii_uppercase());
+    let Some((before, after)) = pattern.split_once("NAME") else { return false };
+    let rest = before
+        .split_whitespace()
+        .try_fold(word.trim(), |rest, part| Some(rest.strip_prefix(part)?.trim_start()));
+    let Some(name) = rest.and_then(|it| it.strip_suffix(after)) else { return false };
+    let name = name.trim().trim_matches(['"', '\\']);
+    !name.is_empty() && name.chars().all(|it| it.is_alphanumeric() || "_-.".contains(it))
 }
 
 /// Returns true if a word is one of the names, apart from letter case and separators.
@@ -118,6 +141,7 @@ pub fn is_public(name: &str) -> bool {
         previous = letter;
     }
     words
+        .trim_start_matches('_')
         .split(['_', '-', '.'])
         .all(|word| VOCABULARY.split_ascii_whitespace().any(|it| it == word))
 }

@@ -1,6 +1,6 @@
 //! The answers about one configuration, as the page and the command receive them.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use vendors::{Question, Region, Settings, Source};
 
 /// The questions, in the order of a report.
@@ -27,6 +27,8 @@ pub struct Report {
     /// The values of all settings, in the vendor's words.
     #[cfg_attr(feature = "types", ts(type = "Record<string, string>"))]
     pub settings: Settings,
+    /// A sentence that limits the answers to one architecture of the product, if it has several.
+    pub scope: Option<String>,
     /// The explanations of the values that are answered with the runs of other values.
     pub remarks: Vec<String>,
     /// The account of the command's connection string or configuration file, if it had one.
@@ -270,4 +272,20 @@ pub struct Reading {
     pub summary: Vec<String>,
     /// The names of the other settings.
     pub ignored: Vec<String>,
+    /// The values and the lines that were not used, although they may be in effect.
+    pub doubts: Vec<Doubt>,
+}
+
+/// A part of a user's text that may give a setting another value than the one that was used.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "DatabaseDoubt"))]
+pub struct Doubt {
+    /// The setting's name.
+    pub setting: String,
+    /// The line's number. A default and a text of one line have none.
+    pub line: Option<usize>,
+    /// A sentence that names the line and the setting.
+    pub text: String,
+    /// The questions whose answers could be worse with the other value.
+    pub questions: Vec<Question>,
 }

@@ -6,6 +6,7 @@
 
 mod product;
 mod question;
+mod reading;
 mod record;
 mod scenario;
 
@@ -14,6 +15,7 @@ pub use product::{
     Statement, Unmodelled, Value, Variant,
 };
 pub use question::Question;
+pub use reading::{Place, ReadingRules, Sign};
 pub use record::*;
 pub use scenario::{LATER_MARKER, RECOVERY_MARKER, Region, Scenario};
 

@@ -1,6 +1,7 @@
 //! The format of `content/databases/PRODUCT.toml`.
 
 use crate::question::Question;
+use crate::reading::ReadingRules;
 use crate::record::UntriedFault;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -28,6 +29,11 @@ pub struct Product {
     /// Names of settings without a model, by which a configuration file of the product is recognized.
     #[serde(default)]
     pub markers: Vec<String>,
+    /// The further rules for reading a configuration.
+    #[serde(default)]
+    pub reading: ReadingRules,
+    /// A sentence that limits the answers to one architecture. It is shown before them.
+    pub scope: Option<String>,
     /// Sentences about the cluster that the model assumes, which a pasted text cannot confirm.
     pub topology: Option<String>,
     /// The version whose documentation the model follows.
@@ -174,6 +180,9 @@ pub struct Setting {
 pub struct Approximation {
     /// The vendor's name for the value.
     pub name: String,
+    /// Other names that the command accepts.
+    #[serde(default)]
+    pub aliases: Vec<String>,
     /// See [`Value::contains`].
     #[serde(default)]
     pub contains: Vec<String>,
@@ -203,6 +212,8 @@ pub struct Fixed {
     pub values: Vec<String>,
     /// Sentences about the model's assumption, which also explain why other values get no answers.
     pub remark: String,
+    /// The values of the modelled settings with which the product ignores this one.
+    pub overridden: Option<Condition>,
 }
 
 /// Values of a setting that have no model.
@@ -231,6 +242,10 @@ pub struct Value {
     /// contains one of these strings. Unmodelled values are tried first, and then approximations.
     #[serde(default)]
     pub contains: Vec<String>,
+    /// For a setting that takes free text: the forms of this value, in which `NAME` is one
+    /// identifier, and a space is optional.
+    #[serde(default)]
+    pub patterns: Vec<String>,
     /// The value in a link, if it differs from the name.
     pub link: Option<String>,
 }
@@ -389,7 +404,8 @@ impl Product {
         }
         let conditions =
             statements().map(|it| &it.when).chain(self.variants.iter().map(|it| &it.when));
-        let overrides = self.settings.iter().filter_map(|it| it.overridden.as_ref());
+        let overrides = self.settings.iter().map(|it| &it.overridden);
+        let overrides = overrides.chain(self.fixed.iter().map(|it| &it.overridden)).flatten();
         for (name, values) in conditions.chain(overrides).flat_map(|it| &it.0) {
             let known =
                 self.settings.iter().filter(|it| it.name == *name).flat_map(|it| &it.values);

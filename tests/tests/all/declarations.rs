@@ -44,6 +44,7 @@ fn database_types() -> String {
         declared::<databases::Evidence>(),
         declared::<databases::EvidenceKind>(),
         declared::<databases::Reading>(),
+        declared::<databases::Doubt>(),
         declared::<databases::Error>(),
         declared::<databases::ErrorKind>(),
     ]

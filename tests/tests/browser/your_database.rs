@@ -186,6 +186,22 @@ fn a_pasted_address_gets_its_answers_and_leaves_no_secret_behind() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_limit_precedes_the_answers_and_a_doubt_is_beside_its_answer() {
+    let reader = open(Screen::DESKTOP, Theme::Light, "databases/?db=postgres");
+    assert!(reader.text("#scope").contains("managed services"));
+    assert!(edge(&reader, "#scope", "bottom") <= edge(&reader, "#questions", "top"));
+    reader.click("#paste");
+    let text = json!("min.insync.replicas=2\nprops.put(ACKS_CONFIG, level);");
+    reader.run("document.querySelector('dialog textarea:focus').value = arguments[0]", &[text]);
+    reader.press_named("Use these settings");
+    reader.wait_for_text("[value=lost-write]", "line 2 could make it worse");
+    reader.wait_for_text("#basis", "Line 2 mentions acks");
+    assert!(!reader.text("[value=stale-read]").contains("line 2") && !reader.is_shown("#scope"));
+    reader.assert_no_errors("after a doubt");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_phone_brings_the_chosen_picture_into_view_in_both_languages() {
     let captions = ["", "zh-Hans/"].map(|folder| {
         let reader = open(Screen::PHONE, Theme::Light, &format!("{folder}{RELEASED}"));

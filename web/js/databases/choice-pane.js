@@ -97,6 +97,7 @@ export class ChoicePane {
       this.#product = product;
       for (const link of part("products").children) link.setAttribute("aria-current", link.dataset.id === product.id);
       part("product").value = product.id;
+      text(part("scope"), product.scope ?? "");
       part("settings").replaceChildren(...product.settings.map((setting) => this.#control(setting)));
       this.showAnswers(undefined);
     }

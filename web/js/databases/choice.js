@@ -9,7 +9,7 @@ import { tr } from "../i18n.js";
 /** @typedef {{ id?: string, key?: string, link?: string | null, name: string, aliases?: string[] }} Named */
 /** @typedef {{ names: string[], advice: string }} Unmodelled values that the vendor documents and the model lacks */
 /** @typedef {Named & { help: string, values: Named[], approximated?: Named[], unmodelled: Unmodelled[] }} Setting its first value is the default */
-/** @typedef {Named & { id: string, settings: Setting[], sources: Record<string, VendorSource> }} Product */
+/** @typedef {Named & { id: string, scope?: string | null, settings: Setting[], sources: Record<string, VendorSource> }} Product */
 /** @typedef {{ products: Product[], opening: Product, questions: string[] }} Options `opening` is the product of a bare address. */
 
 /**

@@ -102,7 +102,9 @@ class DatabasesPage {
     text(part("link-problem"), sentences(...problems));
     show(part("link-problem"), problems.length > 0);
     const { product, settings } = choice;
-    showReading(this.#pasted?.query === queryOf({ product, settings }) ? this.#pasted.reading : undefined);
+    const reading = this.#pasted?.query === queryOf({ product, settings }) ? this.#pasted.reading : undefined;
+    const request = { product, settings, doubts: reading?.doubts ?? [] };
+    showReading(reading);
     this.#player.pause();
     this.#pane.showChoice(choice);
     const unmodelled = unmodelledIn(choice);
@@ -111,7 +113,7 @@ class DatabasesPage {
     setBusy(true);
     rebuild(hideProblem);
     try {
-      const [result] = await Promise.all([this.#reports.known(choice) ?? this.#reports.compute(choice, isCurrent), loadModule(DIAGRAM)]);
+      const [result] = await Promise.all([this.#reports.known(request) ?? this.#reports.compute(request, isCurrent), loadModule(DIAGRAM)]);
       if (!result || !isCurrent()) return;
       if ("answers" in result) await this.#showReport(result, isCurrent);
       else this.#showError(result);

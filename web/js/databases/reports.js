@@ -3,8 +3,12 @@
 import { Job } from "../workers/job.js";
 import { queryOf } from "./choice.js";
 
-/** @import { DatabaseError, DatabaseReport } from "../../types/page.d.ts" */
+/** @import { DatabaseDoubt, DatabaseError, DatabaseReport } from "../../types/page.d.ts" */
 /** @import { Choice } from "./choice.js" */
+/** @typedef {Pick<Choice, "product" | "settings"> & { doubts: DatabaseDoubt[] }} Request `doubts` come from a pasted text. */
+
+/** @param {Request} request */
+const keyOf = ({ product, settings, doubts }) => queryOf({ product, settings }) + JSON.stringify(doubts);
 
 export class Reports {
   #catalogue;
@@ -26,20 +30,20 @@ export class Reports {
   }
 
   /**
-   * Returns the result for a choice, if it has been computed.
-   * @param {Choice} choice
+   * Returns the result of a request, if it has been computed.
+   * @param {Request} request
    */
-  known({ product, settings }) {
-    return this.#known.get(queryOf({ product, settings }));
+  known(request) {
+    return this.#known.get(keyOf(request));
   }
 
   /**
-   * Computes the result for a choice, unless a later choice supersedes it before the worker is free.
-   * @param {Choice} choice
+   * Computes the result of a request, unless a later choice supersedes it before the worker is free.
+   * @param {Request} request
    * @param {() => boolean} isCurrent
    */
-  compute(choice, isCurrent) {
-    const result = this.#idle.then(() => this.known(choice) ?? (isCurrent() ? this.#ask(choice) : undefined));
+  compute(request, isCurrent) {
+    const result = this.#idle.then(() => this.known(request) ?? (isCurrent() ? this.#ask(request) : undefined));
     // A worker that has panicked is of no further use.
     this.#idle = result.catch(() => this.#job?.end());
     return result;
@@ -48,7 +52,7 @@ export class Reports {
   /**
    * Reads a connection string or a configuration. The text is not kept.
    * @param {string} text
-   * @param {string} preferred the id of the product that applies unless the text fits another one better
+   * @param {string} preferred the id of the product that applies if the text fits it
    */
   read(text, preferred) {
     return this.#worker.ask("read", text, preferred);
@@ -59,10 +63,11 @@ export class Reports {
     return this.#job;
   }
 
-  /** @param {Choice} choice */
-  async #ask({ product, settings }) {
-    const result = await this.#worker.ask("answer", product.id, JSON.stringify(settings));
-    this.#known.set(queryOf({ product, settings }), result);
+  /** @param {Request} request */
+  async #ask(request) {
+    const { product, settings, doubts } = request;
+    const result = await this.#worker.ask("answer", product.id, JSON.stringify(settings), JSON.stringify(doubts));
+    this.#known.set(keyOf(request), result);
     return result;
   }
 }

@@ -142,3 +142,16 @@ fn no_error_quotes_a_host_or_a_password() {
         assert!(!output.err.contains("hunter2"), "{}", output.err);
     }
 }
+
+#[test]
+fn the_limits_and_the_doubts_come_with_the_summary() {
+    let output = bivalent("database postgres").out;
+    let scope = output.find("These answers are for PostgreSQL with Patroni.");
+    assert!(scope.is_some() && scope < output.find("\nSummary\n"), "{output}");
+
+    let text = b"min.insync.replicas=2\nprops.put(ACKS_CONFIG, level);";
+    let output = call(&["database", "kafka", "--config", "-"], text).out;
+    let (before, summary) = output.split_once("\nSummary\n").unwrap();
+    assert!(before.contains("Line 2 mentions acks"), "{output}");
+    assert!(summary.lines().next().unwrap().ends_with("line 2 could make it worse"), "{output}");
+}

@@ -13,6 +13,8 @@ mod leaderless;
 mod mongodb;
 mod mysql;
 mod pasted;
+mod pasted_doubts;
+mod pasted_wrapping;
 mod pictures;
 mod random_run;
 mod real_comparison;

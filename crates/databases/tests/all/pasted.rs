@@ -54,9 +54,9 @@ fn a_connection_string_names_its_product_and_its_settings() {
 }
 
 #[test]
-fn each_form_of_a_line_is_read_and_the_last_value_counts() {
+fn each_form_of_a_line_is_read() {
     assert_reads(&[
-        ("\u{feff}acks=0\r\n# acks=all\r\nacks : 1\r\n", "kafka acks=1"),
+        ("\u{feff}retries=0\r\n# acks=all\r\nacks : 1\r\n", "kafka acks=1"),
         (
             "synchronous_commit = 'local'\t# off\n#synchronous_commit = on",
             "postgres synchronous_commit=local",
@@ -185,7 +185,7 @@ fn arguments_override_a_file_and_another_products_address_is_not_read() {
 }
 
 /// Lines and arguments in which `$` stands for a host, a user name or a password.
-const TEMPLATES: [&str; 24] = [
+const TEMPLATES: [&str; 29] = [
     "mongodb://$:$@$:27017,$/$?w=1&authSource=$",
     "mongodb://$:$@$/?$=$&$",
     "mongodb://$/?w=$",
@@ -210,6 +210,11 @@ const TEMPLATES: [&str; 24] = [
     "appendonly $",
     "replication.factor=$",
     "max_$_size = 1",
+    "$.acks=$",
+    "[$]\nw=1",
+    "- name: $\n  value: $",
+    "command: [\"$\", \"--$\", \"$\"]",
+    "primary_conninfo = '$=''$'' target_session_attrs=$'",
 ];
 
 proptest! {

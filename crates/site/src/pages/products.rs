@@ -75,6 +75,7 @@ fn product(product: &Product, has_runs: bool) -> Result<Value> {
         id,
         name,
         version,
+        scope => product.scope.as_deref(),
         defaults => list(settings, |it| format!("{}={}", it.name, it.values[0].name)),
         answers => list(report.iter().flat_map(|it| &it.answers), answer),
         limits => strings(&[&assumptions[..], &product.differences, &product.timers].concat()),
