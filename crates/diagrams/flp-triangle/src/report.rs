@@ -14,7 +14,7 @@ use figure::names::node::marked;
 use figure::run::Run as _;
 use figure::{Mark, MarkKind, Metric, Verdict, VerdictStatus};
 use i18n::{tr, translate};
-use machine::Time;
+use machine::{Ratio, Time};
 
 /// The index of the verdict on agreement in [`ReportInput::verdicts`].
 pub const AGREEMENT: usize = 0;
@@ -104,6 +104,22 @@ impl ReportInput<'_> {
             Some(tr!("Too many crashes for the model."))
         } else {
             None
+        }
+    }
+
+    /// Returns true if message loss or crashes void the protocol's guarantees.
+    /// Unlike [`Self::outside_model`], it also counts faults that have not struck yet.
+    pub fn voids_guarantees(&self) -> bool {
+        let crashes = self.record().crashes(self.now).max(self.params.crashes as usize);
+        self.params.loss != Ratio::ZERO || crashes > usize::from(self.params.crash)
+    }
+
+    /// Returns the sentence that limits the protocol's guarantees, if they do not cover this run.
+    pub fn guarantee_note(&self) -> &'static str {
+        if !self.witness().is_leaderless() && self.voids_guarantees() {
+            tr!("The faults of this run are outside the model, so the guarantee does not cover it.")
+        } else {
+            ""
         }
     }
 

@@ -3,6 +3,7 @@
 use super::claim::{Assumption, Witness};
 use super::draw::KnobPosition;
 use super::params::Params;
+use super::report::ReportInput;
 use super::run::Run;
 use super::text::{self, ms};
 use diagram_kit::parts::text::paragraph;
@@ -84,7 +85,8 @@ pub fn describe(params: &Params, run: &Run, target: &Target) -> Option<String> {
         Some(TriangleTarget::Claim) => {
             let claim = Witness::of(params).claim();
             let statement = text::titled(claim.title, claim.sentence);
-            Some(tr!("{statement} ({source})", source = claim.source))
+            let note = ReportInput { params, run, now: run.playhead().now() }.guarantee_note();
+            Some(paragraph(&[&tr!("{statement} ({source})", source = claim.source), note]))
         }
         _ => narrator.describe(target),
     }

@@ -3,6 +3,7 @@
 use super::claim::{Assumption, Witness};
 use super::params::Params;
 use super::protocol::Protocol;
+use super::report::ReportInput;
 use super::run::Run;
 use super::{manual, text};
 use diagram_kit::agreement::ObservableConsensus as _;
@@ -44,9 +45,10 @@ pub fn text_alternative(params: &Params, run: &Run) -> TextAlternative {
     let mut rows: Vec<Vec<String>> = assumptions.map(assumption).collect();
     rows.extend(NodeSet::first(world.size()).iter().map(process));
     let (note, time) = (Witness::choice_note(params), tr!("At {time} s", time = world.now()));
+    let limit = ReportInput { params, run, now: world.now() }.guarantee_note();
     let header = [tr!("property or process"), tr!("description"), tr!("state")];
     TextAlternative {
-        caption: text::titled(claim.title, &paragraph(&[claim.sentence, note, &time])),
+        caption: text::titled(claim.title, &paragraph(&[claim.sentence, limit, note, &time])),
         header: header.map(str::to_owned).into(),
         rows,
     }

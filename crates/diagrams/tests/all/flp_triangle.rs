@@ -503,3 +503,25 @@ fn decisions_have_the_colours_of_their_values() {
     assert!(has("give=safe&same=on", "Green") && has("give=safe&same=on", "Orange"));
     assert!(!has("give=det&same=on", "Green") && has("give=det&same=on", "Orange"));
 }
+
+#[test]
+fn the_picture_claims_no_guarantee_outside_the_model() {
+    let (possible, void) =
+        ("All three corners: possible", "All three: no guarantee with these faults");
+    let (safe, live, lucky) = ("Safety holds", "Liveness holds", "Liveness in this run");
+    for (query, shown, absent) in [
+        ("det=off", &[possible, safe, live][..], &[void][..]),
+        ("crash=off", &[possible, safe, live], &[void]),
+        ("det=off&who=none&seed=20&loss=36%25", &[void, safe, lucky], &[possible, live]),
+        ("det=off&n=5&ev=xA@0.001,xB@0.001", &[void], &[possible, live]),
+        ("det=off&crashes=2", &[void], &[possible, live]),
+        ("crash=off&down=1", &[void, lucky], &[possible, live]),
+        ("async=off&time=always&loss=1%25", &["Safety in this run", lucky], &[safe, live]),
+    ] {
+        let mut figure = crate::helpers::run(&format!("flp-triangle?{query}"));
+        let texts = main_texts(&mut figure);
+        let has = |text: &&str| texts.iter().any(|it| it == text);
+        let is_right = shown.iter().all(has) && !absent.iter().any(has);
+        assert!(is_right, "{query}: {texts:?}");
+    }
+}

@@ -1,7 +1,7 @@
 //! The corners of the triangle. Each names a property, and gives its verdict at the playhead.
 
 use super::{Picture, glyph};
-use crate::claim::Assumption;
+use crate::claim::{Assumption, Witness};
 use crate::finding::{Finding, Progress, Safety};
 use crate::params::{Params, Timing};
 use crate::target::TriangleTarget;
@@ -19,14 +19,19 @@ type Status = (VerdictStatus, String, &'static str);
 
 /// Draws safety, liveness and asynchrony into `boxes`.
 pub fn draw(picture: &Picture<'_>, boxes: [Rect; 3], text: TextStyle, scene: &mut Scene) {
-    let finding = Finding::of(&picture.report());
+    let report = picture.report();
+    let finding = Finding::of(&report);
     let corners = [
         (Assumption::Safety, safety(&finding)),
         (Assumption::Liveness, liveness(picture, &finding)),
         (Assumption::Asynchrony, asynchrony(picture)),
     ];
     for ((corner, (status, long, short)), rect) in corners.into_iter().zip(boxes) {
-        let is_lucky = corner == Assumption::Liveness && finding.is_lucky(picture.params);
+        let is_lucky = match corner {
+            Assumption::Liveness => finding.is_lucky(picture.params) || report.voids_guarantees(),
+            // The other protocols are safe under any loss and any crash.
+            _ => report.witness() == Witness::Rounds && report.voids_guarantees(),
+        };
         let (token, mark) = match status {
             Holds if is_lucky => (Token::Ink, None),
             Holds => (Token::Blue, Some(Shape::Check)),
@@ -38,6 +43,9 @@ pub fn draw(picture: &Picture<'_>, boxes: [Rect; 3], text: TextStyle, scene: &mu
         let name = corner.label();
         let given_up = [&*tr!("{name}: given up"), corner.absence_label()];
         let kept = match status {
+            Holds if is_lucky && corner == Assumption::Safety => {
+                tr!("Safety in this run").to_owned()
+            }
             Holds if is_lucky => tr!("Liveness in this run").to_owned(),
             Holds => tr!("{name} holds"),
             Violated => tr!("{name} fails"),

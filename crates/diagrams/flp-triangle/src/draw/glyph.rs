@@ -22,6 +22,11 @@ pub fn knob(scene: &mut Scene, at: Point, (size, impossible): (f32, bool)) {
     scene.mark(at, shape, size * KNOB_MARK_SCALE, Style::stroke(Token::Surface, 2.25));
 }
 
+/// Draws the knob without a tick, for a choice whose guarantee does not cover the run.
+pub fn plain_knob(scene: &mut Scene, at: Point, size: f32) {
+    scene.circle(at, size, Style::fill(Token::Ink));
+}
+
 /// Draws a bracket with a tick at each of `ticks`, from left to right. The ticks start at `top`.
 pub fn bracket(scene: &mut Scene, ticks: &[f32], top: f32, token: Token) {
     let (style, y) = (Style::stroke(token, 2.0), top + 7.0);

@@ -8,6 +8,7 @@ use super::{EDGE, Picture, corners, glyph, processes};
 use crate::claim::{Assumption, Witness};
 use crate::finding::Finding;
 use crate::params::Params;
+use crate::report::ReportInput;
 use crate::target::TriangleTarget;
 use diagram_kit::parts::label::try_fit;
 use i18n::tr;
@@ -95,7 +96,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLay
     scene.path().polyline(drawing.outline).close().draw(Style::fill(Token::Gray).alpha(14));
     let edges = [(left, right), (top_right, right), (top_left, left)];
     let spots = [TOP, LEFT, RIGHT].map(|corner| drawing.draw_edge(scene, corner, edges[corner]));
-    let centre = drawing.draw_claim(Finding::of(&picture.report()).is_lucky(picture.params), scene);
+    let centre = drawing.draw_claim(&picture.report(), scene);
     corners::draw(picture, drawing.boxes, drawing.text, scene);
     drawing.draw_assumptions(scene);
     let mut positions = vec![(CENTRE, centre)];
@@ -118,7 +119,12 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLay
     drawing.draw_run_label(picture, scene);
     drawing.draw_round_trips(picture.now(), scene);
     let at = picture.dragged_knob.unwrap_or(knob);
-    glyph::knob(scene, at, (KNOB_RADIUS, Witness::of(picture.params) == Witness::Impossible));
+    let is_impossible = Witness::of(picture.params) == Witness::Impossible;
+    if !is_impossible && picture.report().voids_guarantees() {
+        glyph::plain_knob(scene, at, KNOB_RADIUS);
+    } else {
+        glyph::knob(scene, at, (KNOB_RADIUS, is_impossible));
+    }
     let label = tr!("Your choice: drag it to an edge, or back to “All three”");
     scene.add_hit(
         Hit::pointer_only(TriangleTarget::Knob, label, Rect::around(at, 13.0, 13.0)).symbol("knob"),
@@ -217,9 +223,10 @@ impl<'a> Drawing<'a> {
     }
 
     /// Labels the knob's position that keeps all three corners, and returns that position.
-    fn draw_claim(&self, is_lucky: bool, scene: &mut Scene) -> Point {
+    fn draw_claim(&self, report: &ReportInput<'_>, scene: &mut Scene) -> Point {
         let is_impossible = self.params.deterministic && self.params.crash;
-        let wordings = if is_lucky {
+        let is_void = report.voids_guarantees();
+        let wordings = if Finding::of(report).is_lucky(self.params) {
             [
                 tr!("All three in this run, but not in every run"),
                 tr!("Not always all three"),
@@ -227,15 +234,26 @@ impl<'a> Drawing<'a> {
             ]
         } else if is_impossible {
             [tr!("All three corners: impossible"), tr!("All three: impossible"), tr!("All three")]
+        } else if is_void {
+            [
+                tr!("All three: no guarantee with these faults"),
+                tr!("All three: no guarantee"),
+                tr!("No guarantee"),
+            ]
         } else {
             [tr!("All three corners: possible"), tr!("All three: possible"), tr!("All three")]
         };
-        let (label, symbol) = (wordings[0], if is_impossible { "impossible" } else { "possible" });
         let is_chosen = CORNERS.iter().all(|corner| corner.holds(self.params));
+        let symbol = match (is_impossible, is_void, is_chosen) {
+            (true, ..) => "impossible",
+            (_, false, _) => "possible",
+            (.., true) => "knob",
+            (.., false) => "spot",
+        };
         let style = if is_chosen { self.text.bold() } else { self.text.muted() };
         let (_, room) = self.claim.split_left(2.0 * KNOB_RADIUS + 6.0);
         let rect = scene.fit_text(room, &wordings, style.end());
-        scene.add_hit(Hit::pointer_only(TriangleTarget::Claim, label, rect).symbol(symbol));
+        scene.add_hit(Hit::pointer_only(TriangleTarget::Claim, wordings[0], rect).symbol(symbol));
         Point::new(rect.x - KNOB_RADIUS - 6.0, room.center().y)
     }
 
