@@ -135,7 +135,7 @@ fn figure_8_shows_the_log_of_a_crashed_server_and_the_overwritten_entry() {
          pE@0.802,xE@0.812,rA@0.812,h@1.122,pAB@1.122,rE@1.122"
     ));
     assert_eq!(sketch.actors[4].look(Time::s(1)).expect("a look").status, Status::Crashed);
-    assert_eq!(state(&sketch, 4, 1_000), "log t2");
+    assert_eq!(state(&sketch, 4, 1_000), "log t1 t2");
     assert!(has_remark(&sketch, 2, "1 overwritten"));
 }
 

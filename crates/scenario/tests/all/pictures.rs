@@ -269,3 +269,40 @@ fn a_late_since_is_ignored_with_a_warning() {
         assert_eq!((figure.picture_start(), sketch(&figure).start), (Time::ZERO, Time::ZERO));
     }
 }
+
+#[test]
+fn a_run_has_the_same_logs_at_every_level_of_detail() {
+    let text = "cap?mode=cp&n=3; A times out; Alice writes 1 at A; Alice writes 2 at A";
+    for (text, last) in [(text, "log t1 t1 t1"), (DEPOSED, "log t1 t1 t2 t2")] {
+        let [full, logs] = ["full", "logs"].map(|level| {
+            let mut logs = notes(sketch(&figure(text, &format!("detail={level}"))), 2);
+            logs.retain(|note| note.starts_with("log"));
+            logs
+        });
+        assert_eq!((&full, full.last().map(String::as_str)), (&logs, Some(last)));
+    }
+}
+
+#[test]
+fn an_acceptance_after_a_decision_has_its_own_circle() {
+    let text = "flp-triangle?protocol=paxos&n=3&without=promise; cut A and C; \
+        hold accepts from A to B; A proposes X; hold accepts from C to B; C proposes Y; \
+        release A to B; release C to B";
+    let figure = figure(text, "detail=brief");
+    let looks = &sketch(&figure).actors[1].looks;
+    let mut circles = Vec::from_iter(looks.iter().map(|(_, it)| (&*it.value.text, it.value.fill)));
+    circles.dedup();
+    assert_eq!(circles[1..], [("X", Fill::Pale), ("X", Fill::Solid), ("Y", Fill::Pale)]);
+    assert_eq!(notes(sketch(&figure), 1).last().unwrap(), "Y is chosen has decided X");
+}
+
+#[test]
+fn a_drawn_confirmation_of_a_leader_has_its_reply() {
+    let text = "cap?mode=cp&n=3&timeout=500ms; A times out; start the picture; cut A to C; \
+        Alice writes 1 at A; until B receives an update from A; A crashes; B times out; \
+        Bob reads at B";
+    let figure = figure(text, "detail=brief");
+    let between = sketch(&figure).messages.iter().filter(|it| it.from.max(it.to) < 3);
+    let arrows = Vec::from_iter(between.map(|it| (it.from, it.to, &*it.contents)));
+    assert_eq!(arrows[arrows.len() - 2..], [(1, 2, "leader?"), (2, 1, "ack")], "{arrows:?}");
+}

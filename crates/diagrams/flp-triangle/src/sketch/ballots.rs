@@ -49,6 +49,7 @@ pub fn redraw(sketch: &mut Sketch, run: &Run, detail: Detail) {
             input,
             first_decision,
             proposed: None,
+            contradicts_decision: false,
             detail,
             state: None,
             look: Look::default(),
@@ -173,6 +174,8 @@ struct Lane<'a> {
     first_decision: Option<Bit>,
     /// The value of the latest proposal, unless its remark has called it a retry.
     proposed: Option<Bit>,
+    /// True if the process has accepted another value since its decision.
+    contradicts_decision: bool,
     detail: Detail,
     state: Option<&'a State>,
     look: Look,
@@ -185,6 +188,13 @@ impl<'a> Lane<'a> {
         let decision = Paxos::decision(state);
         let accepted = state.vote().map(|(_, value)| circle(value, Fill::Pale));
         let decided = decision.map(|value| circle(value, Fill::Solid));
+        // A process that has decided still accepts values, and another value needs its own circle.
+        let is_contrary = state.vote().map(|(_, value)| value) != decision;
+        self.contradicts_decision = decision.is_some()
+            && decision == Paxos::decision(before)
+            && is_contrary
+            && (self.contradicts_decision || state.vote() != before.vote());
+        let decided = decided.filter(|_| !self.contradicts_decision);
         self.look.value = decided.or(accepted).unwrap_or_default();
         let remark = self.remark(step, before, state);
         let ends_ballot = before.attempt().is_some() && state.attempt().is_none();
@@ -194,6 +204,8 @@ impl<'a> Lane<'a> {
         }
         if self.detail.is_brief() {
             self.look.version = state.vote().map_or(0, |(ballot, _)| ballot);
+            let hidden = decision.filter(|_| self.contradicts_decision).map(bit);
+            self.look.state = hidden.map(|value| tr!("has decided {value}")).unwrap_or_default();
         } else {
             let number = state.promised();
             self.look.state = if number > 0 { tr!("ballot {number}") } else { String::new() };

@@ -82,15 +82,13 @@ impl NodeState {
         })
     }
 
-    /// Lists the term of each of the last entries: `log t1 t3`. The empty entry with which every
-    /// log begins gets no label of its own, except at a candidate. A full sketch never lists it.
+    /// Lists the term of each of the last entries: `log t1 t3`. A log that has only its first no-op
+    /// gets no label, except at a candidate in a sketch about logs.
     fn log_text(&self, detail: Detail) -> Option<String> {
-        let log = self.log.as_ref().filter(|_| self.shows_log)?;
-        let is_complete = detail.lists_logs() && (log.last > 1 || self.role == Some(CANDIDATE));
-        let skipped = u32::from(!is_complete);
-        let count = log.entries.len().min(log.last.saturating_sub(skipped) as usize);
-        let shown = &log.entries[log.entries.len() - count.min(ENTRIES_SHOWN)..];
-        let omission = (shown.first()?.index > skipped + 1).then(|| "…".to_owned());
+        let is_compared = detail.lists_logs() && self.role == Some(CANDIDATE);
+        let log = self.log.as_ref().filter(|it| self.shows_log && (it.last > 1 || is_compared))?;
+        let shown = &log.entries[log.entries.len().saturating_sub(ENTRIES_SHOWN)..];
+        let omission = (shown.first()?.index > 1).then(|| "…".to_owned());
         let terms = shown.iter().map(|entry| format!("t{}", entry.term));
         Some(tr!(
             "log {entries}",

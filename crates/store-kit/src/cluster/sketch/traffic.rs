@@ -111,7 +111,8 @@ impl Traffic {
         }
     }
 
-    /// Hides each confirmation of a leadership that has let a read succeed.
+    /// Hides each confirmation of a leadership that has let a read succeed. A round stays whole if
+    /// one of its messages has an effect, because the read would otherwise seem not to await a reply.
     pub fn hide_successful_confirmations(&mut self) {
         for index in 0..self.messages.len() {
             let Transmission { payload, cause, .. } = self.messages[index];
@@ -121,6 +122,10 @@ impl Traffic {
                 && is_confirmation(&self.messages[asked])
             {
                 let query = self.messages[asked].cause;
+                let mut round = self.messages.iter().filter(|it| it.cause == query);
+                if round.any(|it| is_confirmation(it) && it.has_effect) {
+                    continue;
+                }
                 self.messages[index].cause = query;
                 for it in self.messages.iter_mut().filter(|it| it.cause == query) {
                     it.payload.is_essential &= !is_confirmation(it);
