@@ -5,6 +5,7 @@
 //! `narrator` describes the run in text and links related objects, `cues` narrates it, and
 //! `lanes` draws its sequence diagram. `causes` puts recorded faults into words, and `terms` has
 //! the texts that depend on the protocol's terms. `sketch` records its sketch and its nodes' inputs.
+//! `undelivered` names the messages that the network loses or holds back.
 
 mod causes;
 mod cues;
@@ -18,6 +19,7 @@ mod sketch;
 mod terms;
 #[cfg(feature = "stepping")]
 mod trace;
+mod undelivered;
 
 use machine::NodeId;
 use protocols::consensus::{Consensus, Note};

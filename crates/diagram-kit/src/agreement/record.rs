@@ -311,6 +311,8 @@ pub struct RecordWriter<P: Machine> {
     pub first_contents: Vec<P::Msg>,
     /// The steps of all processes. See [`RecordWriter::with_steps`].
     pub steps: Vec<Step<P>>,
+    /// The lost messages, except heartbeats, each with the time and the reason of its loss.
+    pub(super) lost: Vec<(Time, LossReason, InFlightMessage<P::Msg>)>,
     /// The messages of the step in progress, if steps are recorded.
     open_step: Option<OpenStep<P::Msg>>,
     state: WriterState,
@@ -337,6 +339,7 @@ impl<P: ObservableConsensus> RecordWriter<P> {
             record,
             first_contents: Vec::new(),
             steps: Vec::new(),
+            lost: Vec::new(),
             open_step: None,
             state: WriterState::default(),
             counted_protocol: None,
@@ -415,8 +418,9 @@ impl<P: ObservableConsensus> Observer<P> for RecordWriter<P> {
                     *received = Some((*flight).clone());
                 }
             }
-            SimEvent::Lost(flight, LossReason::Random) if !P::is_heartbeat(&flight.msg) => {
-                self.record.losses.push(at);
+            SimEvent::Lost(flight, reason) if !P::is_heartbeat(&flight.msg) => {
+                self.record.losses.extend((*reason == LossReason::Random).then_some(at));
+                self.lost.push((at, *reason, (*flight).clone()));
             }
             _ => {}
         }
@@ -454,6 +458,7 @@ pub struct RecordPosition {
     arrivals_len: usize,
     deliveries_len: usize,
     losses_len: usize,
+    lost_len: usize,
     in_flight: usize,
     last_message_end: Time,
     steps_len: usize,
@@ -475,6 +480,7 @@ impl<P: ObservableConsensus> Recorder<P> for RecordWriter<P> {
             arrivals_len: record.arrivals.len(),
             deliveries_len: record.deliveries.as_ref().map_or(0, Vec::len),
             losses_len: record.losses.len(),
+            lost_len: self.lost.len(),
             in_flight: record.in_flight,
             last_message_end: record.last_message_end,
             steps_len: self.steps.len(),
@@ -492,6 +498,7 @@ impl<P: ObservableConsensus> Recorder<P> for RecordWriter<P> {
         self.record.pauses.truncate(position.pauses_len);
         self.record.arrivals.truncate(position.arrivals_len);
         self.record.losses.truncate(position.losses_len);
+        self.lost.truncate(position.lost_len);
         if let Some(deliveries) = &mut self.record.deliveries {
             deliveries.truncate(position.deliveries_len);
         }

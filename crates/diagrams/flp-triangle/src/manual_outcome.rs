@@ -4,13 +4,15 @@ use super::claim::Witness;
 use super::competition::{self, Chosen};
 use super::finding::{Finding, Progress, Safety};
 use super::narration::rule;
+use super::protocol::Protocol;
 use super::report::ReportInput;
+use super::text;
 use diagram_kit::agreement::notation::bit;
-use diagram_kit::agreement::{DECIDED, Record};
+use diagram_kit::agreement::{DECIDED, Record, SketchedConsensus as _};
 use diagram_kit::parts::text::{paragraph, series};
 use figure::names::node::marked;
 use figure::run::Run as _;
-use figure::{Cure, Explanation, Headline, Outcome, OutcomeKind, Reason, RunTarget, Tone};
+use figure::{Cause, Cure, Explanation, Headline, Outcome, OutcomeKind, Reason, RunTarget, Tone};
 use i18n::tr;
 use machine::{NodeSet, Time};
 
@@ -49,15 +51,36 @@ impl<'a> ManualOutcome<'a> {
 
     /// Returns the reason why an undecided run does not continue, if it has stopped.
     fn obstacle(&self) -> &'static str {
+        let narrator = text::narrator(self.report.params, self.report.run);
         match self.finding.progress {
             Progress::Idle => rule(self.report.witness()),
             Progress::NoMajority => tr!("Paxos needs a majority to choose a value."),
             Progress::Stalled => {
                 tr!("No message is in flight, and no process starts another ballot by itself.")
             }
-            Progress::OutOfTime => tr!("The run ends while messages are still in flight."),
+            Progress::OutOfTime if narrator.ends_in_transit() => {
+                tr!("The run ends while messages are still in flight.")
+            }
+            Progress::OutOfTime => tr!("No process starts another ballot by itself."),
             _ => "",
         }
+    }
+
+    /// Returns the losses, holds and cuts that have left a stopped run undecided.
+    fn undelivered_causes(&self) -> Vec<Cause> {
+        match self.finding.progress {
+            Progress::Stalled | Progress::OutOfTime => {
+                text::narrator(self.report.params, self.report.run)
+                    .undelivered_causes(self.report.now, Protocol::brief_contents)
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// Adds the reasons why the run has stopped to an answer.
+    fn with_obstacles(&self, reason: Reason) -> Reason {
+        let reason = self.undelivered_causes().into_iter().map(Some).fold(reason, Reason::because);
+        Reason { text: paragraph(&[&reason.text, self.obstacle()]), ..reason }
     }
 
     /// Describes the first restart with an empty disk up to `now`.
@@ -115,20 +138,22 @@ impl Outcome for ManualOutcome<'_> {
                 Progress::Idle | Progress::NoMajority => "",
                 _ => rule(Witness::Adoption),
             };
-            let text = paragraph(&[&self.event(), rule, self.obstacle()]);
-            return Some(Reason::new("progress", text, targets));
+            let text = paragraph(&[&self.event(), rule]);
+            return Some(self.with_obstacles(Reason::new("progress", text, targets)));
         };
         let (text, fact) = competition::choice_cause(choice);
-        let is_final =
-            self.report.witness() == Witness::Manual && self.disk_loss(self.report.now).is_none();
-        let overlap = is_final.then(|| {
-            tr!(
+        let overlap = match self.report.witness() {
+            Witness::ManualUnsafe => {
+                tr!("With a rule disabled, another value can be chosen too.").to_owned()
+            }
+            _ if self.disk_loss(self.report.now).is_some() => String::new(),
+            _ => tr!(
                 "Every later majority includes one of them, and its proposer must adopt {value}.",
                 value = bit(choice.value)
-            )
-        });
-        let text = paragraph(&[&text, &overlap.unwrap_or_default(), self.obstacle()]);
-        Some(Reason::new("chosen", text, targets).stating(fact).rests_on(choice.at))
+            ),
+        };
+        let reason = Reason::new("chosen", paragraph(&[&text, &overlap]), targets);
+        Some(self.with_obstacles(reason.stating(fact).rests_on(choice.at)))
     }
 
     fn explanation(&self) -> Option<Explanation> {
@@ -146,7 +171,10 @@ impl Outcome for ManualOutcome<'_> {
     }
 
     fn caption(&self) -> String {
-        let usual = || paragraph(&[&self.event(), self.obstacle()]);
+        let usual = || {
+            let cause = self.undelivered_causes().into_iter().next().map(|it| it.sentence);
+            paragraph(&[&self.event(), cause.as_deref().unwrap_or_else(|| self.obstacle())])
+        };
         self.explanation().map_or_else(usual, |it| it.cause)
     }
 }

@@ -5,7 +5,9 @@ use super::params::Timing;
 use super::protocol::{Msg, Protocol};
 use super::report::ReportInput;
 use super::{competition, text};
-use diagram_kit::agreement::{EventKind, FirstMessage, ObservableConsensus as _};
+use diagram_kit::agreement::{
+    EventKind, FirstMessage, ObservableConsensus as _, SketchedConsensus as _,
+};
 use diagram_kit::parts::text::paragraph;
 use figure::names::node::marked;
 use figure::run::Run as _;
@@ -60,6 +62,9 @@ impl ReportInput<'_> {
             );
         }
         cues.extend(events);
+        if witness.is_manual() {
+            cues.extend(narrator.undelivered_cues(self.now, Protocol::brief_contents));
+        }
         cues
     }
 

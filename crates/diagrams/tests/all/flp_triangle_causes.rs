@@ -189,6 +189,9 @@ fn the_trace_confirms_every_cause() {
         "flp-triangle?async=off&gst=0",
         "flp-triangle?paxos=duel&ev=xB@0.13,rB@0.205",
         "flp-triangle?paxos=turns",
+        "flp-triangle?protocol=paxos&ev=qAC@0,iA-1@0.02",
+        "flp-triangle?protocol=paxos&ev=pC@0,iA-1@0.02",
+        "flp-triangle?protocol=paxos&ev=iA-1@0.02,d5@0.07,d6@0.07",
         "flp-triangle?protocol=paxos&ev=iA-1@0.02,iC-2@0.2",
         "flp-triangle?protocol=paxos&ev=iA-1@0.02,iC-2@0.035",
         "flp-triangle?protocol=paxos&n=5&ev=pABC@0,iA-1@0.02,h@0.2,pCDE@0.2,iE-2@0.22",
@@ -213,6 +216,9 @@ fn the_trace_confirms_every_cause() {
         "majority-accepted",
         "accepts-rejected",
         "minority-running",
+        "messages-lost",
+        "messages-held",
+        "partitioned",
     ];
     let checkers = [agreement_causes::confirms, confirms_ben_or, confirms_paxos];
     check_causes("flp-triangle", &extra, &kinds, &checkers);

@@ -5,7 +5,7 @@ use crate::cause_claims::{Claim, check_causes};
 use crate::helpers::{open, run, violated};
 use crate::random_runs::bounded_run;
 use diagrams::layers::map::{Assumption, map_node};
-use figure::{Figure, TraceEvent, TraceKind};
+use figure::{Figure, Tone, TraceEvent, TraceKind};
 use std::collections::BTreeSet;
 
 fn setting(claim: &Claim<'_>, key: &str) -> String {
@@ -73,7 +73,7 @@ fn assumption_is_missing(claim: &Claim<'_>) -> bool {
 }
 
 /// The setting is unsafe, and a control run with safe settings keeps the violated property, or does
-/// not stall.
+/// not stall. If the run is merely unfinished, a longer control run finishes.
 fn setting_is_unsafe(claim: &Claim<'_>) -> bool {
     let ratio = match &*setting(claim, "show") {
         "signed" => 1,
@@ -92,17 +92,23 @@ fn setting_is_unsafe(claim: &Claim<'_>) -> bool {
         ("pay", "escrow"),
         ("short", "off"),
         ("justify", "on"),
+        ("bound", "on"),
         ("f", &tolerated),
         ("gst", &gst),
         ("rounds", &rounds),
     ];
     let mut control = open(&claim.figure.link(false).to_string());
     safe.iter().for_each(|(key, value)| drop(control.set_param(key, value)));
+    let is_unfinished = claim.figure.report().headline.title == "Not finished";
+    if is_unfinished {
+        drop(control.set_param("len", "200"));
+    }
     let control = bounded_run(control.entry(), &control.link(false).to_string());
     let key = claim.field("key");
     safe.iter().any(|(it, value)| *it == key && setting(claim, key) != *value)
         && match violated(claim.figure).first() {
             Some(id) => !violated(&control).contains(id),
+            None if is_unfinished => control.report().headline.tone == Tone::Holds,
             None => has_stalled(claim.figure) && !has_stalled(&control),
         }
 }
@@ -256,6 +262,8 @@ fn the_trace_confirms_every_cause() {
         "layers?show=pbft&f=2",
         "layers?show=flood&bad=2&rounds=2&early=off",
         "layers?show=cachin&justify=off",
+        "layers?show=cachin&justify=off&seed=5",
+        "layers?show=coin&sched=adversary",
         "layers?show=cachin&f=2&how=silent",
         "layers?show=oral&generals=4&loyal=off&short=on",
         "layers?show=pbft&len=20&drop=10%25&down=1&ev=pB@1,zC@2",
@@ -268,6 +276,9 @@ fn the_trace_confirms_every_cause() {
         "layers?show=commit&ev=oDA@1.5",
         "layers?show=commit&veto=1&wait=2&gst=9",
         "layers?show=commit&start=manual&ev=iA-1@0",
+        "layers?show=commit&start=manual&ev=iA-1@0,d0@0.01",
+        "layers?show=cachin&ev=qBC@0,qBD@0,qAC@0",
+        "layers?show=cachin&ev=pB@0",
         "layers?show=commit&start=manual&ev=iA-1@0,xA@0.03,tB@0.1,rA@0.2",
         "layers?show=commit&start=manual&ev=oCA@0,iC-0@0,iA-1@0,tA@0.1",
         "layers?show=commit&start=manual&ev=qAC@0,iA-1@0,tC@0.1,uAC@0.2",
@@ -288,6 +299,9 @@ fn the_trace_confirms_every_cause() {
         "timed-out",
         "coordinator-unreachable",
         "coordinator-restarted",
+        "messages-lost",
+        "messages-held",
+        "partitioned",
     ];
     check_causes("layers", &extra, &kinds, &[confirms, crate::agreement_causes::confirms]);
 }
@@ -376,11 +390,24 @@ fn a_run_that_can_never_finish_has_stalled_and_names_the_unsafe_setting() {
         ("cachin&f=2&how=silent", "2 processes are Byzantine, but the protocol tolerates 1."),
         ("coin&f=2&how=silent", "2 processes are Byzantine, but the protocol tolerates 1."),
         // The partition could explain this stall too.
-        ("cachin&justify=off&ev=pB@0", "forever."),
+        ("cachin&justify=off&ev=pB@0", "A partition has blocked messages to B."),
     ] {
         let figure = run(&format!("layers?show={query}"));
         let why = figure.reason().expect(query).text;
         assert!(has_stalled(&figure) && why.ends_with(ending), "{query}: {why}");
+    }
+}
+
+#[test]
+fn a_livelock_names_the_missing_rule() {
+    for (query, ending) in [
+        ("cachin&justify=off&seed=5", "so the false votes of A were counted."),
+        ("coin&sched=adversary", "the adversary can use the coin to keep the votes split."),
+        // With justified votes, these processes would not have finished yet either.
+        ("cachin&justify=off&seed=5&len=10", "have not finished."),
+    ] {
+        let why = run(&format!("layers?show={query}")).reason().expect(query).text;
+        assert!(why.contains("not finished") && why.ends_with(ending), "{query}: {why}");
     }
 }
 

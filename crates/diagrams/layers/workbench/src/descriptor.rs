@@ -111,6 +111,8 @@ pub struct Descriptor {
     pub needs_honest_sender: bool,
     /// Returns true if the processes count votes without checking their justification.
     pub skips_justification: fn(&Params) -> bool,
+    /// Returns the missing rule that keeps an unfinished run going through its rounds forever.
+    pub livelock_cause: fn(Workbench<'_>) -> Option<Cause>,
     /// Returns the settings without which the protocol guarantees the violated property.
     pub unsafe_settings: fn(Workbench<'_>, &Verdict) -> Vec<Cause>,
     /// Explains the first decision, if each decided value is a different result.
@@ -170,6 +172,7 @@ impl Descriptor {
             can_stall: false,
             needs_honest_sender: false,
             skips_justification: |_| false,
+            livelock_cause: |_| None,
             unsafe_settings: |bench, _| bench.unsafe_thresholds(),
             decision_cause: None,
             violation_headline: |bench, verdict| bench.violation_headline(verdict),

@@ -7,8 +7,8 @@ use crate::{Workbench, list};
 use diagram_kit::agreement::{DECIDED, Record};
 use figure::run::Run as _;
 use figure::{
-    Cure, Explanation, Headline, Outcome, OutcomeKind, Reason, RunTarget, Tone, Verdict,
-    VerdictStatus,
+    Cause, Cure, Explanation, FactKind, Headline, Outcome, OutcomeKind, Reason, RunTarget, Tone,
+    Verdict, VerdictStatus, sentences,
 };
 use i18n::tr;
 use machine::{NodeSet, Time};
@@ -31,6 +31,8 @@ pub enum Finding {
     NoQuorum(Deadlock),
     /// Processes wait for messages that will never be sent.
     Stalled(Stall),
+    /// These processes have no timers, and wait for messages that the network has lost or holds.
+    Undelivered(NodeSet),
     /// These running honest processes have not finished.
     Unfinished(NodeSet),
     /// The last running honest process finished at this time.
@@ -70,6 +72,18 @@ impl<'a> WorkbenchOutcome<'a> {
     }
 }
 
+/// Returns the sentence that names the processes that have not finished.
+fn unfinished(nodes: NodeSet) -> String {
+    tr!(
+        "{names} has not finished." | "{names} have not finished." % nodes.len(),
+        names = list(nodes)
+    )
+}
+
+fn because_of(reason: Reason, causes: Vec<Cause>) -> Reason {
+    causes.into_iter().map(Some).fold(reason, Reason::because)
+}
+
 impl Outcome for WorkbenchOutcome<'_> {
     fn kind(&self) -> OutcomeKind {
         let (now, kind) = (self.bench.now, OutcomeKind::of(&self.finding));
@@ -81,6 +95,12 @@ impl Outcome for WorkbenchOutcome<'_> {
             ),
             _ => kind,
         }
+    }
+
+    fn failures(&self) -> Vec<OutcomeKind> {
+        let verdicts = self.bench.verdicts().into_iter();
+        let violated = verdicts.filter(|it| it.status == VerdictStatus::Violated);
+        violated.map(|it| OutcomeKind::of(&Finding::Violated).with(it.id)).collect()
     }
 
     fn headline(&self) -> Headline {
@@ -117,6 +137,12 @@ impl Outcome for WorkbenchOutcome<'_> {
             }
             Finding::Stalled(stall) => {
                 Headline::new(Tone::Measured, tr!("Stalled"), stall.cause().sentence)
+                    .explained_by(verdict.id)
+            }
+            Finding::Undelivered(nodes) => {
+                let cause = bench.undelivered_causes().swap_remove(0).sentence;
+                let sentence = sentences(&cause, &unfinished(*nodes));
+                Headline::new(Tone::Measured, tr!("Not finished"), sentence)
                     .explained_by(verdict.id)
             }
             Finding::ChainBroken(_) | Finding::Unfinished(_) => {
@@ -171,22 +197,28 @@ impl Outcome for WorkbenchOutcome<'_> {
                 .fold(checked("violated"), Reason::because),
             Finding::AllCrashed => checked("all-crashed").because(record.crash_cause(now)),
             Finding::NotStarted => answer("not-finished", &manual::not_started()),
-            Finding::Blocked(periods) => checked("blocked").because(obstacle_cause(periods)),
-            Finding::NoQuorum(deadlock) => {
-                answer("not-finished", "").because(Some(deadlock.cause()))
+            Finding::Blocked(periods) => {
+                let mut causes = bench.undelivered_causes();
+                // The obstacle already names a partition.
+                causes.retain(|it| it.basis.causes[0].kind != FactKind::Partitioned);
+                because_of(checked("blocked").because(obstacle_cause(periods)), causes)
             }
+            Finding::NoQuorum(deadlock) => because_of(
+                answer("not-finished", "").because(Some(deadlock.cause())),
+                bench.undelivered_causes(),
+            ),
             Finding::Stalled(stall) => {
-                answer("not-finished", "").because(Some(stall.cause())).because(bench.stall_cause())
+                let reason = answer("not-finished", "").because(Some(stall.cause()));
+                because_of(reason, bench.undelivered_causes()).because(bench.stall_cause())
             }
             Finding::ChainBroken(_) => answer("not-finished", &self.caption()),
-            Finding::Unfinished(nodes) if self.moment() == Some(now) => {
-                let names = list(*nodes);
-                let text =
-                    tr!("{names} has not finished." | "{names} have not finished." % nodes.len());
-                answer("not-finished", &text).because(bench.pause_cause(*nodes))
-            }
             // A run that is still under way needs no fault to be unfinished.
-            Finding::Unfinished(_) => checked("not-finished"),
+            Finding::Unfinished(_) if self.moment() != Some(now) => checked("not-finished"),
+            Finding::Undelivered(nodes) | Finding::Unfinished(nodes) => {
+                let reason = answer("not-finished", &unfinished(*nodes));
+                because_of(reason.because(bench.pause_cause(*nodes)), bench.undelivered_causes())
+                    .because(bench.livelock_cause())
+            }
             Finding::Finished(_) => {
                 let first = bench.subject().decision_cause.zip(record.decisions(now).next());
                 checked("finished").because(first.map(|(cause, decision)| cause(bench, decision)))

@@ -49,6 +49,7 @@ impl Workbench<'_> {
             cues.push(Cue::new(CueKind::FirstMessage, at, text).until(first.due));
         }
         cues.append(&mut narrator.event_cues(self.now));
+        cues.append(&mut narrator.undelivered_cues(self.now, message_label));
         let deadlock = self.deadlock().map(|it| (it.since, it.cause()));
         let end = deadlock.or_else(|| self.stall().map(|it| (it.since, it.cause())));
         cues.extend(
@@ -110,6 +111,11 @@ impl Workbench<'_> {
         );
         (!nodes.is_empty())
             .then(|| Cause::new(Fact::new(FactKind::Byzantine).with("nodes", ids(nodes)), sentence))
+    }
+
+    /// Returns the losses, holds and cuts that have kept messages from the unfinished processes.
+    pub(super) fn undelivered_causes(self) -> Vec<Cause> {
+        self.narrator().undelivered_causes(self.now, message_label)
     }
 
     /// Names those of `nodes` that are paused at `self.now`.

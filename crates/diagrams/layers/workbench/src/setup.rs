@@ -34,6 +34,7 @@ pub fn build_run(params: &Params, inputs: Vec<Input>, events: u64) -> ConsensusR
     let length = if params.is_manual() { manual::LENGTH_MAX } else { STEP * params.length };
     let writer = RecordWriter::new(proposals(params), byzantine(params))
         .with_message_counts(setup.machine.clone());
+    let writer = if params.is_manual() { writer.with_steps() } else { writer };
     let run = ConsensusRun::new(setup, length, length, writer);
     if params.is_manual() { manual::ending(run, params) } else { (subject(params).ending)(run) }
 }

@@ -1,4 +1,6 @@
 //! Detects a *stall*: a run in which processes still wait, but nothing can happen any more.
+//!
+//! In a *livelock*, the processes keep exchanging messages instead, but never finish.
 
 use crate::narration::unsafe_setting;
 use crate::{Workbench, ids, list};
@@ -66,12 +68,23 @@ impl Workbench<'_> {
         {
             return None;
         }
-        self.exceeded_tolerance().or_else(|| {
-            let sentence = tr!(
-                "Votes need no justification, so the false votes of {names} were counted.",
-                names = list(self.narrator().record().byzantine)
-            );
-            self.counts_false_votes().then(|| unsafe_setting("justify", &sentence))
-        })
+        self.exceeded_tolerance().or_else(|| self.false_votes_cause())
+    }
+
+    /// Returns the missing rule that keeps the run from ending, unless another fault could do so.
+    pub(super) fn livelock_cause(self) -> Option<Cause> {
+        let has_other_cause = self.has_other_faults()
+            || self.params.quorum == QuorumSize::Small
+            || self.exceeded_tolerance().is_some();
+        (self.subject().livelock_cause)(self).filter(|_| !has_other_cause)
+    }
+
+    /// Returns the cause that blames unjustified votes, if the run has counted any.
+    pub(super) fn false_votes_cause(self) -> Option<Cause> {
+        let sentence = tr!(
+            "Votes need no justification, so the false votes of {names} were counted.",
+            names = list(self.narrator().record().byzantine)
+        );
+        self.counts_false_votes().then(|| unsafe_setting("justify", &sentence))
     }
 }

@@ -6,15 +6,16 @@ mod lifecycle;
 use crate::attacks::Trials;
 use crate::descriptor::Descriptor;
 use crate::metrics::signatures_sent;
+use crate::narration::unsafe_setting;
 use crate::protocol::{Msg, Protocol, State};
 use crate::schedule::attack_plan;
 use crate::setup::{quorum_size, simulation, with_byzantine};
 use crate::{Workbench, claim_style};
 use diagram_kit::agreement::EventKind;
-use figure::{Headline, Metric, sentences};
+use figure::{Cause, Headline, Metric, sentences};
 use i18n::tr;
 use layers_shared::STEP;
-use layers_shared::params::{Params, QuorumSize, Scheduler};
+use layers_shared::params::{ByzantineBehaviour, Params, QuorumSize, Scheduler};
 use machine::{NodeId, NodeSet};
 use protocols::byzantine::cachin::{self, Cachin};
 use protocols::byzantine::common_coin::CommonCoin;
@@ -41,6 +42,7 @@ pub static COIN: Descriptor = Descriptor {
     },
     draw,
     metrics: |bench, signatures| metrics(bench, None, signatures, None),
+    livelock_cause: early_coin_cause,
     ..Descriptor::randomized(tr!(const "Agreement with a common coin"), common_coin)
 };
 
@@ -71,6 +73,13 @@ pub static CACHIN: Descriptor = Descriptor {
         metrics(bench, None, signatures, Some(round))
     },
     skips_justification: |params| !params.justified,
+    livelock_cause: |bench| {
+        let record = bench.narrator().record();
+        let (decided_at, ..) = record.decisions(bench.now).next()?;
+        // With justified votes, all decide within one round, and stop in the round after that.
+        let is_overdue = record.rounds(bench.now)? > record.rounds(decided_at)? + 2;
+        bench.false_votes_cause().filter(|_| is_overdue)
+    },
     completion_headline: |bench, verdict, _, mean| {
         let title = tr!("Agreement in round {round}", round = bench.decision_round());
         Headline::of(verdict, title, bench.rounds_needed(mean))
@@ -116,6 +125,20 @@ fn abba(params: &Params, inputs: Vec<Bit>) -> Protocol {
     };
     let machine = Cachin { quorum, checks_justifications: params.justified, ..safe };
     Protocol::Cachin(with_byzantine(params, machine))
+}
+
+/// Returns the cause of a run in which the adversary's attack on the coin has prevented every decision.
+fn early_coin_cause(bench: Workbench<'_>) -> Option<Cause> {
+    let (params, record) = (bench.params, bench.narrator().record());
+    let is_attacked = params.scheduler == Scheduler::Adversary
+        && params.how == ByzantineBehaviour::TwoFaced
+        && !params.bound;
+    let sentence = tr!(
+        "No value is bound before the coin is revealed, so the adversary can use the coin to keep \
+         the votes split."
+    );
+    let has_repeated = record.rounds(bench.now)? > 2 && bench.decision_count() == 0;
+    (is_attacked && has_repeated).then(|| unsafe_setting("bound", sentence))
 }
 
 /// Delays messages to exploit a common coin that is revealed too early.

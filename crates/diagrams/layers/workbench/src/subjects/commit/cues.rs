@@ -4,6 +4,7 @@ use super::atomic_commit::{COMMIT, COORDINATOR, NO, YES};
 use super::causes::{decision_cause, obstacle_cause};
 use super::nodes_of;
 use super::phases::{Phase, periods};
+use crate::labels::message_label;
 use crate::subjects::node_count;
 use crate::{Workbench, list};
 use diagram_kit::agreement::EventKind;
@@ -34,7 +35,8 @@ impl Workbench<'_> {
         });
         let cues = [Vec::from_iter(opening), self.vote_cues(YES), self.vote_cues(NO)].concat();
         let disruptions = self.narrator().disruption_cues(self.now);
-        let mut cues = [cues, self.fault_cues(), disruptions].concat();
+        let undelivered = self.narrator().undelivered_cues(self.now, message_label);
+        let mut cues = [cues, self.fault_cues(), disruptions, undelivered].concat();
         cues.extend(self.blocking_cue(&cues));
         cues.append(&mut self.outcome_cues());
         cues

@@ -12,6 +12,7 @@ use crate::{Workbench, WorkbenchRun, list};
 use diagram_kit::agreement::EventKind;
 use diagram_kit::parts::{menu::process_named, text};
 use figure::names::node::marked;
+use figure::run::Run as _;
 use figure::{Action, Cue, CueKind, MenuItem, RunTarget};
 use i18n::tr;
 use layers_shared::params::Params;
@@ -35,7 +36,14 @@ pub(crate) static MANUAL_COMMIT: Descriptor = Descriptor {
         let is_idle = bench.start_time().is_none()
             && record.running(bench.now).contains(COORDINATOR)
             && record.decisions(bench.now).next().is_none();
-        if is_idle { Finding::NotStarted } else { (AUTOMATIC.finding)(bench, general) }
+        let is_over = bench.run.known_end().is_some_and(|end| end <= bench.now);
+        match (AUTOMATIC.finding)(bench, general) {
+            _ if is_idle => Finding::NotStarted,
+            Finding::Unfinished(nodes) if is_over && !bench.undelivered_causes().is_empty() => {
+                Finding::Undelivered(nodes)
+            }
+            finding => finding,
+        }
     },
     ..AUTOMATIC
 };
