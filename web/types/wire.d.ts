@@ -569,7 +569,11 @@ export type ScenarioStatus = {
 /**
  * Sentences about what happened instead, or nothing if the author's outcome holds.
  */
-deviation: string | null, };
+deviation: string | null,
+/**
+ * True if the author's own settings give a deviation too.
+ */
+failsAsWritten: boolean, };
 
 /**
  * The chart of one slider.

@@ -1,6 +1,6 @@
 //! Matches an author's claims about verdicts and events, for lessons, books and scenarios.
 
-use crate::{Fact, Figure, Verdict};
+use crate::{Fact, FactKind, Figure, TraceEvent, TraceKind, Verdict};
 use machine::Time;
 use std::ops::RangeInclusive;
 use std::str::FromStr;
@@ -68,4 +68,74 @@ pub fn events(figure: &Figure, period: RangeInclusive<Time>) -> Vec<(Time, Fact)
         }
     });
     events
+}
+
+/// The events of a whole run in order, divided by their origin.
+#[derive(Default)]
+pub struct Events {
+    /// The events of the write that stores the first value under `stored=on`. No author wrote it.
+    pub preparatory: Vec<(Time, Fact)>,
+    /// All other events.
+    pub authored: Vec<(Time, Fact)>,
+}
+
+impl Events {
+    /// Replays a computed run.
+    #[must_use]
+    pub fn of(figure: &Figure) -> Self {
+        let layout = figure.stepper().map(|it| it.layout()).filter(|it| it.has_initial_write);
+        let (mut events, mut write) = (Self::default(), InitialWrite::default());
+        figure.trace(&mut |event| {
+            let has_begun = layout.as_ref().is_some_and(|it| it.begin <= event.at);
+            let list = if has_begun && write.includes(event) {
+                &mut events.preparatory
+            } else {
+                &mut events.authored
+            };
+            list.extend(event.facts().into_iter().map(|fact| (event.at, fact)));
+        });
+        events
+    }
+}
+
+/// Follows the first write through a trace. Its messages are those that are sent while it is
+/// pending, and those that they cause.
+#[derive(Default)]
+struct InitialWrite {
+    client: Option<String>,
+    has_ended: bool,
+    messages: Vec<u64>,
+    /// True if the present step handles one of the `messages`.
+    is_handled: bool,
+}
+
+impl InitialWrite {
+    /// Returns true if the next event of the trace belongs to the write.
+    fn includes(&mut self, event: &TraceEvent) -> bool {
+        let follows_message = std::mem::take(&mut self.is_handled);
+        match (event.kind, &event.message) {
+            (TraceKind::Client, _) if !self.has_ended => {
+                self.client = self.client.take().or_else(|| event.process.clone());
+                let is_own = self.client == event.process;
+                let is_start = event.facts().iter().any(|it| it.kind == FactKind::WriteStart);
+                self.has_ended = is_own && !is_start;
+                is_own
+            }
+            (TraceKind::Sent, Some(message)) => {
+                let is_own = follows_message || (self.client.is_some() && !self.has_ended);
+                self.messages.extend(is_own.then_some(message.id));
+                self.is_handled = follows_message;
+                is_own
+            }
+            (TraceKind::Arrived | TraceKind::Lost, Some(message)) => {
+                let is_own = self.messages.contains(&message.id);
+                self.is_handled = is_own && event.kind == TraceKind::Arrived;
+                is_own
+            }
+            (kind, _) => {
+                self.is_handled = follows_message && kind == TraceKind::Server;
+                false
+            }
+        }
+    }
 }

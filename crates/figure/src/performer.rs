@@ -14,6 +14,8 @@ pub trait Performer {
     /// length again, unless their ids are among the reader's `own`. Returns `None` if the text is
     /// invalid even with its author's settings.
     fn perform(&self, wanted: &Link, own: &[String]) -> Option<Performed>;
+    /// Returns true if the text compiles, although its author's own run misses an expectation.
+    fn fails_as_written(&self) -> bool;
 }
 
 /// A scenario's run under a reader's settings.

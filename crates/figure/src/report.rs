@@ -89,10 +89,13 @@ pub struct ColoredValue {
 
 /// The comparison of a scenario's run under a reader's settings with its author's outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ScenarioStatus {
     /// Sentences about what happened instead, or nothing if the author's outcome holds.
     pub deviation: Option<String>,
+    /// True if the author's own settings give a deviation too.
+    pub fails_as_written: bool,
 }
 
 /// The results of a run at the playhead.

@@ -5,6 +5,7 @@ use crate::comparison;
 use crate::error::BlockError;
 use crate::output::OutputTarget;
 use figure::Figure;
+use figure::claim::{EventPattern, Events};
 use lessons::{Expectations, Observed, Unmet};
 use machine::Time;
 use params::Link;
@@ -174,10 +175,8 @@ impl<'a> Claim<'a> {
             _ => return self.check_verdict(figure),
         }
         let log = figure.take_log_lines();
-        expectations
-            .unmet(Observed { figure, since: Time::ZERO, log: &log })
-            .pop()
-            .map_or(Ok(()), Err)
+        let unmet = expectations.unmet(Observed { figure, since: Time::ZERO, log: &log }).pop();
+        unmet.or_else(|| hidden_event(figure, expectations.event.first()?)).map_or(Ok(()), Err)
     }
 
     fn check_verdict(&self, figure: &Figure) -> Result<(), Unmet> {
@@ -197,4 +196,14 @@ impl<'a> Claim<'a> {
         }
         Err(unmet)
     }
+}
+
+/// Returns a warning if, of the events up to the playhead, only one of the write of `stored=on`
+/// matches. Books for earlier releases could claim such an event.
+fn hidden_event(figure: &Figure, pattern: &EventPattern) -> Option<Unmet> {
+    figure.param_value("stored").filter(|value| value == "on")?;
+    let mut authored = Events::of(figure).authored.into_iter();
+    let message = format!("event: only the hidden write of stored=on matches {:?}", pattern.text);
+    let is_shown = authored.any(|(at, fact)| at <= figure.now() && pattern.matches(at, &fact));
+    (!is_shown).then(|| Unmet { is_warning: true, ..message.into() })
 }

@@ -31,7 +31,7 @@ pub struct Cast {
     /// Each written or proposed value with its word.
     values: Vec<(u32, String)>,
     /// True if the first of the values comes from `stored=on`.
-    has_stored_value: bool,
+    pub has_stored_value: bool,
 }
 
 /// Returns the clients in the order of their first requests.

@@ -1,45 +1,94 @@
 //! Checks the claims about verdicts and events against the run of the compiled link.
+//!
+//! The picture hides the write of `stored=on`. A claim that only this write meets gives a warning.
 
 use crate::cast::Cast;
 use crate::characters::excerpt;
 use crate::compiled::{Actual, CompiledLine, ExpectationResult};
 use crate::deviation;
 use crate::error::{ScenarioError, intended};
+use crate::performance::Operation;
 use crate::settings::Settings;
 use crate::statement::{Claim, Line, Statement};
-use figure::claim::{self, EventPattern};
-use figure::{Fact, FactKind, Verdict};
+use crate::warning::ScenarioWarning;
+use figure::claim::{self, EventPattern, Events};
+use figure::stepper::Reply;
+use figure::{Fact, FactKind, Verdict, sentences};
 use i18n::tr;
 use machine::Time;
 use std::cell::LazyCell;
 
-/// Checks each claim at the time of its line. Without a claim, the run is not computed again.
+/// The id of the verdict that any answered request tests.
+const AVAILABLE: &str = "available";
+
+/// Returns true if the write of `stored=on` could meet the statement's claim.
+pub fn may_need_initial_write(statement: &Statement) -> bool {
+    match statement {
+        Statement::Expect(Claim::Event(_)) => true,
+        Statement::Expect(Claim::Verdict { id, status }) => id == AVAILABLE && *status == "holds",
+        _ => false,
+    }
+}
+
+/// Checks each claim at the time of its line, and returns the warnings. Without a claim, the run is
+/// not computed again.
 pub fn check(
     settings: &Settings,
     cast: &Cast,
+    history: &[Operation],
     statements: &[Line],
     lines: &mut [CompiledLine],
-) -> Result<(), ScenarioError> {
+) -> Result<Vec<ScenarioWarning>, ScenarioError> {
+    let mut warnings = Vec::new();
     if !statements.iter().any(|line| matches!(line.statement, Statement::Expect(_))) {
-        return Ok(());
+        return Ok(warnings);
     }
     let mut figure = settings.open()?;
     while figure.work(u32::MAX) {}
-    let events = LazyCell::new(|| claim::events(&figure, Time::ZERO..=Time::MAX));
+    let events = LazyCell::new(|| Events::of(&figure));
     for (line, compiled) in statements.iter().zip(lines) {
         let Statement::Expect(claim) = &line.statement else { continue };
         let now = Time::us(compiled.end_us);
-        compiled.expectation = Some(match claim {
+        let mut result = match claim {
             Claim::Verdict { id, status } => {
-                check_verdict(line, id, status, &figure.verdicts_at(now))?
+                let result = check_verdict(line, id, status, &figure.verdicts_at(now))?;
+                let rests_on_answers = result.is_met && may_need_initial_write(&line.statement);
+                if rests_on_answers && cast.has_stored_value && !has_answer(history, now) {
+                    unanswered()
+                } else {
+                    result
+                }
             }
-            Claim::Event(pattern) => {
-                let parts = events.split_at(events.partition_point(|(at, _)| *at <= now));
-                check_event(line, pattern, parts.into(), cast)?
-            }
-        });
+            Claim::Event(pattern) => check_event(line, pattern, &events, now, cast)?,
+        };
+        if result.needs_initial_write {
+            let problem = tr!(
+                "Only the hidden write of stored=on meets this expectation. The rest of the run \
+                 does not."
+            );
+            let message = sentences(problem, &result.message);
+            warnings.push(ScenarioWarning { line: line.number, message });
+            (result.is_met, result.message) = (true, problem.to_owned());
+        }
+        compiled.expectation = Some(result);
     }
-    Ok(())
+    Ok(warnings)
+}
+
+/// Returns true if the store has answered a request of the text by `now`.
+fn has_answer(history: &[Operation], now: Time) -> bool {
+    history.iter().any(|it| {
+        let is_answer = matches!(it.reply, Some(Reply::Written | Reply::Read(_) | Reply::Siblings));
+        it.line.is_some() && is_answer && it.ended <= Some(now)
+    })
+}
+
+/// Returns the result of expecting availability before the first answer.
+fn unanswered() -> ExpectationResult {
+    let message = tr!("No request has been answered by this line.").to_owned();
+    let actual = tr!("The scenario expects an answer, but no request has one at that point.");
+    let result = ExpectationResult::new(false, message, Actual::Sentence(actual.to_owned()));
+    ExpectationResult { needs_initial_write: true, ..result }
 }
 
 fn check_verdict(
@@ -61,17 +110,14 @@ fn check_verdict(
     } else {
         tr!("Expected the status \"{expected}\" for {id}, got \"{status}\". {explanation}")
     };
-    Ok(ExpectationResult {
-        is_met: status == expected,
-        message,
-        actual: deviation::of_verdict(verdict),
-    })
+    Ok(ExpectationResult::new(status == expected, message, deviation::of_verdict(verdict)))
 }
 
 fn check_event(
     line: &Line,
     pattern: &EventPattern,
-    [events, future]: [&[(Time, Fact)]; 2],
+    Events { preparatory, authored }: &Events,
+    now: Time,
     cast: &Cast,
 ) -> Result<ExpectationResult, ScenarioError> {
     let kind = pattern.kind.as_str();
@@ -85,6 +131,7 @@ fn check_event(
         let fields = fact.fields.iter().map(|(field, id)| (*field, cast.field_word(field, id)));
         Fact { kind: fact.kind, fields: fields.collect() }
     };
+    let (events, future) = authored.split_at(authored.partition_point(|(at, _)| *at <= now));
     let found = events.iter().rfind(|(at, fact)| with_ids.matches(*at, fact));
     let later = future.iter().find(|(at, fact)| with_ids.matches(*at, fact));
     let message = match (found, later, events.iter().rfind(|(_, fact)| fact.kind.id() == kind)) {
@@ -102,7 +149,11 @@ fn check_event(
         ),
         (None, None, None) => tr!("No event of the kind \"{kind}\" has happened."),
     };
-    let actual =
-        Actual::Sentence(tr!("An event that the scenario expects no longer happens.").to_owned());
-    Ok(ExpectationResult { is_met: found.is_some(), message, actual })
+    let actual = match later {
+        Some(_) => tr!("An event that the scenario expects happens too late."),
+        None => tr!("An event that the scenario expects does not happen."),
+    };
+    let is_prepared = preparatory.iter().any(|(at, it)| *at <= now && with_ids.matches(*at, it));
+    let result = ExpectationResult::new(found.is_some(), message, Actual::Sentence(actual.into()));
+    Ok(ExpectationResult { needs_initial_write: is_prepared && found.is_none(), ..result })
 }

@@ -15,7 +15,7 @@ pub struct Compiled {
     pub lines: Vec<CompiledLine>,
     /// True if the link names messages by number. Other settings give them other numbers.
     pub uses_message_numbers: bool,
-    /// The characters of the text that could be misread.
+    /// The likely mistakes, in the order of their lines.
     pub warnings: Vec<ScenarioWarning>,
 }
 
@@ -23,6 +23,12 @@ impl Compiled {
     /// Returns the lines whose expectations are false.
     pub fn unmet(&self) -> impl Iterator<Item = &CompiledLine> {
         self.lines.iter().filter(|line| line.expectation.as_ref().is_some_and(|it| !it.is_met))
+    }
+
+    /// Returns the first line whose expectation is false, or is met only by the write of `stored=on`.
+    pub(crate) fn first_unshown(&self) -> Option<&CompiledLine> {
+        let is_unshown = |it: &ExpectationResult| !it.is_met || it.needs_initial_write;
+        self.lines.iter().find(|line| line.expectation.as_ref().is_some_and(is_unshown))
     }
 }
 
@@ -61,6 +67,16 @@ pub struct ExpectationResult {
     /// The actual result, for a reader who has changed a setting.
     #[serde(skip)]
     pub(crate) actual: Actual,
+    /// True if only the write of `stored=on` meets the expectation. Texts that rely on that write
+    /// must keep compiling, so `is_met` is then true.
+    #[serde(skip)]
+    pub(crate) needs_initial_write: bool,
+}
+
+impl ExpectationResult {
+    pub(crate) fn new(is_met: bool, message: String, actual: Actual) -> Self {
+        Self { is_met, message, actual, needs_initial_write: false }
+    }
 }
 
 /// The actual result of an `expect`.

@@ -26,7 +26,7 @@ pub fn describe(run: &Performance, original: &Performance) -> Option<String> {
         let decided = node.map(|it| of_decision(run, it, Time::MAX));
         return changed.map(|it| of_request(it, run.ids)).or(decided);
     }
-    let line = run.compiled.unmet().next()?;
+    let line = run.compiled.first_unshown()?;
     let actual = match &line.expectation.as_ref()?.actual {
         Actual::Sentence(sentence) => sentence.clone(),
         Actual::Decision(node) => of_decision(run, *node, Time::us(line.end_us)),

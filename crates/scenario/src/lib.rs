@@ -107,7 +107,11 @@ fn read_and_perform(
     }
     let warnings = warning::warnings(ambiguities, reading);
     match &mut outcome {
-        Ok((_, performance)) => performance.compiled.warnings = warnings,
+        Ok((_, performance)) => {
+            let all = &mut performance.compiled.warnings;
+            all.splice(..0, warnings);
+            machine::sort_by_key(all, |warning| warning.line);
+        }
         Err(error) => error.warnings = warnings,
     }
     outcome

@@ -3,6 +3,7 @@
 //! A reader cannot correct the text. A statement that cannot be performed therefore ends the run,
 //! where it would give an author an error.
 
+use crate::claims;
 use crate::deviation;
 use crate::error::ScenarioError;
 use crate::parse;
@@ -26,20 +27,25 @@ const DERIVED: [&str; 3] = [ELECTION_TIMEOUT, "homes", "len"];
 const RETRIES_MAX: usize = 3;
 
 /// Returns the performer of the text that an opened link carries, unless the text is no scenario of
-/// the link's diagram. It computes no run until the first change.
+/// the link's diagram. It computes no run itself.
 #[must_use]
 pub fn performer(entry: &'static Entry, opened: &Link) -> Option<Box<dyn Performer>> {
     let text = opened.scenario.as_ref()?.as_str();
-    let is_readable = parse(text, &[entry]).is_ok() || parse::literal(text).is_some();
-    let (text, opened) = (text.to_owned(), opened.clone());
-    (is_readable && parse::diagram(&text) == Some(entry.id))
-        .then(|| Box::new(Repetition { entry, text, opened, original: OnceCell::new() }) as _)
+    let scenario = parse(text, &[entry]).ok().or_else(|| parse::literal(text))?;
+    let may_need_initial_write = Link::keys_in(&scenario.link.query()).any(|key| key == "stored")
+        && scenario.statements.iter().any(|it| claims::may_need_initial_write(&it.statement));
+    let (text, opened, original) = (text.to_owned(), opened.clone(), OnceCell::new());
+    (parse::diagram(&text) == Some(entry.id)).then(|| {
+        Box::new(Repetition { entry, text, opened, may_need_initial_write, original }) as _
+    })
 }
 
 struct Repetition {
     entry: &'static Entry,
     text: String,
     opened: Link,
+    /// False if the write of `stored=on` cannot meet an expectation. No run then precedes a change.
+    may_need_initial_write: bool,
     original: OnceCell<Option<Original>>,
 }
 
@@ -53,7 +59,7 @@ struct Original {
 
 impl Performer for Repetition {
     fn perform(&self, wanted: &Link, own: &[String]) -> Option<Performed> {
-        let original = self.original.get_or_init(|| self.perform_original()).as_ref()?;
+        let original = self.original()?;
         let is_fixed = |key: &str| original.fixed.contains(&key) || own.iter().any(|it| it == key);
         let scenario = self.with_settings(&original.scenario, wanted, &is_fixed);
         let (run, stop) = self.perform_possible(&scenario);
@@ -64,9 +70,21 @@ impl Performer for Repetition {
         let link = run.map_or_else(empty, |it| Link::parse(&it.compiled.link).0);
         Some(Performed { link, deviation })
     }
+
+    fn fails_as_written(&self) -> bool {
+        self.may_need_initial_write
+            && self.original().is_some_and(|original| {
+                let compiled = &original.performance.compiled;
+                compiled.unmet().next().is_none() && compiled.first_unshown().is_some()
+            })
+    }
 }
 
 impl Repetition {
+    fn original(&self) -> Option<&Original> {
+        self.original.get_or_init(|| self.perform_original()).as_ref()
+    }
+
     fn perform_original(&self) -> Option<Original> {
         let (scenario, performance) = crate::read_and_perform(&self.text, &[self.entry]).ok()?;
         let is_written = |key: &&str| Link::keys_in(&scenario.link.query()).any(|it| it == *key);

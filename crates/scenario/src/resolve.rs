@@ -10,7 +10,7 @@ mod elections;
 mod events;
 mod run;
 
-use self::run::{DURATION_MAX, EVENTS_MAX, Filter, Limit, Run};
+use self::run::{EVENTS_MAX, Filter, Limit, Run};
 use crate::cast::Cast;
 use crate::characters::excerpt;
 use crate::claims;
@@ -135,9 +135,9 @@ impl Resolver<'_> {
         self.finish(self.statements.last().map_or(scenario.link_line, |line| line.number))?;
         let Self { statements, settings, cast, run, mut lines, roles, .. } = self;
         let link = settings.address(scenario.zoom.as_deref())?;
-        claims::check(&settings, &cast, statements, &mut lines)?;
+        let warnings = claims::check(&settings, &cast, &run.operations, statements, &mut lines)?;
         let uses_message_numbers = lines.iter().any(|it| it.uses_message_numbers);
-        let compiled = Compiled { link, lines, uses_message_numbers, warnings: Vec::new() };
+        let compiled = Compiled { link, lines, uses_message_numbers, warnings };
         let final_values =
             run.layout.replicas.iter().filter_map(|it| run.stepper.values(it)).collect();
         let mut history = run.operations;
@@ -315,11 +315,7 @@ impl Resolver<'_> {
         let client = self.cast.name(node);
         let Some((index, operation)) = self.run.latest_operation(node) else {
             let message = unmet_read(expected, None, &tr!("{client} has not made a request yet."));
-            return ExpectationResult {
-                is_met: false,
-                actual: Actual::Sentence(message.clone()),
-                message,
-            };
+            return ExpectationResult::new(false, message.clone(), Actual::Sentence(message));
         };
         let read = if let Some(Reply::Read(value)) = operation.reply { Some(value) } else { None };
         let is_met = read.is_some() && read == expected.map_or(Some(0), |it| self.cast.value(it));
@@ -341,7 +337,7 @@ impl Resolver<'_> {
         let got = id.as_ref().map(|id| (read != Some(0)).then(|| self.cast.names.shown(id)));
         let message = if is_met { result } else { unmet_read(expected, got, &result) };
         self.mark(RunTarget::Operation(index));
-        ExpectationResult { is_met, message, actual: Actual::Request(index) }
+        ExpectationResult::new(is_met, message, Actual::Request(index))
     }
 
     /// Runs to the end of the link's run, and completes the link and the lines.
@@ -407,8 +403,10 @@ impl Resolver<'_> {
         Ok(())
     }
 
-    fn check_limits(&self, line: usize) -> Outcome {
-        let message = match self.run.exceeded_limit() {
+    fn check_limits(&self, mut line: usize) -> Outcome {
+        // A run of Paxos is shorter than others, but a wait beyond its end is allowed if no action follows.
+        let length = self.settings.length_max().filter(|it| self.run.last_activity > *it);
+        let message = match length.map(Limit::Duration).or(self.run.exceeded_limit()) {
             None => return Ok(()),
             Some(Limit::Events) => {
                 tr!("The run exceeds {limit} events before this line ends.", limit = EVENTS_MAX)
@@ -418,8 +416,10 @@ impl Resolver<'_> {
                  message needs two for each message.",
                 limit = sim::INPUTS_MAX
             ),
-            Some(Limit::Duration) => {
-                tr!("A scenario can last at most {limit} s.", limit = DURATION_MAX)
+            Some(Limit::Duration(limit)) => {
+                let crossing = self.lines.iter().find(|it| it.end_us > limit.as_us());
+                line = crossing.map_or(line, |it| it.line);
+                tr!("A scenario can last at most {limit} s.")
             }
         };
         Err(ScenarioError::new(line, message)

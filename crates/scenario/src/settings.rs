@@ -207,6 +207,13 @@ impl Settings {
         Ok(stepper)
     }
 
+    /// Returns the length of the longest run, if the protocol is Paxos.
+    pub fn length_max(&self) -> Option<Time> {
+        let spec =
+            self.spec("len").filter(|_| protocol::of_diagram(self.entry.id) == Protocol::Paxos);
+        spec.map(|it| Time::us(it.clamp(u64::MAX)))
+    }
+
     /// Removes a length that is too short for a scenario that lasts until `end`.
     pub fn allow_length(&mut self, end: Time) {
         let spec = self.spec("len").expect("a store and Paxos have a length");
@@ -219,10 +226,6 @@ impl Settings {
         let end = end.max(Time::us(self.link.moment.unwrap_or(0)));
         let fitted = spec.clamp((end + margin).as_us().next_multiple_of(LENGTH_UNIT.as_us()));
         let length = Time::us(self.value("len").map_or(fitted, |text| spec.parse(text, fitted).0));
-        if fitted < end.as_us() {
-            let limit = Time::us(fitted);
-            return Err(self.error(tr!("A scenario can last at most {limit} s.")));
-        }
         if length < end {
             return Err(self.error(tr!(
                 "The scenario lasts {end} s, but the run ends at {length} s. Remove len and t \

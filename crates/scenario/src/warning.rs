@@ -1,4 +1,4 @@
-//! The warnings about characters that a reader and the compiler could understand differently.
+//! A scenario's warnings, and the words for characters that a reader and the compiler could understand differently.
 
 use crate::characters::{described, difference, excerpt};
 use i18n::tr;

@@ -46,6 +46,10 @@ impl Scenario {
         warning
     }
 
+    fn status_with(&self, deviation: Option<String>) -> ScenarioStatus {
+        ScenarioStatus { deviation, fails_as_written: self.performer.fails_as_written() }
+    }
+
     fn perform(&self) -> Option<Performed> {
         let wanted = Link { pairs: self.wanted.to_pairs(), ..self.opened.1.clone() };
         self.performer.perform(&wanted, &self.own)
@@ -65,7 +69,11 @@ impl Figure {
         };
         let (wanted, opened) = (self.params.clone(), (self.params.clone(), opened));
         let (origin, own, status) = (None, Vec::new(), None);
+        let needs_check = performer.fails_as_written();
         self.scenario = Some(Scenario { text, performer, opened, wanted, origin, own, status });
+        if needs_check {
+            self.check_scenario();
+        }
     }
 
     /// Changes settings, and shows the scenario's run under them. Gives up the scenario, and fails,
@@ -81,7 +89,7 @@ impl Figure {
         // The opened run returns exactly, even if another release or an attribute has timed it.
         let is_as_opened = *scenario.wanted == *scenario.opened.0;
         let shown = if is_as_opened { &scenario.opened.1 } else { &link };
-        scenario.status = (shown.ev == link.ev).then_some(ScenarioStatus { deviation });
+        scenario.status = (shown.ev == link.ev).then(|| scenario.status_with(deviation));
         let (mut params, _) = self.params.read_pairs(&shown.pairs);
         params.normalize();
         // A warning about a setting is void if the scenario has derived that setting again.
@@ -103,7 +111,7 @@ impl Figure {
     pub fn check_scenario(&mut self) {
         if let Some(scenario) = self.scenario.as_mut().filter(|it| it.status.is_none()) {
             let performed = scenario.perform().filter(|it| it.link.ev == self.instance.ev());
-            scenario.status = performed.map(|it| ScenarioStatus { deviation: it.deviation });
+            scenario.status = performed.map(|it| scenario.status_with(it.deviation));
         }
         self.pair.iter_mut().for_each(|pair| pair.figure.check_scenario());
     }
@@ -118,7 +126,8 @@ impl Figure {
             Some(tr!("{name}: {meaning}"))
         });
         let deviation = titled.reduce(|first, second| sentences(&first, &second));
+        let fails_as_written = statuses.iter().flatten().any(|it| it.fails_as_written);
         (deviation.is_some() || statuses.iter().all(Option::is_some))
-            .then_some(ScenarioStatus { deviation })
+            .then_some(ScenarioStatus { deviation, fails_as_written })
     }
 }

@@ -241,3 +241,17 @@ fn steps_may_follow_the_statements() {
     let html = html(&[LINK, STATEMENTS, steps]);
     assert!(html.contains("Carol reads") && !html.contains("c3:Carol"));
 }
+
+#[test]
+fn an_expectation_that_only_the_hidden_write_meets_gives_a_warning() {
+    let (link, write) = ("cap?n=3&r=2&w=3&stored=on", "C crashes\nAlice writes 2 at A");
+    let (_, note) = noted(&chapter(&[link, write, "expect event: written node=Alice"]));
+    assert!(note.starts_with("7: Only the hidden write"), "{note}");
+
+    let warnings = std::cell::RefCell::default();
+    let book = OutputTarget { warnings: Some(&warnings), ..HTML };
+    let claims = "expect = event: written node=c1\nexpect = with w=2: event: written node=c1";
+    expand(&chapter(&[link, write, "perform", claims]), book).expect("a figure");
+    let [warning] = <[_; 1]>::try_from(warnings.take()).expect("one warning");
+    assert!(warning.line == 8 && warning.message.contains("hidden write"), "{warning:?}");
+}

@@ -145,5 +145,5 @@ fn expectation(
         Some(expected) => tr!("Expected the decision {expected}. {result}"),
         None => tr!("Expected no decision. {result}"),
     };
-    ExpectationResult { is_met, message, actual }
+    ExpectationResult::new(is_met, message, actual)
 }

@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The largest number of simulated events in a scenario.
 pub const EVENTS_MAX: u64 = 100_000;
 
-/// The longest scenario. Every diagram allows a run of this length.
+/// The longest scenario. Every store and two-phase commit allow a run of this length.
 pub const DURATION_MAX: Time = Time::s(600);
 
 /// A limit that a run has reached.
@@ -21,7 +21,7 @@ pub const DURATION_MAX: Time = Time::s(600);
 pub enum Limit {
     Events,
     Interventions,
-    Duration,
+    Duration(Time),
 }
 
 /// The messages of one class, or of all classes, from one process to another.
@@ -139,7 +139,7 @@ impl Run {
     pub fn exceeded_limit(&self) -> Option<Limit> {
         let events = (self.event_count > EVENTS_MAX).then_some(Limit::Events);
         let inputs = (self.inputs.len() > INPUTS_MAX).then_some(Limit::Interventions);
-        events.or(inputs).or((self.now() > DURATION_MAX).then_some(Limit::Duration))
+        events.or(inputs).or((self.now() > DURATION_MAX).then_some(Limit::Duration(DURATION_MAX)))
     }
 
     /// Returns true if no message is in flight.

@@ -151,8 +151,6 @@ fn an_impossible_last_line_names_the_alternative() {
         assert_eq!(error.line, text.split("; ").count(), "{text}: {error}");
         assert!(error.explanation().contains(part), "{text}: {error}");
     }
-    let long = error(&format!("{PAXOS}; wait 61s; A proposes X"));
-    assert_eq!(long.message, "A scenario can last at most 60 s.");
     let error = error("layers?show=commit&n=3; A crashes");
     let corrected = Some("layers?show=commit&participants=2");
     assert_eq!((error.line, error.suggestion.as_deref()), (1, corrected));
@@ -235,4 +233,17 @@ fn the_vocabulary_is_that_of_the_protocol() {
             assert_ne!(is_offered, is_refused, "{start}: {}", form.syntax);
         }
     }
+}
+
+#[test]
+fn the_time_limit_of_paxos_names_the_line_that_exceeds_it() {
+    for (lines, line) in [
+        ("A proposes X; wait 61s; B proposes Y", 3),
+        ("wait 59990ms; A proposes X; expect A decides X", 3),
+        ("A proposes X; wait 30s; wait 31s; wait 1s; B crashes", 4),
+    ] {
+        let error = error(&format!("{PAXOS}; {lines}"));
+        assert_eq!((error.line, &*error.message), (line, "A scenario can last at most 60 s."));
+    }
+    met(&format!("{PAXOS}; A proposes X; wait 61s; expect B decides X"));
 }

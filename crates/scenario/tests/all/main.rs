@@ -4,6 +4,7 @@ mod characters;
 mod consensus;
 mod errors;
 mod examples;
+mod explanations;
 mod performance;
 mod pictures;
 mod properties;
@@ -11,6 +12,7 @@ mod reading;
 mod roles;
 mod sliders;
 mod statements;
+mod stored;
 
 use figure::Figure;
 use params::Link;

@@ -27,13 +27,13 @@ fn live(address: &str) -> Figure {
     figure
 }
 
-fn opened(text: &str) -> Figure {
+pub fn opened(text: &str) -> Figure {
     live(&link_with_text(text))
 }
 
 /// Moves a control, and returns the sentences about another outcome than the author's.
 #[track_caller]
-fn moved(figure: &mut Figure, id: &str, value: &str) -> Option<String> {
+pub fn moved(figure: &mut Figure, id: &str, value: &str) -> Option<String> {
     assert_eq!(figure.adjust(id, value).warning, None);
     while figure.work(4_096) {}
     figure.report().scenario.expect("a status").deviation
@@ -199,6 +199,17 @@ fn an_impossible_statement_ends_the_run() {
     let deviation = moved(&mut figure, "n", "3").expect("a sentence");
     assert!(deviation.ends_with("\"Bob reads at E\" is not possible with these settings."));
     assert_eq!(steps(&figure)[0].len(), 1);
+}
+
+#[test]
+fn paxos_is_shown_up_to_the_statement_that_exceeds_its_time_limit() {
+    let mut figure =
+        opened("flp-triangle?protocol=paxos&n=3; A proposes X; wait 59s; B proposes Y");
+    let deviation = moved(&mut figure, "lat", "200ms");
+    let expected = "The scenario stops early. Its next step would take too long.";
+    assert_eq!(deviation.as_deref(), Some(expected));
+    assert_eq!(figure.interventions().len(), 1);
+    assert_eq!(figure.conclusion(figure.end()), "Every running process has decided X.");
 }
 
 #[test]
