@@ -18,6 +18,11 @@ use scene::{Point, Target};
 pub trait Outcome {
     /// Returns the kind of the finding, by which the results of two runs are compared.
     fn kind(&self) -> OutcomeKind;
+    /// Returns the kinds that the run's failures would have as findings. A graver finding hides them
+    /// from the result, but "Why?" must still count the run as one that has them.
+    fn failures(&self) -> Vec<OutcomeKind> {
+        Vec::new()
+    }
     /// Returns the measured harm that the result states, such as a latency or a cost, if its kind
     /// does not reflect that number. "Why?" also names a fault that makes it much larger.
     fn magnitude(&self) -> Option<f64> {

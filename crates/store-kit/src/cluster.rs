@@ -63,7 +63,7 @@ pub use control_run::ControlRun;
 pub use diagram::{ClusterAt, ClusterDiagram, DrawContext};
 pub use diagram_kit::parts::text::ids;
 pub use draw::{draw_partition_mark, message_style, pill_style};
-pub use finding::{StoreFinding, fits_caption};
+pub use finding::{StoreFinding, fits_caption, with_remark};
 pub use legend::LEGEND;
 pub use narration::Narrator;
 pub use record::{Circumstance, Outage, Record, RecordWriter};

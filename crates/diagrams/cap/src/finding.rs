@@ -75,6 +75,10 @@ impl Outcome for CapOutcome<'_> {
         OutcomeKind::of(&self.finding)
     }
 
+    fn failures(&self) -> Vec<OutcomeKind> {
+        StoreFinding::failures(&self.at.report).iter().map(OutcomeKind::of).collect()
+    }
+
     fn headline(&self) -> Headline {
         self.finding.headline(&self.at.report)
     }

@@ -43,26 +43,30 @@ pub enum Safeguard {
 }
 
 impl Finding {
+    /// Returns each finding about a late action or an outdated lease that applies, gravest first.
+    pub fn failures(report: &ClusterReport<'_>, ledger: &Ledger) -> [Option<Self>; 4] {
+        let overlap =
+            ledger.first_overlap.filter(|(at, pair)| !is_either_paused(report, *pair, *at));
+        let mut reliances = ledger.reliances.iter().filter(|it| it.until == Time::MAX);
+        [
+            ledger.actions.iter().rposition(|action| action.late.is_some()).map(Self::Late),
+            ledger.refused.last().map(|&(at, token)| Self::Rejected { at, token }),
+            overlap.map(|(at, [a, b])| {
+                // A delayed grant can make the older lease the second of the two to be relied on.
+                let (old, new) = if a.epoch < b.epoch { (a, b) } else { (b, a) };
+                Self::TwoHolders { at, old, new }
+            }),
+            reliances.find_map(|reliance| {
+                let lease = ledger.evidence[reliance.evidence];
+                Some(Self::Unnoticed { lease, ended: lease.end_time()? })
+            }),
+        ]
+    }
+
     /// Returns the finding at the time of `report`, whose ledger is `ledger`.
     pub fn of(params: &Params, report: &ClusterReport<'_>, ledger: &Ledger) -> Self {
-        if let Some(index) = ledger.actions.iter().rposition(|action| action.late.is_some()) {
-            return Self::Late(index);
-        }
-        if let Some(&(at, token)) = ledger.refused.last() {
-            return Self::Rejected { at, token };
-        }
-        if let Some((at, [a, b])) = ledger.first_overlap
-            && !is_either_paused(report, [a, b], at)
-        {
-            // A delayed grant can make the older lease the second of the two to be relied on.
-            let (old, new) = if a.epoch < b.epoch { (a, b) } else { (b, a) };
-            return Self::TwoHolders { at, old, new };
-        }
-        for reliance in ledger.reliances.iter().filter(|it| it.until == Time::MAX) {
-            let lease = ledger.evidence[reliance.evidence];
-            if let Some(ended) = lease.end_time() {
-                return Self::Unnoticed { lease, ended };
-            }
+        if let Some(failure) = Self::failures(report, ledger).into_iter().flatten().next() {
+            return failure;
         }
         match Hindrance::of(params, report, ledger) {
             Some(hindrance) => Self::Untested(hindrance),

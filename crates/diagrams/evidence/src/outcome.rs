@@ -216,6 +216,11 @@ impl Outcome for LeaseOutcome<'_> {
         }
     }
 
+    fn failures(&self) -> Vec<OutcomeKind> {
+        let failures = Finding::failures(&self.at.report, &self.ledger);
+        failures.iter().flatten().map(OutcomeKind::of).collect()
+    }
+
     fn headline(&self) -> Headline {
         let headline = match self.finding {
             Finding::Late(index) => self.late_headline(index),

@@ -45,6 +45,7 @@ enum Finding<'a> {
 
 /// A finding, with the run that it refers to.
 pub struct ChainOutcome<'a> {
+    diagram: &'a Guarantees,
     at: ClusterAt<'a, Guarantees>,
     graph: &'a Graph,
     composition: &'a Composition,
@@ -77,6 +78,15 @@ impl<'a> Finding<'a> {
         }
     }
 
+    fn kind(self) -> OutcomeKind {
+        let kind = OutcomeKind::of(&self);
+        match self {
+            Self::Violated { is_composed, axis, .. } => kind.with(is_composed).and(&axis),
+            Self::Kept { count, .. } => kind.with(count),
+            _ => kind,
+        }
+    }
+
     /// Returns the failed request, which matters only if there is no stale read to show.
     fn failed_request(self) -> Option<usize> {
         match self {
@@ -98,7 +108,7 @@ impl<'a> ChainOutcome<'a> {
             let trip = Trip::of(&at.report.operations()[failed], graph, &at.report, delay)?;
             Some(Finding::Expired { failed, gateway: trip.service, expiry: trip.expiry(graph)? })
         });
-        Self { finding: expired.unwrap_or(finding), at, graph, composition }
+        Self { finding: expired.unwrap_or(finding), diagram, at, graph, composition }
     }
 
     fn is_scripted(&self) -> bool {
@@ -143,13 +153,13 @@ impl<'a> ChainOutcome<'a> {
                 tr!("A read was {age} stale, although no service alone allows more than {bound}.")
             }
             (Axis::Availability, _) => {
-                let (answered, ended) = request_counts(&self.at.report);
-                let failed = ended - answered;
+                let (failed, begun) =
+                    (self.at.report.total().failed(), self.at.report.total().begun());
                 tr!("The weakest service is {bound} available, but {failed} of {count} request \
                      failed."
                     | "The weakest service is {bound} available, but {failed} of {count} requests \
                        failed."
-                        % ended)
+                        % begun)
             }
             _ => tr!("Every service offers a guarantee of {name}, but the chain violated it at \
                       {at} s."),
@@ -165,7 +175,7 @@ impl<'a> ChainOutcome<'a> {
         stale: Option<StaleRead>,
     ) -> Headline {
         let (composition, report) = (self.composition, &self.at.report);
-        let (answered, ended) = request_counts(report);
+        let (answered, begun) = (report.total().answered, report.total().begun());
         let total = Axis::ALL.len();
         let offers = |axis| composition.offered[axis] > 0;
         let not_offered = match (offers(Axis::Order), offers(Axis::Recency)) {
@@ -175,7 +185,8 @@ impl<'a> ChainOutcome<'a> {
             (false, false) => tr!("The store does not guarantee order or recency at all."),
         };
         let answers = tr!("It answered {answered} of {count} request."
-            | "It answered {answered} of {count} requests." % ended);
+            | "It answered {answered} of {count} requests." % begun);
+        let after = |first| report.noting_open_requests(sentences(first, &answers));
         let offers_both = offers(Axis::Order) && offers(Axis::Recency);
         let sentence =
             match (stale.map(|(age, _)| (age, number::duration(age.as_us()))), offers_both) {
@@ -189,20 +200,19 @@ impl<'a> ChainOutcome<'a> {
                     tr!("A client read a value that had been overwritten {age} earlier.")
                 }
                 (Some((_, age)), false) => sentences(not_offered, &tr!("A read was {age} stale.")),
-                (None, true) => {
-                    tr!("No read was stale, and {answered} of {count} request was answered."
+                (None, true) => report.noting_open_requests(tr!(
+                    "No read was stale, and {answered} of {count} request was answered."
                         | "No read was stale, and {answered} of {count} requests were answered."
-                            % ended)
-                }
-                (None, false) => sentences(not_offered, &answers),
+                            % begun
+                )),
+                (None, false) => after(not_offered),
             };
         let title = tr!("{count} of {total} guarantees survives"
             | "{count} of {total} guarantees survive" % kept);
         // No store offers both visibility and the strongest order, so this is the best result.
         if kept + 1 == total && composition.offered[Axis::Visibility] == 0 {
             let loss = tr!("The chain loses no guarantee, but the store lacks visibility.");
-            let sentence = sentences(loss, &answers);
-            return Headline::new(Tone::Holds, title, sentence).explained_by(COMPOSED.0);
+            return Headline::new(Tone::Holds, title, after(loss)).explained_by(COMPOSED.0);
         }
         let (tone, verdict) = if missed_own_write {
             (Tone::Violated, OWN_WRITES.0)
@@ -217,8 +227,8 @@ impl<'a> ChainOutcome<'a> {
     }
 
     fn no_read_headline(&self) -> Headline {
-        let (answered, ended) = request_counts(&self.at.report);
-        let (tone, title, sentence) = match (self.moment(), ended - answered) {
+        let (report, total) = (&self.at.report, self.at.report.total());
+        let (tone, title, sentence) = match (self.moment(), total.failed()) {
             (None, _) => (
                 Tone::Waiting,
                 tr!("Waiting for a read"),
@@ -233,8 +243,8 @@ impl<'a> ChainOutcome<'a> {
                 let sentence =
                     tr!("No read returned a value, and {failed} of {count} request failed."
                         | "No read returned a value, and {failed} of {count} requests failed."
-                            % ended);
-                (Tone::Measured, tr!("No read succeeded"), sentence)
+                            % total.begun());
+                (Tone::Measured, tr!("No read succeeded"), report.noting_open_requests(sentence))
             }
         };
         Headline::new(tone, title, sentence).explained_by(COMPOSED.0)
@@ -260,12 +270,27 @@ impl<'a> ChainOutcome<'a> {
 
 impl Outcome for ChainOutcome<'_> {
     fn kind(&self) -> OutcomeKind {
-        let kind = OutcomeKind::of(&self.finding);
-        match self.finding {
-            Finding::Violated { is_composed, axis, .. } => kind.with(is_composed).and(&axis),
-            Finding::Kept { count, .. } => kind.with(count),
-            _ => kind,
+        self.finding.kind()
+    }
+
+    fn failures(&self) -> Vec<OutcomeKind> {
+        let (report, mut kinds) = (&self.at.report, Vec::new());
+        let Some(findings) = &self.diagram.findings else { return kinds };
+        for (is_composed, violations) in
+            [(true, &findings.composed), (false, &findings.upper_bound)]
+        {
+            for axis in Axis::ALL {
+                if let Some(violation) = violated_by(&violations[axis as usize], report.now) {
+                    kinds.push(
+                        Finding::Violated { is_composed, axis, violation, stale: None }.kind(),
+                    );
+                }
+            }
         }
+        if !report.has_answered_read() {
+            kinds.push(Finding::NoRead { failed: None }.kind());
+        }
+        kinds
     }
 
     fn headline(&self) -> Headline {
@@ -282,16 +307,17 @@ impl Outcome for ChainOutcome<'_> {
             }
             Finding::NoRead { .. } => self.no_read_headline(),
             Finding::Expired { gateway, expiry, .. } => {
-                let (answered, ended) = request_counts(&self.at.report);
+                let (answered, begun) =
+                    (self.at.report.total().answered, self.at.report.total().begun());
                 let (service, time) =
                     (self.graph.subject(gateway), number::duration(expiry.as_us()));
                 let rule = tr!("{service} rejects every request from {time} on.");
                 let answers = tr!("The chain answered {answered} of {count} request."
-                    | "The chain answered {answered} of {count} requests." % ended);
+                    | "The chain answered {answered} of {count} requests." % begun);
                 Headline::new(
                     Tone::Measured,
                     tr!("Credentials expired"),
-                    sentences(&rule, &answers),
+                    self.at.report.noting_open_requests(sentences(&rule, &answers)),
                 )
             }
         }

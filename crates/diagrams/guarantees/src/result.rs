@@ -5,7 +5,7 @@
 //! The value 0 promises nothing.
 
 use super::compose::Composition;
-use super::diagram::{Guarantees, request_counts};
+use super::diagram::Guarantees;
 use super::lattice::{Axis, LINEARIZABLE, within};
 use i18n::tr;
 use machine::Time;
@@ -48,7 +48,8 @@ pub fn measure(
     axis: Axis,
 ) -> Measurement {
     let violates_bound = diagram.bound_violation(axis, report.now).is_some();
-    let (answered, ended) = request_counts(report);
+    let requests = report.total();
+    let (answered, failed, total) = (requests.answered, requests.failed(), requests.begun());
     let needs_read = !matches!(axis, Axis::Idempotence | Axis::Auth | Axis::Availability);
     let offers_linearizability = axis == Axis::Order && composition.offered[axis] == LINEARIZABLE;
     let linearizability_violation = report.linearizability_violation();
@@ -59,20 +60,22 @@ pub fn measure(
         || matches!(axis, Axis::Recency | Axis::Availability)
         || is_offer_checked;
     let (text, violated) = match (axis, stalest(report, |_| true)) {
-        (Axis::Availability, _) if answered < ended => {
-            let failed = ended - answered;
+        (Axis::Availability, _) if failed > 0 => {
             let text = tr!("{failed} of {count} request failed"
-                | "{failed} of {count} requests failed" % ended);
-            let brief = tr!("{failed} of {ended} failed");
+                | "{failed} of {count} requests failed" % total);
+            let brief = tr!("{failed} of {total} failed");
             // The services' availability does not cover these faults.
             let has_faults = report.has_crash_or_pause() || report.was_partitioned();
             let text =
-                if has_faults { tr!("{failed} of {ended} failed, with faults") } else { text };
+                if has_faults { tr!("{failed} of {total} failed, with faults") } else { text };
             return Measurement { text, brief, violated: true };
         }
-        (Axis::Availability, _) if ended > 0 => {
-            let (text, brief) =
-                (tr!("{answered} of {ended} answered"), tr!("no failure").to_owned());
+        (Axis::Availability, _) if answered > 0 => {
+            let text = match requests.pending {
+                0 => tr!("{answered} of {total} answered"),
+                pending => tr!("{answered} answered, {pending} pending"),
+            };
+            let brief = tr!("no failure").to_owned();
             return Measurement { text, brief, violated: false };
         }
         (Axis::Recency, Some((age, _))) => {

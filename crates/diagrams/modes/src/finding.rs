@@ -60,23 +60,31 @@ impl Finding {
         }
     }
 
-    /// Returns the finding at the time of the report.
-    pub fn of(params: &Params, report: &ClusterReport<'_>) -> Self {
-        if promise_verdict(params, report).status == VerdictStatus::Violated {
-            return Self::BrokenPromise(breaking_operation(params.policy, report));
-        }
-        let periods = periods::of_replicas(report);
-        if Floor::of(&periods) == Floor::Reached {
-            return Self::Floor;
-        }
-        let alarms = fault::false_alarms(report, &periods, params.detection);
+    /// Returns each finding about a failure that applies, gravest first.
+    pub fn failures(
+        params: &Params,
+        report: &ClusterReport<'_>,
+        periods: &[ModePeriod],
+    ) -> [Option<Self>; 4] {
+        let is_broken = promise_verdict(params, report).status == VerdictStatus::Violated;
+        let alarms = fault::false_alarms(report, periods, params.detection);
         let first = alarms.iter().min_by_key(|period| period.start);
         let alarms = first.map(|&first| Alarms { first, count: alarms.len() });
-        if let Some(period) = periods::main_detection(report, &periods) {
-            return Self::LateDetection { period, alarms };
-        }
-        if let Some(alarms) = alarms {
-            return Self::FalseAlarms(alarms);
+        [
+            is_broken.then(|| Self::BrokenPromise(breaking_operation(params.policy, report))),
+            (Floor::of(periods) == Floor::Reached).then_some(Self::Floor),
+            periods::main_detection(report, periods)
+                .map(|period| Self::LateDetection { period, alarms }),
+            alarms.map(Self::FalseAlarms),
+        ]
+    }
+
+    /// Returns the finding at the time of the report.
+    pub fn of(params: &Params, report: &ClusterReport<'_>) -> Self {
+        let periods = periods::of_replicas(report);
+        if let Some(failure) = Self::failures(params, report, &periods).into_iter().flatten().next()
+        {
+            return failure;
         }
         let ongoing = periods.iter().find(|period| period.is_unaware() && period.end == report.now);
         if let Some(&period) = ongoing.or_else(|| periods::longest_unaware(&periods)) {

@@ -8,7 +8,7 @@ use super::params::{Params, Policy};
 use super::periods::{self, ModePeriod};
 use figure::{Headline, Tone, sentences};
 use i18n::tr;
-use store_kit::cluster::ClusterReport;
+use store_kit::cluster::{ClusterReport, with_remark};
 
 /// Returns the main result at the time of the report.
 pub fn headline(finding: Finding, params: &Params, report: &ClusterReport<'_>) -> Headline {
@@ -87,9 +87,18 @@ fn broken_promise(params: &Params, report: &ClusterReport<'_>) -> String {
     let counts = periods::count_responses(report, &periods::of_replicas(report), params);
     match params.policy {
         Policy::Ap => {
-            let failed: u32 = counts.iter().map(|mode| mode.refused + mode.unanswered).sum();
-            tr!("Every mode promises an answer, but {count} of the requests got none."
-                | "Every mode promises an answer, but {count} of the requests got none." % failed)
+            let (failed, begun) = (report.total().failed(), report.total().begun());
+            let sentence =
+                tr!("Every mode promises an answer, but {failed} of {count} request got none."
+                    | "Every mode promises an answer, but {failed} of {count} requests got none."
+                        % begun);
+            // The others were lost on the client's link, or went to a crashed replica.
+            let blamed: u32 = counts.iter().map(|mode| mode.refused + mode.unanswered).sum();
+            let share = tr!("The store is responsible for {blamed} of them.");
+            report.noting_open_requests(with_remark(
+                sentence,
+                if blamed < failed { &share } else { "" },
+            ))
         }
         Policy::Cp => {
             let [normal, refusing @ ..] = counts;

@@ -58,6 +58,12 @@ impl Outcome for ReplicasOutcome<'_> {
         OutcomeKind::of(&self.finding)
     }
 
+    fn failures(&self) -> Vec<OutcomeKind> {
+        let ClusterAt { params, report, .. } = &self.at;
+        let failures = Finding::failures(params, report, &periods::of_replicas(report));
+        failures.iter().flatten().map(OutcomeKind::of).collect()
+    }
+
     fn headline(&self) -> Headline {
         headline::headline(self.finding, self.at.params, &self.at.report)
     }

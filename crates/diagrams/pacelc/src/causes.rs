@@ -7,12 +7,12 @@ use super::diagram::discards_writes;
 use super::followed::is_read;
 use super::params::Params;
 use figure::names::node::marked;
-use figure::{Cause, Fact, FactKind};
+use figure::{Cause, CueKind, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::elected::{ReadData, Reader};
 use protocols::store::reason::{Reason, Source};
-use store_kit::cluster::{ClientOperation, ClusterReport, ids, text};
+use store_kit::cluster::{ClientOperation, ClusterReport, EventKind, ids, text};
 use store_kit::setups::{ProductStore, Setup};
 
 /// The replicas that a read needed for its value.
@@ -116,7 +116,7 @@ impl Causes<'_> {
             && writes.any(|write| arrival(write).contains(&began))
     }
 
-    /// Explains the first lost write, if a later timestamp or a new leader has replaced it, or if
+    /// Explains the first lost write, if a later timestamp, a failover or a new leader has replaced it, or if
     /// it never entered the group.
     pub fn of_lost_write(self) -> Option<Cause> {
         let (report, &(at, write, value)) = (self.report, self.report.record.lost_writes.first()?);
@@ -146,6 +146,16 @@ impl Causes<'_> {
         if is_crash && self.params.values.has_product() {
             return None;
         }
+        if let Some((promoted, primary)) = self.failover_before(at) {
+            let sentence = tr!(
+                "A failover at {time} s made {primary} the primary. The old primary acknowledged \
+                 writes that {primary} never got, and the log of {primary} has replaced them.",
+                time = scene::number::seconds(promoted.as_us(), 1),
+                primary = report.name(primary)
+            );
+            let cause = Cause::new(fact.with("primary", primary), sentence);
+            return Some(cause.rests_on(promoted).rests_on(at));
+        }
         let leader = report.leader_before(at + Time::us(1))?;
         let sentence = tr!(
             "{home} acknowledged a write that {leader} did not have. Replicas adopt the log of \
@@ -153,6 +163,21 @@ impl Causes<'_> {
             leader = report.name(leader)
         );
         Some(Cause::new(fact.with("leader", leader), sentence).rests_on(at))
+    }
+
+    /// Returns the time and the server of the last promotion to primary, if a server has truncated
+    /// its log at `at`, and the promoted server has been running since its promotion.
+    fn failover_before(self, at: Time) -> Option<(Time, NodeId)> {
+        let events = &self.report.record.events;
+        let past = &events[..events.partition_point(|it| it.at <= at)];
+        let index =
+            past.iter().rposition(|it| it.kind.notable_kind() == Some(CueKind::NewMaster))?;
+        let (promotion, later) = (&past[index], &past[index..]);
+        let is_truncated =
+            later.iter().any(|it| it.at == at && matches!(it.kind, EventKind::Truncated(_)));
+        let has_crashed =
+            later.iter().any(|it| it.node == promotion.node && it.kind == EventKind::Crashed);
+        (is_truncated && !has_crashed).then_some((promotion.at, promotion.node))
     }
 
     /// Returns the path of a read as the cause of its latency.

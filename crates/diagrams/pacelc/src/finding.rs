@@ -45,16 +45,25 @@ impl Finding {
     /// Decides the result. It is the first finding in the list that applies.
     /// Also returns the numbers on the two chosen cards: without a partition, and during one.
     pub fn of(params: &Params, report: &ClusterReport<'_>, phases: &Phases) -> (Self, [Tally; 2]) {
-        Self::decide(params, report, phases, params.values.is_scenario())
+        let (findings, tallies) = Self::all(params, report, phases, params.values.is_scenario());
+        (findings[0], tallies)
     }
 
-    /// Decides the result, which can be a single request if `by_request` is true.
-    fn decide(
+    fn kind(self) -> OutcomeKind {
+        match self {
+            Self::Request(finding) => OutcomeKind::of(&finding).with("request"),
+            finding => OutcomeKind::of(&finding),
+        }
+    }
+
+    /// Returns the findings that apply, gravest first. The list is never empty. It has findings about
+    /// single requests if `by_request` is true.
+    fn all(
         params: &Params,
         report: &ClusterReport<'_>,
         phases: &Phases,
         by_request: bool,
-    ) -> (Self, [Tally; 2]) {
+    ) -> (Vec<Self>, [Tally; 2]) {
         let requests = phases.requests(report.record, report.operations());
         let [healthy, partitioned] =
             [false, true].map(|it| Tally::of(&requests, it, report.now, &params.values.clients));
@@ -83,9 +92,9 @@ impl Finding {
             request(|it| matches!(it, StoreFinding::NotAvailable(_))),
             healthy.median_read.map(Self::ReadLatency),
             request(|it| it.request().is_some()),
+            Some(Self::NoReads),
         ];
-        let finding = findings.into_iter().flatten().next().unwrap_or(Self::NoReads);
-        (finding, [healthy, partitioned])
+        (findings.into_iter().flatten().collect(), [healthy, partitioned])
     }
 }
 
@@ -181,6 +190,22 @@ impl<'a> PacelcOutcome<'a> {
         })
     }
 
+    /// Returns the requests that began in a phase, and have not ended yet.
+    pub fn open_requests(&self, phase: Phase) -> impl Iterator<Item = &ClientOperation> {
+        let now = self.at.report.now;
+        self.at.report.operations().iter().filter(move |it| {
+            it.invoked <= now && it.ended_by(now).is_none() && self.phases.at(it.invoked) == phase
+        })
+    }
+
+    /// Returns the findings by which runs are compared. A script becomes a scenario when its
+    /// scheduled partition is removed. That alone must not change them, or the partition would be
+    /// blamed for every result.
+    fn comparable_findings(&self) -> Vec<Finding> {
+        let ClusterAt { params, report, .. } = &self.at;
+        Finding::all(params, report, &self.phases, params.values.is_scripted()).0
+    }
+
     /// Returns true if a request began at a replica on a minority side of a partition.
     pub fn is_cut_off(&self, request: &ClientOperation) -> bool {
         let report = &self.at.report;
@@ -190,13 +215,21 @@ impl<'a> PacelcOutcome<'a> {
 
 impl Outcome for PacelcOutcome<'_> {
     fn kind(&self) -> OutcomeKind {
-        // A script becomes a scenario when its scheduled partition is removed. That alone must not
-        // change the kind, or the partition would be blamed for every result.
-        let ClusterAt { params, report, .. } = &self.at;
-        match Finding::decide(params, report, &self.phases, params.values.is_scripted()).0 {
-            Finding::Request(finding) => OutcomeKind::of(&finding).with("request"),
-            finding => OutcomeKind::of(&finding),
+        self.comparable_findings()[0].kind()
+    }
+
+    fn failures(&self) -> Vec<OutcomeKind> {
+        let mut findings = self.comparable_findings();
+        findings.retain(|it| {
+            !matches!(it, Finding::ReadLatency(_) | Finding::NoReads | Finding::Request(_))
+        });
+        if self.at.params.values.is_scripted() {
+            findings
+                .extend(StoreFinding::failures(&self.at.report).into_iter().map(Finding::Request));
         }
+        // The partition is not the cause of unanswered requests that also occur without it.
+        findings.extend((self.tallies[0].failed > 0).then_some(Finding::Unanswered));
+        findings.into_iter().map(Finding::kind).collect()
     }
 
     fn headline(&self) -> Headline {

@@ -1,4 +1,7 @@
 //! Words a finding as the result and as the caption.
+//!
+//! The cards show weighted numbers. A result therefore gives the plain count first, and calls the
+//! read with the weighted median latency *typical*.
 
 use super::causes::ReadPath;
 use super::class::DuringPartition;
@@ -9,13 +12,14 @@ use figure::{Headline, Tone, sentences};
 use i18n::tr;
 use machine::{NodeSet, Time};
 use scene::number;
+use store_kit::cluster::with_remark;
 
 /// Returns the result.
 pub fn headline(outcome: &PacelcOutcome<'_>) -> Headline {
     let ([healthy, partitioned], report) = (outcome.tallies, &outcome.at.report);
     let otherwise = healthy.median_text().map(|median| match healthy.omits_many() {
-        true => tr!("Otherwise, the median answered read took {median}."),
-        false => tr!("Otherwise, the median read took {median}."),
+        true => tr!("Otherwise, a typical answer took {median}."),
+        false => tr!("Otherwise, a typical read took {median}."),
     });
     let otherwise = otherwise.as_deref().unwrap_or_default();
     let (title, sentence, verdict) = match outcome.finding {
@@ -31,23 +35,14 @@ pub fn headline(outcome: &PacelcOutcome<'_>) -> Headline {
             };
             let remark = match outcome.choice {
                 DuringPartition::Consistent => otherwise,
-                DuringPartition::Available => tr!("The store is PA: it can also lose consistency."),
+                DuringPartition::Available => tr!("The store is PA: it can be inconsistent."),
             };
-            (title, sentences(&partition_failures(partitioned), remark), "available")
+            (title, with_remark(partition_failures(outcome), remark), "available")
         }
-        Finding::NoLeader => (tr!("No leader is elected"), healthy_failures(healthy), "available"),
-        Finding::Failures(_) => (tr!("Not available"), healthy_failures(healthy), "available"),
+        Finding::NoLeader => (tr!("No leader is elected"), healthy_failures(outcome), "available"),
+        Finding::Failures(_) => (tr!("Not available"), healthy_failures(outcome), "available"),
         Finding::StaleReads => {
-            let stale = match partitioned.stale_share() {
-                Share::Count(part, whole) => {
-                    tr!("During the partition, {part} of {count} read was stale."
-                        | "During the partition, {part} of {count} reads were stale." % whole)
-                }
-                Share::Percent(share) => {
-                    tr!("During the partition, {share} of answered reads were stale.")
-                }
-            };
-            (tr!("Not consistent"), sentences(&stale, otherwise), "linearizable")
+            (tr!("Not consistent"), with_remark(stale_reads(outcome), otherwise), "linearizable")
         }
         Finding::NotLinearizable(at) => {
             let at = number::seconds(at.as_us(), 2);
@@ -59,7 +54,7 @@ pub fn headline(outcome: &PacelcOutcome<'_>) -> Headline {
             return Headline::new(
                 Tone::Measured,
                 tr!("Requests get no answer"),
-                partition_failures(partitioned),
+                partition_failures(outcome),
             );
         }
         Finding::ReadLatency(median) => return read_latency(median, healthy),
@@ -71,58 +66,87 @@ pub fn headline(outcome: &PacelcOutcome<'_>) -> Headline {
 
 fn no_reads(outcome: &PacelcOutcome<'_>) -> Headline {
     let (settings, report) = (&outcome.at.params.values, &outcome.at.report);
-    let requests = report.operations().len();
-    let answered = report.operations().iter().filter(|it| it.answered_by(report.now)).count();
+    let (answered, requests) = (report.total().answered, report.total().begun());
     if report.now < settings.length {
         let sentence = tr!("No read has returned outside a partition yet.");
         Headline::new(Tone::Waiting, tr!("Waiting for reads"), sentence)
     } else if settings.is_scenario() && requests > 0 {
         let sentence = tr!("The store answered {answered} of {count} request."
             | "The store answered {answered} of {count} requests." % requests);
-        Headline::new(Tone::Measured, tr!("No value was read"), sentence)
+        Headline::new(
+            Tone::Measured,
+            tr!("No value was read"),
+            report.noting_open_requests(sentence),
+        )
     } else {
         let sentence = tr!("No read has returned outside a partition.");
         Headline::new(Tone::Measured, tr!("Too few data"), sentence)
     }
 }
 
-fn partition_failures(partitioned: Tally) -> String {
-    match partitioned.failed_share() {
-        Share::Count(part, whole) => {
-            tr!("During the partition, {part} of {count} request failed."
-                | "During the partition, {part} of {count} requests failed." % whole)
+fn partition_failures(outcome: &PacelcOutcome<'_>) -> String {
+    let (tally, open) = (outcome.tallies[1], outcome.open_requests(Phase::Partitioned).count());
+    let (part, whole) = (tally.failed, tally.requests + open);
+    match tally.failed_share() {
+        Share::Count(..) => {
+            let sentence = tr!("During the partition, {part} of {count} request failed."
+                | "During the partition, {part} of {count} requests failed." % whole);
+            if open > 0 { outcome.at.report.noting_open_requests(sentence) } else { sentence }
         }
-        Share::Percent(share) => tr!("During the partition, {share} of requests failed."),
+        Share::Percent(share) => {
+            tr!("During the partition, {part} of {whole} requests failed (weighted {share}).")
+        }
     }
 }
 
 /// A partition that begins later can still make such a request fail.
-fn healthy_failures(healthy: Tally) -> String {
-    match healthy.failed_share() {
-        Share::Count(part, whole) => {
-            tr!("{part} of {count} request that began outside a partition failed."
-                | "{part} of {count} requests that began outside a partition failed." % whole)
+fn healthy_failures(outcome: &PacelcOutcome<'_>) -> String {
+    let (tally, open) = (outcome.tallies[0], outcome.open_requests(Phase::Healthy).count());
+    let (part, whole) = (tally.failed, tally.requests + open);
+    match tally.failed_share() {
+        Share::Count(..) => {
+            let sentence = tr!("{part} of {count} request that began outside a partition failed."
+                | "{part} of {count} requests that began outside a partition failed." % whole);
+            if open > 0 { outcome.at.report.noting_open_requests(sentence) } else { sentence }
         }
         Share::Percent(share) => {
-            tr!("{share} of the requests that began outside a partition failed.")
+            tr!(
+                "{part} of {whole} requests that began outside a partition failed (weighted {share})."
+            )
+        }
+    }
+}
+
+fn stale_reads(outcome: &PacelcOutcome<'_>) -> String {
+    let tally = outcome.tallies[1];
+    let (part, answered) = (tally.stale, tally.reads);
+    match tally.stale_share() {
+        Share::Count(..) => {
+            tr!("During the partition, {part} of {count} answered read was stale."
+                | "During the partition, {part} of {count} answered reads were stale." % answered)
+        }
+        Share::Percent(share) if tally.failed > 0 => {
+            tr!(
+                "During the partition, {part} of {answered} answered reads were stale (weighted {share})."
+            )
+        }
+        Share::Percent(share) => {
+            let open = outcome.open_requests(Phase::Partitioned).filter(|it| is_read(it));
+            let whole = answered + open.count();
+            tr!("During the partition, {part} of {whole} reads were stale (weighted {share}).")
         }
     }
 }
 
 fn read_latency(median: Time, healthy: Tally) -> Headline {
-    let latency = number::duration(median.as_us());
-    let sentence = match healthy.stale_share() {
-        Share::Count(part, whole) => tr!(
-            "Without a partition, the median read took {latency}, and {part} of {count} read was \
-             stale."
-                | "Without a partition, the median read took {latency}, and {part} of {count} \
-                   reads were stale."
-                    % whole
-        ),
-        Share::Percent(share) => tr!(
-            "Without a partition, the median read took {latency}, and {share} of reads were stale."
-        ),
-    };
+    let (latency, part) = (number::duration(median.as_us()), healthy.stale);
+    let sentence = tr!(
+        "Without a partition, a typical read took {latency}, and {part} of {count} answered read \
+         was stale."
+            | "Without a partition, a typical read took {latency}, and {part} of {count} answered \
+               reads were stale."
+                % healthy.reads
+    );
     Headline::new(Tone::Measured, tr!("Reads take {latency}"), sentence)
         .explained_by("linearizable")
 }

@@ -147,6 +147,10 @@ impl Card {
         ];
         let label = sentences(&self.describe(&titles[0], quantities), origin);
         let label = sentences(&label, if allows_stale { translate(PC_EL_CAVEAT) } else { "" });
+        let weights = tr!(
+            "Every client has the same weight in a percentage, and in the median that gives a typical read."
+        );
+        let label = sentences(&label, if tally.requests > 0 { weights } else { "" });
         if is_full && leaf.partitioned && self.class == PA_EC {
             // Released stories highlight the leaf's PA/EL products here. Their targets lie beneath the card's.
             for it in leaf.products {

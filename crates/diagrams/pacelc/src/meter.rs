@@ -36,11 +36,12 @@ impl Quantity {
         let stale = tr!("after a percentage" => "stale reads");
         let omits_many = tally.omits_many();
         let (long, short) = match (self, tally.failed_share(), tally.stale_share()) {
-            (Self::Failed, Count(_, whole), _) => {
-                (tr!("after 1 of 3" => "request fails" | "requests fail" % whole), fail)
-            }
+            (Self::Failed, Count(_, whole), _) => (
+                tr!("after 1 of 3" => "finished request fails" | "finished requests fail" % whole),
+                fail,
+            ),
             (Self::Stale, _, Count(_, whole)) => (
-                tr!("after 1 of 3" => "read is stale" | "reads are stale" % whole),
+                tr!("after 1 of 3" => "answered read is stale" | "answered reads are stale" % whole),
                 tr!("after 1 of 3" => "stale"),
             ),
             (Self::Failed, ..) => {
@@ -55,7 +56,7 @@ impl Quantity {
                 tr!("after a percentage" => "stale answers"),
             ),
             (Self::Latency(_), ..) => (
-                tr!("after a duration" => "per read (median)").to_owned(),
+                tr!("after a duration" => "per typical read").to_owned(),
                 tr!("after a duration" => "per read"),
             ),
             (Self::Stale, ..) => (stale.to_owned(), stale),

@@ -160,6 +160,8 @@ pub struct Tally {
     pub failure_rate: f64,
     /// The fraction of reads that were stale, corrected for waiting clients.
     pub stale_rate: f64,
+    /// True if the requests are manual, so that they are only counted.
+    is_scripted: bool,
 }
 
 /// The share of failed requests up to which other numbers do not mention them. Even on a healthy
@@ -178,7 +180,8 @@ impl Tally {
         let median_read =
             client_median(reads().map(|it| (it.latency, it.client.index())).collect());
         let (reads, stale, stale_rate) = count(&mut reads(), Outcome::StaleRead, clients);
-        Self { requests, failed, reads, stale, median_read, failure_rate, stale_rate }
+        let is_scripted = clients.pace == Pace::Manual;
+        Self { requests, failed, reads, stale, median_read, failure_rate, stale_rate, is_scripted }
     }
 
     /// Returns true if so many requests have failed that the other numbers must say so. Failed reads
@@ -189,12 +192,22 @@ impl Tally {
 
     /// Returns the share of requests that failed.
     pub fn failed_share(self) -> Share {
-        Share::of(self.failed, self.requests, self.failure_rate)
+        self.share(self.failed, self.requests, self.failure_rate)
     }
 
     /// Returns the share of reads that were stale.
     pub fn stale_share(self) -> Share {
-        Share::of(self.stale, self.reads, self.stale_rate)
+        self.share(self.stale, self.reads, self.stale_rate)
+    }
+
+    fn share(self, part: usize, whole: usize, rate: f64) -> Share {
+        if whole < SAMPLE_MIN || self.is_scripted {
+            Share::Count(part, whole)
+        } else if part > 0 && rate < 0.01 {
+            Share::Percent("< 1 %".to_owned())
+        } else {
+            Share::Percent(super::text_alternative::percent(rate))
+        }
     }
 
     /// Returns the median read latency with its unit.
@@ -240,23 +253,13 @@ const SAMPLE_MIN: usize = 10;
 
 /// A share of some requests, in the form that suits their number.
 pub enum Share {
-    /// The part and the whole of a small sample.
+    /// The part and the whole of a small sample, or of manual requests.
     Count(usize, usize),
-    /// A formatted percentage, such as `29 %`.
+    /// A formatted, weighted percentage, such as `29 %`.
     Percent(String),
 }
 
 impl Share {
-    fn of(part: usize, whole: usize, rate: f64) -> Self {
-        if whole < SAMPLE_MIN {
-            Self::Count(part, whole)
-        } else if part > 0 && rate < 0.01 {
-            Self::Percent("< 1 %".to_owned())
-        } else {
-            Self::Percent(super::text_alternative::percent(rate))
-        }
-    }
-
     /// Returns a text such as `29 %` or `1 of 3`, unless the sample is empty.
     pub fn text(self) -> Option<String> {
         match self {

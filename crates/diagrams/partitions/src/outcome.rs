@@ -170,6 +170,11 @@ impl Outcome for DetectorOutcome<'_> {
         }
     }
 
+    fn failures(&self) -> Vec<OutcomeKind> {
+        let mistake = self.input.mistakes().next();
+        mistake.map(|it| OutcomeKind::of(&Finding::PastMistakes(*it, 1))).into_iter().collect()
+    }
+
     fn headline(&self) -> Headline {
         let (input, nodes) = (&self.input, self.input.params.nodes() as usize);
         let headline = match self.finding {

@@ -65,7 +65,7 @@ impl<'a> QuorumOutcome<'a> {
         let reads = report.latencies(|_, op| matches!(op, Op::Read(_))).len();
         let time = number::duration((read.ended.unwrap_or(report.now) - read.invoked).as_us());
         let summary = sentences(
-            &tr!("Stale reads so far: 0 of {reads}."),
+            &tr!("Stale reads: 0 of {reads} answered."),
             &tr!("The last read took {time}."),
         );
         let headline = if shared == 0 {
@@ -123,6 +123,11 @@ impl Outcome for QuorumOutcome<'_> {
             Finding::Fresh(..) => OutcomeKind::of(&self.finding).and(&self.headline().tone),
             _ => OutcomeKind::of(&self.finding),
         }
+    }
+
+    fn failures(&self) -> Vec<OutcomeKind> {
+        let failures = StoreFinding::failures(&self.at.report);
+        failures.iter().map(|it| OutcomeKind::of(&Finding::Store).and(it)).collect()
     }
 
     fn magnitude(&self) -> Option<f64> {

@@ -1,6 +1,6 @@
 //! "Why?" finds the faults behind a result by repeating the run without them.
 
-use crate::helpers::{assert_none, finish, measured, open, opening, run, selected};
+use crate::helpers::{assert_none, finish, measured, open, opening, run, selected, violated};
 use figure::{FaultReport, FaultTest, Figure};
 use machine::Time;
 
@@ -241,4 +241,28 @@ fn in_every_opening_a_removal_links_to_the_result_that_it_names() {
         }
     }
     assert_none(&problems);
+}
+
+#[test]
+fn a_failure_behind_a_graver_result_counts() {
+    let pacelc = "pacelc?p=available&jitter=0%&loss=28%&rate=8&reads=85%&keys=1&pace=rate&values=increasing&t=7.9";
+    let mut figure = run(pacelc);
+    figure.seek(Time::ms(7_900));
+    assert_eq!(figure.report().headline.title, "Requests get no answer");
+    let report = report_of(&figure);
+    assert_eq!((blamed(&report), report.notes.len()), (vec!["loss"], 0), "{report:?}");
+    assert_eq!((report.removals[0].seeds_with, report.removals[0].seeds_without), (20, 0));
+}
+
+#[test]
+fn the_number_of_seeds_with_a_failure_is_that_of_its_verdict() {
+    let link =
+        |seed| format!("cap?r=1&w=2&sloppy=off&part=none&loss=20%&tries=1&len=3s&seed={seed}");
+    let is_unavailable = |seed: &u64| violated(&run(&link(*seed))).contains(&"available");
+    let has_title = |seed: &u64| run(&link(*seed)).report().headline.title == "Not available";
+    let seed = (0..40).find(has_title).expect("a run without a stale read");
+    let others = || (1..=20).map(|it| seed ^ it);
+    let failures = others().filter(is_unavailable).count();
+    assert!(others().filter(has_title).count() < failures, "a graver result must hide some");
+    assert_eq!(report_of(&run(&link(seed))).removals[0].seeds_with as usize, failures);
 }

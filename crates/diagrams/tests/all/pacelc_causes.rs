@@ -64,6 +64,11 @@ fn lost_write(claim: &Claim<'_>) -> Option<bool> {
             .iter()
             .filter_map(|it| fact(it, "read"))
             .any(|it| it.field("value") == Some(value));
+        if let Some(primary) = claim.cause.field("primary") {
+            let promoted = past.0.iter().rfind(|it| fact(it, "leader").is_some());
+            let is_primary = promoted.is_some_and(|it| is_at(it, primary));
+            return past.write_of(value).is_some() && !is_read && is_primary;
+        }
         // In Raft, the leader's entries replace the last copy. Kafka's controller records its choice.
         let truncation = past.0.iter().rposition(|it| it.text.contains("truncates its log"));
         let append = truncation.and_then(|index| {

@@ -2,7 +2,8 @@
 
 use crate::agreeing_texts::{after_change, caption, picture};
 use crate::helpers::{finish, measured, run};
-use figure::Figure;
+use figure::{Figure, HistoryEventKind};
+use machine::Time;
 
 fn reason(figure: &Figure) -> String {
     figure.reason().map(|reason| reason.text).unwrap_or_default()
@@ -46,9 +47,9 @@ fn the_share_of_failures_is_that_of_the_cut_off_clients_at_every_latency() {
         for scale in [25, 100, 200, 400] {
             let link = format!("pacelc?rate=8&keys=1&scale={scale}&seed={seed}");
             let mut figure = run(&link);
-            figure.seek(machine::Time::ms(7_900));
+            figure.seek(Time::ms(7_900));
             let sentence = figure.report().headline.sentence;
-            assert!(sentence.contains("40 % of requests failed"), "{link}: {sentence}");
+            assert!(sentence.contains("requests failed (weighted 40 %)"), "{link}: {sentence}");
         }
     }
 }
@@ -110,7 +111,7 @@ fn the_words_follow_each_switch_and_name_only_what_the_tree_shows() {
 fn the_map_labels_the_outcome_of_its_request() {
     let mut figure = after_change("pacelc", "scale", "400%");
     for (ms, is_cut) in [(3_900, false), (7_000, true)] {
-        figure.seek(machine::Time::ms(ms));
+        figure.seek(Time::ms(ms));
         let map = picture(&mut figure, "map");
         let label = map.lines().find(|line| line.contains("from Seattle:")).expect("a label");
         assert_eq!(label.ends_with(" ms"), !is_cut, "{label}");
@@ -136,9 +137,45 @@ fn every_caption_names_its_subject() {
     for choice in ["p=consistent", "p=available", "e=fast", "store=leader&lead=iad"] {
         let mut figure = run(&format!("pacelc?{choice}&loss=5%&crash=10"));
         for tenths in 0..120 {
-            figure.seek(machine::Time::ms(100 * tenths));
+            figure.seek(Time::ms(100 * tenths));
             let text = caption(&figure);
             assert!(!text.starts_with("It ") && !text.starts_with("They "), "{choice}: {text}");
         }
     }
+}
+
+#[test]
+fn the_result_counts_the_requests_of_the_history() {
+    for setting in ["scale=220", "e=fast"] {
+        let mut figure = run(&format!(
+            "pacelc?jitter=0%&rate=8&reads=85%&keys=1&pace=rate&values=increasing&{setting}"
+        ));
+        let (start, now) = (Time::s(4), Time::ms(7_900));
+        let (mut clients, mut begun, mut failed) = (Vec::new(), 0, 0);
+        for event in figure.history().into_iter().filter(|it| (start..=now).contains(&it.at)) {
+            if event.kind == HistoryEventKind::Invoke {
+                clients.push(event.process);
+                begun += 1;
+            } else if clients.contains(&event.process) && event.kind != HistoryEventKind::Ok {
+                failed += 1;
+            }
+        }
+        figure.seek(now);
+        let sentence = figure.report().headline.sentence;
+        let expected = format!("{failed} of {begun} requests failed (weighted");
+        assert!(
+            sentence.contains(&expected) && sentence.contains("a typical"),
+            "{expected}: {sentence}"
+        );
+    }
+}
+
+#[test]
+fn a_failover_explains_the_writes_that_it_loses() {
+    let figure = run(
+        "pacelc?db=redis&jitter=0%&loss=3%&rate=8&reads=85%&keys=1&pace=rate&values=increasing",
+    );
+    let cause = reason(&figure);
+    assert!(cause.starts_with("A failover at 36.2 s made B the primary."), "{cause}");
+    assert_eq!(figure.conclusion(figure.end()), cause);
 }

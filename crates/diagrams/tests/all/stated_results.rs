@@ -1,5 +1,6 @@
 //! The result and the answer to "Why?" state the numbers and causes of the run that they describe.
 
+use crate::agreeing_texts::picture;
 use crate::helpers::{finish, run};
 use figure::{Figure, Tone};
 use machine::Time;
@@ -61,4 +62,38 @@ fn a_lucky_decision_is_no_success() {
     ] {
         assert_eq!(at_end(link).report().headline.tone, Tone::Measured, "{link}");
     }
+}
+
+#[test]
+fn a_count_includes_the_lost_and_the_open_requests() {
+    let late = "pace=manual&part=none&jitter=0&len=3s&ev=ic1-1@1,ic1-0@2,ic2-1@2.9999";
+    for (link, expected) in [
+        (
+            "modes?mode=ap&hold=100ms&catch-up=on&lat=3ms&loss=43%&jitter=0%&part=none&pace=manual&values=ordered&len=4.887s&ev=pDE@1,ic1-1@1.3,ic3-0@2.178,h@3.387",
+            "2 of 2 requests got none. The store is responsible for 1 of them.",
+        ),
+        (
+            "cap?mode=cp&n=3&timeout=500ms&pace=manual&part=none&jitter=0&tries=1&elections=manual&homes=A.B&len=1s&ev=tA@0.47,oAC@0.57,ic1-1@0.59,xA@0.612,tB@0.632,ic2-0@0.772",
+            "answered 1 of 2 requests, with no stale read. 1 request is still waiting.",
+        ),
+        (
+            "cap?nodes=2&r=2&w=2&sloppy=off&pace=manual&part=none&len=3s&ev=pB@0.1,ic1-1@1,ic2-1@2.9999",
+            "1 of 2 requests was refused or timed out. 1 request is still waiting.",
+        ),
+        (&format!("guarantees?chain=store&{}", late.replace("part=none&", "")), "2 of 3 requests"),
+        (
+            "pacelc?pace=manual&part=none&len=6s&ev=pA@2,ic1-0@4,ic1-0@5.9999",
+            "1 of 2 requests failed. 1 request is still waiting.",
+        ),
+    ] {
+        assert_says(&run(link).report().headline.sentence, expected);
+    }
+}
+
+#[test]
+fn a_picture_counts_an_open_request() {
+    let link = "guarantees?chain=store&pace=manual&len=3s&ev=ic1-1@1,ic1-0@2,ic2-1@2.9999";
+    let mut figure = run(link);
+    let views = figure.entry().views.iter().map(|view| picture(&mut figure, view.id));
+    assert_says(&views.collect::<String>(), "2 answered, 1 pending");
 }

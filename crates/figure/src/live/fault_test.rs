@@ -5,6 +5,7 @@
 //!
 //! A removal also shifts the run's random numbers, so one changed run proves nothing. A variant that
 //! points to a cause is therefore *sampled* with other seeds, and so is the link it is compared with.
+//! A run that has the failure to explain counts even if a graver failure is its result.
 
 mod report;
 mod significance;
@@ -105,7 +106,8 @@ impl Role {
 /// The result of one run, with a time at which a figure shows it.
 struct RunResult {
     kind: ResultKind,
-    /// True if this is the result to explain: it has that kind, and no much smaller magnitude.
+    /// True if the run has the result to explain, with no much smaller magnitude, or if it has that
+    /// failure behind a graver one.
     is_hit: bool,
     headline: Headline,
     at: Time,
@@ -315,14 +317,18 @@ impl FaultTest {
         let kind = kind_at(run, self.horizon);
         let is_smaller =
             |own| magnitude_at(run, self.horizon).is_some_and(|it| it * MAGNITUDE_FACTOR < own);
-        let is_hit = kind == self.kind && !self.magnitude.is_some_and(is_smaller);
+        let last = self.horizon.min(end_of(run));
+        let is_hit = if kind == self.kind {
+            !self.magnitude.is_some_and(is_smaller)
+        } else {
+            run.outcome(last).failures().contains(&self.kind.finding)
+        };
         let variant = &mut self.variants[index];
         if variant.result.is_some() {
             variant.sampled += 1;
             variant.hits += u32::from(is_hit);
             return;
         }
-        let last = self.horizon.min(end_of(run));
         // The numbers of a similar result are comparable only at the time at which the reader asked.
         let times = [is_hit.then(|| self.asked_at.min(last)), resting_time(run, last)];
         let at = times.into_iter().flatten().find(|at| kind_at(run, *at) == kind).unwrap_or(last);

@@ -1,6 +1,6 @@
 //! The main result of a store's run. It is decided once, and every text only puts it into words.
 
-use super::analysis::{ClientOperation, connectivity_at};
+use super::analysis::{ClientOperation, Tally, connectivity_at};
 use super::config::Run;
 use super::explanation::explain_failure;
 use super::report::ClusterReport;
@@ -15,6 +15,9 @@ use scene::number;
 
 /// The largest number of characters in a caption.
 const CAPTION_MAX: usize = 145;
+
+/// The largest number of characters in the sentence of a result.
+const SENTENCE_MAX: usize = 105;
 
 /// The number of one-way delays after which the messages of a finished request have arrived.
 const SETTLING_DELAYS: u64 = 3;
@@ -71,6 +74,17 @@ impl StoreFinding {
         answered.map(Self::Linearizable).or_else(lost).unwrap_or(Self::NoRead)
     }
 
+    /// Returns each finding about a failure that applies, including those that [`Self::of`] hides.
+    pub fn failures(report: &ClusterReport<'_>) -> Vec<Self> {
+        let anomaly = report.violates_linearizability().then(|| Self::of(report));
+        let timed_out = |it: &ClientOperation| {
+            matches!((it.op, it.outcome), (Op::Read(_), Some(Outcome::Unknown)))
+        };
+        let lost = report.last_ended(&timed_out).filter(|_| !report.has_answered_read());
+        let unavailable = report.last_failure_at_live_replica().map(Self::NotAvailable);
+        [anomaly, unavailable, lost.map(Self::ReadLost)].into_iter().flatten().collect()
+    }
+
     /// Returns the index of the request that the finding is about.
     pub fn request(self) -> Option<usize> {
         match self {
@@ -83,8 +97,7 @@ impl StoreFinding {
     /// Returns the result.
     pub fn headline(self, report: &ClusterReport<'_>) -> Headline {
         let (linearizable, total) = (report.linearizability(), report.total());
-        // The picture also shows the requests that were lost on the way to their replica.
-        let (answered, ended) = (total.answered, total.ended() + total.lost_in_network);
+        let answered = total.answered;
         let (tone, title, sentence) = match self {
             Self::NotLinearizable { at, read, earlier } => {
                 let stale = earlier.zip(read).and_then(|pair| describe_stale_read(report, pair));
@@ -99,9 +112,7 @@ impl StoreFinding {
             Self::NotAvailable(last) => {
                 // A history without an answer is linearizable, but says nothing about the store.
                 let is_tested = linearizable.status == VerdictStatus::Holds && answered > 0;
-                let failed = ended - answered;
-                let sentence =
-                    describe_failures((failed, ended), failed > total.refused, is_tested);
+                let sentence = report.noting_open_requests(describe_failures(total, is_tested));
                 let is_cut = |at| connectivity_at(report.record, at).is_partitioned;
                 let is_past = !is_cut(report.now)
                     && report.is_stopped_by_partition(&report.operations()[last]);
@@ -116,8 +127,8 @@ impl StoreFinding {
                 let sentence =
                     tr!("The store answered {answered} of {count} request, with no stale read."
                         | "The store answered {answered} of {count} requests, with no stale read."
-                            % ended);
-                (Tone::Holds, tr!("Linearizable so far"), sentence)
+                            % total.begun());
+                (Tone::Holds, tr!("Linearizable so far"), report.noting_open_requests(sentence))
             }
             Self::ReadLost(_) => {
                 (Tone::Measured, tr!("The read got no answer"), linearizable.explanation)
@@ -227,6 +238,18 @@ impl StoreFinding {
 }
 
 impl ClusterReport<'_> {
+    /// Adds the number of open requests to a result's sentence that counts all requests.
+    pub fn noting_open_requests(&self, sentence: String) -> String {
+        match self.total().pending {
+            0 => sentence,
+            open => with_remark(
+                sentence,
+                &tr!("{count} request is still waiting."
+                    | "{count} requests are still waiting." % open),
+            ),
+        }
+    }
+
     /// Returns the index of the selected operation that was the last to end by `now`.
     pub fn last_ended(&self, is_selected: &dyn Fn(&ClientOperation) -> bool) -> Option<usize> {
         let all = self.operations().iter().enumerate();
@@ -291,9 +314,18 @@ impl ClusterReport<'_> {
 
 /// Returns true if a text is short enough for a caption.
 pub fn fits_caption(text: &str) -> bool {
+    length(text) <= CAPTION_MAX
+}
+
+/// Appends a remark to the sentence of a result, if both fit. The sentence must be true without it.
+pub fn with_remark(sentence: String, remark: &str) -> String {
+    Some(sentences(&sentence, remark)).filter(|it| length(it) <= SENTENCE_MAX).unwrap_or(sentence)
+}
+
+fn length(text: &str) -> usize {
     let mut plain = text.to_owned();
     scene::id_marks::unmark(&mut plain);
-    plain.chars().count() <= CAPTION_MAX
+    plain.chars().count()
 }
 
 /// Describes the read `later`, which contradicts the finished operation `earlier`.
@@ -330,29 +362,26 @@ fn describe_stale_read(
     })
 }
 
-/// Counts the requests that have `failed` among those that have `ended`.
-fn describe_failures(
-    (failed, ended): (u32, u32),
-    has_timeouts: bool,
-    is_linearizable: bool,
-) -> String {
-    match (has_timeouts, is_linearizable) {
-        (false, _) if ended == 1 => tr!("The first request was refused.").to_owned(),
-        (true, _) if ended == 1 => tr!("The first request timed out.").to_owned(),
-        (false, false) => tr!("{count} of {ended} requests was refused."
-            | "{count} of {ended} requests were refused." % failed),
-        (true, false) => tr!("{count} of {ended} requests was refused or timed out."
-            | "{count} of {ended} requests were refused or timed out." % failed),
+/// Counts the failed requests among all that have begun.
+fn describe_failures(tally: Tally, is_linearizable: bool) -> String {
+    let (failed, total) = (tally.failed(), tally.begun());
+    match (failed > tally.refused, is_linearizable) {
+        (false, _) if total == 1 => tr!("The first request was refused.").to_owned(),
+        (true, _) if total == 1 => tr!("The first request timed out.").to_owned(),
+        (false, false) => tr!("{count} of {total} requests was refused."
+            | "{count} of {total} requests were refused." % failed),
+        (true, false) => tr!("{count} of {total} requests was refused or timed out."
+            | "{count} of {total} requests were refused or timed out." % failed),
         (false, true) => {
-            tr!("{count} of {ended} requests was refused, but the history is still linearizable."
-                | "{count} of {ended} requests were refused, but the history is still \
+            tr!("{count} of {total} requests was refused, but the history is still linearizable."
+                | "{count} of {total} requests were refused, but the history is still \
                    linearizable."
                     % failed)
         }
         (true, true) => {
-            tr!("{count} of {ended} requests was refused or timed out, but the history is still \
+            tr!("{count} of {total} requests was refused or timed out, but the history is still \
              linearizable."
-                | "{count} of {ended} requests were refused or timed out, but the history is \
+                | "{count} of {total} requests were refused or timed out, but the history is \
                    still linearizable."
                     % failed)
         }

@@ -83,7 +83,7 @@ impl<'a> ClusterReport<'a> {
     }
 
     /// Counts all operations by their outcome at `now`.
-    pub(super) fn total(&self) -> Tally {
+    pub fn total(&self) -> Tally {
         let mut total = Tally::default();
         self.analysis.operations().iter().for_each(|operation| total.count(operation, self.now));
         total

@@ -42,34 +42,47 @@ impl Setback {
             Tone::Waiting if report.now >= report.end => false,
             _ => return None,
         };
-        // No store promises to be available under every fault.
-        let broken = diagram.verdicts(at).into_iter().find(|it| {
-            it.status == VerdictStatus::Violated
-                && it.id != "available"
-                && C::promises(at.params, it.id)
-        });
-        let Some(verdict) = broken else {
+        let Some(verdict) = broken_promises(diagram, at).into_iter().next() else {
             let counts_writes = !(has_tick && C::BLOCKS_WRITES);
-            let request =
-                report.overdue_request().or_else(|| abandoned_request(report, counts_writes))?;
+            let request = unanswered_request(report, counts_writes)?;
             return Some((Self::Unanswered(request), report.end));
         };
         let moment = own.moment().max(verdict.since).filter(|_| has_tick).unwrap_or(report.end);
-        let setback = match verdict.id {
+        Some((Self::of_promise(verdict, report), moment))
+    }
+
+    fn of_promise(verdict: Verdict, report: &ClusterReport<'_>) -> Self {
+        match verdict.id {
             "linearizable" => Self::NotLinearizable(StoreFinding::of(report)),
             "no-lost-write" => Self::LostWrite(verdict),
             _ => Self::BrokenPromise(verdict),
-        };
-        Some((setback, moment))
+        }
+    }
+
+    fn kind(&self) -> OutcomeKind {
+        // The name keeps these variants apart from those of the diagram's own finding.
+        OutcomeKind::of(self).with("setback")
     }
 }
 
-/// Returns the index of the last request of a finished run, if its client has given up.
-fn abandoned_request(report: &ClusterReport<'_>, counts_writes: bool) -> Option<usize> {
+fn broken_promises<C: ClusterDiagram>(diagram: &C, at: ClusterAt<'_, C>) -> Vec<Verdict> {
+    let mut verdicts = diagram.verdicts(at);
+    // No store promises to be available under every fault.
+    verdicts.retain(|it| {
+        it.status == VerdictStatus::Violated
+            && it.id != "available"
+            && C::promises(at.params, it.id)
+    });
+    verdicts
+}
+
+/// Returns the index of an overdue request, or else that of the last request of a finished run, if
+/// its client has given up.
+fn unanswered_request(report: &ClusterReport<'_>, counts_writes: bool) -> Option<usize> {
     let (last, earlier) = report.operations().split_last()?;
     let counts = counts_writes || matches!(last.op, Op::Read(_));
-    (counts && report.now >= report.end && last.outcome == Some(client::Outcome::Unknown))
-        .then_some(earlier.len())
+    let is_abandoned = report.now >= report.end && last.outcome == Some(client::Outcome::Unknown);
+    report.overdue_request().or((counts && is_abandoned).then_some(earlier.len()))
 }
 
 impl ClusterReport<'_> {
@@ -77,6 +90,19 @@ impl ClusterReport<'_> {
     pub fn overdue_request(&self) -> Option<usize> {
         let operations = (self.now >= self.end).then(|| self.operations())?;
         operations.iter().rposition(|it| it.ended.is_none() && it.invoked + self.timeout < self.end)
+    }
+
+    /// Describes the effect of a write that has no answer. Only a log records its execution.
+    pub fn describe_effect(&self, write: &ClientOperation) -> String {
+        use protocols::store::reason::Reason::Executed;
+        let mut reasons = self.record.reasons_during(write.invoked, self.now).iter();
+        match reasons.find(|(.., reason)| matches!(reason, Executed(id, _) if *id == write.id)) {
+            Some((at, ..)) => tr!(
+                "The write took effect at {time}, but its client does not know that.",
+                time = number::duration(at.as_us())
+            ),
+            None => tr!("Its client cannot know whether the write takes effect.").to_owned(),
+        }
     }
 
     /// Describes the wait of a request that has timed out or never ends.
@@ -98,9 +124,65 @@ pub fn outcome<'a, C: ClusterDiagram>(
     at: ClusterAt<'a, C>,
 ) -> Box<dyn Outcome + 'a> {
     let own = diagram.outcome(at);
-    match Setback::of(diagram, at, &*own) {
-        Some((setback, moment)) => Box::new(SetbackOutcome { at, setback, moment }),
-        None => own,
+    let setback = Setback::of(diagram, at, &*own);
+    let setback = setback.map(|(setback, moment)| SetbackOutcome { at, setback, moment });
+    Box::new(StoreOutcome { diagram, at, own, setback })
+}
+
+/// A diagram's own finding, and the setback that replaces it.
+struct StoreOutcome<'a, C: ClusterDiagram> {
+    diagram: &'a C,
+    at: ClusterAt<'a, C>,
+    own: Box<dyn Outcome + 'a>,
+    setback: Option<SetbackOutcome<'a, C>>,
+}
+
+impl<C: ClusterDiagram> StoreOutcome<'_, C> {
+    fn shown(&self) -> &dyn Outcome {
+        match &self.setback {
+            Some(setback) => setback,
+            None => &*self.own,
+        }
+    }
+}
+
+impl<C: ClusterDiagram> Outcome for StoreOutcome<'_, C> {
+    fn kind(&self) -> OutcomeKind {
+        self.shown().kind()
+    }
+
+    fn failures(&self) -> Vec<OutcomeKind> {
+        let (report, mut kinds) = (&self.at.report, self.own.failures());
+        for verdict in broken_promises(self.diagram, self.at) {
+            kinds.push(Setback::of_promise(verdict, report).kind());
+        }
+        let unanswered = unanswered_request(report, !C::BLOCKS_WRITES);
+        kinds.extend(unanswered.map(|it| Setback::Unanswered(it).kind()));
+        kinds
+    }
+
+    fn magnitude(&self) -> Option<f64> {
+        self.shown().magnitude()
+    }
+
+    fn headline(&self) -> Headline {
+        self.shown().headline()
+    }
+
+    fn moment(&self) -> Option<Time> {
+        self.shown().moment()
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        self.shown().reason()
+    }
+
+    fn explanation(&self) -> Option<Explanation> {
+        self.shown().explanation()
+    }
+
+    fn caption(&self) -> String {
+        self.shown().caption()
     }
 }
 
@@ -131,8 +213,7 @@ struct SetbackOutcome<'a, C: ClusterDiagram> {
 
 impl<C: ClusterDiagram> Outcome for SetbackOutcome<'_, C> {
     fn kind(&self) -> OutcomeKind {
-        // The name keeps these variants apart from those of the diagram's own finding.
-        OutcomeKind::of(&self.setback).with("setback")
+        self.setback.kind()
     }
 
     fn headline(&self) -> Headline {
@@ -179,8 +260,7 @@ impl<C: ClusterDiagram> Outcome for SetbackOutcome<'_, C> {
                         .because(report.cause(request));
                 // The picture may show the write's value, although its client has given up.
                 if matches!(request.op, Op::Write(..)) {
-                    let remark = tr!("A write without an answer can still take effect.");
-                    reason.text = figure::sentences(&reason.text, remark);
+                    reason.text = figure::sentences(&reason.text, &report.describe_effect(request));
                 }
                 reason
             }

@@ -167,6 +167,9 @@ impl FaultTest {
         let parts: usize = if kind.is_plural() { 2 } else { 1 };
         let text = if run.headline == self.headline {
             tr!("{fault} alone gives this result." | "{fault} alone give this result." % parts)
+        } else if run.kind != self.kind {
+            tr!("{fault} alone gives this failure, and also another: {result}"
+                | "{fault} alone give this failure, and also another: {result}" % parts)
         } else {
             tr!("{fault} alone gives a similar result: {result}"
                 | "{fault} alone give a similar result: {result}" % parts)

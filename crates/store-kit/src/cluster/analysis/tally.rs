@@ -64,6 +64,16 @@ impl Tally {
         self.answered + self.refused + self.unanswered
     }
 
+    /// Returns the number of operations that have begun.
+    pub fn begun(&self) -> u32 {
+        self.ended() + self.lost_in_network + self.pending
+    }
+
+    /// Returns the number of operations that have ended without success, for any reason.
+    pub fn failed(&self) -> u32 {
+        self.refused + self.unanswered + self.lost_in_network
+    }
+
     /// Returns the colour and the title for the side of a partition that has these counts.
     /// `is_linearizable` refers to the whole history so far.
     fn classify(
@@ -85,6 +95,9 @@ impl Tally {
             (false, true) => (Some(Token::Green), tr!("AP: stale reads")),
             (false, false) if self.answered == 0 && self.pending > 0 => {
                 (None, tr!("waiting for an answer"))
+            }
+            (false, false) if self.answered == 0 && self.lost_in_network > 0 => {
+                (None, tr!("requests are lost"))
             }
             (false, false) if self.answered == 0 => (None, tr!("no requests yet")),
             // This side served every request correctly, so the other sides show the store's choice.
@@ -140,7 +153,7 @@ impl HistoryAnalysis {
             let has_majority = 2 * side.intersection(voters).len() > voters.len();
             let (token, title) =
                 tally.classify((any_side_refused, any_side_stale), is_linearizable, has_majority);
-            let share = format!("{}/{}", tally.answered, tally.ended());
+            let share = format!("{}/{}", tally.answered, tally.begun());
             let details = match tally.pending {
                 0 => [tr!("{share} answered"), share],
                 pending => {
