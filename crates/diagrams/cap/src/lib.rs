@@ -5,6 +5,7 @@
 
 mod compare;
 mod diagram;
+mod disruption;
 mod finding;
 mod instants;
 mod params;

@@ -1,7 +1,9 @@
 //! The result of a run that only writes. No read tests its consistency, so the result describes how
 //! the writes were replicated: in batches, by a snapshot, or by a comparison of Merkle trees.
+//! If the run has a fault or an open request, its [`Disruption`] replaces the cost of the writes.
 
 use super::diagram::Cap;
+use super::disruption::Disruption;
 use figure::metric::us;
 use figure::run::Run as _;
 use figure::{
@@ -60,6 +62,8 @@ enum Finding {
     Appended(Cost),
     /// The run is over, and its writes needed no appends.
     Acknowledged(Cost),
+    /// The run is over, and this has disturbed it.
+    Disrupted(Disruption),
 }
 
 fn snapshot(report: &ClusterReport<'_>) -> Option<(Finding, Time)> {
@@ -89,10 +93,8 @@ fn appends(at: ClusterAt<'_, Cap>) -> Option<(Finding, Time)> {
     Some((Finding::Appended(cost), report.settled_after(last)))
 }
 
-/// Reports writes that offered no chance of batching. Until the run is over, the result asks the
-/// reader for a read instead, and released stories expect that.
-fn acknowledgements(at: ClusterAt<'_, Cap>) -> Option<(Finding, Time)> {
-    let end = at.run.known_end().filter(|end| *end <= at.report.now)?;
+/// Reports writes that offered no chance of batching, at the `end` of the run.
+fn acknowledgements(at: ClusterAt<'_, Cap>, end: Time) -> Option<(Finding, Time)> {
     let cost = Cost::of(&at.report)?;
     Some((
         if cost.appends > 0 { Finding::Appended(cost) } else { Finding::Acknowledged(cost) },
@@ -120,10 +122,17 @@ impl<'a> ReplicationOutcome<'a> {
         {
             return None;
         }
-        let (finding, moment) = snapshot(report)
-            .or_else(|| comparison(report))
-            .or_else(|| appends(at))
-            .or_else(|| acknowledgements(at))?;
+        // Until the run is over, the result asks the reader for a read, and released stories expect
+        // that.
+        let end = at.run.known_end().filter(|end| *end <= now);
+        let repair = || snapshot(report).or_else(|| comparison(report));
+        let (finding, moment) = match Disruption::of(at) {
+            Some(disruption) => {
+                let disrupted = end.map(|end| (Finding::Disrupted(disruption), end));
+                disrupted.filter(|_| disruption.lasts()).or_else(repair).or(disrupted)
+            }
+            None => repair().or_else(|| appends(at)).or_else(|| acknowledgements(at, end?)),
+        }?;
         Some(Self { at, finding, moment })
     }
 }
@@ -131,7 +140,11 @@ impl<'a> ReplicationOutcome<'a> {
 impl Outcome for ReplicationOutcome<'_> {
     fn kind(&self) -> OutcomeKind {
         // The name keeps these variants apart from those of the store's finding.
-        OutcomeKind::of(&self.finding).with("replication")
+        let kind = OutcomeKind::of(&self.finding).with("replication");
+        match &self.finding {
+            Finding::Disrupted(disruption) => kind.and(disruption),
+            _ => kind,
+        }
     }
 
     fn headline(&self) -> Headline {
@@ -160,6 +173,7 @@ impl Outcome for ReplicationOutcome<'_> {
                     | "Appends to followers: {appends} for {count} writes." % writes);
                 Headline::new(Tone::Measured, title, sentences(&sent, &cost.first_wait()))
             }
+            Finding::Disrupted(disruption) => disruption.headline(report),
             Finding::Acknowledged(cost) => {
                 let title =
                     tr!("{count} write acknowledged" | "{count} writes acknowledged" % cost.writes);
@@ -206,6 +220,7 @@ impl Outcome for ReplicationOutcome<'_> {
                 ("batching", text, report.leader_before(report.now))
             }
             Finding::Acknowledged(_) => return None,
+            Finding::Disrupted(disruption) => return disruption.reason(self.at),
         };
         Some(Reason::new(kind, text, node.map(|it| report.target(it)).into_iter().collect()))
     }

@@ -103,3 +103,47 @@ fn a_single_write_has_a_result_in_every_store() {
         assert!(result.sentence.contains("The first write took"), "{}", result.sentence);
     }
 }
+
+const RAFT: &str = "cap?mode=cp&n=3&pace=manual&part=none&jitter=0&values=ordered&tries=1&timeout=60s&elections=manual&homes=A.B&len=1s";
+
+#[test]
+fn a_deposed_leader_is_the_result_of_its_run() {
+    for (events, title, sentence) in [
+        (
+            "pA@0.57,ic1-1@0.59,tB@0.622,ic2-1@0.722",
+            "Write stuck at an old leader",
+            "Client 1's write is still waiting after 410 ms. It went to leader A, which B has replaced.",
+        ),
+        (
+            "pA@0.87,ic1-1@0.89,tB@0.9,ic2-1@0.95",
+            "Two leaders",
+            "A still leads term 1, but B leads term 2. Client 1's write is still waiting after 110 ms.",
+        ),
+    ] {
+        let figure = run(&format!("{RAFT}&ev=tA@0.47,{events}"));
+        let result = figure.report().headline;
+        assert_eq!((&*result.title, &*result.sentence.replace('\u{a0}', " ")), (title, sentence));
+        let reason = figure.reason().expect("a reason").text;
+        assert!(reason.contains("A majority has elected B for term 2."), "{reason}");
+        assert!(reason.ends_with("Its side of the partition (A) is not a majority."), "{reason}");
+    }
+}
+
+#[test]
+fn the_cost_of_writes_is_the_result_only_without_faults_and_open_requests() {
+    for (events, words) in [
+        ("ic1-1@0.6", "Appends to followers: 2 for 1 write."),
+        ("ic1-1@0.6,ic2-1@0.99", "Client 2's write is still waiting after 10 ms."),
+        ("ic1-1@0.6,pA@0.7,ic1-1@0.8", "The store answered 1 of 2 requests."),
+        ("ic1-1@0.6,xA@0.7,tB@0.72", "B took over from A"),
+        ("pC@0.57,ic1-1@0.6", "The network was partitioned"),
+        ("xC@0.57,ic1-1@0.6", "The run had a crash"),
+    ] {
+        for flush in ["0", "30ms"] {
+            let result =
+                run(&format!("{RAFT}&flush={flush}&ev=tA@0.47,{events}")).report().headline;
+            let sentence = result.sentence.replace('\u{a0}', " ");
+            assert!(sentence.contains(words), "{events}: {sentence}");
+        }
+    }
+}
