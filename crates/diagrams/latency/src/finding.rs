@@ -132,8 +132,7 @@ impl<'a> Reads<'a> {
             };
             return (title, sentence);
         }
-        let counts = tr!("At this level: {count} read, {stale} stale, {failed} failed."
-            | "At this level: {count} reads, {stale} stale, {failed} failed." % count);
+        let counts = tr!("Finished reads: {count} ({stale} stale, {failed} failed).");
         let sentence = match params.values.level {
             ConsistencyLevel::Eventual if params.values.has_leader() => sentences(
                 &sentences(tr!("This is the median."), &counts),
@@ -189,7 +188,7 @@ impl<'a> Reads<'a> {
             );
         }
         match read.hops.first().filter(|hop| hop.from == read.id.client) {
-            Some(request) if request.sent > read.invoked => tr!("It needed a retry.").to_owned(),
+            _ if read.timeouts.is_some() => tr!("It needed a retry.").to_owned(),
             Some(_) if count > 0 => tr!("It needed {count} remote round trip."
                 | "It needed {count} remote round trips." % count),
             _ => String::new(),
@@ -235,9 +234,9 @@ impl Outcome for Reads<'_> {
                 } else {
                     tr!("Most of your reads fail")
                 },
-                tr!("Your only read from {region} failed, so there is no median latency."
-                    | "Of your {count} reads from {region}, {failed} failed, so there is no median \
-                       latency."
+                tr!("Your only finished read from {region} failed, so there is no median latency."
+                    | "Of {count} finished reads from {region}, {failed} failed, so there is no \
+                       median latency."
                         % count),
             ),
             Finding::Written(latency) => {

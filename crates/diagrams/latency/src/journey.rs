@@ -75,6 +75,8 @@ pub struct Journey {
     pub hops: Vec<Hop>,
     /// The lost messages of earlier attempts.
     pub lost: Vec<Hop>,
+    /// The time that the client spent on attempts that timed out, and their number.
+    pub timeouts: Option<(Time, usize)>,
 }
 
 impl Journey {
@@ -236,6 +238,7 @@ impl Tracer {
                     is_timed_out: self.response.is_none(),
                     is_stale: false,
                     last_write: self.last_write(key, invoked, at),
+                    timeouts: self.timeouts(id.client, &hops),
                     hops,
                     lost,
                 });
@@ -268,6 +271,19 @@ impl Tracer {
     /// Returns the messages that have carried the pending read.
     fn carriers(&self) -> Vec<Hop> {
         self.messages.iter().filter(|it| it.hop.carries_read).map(|it| it.hop.clone()).collect()
+    }
+
+    /// Returns the time before the attempt that was answered, and the number of earlier attempts.
+    /// If `hops` does not lead back to a request, that attempt is the last one that had arrived.
+    fn timeouts(&self, client: NodeId, hops: &[Hop]) -> Option<(Time, usize)> {
+        let mut attempts = self.carriers();
+        attempts.retain(|it| it.from == client);
+        let (first, response) = (hops.first()?, &self.messages[self.response?].hop);
+        let index = attempts.iter().rposition(|it| match first.from == client {
+            true => it.sent == first.sent,
+            false => !it.is_lost && it.ended <= response.sent,
+        })?;
+        (index > 0).then(|| (attempts[index].sent - attempts[0].sent, index))
     }
 
     /// Returns the pending read's messages, by following the causes back from its response.

@@ -42,8 +42,34 @@ pub fn reason(
     let text = tr!("One read from {region} took {time}.");
     let text = sentences(&rule(&params.values), &text);
     let target = LatencyTarget::Strategy(params.values.level.id()).into();
-    let cause = journey.and_then(|read| cause(params, report, read));
-    Reason::new("median-read", text, vec![target]).because(cause)
+    let reason = Reason::new("median-read", text, vec![target]);
+    let Some(read) = journey else { return reason };
+    with_timeouts(reason, params, report, read).because(cause(params, report, read))
+}
+
+/// Adds the attempts of a read that timed out, and the first message that they lost.
+fn with_timeouts(
+    mut reason: Reason,
+    params: &Params,
+    report: &ClusterReport<'_>,
+    read: &Journey,
+) -> Reason {
+    let Some((wait, count)) = read.timeouts else { return reason };
+    let time = duration(wait.as_us());
+    let timeouts = tr!("Its client timed out, and sent the read again after {time}."
+        | "Its client timed out {count} times, and sent the last attempt after {time}." % count);
+    reason.text = sentences(&reason.text, &timeouts);
+    reason.because(read.lost.iter().find(|it| it.sent < read.invoked + wait).map(|hop| {
+        let sites = params.texts.sites();
+        let (from, to) = (sites.region_name_of(hop.from), sites.region_name_of(hop.to));
+        let sentence = match sites.is_between_regions((hop.from, hop.to)) {
+            true => tr!("A message from {from} to {to} had been lost."),
+            false => tr!("A message within {from} had been lost."),
+        };
+        let hops = std::slice::from_ref(hop);
+        let fact = fact(FactKind::MessageLost, report, (params.values.level, read), hops);
+        Cause::new(fact, sentence).rests_on(hop.sent)
+    }))
 }
 
 /// Names the regions through which the last messages of a read went.
@@ -56,7 +82,9 @@ fn cause(params: &Params, report: &ClusterReport<'_>, read: &Journey) -> Option<
     for hop in hops.iter().filter(|hop| sites.is_between_regions((hop.from, hop.to))) {
         (route, is_local) = (format!("{route} → {}", sites.region_name_of(hop.to)), false);
     }
-    let span = read.ended - first.sent;
+    // A chain that began during an earlier attempt did not delay the read until the retry.
+    let retried = read.invoked + read.timeouts.map_or(Time::ZERO, |(wait, _)| wait);
+    let span = read.ended - first.sent.max(retried);
     // Among three replicas, one reply completes a majority.
     let needs_several_replies = report.servers() > 3
         && matches!(params.values.level, L::ReadIndex | L::Log | L::Register | L::EPaxos);
@@ -67,7 +95,7 @@ fn cause(params: &Params, report: &ClusterReport<'_>, read: &Journey) -> Option<
         (true, true) => tr!("It waited only for the replica in {region}.", region = route),
         (true, false) => tr!("It waited for messages along this route: {route}."),
         (false, false) => tr!(
-            "For the last {time}, it waited for messages along this route: {route}.",
+            "For the last {time}, the read waited for messages along this route: {route}.",
             time = duration(span.as_us())
         ),
         (false, true) => return None,

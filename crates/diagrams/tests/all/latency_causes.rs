@@ -67,8 +67,8 @@ fn confirms_messages(claim: &Claim<'_>, trace: &[TraceEvent]) -> Option<bool> {
     let route: Vec<&str> = claim.field("route").split(',').collect();
     let links: Vec<(&str, &str)> = route.windows(2).map(|pair| (pair[0], pair[1])).collect();
     let (mut sends, end) = (chain(period), period.last()?);
-    if sends.is_empty() {
-        // A read without a response has no chain, but must have sent the message.
+    if sends.is_empty() || claim.cause.kind.id() == "message-lost" {
+        // A read without a response has no chain, and no chain has a lost message.
         sends = Past(period).of_kind(Sent).collect();
     }
     let is_confirmed = |sends: &[&TraceEvent]| {
@@ -176,4 +176,12 @@ fn the_first_race_has_this_narration() {
         "The linearizable read returns x = 2 after 295 ms.",
     ];
     assert_eq!(cues.into_iter().map(|cue| cue.text).collect::<Vec<_>>(), expected);
+}
+
+#[test]
+fn the_answer_to_why_starts_with_the_timeout_that_took_most_of_the_time() {
+    let link = "latency?level=bounded&writes=local&loss=35%&pace=manual&timeout=600ms&tries=5&values=ordered&len=6.582s&ev=ic1-1@0.6,ic1-1@1.366,ic3-0@3.182";
+    let reason = bounded_run(&ENTRY, link).reason().expect("a reason").text.replace('\u{a0}', " ");
+    let expected = "took 769 ms. Its client timed out, and sent the read again after 600 ms. A message within Singapore had been lost. For the last 169 ms,";
+    assert!(reason.contains(expected), "{reason}");
 }
