@@ -1,6 +1,6 @@
 // The page `databases/`: the reader chooses a product and its settings, and a worker answers six questions from runs.
 
-import { button, pageLanguage, show, text, themeButton } from "../figure/shell.js";
+import { button, currentAddress, pageLanguage, pushAddress, show, text, themeButton } from "../figure/shell.js";
 import { fetchPageData } from "../site/page-data.js";
 import { keepingFocus, part } from "../try/parts.js";
 import { compilerModule } from "../figure/scenario-text.js";
@@ -54,9 +54,9 @@ class DatabasesPage {
     this.#open(choice, problems);
     part("paste").onclick = () => openPasteDialog((text) => this.#reports.read(text, this.#choice.product.id), this.#use);
     addEventListener("popstate", () => {
-      // A link to the model's description changes only the fragment.
-      if (location.search === this.#search) return;
       const linked = choiceIn(location, this.#options);
+      // A link to the model's description changes only the fragment, which can also name a product.
+      if (location.search === this.#search && location.hash !== `#${linked.choice.product.id}`) return;
       this.#open(linked.choice, linked.problems);
     });
   }
@@ -64,7 +64,7 @@ class DatabasesPage {
   /** @param {Partial<Choice>} change */
   async #choose(change) {
     const choice = { ...this.#choice, ...change };
-    if (queryOf(choice) !== location.search) history.pushState(null, "", queryOf(choice));
+    if (queryOf(choice) !== currentAddress().search) pushAddress(queryOf(choice));
     await this.#open(choice, []);
     if (change.question && choice === this.#choice && isStacked()) {
       part("answer").focus({ preventScroll: true });
@@ -96,7 +96,7 @@ class DatabasesPage {
    * @param {string[]} problems the mistakes in the address
    */
   async #open(choice, problems) {
-    [this.#choice, this.#search] = [choice, location.search];
+    [this.#choice, this.#search] = [choice, currentAddress().search];
     const isCurrent = () => choice === this.#choice;
     document.title = `${choice.product.name} · ${TITLE}`;
     text(part("link-problem"), sentences(...problems));

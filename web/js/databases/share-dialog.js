@@ -2,7 +2,7 @@
 
 import { search } from "../figure/address.js";
 import { openDialog } from "../figure/menu.js";
-import { h } from "../figure/shell.js";
+import { currentAddress, h } from "../figure/shell.js";
 import { CopyField, scriptTag } from "../panels/share-links.js";
 import { site } from "../site/addresses.js";
 import { elementCode } from "../write/scenario-link.js";
@@ -13,7 +13,7 @@ export function openShareDialog({ link, scenario }) {
   const [folder, status] = [currentLanguage?.folder ?? "", h("p.hide", { role: "status" })];
   const { href } = new URL(`${folder}${link.split("?")[0]}/${search(link)}`, site);
   const fields = [
-    [tr("Link to this answer"), location.href.split("#")[0]],
+    [tr("Link to this answer"), currentAddress().href.split("#")[0]],
     [tr("Link to the run"), href],
     [tr("HTML element"), `${scriptTag(site)}\n${elementCode({ text: scenario, run: link }, folder.slice(0, -1))}`],
   ].map(([label, value]) => {
