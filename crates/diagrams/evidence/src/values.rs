@@ -2,6 +2,7 @@
 
 use check::analysis::evidence::{ActionKind, ActionRecord, EvidenceKind, Ledger};
 use figure::{ColoredValue, ValueRole};
+use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome};
 use store_kit::cluster::text::assignment;
 use store_kit::cluster::{ClientOperation, ClusterReport};
@@ -24,8 +25,16 @@ pub fn operation_of<'a>(
     report: &'a ClusterReport<'_>,
     action: &ActionRecord,
 ) -> Option<&'a ClientOperation> {
-    let id = action.act.operation?;
-    let begun = report.operations().partition_point(|it| it.invoked <= action.at);
+    find_operation(report, action.act.operation?, action.at)
+}
+
+/// Returns the operation with this client and number, which began at or before the time `at`.
+pub fn find_operation<'a>(
+    report: &'a ClusterReport<'_>,
+    id: (NodeId, u32),
+    at: Time,
+) -> Option<&'a ClientOperation> {
+    let begun = report.operations().partition_point(|it| it.invoked <= at);
     report.operations()[..begun].iter().rfind(|it| (it.id.client, it.id.number) == id)
 }
 

@@ -252,3 +252,29 @@ fn a_run_without_a_test_says_what_happened_instead() {
         assert_eq!((&*result.title, result.tone), (title, figure::Tone::Measured), "{settings}");
     }
 }
+
+#[test]
+fn the_majority_holds_a_write_that_was_committed_after_its_client_gave_up() {
+    const LINK: &str = "evidence?check=leader&lease=3s&pause=2s&renew=100ms&jitter=0%&pace=manual\
+                        &timeout=100ms&tries=5&values=ordered&len=4s&seed=5&ev=ic1-1@0.56,ic3-1@2";
+    let stored = |figure: &mut figure::Figure| {
+        let shown = picture(figure, "lifecycle");
+        Vec::from_iter(shown.lines().filter(|it| it.starts_with("x = ")).map(str::to_owned))
+    };
+    let mut figure = run(LINK);
+    assert_eq!(stored(&mut figure), ["x = 2", "x = 1"]);
+    let why = figure.reason().expect("an answer").text.replace('\u{a0}', " ");
+    assert!(why.ends_with("took effect at 2.84 s, but its client does not know that."), "{why}");
+    figure.seek(Time::ms(2_800));
+    assert_eq!(stored(&mut figure), ["x = 1"]);
+
+    let mut figure = run(&format!("{LINK},ic1-0@3.5&lat=4ms"));
+    let read = figure.history().pop().expect("a read");
+    assert_eq!((read.f, read.value), (figure::Access::Read, Some(2)));
+    assert_eq!(stored(&mut figure)[0], "x = 2");
+
+    // A crash erases the write that waited for the paused leader.
+    let mut figure = run(&format!("{LINK},xA@2.7"));
+    assert_eq!(stored(&mut figure), ["x = 1"]);
+    assert!(figure.reason().is_none_or(|why| !why.text.contains("took effect at")));
+}

@@ -9,7 +9,7 @@ use crate::draw::ACTIONS_MAX;
 use crate::params::Validator;
 use crate::target::EvidenceTarget;
 use crate::text;
-use crate::values::{operation_of, value};
+use crate::values::{find_operation, operation_of, value};
 use check::analysis::evidence::{ActionKind, ActionRecord};
 use diagram_kit::bars;
 use diagram_kit::parts::replica::Look;
@@ -22,6 +22,7 @@ use machine::{NodeId, Time};
 use protocols::store::any::Either;
 use protocols::store::client::{Op, OpId, Outcome, WireMessage};
 use protocols::store::lock::PeerMessage;
+use protocols::store::reason::Reason;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, Token, number};
 use store_kit::cluster::param_groups::Pace;
 use store_kit::cluster::{ClientOperation, ClusterReport, Outage, newest_value};
@@ -60,14 +61,15 @@ impl Timeline<'_> {
         let is_write = |action: &ActionRecord| action.act.kind == ActionKind::Write;
         let mut writes = Vec::new();
         if self.picture.is_raft() {
-            // A majority's acknowledgements name no operation, but they directly precede its end.
-            let is_stored =
-                |it: &&ClientOperation| it.ended_by(report.now) == Some(Outcome::Written);
-            for operation in report.operations().iter().rev().filter(is_stored).take(ACTIONS_MAX) {
-                let before = actions.partition_point(|it| Some(it.at) <= operation.ended);
-                writes
-                    .extend(actions[..before].iter().rposition(is_write).map(|it| (it, operation)));
-            }
+            // The leader executes a write as it commits it, whether or not its client still waits.
+            let reasons = report.record.reasons_during(Time::ZERO, report.now).iter().rev();
+            let executed = reasons.filter_map(|&(at, _, reason)| {
+                let Reason::Executed(id, _) = reason else { return None };
+                let before = actions.partition_point(|it| it.at <= at);
+                let commit = actions[..before].iter().rposition(is_write)?;
+                Some((commit, find_operation(report, (id.client, id.number), at)?))
+            });
+            writes.extend(executed.take(ACTIONS_MAX));
         } else {
             let stored =
                 actions.iter().enumerate().rev().take(ACTIONS_MAX).filter(|(_, it)| is_write(it));
