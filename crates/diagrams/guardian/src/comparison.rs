@@ -7,6 +7,7 @@
 
 use super::attempt::AttemptView;
 use super::cards;
+use super::cause;
 use super::config::Store;
 use super::diagram::Guardian;
 use super::evidence::{Act, Attempt, Attempts};
@@ -19,6 +20,7 @@ use super::violation;
 use figure::run::Run as _;
 use figure::{Verdict, VerdictStatus};
 use i18n::tr;
+use machine::Time;
 use protocols::store::client::{Op, Outcome, Value};
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
@@ -62,7 +64,7 @@ pub fn draw(
     let follows_requests = params.clients.pace == Pace::Manual
         && verdict.as_ref().is_some_and(|verdict| verdict.id == "linearizable");
     let followed =
-        attempts[0].followed(now, verdict.as_ref().and_then(|it| it.since), follows_requests);
+        attempts[0].followed(now, violation_times(params, reports[0], pair), follows_requests);
     let shown = [followed, attempts[1].counterpart(followed, now)];
     let is_violated = verdict.is_some_and(|it| it.status == VerdictStatus::Violated);
     let revived = match followed.map(|it| it.act) {
@@ -98,6 +100,18 @@ pub fn draw(
         }
     }
     row
+}
+
+/// Returns the time of the violation in the run without the mechanism, and that of its recorded cause.
+fn violation_times(
+    params: &Params,
+    report: Option<ClusterReport<'_>>,
+    pair: &Pair,
+) -> [Option<Time>; 2] {
+    let Some(report) = report else { return [None; 2] };
+    let found = cause::find(&Params { on: false, ..params.clone() }, &report, pair);
+    let blamed = found.and_then(|it| it.cause.basis.events.first().copied());
+    [invariant_verdict(params.guard, &report).since, blamed]
 }
 
 /// Draws the random crashes of the whole run in a lane at the bottom, because the panels show only

@@ -108,6 +108,13 @@ pub struct Attempt {
     began: Time,
     /// The time at which the attempt ended, and true if the server took the action.
     end: Option<(Time, bool)>,
+    /// The time from which another attempt stands for the same request, because that attempt has
+    /// answered it. A retry can arrive after the answer has left.
+    superseded: Option<Time>,
+    /// The server's response to the request.
+    response: Option<Outcome>,
+    /// True if this attempt stands for its request.
+    is_answer: bool,
     /// The value that the action returns or decides, or the index that it commits.
     pub result: Value,
     /// The number of pieces that the mechanism requires.
@@ -183,6 +190,11 @@ impl Attempt {
         if self.taken_at().is_some() { self.is_risky() } else { self.request.is_some() }
     }
 
+    /// Returns true if this is an attempt to answer the request `id`.
+    fn serves(&self, id: OpId) -> bool {
+        self.request == Some(id) && matches!(self.act, Act::Answer(_))
+    }
+
     fn add(&mut self, piece: Piece) {
         let known = self.pieces.iter().rfind(|known| known.source == piece.source);
         if known.is_none_or(|known| (known.worth, known.remark) != (piece.worth, piece.remark)) {
@@ -232,21 +244,27 @@ impl Attempts {
         self.list[..self.list.partition_point(|attempt| attempt.began <= now)].iter().rev()
     }
 
+    /// Like [`Self::begun`], but an answered request has only the attempt that answered it.
+    fn current(&self, now: Time) -> impl Iterator<Item = &Attempt> {
+        self.begun(now).filter(move |attempt| attempt.superseded.is_none_or(|at| now < at))
+    }
+
     /// Returns the attempt that the picture follows: the latest notable one, or else the latest.
-    /// After a violation, the picture stays with the actions before it. If `follows_requests` is
-    /// true, a later request takes their place.
+    /// After a violation, the picture stays with the action at the time `blamed`, which the caption
+    /// names, or else with the actions before the violation. If `follows_requests` is true, a later
+    /// request takes their place.
     pub fn followed(
         &self,
         now: Time,
-        violated: Option<Time>,
+        [violated, blamed]: [Option<Time>; 2],
         follows_requests: bool,
     ) -> Option<&Attempt> {
-        let is_eligible = |attempt: &&Attempt| {
-            violated.is_none_or(|at| attempt.is_taken(at).is_some())
-                || follows_requests && attempt.request.is_some()
-        };
-        let notable = self.begun(now).filter(is_eligible).find(|attempt| attempt.is_notable());
-        notable.or_else(|| self.begun(now).next())
+        let notable = || self.current(now).filter(|attempt| attempt.is_notable());
+        let is_past = |it: &&Attempt| violated.is_none_or(|at| it.is_taken(at).is_some());
+        let latest = notable().find(|it| is_past(it) || follows_requests && it.request.is_some());
+        let Some(latest) = latest else { return self.current(now).next() };
+        let blamed = blamed.filter(|_| is_past(&latest));
+        blamed.and_then(|at| notable().find(|it| it.taken_at() == Some(at))).or(Some(latest))
     }
 
     /// Returns this run's version of an attempt of the other run. The runs can diverge, so the
@@ -255,9 +273,9 @@ impl Attempts {
         let identity =
             |it: &Attempt| (it.act, it.request, it.request.is_none().then_some(it.actor));
         let kind = |it: &Attempt| std::mem::discriminant(&it.act);
-        let same = self.begun(now).find(|own| Some(identity(own)) == other.map(identity));
-        let similar = || self.begun(now).find(|own| Some(kind(own)) == other.map(kind));
-        same.or_else(similar).or_else(|| self.begun(now).next())
+        let same = self.current(now).find(|own| Some(identity(own)) == other.map(identity));
+        let similar = || self.current(now).find(|own| Some(kind(own)) == other.map(kind));
+        same.or_else(similar).or_else(|| self.current(now).next())
     }
 
     /// Returns the timestamp that a write had received by `now`.
@@ -273,6 +291,9 @@ impl Attempts {
             request: None,
             began: self.now,
             end: None,
+            superseded: None,
+            response: None,
+            is_answer: false,
             result: 0,
             needed,
             pieces: Vec::new(),
@@ -289,8 +310,10 @@ impl Attempts {
     /// Begins an attempt to answer a request, in place of any earlier one.
     fn serve(&mut self, actor: NodeId, (id, op): (OpId, Op), needed: usize) -> &mut Attempt {
         self.answer(id, Outcome::Unknown);
+        let is_late = self.recent().any(|it| it.serves(id) && it.is_answer);
+        let superseded = is_late.then_some(self.now);
         let attempt = self.begin(actor, Act::Answer(op), needed);
-        attempt.request = Some(id);
+        (attempt.request, attempt.superseded) = (Some(id), superseded);
         attempt
     }
 
@@ -306,26 +329,39 @@ impl Attempts {
 
     /// Returns the open attempt to answer a request.
     fn serving(&mut self, id: OpId) -> Option<&mut Attempt> {
-        self.recent().find(|it| {
-            it.request == Some(id) && it.end.is_none() && matches!(it.act, Act::Answer(_))
-        })
+        self.recent().find(|it| it.serves(id) && it.end.is_none())
     }
 
     /// Ends the attempt to answer a request.
     fn answer(&mut self, id: OpId, outcome: Outcome) {
         let (now, is_taken) = (self.now, matches!(outcome, Outcome::Written | Outcome::Read(..)));
-        let is_answer = |it: &Attempt| it.request == Some(id) && matches!(it.act, Act::Answer(_));
-        let is_repeat = self.recent().any(|it| is_answer(it) && it.is_taken(now) == Some(true));
+        let is_repeat = self.recent().any(|it| it.serves(id) && it.taken_at().is_some());
         let Some(attempt) = self.serving(id) else { return };
-        attempt.end = Some((now, is_taken));
+        (attempt.end, attempt.response) = (Some((now, is_taken)), Some(outcome));
         if is_taken && is_repeat && attempt.lacks_evidence(now) {
             // A retry gets the earlier answer, which rests on the earlier evidence.
-            let index = self.list.iter().rposition(is_answer).expect("the attempt was just found");
-            self.list.remove(index);
+            let index = self.list.iter().rposition(|it| it.serves(id));
+            self.list.remove(index.expect("the attempt was just found"));
             return;
         }
         if let Outcome::Read(value, _) = outcome {
             attempt.result = value;
+        }
+        if is_taken && !is_repeat {
+            self.accept(id, outcome);
+        }
+    }
+
+    /// Lets the first attempt with this response stand for its request. A retry can get another
+    /// response, and the client may receive only that one.
+    fn accept(&mut self, id: OpId, response: Outcome) {
+        let now = self.now;
+        let own: Vec<_> = self.recent().filter(|it| it.serves(id)).collect();
+        let first = own.iter().rposition(|it| it.response == Some(response));
+        let Some(first) = first.filter(|_| response != Outcome::Unknown) else { return };
+        for (index, attempt) in own.into_iter().enumerate() {
+            attempt.is_answer = index == first;
+            attempt.superseded = attempt.superseded.or(Some(now)).filter(|_| index != first);
         }
     }
 
@@ -382,7 +418,8 @@ impl Observer<Cluster<Store>> for Replay {
                 WireMessage::Response(..) => return,
             },
             SimEvent::Noted(node, Note::Server(note)) => (node, Event::Noted(note)),
-            SimEvent::Noted(_, Note::Client(ClientNote::Returned(id, _))) => {
+            SimEvent::Noted(_, Note::Client(ClientNote::Returned(id, outcome))) => {
+                self.attempts.accept(*id, *outcome);
                 return self.attempts.answer(*id, Outcome::Unknown);
             }
             SimEvent::Crashed(node) => return self.attempts.abandon(node),

@@ -134,19 +134,20 @@ pub fn latest(periods: &[ModePeriod]) -> impl Iterator<Item = &ModePeriod> {
     periods.chunk_by(|a, b| a.server == b.server).filter_map(<[_]>::last)
 }
 
-/// Returns the last of one replica's periods in which it was cut off but in normal mode, and which
-/// ended because it detected the partition.
+/// Returns the last time span in which one replica was cut off and unaware, until it detected that
+/// in normal mode. The span starts with the fault, even if the replica was still recovering then.
 pub fn last_detection_period<'a>(
     periods: impl Iterator<Item = &'a ModePeriod>,
 ) -> Option<ModePeriod> {
-    // The previous period, if the replica was cut off in normal mode during it.
-    let mut candidate = None;
+    // The span up to the previous period, if the replica was unaware during that period.
+    let mut span: Option<ModePeriod> = None;
     let mut found = None;
     for period in periods.copied() {
         if period.is_cut_off() && period.mode == Mode::Minority {
-            found = candidate.or(found);
+            found = span.filter(ModePeriod::is_cut_off_in_normal_mode).or(found);
         }
-        candidate = period.is_cut_off_in_normal_mode().then_some(period);
+        let start = span.map_or(period.start, |it| it.start);
+        span = period.is_unaware().then_some(ModePeriod { start, ..period });
     }
     found
 }

@@ -84,6 +84,7 @@ mod modes_overload;
 mod modes_recovery;
 mod modes_sketch;
 mod modes_transfer;
+mod one_event;
 mod pacelc;
 mod pacelc_causes;
 mod pacelc_histories;

@@ -28,6 +28,8 @@ const ROW_HEIGHT_MAX: f32 = 41.0;
 const ROW_GAP: f32 = 3.0;
 /// The smallest width of the future part of an ongoing fault that is drawn.
 const FUTURE_WIDTH_MIN: f32 = 24.0;
+/// The width from which a bar shows its colour.
+const VISIBLE_WIDTH: f32 = 8.0;
 /// The width of the rows' names, in font sizes.
 const NAME_WIDTH: f32 = 5.3;
 
@@ -347,7 +349,12 @@ impl<'a> Timeline<'a> {
         let wordings = if ongoing.is_some() {
             vec![tr!("{name} has not noticed for {delay}"), tr!("unaware for {delay}")]
         } else if detected.is_some() {
-            vec![tr!("still Normal: {delay} to notice"), tr!("{delay} to notice")]
+            let long = if self.shows_normal_before(&period) {
+                tr!("still Normal: {delay} to notice")
+            } else {
+                tr!("{name} took {delay} to notice")
+            };
+            vec![long, tr!("{delay} to notice")]
         } else if period.is_cut_off() {
             vec![tr!("unaware for {delay}")]
         } else {
@@ -365,6 +372,15 @@ impl<'a> Timeline<'a> {
         let wordings: Vec<&str> = wordings.iter().map(String::as_str).collect();
         self.annotate(scene, bar, &wordings, self.text.bold().token(Token::Red));
         Some(())
+    }
+
+    /// Returns true if the bar to the left of a period shows normal mode. A replica may have left
+    /// recovery mode so shortly before that its normal mode is too narrow to see.
+    fn shows_normal_before(&self, period: &ModePeriod) -> bool {
+        let mut own = self.picture.periods.iter().filter(|it| it.server == period.server);
+        let x = self.lanes.x(period.start.as_us()) - VISIBLE_WIDTH;
+        own.rfind(|it| it.start < period.start && self.lanes.x(it.start.as_us()) <= x)
+            .is_none_or(|it| it.mode == Mode::Target)
     }
 
     fn draw_breaker(&self, scene: &mut Scene, row: Rect, server: NodeId, service: u8) {

@@ -1,0 +1,130 @@
+//! The labels of a picture describe the same event, at every position of the sliders.
+
+use crate::first_screen::draw;
+use crate::helpers::{assert_none, run};
+use figure::curves::grid;
+use figure::{Access, Figure, HistoryEventKind};
+use scene::{Item, Scene};
+
+/// Opens an example, and moves a slider as the page does.
+fn moved(example: &lessons::Example, id: &str, value: &str) -> Figure {
+    let mut figure = run(&example.link);
+    figure.seek(example.at);
+    let moment = figure.adjust(id, value).moment;
+    while figure.work(10_000) {}
+    figure.seek(moment.unwrap_or(example.at).min(figure.end()));
+    figure
+}
+
+/// Moves each slider of an example through every `step`th value, and returns the problems.
+fn sweep(
+    example: &lessons::Example,
+    (sliders, step): (&[&str], usize),
+    check: fn(&Figure, &Scene) -> Option<String>,
+) -> Vec<String> {
+    let specs = crate::helpers::open(&example.link).entry().specs;
+    let mut problems = Vec::new();
+    for spec in specs.iter().filter(|spec| sliders.contains(&spec.id)) {
+        for value in grid::values(spec).into_iter().rev().step_by(step) {
+            let mut figure = moved(example, spec.id, &spec.text(value));
+            let scene = draw(&mut figure, 0, (902.0, 460.0));
+            let problem = check(&figure, &scene);
+            problems.extend(problem.map(|it| format!("{it}: {}", figure.link(true))));
+        }
+    }
+    problems
+}
+
+fn plain(text: &str) -> String {
+    text.replace(scene::id_marks::MARKS, "").replace('\u{a0}', " ")
+}
+
+fn texts(scene: &Scene) -> impl Iterator<Item = String> {
+    scene.items.iter().filter_map(|item| match item {
+        Item::Text { text, .. } => Some(plain(text)),
+        _ => None,
+    })
+}
+
+/// Returns the description of the main run's action, or with `twin:` that of the other run's.
+fn action(scene: &Scene, prefix: &str) -> String {
+    let hit = scene.hits.iter().rfind(|hit| hit.target.as_str() == format!("{prefix}action"));
+    plain(&hit.expect("an action").label)
+}
+
+/// Compares each action of `guardian` with its clients' boxes, with the history and with the caption.
+fn guardian_contradiction(figure: &Figure, scene: &Scene) -> Option<String> {
+    for prefix in ["", "twin:"] {
+        let action = action(scene, prefix);
+        let Some(unconfirmed) = action.strip_suffix(" not confirmed") else { continue };
+        let write = format!("write {} confirmed", unconfirmed.split_once(". ")?.1);
+        let mut boxes =
+            scene.hits.iter().filter(|it| it.target.as_str().starts_with(&format!("{prefix}n:c")));
+        if boxes.any(|it| plain(&it.label).contains(&write)) {
+            return Some(format!("{action}, but {write}"));
+        }
+    }
+    let (action, history) = (action(scene, ""), figure.history());
+    let reads = |kind| history.iter().filter(|it| (it.f, it.kind) == (Access::Read, kind)).count();
+    if action.ends_with("returns no value")
+        && reads(HistoryEventKind::Invoke) == reads(HistoryEventKind::Ok)
+    {
+        return Some(format!("{action}, but every read has returned"));
+    }
+    let caption = plain(&figure.report().caption?);
+    let committed = caption.split_once(" was committed after")?.0.rsplit_once(". ")?.1;
+    (!action.ends_with(&format!("confirms {committed}"))).then(|| format!("{action}. {caption}"))
+}
+
+#[test]
+fn a_late_retry_does_not_replace_the_attempt_that_answered() {
+    let mut figure = moved(lessons::of("guardian").first_example(), "lat", "200ms");
+    let scene = draw(&mut figure, 0, (902.0, 460.0));
+    assert_eq!(action(&scene, ""), "Action: taken anyway. B confirms x = 2");
+    assert_eq!(action(&scene, "twin:"), "Action: blocked. x = 2 not confirmed");
+    let evidence = scene.hits.iter().rfind(|hit| hit.target.as_str() == "evidence");
+    assert_eq!(evidence.expect("evidence").label, "Evidence: 2 of 5 agree, but a majority is 3");
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --full"]
+fn the_action_of_guardian_agrees_with_the_clients_and_the_caption() {
+    let examples = lessons::of("guardian").examples.iter().enumerate();
+    let problems = examples.flat_map(|(index, example)| {
+        let step = if index == 0 { 1 } else { 4 };
+        sweep(example, (&["lat", "loss", "crash"], step), guardian_contradiction)
+    });
+    assert_none(&problems.collect::<Vec<_>>());
+}
+
+/// Compares the note on a late detection in `modes` with the bars below it.
+fn modes_contradiction(_: &Figure, scene: &Scene) -> Option<String> {
+    let note = texts(scene).find(|text| text.ends_with(" to notice"))?;
+    let bars: Vec<_> =
+        scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("span:")).collect();
+    let is_unaware = |index: &usize| {
+        bars[*index].symbol == "wrong" && bars[*index].label.contains("could not reach")
+    };
+    let is_detected = |index: &usize| {
+        bars.get(index + 1).is_some_and(|it| ["minority", "floor"].contains(&it.symbol))
+            && bars[*index].label.contains("normal mode")
+    };
+    let last = (0..bars.len()).rfind(|it| is_unaware(it) && is_detected(it))?;
+    let first = (0..=last).rev().take_while(is_unaware).last()?;
+    let before = bars[..first].iter().rfind(|bar| bar.rect.w >= 8.0);
+    let is_still_normal = first == last && before.is_none_or(|bar| bar.symbol == "target");
+    (note.starts_with("still Normal") && !is_still_normal).then_some(note)
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn only_a_lane_in_normal_mode_is_called_still_normal() {
+    let opening = lessons::of("modes").first_example();
+    let note = |latency| {
+        let scene = draw(&mut moved(opening, "lat", latency), 0, (902.0, 460.0));
+        texts(&scene).find(|text| text.ends_with(" to notice")).expect(latency)
+    };
+    assert_eq!(note("21ms").split_once(':').map(|it| it.0), Some("still Normal"));
+    assert_eq!(note("200ms"), "E took 199 ms to notice");
+    assert_none(&sweep(opening, (&["wait", "lat", "loss", "crash"], 1), modes_contradiction));
+}
