@@ -25,8 +25,48 @@ enum Finding {
     Undetected,
     /// A live node is suspected for so large a share of the time that the cost is no guide.
     Suspected { total: f64, share: f64 },
+    /// Message loss causes most of the cost, and the cheapest lifetime still costs `lowest`.
+    Lossy { total: f64, lowest: f64 },
     /// The lifetime has a cost, and the cheapest one lasts `cheapest` seconds.
     Priced { total: f64, cheapest: Option<(f64, Fit)> },
+}
+
+impl Finding {
+    /// Assesses a lifetime that costs `total`. The lifetime is the lesser cause if its best choice
+    /// saves less than half of the cost, whereas a network without loss saves two thirds.
+    fn of_price(params: &Params, costs: &Costs, total: f64) -> Self {
+        let Some((seconds, best)) = costs.cheapest(params, params.kind) else {
+            return Self::Priced { total, cheapest: None };
+        };
+        let lossless = costs.selected(params).total(&without_loss(params));
+        if let Some(lowest) = best.total(params).filter(|it| *it > total / 2.0)
+            && lossless.is_some_and(|it| it < total / 3.0)
+        {
+            return Self::Lossy { total, lowest: lowest.min(total) };
+        }
+        let fit = match seconds < params.lifetime.as_s_f64() {
+            _ if costs.is_near_cheapest(params) => Fit::Near,
+            true => Fit::TooLong,
+            false => Fit::TooShort,
+        };
+        Self::Priced { total, cheapest: Some((seconds, fit)) }
+    }
+
+    /// Returns the yearly cost of the selected lifetime, if it has one.
+    fn total(self) -> Option<f64> {
+        match self {
+            Self::Suspected { total, .. }
+            | Self::Lossy { total, .. }
+            | Self::Priced { total, .. } => Some(total),
+            Self::Unusable | Self::NoMessages | Self::Undetected => None,
+        }
+    }
+}
+
+fn without_loss(params: &Params) -> Params {
+    let mut lossless = params.clone();
+    lossless.network.loss = Ratio::ZERO;
+    lossless
 }
 
 /// The position of the selected lifetime relative to the cheapest.
@@ -48,21 +88,13 @@ impl<'a> CostOutcome<'a> {
     /// Decides the finding, which is the same at every time of the run.
     pub fn of(params: &'a Params, costs: &'a Costs) -> Self {
         let selected = costs.selected(params);
-        let fit = |(seconds, _)| match seconds < params.lifetime.as_s_f64() {
-            _ if costs.is_near_cheapest(params) => (seconds, Fit::Near),
-            true => (seconds, Fit::TooLong),
-            false => (seconds, Fit::TooShort),
-        };
         let finding = match selected.total(params) {
             _ if !selected.usable => Finding::Unusable,
             _ if params.network.loss == Ratio::ONE => Finding::NoMessages,
             None => Finding::Undetected,
             Some(total) => match suspicions::excessive_share(params) {
                 Some(share) => Finding::Suspected { total, share },
-                None => Finding::Priced {
-                    total,
-                    cheapest: costs.cheapest(params, params.kind).map(fit),
-                },
+                None => Finding::of_price(params, costs, total),
             },
         };
         Self { params, costs, finding }
@@ -77,7 +109,7 @@ impl<'a> CostOutcome<'a> {
             Finding::Suspected { share, .. } => {
                 tr!("suspected {share} of the time", share = Unit::Percent.format(share * 100.0))
             }
-            Finding::Priced { total, .. } => dollars(total),
+            Finding::Lossy { total, .. } | Finding::Priced { total, .. } => dollars(total),
         }
     }
 }
@@ -92,10 +124,7 @@ impl Outcome for CostOutcome<'_> {
     }
 
     fn magnitude(&self) -> Option<f64> {
-        match self.finding {
-            Finding::Suspected { total, .. } | Finding::Priced { total, .. } => Some(total),
-            _ => None,
-        }
+        self.finding.total()
     }
 
     fn headline(&self) -> Headline {
@@ -121,6 +150,13 @@ impl Outcome for CostOutcome<'_> {
                     share = Unit::Percent.format(share * 100.0)
                 ),
             ),
+            Finding::Lossy { total, lowest } => {
+                let [cost, lowest] = [total, lowest].map(dollars);
+                let sentence =
+                    tr!("A lifetime of {lifetime} costs about {cost} a year. Even the cheapest \
+                     lifetime costs {lowest}.");
+                return Headline::new(Tone::Measured, tr!("Message loss sets the cost"), sentence);
+            }
             Finding::Priced { total, cheapest } => {
                 let cost = tr!(
                     "A lifetime of {lifetime} costs about {cost} a year.",
@@ -164,16 +200,12 @@ impl Outcome for CostOutcome<'_> {
             );
             return Some(Explanation { cause, cure: use_cheapest(params, costs) });
         }
-        let (Finding::Suspected { total, .. } | Finding::Priced { total, .. }) = finding else {
-            return None;
-        };
+        let total = finding.total()?;
         let suspicion_cost = selected.suspicion_cost(params);
         if suspicion_cost < total / 4.0 {
             return None;
         }
-        let mut lossless = params.clone();
-        lossless.network.loss = Ratio::ZERO;
-        if selected.suspicion_cost(&lossless) > suspicion_cost / 2.0 {
+        if selected.suspicion_cost(&without_loss(params)) > suspicion_cost / 2.0 {
             let cause = tr!(
                 "Message delays vary, so some renewals arrive too late. The resulting false \
                  suspicions cost {cost} a year.",

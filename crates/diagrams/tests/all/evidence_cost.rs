@@ -236,3 +236,19 @@ fn the_chart_explains_missing_curves_and_a_minimum_at_its_end() {
     assert!(!shows("harm=200", "No curve"));
     assert!(shows("harm=100000&lat=10ms", "shortest lifetime tried"));
 }
+
+#[test]
+fn the_result_names_the_loss_if_no_lifetime_would_save_much() {
+    let result =
+        |query: &str| run(&format!("evidence-cost?kind=ring&harm=200&{query}")).report().headline;
+    let lossy = result("life=10s&lat=110ms&loss=47%");
+    assert_eq!(lossy.title, "Message loss sets the cost");
+    assert_eq!(
+        lossy.sentence.replace('\u{a0}', " "),
+        "A lifetime of 10 s costs about $24 million a year. Even the cheapest lifetime costs $23 \
+         million."
+    );
+    // A longer lifetime makes the suspicions rarer, which here saves most of the cost.
+    assert_eq!(result("life=100ms&lat=1ms&loss=1%&alarm=100").title, "Lifetime too short");
+    assert_eq!(result("life=30s").title, "Lifetime too long");
+}

@@ -64,3 +64,26 @@ fn the_default_run_has_this_narration() {
     ];
     assert_eq!(texts, expected);
 }
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn the_leader_alone_is_credited_only_if_no_replica_moves() {
+    const LINK: &str = "frontier?x=write&y=lost&net=continents&in=iad.sea.dub&lead=sea\
+                        &users=iad.dub.lon";
+    let why = |link: &str| {
+        let reason = crate::helpers::measured(link).reason().expect(link);
+        reason.text.replace('\u{a0}', " ")
+    };
+    // The two savings add up to nearly all of the gain, which is from 216 ms to 88 ms.
+    assert_eq!(
+        why(LINK),
+        "The better design has its replicas in Dublin (leader), London and Virginia. The longest \
+         round trip from a user to the leader falls from 139 ms to 69 ms. The leader's round trip \
+         to a write quorum falls from 67 ms to 13 ms."
+    );
+    let text = why("frontier?net=continents&runs=1&in=dub.lon.fra&lead=fra&users=dub.lon.iad");
+    assert!(
+        text.starts_with("The better design has its leader in Dublin instead of Frankfurt"),
+        "{text}"
+    );
+}
