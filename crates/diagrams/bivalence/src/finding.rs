@@ -25,6 +25,9 @@ enum Finding {
     Disagreement,
     /// The decided value was not an input.
     Invalid(Verdict),
+    /// The picture shows the moments for m. At the selected one, m follows `wait` other deliveries
+    /// and leaves this valency.
+    Moment { wait: u32, valency: Valency },
     /// The first process decided `value` after `step` deliveries.
     Decided { step: u32, value: u8 },
     /// No process has decided, and no delivery is possible.
@@ -82,6 +85,9 @@ impl<'a> RunOutcome<'a> {
                 Finding::Disagreement
             }
             _ if validity.status == VerdictStatus::Violated => Finding::Invalid(validity),
+            _ if let Some((wait, valency)) = report.selected_moment() => {
+                Finding::Moment { wait, valency }
+            }
             Some((step, value)) => Finding::Decided { step, value },
             None if report.is_blocked() => Finding::Blocked,
             None if valency == Valency::Bivalent => Finding::Bivalent(latest_threat(&report, now)),
@@ -156,6 +162,7 @@ impl Outcome for RunOutcome<'_> {
             Finding::Invalid(it) => {
                 return Headline::of(it, tr!("Invalid decision"), &it.explanation);
             }
+            Finding::Moment { wait, valency } => return describe_moment(*wait, *valency),
             Finding::Decided { step, value } => {
                 let (deliveries, inputs) = (text::deliveries(*step), text::inputs(run.inputs));
                 let decided = tr!("After {deliveries}, the first decision was {value}.");
@@ -208,6 +215,13 @@ impl Outcome for RunOutcome<'_> {
     }
 
     fn reason(&self) -> Option<Reason> {
+        if let Finding::Moment { wait, valency } = self.finding {
+            let kind = if valency == Valency::Bivalent { "still-open" } else { "settled" };
+            let search = tr!("A search has tried every order of the messages that can follow m.");
+            let text = sentences(search, &self.headline().sentence);
+            let targets = vec![BivalenceTarget::Moment(wait as usize).into()];
+            return (valency != Valency::Unknown).then(|| Reason::new(kind, text, targets));
+        }
         let (ReportInput { params, now, .. }, step) = (&self.report, self.since);
         let (valency, outcomes) = (self.report.valency(*now), self.report.describe_outcomes(*now));
         let answer = |kind, first: &str| Reason::new(kind, sentences(first, outcomes), Vec::new());
@@ -264,6 +278,7 @@ impl Outcome for RunOutcome<'_> {
         // Only a coin that is revealed early helps the adversary.
         let keeps_open = params.protocol == Protocol::BenOr && params.toss == CoinRule::Early;
         match (run.player, describe_escape(params)) {
+            _ if matches!(self.finding, Finding::Moment { .. }) => None,
             (Player::User, _) => None,
             (Player::Random, _) if params.has_rounds() => None,
             _ if is_unstable || is_open != keeps_open => None,
@@ -280,7 +295,7 @@ impl Outcome for RunOutcome<'_> {
             return explanation.cause;
         }
         let scheduler = match (&self.finding, run.player, self.report.event_cue(now)) {
-            (Finding::Blocked | Finding::Invalid(_), ..) => "",
+            (Finding::Blocked | Finding::Invalid(_) | Finding::Moment { .. }, ..) => "",
             (_, Player::User, Some(cue)) => return cue.text,
             (Finding::Bivalent(Some((step, Threat { pair, value }))), ..) if *step == now => {
                 let threat = tr!(
@@ -303,6 +318,30 @@ impl Outcome for RunOutcome<'_> {
         };
         sentences(scheduler, &self.headline().sentence)
     }
+}
+
+/// Returns the result of delivering m after `wait` other deliveries.
+fn describe_moment(wait: u32, valency: Valency) -> Headline {
+    let deliveries = text::deliveries(wait);
+    let (title, sentence) = match (only_value(valency), valency) {
+        (Some(value), _) => (
+            tr!("The message m forces {value}"),
+            tr!("With a delay of {deliveries}, m leaves only {value} possible."),
+        ),
+        (_, Valency::Bivalent) => (
+            tr!("Still bivalent").to_owned(),
+            tr!("With a delay of {deliveries}, m leaves both decisions possible."),
+        ),
+        (_, Valency::Undecidable) => (
+            tr!("Blocked").to_owned(),
+            tr!("With a delay of {deliveries}, m leaves no decision possible."),
+        ),
+        _ => (
+            tr!("Not decided yet").to_owned(),
+            tr!("With a delay of {deliveries}, m leads to a state that was not searched."),
+        ),
+    };
+    Headline::new(Tone::Measured, title, sentence)
 }
 
 /// Describes how the protocol escapes the theorem, or the property that it gives up. Returns `None`

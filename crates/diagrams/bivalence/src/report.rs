@@ -252,11 +252,17 @@ impl ReportInput<'_> {
         metrics
     }
 
+    /// Returns the delay of m at the selected moment, and the valency after m, if the picture shows
+    /// the moments for m.
+    pub fn selected_moment(&self) -> Option<(u32, Valency)> {
+        let moments = &self.snapshot.moments;
+        let index = super::futures::selected(moments, self.params.wait);
+        Some((index as u32, moments.get(index)?.after.valency))
+    }
+
     /// Returns the metrics of the selected moment for m, if the picture has one.
     fn moment_metrics(&self) -> Option<[Metric; 2]> {
-        let moments = &self.snapshot.moments;
-        let valency =
-            moments.get(super::futures::selected(moments, self.params.wait))?.after.valency;
+        let (_, valency) = self.selected_moment()?;
         let possible = match valency {
             Valency::Bivalent => Some(2.0),
             Valency::Zero | Valency::One => Some(1.0),

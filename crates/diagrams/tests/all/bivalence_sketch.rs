@@ -268,3 +268,20 @@ fn one_step_of_the_proof_appears_alone_with_the_authors_letters() {
     assert!(shown.contains("Why m must wait") && shown.contains("With k first"), "{shown}");
     assert!(!shown.contains("commute") && !shown.contains("reorder"), "{shown}");
 }
+
+#[test]
+fn the_result_and_the_caption_describe_the_selected_moment_for_m() {
+    let mut figure = staged(MOMENTS);
+    for (wait, sentence) in [
+        ("1", "With a delay of 1 delivery, m leaves only 0 possible."),
+        ("2", "With a delay of 2 deliveries, m leaves both decisions possible."),
+        ("0", "With a delay of 0 deliveries, m leaves only 0 possible."),
+        ("7", "With a delay of 4 deliveries, m leaves only 1 possible."),
+    ] {
+        figure.set_param("wait", wait).expect("a delay");
+        while figure.work(10_000) {}
+        assert_eq!(figure.conclusion(figure.now()), sentence);
+        assert_eq!(figure.report().headline.sentence, sentence);
+        assert!(figure.reason().expect("an answer").text.ends_with(sentence));
+    }
+}
