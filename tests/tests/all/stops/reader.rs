@@ -9,12 +9,16 @@ use figure::{Clock, Entry, Figure, Frame, Tone};
 use machine::Time;
 use params::{Kind, Link, Spec};
 use scene::Scene;
+use std::collections::BTreeSet;
 
 /// The number of stops of a slider that has more values.
 const STOPS: usize = 7;
 
 /// The size of the picture on a wide page.
 const SIZE: (f32, f32) = (902.0, 460.0);
+
+/// The place of the picture's labels.
+pub const PICTURE: &str = "picture";
 
 /// A visible control.
 #[derive(Clone)]
@@ -90,6 +94,27 @@ pub struct Text {
     pub messages: Vec<Message>,
 }
 
+impl Text {
+    /// Reads a text with marks. A text without any message, such as a number, is one argument.
+    fn new(place: &'static str, marked: &str, english: &str) -> Self {
+        let (english, mut messages) = (messages::plain(english), messages::split(marked));
+        if messages.is_empty() {
+            messages.push(Message { template: "{}".to_owned(), arguments: vec![english.clone()] });
+        }
+        Self { place, english, messages }
+    }
+
+    /// Reads a label of the picture. Nearly every move changes its numbers, so only a start keeps
+    /// the arguments. The ticks of an axis and the nodes' names have no message.
+    fn label(marked: &str, is_start: bool) -> Self {
+        let mut messages = messages::split(marked);
+        if !is_start {
+            messages.iter_mut().for_each(|message| message.arguments.clear());
+        }
+        Self { place: PICTURE, english: messages::plain(marked), messages }
+    }
+}
+
 pub fn entry(id: &str) -> &'static Entry {
     diagrams::ENTRIES.iter().find(|entry| entry.id == id).expect(id)
 }
@@ -155,8 +180,12 @@ impl Start {
         };
         messages::marked(|| {
             let Some(Control { spec, stops }) = control else {
-                return series.rows.push(self.read(self.open(), 0, None));
+                let mut figure = self.open();
+                let mut row = self.read(&mut figure, None, None);
+                row.texts.extend(fault_test(&figure));
+                return series.rows.push(row);
             };
+            let mut titles = BTreeSet::new();
             for value in stops {
                 let mut figure = self.open();
                 let origin = figure.param_value(spec.id).expect(spec.id);
@@ -165,7 +194,13 @@ impl Start {
                 // A control sends no event for the value that it already has.
                 if *value != series.origin {
                     let warning = self.set(&mut figure, spec.id, &spec.text(*value));
-                    series.rows.push(self.read(figure, *value, warning));
+                    let mut row = self.read(&mut figure, Some(*value), warning);
+                    // A fault test takes dozens of runs, so a slider has one for each result's title.
+                    let title = row.texts[0].messages[0].template.clone();
+                    if grid::is_slider(spec) && titles.insert(title) {
+                        row.texts.extend(fault_test(&figure));
+                    }
+                    series.rows.push(row);
                 }
             }
         });
@@ -235,47 +270,64 @@ impl Start {
         warning.map(|it| it.message)
     }
 
-    /// Draws the picture with one text for all messages, so that no shape follows a label's length.
+    /// Draws the picture. A sketch keeps the texts of its first drawing, so it has only its shapes.
     fn draw(&self, figure: &mut Figure) -> Scene {
+        if figure.entry().is_sketch(self.view) {
+            return self.draw_shapes(figure);
+        }
+        self.draw_view(figure)
+    }
+
+    /// Draws the picture with one text for all messages, so that no shape follows a label's length.
+    fn draw_shapes(&self, figure: &mut Figure) -> Scene {
+        i18n::with_translator(|_, _| Some("text"), || self.draw_view(figure))
+    }
+
+    fn draw_view(&self, figure: &mut Figure) -> Scene {
         let frame = Frame { width: SIZE.0, height: SIZE.1, view: self.view, zoom: 1.0 };
         let mut scene = Scene::default();
-        i18n::with_translator(|_, _| Some("text"), || figure.draw(frame, &mut scene));
+        figure.draw(frame, &mut scene);
         scene
     }
 
-    fn read(&self, mut figure: Figure, value: u64, warning: Option<String>) -> Row {
-        let mut scene = self.draw(&mut figure);
+    /// Reads the figure after the move to a `stop`, or else at the start.
+    fn read(&self, figure: &mut Figure, stop: Option<u64>, warning: Option<String>) -> Row {
+        let mut scene = self.draw(figure);
         // With all seeds, the same table shows that no other row needs the auxiliary runs.
         if scene.is_provisional
             || figure.report().headline.tone == Tone::Waiting
             || seeds::all_seeds()
         {
-            auxiliary::complete(&mut figure);
-            scene = self.draw(&mut figure);
+            auxiliary::complete(figure);
+            scene = self.draw(figure);
         }
         // A name can replace words of a template, so the marks may hide it from the figure.
         let english = i18n::with_translator(
             |_, _| None,
-            || texts(&figure, self.has_live_caption, warning.clone()),
+            || texts(figure, self.has_live_caption, warning.clone()),
         );
-        let text = |((place, marked), (_, english)): ((_, String), (_, String))| Text {
-            place,
-            english: messages::plain(&english),
-            messages: messages::split(&marked),
-        };
+        let both = texts(figure, self.has_live_caption, warning).into_iter().zip(english);
+        let mut texts: Vec<_> = both
+            .map(|((place, marked), (_, english))| Text::new(place, &marked, &english))
+            .collect();
+        if !figure.entry().is_sketch(self.view) {
+            texts.extend(messages::labels(&scene).iter().map(|it| Text::label(it, stop.is_none())));
+        }
         let view = self.view.filter(|it| *it > 0).and_then(|it| figure.entry().view_ids().nth(it));
         let link = Link { scenario: None, view: view.map(str::to_owned), ..figure.link(true) };
-        Row {
-            value,
-            link: link.to_string(),
-            texts: texts(&figure, self.has_live_caption, warning)
-                .into_iter()
-                .zip(english)
-                .map(text)
-                .collect(),
-            evidence: Evidence::of(&figure, &scene),
-        }
+        let shapes = self.draw_shapes(figure);
+        let evidence = Evidence::of(figure, &shapes);
+        Row { value: stop.unwrap_or(0), link: link.to_string(), texts, evidence }
     }
+}
+
+/// Returns the sentences that the fault test adds to "Why?", as in `web/js/figure/fault-test.js`.
+fn fault_test(figure: &Figure) -> impl Iterator<Item = Text> {
+    let report = figure.fault_test().map(figure::FaultTest::finish).unwrap_or_default();
+    let sufficient = report.sufficient.into_iter().map(|it| it.text);
+    let removals = report.removals.into_iter().map(|it| it.text);
+    let sentences = report.notes.into_iter().chain(sufficient).chain(removals);
+    sentences.map(|it| Text::new("fault-test", &it, &it))
 }
 
 /// Returns the texts beside the picture, each with its place. The caption follows

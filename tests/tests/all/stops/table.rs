@@ -1,12 +1,13 @@
 //! Writes the rows as the table, which groups them by message, and as a listing with their links.
 
-use super::reader::{Row, Series};
+use super::reader::{PICTURE, Row, Series};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
 const HEADER: &str = "\
 The texts at every stop of every control. Generated: see \"The table of stops\" in docs/contributing.md.
 Each line below a message has the starts, the moves, the places of the message and its arguments.
+A label of the picture has its arguments only at a start.
 ";
 
 /// The text before a diagram's id, at the beginning of its section.
@@ -86,10 +87,13 @@ pub fn listing(all: &[Series], violations: &[String]) -> String {
     for series in all {
         for row in &series.rows {
             _ = writeln!(listing, "\n{} {}\t{}", series.start, moves(series, &[row]), row.link);
-            for text in &row.texts {
-                let new = text.messages.iter().filter(|it| seen.insert(&it.template)).count();
+            // The picture's labels share one line.
+            for texts in row.texts.chunk_by(|a, b| [a.place, b.place] == [PICTURE; 2]) {
+                let messages = texts.iter().flat_map(|text| &text.messages);
+                let new = messages.filter(|it| seen.insert(&it.template)).count();
                 let mark = if new > 0 { '+' } else { ' ' };
-                _ = writeln!(listing, "{mark} {}: {}", text.place, text.english);
+                let english: Vec<_> = texts.iter().map(|text| text.english.as_str()).collect();
+                _ = writeln!(listing, "{mark} {}: {}", texts[0].place, english.join(" | "));
             }
         }
     }
