@@ -98,7 +98,7 @@ fn under_automatic_dark_mode_a_light_picture_keeps_a_light_background() {
     }
     let page = format!("<style>body {{ background: #fffff0 }}</style>{}", element("bare", ""));
     let browser = open_in_column(Screen::DESKTOP, &page);
-    let ground = "getComputedStyle(inside('.root')).backgroundColor";
+    let ground = "getComputedStyle(shown('.root')[0]).backgroundColor";
     wait_until_true(&browser, &format!("{ground} === 'rgba(0, 0, 0, 0)'"));
     let features = [json!({ "name": "prefers-color-scheme", "value": "dark" })];
     browser.devtools("Emulation.setAutoDarkModeOverride", &json!({ "enabled": true }));
@@ -111,9 +111,9 @@ fn under_automatic_dark_mode_a_light_picture_keeps_a_light_background() {
         )
     };
     wait_until_true(&browser, &format!("{ground} === 'rgb(255, 255, 240)'"));
-    wait_until_true(&browser, &is_exempt("inside('.root')"));
+    wait_until_true(&browser, &is_exempt("shown('.root')[0]"));
 
-    browser.open(&format!("{}docs/", suite::site::url()));
+    browser.open(&format!("{}docs/", site::url()));
     browser.run("document.documentElement.dataset.theme = 'light'", &[]);
     browser.wait_for("a light page", &format!("return {}", is_exempt("document.body")));
 }
