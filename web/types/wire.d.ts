@@ -1541,7 +1541,7 @@ lines: Array<CompiledLine>,
  */
 usesMessageNumbers: boolean,
 /**
- * The characters of the text that could be misread.
+ * The likely mistakes, in the order of their lines.
  */
 warnings: Array<ScenarioWarning>, };
 
@@ -2123,6 +2123,10 @@ version: string,
  */
 settings: Record<string, string>,
 /**
+ * A sentence that limits the answers to one architecture of the product, if it has several.
+ */
+scope: string | null,
+/**
  * The explanations of the values that are answered with the runs of other values.
  */
 remarks: Array<string>,
@@ -2405,7 +2409,7 @@ label: string,
  */
 versions: Array<string>,
 /**
- * The number of random fault trials on versions that never showed the anomaly.
+ * The number of random fault trials that the label counts against the anomaly.
  */
 trials: number, };
 
@@ -2433,7 +2437,32 @@ summary: Array<string>,
 /**
  * The names of the other settings.
  */
-ignored: Array<string>, };
+ignored: Array<string>,
+/**
+ * The values and the lines that were not used, although they may be in effect.
+ */
+doubts: Array<DatabaseDoubt>, };
+
+/**
+ * A part of a user's text that may give a setting another value than the one that was used.
+ */
+export type DatabaseDoubt = {
+/**
+ * The setting's name.
+ */
+setting: string,
+/**
+ * The line's number. A default and a text of one line have none.
+ */
+line: number | null,
+/**
+ * A sentence that names the line and the setting.
+ */
+text: string,
+/**
+ * The questions whose answers could be worse with the other value.
+ */
+questions: Array<DatabaseQuestion>, };
 
 /**
  * An invalid choice, or a scenario that cannot give an answer.
