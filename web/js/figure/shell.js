@@ -11,6 +11,6 @@ export { SIGNS, statusWords } from "./panel.js";
 export { keepPoster } from "./poster.js";
 export { shortcutOf } from "./shortcut.js";
 export { dark, themeButton } from "./theme.js";
-export { asset, currentAddress, replaceAddress } from "../site/basics.js";
+export { asset, currentAddress, pushAddress, replaceAddress } from "../site/basics.js";
 export { isSupportedBrowser } from "../site/support.js";
 export { selectLanguage } from "../i18n.js";
