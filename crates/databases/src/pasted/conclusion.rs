@@ -101,7 +101,7 @@ impl<'a> Reader<'a> {
     /// Returns the remarks on fixed and overridden settings, or fails for a value without a model.
     fn check_values(&self, all: &Settings) -> Result<Vec<String>, Error> {
         let mut remarks = Vec::new();
-        for Candidate { subject, value, .. } in &self.candidates {
+        for Candidate { subject, value, line, .. } in &self.candidates {
             let (name, overridden, remark) = match *subject {
                 Subject::Setting(index) => {
                     let setting = &self.product.settings[index];
@@ -109,7 +109,9 @@ impl<'a> Reader<'a> {
                 }
                 Subject::Fixed(index) => {
                     let fixed = &self.product.fixed[index];
-                    (&fixed.names[0], &fixed.overridden, Some(&fixed.remark))
+                    // In a file, a remark on a value that the model shares would read as a warning.
+                    let is_remarkable = fixed.values.is_empty() || line.is_none();
+                    (&fixed.names[0], &fixed.overridden, is_remarkable.then_some(&fixed.remark))
                 }
             };
             let remark = match (value, overriding(overridden.as_ref(), all)) {
@@ -118,7 +120,13 @@ impl<'a> Reader<'a> {
                     "The given value of {name} was not used, because {settings} overrides it.",
                     settings = assignments(&causes)
                 )),
-                (Err(error), None) => return Err(Error::clone(error)),
+                (Err(error), None) => {
+                    let mut error = Error::clone(error);
+                    if let Some(line) = line {
+                        error.message.extend(["\n", &tr!("The value is in line {line}.")]);
+                    }
+                    return Err(error);
+                }
             };
             remarks.extend(remark.filter(|it| !remarks.contains(it)));
         }

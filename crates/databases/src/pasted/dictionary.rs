@@ -7,7 +7,7 @@ use crate::names;
 use vendors::{Place, Product};
 
 /// The parents under which every product reads its settings.
-const CONTAINERS: [&str; 5] = ["environment", "env", "command", "args", "entrypoint"];
+pub const CONTAINERS: [&str; 5] = ["environment", "env", "command", "args", "entrypoint"];
 
 /// Names with at least four letters that are ordinary words too, as in `loop_wait`.
 const COMMON_WORDS: [&str; 8] =

@@ -1,6 +1,6 @@
 //! A parsed text, and the product that it describes.
 
-use super::dictionary::{Dictionary, Match, Subject, Use, without_neutral_prefix};
+use super::dictionary::{CONTAINERS, Dictionary, Match, Subject, Use, without_neutral_prefix};
 use super::syntax::{self, Entry, Form, QUOTES};
 use super::words::{Words, letters};
 use super::{INPUT_MAX, NAMED_MAX, unreadable};
@@ -18,6 +18,28 @@ pub struct Item {
     pub path: Words,
     /// The position in the path's letters at which the entry's own name begins.
     pub name_start: usize,
+}
+
+/// A connection string or a block, which describes one client, topic or server.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Part<'a> {
+    /// The parents of a block's entries. A connection string has none.
+    pub kind: Option<&'a str>,
+    id: usize,
+}
+
+impl Item {
+    /// Returns the part that the entry belongs to. The top level is no part, and neither is a
+    /// container's environment, because the other containers may run other programs.
+    pub fn part(&self) -> Option<Part<'_>> {
+        let Entry { form, parents, spans, .. } = &self.entry;
+        let is_container = CONTAINERS.iter().any(|it| self.path.has_before(self.name_start, it));
+        match *form {
+            Form::Connection(id) => Some(Part { kind: None, id }),
+            _ if parents.is_empty() || is_container || *form == Form::Option => None,
+            _ => Some(Part { kind: Some(parents), id: spans[1].start }),
+        }
+    }
 }
 
 /// A text with its contents.
@@ -94,17 +116,20 @@ impl Document {
         })
     }
 
-    /// Returns the index and the line of each connection string that a product accepts.
-    pub fn connections<'a>(&'a self, product: &'a Product) -> impl Iterator<Item = (usize, usize)> {
-        let all = self.connections.iter().enumerate();
-        all.filter(|(_, it)| accepts(product, &it.0)).map(|(index, it)| (index, it.1))
+    /// Returns the parts that can have a product's settings, each with a line of its own.
+    pub fn parts(&self, product: &Product) -> Vec<(Part<'_>, usize)> {
+        let connections =
+            self.connections.iter().enumerate().filter(|it| accepts(product, &it.1.0));
+        let connections = connections.map(|(id, it)| (Part { kind: None, id }, it.1));
+        let blocks = self.items.iter().filter_map(|it| Some((it.part()?, it.entry.line)));
+        connections.chain(blocks.filter(|it| it.0.kind.is_some())).collect()
     }
 
     fn fit(&self, product: &Product) -> Fit {
         let mut fit = Fit {
             markers: product.markers.iter().filter(|it| self.source.contains(it.as_str())).count(),
             has_own_scheme: self.connections.iter().any(|it| is_among(&it.0, &product.schemes)),
-            is_usable: self.connections(product).next().is_some(),
+            is_usable: self.connections.iter().any(|it| accepts(product, &it.0)),
             ..Fit::default()
         };
         let dictionary = Dictionary::new(product, self);
@@ -180,7 +205,8 @@ impl Document {
             (!it.entry.is_in_value && names::is_public(&it.entry.name))
                 || !dictionary.matches(it).is_empty()
         };
-        if self.items.iter().take(NAMED_MAX).any(is_setting) {
+        let is_mentioned = || dictionary.mentions(&self.text).iter().any(|it| !it.1.is_common);
+        if self.items.iter().take(NAMED_MAX).any(is_setting) || is_mentioned() {
             return Ok(others);
         }
         let message =

@@ -24,7 +24,7 @@ pub enum Origin {
     Read,
     /// The product may or may not read the line.
     InDoubt,
-    /// The line's connection string lacks a setting that another one has, so it has the default.
+    /// The line's connection string or block lacks a setting that a similar one has.
     Omitted,
     /// No line certainly replaces the default.
     Default,
@@ -198,7 +198,7 @@ impl<'a> Reader<'a> {
                 Err(Box::new(Error {
                     kind: ErrorKind::Value,
                     message,
-                    valid: fixed.values.clone(),
+                    valid: fixed.values[..1].to_vec(),
                 }))
             }
         }
@@ -260,27 +260,23 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Adds the default of each setting that some connection strings have and others lack, because
-    /// each connection string belongs to another client.
+    /// Adds the default of each setting that some [parts](super::document::Part) have and a similar one lacks.
     fn add_omissions(&mut self, document: &Document, found: &[(&Item, Match<'a, '_>)]) {
-        let product = self.product;
-        for (index, setting) in product.settings.iter().enumerate() {
+        let parts = document.parts(self.product);
+        for (index, setting) in self.product.settings.iter().enumerate() {
             let subject = Subject::Setting(index);
             let own = found
                 .iter()
                 .filter(|it| it.1.name.subject == Some(subject) && matches!(it.1.usage, Use::Read));
-            let connection = |it: &(&Item, _)| {
-                if let Form::Connection(index) = it.0.entry.form { Some(index) } else { None }
-            };
-            let Some(setters) =
-                own.map(connection).collect::<Option<BTreeSet<_>>>().filter(|it| !it.is_empty())
-            else {
+            // A value outside all parts applies to each of them.
+            let Some(setters) = own.map(|it| it.0.part()).collect::<Option<BTreeSet<_>>>() else {
                 continue;
             };
+            let kinds: BTreeSet<_> = setters.iter().map(|it| it.kind).collect();
             if let Some((_, line)) =
-                document.connections(product).find(|it| !setters.contains(&it.0))
+                parts.iter().find(|it| kinds.contains(&it.0.kind) && !setters.contains(&it.0))
             {
-                let (value, line) = (Ok(setting.values[0].name.as_str()), document.line(line));
+                let (value, line) = (Ok(setting.values[0].name.as_str()), document.line(*line));
                 self.add_candidate(Candidate { subject, value, line, origin: Origin::Omitted });
             }
         }

@@ -72,9 +72,13 @@ pub fn origin(product: &Product, (name, value, candidate): (&str, &str, &Candida
             tr!("The text has {setting}, in a place that {product} may not read.")
         }
         (Origin::Omitted, Some(line)) => {
-            tr!("The connection string in line {line} keeps the default {setting}.")
+            tr!(
+                "Line {line} describes another client, topic or server, which keeps the default {setting}."
+            )
         }
-        (Origin::Omitted, None) => tr!("One connection string keeps the default {setting}."),
+        (Origin::Omitted, None) => tr!(
+            "The text describes another client, topic or server, which keeps the default {setting}."
+        ),
         (Origin::Default, _) => tr!("The default is {setting}."),
     }
 }

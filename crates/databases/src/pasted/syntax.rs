@@ -242,12 +242,12 @@ impl<'a> Scanner<'a> {
         self.skip_words(text, rest)
     }
 
-    /// Skips the words at the start of `rest`. With the earlier part of `text`, they become the parent
-    /// of the statement's further pairs.
+    /// Skips the words at the start of `rest`. The last words of `text` up to there become the
+    /// parent of the statement's further pairs.
     fn skip_words(&mut self, text: &'a str, rest: &'a str) -> &'a str {
         let rest = &rest[tokens::next_item(rest)..];
         if !rest.starts_with(['{', '[', '(']) {
-            self.open(Kind::Words, &text[..text.len() - rest.len()]);
+            self.open(Kind::Words, tokens::last_words(&text[..text.len() - rest.len()]));
         }
         rest
     }

@@ -99,7 +99,10 @@ fn of_two_values_the_one_with_more_anomalies_counts_and_both_are_named() {
     }
     let clients = "A=mongodb://h/?readConcernLevel=linearizable\nB=mongodb://h/";
     assert_used("mongodb", &[(clients, "readConcern=local")]);
-    assert_used("kafka", &[("acks=1\nacks=all", "acks=1")]);
+    let topics =
+        "spec:\n  config:\n    min.insync.replicas: 2\n---\nspec:\n  config:\n    retention.ms: 1";
+    assert_used("kafka", &[("acks=1\nacks=all", "acks=1"), (topics, "min.insync.replicas=1")]);
+    assert_refused("mongodb", &[("replicaCount: 2\narbiter:\n  enabled: true", "in line 3.")]);
     let servers =
         "[mysqld]\ngroup_replication_a=b\nsuper_read_only=OFF\n[mysqld]\nsuper_read_only=ON";
     assert_used("mysql", &[(servers, "super_read_only=OFF")]);
@@ -202,6 +205,13 @@ fn an_unused_line_is_named_beside_each_answer_that_it_could_worsen() {
     assert_eq!(lost.label, format!("{}; line 2 could make it worse", plain.answers[0].label));
     assert!(lost.caveats.last().unwrap().text.starts_with("Line 2 mentions acks"));
     assert_eq!((stale.answer, stale), (Verdict::Yes, &plain.answers[1]));
+
+    let described = "Topic: a  ReplicationFactor: 1  Configs: min.insync.replicas=2";
+    let doubt = read("kafka", described).unwrap().doubts.remove(0);
+    assert!(
+        doubt.setting == "replication.factor" && doubt.questions.contains(&Question::LostWrite)
+    );
+    assert_eq!(read("redis", "1) \"appendonly\"\n2) \"yes\"").unwrap().doubts[0].line, Some(1));
 
     let misspelt = read("kafka", "min.insync.replicas=2\nunclean.leader.election.enabled=true");
     assert!(misspelt.unwrap().doubts[0].questions.contains(&Question::LostWrite));

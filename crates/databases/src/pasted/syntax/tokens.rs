@@ -174,3 +174,10 @@ pub fn next_item(text: &str) -> usize {
     }
     text.len()
 }
+
+/// Returns the plain words at the end of a text, without any earlier field or number.
+pub fn last_words(text: &str) -> &str {
+    let words = text.trim_end_matches(|it: char| !it.is_alphanumeric());
+    let earlier = words.trim_end_matches(|it: char| it.is_alphabetic() || it == ' ');
+    Some(&words[earlier.len()..]).filter(|it| !it.is_empty()).unwrap_or(text)
+}
