@@ -24,7 +24,7 @@ function exhaustBurst() {
 mock.timers.enable({ apis: ["setTimeout"] });
 beforeEach(() => {
   changes = [];
-  globalThis.location = new URL("https://example.org/cap/");
+  globalThis.location = new URL("https://example.org/page/");
   globalThis.history = { state: null, replaceState: recorder("replace"), pushState: recorder("push") };
 });
 afterEach(() => wait(10_000));
@@ -53,12 +53,12 @@ test("a change builds on one that has yet to apply", () => {
   replaceAddress("#sweep");
   assert.deepEqual([location.hash, currentAddress().hash], ["", "#sweep"]);
   wait(400);
-  assert.deepEqual([location.href, changes.at(-1)], ["https://example.org/cap/?mode=cp#sweep", "push"]);
+  assert.deepEqual([location.href, changes.at(-1)], ["https://example.org/page/?mode=cp#sweep", "push"]);
 });
 
 test("a waiting change does not overwrite an address to which the reader has moved", () => {
   exhaustBurst();
-  location.href = "https://example.org/cap/#lanes";
+  location.href = "https://example.org/page/#lanes";
   wait(400);
-  assert.deepEqual([location.href, currentAddress().hash], ["https://example.org/cap/#lanes", "#lanes"]);
+  assert.deepEqual([location.href, currentAddress().hash], ["https://example.org/page/#lanes", "#lanes"]);
 });

@@ -104,7 +104,7 @@ fn has_part(word: &str, parts: &[String]) -> bool {
 
 /// Returns true if a word has the form of a [pattern](vendors::Value::patterns).
 fn fits(word: &str, pattern: &str) -> bool {
-    let [word, pattern] = [word, pattern].map(|it| it.to_ascii_uppercase());
+    let [word, pattern] = [word, pattern].map(str::to_ascii_uppercase);
     let Some((before, after)) = pattern.split_once("NAME") else { return false };
     let rest = before
         .split_whitespace()

@@ -12,7 +12,7 @@ mod scenario;
 
 pub use product::{
     Approximation, Clocks, Condition, Deployment, Fixed, Product, Setting, Settings, Source,
-    Statement, Unmodelled, Value, Variant,
+    Statement, Unmodelled, UntriedFault, Value, Variant,
 };
 pub use question::Question;
 pub use reading::{Place, ReadingRules, Sign};

@@ -2,7 +2,6 @@
 
 use crate::question::Question;
 use crate::reading::ReadingRules;
-use crate::record::UntriedFault;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -287,6 +286,20 @@ pub struct Statement {
     pub risk: Option<String>,
     /// The other version in which a caveat's anomaly is known or possible, such as `8.0`.
     pub version: Option<String>,
+}
+
+/// A fault that the random trials never make. They say nothing about an anomaly that needs one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum UntriedFault {
+    /// A client cancels a commit that is waiting for a replica.
+    CancelledCommit,
+    /// The database fails or restarts, while the other processes of its machine keep running.
+    DatabaseFailure,
+    /// A machine loses the data that its operating system has not yet written to the disk.
+    PowerFailure,
+    /// A new leader crashes directly after its promotion, while the old leader's database still runs.
+    DoubleFailover,
 }
 
 /// The permitted values of some settings. An empty condition always holds.

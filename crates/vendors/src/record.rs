@@ -18,22 +18,9 @@ use crate::question::Question;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// The id of the scenario that makes [`UntriedFault::DoubleFailover`]. Only real servers perform it.
+/// The id of the scenario that makes [`UntriedFault::DoubleFailover`](crate::UntriedFault::DoubleFailover).
+/// Only real servers perform it.
 pub const DOUBLE_FAILOVER: &str = "double-failover";
-
-/// A fault that the random trials never make. They say nothing about an anomaly that needs one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum UntriedFault {
-    /// A client cancels a commit that is waiting for a replica.
-    CancelledCommit,
-    /// The database fails or restarts, while the other processes of its machine keep running.
-    DatabaseFailure,
-    /// A machine loses the data that its operating system has not yet written to the disk.
-    PowerFailure,
-    /// A new leader crashes directly after its promotion, while the old leader's database still runs.
-    DoubleFailover,
-}
 
 /// The observations of real servers.
 #[derive(Clone, Debug, Default, Deserialize, Serialize)]

@@ -3,13 +3,13 @@
 //! The benchmarks are Cargo examples in the packages `suite` (the folder `tests/`) and `check`.
 //! A missed goal appears in the table, but does not fail the command.
 
-use crate::task::build_site;
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use std::fs;
 use std::process::Stdio;
 use std::time::Instant;
 use xtask::engine::Engine;
+use xtask::site::{self, BuildMode};
 use xtask::tools::{self, Requirement, command};
 
 /// The benchmarks that have a goal: the name, the better direction, and the goal. The name must
@@ -105,7 +105,7 @@ enum GoalDirection {
 
 /// Runs the benchmarks natively and in Chromium, prints a table, and writes target/bench.json.
 pub(crate) fn run() -> Result<()> {
-    build_site()?;
+    site::build(BuildMode::Production)?;
     tools::install(&[Requirement::Browser(Engine::Chromium)])?;
     println!("measuring natively ...");
     let mut results = run_benchmark("suite", &["--release", "--example", "bench_native"])?;
@@ -114,13 +114,13 @@ pub(crate) fn run() -> Result<()> {
     results.extend(run_benchmark("check", &["--release", "--example", "bench_queues"])?);
     results.extend(run_benchmark("suite", &["--release", "--example", "bench_scaling"])?);
     results.push(measure_previews()?);
-    xtask::site::build_bench()?;
+    site::build_bench()?;
     println!("measuring in Chromium ...");
     results.extend(run_benchmark("suite", &["--example", "bench_browser"])?);
     results.extend(run_benchmark("suite", &["--example", "bench_pages"])?);
     results.extend(run_benchmark("suite", &["--example", "bench_element"])?);
     // The benchmark's module is not part of the site.
-    fs::remove_dir_all(xtask::site::dist().join("bench"))?;
+    fs::remove_dir_all(site::dist().join("bench"))?;
     println!("\n{:<40} {:>14} {:<14} goal", "figure", "measured", "unit");
     for result in &results {
         println!("{}", format_row(result));

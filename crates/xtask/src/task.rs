@@ -158,7 +158,7 @@ fn diagram(id: &str) -> Result<String, &'static str> {
 }
 
 /// Builds the production site.
-pub fn build_site() -> Result<()> {
+fn build_site() -> Result<()> {
     site::build(BuildMode::Production)
 }
 

@@ -289,7 +289,7 @@ impl<'a> Reader<'a> {
         };
         match self.candidates.iter_mut().find(is_same) {
             Some(earlier) if earlier.origin == Origin::InDoubt && new.origin == Origin::Read => {
-                *earlier = new
+                *earlier = new;
             }
             Some(_) => {}
             None => self.candidates.push(new),
