@@ -44,7 +44,8 @@ impl ReportInput<'_> {
 
     /// Returns the time at which the current suspicion of a pair began.
     fn suspected_since(&self, pair: (NodeId, NodeId)) -> Option<Time> {
-        self.record.last_change(pair, self.params.method(), self.now).map(|change| change.at)
+        let change = self.record.last_change(pair, self.params.method(), self.now)?;
+        change.note.suspects.then_some(change.at)
     }
 
     /// Returns true if the current suspicion of a pair began while the suspect was down.

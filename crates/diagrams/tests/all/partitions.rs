@@ -182,3 +182,12 @@ fn crashes_never_turn_the_opening_into_a_success() {
     let restarted = result("crashes=60").sentence;
     assert!(restarted.starts_with("Node A believes that B has crashed"), "{restarted}");
 }
+
+#[test]
+fn a_suspicion_that_a_crash_has_ended_is_not_the_result() {
+    // A suspects B, and forgets that when it crashes itself.
+    let link = "partitions?kind=asymmetric&det=fixed&hb=250ms&p50=200ms&p99=220ms&to=750ms&sp=500ms\
+                &so=1s&ev=xB@2,xA@4,rB@5,rA@5.1&len=5.2s";
+    let sentence = run(link).report().headline.sentence;
+    assert!(sentence.contains("suspect") && !sentence.contains("Node A"), "{sentence}");
+}
