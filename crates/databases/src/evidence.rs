@@ -244,7 +244,7 @@ fn times_seen(trials: &Trials, question: Question) -> u32 {
 fn reason(fault: UntriedFault) -> &'static str {
     match fault {
         UntriedFault::CancelledCommit => tr!("the trials never cancel a commit"),
-        UntriedFault::DatabaseFailure => tr!("the trials never stop the database process alone"),
+        UntriedFault::DatabaseFailure => tr!("the trials never stop only the database process"),
         UntriedFault::PowerFailure => tr!("the trials never simulate a power failure"),
         UntriedFault::DoubleFailover => {
             tr!("the trials never crash a new primary while the old primary still runs")

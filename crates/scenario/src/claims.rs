@@ -85,7 +85,7 @@ fn has_answer(history: &[Operation], now: Time) -> bool {
 
 /// Returns the result of expecting availability before the first answer.
 fn unanswered() -> ExpectationResult {
-    let message = tr!("No request has been answered by this line.").to_owned();
+    let message = tr!("No request has been answered before this line.").to_owned();
     let actual = tr!("The scenario expects an answer, but no request has one at that point.");
     let result = ExpectationResult::new(false, message, Actual::Sentence(actual.to_owned()));
     ExpectationResult { needs_initial_write: true, ..result }

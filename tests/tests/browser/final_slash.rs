@@ -7,7 +7,7 @@ use std::thread;
 use suite::browser::{Browser, Screen, Theme};
 use suite::site;
 
-const MESSAGE: &str = "Its host may have removed the slash";
+const MESSAGE: &str = "its host may have removed that slash";
 
 /// Starts such a host with the site in `folder`, and returns the site's address.
 fn serve(folder: &'static str) -> String {

@@ -38,7 +38,7 @@ impl<'a> Comparison<'a> {
     pub fn worst(&mut self, choices: &Choices<'_>) -> Result<Settings, Error> {
         let Some(mut all) = combinations(&Settings::new(), choices) else {
             let message = tr!(
-                "The text gives several settings too many different values. Paste the part for one \
+                "The text has too many combinations of values to compare. Paste the part for one \
                  client or one server."
             );
             return Err(unreadable(message.to_owned()));

@@ -66,10 +66,10 @@ pub fn origin(product: &Product, (name, value, candidate): (&str, &str, &Candida
         (Origin::Read, Some(line)) => tr!("Line {line} has {setting}."),
         (Origin::Read, None) => tr!("The text has {setting}."),
         (Origin::InDoubt, Some(line)) => {
-            tr!("Line {line} has {setting}, in a place that {product} may not read.")
+            tr!("Line {line} has {setting}, in a place that {product} might ignore.")
         }
         (Origin::InDoubt, None) => {
-            tr!("The text has {setting}, in a place that {product} may not read.")
+            tr!("The text has {setting}, in a place that {product} might ignore.")
         }
         (Origin::Omitted, Some(line)) => {
             tr!(

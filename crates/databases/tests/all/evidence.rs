@@ -71,7 +71,7 @@ fn the_evidence_below_a_yes_does_not_deny_it() {
 #[test]
 fn trials_that_lack_the_fault_in_question_are_no_test() {
     let postgres = "Not tested on real PostgreSQL 18.6:";
-    let alone = "the trials never stop the database process alone";
+    let alone = "the trials never stop only the database process";
     let undone = format!("{postgres} the trials never cancel a commit; {alone}");
     let lost = format!("{postgres} {alone}");
     let power = "Not tested on real Redis 8.8: the trials never simulate a power failure";

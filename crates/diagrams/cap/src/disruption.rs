@@ -102,7 +102,7 @@ impl Disruption {
             Self::OpenWrite(index, Some((new, _))) => {
                 let write = &report.operations()[index];
                 let (old, new) = (report.name(report.receiver(write)), report.name(new));
-                let change = tr!("It went to leader {old}, which {new} has replaced.");
+                let change = tr!("It went to {old}, but {new} has become the leader.");
                 let sentence = sentences(&report.describe_wait(write), &change);
                 return Headline::new(
                     Tone::Measured,

@@ -155,7 +155,11 @@ impl Outcome for CostOutcome<'_> {
                 let sentence =
                     tr!("A lifetime of {lifetime} costs about {cost} a year. Even the cheapest \
                      lifetime costs {lowest}.");
-                return Headline::new(Tone::Measured, tr!("Message loss sets the cost"), sentence);
+                return Headline::new(
+                    Tone::Measured,
+                    tr!("Message loss dominates the cost"),
+                    sentence,
+                );
             }
             Finding::Priced { total, cheapest } => {
                 let cost = tr!(

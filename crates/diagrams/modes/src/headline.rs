@@ -94,7 +94,7 @@ fn broken_promise(params: &Params, report: &ClusterReport<'_>) -> String {
                         % begun);
             // The others were lost on the client's link, or went to a crashed replica.
             let blamed: u32 = counts.iter().map(|mode| mode.refused + mode.unanswered).sum();
-            let share = tr!("The store is responsible for {blamed} of them.");
+            let share = tr!("The store caused {blamed} of these failures.");
             report.noting_open_requests(with_remark(
                 sentence,
                 if blamed < failed { &share } else { "" },

@@ -70,7 +70,7 @@ fn a_count_includes_the_lost_and_the_open_requests() {
     for (link, expected) in [
         (
             "modes?mode=ap&hold=100ms&catch-up=on&lat=3ms&loss=43%&jitter=0%&part=none&pace=manual&values=ordered&len=4.887s&ev=pDE@1,ic1-1@1.3,ic3-0@2.178,h@3.387",
-            "2 of 2 requests got none. The store is responsible for 1 of them.",
+            "2 of 2 requests got none. The store caused 1 of these failures.",
         ),
         (
             "cap?mode=cp&n=3&timeout=500ms&pace=manual&part=none&jitter=0&tries=1&elections=manual&homes=A.B&len=1s&ev=tA@0.47,oAC@0.57,ic1-1@0.59,xA@0.612,tB@0.632,ic2-0@0.772",
