@@ -84,12 +84,18 @@ fn handled_requests(record: &Record) -> BTreeSet<(NodeId, u32)> {
         EventKind::Fenced(_, id) => Some((id.client, id.number)),
         _ => None,
     });
+    let reasons = record.reasons_during(Time::ZERO, Time::MAX).iter();
+    let executed = reasons.filter_map(|(.., reason)| match reason {
+        protocols::store::reason::Reason::Executed(id, _) => Some((id.client, id.number)),
+        _ => None,
+    });
     record
         .evidence_at(Time::MAX)
         .actions
         .iter()
         .filter_map(|it| it.act.operation)
         .chain(fenced)
+        .chain(executed)
         .collect()
 }
 

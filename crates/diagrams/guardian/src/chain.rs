@@ -271,7 +271,7 @@ static CHAINS: &[Chain] = &[
         guard: Guard::Pbft,
         labels: [
             tr!(const "Honest replicas decide the same"),
-            tr!(const "The leader sends two values"),
+            tr!(const "A leader may send two values"),
             tr!(const "Wait for over 2/3 of the votes"),
             tr!(const "The votes for one value"),
             tr!(const "Decide the value"),

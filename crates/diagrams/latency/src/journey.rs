@@ -26,6 +26,8 @@ pub struct Hop {
     pub sent: Time,
     /// The time of arrival, or of the loss halfway.
     pub ended: Time,
+    /// True if the message was lost because its receiver was down.
+    pub found_down: bool,
     /// True if the message is lost.
     pub is_lost: bool,
     /// True if the message answers a read with a written value, which `label` then shows.
@@ -311,6 +313,7 @@ impl Observer<Cluster<Store>> for Tracer {
                     sent: at,
                     ended: flight.due,
                     is_lost: flight.loss.is_some(),
+                    found_down: false,
                     reports_value: reports_value(&flight.msg),
                     carries_read: text::operation::<Store>(&flight.msg) == pending,
                     kind: match &flight.msg {
@@ -335,9 +338,10 @@ impl Observer<Cluster<Store>> for Tracer {
                 }
             }
             // A crash or a partition can destroy a message that is already in flight.
-            SimEvent::Lost(flight, _) => {
+            SimEvent::Lost(flight, reason) => {
                 if let Some(message) = self.messages.iter_mut().rfind(|it| it.id == flight.id.0) {
                     (message.hop.is_lost, message.hop.ended) = (true, at);
+                    message.hop.found_down = *reason == sim::LossReason::Down;
                 }
             }
             SimEvent::Held(flight) | SimEvent::Released(flight) => {

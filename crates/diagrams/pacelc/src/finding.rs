@@ -215,7 +215,9 @@ impl<'a> PacelcOutcome<'a> {
 
 impl Outcome for PacelcOutcome<'_> {
     fn kind(&self) -> OutcomeKind {
-        self.comparable_findings()[0].kind()
+        let findings = self.comparable_findings();
+        // A missing leader is one cause of failed requests, so runs are compared by those failures.
+        findings[usize::from(matches!(findings[0], Finding::NoLeader))].kind()
     }
 
     fn failures(&self) -> Vec<OutcomeKind> {

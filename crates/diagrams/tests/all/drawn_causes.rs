@@ -47,7 +47,8 @@ fn the_timeline_accounts_for_every_false_suspicion() {
     let (figure, text) = changed("partitions", &[("kind", "healthy"), ("base", "30%")]);
     // Two of them are in the row of A's beliefs.
     let others = amount(&figure, "mistakes") - 2.0;
-    assert!(text.contains(&format!("Other pairs: {others}")), "{others}: {text}");
+    let labels = ["other mistakes", "more"].map(|words| format!("{others} {words}"));
+    assert!(labels.iter().any(|it| text.contains(it)), "{others}: {text}");
 }
 
 #[test]

@@ -97,3 +97,16 @@ fn a_picture_counts_an_open_request() {
     let views = figure.entry().views.iter().map(|view| picture(&mut figure, view.id));
     assert_says(&views.collect::<String>(), "2 answered, 1 pending");
 }
+
+#[test]
+fn a_text_names_the_event_that_its_run_has() {
+    let committed = "evidence?check=majority&clock=monotonic&buffer=250ms&resend=on&pause=2s&renew=100ms\
+                     &lat=180ms&jitter=0%25&down=100ms&pace=manual&timeout=100ms&tries=5&values=ordered\
+                     &len=6.448s&seed=5&ev=ic1-1@0.96,ic3-1@4.448";
+    assert_eq!(run(committed).report().headline.title, "A request got no answer");
+
+    let crashed = "latency?level=eventual&writes=local&crash=50&pace=manual&timeout=600ms&tries=5\
+                   &values=ordered&len=5.051s&sla=200ms&ev=ic1-1@0.6,ic1-1@1,ic3-0@1.651";
+    let reason = run(crashed).reason().expect("an answer").text;
+    assert!(reason.contains("its receiver in Singapore had crashed"), "{reason}");
+}

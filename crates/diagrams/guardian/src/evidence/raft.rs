@@ -122,6 +122,8 @@ impl Replies {
                     // Only a round that begins after the read confirms the leader.
                     attempt.topic = (server.term, server.round + 1);
                     attempt.add(Piece::reply(now, node));
+                } else {
+                    attempt.lack = Some(Remark::NotLeader(node));
                 }
             }
             _ => {}

@@ -12,6 +12,8 @@ use store_kit::cluster::text::{self, assignment};
 pub enum Remark {
     /// The first server has given its vote in this term to the second.
     VotedForOther(NodeId, NodeId),
+    /// The server that has received a read does not lead.
+    NotLeader(NodeId),
     /// The server refuses its vote.
     RefusesVote(NodeId),
     /// The server has voted twice in one term.
@@ -74,6 +76,7 @@ impl Remark {
             Self::VotedForOther(id, other) => {
                 tr!("{name} already voted for {other}", name = marked(id), other = marked(other))
             }
+            Self::NotLeader(id) => tr!("{name} is not the leader", name = marked(id)),
             Self::RefusesVote(id) => tr!("{name} refuses its vote", name = marked(id)),
             Self::VotesTwice(id) => tr!("{name} forgot, and votes twice", name = marked(id)),
             Self::NewerLog(id) => tr!("{name} has a newer log", name = marked(id)),

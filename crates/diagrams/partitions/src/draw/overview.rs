@@ -121,7 +121,11 @@ impl Timeline<'_> {
     fn draw_other_mistakes(&self, starts: &[Time], area: Rect, scene: &mut Scene) {
         let starts = &starts[..starts.partition_point(|at| *at <= self.picture.now())];
         let ((label, row), count) = (area.split_left(self.scale.rect.x - area.x), starts.len());
-        let names = [tr!("Other pairs: {count}"), tr!("Others: {count}"), format!("+{count}")];
+        let names = [
+            tr!("{count} other mistake" | "{count} other mistakes" % count),
+            tr!("{count} more"),
+            format!("+{count}"),
+        ];
         scene.fit_text(label, &names.each_ref().map(String::as_str), TextStyle::new(13.0));
         scene.rect(row, CORNER_RADIUS, Style::fill(Token::Gray).alpha(14));
         let visible = starts.iter().map(|at| at.as_us()).filter(|at| *at >= self.scale.from_us);

@@ -168,8 +168,8 @@ impl FaultTest {
         let text = if run.headline == self.headline {
             tr!("{fault} alone gives this result." | "{fault} alone give this result." % parts)
         } else if run.kind != self.kind {
-            tr!("{fault} alone gives this failure, and also another: {result}"
-                | "{fault} alone give this failure, and also another: {result}" % parts)
+            tr!("{fault} alone also gives this failure."
+                | "{fault} alone also give this failure." % parts)
         } else {
             tr!("{fault} alone gives a similar result: {result}"
                 | "{fault} alone give a similar result: {result}" % parts)
