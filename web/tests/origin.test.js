@@ -6,7 +6,7 @@ import { Origin } from "../js/figure/origin.js";
 const values = (...pairs) => pairs.map((pair) => pair.split("/")).map(([text, usual]) => ({ text, default: usual }));
 
 const example = values("manual/steady", "3/3");
-const origin = new Origin({ link: () => "cap?v=1&pace=manual", values: () => example }, null);
+const origin = new Origin({ link: () => "diagram?v=1&pace=manual", values: () => example }, null);
 
 test("settings are compared with the example's, and not with the defaults", () => {
   assert.equal(origin.differsFrom(example), false);

@@ -112,7 +112,7 @@ fn a_deposed_leader_is_the_result_of_its_run() {
         (
             "pA@0.57,ic1-1@0.59,tB@0.622,ic2-1@0.722",
             "Write stuck at an old leader",
-            "Client 1's write is still waiting after 410 ms. It went to leader A, which B has replaced.",
+            "Client 1's write is still waiting after 410 ms. It went to A, but B has become the leader.",
         ),
         (
             "pA@0.87,ic1-1@0.89,tB@0.9,ic2-1@0.95",

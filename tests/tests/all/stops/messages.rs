@@ -34,7 +34,8 @@ thread_local! {
 }
 
 fn mark(template: &'static str) -> &'static str {
-    let octal = format!("{:o}", TEMPLATES.with_borrow(BTreeMap::len));
+    // A number depends on its thread. All marks have one length, because a caption counts characters.
+    let octal = format!("{:05o}", TEMPLATES.with_borrow(BTreeMap::len));
     let number: String = octal.bytes().map(|digit| DIGITS[usize::from(digit - b'0')]).collect();
     let body = template.replace('{', &format!("{ARGUMENT}{{")).replace('}', &format!("}}{CLOSE}"));
     let marked = format!("{OPEN}{number}{BODY}{body}{CLOSE}");
