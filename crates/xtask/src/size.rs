@@ -1,12 +1,8 @@
-//! Checks each page's download size, as `gzip -9` makes it. A page has two sizes:
+//! Checks each page's download size, as `gzip -9` makes it.
 //!
-//! - The *named size* counts the page and the scripts, styles and modules that its HTML names.
-//! - The *requested size* counts every file that the page and its workers request in a browser
-//!   before the page's first answer.
-//!
-//! Each page has a hard limit for one of them. Its requested size is also compared with a record.
+//! The size counts every file that the page and its workers request in a browser before the page's
+//! first answer. It is compared with a hard limit, and with a record.
 
-mod named;
 mod record;
 mod requested;
 
@@ -19,19 +15,21 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 use xtask::site;
 
-/// The maximum named size of a page, in bytes, except for the [`COMPILER_PAGES`].
-const BUDGET: usize = 650_000;
+/// The maximum size of a page, in bytes, unless it has [its own](OWN_LIMITS).
+const LIMIT: usize = 750_000;
 
-/// The pages that compile scenarios. Their HTML does not name everything that they wait for.
-const COMPILER_PAGES: [&str; 2] = ["databases/", "write/"];
-
-/// The maximum requested size of each of the [`COMPILER_PAGES`], in bytes.
-const COMPILER_PAGE_LIMIT: usize = 1_600_000;
+/// The pages with another limit. A browser test limits the chapter, and `compare/` has only its record.
+const OWN_LIMITS: [(&str, Option<usize>); 5] = [
+    ("databases/", Some(1_200_000)),
+    ("write/", Some(1_200_000)),
+    ("try/", Some(1_200_000)),
+    ("compare/", None),
+    ("read/", None),
+];
 
 /// The measurements of one page. Sizes are in bytes.
 struct Download {
     page: String,
-    named: usize,
     requested: usize,
     /// The requested size in the form that the record holds.
     portable: Size,
@@ -70,33 +68,28 @@ fn pages(site: &Path) -> Result<BTreeSet<String>> {
 /// Measures the pages, and prints a row for each.
 fn measure(site: &Path, pages: BTreeSet<String>) -> Result<Vec<Download>> {
     let browser = requested::Browser::start()?;
-    println!("{:>9} {:>10}  page, and its largest file", "named", "requested");
+    println!("{:>9}  page, and its largest file", "requested");
     let measure_page = |page: String| {
-        let named = total_size(&named::files_of(&site.join(&page).join("index.html"))?)?;
         let files =
             browser.files_of(site, &page).with_context(|| format!("cannot measure {page}"))?;
         let requested = total_size(&files)?;
         let largest = files.iter().max_by_key(|file| file.metadata().map_or(0, |it| it.len()));
         let largest = largest.and_then(|file| file.file_name()).unwrap_or_default().display();
-        let [named_kb, requested_kb] = [named, requested].map(|bytes| bytes.div_ceil(1000));
-        println!("{named_kb:>6} KB {requested_kb:>7} KB  {page:<15} {largest}");
+        println!("{:>6} KB  {page:<15} {largest}", requested.div_ceil(1000));
         let lab = files.iter().find(|file| file.ends_with("lab_bg.wasm"));
         let lab_bytes = lab.map_or(Ok(0), |file| gzipped_size(&fs::read(file)?))?;
         let portable = Size { bytes: requested - lab_bytes, has_lab: lab.is_some() };
-        Ok(Download { page, named, requested, portable })
+        Ok(Download { page, requested, portable })
     };
     pages.into_iter().map(measure_page).collect()
 }
 
 /// Describes the page's hard limit if the page exceeds it. The record has no effect on this limit.
 fn broken_limit(download: &Download) -> Option<String> {
-    let Download { page, named, requested, .. } = download;
-    let (verb, bytes, limit) = if COMPILER_PAGES.contains(&page.as_str()) {
-        ("requests", *requested, COMPILER_PAGE_LIMIT)
-    } else {
-        ("names", *named, BUDGET)
-    };
-    (bytes > limit).then(|| format!("{page} {verb} {bytes} bytes, over its hard limit of {limit}"))
+    let Download { page, requested, .. } = download;
+    let limit = OWN_LIMITS.iter().find(|it| it.0 == page).map_or(Some(LIMIT), |it| it.1)?;
+    (*requested > limit)
+        .then(|| format!("{page} requests {requested} bytes, over its hard limit of {limit}"))
 }
 
 fn total_size(files: &BTreeSet<PathBuf>) -> Result<usize> {
@@ -113,23 +106,17 @@ fn gzipped_size(bytes: &[u8]) -> Result<usize> {
 mod tests {
     use super::*;
 
-    fn failure(page: &str, named: usize, requested: usize) -> String {
+    fn failure(page: &str, requested: usize) -> Option<String> {
         let portable = Size { bytes: 0, has_lab: false };
-        let download = Download { page: page.to_owned(), named, requested, portable };
-        broken_limit(&download).unwrap_or_default()
+        broken_limit(&Download { page: page.to_owned(), requested, portable })
     }
 
     #[test]
-    fn the_budget_limits_the_named_size() {
-        assert_eq!(failure("cap/", 650_000, 2_000_000), "");
-        assert!(failure("cap/", 650_001, 0).starts_with("cap/ names 650001 bytes"));
-    }
-
-    #[test]
-    fn a_compiler_page_has_a_limit_on_its_requested_size() {
-        for page in ["databases/", "write/"] {
-            assert_eq!(failure(page, 900_000, 1_600_000), "");
-            assert!(failure(page, 0, 1_600_001).contains("requests 1600001 bytes"));
+    fn a_page_may_request_no_more_than_its_limit() {
+        for (page, limit) in [("cap/", 750_000), ("databases/", 1_200_000), ("try/", 1_200_000)] {
+            assert_eq!(failure(page, limit), None);
+            assert!(failure(page, limit + 1).is_some_and(|it| it.starts_with(page)));
         }
+        assert_eq!(failure("compare/", 4_000_000), None);
     }
 }
