@@ -66,6 +66,9 @@ const EXCLUDED: [&str; 5] = [
     "crates/i18n",
 ];
 
+/// The file that declares the parameters of the model checker's systems.
+const MODEL_KEYS: &str = "crates/models/src/keys.rs";
+
 /// Returns the messages of every domain. The texts of parameters come from this program, because
 /// macros compose them at compile time.
 pub fn extract(root: &Path) -> Result<Domains> {
@@ -76,7 +79,7 @@ pub fn extract(root: &Path) -> Result<Domains> {
         uses.extend(keys.map(|key| (key.to_owned(), path.clone())));
     }
     for spec in models::MODELS.iter().flat_map(|model| model.specs) {
-        uses.push((spec.help.to_owned(), "crates/models/src/keys.rs".to_owned()));
+        uses.push((spec.help.to_owned(), MODEL_KEYS.to_owned()));
     }
     for folder in ["crates", "web/src", "web/js", "content"] {
         search(root, folder, &mut uses)?;
@@ -173,10 +176,25 @@ mod tests {
             ("crates/diagram-kit/src/sketch.rs", FIGURES),
             ("crates/store-kit/src/cluster.rs", FIGURES),
         ];
-        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
         for (path, domain) in cases {
-            assert!(root.join(path).is_file(), "{path} has moved");
+            assert!(root().join(path).is_file(), "{path} has moved");
             assert_eq!(domain_of(path), domain);
         }
+    }
+
+    /// A stale prefix would silently move its messages to `figures`.
+    #[test]
+    fn every_listed_path_matches_a_file() {
+        let prefixes = PREFIXES.iter().flat_map(|it| it.1).chain(&EXCLUDED).chain([&MODEL_KEYS]);
+        for prefix in prefixes {
+            let (folder, start) = prefix.rsplit_once('/').expect("a folder");
+            let files = children(&root().join(folder)).unwrap_or_default();
+            let matches = files.iter().any(|file| file_name(file).starts_with(start));
+            assert!(matches, "no file starts with {prefix}");
+        }
+    }
+
+    fn root() -> std::path::PathBuf {
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
     }
 }
