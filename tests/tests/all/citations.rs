@@ -12,7 +12,7 @@ const FOLDERS: &[&str] = &[
     "crates/diagrams",
     "crates/diagram-kit",
     "crates/store-kit",
-    "crates/products",
+    "crates/diagrams/database-models",
     "crates/geo/src",
     "crates/models/src",
 ];
@@ -163,7 +163,7 @@ fn every_cited_work_is_among_the_sources() {
     let (mut count, mut missing) = (0, BTreeSet::new());
     for file in FOLDERS.iter().flat_map(|folder| files(&root().join(folder))) {
         let is_text = EXTENSIONS.iter().any(|it| file.extension() == Some(it.as_ref()));
-        let is_test = file.starts_with(root().join("crates/diagrams/tests"));
+        let is_test = file.starts_with(root().join("crates/diagrams/catalogue/tests"));
         if !is_text || is_test || file.ends_with("reference/sources.toml") {
             continue;
         }

@@ -96,7 +96,7 @@ mod tests {
             ("Cargo.lock", Some(Job::Module), true),
             ("content/lessons/hol.toml", Some(Job::Pages), true),
             ("crates/site/templates/base.html", Some(Job::Pages), true),
-            ("crates/diagrams/tests/all/hol.rs", None, false),
+            ("crates/diagrams/catalogue/tests/all/hol.rs", None, false),
         ];
         for (file, first, renews_pages) in cases {
             let jobs = Job::after_edit(file.as_ref());

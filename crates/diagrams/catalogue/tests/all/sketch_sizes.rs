@@ -35,7 +35,7 @@ const CASES: [&str; 9] = [
 ];
 
 fn assert_current(path: &str, generated: &str) {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path);
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..").join(path);
     if env::var_os("UPDATE").is_some() {
         fs::write(&file, generated).expect("a writable file");
     }

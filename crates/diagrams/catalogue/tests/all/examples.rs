@@ -12,7 +12,7 @@ const CAPTION_MAX: usize = 170;
 fn every_step_agrees_with_its_run() {
     let mut problems = Vec::new();
     for entry in selected() {
-        let file = format!("../../content/lessons/{}.toml", entry.id);
+        let file = format!("../../../content/lessons/{}.toml", entry.id);
         let text = std::fs::read_to_string(&file).expect(&file);
         for story in lessons::story::parse(&text).expect(&file) {
             let found = story.play(&[entry], |_| {}).unwrap_or_else(|problem| vec![problem]);

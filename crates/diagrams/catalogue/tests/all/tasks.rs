@@ -16,7 +16,7 @@ const TEXT_MAX: usize = 190;
 
 /// Reads the file at run time, so that an author can try a change without compiling.
 fn lesson(entry: &Entry) -> Lesson {
-    let file = format!("../../content/lessons/{}.toml", entry.id);
+    let file = format!("../../../content/lessons/{}.toml", entry.id);
     toml::from_str(&std::fs::read_to_string(&file).expect(&file)).expect(&file)
 }
 
