@@ -1,4 +1,4 @@
-// The function `tr`, which marks and formats every text that a page shows. crates/i18n has the same job in Rust.
+// The function `tr`, which marks and formats every text that a page shows. crates/base/i18n has the same job in Rust.
 //
 // A *message* is a whole sentence or label, and its English text is its *key*. An argument is a name, a number, an
 // element or another complete message, and never a part of a sentence.

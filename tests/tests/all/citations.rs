@@ -13,7 +13,7 @@ const FOLDERS: &[&str] = &[
     "crates/diagram-kit",
     "crates/store-kit",
     "crates/diagrams/database-models",
-    "crates/geo/src",
+    "crates/base/geo/src",
     "crates/models/src",
 ];
 

@@ -1,4 +1,4 @@
-// Replaces keys of a link. `Link::query_with` in crates/params/src/link.rs follows the same rule, and
+// Replaces keys of a link. `Link::query_with` in crates/base/params/src/link.rs follows the same rule, and
 // tests/links.json has the cases that both must pass.
 
 /**

@@ -1,6 +1,6 @@
 // The fragment of a figure's address. It names the open panel, and then holds a story and long settings,
 // both compressed: `#lanes`, `#story=eJyr…&step=2`, `#z=eJwr…` or `#sweep?seeds=40&z=eJwr…`.
-// crates/params/src/link/compression.rs reads the settings.
+// crates/base/params/src/link/compression.rs reads the settings.
 
 // Chat programs append text to a link, and some encode its `=` and `&`.
 const DATA = /(?:^#|&)z(?:=|%3D)([\w-]*)[^&]*/i;

@@ -1,4 +1,4 @@
-// Evaluates gettext's plural formulas: C expressions of the unsigned count `n`. crates/i18n/src/formula.rs has the same
+// Evaluates gettext's plural formulas: C expressions of the unsigned count `n`. crates/base/i18n/src/formula.rs has the same
 // job and the same limits. A formula may come from a link, so it is never run as code.
 
 /** @typedef {() => bigint} Term a part of a formula, which is computed only if its branch is taken */

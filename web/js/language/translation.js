@@ -7,7 +7,7 @@ import { pluralForm } from "./plural-formula.js";
 /** The number of counts in a table of plural forms. Without a formula, a larger count has the form of a count from 100 to 199. */
 const PLURAL_COUNTS = 200;
 
-/** The separators in the text that a WebAssembly module reads. See crates/i18n/src/catalogue.rs. */
+/** The separators in the text that a WebAssembly module reads. See crates/base/i18n/src/catalogue.rs. */
 const [RECORD_SEPARATOR, FIELD_SEPARATOR] = ["\x1e", "\x1f"];
 
 /** The invisible mark at which a picture may wrap a line, with the space that it absorbs. Browsers wrap text without it. */

@@ -1,5 +1,5 @@
 // Removes what mail and chat programs append to a link: tracking keys, and the rest of the sentence around it.
-// crates/params/src/link/appended.rs applies the same rules, and tests/links.json has the cases that both must pass.
+// crates/base/params/src/link/appended.rs applies the same rules, and tests/links.json has the cases that both must pass.
 // The module repairs the values of parameters, because only the diagram can tell whether they are damaged.
 
 import { decoded, keyIn } from "../element/overrides.js";

@@ -44,7 +44,7 @@ const PREFIXES: &[(&str, &[&str])] = &[
         &[
             "content/challenges/",
             "crates/adversary/",
-            "crates/challenges/",
+            "crates/base/challenge-format/",
             "web/src/bin/challenge.rs",
         ],
     ),
@@ -63,7 +63,7 @@ const EXCLUDED: [&str; 5] = [
     "content/table-errata.toml",
     "content/tours",
     "content/translations",
-    "crates/i18n",
+    "crates/base/i18n",
 ];
 
 /// The file that declares the parameters of the model checker's systems.

@@ -1,4 +1,4 @@
-//! Writes one product's rows of the record, whose format `crates/vendors/src/record.rs` describes.
+//! Writes one product's rows of the record, whose format `crates/base/database-format/src/record.rs` describes.
 
 use crate::cluster::{Installation, SAMPLES};
 use crate::comparison::script_rows;
@@ -71,7 +71,7 @@ fn header() -> Result<String> {
     let date = String::from_utf8(Command::new("date").args(["-u", "+%F"]).output()?.stdout)?;
     let (cores, architecture) = (thread::available_parallelism()?, env::consts::ARCH);
     Ok(format!(
-        "# Written by `UPDATE=1 cargo xtask test --real`. See crates/vendors/src/record.rs.\n\
+        "# Written by `UPDATE=1 cargo xtask test --real`. See crates/base/database-format/src/record.rs.\n\
          date\t{date}\
          method\tThree members with default timers ran on one Linux machine ({architecture}, \
          {cores} cores). A TCP proxy or a router between network namespaces emulated partitions \

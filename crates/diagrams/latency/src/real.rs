@@ -1,6 +1,6 @@
 //! Draws the latencies of real servers as points on the bars of the tab "All levels".
 //!
-//! `cargo xtask test --real` measures them, and `crates/vendors/src/record.rs` describes its record.
+//! `cargo xtask test --real` measures them, and `crates/base/database-format/src/record.rs` describes its record.
 
 use super::bars::{Bar, Scale};
 use super::costs::Strategy;

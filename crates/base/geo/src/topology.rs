@@ -21,7 +21,7 @@ pub enum Topology {
 }
 
 /// The measurements as published. The header has the provider's names for the regions.
-const MEASURED: &str = include_str!("../../../static/rtt/azure-p50-2024-04-09.csv");
+const MEASURED: &str = include_str!("../../../../static/rtt/azure-p50-2024-04-09.csv");
 
 impl Topology {
     /// All topologies, from the smallest area to the largest.
