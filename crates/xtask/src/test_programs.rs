@@ -42,7 +42,7 @@ pub(crate) struct Counts {
 
 /// A compiled test program.
 pub(crate) struct Program {
-    /// The package's folder and the name of the Cargo target, such as `crates/check all`.
+    /// The package's folder and the name of the Cargo target, such as `crates/engine/consistency all`.
     name: String,
     executable: PathBuf,
     /// The package's folder, in which Cargo would run the program.

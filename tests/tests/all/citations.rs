@@ -14,7 +14,7 @@ const FOLDERS: &[&str] = &[
     "crates/store-kit",
     "crates/diagrams/database-models",
     "crates/base/geo/src",
-    "crates/models/src",
+    "crates/engine/checked-models/src",
 ];
 
 /// The extensions of the files with such text. A PO file only repeats English texts that are

@@ -192,5 +192,5 @@ fn a_failed_figure_shows_the_error_and_offers_its_link() {
 #[ignore = "needs the built site: cargo xtask test --full"]
 fn a_module_contains_the_source_paths_for_panic_messages() {
     let module = std::fs::read(site::modules().join("cap_bg.wasm")).expect("a module");
-    assert!(String::from_utf8_lossy(&module).contains("crates/sim/src/world.rs"));
+    assert!(String::from_utf8_lossy(&module).contains("crates/engine/sim/src/world.rs"));
 }

@@ -26,7 +26,7 @@ const PREFIXES: &[(&str, &[&str])] = &[
     (
         TOOLS,
         &[
-            "crates/check/src/import",
+            "crates/engine/consistency/src/import",
             "crates/histories/",
             "crates/site/templates/check.html",
             "web/js/check/",
@@ -67,7 +67,7 @@ const EXCLUDED: [&str; 5] = [
 ];
 
 /// The file that declares the parameters of the model checker's systems.
-const MODEL_KEYS: &str = "crates/models/src/keys.rs";
+const MODEL_KEYS: &str = "crates/engine/checked-models/src/keys.rs";
 
 /// Returns the messages of every domain. The texts of parameters come from this program, because
 /// macros compose them at compile time.
