@@ -28,7 +28,7 @@ export function selectLanguage(language) {
 }
 
 /**
- * Returns the length of a text in Latin letters, as crates/figure/src/narration.rs counts it.
+ * Returns the length of a text in Latin letters, as crates/drawing/figure/src/narration.rs counts it.
  * @param {string} text
  * @param {number} ideograph the number of letters for an East Asian character: 2 for its width, or 5 for its reading time
  */

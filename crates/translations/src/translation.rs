@@ -205,7 +205,7 @@ mod tests {
             let entry = format!("#: {reference}\nmsgid \"a\"\nmsgstr \"分区。\"");
             parse("zh-Hans", &entry).expect("valid").messages["a"].clone()
         };
-        assert_eq!(text("crates/figure/src/a.rs"), "分\u{200b}区。\u{200b}");
+        assert_eq!(text("crates/drawing/figure/src/a.rs"), "分\u{200b}区。\u{200b}");
         assert_eq!(text("content/glossary.toml crates/site/templates/a.html"), "分区。");
     }
 

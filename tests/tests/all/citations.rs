@@ -10,8 +10,8 @@ use xtask::root;
 const FOLDERS: &[&str] = &[
     "content",
     "crates/diagrams",
-    "crates/diagram-kit",
-    "crates/store-kit",
+    "crates/drawing/diagram-kit",
+    "crates/drawing/store-kit",
     "crates/diagrams/database-models",
     "crates/base/geo/src",
     "crates/engine/checked-models/src",

@@ -55,7 +55,7 @@ function actorsOf(el) {
 }
 
 /**
- * Estimates the height of a sketch, as crates/diagram-kit/src/sketch/ lays it out. tests/sketch-heights.tsv has its results.
+ * Estimates the height of a sketch, as crates/drawing/diagram-kit/src/sketch/ lays it out. tests/sketch-heights.tsv has its results.
  * @param {Element} el
  * @param {number} width
  */

@@ -9,7 +9,7 @@ import { tr } from "../i18n.js";
 
 /** @typedef {{ changed(): void, showNames(): void }} FormActions */
 
-/** The largest number of characters in a name, as in crates/figure/src/names.rs. */
+/** The largest number of characters in a name, as in crates/drawing/figure/src/names.rs. */
 const NAME_MAX = 16;
 
 /**

@@ -173,8 +173,8 @@ mod tests {
             ("crates/diagrams/evidence/src/lib.rs", "evidence"),
             ("crates/diagrams/evidence-cost/src/diagram.rs", "evidence-cost"),
             ("content/lessons/flp-triangle.toml", "flp-triangle"),
-            ("crates/diagram-kit/src/sketch.rs", FIGURES),
-            ("crates/store-kit/src/cluster.rs", FIGURES),
+            ("crates/drawing/diagram-kit/src/sketch.rs", FIGURES),
+            ("crates/drawing/store-kit/src/cluster.rs", FIGURES),
         ];
         for (path, domain) in cases {
             assert!(root().join(path).is_file(), "{path} has moved");

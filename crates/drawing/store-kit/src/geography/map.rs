@@ -7,7 +7,7 @@ use geo::Coordinates;
 use scene::{Point, Rect, Scene, Style, Token};
 
 /// The coastlines from Natural Earth, in quarter degrees from 169° west and 84° north.
-const LAND: &str = include_str!("../../../../static/map/land.svg");
+const LAND: &str = include_str!("../../../../../static/map/land.svg");
 /// The longitude of the left edge, where the map wraps around: the Bering Strait.
 const WEST: f32 = -169.0;
 /// The latitude of the top edge.
