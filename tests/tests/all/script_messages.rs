@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::{env, fs};
 
-const LIST: &str = "crates/languages/script-messages.in";
+const LIST: &str = "crates/content/languages/script-messages.in";
 
 /// Adds a row for each message of the scripts at or below a path in the repository.
 fn add_rows(path: &str, rows: &mut BTreeSet<String>) {

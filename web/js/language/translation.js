@@ -1,4 +1,4 @@
-// Translations in the JSON form that the site serves and that stories carry. crates/translations writes that form.
+// Translations in the JSON form that the site serves and that stories carry. crates/content/po-files writes that form.
 
 import { pluralForm } from "./plural-formula.js";
 

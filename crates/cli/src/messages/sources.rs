@@ -54,7 +54,7 @@ const PREFIXES: &[(&str, &[&str])] = &[
     ("site", &["content/scenarios/", "crates/site/"]),
     ("chapter", &["content/chapter/"]),
     ("glossary", &["content/glossary.toml"]),
-    ("incidents", &["content/incidents/", "crates/lessons/src/story/incident.rs"]),
+    ("incidents", &["content/incidents/", "crates/content/content/src/story/incident.rs"]),
 ];
 
 /// The paths that are not searched. The reference and the tours stay English.

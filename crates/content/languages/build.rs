@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
 fn main() -> io::Result<()> {
-    let root = Path::new(&env::var_os("CARGO_MANIFEST_DIR").unwrap_or_default()).join("../..");
+    let root = Path::new(&env::var_os("CARGO_MANIFEST_DIR").unwrap_or_default()).join("../../..");
     let out = PathBuf::from(env::var_os("OUT_DIR").unwrap_or_default());
     let translations = root.join("content/translations");
     println!("cargo::rerun-if-changed={}", translations.display());

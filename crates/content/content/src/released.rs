@@ -9,7 +9,7 @@ use params::Link;
 use std::cell::LazyCell;
 use std::sync::LazyLock;
 
-const FILE: &str = include_str!("../../../content/released-examples.tsv");
+const FILE: &str = include_str!("../../../../content/released-examples.tsv");
 
 /// The text of a column that has no value.
 const NO_VALUE: &str = "-";

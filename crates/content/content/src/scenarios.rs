@@ -3,7 +3,7 @@
 /// Pairs each id with the text of its file.
 macro_rules! files {
     ($($id:literal),*) => {
-        &[$(($id, include_str!(concat!("../../../content/scenarios/", $id, ".txt")))),*]
+        &[$(($id, include_str!(concat!("../../../../content/scenarios/", $id, ".txt")))),*]
     };
 }
 

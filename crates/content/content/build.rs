@@ -14,7 +14,7 @@ fn main() -> io::Result<()> {
 /// Writes `NAME.rs`, an array with the id and the text of each file in `content/NAME/`.
 fn write_list(name: &str) -> io::Result<()> {
     let manifest = env::var_os("CARGO_MANIFEST_DIR").unwrap_or_default();
-    let folder = Path::new(&manifest).join("../../content").join(name);
+    let folder = Path::new(&manifest).join("../../../content").join(name);
     println!("cargo::rerun-if-changed={}", folder.display());
     let mut rows = Vec::new();
     for entry in fs::read_dir(&folder)? {

@@ -10,7 +10,7 @@ use std::sync::LazyLock;
 
 macro_rules! parse_file {
     ($name:literal) => {
-        parse(concat!("tours/", $name), include_str!(concat!("../../../content/tours/", $name)))
+        parse(concat!("tours/", $name), include_str!(concat!("../../../../content/tours/", $name)))
     };
 }
 

@@ -135,7 +135,7 @@ mod tests {
 
     #[test]
     fn every_file_is_loaded_and_named_after_its_table() {
-        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../content/reference/tables");
+        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../content/reference/tables");
         let entries = std::fs::read_dir(folder).expect("the folder of the tables").flatten();
         let names = entries.map(|entry| entry.file_name().to_string_lossy().into_owned());
         let files: BTreeSet<_> = names.filter(|name| name.ends_with(".toml")).collect();

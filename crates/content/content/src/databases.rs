@@ -10,7 +10,7 @@ const PRODUCTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/databases.
 const FAMILIES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/databases-scenarios.rs"));
 
 /// The record of real servers, which every catalogue includes.
-const RECORD: &str = include_str!("../../../static/real-clusters.tsv");
+const RECORD: &str = include_str!("../../../../static/real-clusters.tsv");
 
 static BUILT_IN: LazyLock<(Catalogue, Vec<String>)> = LazyLock::new(|| parse(PRODUCTS, FAMILIES));
 

@@ -195,7 +195,7 @@ mod tests {
 
     #[test]
     fn a_formula_has_the_values_that_gettext_computes() {
-        let cases = include_str!("../../../tests/plural-formulas.json");
+        let cases = include_str!("../../../../tests/plural-formulas.json");
         let cases: serde_json::Value = serde_json::from_str(cases).expect("JSON");
         for (formula, expected) in cases["forms"].as_object().expect("formulas") {
             let counts = cases["counts"].as_array().expect("counts").iter();

@@ -44,12 +44,12 @@ static LESSONS: [OnceLock<Lesson>; FILES.len()] = [const { OnceLock::new() }; FI
 
 /// The definitions of the metrics and verdicts that the diagrams of a replicated store share.
 static STORE_DEFINITIONS: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
-    let text = include_str!("../../../content/store-definitions.toml");
+    let text = include_str!("../../../../content/store-definitions.toml");
     parse_translated("store-definitions.toml", text)
 });
 
 static TABLE_ERRATA: LazyLock<ErrataFile> = LazyLock::new(|| {
-    parse("table-errata.toml", include_str!("../../../content/table-errata.toml"))
+    parse("table-errata.toml", include_str!("../../../../content/table-errata.toml"))
 });
 
 /// The contents of `content/lessons/ID.toml`.

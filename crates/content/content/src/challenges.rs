@@ -14,7 +14,7 @@ use translations::content::{in_process_language, translate_source};
 
 macro_rules! challenge {
     ($name:literal) => {
-        ($name, include_str!(concat!("../../../content/challenges/", $name)))
+        ($name, include_str!(concat!("../../../../content/challenges/", $name)))
     };
 }
 
