@@ -1,4 +1,4 @@
-// Runs one real cluster for the program in crates/databases/examples/real/, which `cargo xtask test --real` starts.
+// Runs one real cluster for the program in crates/analyses/database-answers/examples/real/, which `cargo xtask test --real` starts.
 //
 // Each line of the standard input is a request in JSON, and gets one line in reply. The first request starts the cluster.
 // The servers stop when the input closes, on a signal, and after any error.

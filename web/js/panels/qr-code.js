@@ -7,7 +7,7 @@ import { tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
 
-/** The number of bytes in the largest QR code that crates/lab/src/qr.rs makes. */
+/** The number of bytes in the largest QR code that crates/analyses/lab/src/qr.rs makes. */
 const CAPACITY = 2331;
 
 /**

@@ -27,7 +27,7 @@ const PREFIXES: &[(&str, &[&str])] = &[
         TOOLS,
         &[
             "crates/engine/consistency/src/import",
-            "crates/histories/",
+            "crates/analyses/history-report/",
             "crates/site/templates/check.html",
             "web/js/check/",
             "web/js/story/draft.js",
@@ -43,12 +43,12 @@ const PREFIXES: &[(&str, &[&str])] = &[
         "try",
         &[
             "content/challenges/",
-            "crates/adversary/",
+            "crates/analyses/script-adversary/",
             "crates/base/challenge-format/",
             "web/src/bin/challenge.rs",
         ],
     ),
-    ("scenario", &["crates/databases/", "crates/scenario/"]),
+    ("scenario", &["crates/analyses/database-answers/", "crates/analyses/scenario/"]),
     ("databases", &["content/databases/"]),
     (INTERFACE, &["web/js/"]),
     ("site", &["content/scenarios/", "crates/site/"]),

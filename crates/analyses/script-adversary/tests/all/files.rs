@@ -67,7 +67,7 @@ fn a_theorem_brings_the_link_to_its_proof() {
 
 #[test]
 fn only_an_unchanged_copy_may_have_a_built_in_id() {
-    let text = include_str!("../../../../content/challenges/gossip.toml");
+    let text = include_str!("../../../../../content/challenges/gossip.toml");
     let from_windows = format!("\u{feff}{}", text.replace('\n', "\r\n"));
     assert_eq!(parse(&from_windows).as_ref(), Ok(challenge("gossip")));
     let changed = problems(&text.replace("nodes = 3", "nodes = 4"));

@@ -60,7 +60,7 @@ fn all_texts() -> Vec<String> {
         paths.into_iter().filter_map(|path| fs::read_to_string(path).ok())
     };
     let mut texts: Vec<_> = lessons::scenarios::all().map(|it| it.text.to_owned()).collect();
-    for page in files("../../docs") {
+    for page in files("../../../docs") {
         let blocks = page.split("```scenario\n").skip(1);
         texts.extend(blocks.map(|it| it.split("```").next().unwrap().to_owned()));
     }

@@ -128,7 +128,7 @@ fn a_run_is_marked_only_if_real_servers_had_exactly_its_outcome() {
 
 #[test]
 fn a_broken_file_is_reported_and_leaves_the_others_usable() {
-    let etcd = include_str!("../../../../content/databases/etcd.toml");
+    let etcd = include_str!("../../../../../content/databases/etcd.toml");
     let wrong = format!("{etcd}\n[[promises]]\ntext = 'x'\nsource = 'rumour'\nwhen.w = ['9']");
     let (data, problems) = parse(&[("a", "\nname ="), ("b", &wrong), ("etcd", etcd)], &[("c", "")]);
     assert_eq!(data.products.len(), 1);

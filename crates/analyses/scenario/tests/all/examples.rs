@@ -51,6 +51,7 @@ fn each_example_fails_without_its_cause() {
 
 #[test]
 fn every_file_is_listed() {
-    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../content/scenarios"));
+    let files =
+        std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../content/scenarios"));
     assert_eq!(files.expect("the folder").count(), scenarios::all().count());
 }

@@ -49,7 +49,7 @@ fn assert_explained(text: &str) {
 
 #[test]
 fn the_pictures_of_the_examples_explain_every_value() {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../content/scenarios");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../content/scenarios");
     let files = Vec::from_iter(std::fs::read_dir(folder).expect("the examples"));
     assert!(files.len() >= 9);
     for file in files {

@@ -8,8 +8,8 @@ use std::collections::BTreeSet;
 use std::fs;
 
 const FOLDER: &str =
-    concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/compatibility/files-0.4.0/challenges");
-const LINKS: &str = include_str!("../../../../tests/compatibility/challenge-links-0.4.0.tsv");
+    concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/compatibility/files-0.4.0/challenges");
+const LINKS: &str = include_str!("../../../../../tests/compatibility/challenge-links-0.4.0.tsv");
 
 /// A link that carries a challenge file, with the result of its run.
 struct Record {

@@ -58,7 +58,7 @@ fn a_double_failover_needs_a_limit_that_names_it() {
 
 #[test]
 fn the_record_covers_the_pinned_versions_and_their_main_settings() {
-    let pins = include_str!("../../../xtask/real/conda.txt");
+    let pins = include_str!("../../../../xtask/real/conda.txt");
     let mut pinned = Vec::new();
     for line in pins.lines().filter(|it| !it.starts_with('#')) {
         let words: Vec<_> = line.split([' ', '=']).collect();
@@ -91,7 +91,7 @@ fn a_killed_primary_hid_a_clients_own_write_only_on_the_older_mongodb() {
 
 #[test]
 fn the_real_servers_performed_the_current_statements() {
-    let text = include_str!("../../../../static/real-clusters.tsv");
+    let text = include_str!("../../../../../static/real-clusters.tsv");
     let subjects: BTreeSet<_> =
         record().outcomes.iter().map(|it| (&it.product, &it.settings)).collect();
     for (product, settings) in subjects {

@@ -9,12 +9,13 @@ use std::collections::BTreeMap;
 /// Each line has a product with its settings, and the six answers. A release repeats an earlier
 /// configuration only if it has corrected the answers.
 const ANSWERS: &str = concat!(
-    include_str!("../../../../tests/compatibility/database-answers-0.6.0.tsv"),
-    include_str!("../../../../tests/compatibility/database-answers-0.7.0.tsv"),
+    include_str!("../../../../../tests/compatibility/database-answers-0.6.0.tsv"),
+    include_str!("../../../../../tests/compatibility/database-answers-0.7.0.tsv"),
 );
 
 /// The corrections since the latest release, in the same format.
-const CORRECTIONS: &str = include_str!("../../../../tests/compatibility/database-corrections.tsv");
+const CORRECTIONS: &str =
+    include_str!("../../../../../tests/compatibility/database-corrections.tsv");
 
 fn rows(table: &str) -> impl Iterator<Item = (&str, &str)> {
     table.lines().map(|line| line.split_once('\t').expect(line))

@@ -61,7 +61,7 @@ fn a_link_survives_mail_and_chat_programs() {
 
 #[test]
 fn a_link_to_a_built_in_challenge_is_written_as_released() {
-    let stored = include_str!("../../../../tests/compatibility/script-links.txt");
+    let stored = include_str!("../../../../../tests/compatibility/script-links.txt");
     // The page receives the challenges as JSON, which does not mark them as built in.
     let json = serde_json::to_string(&*CHALLENGES).expect("JSON");
     let built_in: Vec<Challenge> = serde_json::from_str(&json).expect("challenges");
@@ -123,7 +123,7 @@ fn only_a_legal_run_replays() {
 
 #[test]
 fn stored_links_replay_the_same_runs() {
-    let stored = include_str!("../../../../tests/compatibility/script-links.txt");
+    let stored = include_str!("../../../../../tests/compatibility/script-links.txt");
     for line in stored.lines() {
         let [goal, script_line, link] = line.split(' ').collect::<Vec<_>>()[..] else {
             panic!("{line}")

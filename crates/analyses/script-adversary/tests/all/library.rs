@@ -52,7 +52,7 @@ fn calls_with_callback(body: &str) -> Vec<String> {
 
 #[test]
 fn rhai_has_the_version_that_was_audited() {
-    let lock = include_str!("../../../../Cargo.lock");
+    let lock = include_str!("../../../../../Cargo.lock");
     assert!(
         lock.contains(&format!("name = \"rhai\"\nversion = \"{AUDITED_VERSION}\"")),
         "Rhai has changed. Read the changes in its folders src/packages and src/eval. Replace each \
