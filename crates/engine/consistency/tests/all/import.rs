@@ -19,7 +19,7 @@ fn check_text(text: &str, model: &str, init: Option<&str>) -> Result<CheckResult
 }
 
 fn file(name: &str, model: &str) -> CheckResult {
-    let path = format!("{}/../../tests/histories/{name}", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/../../../tests/histories/{name}", env!("CARGO_MANIFEST_DIR"));
     let text = std::fs::read_to_string(&path).expect(&path);
     check_text(&text, model, None).expect(name)
 }

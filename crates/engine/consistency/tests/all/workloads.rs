@@ -242,7 +242,7 @@ fn values_of_the_wrong_kind_are_refused() {
 #[test]
 fn the_example_histories_show_what_they_are_meant_to() {
     let example = |name: &str| {
-        let path = format!("{}/../../static/histories/{name}", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/../../../static/histories/{name}", env!("CARGO_MANIFEST_DIR"));
         check_text(&std::fs::read_to_string(path).expect("an example"), "auto", None)
     };
     violated(&example("g-set-lost-element.edn"), &[10, 18], "element 3 is lost");
