@@ -17,7 +17,7 @@ const FIRST_DRAWN: &str = "
 
 fn main() {
     // `cap` is a typical run of messages between servers and their clients.
-    let diagram = diagrams::cap::ENTRY.id;
+    let diagram = catalogue::cap::ENTRY.id;
     let browser = Browser::with_curves(Screen::DESKTOP, Theme::Light);
     // This page does not exist, so no script but the benchmark runs in it.
     browser.open(&format!("{}empty", site::url()));

@@ -69,7 +69,7 @@ const WATCH_SKETCHES: &str = "
     return [Math.round(rate), elements.length - unseen.length, calls];";
 
 fn main() {
-    let diagram = diagrams::cap::ENTRY.id;
+    let diagram = catalogue::cap::ENTRY.id;
     let (single, many) = (write_page("one", diagram, 1), write_page("many", diagram, FIGURE_COUNT));
     let browser = Browser::with_curves(Screen::DESKTOP, Theme::Light);
     browser.before_each_page(INSTRUMENTATION);

@@ -1,11 +1,11 @@
 //! Native benchmarks for `cargo xtask bench`. Prints one JSON object per line.
 
-use check::analysis::pbs::{DelaySampler, LatencyFit, QuorumSizes, Trials};
-use check::analysis::quorum::{Capacity, optimal_strategy};
-use check::history::session::{Guarantee, SessionChecker};
-use check::import::{CheckOptions, Format, ModelName};
-use check::{Budget, History, LinearizabilityChecker, Register, RegisterOp};
-use diagrams::bench::{PlainBenchmark, RewindableBenchmark};
+use catalogue::bench::{PlainBenchmark, RewindableBenchmark};
+use consistency::analysis::pbs::{DelaySampler, LatencyFit, QuorumSizes, Trials};
+use consistency::analysis::quorum::{Capacity, optimal_strategy};
+use consistency::history::session::{Guarantee, SessionChecker};
+use consistency::import::{CheckOptions, Format, ModelName};
+use consistency::{Budget, History, LinearizabilityChecker, Register, RegisterOp};
 use figure::Frame;
 use figure::curves::SampledRun;
 
@@ -117,7 +117,7 @@ fn quorums() {
 
 /// Measures states per second and peak memory per state, on a model of over a million states.
 fn model_checker() {
-    let start = || models::start("two-phase-commit rms=8", 5_000_000).expect("a model");
+    let start = || checked_models::start("two-phase-commit rms=8", 5_000_000).expect("a model");
     let (exploration, seconds) = timed(|| {
         let mut exploration = start();
         while exploration.work(1 << 16) == Progress::Working {}
@@ -132,7 +132,7 @@ fn model_checker() {
 /// threads.
 fn parallel_model_checker() {
     let (stats, seconds) = timed(|| {
-        let mut exploration = models::start("hotstuff n=5", 5_000_000).expect("a model");
+        let mut exploration = checked_models::start("hotstuff n=5", 5_000_000).expect("a model");
         suite::threads::finish(&mut exploration, 2);
         exploration.stats()
     });
@@ -237,7 +237,7 @@ fn transactions(txns: u32, name: &str) {
     let options = CheckOptions::new(ModelName::ListAppend);
     let (imported, seconds) = timed(|| {
         let mut imported =
-            histories::ImportedHistory::read(&text, Format::Auto, &options, &mut |_| {
+            history_report::ImportedHistory::read(&text, Format::Auto, &options, &mut |_| {
                 std::ops::ControlFlow::Continue(())
             })
             .expect("a history");
@@ -306,7 +306,7 @@ fn linearizability_ms() -> f64 {
                     LinearizabilityChecker::from_history(Register::default(), history)
                         .with_budget(Budget::default());
                 while checker.advance(1_000_000) == Progress::Working {}
-                assert_eq!(checker.status(), check::Status::Holds);
+                assert_eq!(checker.status(), consistency::Status::Holds);
             })
             .1 * 1e3
         })

@@ -37,7 +37,7 @@ fn main() -> io::Result<()> {
     let site = serve(&xtask::site::dist(), &copies.join("current"))?;
     if let Some(tag) = options.first().and_then(|option| option.strip_prefix("--language=")) {
         let sites = [format!("{site}{tag}/"), site];
-        for entry in diagrams::ENTRIES.iter().filter(is_wanted) {
+        for entry in catalogue::ENTRIES.iter().filter(is_wanted) {
             let times = load_times(&sites, entry, LOADS_FOR_A_LANGUAGE);
             for ((name, translated), (_, english)) in times[0].into_iter().zip(times[1]) {
                 let name = format!("{name} relative to English, {}", entry.id);
@@ -52,7 +52,7 @@ fn main() -> io::Result<()> {
     });
     let sites: Vec<String> = [site].into_iter().chain(baseline.transpose()?).collect();
     let mut worst = BTreeMap::new();
-    for entry in diagrams::ENTRIES.iter().filter(is_wanted) {
+    for entry in catalogue::ENTRIES.iter().filter(is_wanted) {
         let loads = load_times(&sites, entry, LOADS).into_iter().zip(&sites);
         let mut per_site = loads.map(|(loads, site)| [loads, response_times(site, entry)].concat());
         let (times, before) =
@@ -88,7 +88,7 @@ fn main() -> io::Result<()> {
 fn measure_typing(site: &str) {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     let mut worst = 0.0;
-    for id in lessons::scenarios::all().map(|example| example.id) {
+    for id in content::scenarios::all().map(|example| example.id) {
         // The query makes the browser load the page again.
         browser.open(&format!("{site}write/?{id}#example={id}"));
         browser.wait_for("the picture", "return !!document.querySelector('[aria-busy=false]')");
@@ -104,7 +104,7 @@ fn measure_typing(site: &str) {
 fn measure_answers(site: &str) {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     let mut worst = 0.0;
-    for id in lessons::databases::catalogue().products.iter().map(|product| &product.id) {
+    for id in content::databases::catalogue().products.iter().map(|product| &product.id) {
         browser.open(&format!("{site}databases/?db={id}"));
         browser.wait_for("the answers", "return !!document.querySelector('#actions button')");
         let time = browser.run_async(include_str!("../setting-changes.js"), &[]);

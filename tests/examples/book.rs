@@ -1,6 +1,7 @@
 //! Writes the chapter to target/book/ as an mdBook, an EPUB and a PDF, and each translation to a
 //! folder below it. `cargo xtask book` runs this program, with the URL of the site as its argument.
 
+use content::languages;
 use std::{env, fs, io};
 use suite::book::{BuiltBook, chapter_files};
 

@@ -17,7 +17,7 @@ pub const STRATEGIES: [ByzantineStrategy; 5] = [
 
 /// Pairs each behaviour with 10,000 seeds, or with their sample.
 pub fn trials(strategies: &[ByzantineStrategy]) -> impl Iterator<Item = (ByzantineStrategy, u64)> {
-    strategies.iter().flat_map(|strategy| seeds::seeds(10_000).map(|seed| (*strategy, seed)))
+    strategies.iter().flat_map(|strategy| sampling::seeds(10_000).map(|seed| (*strategy, seed)))
 }
 
 /// Picks `count` of `n` processes at random.

@@ -3,9 +3,9 @@
 //! A simulated client emits a *note* when it invokes an operation and when the operation returns.
 //! As in Jepsen, an operation ends as `ok`, `fail` (no effect) or `info` (unknown effect).
 
-use check::history::session::{Guarantee, SessionChecker, Verdict};
-use check::history::transactions::{IsolationChecker, IsolationLevel, Step};
-use check::{Budget, History, OpStatus, Register, RegisterOp, Status};
+use consistency::history::session::{Guarantee, SessionChecker, Verdict};
+use consistency::history::transactions::{IsolationChecker, IsolationLevel, Step};
+use consistency::{Budget, History, OpStatus, Register, RegisterOp, Status};
 use machine::Progress;
 use machine::Time;
 use protocols::store::client::{ClientNote, Op, OpId, Outcome};
@@ -96,14 +96,14 @@ impl ClientHistory {
     /// Panics if the history is too large to check.
     #[must_use]
     pub fn is_linearizable(&self) -> bool {
-        match check::check_linearizability(
+        match consistency::check_linearizability(
             Register::default(),
             self.history.clone(),
             Budget::default(),
         ) {
-            check::Verdict::Linearizable { .. } => true,
-            check::Verdict::NotLinearizable { .. } => false,
-            check::Verdict::Unknown { limit } => panic!("{limit:?}"),
+            consistency::Verdict::Linearizable { .. } => true,
+            consistency::Verdict::NotLinearizable { .. } => false,
+            consistency::Verdict::Unknown { limit } => panic!("{limit:?}"),
         }
     }
 
@@ -127,7 +127,7 @@ impl ClientHistory {
         for (process, ops) in (0..).zip(transactions.values()) {
             let ops = ops.iter().map(|&number| self.history.op(number as u32));
             // A read counts only if it returned. A write counts unless it definitely failed.
-            let is_relevant = |op: &&check::Op<RegisterOp>| match op.data {
+            let is_relevant = |op: &&consistency::Op<RegisterOp>| match op.data {
                 RegisterOp::Read(_) => op.end == OpStatus::Ok,
                 _ => op.end != OpStatus::Failed,
             };

@@ -1,6 +1,7 @@
 //! The runs that the determinism tests compare.
 
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons;
 use figure::Figure;
 use params::Link;
 

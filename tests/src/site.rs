@@ -96,6 +96,6 @@ pub fn modules() -> PathBuf {
 /// Returns the gallery and each diagram's page, as folders relative to [`url()`].
 #[must_use]
 pub fn pages() -> Vec<String> {
-    let diagrams = diagrams::ENTRIES.iter().map(|entry| format!("{}/", entry.id));
+    let diagrams = catalogue::ENTRIES.iter().map(|entry| format!("{}/", entry.id));
     [String::new()].into_iter().chain(diagrams).collect()
 }

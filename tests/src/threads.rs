@@ -1,8 +1,8 @@
 //! Runs the model checker on a thread pool, as the command does.
 
-use explore::Job;
+use checked_models::Exploration;
 use machine::Progress;
-use models::Exploration;
+use model_checker::Job;
 
 /// Runs a search to its end on `count` threads.
 ///

@@ -6,8 +6,8 @@
 //!
 //! Every value is a list. A write appends to it, or replaces it if the keys are *registers*.
 
-use check::history::transactions::{IsolationChecker, IsolationLevel, Step};
-use check::{History, Status};
+use consistency::history::transactions::{IsolationChecker, IsolationLevel, Step};
+use consistency::{History, Status};
 use machine::Progress;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, OpId};

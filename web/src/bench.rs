@@ -1,6 +1,6 @@
 //! The benchmark runs that `cargo xtask bench` measures in a browser.
 
-use diagrams::bench::{PlainBenchmark, RewindableBenchmark};
+use catalogue::bench::{PlainBenchmark, RewindableBenchmark};
 use wasm_bindgen::prelude::*;
 
 /// A run of five Raft servers that cannot be rewound.

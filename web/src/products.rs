@@ -2,7 +2,7 @@
 //! because every module would export a class of the library.
 
 use bivalent_web::to_js;
-use databases::{Catalogue, Doubt, Settings};
+use database_answers::{Catalogue, Doubt, Settings};
 use wasm_bindgen::prelude::*;
 
 /// Answers the questions about database products.
@@ -24,7 +24,7 @@ impl Databases {
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.DatabaseReading | wire.DatabaseError")]
     pub fn read(&self, text: &str, preferred: &str) -> JsValue {
-        let reading = databases::read_text(&self.0, text, preferred);
+        let reading = database_answers::read_text(&self.0, text, preferred);
         reading.map_or_else(|error| to_js(&error), |reading| to_js(&reading))
     }
 
@@ -42,7 +42,7 @@ impl Databases {
     ) -> Result<JsValue, JsError> {
         let settings = Vec::from_iter(serde_json::from_str::<Settings>(settings)?);
         let doubts: Vec<Doubt> = doubts.map_or(Ok(Vec::new()), |it| serde_json::from_str(&it))?;
-        Ok(match databases::answer(&self.0, product, &settings) {
+        Ok(match database_answers::answer(&self.0, product, &settings) {
             Ok(mut report) => {
                 report.add_doubts(&doubts);
                 to_js(&report)

@@ -7,10 +7,10 @@ mod output;
 
 use crate::input_file::read_input;
 use crate::{ExitStatus, parsers, terminal};
-use adversary::{Attack, Report, ScriptLink, Status, limits};
 use anyhow::{Result, anyhow, bail};
-use challenges::Challenge;
+use challenge_format::Challenge;
 use machine::{Progress, Time};
+use script_adversary::{Attack, Report, ScriptLink, Status, limits};
 use std::io::Write;
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -64,7 +64,7 @@ enum ChallengeSource {
 }
 
 fn challenge_source(input: &str) -> Result<ChallengeSource, String> {
-    if let Some(challenge) = lessons::challenges::built_in(input) {
+    if let Some(challenge) = content::challenges::built_in(input) {
         return Ok(ChallengeSource::BuiltIn(challenge));
     }
     let path = Path::new(input);
@@ -74,7 +74,7 @@ fn challenge_source(input: &str) -> Result<ChallengeSource, String> {
     if input == "-" || has_extension("toml") || (path.is_file() && !has_extension("rhai")) {
         return Ok(ChallengeSource::File(input.to_owned()));
     }
-    let ids: Vec<&str> = lessons::challenges::CHALLENGES.iter().map(|it| &*it.id).collect();
+    let ids: Vec<&str> = content::challenges::CHALLENGES.iter().map(|it| &*it.id).collect();
     Err(format!("the challenges are {}; your own challenge is a TOML file", ids.join(", ")))
 }
 
@@ -102,15 +102,15 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
 
 fn read_challenge(file: &str) -> Result<Challenge> {
     let text = read_input(file, file)?;
-    if let Some(problem) = lessons::story::syntax_advice(&text) {
+    if let Some(problem) = content::story::syntax_advice(&text) {
         bail!("{file}:{problem}");
     }
-    let challenge = lessons::challenges::parse(&text).map_err(|problems| {
+    let challenge = content::challenges::parse(&text).map_err(|problems| {
         let lines: Vec<String> = problems.iter().map(|it| format!("{file}:{it}")).collect();
         anyhow!("{}", lines.join("\nbivalent: "))
     })?;
     let script_error = |script: &str| compile_error(&challenge, script);
-    for warning in lessons::challenges::warnings(&text, &challenge, script_error) {
+    for warning in content::challenges::warnings(&text, &challenge, script_error) {
         warn(&format!("{file}:{warning}"));
     }
     Ok(challenge)

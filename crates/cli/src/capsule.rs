@@ -120,8 +120,8 @@ mod tests {
     /// Checks the capsules that the example `chain` of the diagram `modes` shows on its calls.
     #[test]
     fn capsules_of_a_run_are_valid() {
-        let entry = diagrams::ENTRIES.iter().find(|entry| entry.id == "modes").expect("modes");
-        let example = lessons::of(entry.id)
+        let entry = catalogue::ENTRIES.iter().find(|entry| entry.id == "modes").expect("modes");
+        let example = content::lessons::of(entry.id)
             .examples
             .iter()
             .find(|example| example.id == "chain")

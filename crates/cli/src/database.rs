@@ -4,7 +4,7 @@ use crate::terminal::print_stderr;
 use crate::text::wrapped;
 use crate::{ExitStatus, input_file};
 use anyhow::{Context, Result, anyhow, bail};
-use databases::{
+use database_answers::{
     Answer, Catalogue, Citation, Configuration, ErrorKind, Product, Question, Reading, Report, Run,
     Setting, Verdict,
 };
@@ -50,10 +50,11 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         return Ok(ExitStatus::Holds);
     }
     // A connection string in the place of a path must not appear in an error.
-    let read = |path| input_file::read_at_most(path, "--config", databases::INPUT_MAX as u64);
+    let read =
+        |path| input_file::read_at_most(path, "--config", database_answers::INPUT_MAX as u64);
     let file = args.config.first().map(String::as_str).map(read).transpose()?;
     let arguments: Vec<_> = args.product.iter().chain(&args.settings).cloned().collect();
-    let reading = databases::read_arguments(&catalogue, &arguments, file.as_deref())
+    let reading = database_answers::read_arguments(&catalogue, &arguments, file.as_deref())
         .map_err(|error| with_hint(error, &arguments, file.is_some()))?;
     let pairs = Vec::from_iter(reading.settings.clone());
     let configuration =
@@ -73,7 +74,11 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
 }
 
 /// Adds the choices to an error in the input, and a hint if a file is involved.
-fn with_hint(error: databases::Error, arguments: &[String], has_file: bool) -> anyhow::Error {
+fn with_hint(
+    error: database_answers::Error,
+    arguments: &[String],
+    has_file: bool,
+) -> anyhow::Error {
     let names_a_file = arguments.iter().any(|it| Path::new(it).is_file());
     let hint = match error.kind {
         ErrorKind::Product | ErrorKind::Setting if names_a_file => {
@@ -85,7 +90,7 @@ fn with_hint(error: databases::Error, arguments: &[String], has_file: bool) -> a
     anyhow!("{}\n{hint}", with_choices(error))
 }
 
-fn with_choices(error: databases::Error) -> anyhow::Error {
+fn with_choices(error: database_answers::Error) -> anyhow::Error {
     let heading = match error.kind {
         ErrorKind::Product => "Valid products",
         ErrorKind::Setting => "Valid settings",
@@ -100,9 +105,9 @@ fn with_choices(error: databases::Error) -> anyhow::Error {
 fn load(folder: Option<&Path>) -> Result<Catalogue> {
     let (catalogue, problems) = match folder {
         Some(folder) => {
-            lessons::databases::parse(&read_files(folder)?, &read_files(&folder.join("scenarios"))?)
+            content::databases::parse(&read_files(folder)?, &read_files(&folder.join("scenarios"))?)
         }
-        None => (lessons::databases::catalogue().clone(), lessons::databases::problems().to_vec()),
+        None => (content::databases::catalogue().clone(), content::databases::problems().to_vec()),
     };
     for problem in problems {
         print_stderr(&format!("warning: skipped {problem}\n"));
@@ -149,7 +154,7 @@ fn list(products: &[Product], is_json: bool, out: &mut dyn Write) -> Result<()> 
 
 fn print_report(report: &Report, out: &mut dyn Write) -> Result<()> {
     writeln!(out, "A model of {}, {}", report.name, report.version)?;
-    writeln!(out, "  Settings: {}", databases::assignments(&report.settings))?;
+    writeln!(out, "  Settings: {}", database_answers::assignments(&report.settings))?;
     writeln!(out, "  Replicas: {}", report.regions.join(", "))?;
     for sentence in report.scope.iter().chain(&report.remarks).chain([&report.reads]) {
         write!(out, "{}", wrapped(sentence, 2))?;

@@ -121,7 +121,7 @@ fn generate(name: &str) -> Option<String> {
 }
 
 fn example_scenario(id: &str) -> Option<String> {
-    let example = lessons::scenarios::all().find(|example| example.id == id)?;
+    let example = content::scenarios::all().find(|example| example.id == id)?;
     Some(format!("```scenario\n{}\n```", example.text.trim_end()))
 }
 
@@ -149,8 +149,8 @@ fn exit_statuses() -> String {
 /// Returns the table of the database products and their settings.
 fn database_settings() -> String {
     let mut rows = vec!["| Product | Setting | Values | Link key |\n|---|---|---|---|".to_owned()];
-    for product in &lessons::databases::catalogue().products {
-        for databases::Setting { name, key, values, .. } in &product.settings {
+    for product in &content::databases::catalogue().products {
+        for database_answers::Setting { name, key, values, .. } in &product.settings {
             let values: Vec<_> = values.iter().map(|it| format!("`{}`", it.name)).collect();
             rows.push(format!("| `{}` | `{name}` | {} | `{key}` |", product.id, values.join(", ")));
         }

@@ -8,9 +8,9 @@ use crate::interrupt::Interrupt;
 use crate::terminal::print_stderr;
 use crate::text::{self, Align, table, wrapped};
 use anyhow::{Result, anyhow};
-use explore::Job;
+use checked_models::{Exploration, MODELS, Report, SpecError, Violation};
 use machine::Progress;
-use models::{Exploration, MODELS, Report, SpecError, Violation};
+use model_checker::Job;
 use params::Spec;
 use std::io::{self, IsTerminal, Write};
 use std::time::{Duration, Instant};
@@ -70,7 +70,7 @@ const ONE_THREAD_PER_CORE: usize = 0;
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if args.list {
         let list = if args.json {
-            serde_json::to_string(&models::catalogue())? + "\n"
+            serde_json::to_string(&checked_models::catalogue())? + "\n"
         } else {
             model_list()
         };
@@ -80,12 +80,12 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let model_and_settings = args.model.join(" ");
     let start = Instant::now();
     let mut exploration =
-        models::start(&model_and_settings, args.budget).map_err(with_suggestion)?;
+        checked_models::start(&model_and_settings, args.budget).map_err(with_suggestion)?;
     let thread_count = args.threads.map_or(ONE_THREAD_PER_CORE, usize::from);
     let pool = rayon_core::ThreadPoolBuilder::new().num_threads(thread_count);
     let interrupt = Interrupt::install()?;
     pool.build()?.install(|| search(&mut exploration, start, &interrupt));
-    let report = exploration.report().with_links(diagrams::counterexample_link);
+    let report = exploration.report().with_links(catalogue::counterexample_link);
     let seconds = start.elapsed().as_secs_f64();
     if args.json {
         writeln!(out, "{}", serde_json::to_string(&report.as_json(seconds))?)?;
@@ -163,7 +163,7 @@ fn format_report(report: &Report, seconds: &str) -> String {
         ];
         out.push_str(&format!("\n{}\n", table(&[Align::Left, Align::Right], &rows)));
         for (label, valency) in &report.initial {
-            out.push_str(&format!("{label}  {}\n", models::valency_name(*valency)));
+            out.push_str(&format!("{label}  {}\n", checked_models::valency_name(*valency)));
         }
     }
     out.push('\n');
@@ -202,8 +202,10 @@ fn model_list() -> String {
         let setting = |spec: &Spec| format!("    {}={}  ", spec.id, spec.text(spec.default));
         let indent = entry.specs.iter().map(|spec| setting(spec).len()).max().unwrap_or(0);
         for spec in entry.specs {
-            let help =
-                wrapped(&format!("{} ({})", spec.help, models::allowed_values(spec)), indent);
+            let help = wrapped(
+                &format!("{} ({})", spec.help, checked_models::allowed_values(spec)),
+                indent,
+            );
             out.push_str(&format!("{:indent$}{}", setting(spec), help.trim_start()));
         }
     }

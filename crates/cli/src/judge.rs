@@ -16,11 +16,11 @@ use crate::parsers::{self, duration};
 use crate::text::wrapped;
 use crate::{ExitStatus, terminal};
 use anyhow::{Result, anyhow, bail};
-use check::Budget;
-use check::history::transactions::IsolationLevel as Isolation;
-use check::import::{CheckOptions, Format, ModelName};
+use consistency::Budget;
+use consistency::history::transactions::IsolationLevel as Isolation;
+use consistency::import::{CheckOptions, Format, ModelName};
 use figure::VerdictStatus;
-use histories::{ImportError, ImportedHistory, JsonReport, KnownVerdict};
+use history_report::{ImportError, ImportedHistory, JsonReport, KnownVerdict};
 use machine::Progress;
 use machine::Time;
 use std::io::{self, BufWriter, Write};
@@ -202,7 +202,8 @@ impl Write for Pipe {
 /// The check stops itself at the deadline. It runs in its own thread, so that the command also ends
 /// in time if a single step takes very long.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
-    histories::check_initial_value(&args.options()).map_err(|error| anyhow!("--init: {error}"))?;
+    history_report::check_initial_value(&args.options())
+        .map_err(|error| anyhow!("--init: {error}"))?;
     let text = read_input(&args.file, args.name())?;
     let interrupt = Interrupt::install()?;
     let deadline = Deadline { start: Instant::now(), budget: args.budget, interrupt };
@@ -331,7 +332,7 @@ fn print_unfinished(
         writeln!(out, "{}", serde_json::to_string(&report)?)?;
     } else {
         let glyph = lab::glyph(VerdictStatus::Unknown);
-        write!(out, "{glyph} unknown\n{}", wrapped(&histories::sentence(&reason), 2))?;
+        write!(out, "{glyph} unknown\n{}", wrapped(&history_report::sentence(&reason), 2))?;
     }
     Ok(ExitStatus::Unknown)
 }

@@ -2,7 +2,8 @@
 
 use crate::{ExitStatus, text};
 use anyhow::Result;
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons;
 use figure::wire::DiagramSummary;
 use std::io::Write;
 

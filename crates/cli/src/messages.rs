@@ -6,10 +6,10 @@ mod sources;
 use crate::ExitStatus;
 use crate::text::{self, Align};
 use anyhow::{Context, Result, anyhow, bail};
+use po_files::{Domain, Status, Translation};
 use std::io::{ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use std::{env, fs};
-use translations::{Domain, Status, Translation};
 
 const FOLDER: &str = "content/translations";
 
@@ -92,7 +92,7 @@ fn update(root: &Path, tag: &str, domains: &sources::Domains, out: &mut dyn Writ
     let inputs = domains.values().zip(&old);
     let inputs: Vec<_> =
         inputs.map(|(messages, old)| Domain { messages, existing: old.as_deref() }).collect();
-    let new = translations::write_domains(tag, &inputs)
+    let new = po_files::write_domains(tag, &inputs)
         .map_err(|(index, error)| anyhow!("{}:{error}", paths[index]))?;
     fs::create_dir_all(root.join(FOLDER).join(tag))?;
     for ((path, new), old) in paths.iter().zip(&new).zip(&old) {
@@ -118,7 +118,7 @@ fn coverage(root: &Path, tag: &str, domains: &sources::Domains, out: &mut dyn Wr
     let (mut total, mut tools) = ([0; 4], [0; 4]);
     for (domain, messages) in domains {
         let path = po_path(tag, domain);
-        let statuses = read(root, &path)?.map(|po| translations::statuses(&po)).transpose();
+        let statuses = read(root, &path)?.map(|po| po_files::statuses(&po)).transpose();
         let mut statuses = statuses.map_err(|it| anyhow!("{path}:{it}"))?.unwrap_or_default();
         let mut counts = [0; 4];
         for message in messages {
@@ -154,7 +154,7 @@ fn check(root: &Path, tags: &[String], out: &mut dyn Write) -> Result<ExitStatus
             let path = format!("{FOLDER}/{tag}/{name}");
             let po = read(root, &path)?.unwrap_or_default();
             // A merge also compares the file's language with that of its folder.
-            let merge = |_| translations::write_po(tag, &[], Some(&po));
+            let merge = |_| po_files::write_po(tag, &[], Some(&po));
             if let Err(error) = Translation::parse(&po).and_then(merge) {
                 writeln!(out, "{path}:{error}")?;
                 status = ExitStatus::Violated;

@@ -2,7 +2,7 @@
 
 use crate::{terminal, text};
 use anyhow::{Result, anyhow};
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
 use figure::{Figure, image};
 use lab::UnknownDiagram;
 use params::Warning;

@@ -10,7 +10,7 @@ use crate::input_file::read_input;
 use crate::terminal::print_stderr;
 use crate::text::{Align, pluralize, table};
 use anyhow::{Result, anyhow, bail};
-use check::analysis::quorum::{
+use consistency::analysis::quorum::{
     AccessStrategy, Availability, Capacity, NODES_MAX, fastest_quorum, optimal_strategy,
 };
 use geo::{Rtt, RttTable, Topology};

@@ -9,11 +9,12 @@ mod sketch;
 
 use crate::{ExitStatus, open, parsers, terminal};
 use anyhow::{Result, anyhow, bail, ensure};
+use content::lessons;
+use content::story::locale::{in_english, localized};
 use figure::image::{self, PrintOptions};
 use figure::{Entry, Figure};
 use gif::Gif;
 use lab::slides::{Excerpt, Slides};
-use lessons::story::locale::{in_english, localized};
 use machine::Time;
 use options::{
     MAIN_VIEW, PictureArgs, check_frame_pixels, check_pixels, rasterizer_for,

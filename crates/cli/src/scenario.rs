@@ -33,7 +33,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
             print_stderr(&format!("warning: {name}:{line}: {message}\n"));
         }
     };
-    let compiled = scenario::compile(&text, diagrams::ENTRIES).map_err(|error| {
+    let compiled = scenario::compile(&text, catalogue::ENTRIES).map_err(|error| {
         warn(&error.warnings);
         anyhow!("{name}:{}: {}", error.line, error.explanation())
     })?;

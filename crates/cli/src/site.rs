@@ -2,8 +2,8 @@
 
 use crate::{ExitStatus, open, terminal};
 use anyhow::{Context, Result, bail, ensure};
-use diagrams::ENTRIES;
-use languages::Language;
+use catalogue::ENTRIES;
+use content::languages::{self, Language};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::Command;

@@ -13,11 +13,11 @@ mod render;
 use crate::render::options::built_in;
 use crate::{ExitStatus, input_file, terminal, text};
 use anyhow::{Context, Result, anyhow, bail};
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons::Observed;
+use content::story::locale::Locale;
+use content::story::{self, Problem, ProblemKind, ReachedStep, Story};
 use figure::{Report, Verdict};
-use lessons::Observed;
-use lessons::story::locale::Locale;
-use lessons::story::{self, Problem, ProblemKind, ReachedStep, Story};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 

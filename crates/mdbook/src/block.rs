@@ -10,7 +10,8 @@
 
 use crate::error::BlockError;
 use crate::steps::{self, BlockStep};
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons;
 use figure::sketch::{VIEW as SKETCH, pair_view, split_titles};
 use params::Link;
 
@@ -346,7 +347,7 @@ fn validate_value(key: &str, value: Option<String>) -> Result<String, String> {
             invalid(&value, "an id such as fig-raft")
         }
         _ if key == "language" => {
-            translations::tag::parse(&value).map_err(|it| format!("language: {it}"))
+            po_files::tag::parse(&value).map_err(|it| format!("language: {it}"))
         }
         _ => Ok(value),
     }

@@ -1,6 +1,6 @@
 //! Collects the text of a step's caption in spans of one style each.
 
-use lessons::Span;
+use content::lessons::Span;
 
 /// A caption that is being read from HTML.
 #[derive(Default)]

@@ -12,8 +12,8 @@ use crate::pictures::Pictures;
 use crate::reference::ReferenceWriter;
 use crate::words::Words;
 use crate::{former_openings, language, links, markup, statements, story};
-use lessons::story::Story;
-use lessons::story::locale::{Locale, localized};
+use content::story::Story;
+use content::story::locale::{Locale, localized};
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -313,7 +313,7 @@ mod option_tests;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use diagrams::ENTRIES;
+    use catalogue::ENTRIES;
 
     pub(super) const HTML: OutputTarget<'static> = OutputTarget {
         html: true,

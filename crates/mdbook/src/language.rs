@@ -3,10 +3,11 @@
 use crate::block::{Block, BlockOption};
 use crate::error::BlockError;
 use crate::story::read_text;
-use lessons::story::Story;
-use lessons::story::locale::Locale;
+use content::languages;
+use content::story::Story;
+use content::story::locale::Locale;
+use po_files::Translation;
 use std::path::Path;
-use translations::Translation;
 
 fn built_in(tag: &str) -> Option<Translation> {
     languages::find(tag).map(languages::Language::whole)

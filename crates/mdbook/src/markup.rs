@@ -9,11 +9,11 @@ use crate::output::Site;
 use crate::pictures::{Image, Picture, Pictures};
 use crate::reference::ReferenceWriter;
 use crate::steps::BlockStep;
+use content::story::html::list_start;
+use content::story::print::{self as markdown, literal};
 use i18n::tr;
-use lessons::story::html::list_start;
-use lessons::story::print::{self as markdown, literal};
+use po_files::Translation;
 use std::fmt::Write;
-use translations::Translation;
 
 /// The script that loads the element from a relative `base`.
 const RELATIVE_LOADER: &str = include_str!("relative-loader.js");

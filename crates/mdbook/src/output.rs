@@ -1,7 +1,7 @@
 //! The kind of book that is being written, and the site that its figures refer to.
 
 use crate::error::BlockError;
-use lessons::story::locale::is_translating;
+use content::story::locale::is_translating;
 use std::cell::{Cell, RefCell};
 use std::path::Path;
 

@@ -12,15 +12,15 @@ use crate::run::{Run, Runs};
 use crate::story;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::story::locale::{in_english, is_translating};
+use content::story::{ReachedStep, Story, print};
 use figure::Figure;
 use figure::image::{self, PrintOptions};
 use i18n::translate;
-use lessons::story::locale::{in_english, is_translating};
-use lessons::story::{ReachedStep, Story, print};
 use params::Link;
+use po_files::east_asian::with_fonts;
 use svg::Coloring;
-use translations::east_asian::with_fonts;
 
 /// The size of the image that an HTML page shows until the figure is live, in CSS pixels.
 const POSTER_SIZE: (f32, f32) = (640.0, 360.0);

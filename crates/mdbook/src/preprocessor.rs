@@ -5,6 +5,7 @@
 use crate::{BOOK_SWITCHES, BlockError, OutputTarget, Site, SourceMap, expand_in};
 use anyhow::{Context, Result, bail};
 use clap::Subcommand;
+use content::languages;
 use mdbook_preprocessor::{PreprocessorContext, parse_input};
 use std::cell::{Cell, RefCell};
 use std::io::{self, Write};
@@ -97,7 +98,7 @@ impl Settings {
         }
         let language = context.config.get::<String>("preprocessor.bivalent.language");
         let language = language.context("book.toml: invalid language")?;
-        let language = match language.as_deref().map(translations::tag::parse).transpose() {
+        let language = match language.as_deref().map(po_files::tag::parse).transpose() {
             Ok(language) => language,
             Err(message) => bail!("book.toml: invalid language: {message}"),
         };

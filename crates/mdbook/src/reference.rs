@@ -5,10 +5,13 @@
 //! single step is `stop`. A duality is a trade-off whose two sides, or poles, each have a run.
 
 use crate::output::{OutputTarget, Site};
+use content::lessons;
+use content::reference::{
+    Duality, Insight, Row, Run, Source, Table, all_tables, dualities, insights,
+};
+use content::story::print::{self, bold, label_text, literal};
+use content::tours::{self, Tour, TourStep, TransferQuestion};
 use i18n::tr;
-use lessons::story::print::{self, bold, label_text, literal};
-use lessons::tours::{self, Tour, TourStep, TransferQuestion};
-use reference::{Duality, Insight, Row, Run, Source, Table, all_tables, dualities, insights};
 
 /// A table with more columns is unreadable in a book, so each of its rows becomes a list.
 const GRID_COLUMNS_MAX: usize = 5;

@@ -4,7 +4,7 @@
 
 use crate::block::Block;
 use crate::error::BlockError;
-use lessons::story::locale::in_english;
+use content::story::locale::in_english;
 use params::Link;
 
 /// Replaces the link of a block that has a scenario with the compiled link. The block's body starts
@@ -26,7 +26,7 @@ pub fn compile(block: &mut Block, first_line: usize) -> Result<(), BlockError> {
         return Err(BlockError::new(option.line, message));
     }
     let at = |line: usize, message| BlockError::new(first_line + line.saturating_sub(1), message);
-    let compiled = in_english(|| scenario::compile(text, diagrams::ENTRIES));
+    let compiled = in_english(|| scenario::compile(text, catalogue::ENTRIES));
     let warnings = compiled.as_ref().map_or_else(|error| &error.warnings, |it| &it.warnings);
     block.notes.extend(warnings.iter().map(|it| at(it.line, it.message.clone())));
     let compiled = compiled.map_err(|it| at(it.line, in_english(|| it.explanation())))?;

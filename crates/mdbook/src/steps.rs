@@ -16,12 +16,12 @@ mod formula;
 
 use crate::caption::Caption;
 use crate::error::BlockError;
+use content::lessons::{Expectations, Question, Step};
+use content::story::html::Syntax;
 use formula::{Formula, gap_after_script};
 use html5ever::tokenizer::{
     BufferQueue, Tag, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer, TokenizerOpts,
 };
-use lessons::story::html::Syntax;
-use lessons::{Expectations, Question, Step};
 use machine::Time;
 use std::cell::RefCell;
 

@@ -4,10 +4,10 @@ use crate::assets::Assets;
 use crate::folder::Folder;
 use crate::{images, modules};
 use anyhow::Result;
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons::{self, Example};
 use figure::Entry;
 use figure::wire::{Catalogue, DiagramSummary};
-use lessons::Example;
 
 /// The folder that holds an unchanging copy of each release.
 pub const RELEASES_FOLDER: &str = "v";

@@ -1,15 +1,15 @@
 //! The site's static SVG images and their paths.
 
 use crate::versions::without_break_marks;
+use content::lessons::{self, released};
+use content::tours::TourStep;
 use figure::image::render_svg;
 use figure::{Entry, Figure, Frame};
 use i18n::translate;
-use lessons::released;
-use lessons::tours::TourStep;
 use machine::Time;
+use po_files::east_asian;
 use scene::{Scene, TextStyle};
 use svg::Coloring;
-use translations::east_asian;
 
 /// The width and height of a static image, in CSS pixels.
 pub const POSTER_SIZE: (u16, u16) = (816, 459);

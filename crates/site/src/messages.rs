@@ -7,9 +7,9 @@ use crate::assets::Assets;
 use crate::modules::{self, CHALLENGE, LAB, READER};
 use aho_corasick::AhoCorasick;
 use anyhow::Result;
-use languages::Language;
+use content::languages::Language;
+use po_files::Translation;
 use std::collections::BTreeSet;
-use translations::Translation;
 
 /// The name of the scripts' domain, and of the file for a page that has no module.
 pub const INTERFACE: &str = "interface";

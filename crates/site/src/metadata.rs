@@ -5,7 +5,7 @@ use crate::pages::{
 };
 use crate::{social_card, versions};
 use anyhow::Result;
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
 use figure::Entry;
 use minijinja::{Value, context};
 use serde_json::{Value as Json, json};

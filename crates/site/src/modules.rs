@@ -36,7 +36,7 @@ pub fn for_scenarios(diagram: &str) -> Option<String> {
 
 /// Returns the names of the modules that pages load for their diagrams.
 pub fn of_diagrams() -> impl Iterator<Item = String> {
-    let plain = diagrams::ENTRIES.iter().map(|entry| entry.id).chain([ALL]);
+    let plain = catalogue::ENTRIES.iter().map(|entry| entry.id).chain([ALL]);
     plain.map(str::to_owned).chain(scenario::DIAGRAMS.map(with_compiler))
 }
 
@@ -44,7 +44,7 @@ pub fn of_diagrams() -> impl Iterator<Item = String> {
 pub fn is_draft(assets: &Assets) -> bool {
     let dir = assets.dir.join(FOLDER);
     let has = |module: &str| dir.join(format!("{module}{WASM}")).is_file();
-    assets.is_placeholder() || (has(LAB) && !diagrams::ENTRIES.iter().any(|entry| has(entry.id)))
+    assets.is_placeholder() || (has(LAB) && !catalogue::ENTRIES.iter().any(|entry| has(entry.id)))
 }
 
 /// Returns the sorted names of the modules.

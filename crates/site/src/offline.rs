@@ -6,7 +6,7 @@ use crate::{catalogue, images, modules};
 use anyhow::{Context, Result};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use languages::LANGUAGES;
+use content::languages::LANGUAGES;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 use std::fs;
@@ -126,7 +126,7 @@ fn when_stored_in_english(file: &str, build_folder: &str) -> Option<Stored> {
         };
     }
     let parts: Vec<&str> = file.split('/').collect();
-    let is_diagram = |folder: &str| diagrams::ENTRIES.iter().any(|entry| entry.id == folder);
+    let is_diagram = |folder: &str| ::catalogue::ENTRIES.iter().any(|entry| entry.id == folder);
     match parts[..] {
         // Any asset that gets here belongs to another build.
         [assets::FOLDER | manual::FOLDER, ..] => None,

@@ -4,6 +4,7 @@
 //! A chart needs auxiliary runs besides the run on screen, and a diagram divides them into work
 //! items. A curve plots a measure against one slider, from sampled runs.
 
+use content::lessons;
 use figure::Entry;
 use figure::curves::SampledRun;
 use params::Link;

@@ -7,9 +7,9 @@ use anyhow::{Context, Result, ensure};
 use fonts::Fonts;
 use gif::{AnyExtension, Extension, Repeat};
 use palette::{Palette, TRANSPARENT};
+use po_files::east_asian;
 use resvg::tiny_skia::{Pixmap, Transform};
 use scene::tokens::Theme;
-use translations::east_asian;
 
 /// The number of an animation's pictures from which its palette is chosen.
 const PALETTE_SAMPLES: usize = 8;

@@ -7,9 +7,11 @@ use crate::markdown::Section;
 use crate::pages::reference::{SECTIONS, row_id, slug};
 use crate::pages::{attempt, check, compare, incidents, manual, products, read, write};
 use crate::versions;
-use diagrams::ENTRIES;
+use ::catalogue::ENTRIES;
+use content::lessons;
+use content::reference;
+use content::tours::{self, TourStep};
 use i18n::{tr, translate, translate_content};
-use lessons::tours::{self, TourStep};
 
 /// The asset that holds the entries of [`chapter_folds`].
 pub const FOLDS_FILE: &str = "search-folds.json";
@@ -87,7 +89,7 @@ pub fn translated_index(english: Vec<Item>) -> Vec<Item> {
 }
 
 fn product_items() -> impl Iterator<Item = Item> {
-    lessons::databases::catalogue().products.iter().map(|product| {
+    content::databases::catalogue().products.iter().map(|product| {
         let settings = product.settings.iter().map(|setting| &setting.name);
         let keywords: Vec<_> = product.aliases.iter().chain(settings).map(String::as_str).collect();
         item(&product.name, tr!("Your database"), products::address(product), &keywords.join(" "))
@@ -102,14 +104,14 @@ fn manual_pages() -> impl Iterator<Item = Item> {
 }
 
 fn scenarios() -> impl Iterator<Item = Item> {
-    lessons::scenarios::all().map(|example| {
+    content::scenarios::all().map(|example| {
         let (kind, address) = (tr!("search result" => "Manual"), manual::scenario_path(example));
         item(example.title, kind, address, &format!("scenario {}", example.id))
     })
 }
 
 fn incident_items() -> impl Iterator<Item = Item> {
-    lessons::incidents::all().iter().map(|incident| {
+    content::incidents::all().iter().map(|incident| {
         let account = &incident.account;
         let keywords = format!("{} {} {}", account.kind.label(), account.date, account.fix);
         item(
@@ -190,7 +192,7 @@ fn reference_items() -> Vec<Item> {
             "",
         ));
     }
-    for node in diagrams::layers::map::NODES {
+    for node in ::catalogue::layers::map::NODES {
         items.push(item(
             node.name,
             tr!("Map of theorems and designs"),

@@ -16,14 +16,15 @@ use crate::modules;
 use anyhow::{Context, Result, bail};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use content::languages;
+use content::story::{Story, html::image_attributes, print::unmarked};
 use flate2::{Compression, write::GzEncoder};
 use i18n::tr;
-use lessons::story::{Story, html::image_attributes, print::unmarked};
 use params::Link;
+use po_files::Translation;
 use std::fs;
 use std::io::Write;
 use std::path::Path;
-use translations::Translation;
 
 /// The path of the template among the assets.
 const TEMPLATE: &str = "standalone/template.txt";

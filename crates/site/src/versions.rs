@@ -3,8 +3,8 @@
 //! English pages are at the site's top level. The pages of another language have the same paths, in
 //! a folder that is named after the language's tag.
 
-use diagrams::ENTRIES;
-use languages::{LANGUAGES, Language};
+use catalogue::ENTRIES;
+use content::languages::{LANGUAGES, Language};
 
 /// The tag of the language in which the site is written.
 pub(crate) const ENGLISH: &str = "en";

@@ -1,6 +1,6 @@
 //! Runs the benchmarks and compares each result with its goal.
 //!
-//! The benchmarks are Cargo examples in the packages `suite` (the folder `tests/`) and `check`.
+//! The benchmarks are Cargo examples in the packages `suite` (the folder `tests/`) and `consistency`.
 //! A missed goal appears in the table, but does not fail the command.
 
 use anyhow::{Context, Result, ensure};
@@ -109,9 +109,10 @@ pub(crate) fn run() -> Result<()> {
     tools::install(&[Requirement::Browser(Engine::Chromium)])?;
     println!("measuring natively ...");
     let mut results = run_benchmark("suite", &["--release", "--example", "bench_native"])?;
-    results.extend(run_benchmark("check", &["--release", "--example", "bench"])?);
-    results.extend(run_benchmark("check", &["--release", "--example", "bench_transactions"])?);
-    results.extend(run_benchmark("check", &["--release", "--example", "bench_queues"])?);
+    results.extend(run_benchmark("consistency", &["--release", "--example", "bench"])?);
+    results
+        .extend(run_benchmark("consistency", &["--release", "--example", "bench_transactions"])?);
+    results.extend(run_benchmark("consistency", &["--release", "--example", "bench_queues"])?);
     results.extend(run_benchmark("suite", &["--release", "--example", "bench_scaling"])?);
     results.push(measure_previews()?);
     site::build_bench()?;

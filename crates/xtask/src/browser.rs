@@ -42,7 +42,7 @@ pub(crate) fn check_chromium() -> Result<()> {
 
 /// Tests the site in `folder` as it is, with every module.
 pub(crate) fn on_published_site(folder: &Path) -> Result<Counts> {
-    let variables = [(site::VARIABLE, &*folder.to_string_lossy()), (seeds::VARIABLE, "1")];
+    let variables = [(site::VARIABLE, &*folder.to_string_lossy()), (sampling::VARIABLE, "1")];
     run(Engine::Chromium, Tier::Full, PUBLISHED_SITE_TESTS, &variables)
 }
 

@@ -118,7 +118,7 @@ impl Coverage {
 
     /// Returns the environment variables of the test programs.
     fn variables(self) -> &'static [(&'static str, &'static str)] {
-        if self.all_seeds { &[(seeds::VARIABLE, "1")] } else { &[] }
+        if self.all_seeds { &[(sampling::VARIABLE, "1")] } else { &[] }
     }
 }
 

@@ -1,8 +1,8 @@
 //! The chapter as a book in another language.
 
 use super::{BuiltBook, anchor, chapter_source};
+use content::languages::Language;
 use i18n::translate_content;
-use languages::Language;
 use mdbook_driver::config::Config;
 use std::fmt::Write;
 use std::fs;
@@ -112,7 +112,7 @@ fn write_sections(source: &Path, language: &Language, files: &[String]) {
     let mut summary = format!("# {title}\n\n");
     for file in files {
         let english = read_source(file);
-        let text = translations::chapter::translate(&english);
+        let text = po_files::chapter::translate(&english);
         let heading = text.lines().next().unwrap_or_default().trim_start_matches("# ");
         _ = writeln!(summary, "- [{heading}]({file})");
         let text = with_translated_links(&with_english_ids(&text, &english), language);

@@ -1,6 +1,7 @@
 //! The actions on a whole figure keep the ids by which pages select their buttons.
 //! `web/tests/actions.test.js` checks their aliases.
 
+use content::lessons;
 use figure::{Action, Figure, MenuItem, image};
 use scene::Target;
 use serde_json::json;

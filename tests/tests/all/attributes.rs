@@ -20,7 +20,7 @@ fn attributes() -> BTreeSet<&'static str> {
 fn is_link_key(name: &str) -> bool {
     // The parser keeps the keys that all diagrams share out of `pairs`.
     let is_shared = Link::parse(&format!("cap?{name}=1")).0.pairs.is_empty();
-    is_shared || diagrams::ENTRIES.iter().flat_map(|entry| entry.specs).any(|spec| spec.id == name)
+    is_shared || catalogue::ENTRIES.iter().flat_map(|entry| entry.specs).any(|spec| spec.id == name)
 }
 
 #[test]

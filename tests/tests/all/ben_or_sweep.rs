@@ -4,7 +4,7 @@
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::ben_or::{BenOr, Coin};
 use protocols::consensus::{Bit, Note, SafetyViolation, safety_violations};
-use seeds::{scaled, seeds};
+use sampling::{scaled, seeds};
 use sim::{
     Delay, Input, Intervention, Network, Observer, RandomCrashes, Rng, Setup, SimEvent, World,
 };

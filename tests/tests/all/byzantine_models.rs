@@ -4,11 +4,11 @@
 //! The shortest counterexamples are kept in `scripts/witnesses/` and are replayed directly on the
 //! machines. `UPDATE=1` rewrites them.
 
-use explore::{ByzantinePool, Limits, PoolRules, Search, SharedModel, Symmetric};
+use checked_models::byzantine_rules::{BoundedRules, BrachaRules};
+use checked_models::{MODELS, Report};
 use machine::Progress;
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Time};
-use models::byzantine_rules::{BoundedRules, BrachaRules};
-use models::{MODELS, Report};
+use model_checker::{ByzantinePool, Limits, PoolRules, Search, SharedModel, Symmetric};
 use protocols::byzantine::hotstuff::HotStuff;
 use protocols::byzantine::pbft::Pbft;
 use protocols::byzantine::reliable_broadcast::ReliableBroadcast;
@@ -16,7 +16,7 @@ use sim::Rng;
 use std::collections::BTreeSet;
 
 fn explore_on(spec: &str, budget: u32, threads: usize) -> Report {
-    let mut exploration = models::start(spec, budget).expect("a model");
+    let mut exploration = checked_models::start(spec, budget).expect("a model");
     match threads {
         1 => while exploration.work(1 << 16) == Progress::Working {},
         _ => suite::threads::finish(&mut exploration, threads),
@@ -250,7 +250,7 @@ fn assert_covers_unreduced_runs<R: PoolRules>(
 #[ignore = "slow: cargo xtask test"]
 fn pbft_agrees_in_every_schedule_of_two_views() {
     assert_eq!(count_safe_states("pbft"), 1_002_054);
-    if seeds::all_seeds() {
+    if sampling::all_seeds() {
         assert_eq!(search_without_symmetry(&pbft(4)), (2_002_241, 1_002_054));
     }
 }
@@ -259,7 +259,7 @@ fn pbft_agrees_in_every_schedule_of_two_views() {
 #[ignore = "slow: cargo xtask test"]
 fn hotstuff_agrees_in_every_schedule_of_two_views() {
     assert_eq!(count_safe_states("hotstuff"), 820_500);
-    if seeds::all_seeds() {
+    if sampling::all_seeds() {
         assert_eq!(search_without_symmetry(&hotstuff(4)), (1_634_319, 820_500));
     }
 }

@@ -15,7 +15,7 @@ use protocols::byzantine::reliable_broadcast::ReliableBroadcast;
 use protocols::byzantine::{ByzantineProtocol, ByzantineStrategy, ByzantineSystem, max_faulty};
 use protocols::consensus::{Bit, Note};
 use protocols::invariant::Invariants;
-use seeds::{scaled, seeds};
+use sampling::{scaled, seeds};
 use sim::{Delay, Network, Observer, Rng, Setup, SimEvent, UnstablePeriod, World};
 use suite::byzantine_support::{self, STRATEGIES, trials};
 

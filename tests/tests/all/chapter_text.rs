@@ -182,7 +182,7 @@ fn link_of(block: &str) -> String {
     if statements.is_empty() {
         return link.to_owned();
     }
-    scenario::compile(&format!("{link}\n{}", statements.join("\n")), diagrams::ENTRIES)
+    scenario::compile(&format!("{link}\n{}", statements.join("\n")), catalogue::ENTRIES)
         .expect(block)
         .link
 }
@@ -242,7 +242,7 @@ fn every_diagram_is_one_click_from_the_main_path() {
     let framed = blocks.filter(|block| !block.contains("\nbare\n"));
     let shown: Vec<_> = framed.filter_map(|block| block.split(['?', '\n']).next()).collect();
     let is_far = |id: &&str| !shown.contains(id) && !path.contains(&format!("](../{id}/"));
-    let far: Vec<_> = diagrams::ENTRIES.iter().map(|entry| entry.id).filter(is_far).collect();
+    let far: Vec<_> = catalogue::ENTRIES.iter().map(|entry| entry.id).filter(is_far).collect();
     assert_eq!(far, [""; 0]);
 }
 
@@ -402,7 +402,7 @@ fn the_chapter_uses_every_diagram_and_every_figure_has_an_expectation() {
         assert!(block.contains("\nexpect "), "this figure has no expectation: {block}");
         used.extend(block.split(['?', '\n']).next());
     }
-    assert_eq!(used, diagrams::ENTRIES.iter().map(|entry| entry.id).collect());
+    assert_eq!(used, catalogue::ENTRIES.iter().map(|entry| entry.id).collect());
 }
 
 /// On paper, a figure may move to the next page, so the text names each one by its number.

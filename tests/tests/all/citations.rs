@@ -1,6 +1,6 @@
 //! Every work that reader-facing text cites is in `content/reference/sources.toml`.
 
-use reference::Source;
+use content::reference::{self, Source};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,8 +1,8 @@
 //! Tests how clocks order events, with hundreds of seeds.
 
-use check::analysis::clocks::{ClockComparison, MessageTimes, PairCounts, compare};
+use consistency::analysis::clocks::{ClockComparison, MessageTimes, PairCounts, compare};
 use machine::{NodeId, Time};
-use seeds::seeds;
+use sampling::seeds;
 use sim::Rng;
 
 /// The time between consecutive events.

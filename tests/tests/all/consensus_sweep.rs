@@ -13,7 +13,7 @@ use protocols::consensus::rounds::{Faults, Rounds, SynchronousProtocol};
 use protocols::consensus::two_phase_commit::TwoPhaseCommit;
 use protocols::consensus::{Bit, Consensus, Note, SafetyViolation, safety_violations};
 use protocols::detector::{self, Detector};
-use seeds::{scaled, seeds};
+use sampling::{scaled, seeds};
 use sim::{
     Delay, Input, Intervention, Network, Observer, PlannedIntervention, RandomCrashes, Rng, Setup,
     SimEvent, World,

@@ -1,13 +1,13 @@
 //! Tests replicated data types: the laws of joins, and convergence under any network behaviour.
 
-use check::analysis::convergence::find_divergence;
+use consistency::analysis::convergence::find_divergence;
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Ratio, Time};
 use protocols::crdt::escrow::{Bank, Rule};
 use protocols::crdt::list::List;
 use protocols::crdt::operations::OperationBasedCrdt;
 use protocols::crdt::{Counts, CrdtValue, Join, Message, StateBasedCrdt};
 use protocols::invariant::Invariants;
-use seeds::seeds;
+use sampling::seeds;
 use sim::{Delay, Network, ProcessState, RandomCrashes, Rng, Setup, World};
 
 fn types() -> [CrdtValue; 6] {

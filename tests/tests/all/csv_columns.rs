@@ -45,7 +45,7 @@ fn assert_starts_with(header: &str, recorded: &str, link: &str) {
 
 #[test]
 fn every_released_header_is_the_start_of_the_current_header() {
-    assert!(recorded("--vary").count() > diagrams::ENTRIES.len());
+    assert!(recorded("--vary").count() > catalogue::ENTRIES.len());
     for (link, vary, recorded) in recorded("--vary") {
         assert_starts_with(&header(&plan(link, vary)), recorded, link);
         let diagram = link.split('?').next().expect("a diagram");

@@ -1,6 +1,6 @@
 //! A link gives the same run twice, however the run is computed.
 
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
 use machine::Time;
 use suite::runs::{links, native_hash, open};
 

@@ -1,13 +1,13 @@
 //! Tests the leaderless store with thousands of seeds. Each run has five seconds of loss,
 //! duplication, reordering, crashes and partitions, followed by a period without faults.
 
-use check::{Budget, History, Register, RegisterOp, Verdict};
+use consistency::{Budget, History, Register, RegisterOp, Verdict};
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{
     ClientNote, Key, Note, Op, Outcome, Process, System, Value, Workload,
 };
 use protocols::store::dynamo::{self, ConflictResolution, Dot, Dynamo, State};
-use seeds::{scaled, seeds};
+use sampling::{scaled, seeds};
 use sim::{Delay, Input, Intervention, Network, Observer, Rng, Setup, SimEvent, World};
 
 const CLIENTS: u8 = 3;
@@ -270,7 +270,7 @@ fn is_linearizable(store: &Dynamo, seed: u64, fault_free: bool) -> bool {
         setup.network.loss = Ratio::ZERO;
         setup.inputs.retain(|input| matches!(input.intervention, Intervention::Command { .. }));
     }
-    match check::check_linearizability(
+    match consistency::check_linearizability(
         Register::default(),
         run(&setup).1.history,
         Budget::default(),

@@ -4,7 +4,7 @@
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{ClientNote, Note, Outcome, Pace, Process, System, Workload};
 use protocols::store::epaxos::{self, EPaxos, State, invariants};
-use seeds::{scaled, seeds};
+use sampling::{scaled, seeds};
 use sim::{
     Delay, Input, Intervention, Network, Observer, RandomCrashes, Rng, Setup, SimEvent, World,
 };

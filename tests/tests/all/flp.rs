@@ -1,10 +1,10 @@
 //! Compares the adversary of the FLP triangle with the graph of all schedules.
 
-use diagrams::ENTRIES;
-use explore::valency::Valencies;
-use explore::{Action, Limits, Model, Search, Successors};
+use catalogue::ENTRIES;
+use checked_models::ben_or::{self, BenOrSystem};
 use figure::{TraceEvent, TraceKind};
-use models::ben_or::{self, BenOrSystem};
+use model_checker::valency::Valencies;
+use model_checker::{Action, Limits, Model, Search, Successors};
 use params::Link;
 use protocols::consensus::ben_or::Coin;
 

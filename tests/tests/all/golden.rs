@@ -12,7 +12,8 @@ use std::path::Path;
 fn render(link: &str, at: Time) -> String {
     let (link, warnings) = Link::parse(link);
     assert_eq!(warnings, [], "the link must be valid");
-    let entry = diagrams::ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram");
+    let entry =
+        catalogue::ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram");
     let mut figure = entry.open(&link);
     while figure.work(10_000) || figure.work_auxiliary(10_000) {}
     figure.seek(at);

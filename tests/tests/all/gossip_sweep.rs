@@ -3,7 +3,7 @@
 use machine::{NodeId, Time};
 use protocols::consensus::Note;
 use protocols::consensus::gossip::{Exchange, Gossip};
-use seeds::{scaled, seeds};
+use sampling::{scaled, seeds};
 use sim::{Delay, Network, Observer, Setup, SimEvent, World};
 
 const ROUND: Time = Time::s(1);

@@ -4,7 +4,7 @@
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Note, Pace, Process, System, Workload};
 use protocols::store::isr::{self, Acks, Disk, IsrLog, Kraft};
-use seeds::{scaled, seeds};
+use sampling::{scaled, seeds};
 use sim::{
     Delay, Input, Intervention, Network, Observer, RandomCrashes, Rng, Setup, SimEvent, World,
 };

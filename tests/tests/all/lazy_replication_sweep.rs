@@ -5,7 +5,7 @@ use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Pace, Process, System, Workload};
 use protocols::store::lazy::invariants::Ghost;
 use protocols::store::lazy::{LazyReplication, Mechanism};
-use seeds::seeds;
+use sampling::seeds;
 use sim::{
     Clock, Delay, Input, Intervention, Network, Observer, RandomCrashes, Rng, Setup, SimEvent,
     World,

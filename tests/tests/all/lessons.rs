@@ -1,7 +1,9 @@
 //! The lesson files, the diagrams and the reference agree with each other.
 
-use diagrams::ENTRIES;
-use diagrams::layers::map::{MENTIONS, Mention};
+use catalogue::ENTRIES;
+use catalogue::layers::map::{MENTIONS, Mention};
+use content::lessons;
+use content::reference;
 use std::collections::BTreeSet;
 
 #[test]

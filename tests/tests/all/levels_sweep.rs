@@ -2,12 +2,12 @@
 //! crashes, partitions and moving clients. Each level keeps its own guarantees, and is observed to
 //! violate those that only other levels give.
 
-use check::Status;
-use check::history::session::Guarantee;
+use consistency::Status;
+use consistency::history::session::Guarantee;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Note, OpId, Pace, Process, System, Workload};
 use protocols::store::levels::{Level, Levels, WriteConcern};
-use seeds::{scaled, seeds};
+use sampling::{scaled, seeds};
 use sim::{
     Clock, Delay, Intervention, Network, Observer, PlannedIntervention, RandomCrashes, Rng, Setup,
     SimEvent, World,

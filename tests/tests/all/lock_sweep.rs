@@ -4,7 +4,7 @@
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Note, Pace, System, Workload};
 use protocols::store::lock::{self, Lock};
-use seeds::{scaled, seeds};
+use sampling::{scaled, seeds};
 use sim::{
     Clock, Delay, Input, Intervention, Network, Observer, RandomCrashes, Rng, Setup, SimEvent,
     World,

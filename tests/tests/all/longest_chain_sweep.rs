@@ -1,6 +1,6 @@
 //! Compares the rate at which proof-of-work decisions are reverted with the closed form.
 
-use check::analysis::mining;
+use consistency::analysis::mining;
 use machine::{NodeId, NodeSet, Time};
 use protocols::byzantine::longest_chain::{Attack, LongestChain};
 use protocols::consensus::Note;

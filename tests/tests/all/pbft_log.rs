@@ -7,7 +7,7 @@ use protocols::byzantine::pbft::log::{
 };
 use protocols::byzantine::pbft::{Pbft, ViewTimer};
 use protocols::byzantine::{ByzantineStrategy, ByzantineSystem, max_faulty};
-use seeds::scaled;
+use sampling::scaled;
 use sim::{Delay, Network, Observer, Rng, Setup, SimEvent, UnstablePeriod, World};
 use suite::byzantine_support::{self, STRATEGIES, trials};
 

@@ -1,13 +1,13 @@
 //! Tests PNUTS timeline consistency, in which each record has one master: its guarantees under
 //! faults, its latency, and the migration of masters.
 
-use check::history::session::Guarantee;
+use consistency::history::session::Guarantee;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{
     ClientNote, Key, Note, Op, Outcome, Pace, Process, ProcessDisk, System, Value, Workload,
 };
 use protocols::store::pnuts::{self, Pnuts, ReadMode, Version};
-use seeds::{scaled, seeds};
+use sampling::{scaled, seeds};
 use sim::{
     Delay, Input, Intervention, Network, Observer, ProcessState, RandomCrashes, Rng, Setup,
     SimEvent, World,

@@ -2,7 +2,7 @@
 //! independent solver (Naor & Wool 1998, definition 3.2, extended with read fractions and
 //! capacities).
 
-use check::analysis::quorum::{Capacity, optimal_strategy};
+use consistency::analysis::quorum::{Capacity, optimal_strategy};
 use machine::{NodeId, NodeSet};
 use microlp::{ComparisonOp, OptimizationDirection, Problem};
 use sim::Rng;

@@ -2,7 +2,7 @@
 //! reordering, crashes and partitions. Its five invariants are checked at every step, and every
 //! history must be linearizable.
 
-use check::{RegisterChecker, RegisterOp, Status};
+use consistency::{RegisterChecker, RegisterOp, Status};
 use machine::Progress;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{
@@ -10,7 +10,7 @@ use protocols::store::client::{
 };
 use protocols::store::raft::invariants::{Ghost, Servers, Violation};
 use protocols::store::raft::{self, AdminAction, AdminNote, AdminRequest, Raft, Role, State};
-use seeds::seeds;
+use sampling::seeds;
 use sim::{
     Delay, Input, Intervention, Network, Observer, PlannedIntervention, RandomCrashes, Rng, Setup,
     SimEvent, World,

@@ -6,7 +6,7 @@ use protocols::quorum::QuorumSystem;
 use protocols::store::client::{Note, Op, Outcome, Pace, Process, System, Workload};
 use protocols::store::register::invariants::{self, Invariant};
 use protocols::store::register::{Abd, State, WriteBack};
-use seeds::{scaled, seeds};
+use sampling::{scaled, seeds};
 use sim::{Delay, Network, Observer, RandomCrashes, Rng, Setup, SimEvent, World};
 use suite::clients::ClientHistory;
 use suite::{faults, regions};

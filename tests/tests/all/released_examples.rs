@@ -1,7 +1,7 @@
 //! The link of every released example keeps its opening moment, and every opening keeps its link.
 
-use diagrams::ENTRIES;
-use lessons::{Texts, released};
+use catalogue::ENTRIES;
+use content::lessons::{self, Texts, released};
 use machine::Time;
 use params::Link;
 use serde_json::json;

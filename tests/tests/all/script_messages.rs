@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::{env, fs};
 
-const LIST: &str = "crates/content/languages/script-messages.in";
+const LIST: &str = "crates/content/content/script-messages.in";
 
 /// Adds a row for each message of the scripts at or below a path in the repository.
 fn add_rows(path: &str, rows: &mut BTreeSet<String>) {
@@ -13,7 +13,7 @@ fn add_rows(path: &str, rows: &mut BTreeSet<String>) {
             add_rows(&format!("{path}/{}", child.file_name().display()), rows);
         }
     } else if path.ends_with(".js") {
-        let messages = translations::extract::script(&fs::read_to_string(file).expect(path));
+        let messages = po_files::extract::script(&fs::read_to_string(file).expect(path));
         rows.extend(messages.iter().map(|(key, _)| format!("({path:?}, {key:?}),\n")));
     }
 }

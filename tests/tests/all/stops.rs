@@ -39,7 +39,7 @@ fn in_parallel<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> 
 }
 
 fn selected() -> Vec<&'static Entry> {
-    let Ok(ids) = env::var("DIAGRAM") else { return diagrams::ENTRIES.to_vec() };
+    let Ok(ids) = env::var("DIAGRAM") else { return catalogue::ENTRIES.to_vec() };
     ids.split(',').map(reader::entry).collect()
 }
 

@@ -5,7 +5,7 @@ use machine::Progress;
 
 /// Returns the number of states and the names of the violated properties.
 fn explore(spec: &str) -> (u32, String) {
-    let mut exploration = models::start(spec, 5_000_000).expect("a model");
+    let mut exploration = checked_models::start(spec, 5_000_000).expect("a model");
     while exploration.work(1 << 16) == Progress::Working {}
     let report = exploration.report();
     assert!(!report.is_incomplete, "{spec}: stopped after {} states", report.states);
@@ -33,7 +33,7 @@ fn a_byzantine_senders_broadcast_is_delivered_by_all_or_none() {
     assert_safe("broadcast f=0", 40_315);
     assert_safe("broadcast", 109_490);
     // With two Byzantine nodes, a violation is among the first million of four million states.
-    let mut exploration = models::start("broadcast f=2", 1_000_000).expect("a model");
+    let mut exploration = checked_models::start("broadcast f=2", 1_000_000).expect("a model");
     while exploration.work(1 << 16) == Progress::Working {}
     assert_eq!(exploration.report().violations[0].property, "agreement");
 }
@@ -50,7 +50,7 @@ fn each_level_keeps_its_guarantee_and_violates_a_stronger_one() {
     assert!(!violates("causal", "causal"));
     assert!(violates("primary", "linearizable"), "the primary may have been deposed");
     // This search is large, so only the full run makes it.
-    if seeds::all_seeds() {
+    if sampling::all_seeds() {
         assert_safe("levels level=read-index", 1_841_140);
     }
 }

@@ -8,39 +8,43 @@ use std::process::Command;
 
 /// The pure crates, each with the workspace crates that it may depend on. For example, a protocol
 /// cannot inspect the simulator, and the simulator cannot favour a protocol.
-const CORE: [(&str, &str); 28] = [
+const CORE: [(&str, &str); 26] = [
     ("i18n", "i18n-macro"),
     ("machine", ""),
     ("input", "i18n"),
     ("geo", "i18n input"),
     ("params", "i18n"),
-    ("reference", "i18n translations"),
     ("scene", "i18n"),
     ("svg", "scene"),
     ("protocols", "machine"),
     ("sim", "machine"),
-    ("check", "i18n input machine"),
-    ("explore", "i18n machine"),
-    ("models", "check explore i18n machine params protocols"),
-    ("figure", "check i18n machine params scene sim svg"),
+    ("consistency", "i18n input machine"),
+    ("model-checker", "i18n machine"),
+    ("checked-models", "consistency model-checker i18n machine params protocols"),
+    ("figure", "consistency i18n machine params scene sim svg"),
     ("diagram-kit", "figure i18n machine protocols scene sim"),
-    ("store-kit", "check diagram-kit figure geo i18n machine params protocols scene sim"),
-    ("products", "i18n machine params protocols store-kit"),
-    ("diagrams", "diagram-kit figure machine protocols sim store-kit"),
-    ("translations", "i18n scene"),
-    ("languages", "i18n translations"),
-    ("lessons", "challenges figure i18n machine params scene svg translations vendors"),
-    ("vendors", ""),
-    ("databases", "check diagrams figure i18n input machine scenario vendors"),
-    ("challenges", "i18n"),
-    ("adversary", "challenges check explore i18n machine scene sim"),
-    ("scenario", "diagrams figure i18n machine params scene sim"),
-    ("histories", "check figure i18n input machine scene svg"),
-    ("lab", "check diagrams explore figure histories i18n input machine models params scene svg"),
+    ("store-kit", "consistency diagram-kit figure geo i18n machine params protocols scene sim"),
+    ("database-models", "i18n machine params protocols store-kit"),
+    ("catalogue", "diagram-kit figure machine protocols sim store-kit"),
+    ("po-files", "i18n scene"),
+    ("content", "challenge-format figure i18n machine params scene svg po-files database-format"),
+    ("database-format", ""),
+    (
+        "database-answers",
+        "consistency catalogue figure i18n input machine scenario database-format",
+    ),
+    ("challenge-format", "i18n"),
+    ("script-adversary", "challenge-format consistency model-checker i18n machine scene sim"),
+    ("scenario", "catalogue figure i18n machine params scene sim"),
+    ("history-report", "consistency figure i18n input machine scene svg"),
+    (
+        "lab",
+        "consistency catalogue model-checker figure history-report i18n input machine checked-models params scene svg",
+    ),
 ];
 
 /// The workspace crates that a diagram may depend on. No other diagram is among them.
-const DIAGRAM: &str = "check diagram-kit explore figure geo i18n machine models params protocols \
+const DIAGRAM: &str = "consistency diagram-kit model-checker figure geo i18n machine checked-models params protocols \
                        scene sim store-kit";
 
 /// The crates of the diagram that has several. Each may depend on the listed ones, and on the
@@ -57,36 +61,36 @@ const DIAGRAM_PARTS: [(&str, &str); 5] = [
 const PROGRAMS: [(&str, &str); 11] = [
     (
         "site",
-        "check databases diagrams figure i18n lab languages lessons machine mdbook-bivalent params \
-         reference scenario scene svg translations",
+        "consistency database-answers catalogue figure i18n lab content content machine mdbook-bivalent params \
+         content scenario scene svg po-files",
     ),
     (
         "bivalent",
-        "adversary challenges check diagrams explore figure geo histories i18n input lab languages \
-         lessons machine models params protocols reference scenario scene server sim site svg \
-         translations databases mdbook-bivalent",
+        "script-adversary challenge-format consistency catalogue model-checker figure geo history-report i18n input lab content \
+         content machine checked-models params protocols content scenario scene server sim site svg \
+         po-files database-answers mdbook-bivalent",
     ),
     (
         "mdbook-bivalent",
-        "diagrams figure i18n input languages lessons machine params reference scenario scene svg \
-         translations",
+        "catalogue figure i18n input content content machine params content scenario scene svg \
+         po-files",
     ),
     (
         "bivalent_web",
-        "adversary challenges check diagrams figure geo histories i18n input lab machine models \
-         params scenario scene svg databases",
+        "script-adversary challenge-format consistency catalogue figure geo history-report i18n input lab machine checked-models \
+         params scenario scene svg database-answers",
     ),
     ("i18n-macro", ""),
-    ("quick-pages", "languages scenario site"),
+    ("quick-pages", "content scenario site"),
     ("server", ""),
-    ("seeds", ""),
-    ("xtask", "seeds server"),
+    ("sampling", ""),
+    ("xtask", "sampling server"),
     ("bindgen-command", ""),
     (
         "suite",
-        "adversary challenges check diagrams explore figure histories i18n lab languages lessons \
-         machine models params protocols reference scenario scene seeds sim site svg translations \
-         xtask databases mdbook-bivalent",
+        "script-adversary challenge-format consistency catalogue model-checker figure history-report i18n lab content content \
+         machine checked-models params protocols content scenario scene sampling sim site svg po-files \
+         xtask database-answers mdbook-bivalent",
     ),
 ];
 
@@ -95,7 +99,7 @@ const PROGRAMS: [(&str, &str); 11] = [
 const MAY_HAVE_CYCLES: [&str; 1] = ["figure"];
 
 /// The crates that embed the files in `content/`, and the parser of those files.
-const CONTENT: [&str; 5] = ["languages", "lessons", "reference", "site", "toml"];
+const CONTENT: [&str; 3] = ["content", "site", "toml"];
 
 /// Libraries that only `web` may depend on.
 const BROWSER: [&str; 5] =
@@ -131,12 +135,12 @@ fn packages_have_only_their_allowed_dependencies() {
             dependencies(package).iter().filter(|dependency| names.contains(dependency))
         {
             let is_listed_diagram =
-                name == "diagrams" && is_diagram(dependency) && dependency.ends_with("-diagram");
+                name == "catalogue" && is_diagram(dependency) && dependency.ends_with("-diagram");
             let is_own_part = DIAGRAM_PARTS
                 .iter()
                 .any(|(user, parts)| user == name && parts.split(' ').any(|it| it == dependency));
             // An edit of a product must recompile only this diagram.
-            let runs_products = name == "pacelc-diagram" && dependency == "products";
+            let runs_products = name == "pacelc-diagram" && dependency == "database-models";
             assert!(
                 is_listed_diagram
                     || is_own_part
@@ -153,7 +157,7 @@ fn packages_have_only_their_allowed_dependencies() {
 fn the_diagrams_and_the_webassembly_modules_do_not_depend_on_content() {
     let graph: BTreeMap<_, _> =
         packages().iter().map(|package| (text(&package["name"]), dependencies(package))).collect();
-    let (mut pending, mut visited) = (vec!["diagrams", "bivalent_web"], BTreeSet::new());
+    let (mut pending, mut visited) = (vec!["catalogue", "bivalent_web"], BTreeSet::new());
     while let Some(name) = pending.pop() {
         for dependency in graph[name].iter().map(String::as_str) {
             assert!(!CONTENT.contains(&dependency), "{name} must not depend on {dependency}");
@@ -224,8 +228,9 @@ fn the_core_uses_no_impure_api() {
 
 #[test]
 fn the_diagrams_have_no_debug_assertion_that_their_profile_would_skip() {
-    let folders =
-        folders(|name| ["diagram-kit", "diagrams", "products", "store-kit"].contains(&name));
+    let folders = folders(|name| {
+        ["diagram-kit", "catalogue", "database-models", "store-kit"].contains(&name)
+    });
     for file in folders.iter().flat_map(|folder| files(folder, &["rs"])) {
         let text = read(&file).replace("figure::debug_assert_ok", "");
         assert!(!text.contains("debug_assert"), "{}", file.display());
@@ -271,7 +276,7 @@ fn the_web_code_names_no_diagram() {
     // This table is generated from the list of diagrams.
     for file in sources.into_iter().filter(|file| !file.ends_with("sketch-sizes.js")) {
         let text = without_tests(&read(&file));
-        for entry in diagrams::ENTRIES {
+        for entry in catalogue::ENTRIES {
             assert!(!mentions(&text, entry.id), "{} names `{}`", file.display(), entry.id);
         }
     }
@@ -314,7 +319,7 @@ fn the_architecture_page_names_every_package_and_only_existing_paths() {
 /// Returns true for a diagram's crate, and for each of its parts.
 fn is_diagram(package: &str) -> bool {
     DIAGRAM_PARTS.iter().any(|(part, _)| *part == package)
-        || diagrams::ENTRIES.iter().any(|entry| package.strip_suffix("-diagram") == Some(entry.id))
+        || catalogue::ENTRIES.iter().any(|entry| package.strip_suffix("-diagram") == Some(entry.id))
 }
 
 /// Returns the folders of the packages whose names are selected.

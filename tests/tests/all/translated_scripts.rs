@@ -1,17 +1,17 @@
 //! The scripts of the challenges in other languages, in which only the comments differ.
 
-use adversary::Attack;
-use challenges::Challenge;
-use languages::LANGUAGES;
-use lessons::challenges::{CHALLENGES, parse};
+use challenge_format::Challenge;
+use content::challenges::{CHALLENGES, parse};
+use content::languages::LANGUAGES;
 use machine::Progress;
+use script_adversary::Attack;
 use serde_json::Value;
 use std::fs;
 
 /// Returns the starting scripts and the solution of a challenge, in this thread's language.
 fn scripts(Challenge { id, .. }: &Challenge) -> Vec<String> {
     let file = xtask::root().join(format!("content/challenges/{id}.toml"));
-    let text = translations::content::translate_source(&fs::read_to_string(file).expect(id));
+    let text = po_files::content::translate_source(&fs::read_to_string(file).expect(id));
     // Only the English file may have the id of a built-in challenge.
     let Challenge { starts, solution, .. } =
         parse(&text.replacen("id = \"", "id = \"my-", 1)).expect(id);

@@ -1,13 +1,13 @@
 //! Tests sharded transactions with thousands of seeds, with clock errors at their assumed bound and
 //! beyond it.
 
-use check::Status;
-use check::history::transactions::IsolationLevel;
+use consistency::Status;
+use consistency::history::transactions::IsolationLevel;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{OpId, Pace};
 use protocols::store::txn::latency::{self, ShardLatency};
 use protocols::store::txn::{Clocks, Outcome, Transactions};
-use seeds::seeds;
+use sampling::seeds;
 use sim::{Clock, Delay, Input, Intervention, Network, RandomCrashes, Rng, Setup, World};
 use std::sync::Mutex;
 use suite::txn::{TxnRecorder, between_regions, run, servers};

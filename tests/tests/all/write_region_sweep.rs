@@ -4,7 +4,7 @@
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Note, Pace, Process, System, Workload};
 use protocols::store::write_region::{Level, WriteRegion};
-use seeds::{scaled, seeds};
+use sampling::{scaled, seeds};
 use sim::{Delay, Network, Observer, RandomCrashes, Rng, Setup, SimEvent, World};
 use suite::clients::ClientHistory;
 use suite::faults;

@@ -4,6 +4,7 @@
 use crate::chapter_folds::assert_folds_open_on_request_and_in_print;
 use crate::chapter_page::{BUDGET, gzipped_size};
 use crate::host_page::open_in_column;
+use po_files::east_asian;
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::fs;
@@ -12,7 +13,6 @@ use suite::book::{
     BuiltBook, LOAD_ALL_FIGURES, OPEN_FOLDS, chapter_files, chapter_redirects, folder,
 };
 use suite::browser::{Browser, BrowserConfig, Capability, Screen, Theme};
-use translations::east_asian;
 use xtask::server::Server;
 
 /// Returns the chapter, built once, and the server that only its figures use.
@@ -59,7 +59,7 @@ fn the_chapter_has_every_diagram_in_print_in_epub_and_in_pdf() {
     // Chromium compresses neither the addresses of links nor the list of pages.
     let pdf = fs::read(book.dir.join("chapter.pdf")).expect("the PDF");
     let pdf = String::from_utf8_lossy(&pdf);
-    for figure::Entry { id, .. } in diagrams::ENTRIES {
+    for figure::Entry { id, .. } in catalogue::ENTRIES {
         let run = format!("{}{id}/?", server.url());
         assert!(print.contains(&format!("<bivalent-figure src=\"{id}")), "{id} is not in print");
         assert!(epub.contains(&run), "{id} is not in the EPUB");
@@ -89,9 +89,9 @@ fn the_chapter_has_every_diagram_in_print_in_epub_and_in_pdf() {
 #[test]
 #[ignore = "needs pandoc and a browser: cargo xtask test --full"]
 fn the_chinese_books_have_the_notice_chinese_links_and_chinese_fonts() {
-    let language = ::languages::find("zh-Hans").expect("a built-in language");
+    let language = content::languages::find("zh-Hans").expect("a built-in language");
     let cap = chapter_files().iter().position(|file| file == "04-cap.md").expect("CAP's section");
-    let (dir, files) = (folder("chinese-chapter"), seeds::cases(chapter_files(), cap));
+    let (dir, files) = (folder("chinese-chapter"), sampling::cases(chapter_files(), cap));
     let book = BuiltBook::translated_chapter(dir, "https://example.org", language, &files);
     for (old, new) in chapter_redirects() {
         let (page, _) = old[1..].split_once(".html#").expect("an anchor");
@@ -111,7 +111,7 @@ fn the_chinese_books_have_the_notice_chinese_links_and_chinese_fonts() {
     let has_unread_emphasis =
         epub.split('*').skip(1).any(|rest| rest.starts_with(east_asian::contains));
     assert!(!has_unread_emphasis, "the EPUB shows asterisks");
-    for figure::Entry { id, .. } in diagrams::ENTRIES {
+    for figure::Entry { id, .. } in catalogue::ENTRIES {
         assert!(!epub.contains(&format!("https://example.org/{id}/")), "{id} opens in English");
     }
     match book.write_translated_pdf(language) {

@@ -1,7 +1,8 @@
 //! The `cap` diagram: partitioning the network, and watching the store's reaction.
 
 use crate::reader::Reader;
-use seeds::cases;
+use content::lessons;
+use sampling::cases;
 use suite::browser::{Screen, Theme};
 
 #[test]

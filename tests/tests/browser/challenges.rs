@@ -1,8 +1,8 @@
 //! The page `try/`, where an adversary searches for a run that breaks the reader's own protocol.
 
 use crate::reader::Reader;
-use adversary::ScriptLink;
-use challenges::{Challenge, StartingPoint};
+use challenge_format::{Challenge, StartingPoint};
+use script_adversary::ScriptLink;
 use suite::browser::{BrowserConfig, Screen, Theme, key};
 use suite::site;
 
@@ -10,7 +10,7 @@ const SEARCH: &str = "Find a run that breaks it";
 const EDITOR: &str = "document.getElementById('editor').shadowRoot";
 
 fn challenge(id: &str) -> &'static Challenge {
-    lessons::challenges::built_in(id).expect(id)
+    content::challenges::built_in(id).expect(id)
 }
 
 fn link(challenge: &Challenge, script: &str, run: &str) -> String {

@@ -2,6 +2,7 @@
 
 use crate::host_page::{eval_on_figure, show_in_column, wait_until_true};
 use crate::reader::Reader;
+use content::lessons;
 use suite::browser::{Browser, BrowserConfig, Screen, Theme};
 
 const ARE_FINAL: &str =

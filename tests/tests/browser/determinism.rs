@@ -1,7 +1,7 @@
 //! A link gives the same run in WebAssembly as natively.
 
-use diagrams::ENTRIES;
-use seeds::cases;
+use catalogue::ENTRIES;
+use sampling::cases;
 use serde_json::json;
 use std::collections::BTreeMap;
 use suite::browser::{Browser, Screen, Theme};

@@ -1,7 +1,7 @@
 //! The draft build of `cargo xtask serve` has every page, panel and file of the production build.
 
 use crate::reader::Reader;
-use seeds::cases;
+use sampling::cases;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -165,7 +165,7 @@ fn the_production_build_has_every_image_of_its_catalogue() {
     let catalogue: serde_json::Value = serde_json::from_str(&catalogue).expect("JSON");
     let images = catalogue["stills"].as_object().expect("the images").values();
     let images = images.map(|path| path.as_str().expect("a path").to_owned());
-    let cards = diagrams::ENTRIES.iter().map(|entry| format!("{}/card.png", entry.id));
+    let cards = catalogue::ENTRIES.iter().map(|entry| format!("{}/card.png", entry.id));
     let missing: Vec<_> = images.chain(cards).filter(|path| !site.join(path).is_file()).collect();
     assert_eq!(missing, [""; 0]);
 }

@@ -1,7 +1,7 @@
 //! The model checker's panel, whose worker finds the same results as the command.
 
 use crate::reader::{Reader, strings};
-use seeds::cases;
+use sampling::cases;
 
 use machine::Progress;
 use serde_json::{Value, json};
@@ -26,9 +26,9 @@ fn open_panel(reader: &Reader, offered: &[&str]) {
 
 /// Returns the output of `bivalent explore SPEC --json`, with the elapsed time set to zero.
 fn native_report(spec: &str, budget: u32) -> Value {
-    let mut exploration = models::start(spec, budget).expect("a model");
+    let mut exploration = checked_models::start(spec, budget).expect("a model");
     while exploration.work(10_000) == Progress::Working {}
-    let report = exploration.report().with_links(diagrams::counterexample_link);
+    let report = exploration.report().with_links(catalogue::counterexample_link);
     let mut report = serde_json::to_value(report.as_json(0.0)).expect("JSON");
     report["seconds"] = json!(0);
     report
@@ -45,7 +45,7 @@ fn format_count(count: &Value) -> String {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_page_offers_the_models_that_its_diagram_names() {
-    for entry in cases(diagrams::ENTRIES.iter().filter(|entry| !entry.models.is_empty()), 0) {
+    for entry in cases(catalogue::ENTRIES.iter().filter(|entry| !entry.models.is_empty()), 0) {
         let reader = Reader::without_motion(&format!("{}/", entry.id));
         reader.press_named("Explore every schedule");
         reader.wait_for_text(".explore .command", "bivalent explore");
@@ -88,7 +88,8 @@ fn a_complete_search_of_ben_or_reports_states_valency_and_verdicts() {
     open_panel(&reader, &["ben-or", "wait-one"]);
     let options = "return [...document.querySelector('.explore select').options].map(o => o.value)";
     assert_eq!(strings(&reader.run(options, &[])), ["ben-or", "wait-one"]);
-    let about = models::MODELS.iter().find(|model| model.name == "ben-or").expect("a model").about;
+    let about =
+        checked_models::MODELS.iter().find(|model| model.name == "ben-or").expect("a model").about;
     assert_eq!(reader.text(".explore .about"), about);
     reader.set_field("coin", "parity");
     reader.wait_for_text(".explore code", "bivalent explore ben-or coin=parity --budget 2000000");

@@ -2,6 +2,7 @@
 
 use crate::header::shown;
 use crate::reader::Reader;
+use content::lessons;
 use suite::browser::{BrowserConfig, Screen, Theme};
 
 /// The button that replays the figure.
@@ -48,7 +49,7 @@ fn the_page_is_short_and_offers_the_chapter_on_its_first_screen() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_row_of_the_grid_is_full_at_every_width() {
     let reader = open(Screen::DESKTOP, true);
-    assert_eq!(reader.count("#diagrams .gallery a"), diagrams::ENTRIES.len());
+    assert_eq!(reader.count("#diagrams .gallery a"), catalogue::ENTRIES.len());
     let difference = "const tops = [...document.querySelectorAll('.gallery li')].map(el => el.offsetTop); \
                       const count = top => tops.filter(other => other === top).length; \
                       return count(tops[0]) - count(tops.at(-1))";

@@ -1,7 +1,7 @@
 //! The pages of the incidents.
 
-use lessons::incidents;
-use lessons::story::Story;
+use content::incidents;
+use content::story::Story;
 use suite::browser::{Browser, Screen, Theme, key};
 use suite::site;
 

@@ -2,6 +2,7 @@
 
 use crate::reader::Reader;
 use crate::static_host::{LIVE, StaticHost, wait_until_stored};
+use content::lessons;
 use suite::browser::{Browser, BrowserConfig, Screen, Theme};
 use suite::site;
 
@@ -11,7 +12,7 @@ const SWITCH: &str = ".top a[lang]";
 
 /// Returns the Chinese translation of a text, as a page shows it. English is the fallback.
 fn chinese(text: &str) -> String {
-    let language = ::languages::find(TAG).expect("a built-in language");
+    let language = content::languages::find(TAG).expect("a built-in language");
     language.whole().messages.get(text).map_or(text, String::as_str).replace('\u{200b}', "")
 }
 
@@ -44,7 +45,7 @@ fn a_chinese_diagram_goes_live_with_chinese_texts() {
     let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
     let reader = Reader::blank(&BrowserConfig { reduced_motion: true, ..config });
     reader.open_page("zh-Hans/cap/");
-    assert_eq!(reader.text("h1"), chinese(diagrams::cap::ENTRY.title));
+    assert_eq!(reader.text("h1"), chinese(catalogue::cap::ENTRY.title));
     reader.wait_for_text(".caption", &chinese(&lessons::of("cap").first_example().caption));
     // The module writes the result, and the scripts label the button.
     let result =
@@ -84,7 +85,7 @@ fn the_header_with_the_switch_fits_the_narrowest_phone() {
 fn the_chinese_search_finds_words_without_spaces_between_them() {
     let reader = Reader::without_motion("zh-Hans/");
     reader.type_into(".search input", "分区cap");
-    reader.wait_for_text(".search ul", &chinese(diagrams::cap::ENTRY.title));
+    reader.wait_for_text(".search ul", &chinese(catalogue::cap::ENTRY.title));
     let first = reader.run("return document.querySelector('.search ul a').href", &[]);
     assert_eq!(first, format!("{}zh-Hans/cap/", site::url()));
 }
@@ -110,7 +111,7 @@ fn only_a_visit_to_a_chinese_page_stores_the_chinese_pages() {
     let label = browser.run(label, &[]);
     assert!(label == chinese("Play") || label == chinese("Pause"), "{label}");
 
-    let incident = &lessons::incidents::all()[0];
+    let incident = &content::incidents::all()[0];
     browser.open(&format!("{}zh-Hans/incidents/{}/", host.url, incident.id));
     let is_chinese = format!(
         "const figure = document.querySelector('#failure bivalent-figure'); \

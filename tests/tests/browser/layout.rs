@@ -2,7 +2,7 @@
 //! click lands where it is aimed.
 
 use crate::reader::{Reader, strings};
-use seeds::cases;
+use sampling::cases;
 use suite::browser::{Browser, Capability, Screen, Theme};
 use suite::site;
 

@@ -69,7 +69,7 @@ fn a_bad_link_opens_the_nearest_valid_run_and_lists_the_adjustments() {
         ("t=never&play=perhaps", vec!["t", "play"]),
         ("seed=%F0%9F%8E%B2&seed=7&%ff=%ff&&&=&==", vec!["seed", "seed"]),
     ];
-    for (query, keys) in seeds::cases(cases, 1) {
+    for (query, keys) in sampling::cases(cases, 1) {
         reader.open_run(&format!("cap/?{query}"));
         reader.wait_for_text(".notice", "adjusted");
         let script =

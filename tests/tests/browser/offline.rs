@@ -1,7 +1,7 @@
 //! Offline use, missing and damaged files, and printing.
 
 use crate::static_host::{LIVE, StaticHost, wait_until_stored};
-use seeds::cases;
+use sampling::cases;
 use serde_json::json;
 use std::fs;
 use suite::book::{LOAD_ALL_FIGURES, OPEN_FOLDS};

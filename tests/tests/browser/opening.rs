@@ -3,6 +3,7 @@
 use crate::host_page::{eval_on_figure, open_in_column, wait_until_true};
 use crate::reader::{Reader, strings};
 use crate::story_exports::story_path;
+use content::lessons;
 use serde_json::{Value, json};
 use suite::browser::{BrowserConfig, Capability, Screen, Theme};
 use suite::site;

@@ -1,7 +1,7 @@
 //! Every page: its content, its layout on each screen, and its fallbacks when a feature is missing.
 
 use crate::reader::strings;
-use seeds::cases;
+use sampling::cases;
 use suite::browser::{Browser, BrowserConfig, Screen, Theme};
 use suite::site;
 

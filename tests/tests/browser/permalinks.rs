@@ -3,7 +3,8 @@
 use crate::host_page::{eval_on_figure, open_host_page, wait_for_live_figures};
 use crate::reader::Reader;
 use crate::share::CAPTURE_DOWNLOADS;
-use seeds::cases;
+use content::lessons;
+use sampling::cases;
 use serde_json::json;
 use suite::browser::{Screen, Theme};
 use suite::runs::{fp, open};
@@ -37,7 +38,7 @@ impl Reader {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_link_from_each_page_opens_the_same_run_in_a_new_context() {
-    for entry in cases(diagrams::ENTRIES, 1) {
+    for entry in cases(catalogue::ENTRIES, 1) {
         let run = if entry.id == "layers" { "show=pbft&" } else { "" };
         let sender = Reader::on_desktop(&format!("{}/?{run}seed=12&t=1", entry.id));
         let link = sender.share_link();
@@ -115,7 +116,7 @@ fn pasted_regions_survive_undo_reload_back_exports_and_sharing() {
     reader.reload();
     reader.wait_for_figure();
     assert_eq!(reader.run_hash(), hash, "after a reload");
-    reader.press_named(lessons::of(diagrams::latency::ENTRY.id).examples[0].title.as_str());
+    reader.press_named(lessons::of(catalogue::latency::ENTRY.id).examples[0].title.as_str());
     reader.wait_for("the example", "return !location.hash");
     reader.run("history.back()", &[]);
     reader.wait_for("the table again", "return location.hash.startsWith('#z=')");

@@ -2,6 +2,7 @@
 
 use crate::host_page::{show_in_column, wait_until_true};
 use crate::reader::Reader;
+use content::lessons;
 use suite::browser::{BrowserConfig, Screen, Theme, key};
 
 const CONTROLS: [(&str, &str); 4] =

@@ -1,6 +1,7 @@
 //! Playback: its narration, its automatic speed, and the consequence of an action.
 
 use crate::reader::Reader;
+use content::lessons;
 use suite::browser::{BrowserConfig, Screen, Theme};
 
 const IS_PAUSED: &str = "return document.querySelector('.play').ariaLabel === 'Play'";

@@ -1,6 +1,6 @@
 //! The chapter's reference page `chapter/`: its layout, its tables and its links to runs.
 
-use seeds::cases;
+use sampling::cases;
 use serde_json::json;
 use suite::browser::{Browser, Screen, Theme};
 use suite::site;

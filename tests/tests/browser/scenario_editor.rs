@@ -138,7 +138,7 @@ fn a_line_and_its_part_highlight_each_other_and_the_run_plays() {
 fn every_example_meets_its_expectations_and_words_are_completed() {
     let reader = open(Screen::DESKTOP, Theme::Light, "write/#scenario=damaged");
     reader.wait_for_text("#link-problem", "incomplete or damaged");
-    for example in lessons::scenarios::all() {
+    for example in content::scenarios::all() {
         reader.run("location.hash = `example=${arguments[0]}`", &[json!(example.id)]);
         wait_in_editor(&reader, ".cm-line", example.title);
         wait_until_drawn(&reader);

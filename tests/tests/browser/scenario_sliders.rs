@@ -22,7 +22,7 @@ const MODULES: &str = "performance.getEntriesByType('resource')\
     .flatMap(it => /modules\\/(cap[a-z-]*)\\.js/.exec(it.name)?.[1] ?? []).sort().join()";
 
 fn plain_link() -> String {
-    scenario::compile(TEXT, diagrams::ENTRIES).expect("a scenario").link
+    scenario::compile(TEXT, catalogue::ENTRIES).expect("a scenario").link
 }
 
 pub(crate) fn link() -> String {
@@ -69,7 +69,7 @@ fn a_scenario_of_consensus_follows_its_slider() {
         ("layers?show=commit", "A starts the transaction", "commit"),
     ] {
         let text = format!("{first}&lat=20ms\n{action}\nwait 300ms\nexpect B decides {decision}");
-        let plain = scenario::compile(&text, diagrams::ENTRIES).expect("a scenario").link;
+        let plain = scenario::compile(&text, catalogue::ENTRIES).expect("a scenario").link;
         let body = format!(
             "<bivalent-figure bare params=lat src='{}'>\
              <span slot=caption>B decides soon.</span></bivalent-figure>",

@@ -84,9 +84,9 @@ fn a_teacher_makes_a_story_by_clicking() {
     teacher.run(CAPTURE_DOWNLOADS, &[]);
     teacher.press_named("Download the story file");
     let stories =
-        lessons::story::parse(&teacher.wait_for_download("cap-story.toml")).expect("a story");
+        content::story::parse(&teacher.wait_for_download("cap-story.toml")).expect("a story");
     let story = &stories[0];
-    assert_eq!(story.play(diagrams::ENTRIES, |_| {}), Ok(Vec::new()));
+    assert_eq!(story.play(catalogue::ENTRIES, |_| {}), Ok(Vec::new()));
     assert_eq!((&*story.names, &*story.steps[1].highlight), ("B:Paris", &["result".into()][..]));
     assert!(story.steps.iter().all(|step| step.link.ends_with("&ev=pB@0.8")), "{story:?}");
     assert!(teacher.exported_text("Embed code").contains(&story.element_html(|_| None)));

@@ -5,9 +5,10 @@ use crate::reader::Reader;
 use crate::share::CAPTURE_DOWNLOADS;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use content::lessons;
+use content::story::Story;
 use figure::image::{PrintOptions, render_print, run_to_end};
 use lab::slides::{self, Excerpt, Format, Slides};
-use lessons::story::Story;
 use machine::Time;
 use serde_json::json;
 use std::fs;
@@ -39,7 +40,7 @@ const COUNT_LISTED_STEPS: &str = "return [...document.querySelectorAll('[slot=st
     .filter(image => image.checkVisibility() && image.naturalWidth >= 640).length";
 
 fn story() -> Story {
-    lessons::story::parse(STORY).expect("a story").remove(0)
+    content::story::parse(STORY).expect("a story").remove(0)
 }
 
 /// Returns the path that opens the story in the site, with the run `link` in place of its own.
@@ -131,7 +132,7 @@ impl Reader {
 /// Returns the file that `bivalent story html` makes from a site.
 fn standalone_html(site: &Path) -> String {
     let (story, mut pictures) = (story(), Vec::new());
-    let played = story.play(diagrams::ENTRIES, |step| {
+    let played = story.play(catalogue::ENTRIES, |step| {
         pictures.push((render_print(step.figure, &PrintOptions::default()), step.alt_text()));
     });
     played.expect("a valid story");

@@ -5,8 +5,9 @@ use crate::host_page::{
     eval_on_figure, open_host_page, open_in_column, wait_for_live_figures, wait_until_true,
 };
 use crate::reader::Reader;
+use content::lessons;
 use params::Link;
-use seeds::cases;
+use sampling::cases;
 use serde_json::{Value, json};
 use suite::browser::{Browser, Screen, Theme};
 use suite::site;
@@ -226,10 +227,10 @@ fn the_attribute_moment_opens_the_moment_that_the_command_draws() {
         return live.moment";
     let moment = |properties: Value| browser.run_async(open, &[properties]).as_u64();
     let example = format!("{}&names=A:Oslo", lessons::of("cap").first_example().link);
-    let defaults = diagrams::ENTRIES.iter().map(|entry| entry.id);
+    let defaults = catalogue::ENTRIES.iter().map(|entry| entry.id);
     for src in cases(defaults, 0).into_iter().chain(["cap?mode=cp&seed=7", &example]) {
         let link = Link::parse(src).0;
-        let entry = diagrams::ENTRIES.iter().find(|entry| entry.id == link.diagram).expect(src);
+        let entry = catalogue::ENTRIES.iter().find(|entry| entry.id == link.diagram).expect(src);
         let mut figure = entry.open(&link);
         figure::image::run_to_end(&mut figure);
         let expected = lessons::opening_time(&figure).as_us();

@@ -2,10 +2,10 @@
 //! progress.
 
 use crate::reader::Reader;
+use content::lessons::{self, Move, Task};
 use figure::{Clock, Entry};
-use lessons::{Move, Task};
 use params::Link;
-use seeds::cases;
+use sampling::cases;
 use serde_json::json;
 use suite::browser::{BrowserConfig, Screen, Theme};
 use suite::site;
@@ -120,7 +120,7 @@ impl Reader {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_task_can_be_solved_with_the_controls_that_it_shows() {
     let reader = Reader::with_reduced_motion();
-    for entry in cases(diagrams::ENTRIES, 2) {
+    for entry in cases(catalogue::ENTRIES, 2) {
         reader.open_tasks(entry.id);
         for (solved, task) in lessons::of(entry.id).tasks.iter().enumerate() {
             eprintln!("{}, {}", entry.id, task.id);

@@ -1,8 +1,8 @@
 //! The tours, and the gallery's links and search.
 
 use crate::reader::Reader;
-use lessons::tours;
-use seeds::cases;
+use content::tours;
+use sampling::cases;
 use serde_json::json;
 use suite::browser::{BrowserConfig, Capability, Screen, Theme, key};
 use suite::site;

@@ -4,10 +4,11 @@ use crate::host_page::{eval_on_figure, open_host_page, wait_for_live_figures, wa
 use crate::reader::Reader;
 use crate::share::CAPTURE_DOWNLOADS;
 use crate::story_editor::link_to;
+use content::lessons;
+use po_files::Translation;
 use serde_json::{Value, json};
 use suite::browser::{BrowserConfig, Screen, Theme};
 use suite::site;
-use translations::Translation;
 
 /// A script's expression that is true if `text` has a Chinese character.
 const IS_CHINESE: &str = "/\\p{Script=Han}/u.test(text)";
@@ -166,7 +167,7 @@ fn the_full_page_and_its_editor_keep_a_translation() {
     reader.run(CAPTURE_DOWNLOADS, &[]);
     reader.press_named("Download the story file");
     reader.press_named("Download the translations");
-    let stories = lessons::story::parse(&reader.wait_for_download("cap-story.toml"));
+    let stories = content::story::parse(&reader.wait_for_download("cap-story.toml"));
     let name = stories.expect("a story")[0].messages.clone().expect("the key messages");
     let saved = Translation::parse(&reader.wait_for_download(&name)).expect("a PO file");
     let draft = "return JSON.parse(localStorage['bivalent-story-cap']).translation";

@@ -1,8 +1,8 @@
 //! The page `databases/`, where a reader chooses a product and gets six answers.
 
 use crate::reader::{Reader, strings};
-use databases::Report;
-use lessons::databases::catalogue;
+use content::databases::catalogue;
+use database_answers::Report;
 use serde_json::json;
 use suite::browser::{BrowserConfig, Screen, Theme, key};
 use suite::site;
@@ -27,7 +27,7 @@ fn wait_until_drawn(reader: &Reader) {
 
 fn report(product: &str, settings: &[(&str, &str)]) -> Report {
     let settings: Vec<_> = settings.iter().map(|it| (it.0.to_owned(), it.1.to_owned())).collect();
-    databases::answer(catalogue(), product, &settings).expect("answers")
+    database_answers::answer(catalogue(), product, &settings).expect("answers")
 }
 
 fn assert_shows(reader: &Reader, report: &Report) {

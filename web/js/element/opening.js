@@ -7,7 +7,7 @@ import { keyIn, overridden, queryOf } from "./overrides.js";
 const COMPLETE_RUN_KEYS = ["v", "z"];
 
 /**
- * Completes a link with those keys of the opening that it does not set. crates/content/content/src/opening.rs follows the
+ * Completes a link with those keys of the opening that it does not set. crates/content/content/src/lessons/opening.rs follows the
  * same rule. A complete run leaves out the keys that have their default values, so it stays unchanged.
  * @param {string} link
  * @param {string | undefined} opening the link to the opening of the same diagram

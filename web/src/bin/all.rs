@@ -2,5 +2,5 @@
 //! several diagrams.
 
 fn main() {
-    bivalent_web::run(diagrams::ENTRIES.to_vec());
+    bivalent_web::run(catalogue::ENTRIES.to_vec());
 }

@@ -6,11 +6,11 @@
 //! it calls `open`, and then `replay` if the link has a run. It calls `play` after each step that
 //! the reader chooses. A challenge is passed as JSON.
 
-use adversary::{Attack, Network, Replay, Report, ScriptError, ScriptLink};
-use challenges::Challenge;
+use challenge_format::Challenge;
 use i18n::tr;
 use js_sys::Date;
 use machine::Progress;
+use script_adversary::{Attack, Network, Replay, Report, ScriptError, ScriptLink};
 use wasm_bindgen::prelude::*;
 
 #[path = "../catalogue.rs"]
@@ -172,7 +172,7 @@ impl Attempt {
     /// Fails if the challenge is invalid, or if the script is too long for a link.
     pub fn link(&self, challenge: &str, script: String) -> Result<String, JsError> {
         let challenge = self.challenge(challenge)?;
-        if script.len() > adversary::limits::SOURCE_BYTES {
+        if script.len() > script_adversary::limits::SOURCE_BYTES {
             return Err(invalid(tr!("The script is too long for a link.")));
         }
         Ok(ScriptLink { challenge, script, run: String::new(), stall: None }.to_string())
@@ -191,7 +191,7 @@ impl Attempt {
         loss_percent: u32,
     ) -> Result<JsValue, JsError> {
         let model = self.challenge(challenge)?.model();
-        match adversary::measure_costs(model, script, Network { latency_ms, loss_percent }) {
+        match script_adversary::measure_costs(model, script, Network { latency_ms, loss_percent }) {
             Ok(costs) => Ok(js::to_js(&costs)),
             Err(ScriptError { line, message, .. }) => Err(invalid(tr!("Line {line}: {message}"))),
         }

@@ -4,9 +4,9 @@
 //! It runs in a worker. The search advances in short *slices*, between which the page gets its
 //! progress. A *window* is the part of the history's timeline that the page shows.
 
-use check::Budget;
-use check::import::{CheckOptions, Format};
-use histories::{HistoryDisplay, ImportedHistory, TimelineWindow};
+use consistency::Budget;
+use consistency::import::{CheckOptions, Format};
+use history_report::{HistoryDisplay, ImportedHistory, TimelineWindow};
 use i18n::tr;
 use js_sys::{Date, Object, Reflect};
 use machine::Progress;
@@ -130,7 +130,7 @@ impl HistoryCheck {
         let history = self.history.take().ok_or_else(|| JsError::new("no check is running"))?;
         let (display, mut summary) = HistoryDisplay::new(history);
         // `coverage` has the sentences about the input, so the note on its encoding joins them.
-        summary.coverage.extend(self.encoding_note.as_deref().map(histories::sentence));
+        summary.coverage.extend(self.encoding_note.as_deref().map(history_report::sentence));
         self.display = Some(display);
         Ok(js::to_js(&summary))
     }

@@ -4,5 +4,5 @@
 pub mod compiler;
 
 fn main() {
-    bivalent_web::run(vec![&diagrams::evidence::ENTRY]);
+    bivalent_web::run(vec![&catalogue::evidence::ENTRY]);
 }

@@ -4,5 +4,5 @@
 pub mod compiler;
 
 fn main() {
-    bivalent_web::run(vec![&diagrams::flp_triangle::ENTRY]);
+    bivalent_web::run(vec![&catalogue::flp_triangle::ENTRY]);
 }

@@ -4,5 +4,5 @@
 pub mod compiler;
 
 fn main() {
-    bivalent_web::run(vec![&diagrams::guardian::ENTRY]);
+    bivalent_web::run(vec![&catalogue::guardian::ENTRY]);
 }

@@ -7,5 +7,5 @@ pub mod compiler;
 pub mod products;
 
 fn main() {
-    bivalent_web::run(diagrams::ENTRIES.to_vec());
+    bivalent_web::run(catalogue::ENTRIES.to_vec());
 }

@@ -7,5 +7,5 @@ pub mod compiler;
 pub mod products;
 
 fn main() {
-    bivalent_web::run(vec![&diagrams::pacelc::ENTRY]);
+    bivalent_web::run(vec![&catalogue::pacelc::ENTRY]);
 }

@@ -4,5 +4,5 @@
 pub mod compiler;
 
 fn main() {
-    bivalent_web::run(vec![&diagrams::quorums::ENTRY]);
+    bivalent_web::run(vec![&catalogue::quorums::ENTRY]);
 }

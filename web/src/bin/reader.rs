@@ -6,7 +6,7 @@
 //!
 //! web/types/reader.d.ts declares its exports.
 
-use diagrams::quorums::TypedQuorums;
+use ::catalogue::quorums::TypedQuorums;
 use figure::PasteBox;
 use geo::{Matrix, REGIONS_MAX, Rtt, RttTable};
 use i18n::tr;

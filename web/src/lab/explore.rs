@@ -2,9 +2,9 @@
 
 use super::field_error;
 use crate::js::to_js;
+use checked_models::{Exploration, SpecError, Violation, WorkStatus};
 use i18n::tr;
 use machine::Progress;
-use models::{Exploration, SpecError, Violation, WorkStatus};
 use wasm_bindgen::prelude::*;
 
 /// The maximum number of states, of about 100 bytes each. A page has less memory than the native
@@ -33,7 +33,7 @@ impl Exploring {
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.ListedModel[]")]
     pub fn models(&self) -> JsValue {
-        to_js(&models::catalogue())
+        to_js(&checked_models::catalogue())
     }
 
     /// Starts to explore a model and discards the previous one. `spec` has the command line's
@@ -53,7 +53,7 @@ impl Exploring {
             );
             field_error("budget", &problem)
         })?;
-        let exploration = models::start(spec, count).map_err(|error| spec_error(&error))?;
+        let exploration = checked_models::start(spec, count).map_err(|error| spec_error(&error))?;
         let entry = lab::open::entry(diagram).map_err(JsError::from)?;
         self.exploration = Some(exploration.with_node_names(entry.process));
         Ok(())
@@ -77,7 +77,8 @@ impl Exploring {
     /// Fails if no exploration has been started.
     #[wasm_bindgen(unchecked_return_type = "wire.Explored")]
     pub fn report(&mut self, seconds: f64) -> Result<JsValue, JsError> {
-        let report = self.current_exploration()?.report().with_links(diagrams::counterexample_link);
+        let report =
+            self.current_exploration()?.report().with_links(catalogue::counterexample_link);
         let json = to_js(&report.as_json(seconds));
         self.violations = report.violations;
         Ok(json)
@@ -101,7 +102,7 @@ impl Exploring {
 fn spec_error(error: &SpecError) -> JsValue {
     let message = match error {
         SpecError::Value(_, spec, value) => {
-            let (text, values) = (format!("{value:?}"), models::allowed_values(spec));
+            let (text, values) = (format!("{value:?}"), checked_models::allowed_values(spec));
             return field_error(spec.id, &tr!("{text} is not one of {values}"));
         }
         SpecError::Conflict(_, reason) => (*reason).to_owned(),

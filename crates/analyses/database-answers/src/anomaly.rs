@@ -5,14 +5,14 @@
 //! any later time, so it ends only when a read returns its value. A *final read* begins after
 //! recovery.
 
-use check::RegisterOp::{Read, Write};
-use check::history::staleness::staleness;
-use check::history::{NEVER, OpStatus};
-use check::{History, Op, RegisterOp};
+use consistency::RegisterOp::{Read, Write};
+use consistency::history::staleness::staleness;
+use consistency::history::{NEVER, OpStatus};
+use consistency::{History, Op, RegisterOp};
+use database_format::Question;
 use figure::stepper::Reply;
 use machine::Time;
 use scenario::Operation;
-use vendors::Question;
 
 /// The operations that prove an anomaly, by their indices in the history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,8 +5,8 @@ use crate::error::Error;
 use crate::report::{Answer, Availability, CutOff, QUESTIONS, Report, Verdict};
 use crate::runs::Finding;
 use crate::wording;
+use database_format::{Question, Scenario, Statement};
 use i18n::tr;
-use vendors::{Question, Scenario, Statement};
 
 impl Configuration<'_> {
     /// Returns the report without its answers, which needs no run.

@@ -6,8 +6,8 @@
 use crate::configuration::{Configuration, assignments};
 use crate::error::Error;
 use crate::report::{Answer, Citation, Verdict};
+use database_format::Question;
 use i18n::tr;
-use vendors::Question;
 
 impl Configuration<'_> {
     /// Answers one question, without its [remedy](Self::remedy).

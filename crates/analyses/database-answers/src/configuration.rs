@@ -3,14 +3,14 @@
 use crate::error::{Error, ErrorKind};
 use crate::names;
 use crate::report::{Citation, Placement};
+use database_format::{
+    Approximation, Catalogue, Clocks, Deployment, Product, Question, Scenario, Setting, Settings,
+    Statement,
+};
 use i18n::tr;
 use scenario::Performance;
 use std::cell::RefCell;
 use std::rc::Rc;
-use vendors::{
-    Approximation, Catalogue, Clocks, Deployment, Product, Question, Scenario, Setting, Settings,
-    Statement,
-};
 
 /// The finished runs, each with the text of its scenario.
 type Cache = RefCell<Vec<(String, Rc<Performance>)>>;

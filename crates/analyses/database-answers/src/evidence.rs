@@ -7,8 +7,10 @@
 use crate::configuration::{Configuration, assignments};
 use crate::report::{Evidence, EvidenceKind, Run, Verdict};
 use crate::wording;
+use database_format::{
+    DOUBLE_FAILOVER, Question, RealOutcome, Settings, Statement, Trials, UntriedFault,
+};
 use i18n::tr;
-use vendors::{DOUBLE_FAILOVER, Question, RealOutcome, Settings, Statement, Trials, UntriedFault};
 
 impl Configuration<'_> {
     /// Returns the evidence for the answer that has this basis and these runs.

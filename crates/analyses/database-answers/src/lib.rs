@@ -26,15 +26,15 @@ mod wording;
 
 pub use anomaly::{Anomaly, client_history, find_anomaly};
 pub use configuration::{Configuration, assignments};
+pub use database_format::*;
 pub use error::{Error, ErrorKind};
 pub use measurement::cut_off_outcome;
 pub use pasted::{INPUT_MAX, read_arguments, read_text};
 pub use report::*;
-pub use vendors::*;
 pub use wording::question_text;
 
 /// The diagram that runs the models of all products.
-const MODELS: scenario::Entries<'static> = &[&diagrams::pacelc::ENTRY];
+const MODELS: scenario::Entries<'static> = &[&catalogue::pacelc::ENTRY];
 
 /// Answers all questions about a product. The settings are pairs of the vendor's names and values.
 ///

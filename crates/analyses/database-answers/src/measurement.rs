@@ -1,8 +1,8 @@
 //! Measures the availability of a region that is cut off, and the latency of a healthy store.
 
 use crate::report::{Availability, Latency};
-use check::history::OpStatus;
-use check::{Op, RegisterOp};
+use consistency::history::OpStatus;
+use consistency::{Op, RegisterOp};
 use figure::stepper::Reply;
 use machine::Time;
 use scenario::Operation;

@@ -3,8 +3,8 @@
 //! A mistyped word may be a host or a password, so an error quotes it only if it [is public](is_public).
 
 use crate::error::{Error, ErrorKind};
+use database_format::{Catalogue, Product, Setting, Unmodelled};
 use i18n::tr;
-use vendors::{Catalogue, Product, Setting, Unmodelled};
 
 /// The words of which the products' settings consist, in lower case.
 const VOCABULARY: &str = include_str!("vocabulary.txt");
@@ -102,7 +102,7 @@ fn has_part(word: &str, parts: &[String]) -> bool {
     parts.iter().any(|it| word.contains(it.as_str()))
 }
 
-/// Returns true if a word has the form of a [pattern](vendors::Value::patterns).
+/// Returns true if a word has the form of a [pattern](database_format::Value::patterns).
 fn fits(word: &str, pattern: &str) -> bool {
     let [word, pattern] = [word, pattern].map(str::to_ascii_uppercase);
     let Some((before, after)) = pattern.split_once("NAME") else { return false };

@@ -19,9 +19,9 @@ mod words;
 use crate::error::{Error, ErrorKind};
 use crate::names;
 use crate::report::Reading;
+use database_format::Catalogue;
 use document::Document;
 use reader::Reader;
-use vendors::Catalogue;
 
 /// The largest size of a pasted text or a configuration file, in bytes.
 pub const INPUT_MAX: usize = 1_000_000;

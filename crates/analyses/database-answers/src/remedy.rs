@@ -8,8 +8,8 @@ use crate::error::Error;
 use crate::report::{Answer, Remedy, Verdict};
 use crate::runs::Finding;
 use crate::wording;
+use database_format::{Question, Settings};
 use i18n::tr;
-use vendors::{Question, Settings};
 
 /// The extent to which a vendor rules an anomaly out, strongest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

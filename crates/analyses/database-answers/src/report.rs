@@ -1,7 +1,7 @@
 //! The answers about one configuration, as the page and the command receive them.
 
+use database_format::{Question, Region, Settings, Source};
 use serde::{Deserialize, Serialize};
-use vendors::{Question, Region, Settings, Source};
 
 /// The questions, in the order of a report.
 pub const QUESTIONS: [Question; 6] = [

@@ -3,9 +3,9 @@
 use crate::configuration::Configuration;
 use crate::error::Error;
 use crate::report::{Answer, Verdict};
+use database_format::Question;
 use figure::stepper::Reply;
 use i18n::tr;
-use vendors::Question;
 
 /// A write after the product has reacted to the crash of a server that does not lead.
 const WRITE_AFTER_CRASH: &str =

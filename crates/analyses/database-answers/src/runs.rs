@@ -8,9 +8,9 @@ use crate::error::Error;
 use crate::report::{Availability, Latency, Run};
 use crate::sentence::Narrator;
 use crate::{measurement, wording};
+use database_format::{LATER_MARKER, Question, RECOVERY_MARKER, Scenario};
 use machine::Time;
 use scenario::{Action, Line, Operation, Performance, Statement};
-use vendors::{LATER_MARKER, Question, RECOVERY_MARKER, Scenario};
 
 /// The result of checking a history for one question.
 pub enum Finding {

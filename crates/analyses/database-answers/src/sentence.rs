@@ -2,11 +2,11 @@
 //! and of its scenario.
 
 use crate::anomaly::{Anomaly, value_read};
+use database_format::Question;
 use figure::stepper::Reply;
 use i18n::tr;
 use machine::Time;
 use scenario::{Line, Operation};
-use vendors::Question;
 
 /// The requests of a run, and the statements that name their values.
 pub struct Narrator<'a> {

@@ -2,7 +2,7 @@
 
 use crate::configuration::Configuration;
 use crate::report::{Answer, Availability, QUESTIONS, Verdict};
-use vendors::Question;
+use database_format::Question;
 
 /// The rank of an anomaly that a run shows without clock skew.
 const SHOWN: u32 = 4;

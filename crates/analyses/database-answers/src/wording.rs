@@ -2,8 +2,8 @@
 
 use crate::report::Availability::{self, Briefly, Delayed, No, Works};
 use crate::report::{Citation, CutOff, Latency, Measurement, Placement, Verdict};
+use database_format::{Clocks, Question, Region, Statement};
 use i18n::tr;
-use vendors::{Clocks, Question, Region, Statement};
 
 /// Returns a question in words.
 #[must_use]

@@ -5,8 +5,8 @@
 
 use super::CheckedHistory;
 use super::hint::accesses;
-use check::OpStatus;
-use check::import::{EventType, LoadedHistory, Operation, Operations, Skipped};
+use consistency::OpStatus;
+use consistency::import::{EventType, LoadedHistory, Operation, Operations, Skipped};
 use i18n::tr;
 use machine::Time;
 use serde::Serialize;

@@ -1,7 +1,7 @@
 //! Draws a dependency cycle as a column of transactions, with the reason for each edge.
 
 use super::CheckedHistory;
-use check::import::{AnomalyDescription, OpDescription};
+use consistency::import::{AnomalyDescription, OpDescription};
 use figure::VerdictStatus;
 use i18n::tr;
 use scene::{Font, Point, Rect, Scene, Style, TextStyle, Token, metrics};

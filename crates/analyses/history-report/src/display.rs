@@ -9,7 +9,7 @@ use crate::report::fault_title;
 use crate::summary::{CheckSummary, ROWS_MAX};
 use crate::timeline::{Band, Outcome, Span, Tick, Timeline};
 use crate::{CheckedHistory, ImportedHistory};
-use check::import::{EventType, Fault};
+use consistency::import::{EventType, Fault};
 use figure::{TextAlternative, VerdictStatus};
 use i18n::tr;
 use scene::Scene;
@@ -173,7 +173,7 @@ fn timeline(checked: &CheckedHistory<'_>) -> Timeline {
             outcome: match completion.map(|event| event.kind) {
                 None => Outcome::Pending,
                 // A refused `cas` has failed, although its event is `ok`.
-                Some(EventType::Ok) if operation.status() == check::OpStatus::Failed => {
+                Some(EventType::Ok) if operation.status() == consistency::OpStatus::Failed => {
                     Outcome::Failed
                 }
                 Some(EventType::Ok) => Outcome::Succeeded,

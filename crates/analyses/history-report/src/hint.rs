@@ -3,8 +3,8 @@
 
 use super::ImportedHistory;
 use super::report::violating_operation;
-use check::OpStatus;
-use check::import::{CheckResult, ModelName, Operation, Value};
+use consistency::OpStatus;
+use consistency::import::{CheckResult, ModelName, Operation, Value};
 use i18n::tr;
 use std::collections::BTreeSet;
 

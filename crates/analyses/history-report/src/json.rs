@@ -3,8 +3,8 @@
 use super::coverage::Outcomes;
 use super::report::{overlaps, status_name};
 use super::{CheckedHistory, ImportedHistory, event_type_name, verdict};
-use check::history::transactions::IsolationLevel;
-use check::import::{
+use consistency::history::transactions::IsolationLevel;
+use consistency::import::{
     AnomalyDescription, CheckOptions, CheckResult, Fault, Format, OpDescription, Skipped,
 };
 use serde::{Serialize, Serializer};
@@ -202,7 +202,7 @@ impl CheckedHistory<'_> {
         let OpDescription { process, text, event, line, end_line } = description;
         let op = self.history.operations().of_event(event);
         let (invoke, end) = (op.invoke(), op.end_event());
-        let result = end.filter(|end| end.kind == check::import::EventType::Ok);
+        let result = end.filter(|end| end.kind == consistency::import::EventType::Ok);
         let result = result.map(|end| self.history.operations().events().op(end));
         Operation {
             process,

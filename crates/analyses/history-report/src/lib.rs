@@ -13,7 +13,7 @@ mod report;
 mod summary;
 mod timeline;
 
-pub use check::import::LoadError as ImportError;
+pub use consistency::import::LoadError as ImportError;
 pub use display::HistoryDisplay;
 pub use draw::{TimelineItem, TimelinePicture, TimelineWindow};
 pub use json::JsonReport;
@@ -21,8 +21,8 @@ pub use report::{KnownVerdict, sentence, verdict_status};
 pub use summary::{CheckSummary, CheckedPart};
 pub use timeline::{TimelineFocus, TimelineOutline};
 
-use check::Status;
-use check::import::{
+use consistency::Status;
+use consistency::import::{
     self, CheckOptions, CheckResult, EventType, Fault, Format, LoadedHistory, ModelName,
     OpDescription, Operations,
 };

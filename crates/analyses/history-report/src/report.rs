@@ -4,8 +4,8 @@
 //! one whose completion made the history contradictory. A *fault* is one that the test injected.
 
 use super::{CheckedHistory, ImportedHistory};
-use check::history::witness::EXPLAINED_MAX;
-use check::import::{CheckResult, Fault, OpDescription, Value};
+use consistency::history::witness::EXPLAINED_MAX;
+use consistency::import::{CheckResult, Fault, OpDescription, Value};
 use figure::VerdictStatus;
 use i18n::tr;
 use machine::Time;
@@ -38,7 +38,7 @@ impl CheckedHistory<'_> {
             violator.and_then(|op| op.invoke().keyed().0).map(Value::key_name).unwrap_or_default();
         // Several keys may be violated. Name the violating operation's key, or else the first one.
         let mut violated_keys =
-            keys.iter().filter(|(_, status)| *status == check::Status::Violated);
+            keys.iter().filter(|(_, status)| *status == consistency::Status::Violated);
         let violated = violated_keys
             .clone()
             .find(|(key, _)| *key == violator_key)
@@ -184,9 +184,9 @@ pub struct KnownVerdict {
 }
 
 /// Returns the verdict as text. `criterion` is the property's id, as the JSON report has it.
-fn label(criterion: &str, status: check::Status) -> String {
+fn label(criterion: &str, status: consistency::Status) -> String {
     let [holds, violated] = match criterion {
-        _ if matches!(status, check::Status::Unknown(_)) => {
+        _ if matches!(status, consistency::Status::Unknown(_)) => {
             return tr!("verdict" => "unknown").to_owned();
         }
         "linearizable" => [tr!("linearizable"), tr!("not linearizable")],
@@ -210,10 +210,10 @@ fn label(criterion: &str, status: check::Status) -> String {
             [tr!("eventually consistent (broadcast)"), tr!("not eventually consistent (broadcast)")]
         }
         // An isolation level keeps the name by which the user selects it.
-        level if status == check::Status::Violated => return tr!("not {level}"),
+        level if status == consistency::Status::Violated => return tr!("not {level}"),
         level => return level.to_owned(),
     };
-    if status == check::Status::Holds { holds } else { violated }.to_owned()
+    if status == consistency::Status::Holds { holds } else { violated }.to_owned()
 }
 
 impl ImportedHistory {
@@ -295,20 +295,20 @@ pub fn sentence(clause: &str) -> String {
     tr!("full stop" => "{clause}.", clause = first.chain(chars).collect::<String>())
 }
 
-pub(super) fn status_name(status: check::Status) -> &'static str {
+pub(super) fn status_name(status: consistency::Status) -> &'static str {
     match status {
-        check::Status::Holds => "holds",
-        check::Status::Violated => "violated",
-        check::Status::Unknown(_) => "unknown",
+        consistency::Status::Holds => "holds",
+        consistency::Status::Violated => "violated",
+        consistency::Status::Unknown(_) => "unknown",
     }
 }
 
 /// Converts a checker's status to a verdict status.
 #[must_use]
-pub fn verdict_status(status: check::Status) -> VerdictStatus {
+pub fn verdict_status(status: consistency::Status) -> VerdictStatus {
     match status {
-        check::Status::Holds => VerdictStatus::Holds,
-        check::Status::Violated => VerdictStatus::Violated,
-        check::Status::Unknown(_) => VerdictStatus::Unknown,
+        consistency::Status::Holds => VerdictStatus::Holds,
+        consistency::Status::Violated => VerdictStatus::Violated,
+        consistency::Status::Unknown(_) => VerdictStatus::Unknown,
     }
 }

@@ -4,8 +4,8 @@
 use crate::draw::ARROWS_MAX;
 use crate::timeline::{Span, Timeline, TimelineOutline};
 use crate::{CheckedHistory, sentence, verdict_status};
-use check::Status;
-use check::import::CheckResult;
+use consistency::Status;
+use consistency::import::CheckResult;
 use figure::{TextAlternative, VerdictStatus};
 use i18n::tr;
 use serde::Serialize;

@@ -4,10 +4,10 @@
 //! then one step, or one whole round of a synchronous protocol. Each of its `events` comes with the
 //! index of its column.
 
-use explore::{EventKind, MessageInfo};
+use checked_models::Witness;
 use i18n::tr;
 use machine::NodeId;
-use models::Witness;
+use model_checker::{EventKind, MessageInfo};
 use scene::layout::Lanes;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics, targets};
 use svg::Coloring;
@@ -277,7 +277,7 @@ mod tests {
 
     /// Returns the texts in the picture of a model's first violation.
     fn texts(spec: &str) -> Vec<String> {
-        let mut exploration = models::start(spec, 100_000).expect("a model");
+        let mut exploration = checked_models::start(spec, 100_000).expect("a model");
         while exploration.work(10_000) == Progress::Working {}
         let report = exploration.report();
         let run = &report.violations.first().expect(spec).run;

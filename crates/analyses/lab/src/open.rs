@@ -1,6 +1,6 @@
 //! Opens a link by looking up its diagram in the catalogue.
 
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
 use figure::{Entry, Figure};
 use i18n::tr;
 use params::{Link, Warning};

@@ -14,7 +14,7 @@ mod summary;
 
 pub use self::csv::released_column_rank;
 pub use chart::{PlotOptions, plot};
-pub use check::analysis::statistics::Summary;
+pub use consistency::analysis::statistics::Summary;
 pub use plan::{ChartSummary, Column, Plan, PlanSummary, Setting, SweepRequest};
 pub use results::{
     MetricSummary, ResultOptions, Row, STATUSES, SweepResult, SweepRow, VerdictCounts,

@@ -3,7 +3,7 @@
 //! The table is copied from the catalogue at compile time. A module with one diagram therefore gives
 //! the same errors as the command, without the code of the other diagrams.
 
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
 
 /// The number of keys of all diagrams.
 const LENGTH: usize = {

@@ -20,7 +20,7 @@ use crate::shrink::shrink;
 use crate::stall::Stall;
 use crate::step::Step;
 use crate::world::World;
-use challenges::{Challenge, Goal, Theorem};
+use challenge_format::{Challenge, Goal, Theorem};
 use machine::Progress;
 use std::cell::RefCell;
 use std::collections::BTreeMap;

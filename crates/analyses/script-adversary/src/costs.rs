@@ -10,7 +10,7 @@ mod trial;
 use crate::protocol::Protocol;
 use crate::script::{ErrorKind, Meter, ScriptError};
 use crate::world::Violation;
-use challenges::SystemModel;
+use challenge_format::SystemModel;
 use i18n::tr;
 use serde::{Deserialize, Serialize};
 use trial::{MICROS_PER_MS, TIMEOUT_S, Trial};

@@ -7,7 +7,7 @@ use crate::protocol::Protocol;
 use crate::script::ErrorKind;
 use crate::step::Step;
 use crate::world::{Violation, World};
-use challenges::Goal;
+use challenge_format::Goal;
 
 /// The number of steps for which a run that has met its goals continues, unless it stops or repeats
 /// sooner. A few runs get the second number, so that a limited number of retries runs out.

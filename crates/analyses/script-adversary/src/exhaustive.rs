@@ -14,8 +14,8 @@ use crate::protocol::Protocol;
 use crate::step::Step;
 use crate::world::World;
 use bounds::UNBOUNDED;
-use explore::{Limits, Outcome, Search};
 use machine::Progress;
+use model_checker::{Limits, Outcome, Search};
 use reduction::DeadMessages;
 use script_model::{ScriptModel, Spent};
 use std::cell::RefCell;
@@ -159,7 +159,7 @@ mod tests {
                fn on_write(request, value) {{ reply(request); }}
                fn on_message(from, m) {{ {on_message} }}"#
         );
-        let model = lessons::challenges::built_in("register").expect("a challenge").model();
+        let model = content::challenges::built_in("register").expect("a challenge").model();
         [true, false].map(|is_safety_only| {
             let mut protocol = Protocol::compile(&script, model, Meter::default()).expect("a script");
             let start = World::new(&mut protocol);

@@ -17,7 +17,7 @@ use crate::script::ScriptError;
 use crate::step::Origin;
 use crate::step::Step;
 use crate::world::{Request, Violation, World};
-use challenges::Workload;
+use challenge_format::Workload;
 use decisive::Decisive;
 use i18n::tr;
 use turning_point::TurningPoint;

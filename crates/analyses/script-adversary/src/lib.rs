@@ -2,7 +2,7 @@
 //!
 //! - `script` compiles and calls the protocol, which is written in Rhai, and `protocol` caches its
 //!   steps.
-//! - `world` applies the rules of a [`challenges::Challenge`] to one `step`. `execution` records a
+//! - `world` applies the rules of a [`challenge_format::Challenge`] to one `step`. `execution` records a
 //!   run, and decides whether it can go on forever. `ending` finishes a run in a `fair_order`.
 //! - [`Attack`] searches. The model checker (`exhaustive`), seeded runs (`random`) and the strategy
 //!   of the proof of FLP (`procrastinator`, with its `lookahead`) take turns. For consensus, runs

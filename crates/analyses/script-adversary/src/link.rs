@@ -8,7 +8,7 @@
 use crate::limits;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use challenges::{CHALLENGE_BYTES, Challenge};
+use challenge_format::{CHALLENGE_BYTES, Challenge};
 use i18n::tr;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;

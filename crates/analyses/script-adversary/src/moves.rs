@@ -6,7 +6,7 @@ use crate::nodes::node_name;
 use crate::protocol::Protocol;
 use crate::step::Step;
 use crate::world::{Pending, World};
-use challenges::Workload;
+use challenge_format::Workload;
 use i18n::tr;
 use serde::Serialize;
 

@@ -6,7 +6,7 @@ use crate::protocol::{Protocol, ValueId};
 use crate::script::Effect;
 use crate::step::Step;
 use crate::world::{Event, Pending, World};
-use challenges::Workload;
+use challenge_format::Workload;
 use i18n::tr;
 
 /// Joins names or numbers: `A, B and C`.

@@ -1,6 +1,6 @@
 //! Names and sets of nodes.
 
-use challenges::NODES_MAX;
+use challenge_format::NODES_MAX;
 
 /// Returns the name of a node in pictures and sentences: `A`, `B`, `C` and so on.
 pub fn node_name(node: u8) -> char {

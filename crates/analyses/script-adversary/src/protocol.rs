@@ -2,9 +2,9 @@
 
 use crate::script::{Effect, Effects, Meter, Script, ScriptError};
 use crate::value::Value;
-use challenges::SystemModel;
-use explore::Interner;
+use challenge_format::SystemModel;
 use machine::hash_words;
+use model_checker::Interner;
 use rhai::Dynamic;
 use std::rc::Rc;
 

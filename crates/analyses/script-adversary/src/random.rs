@@ -20,7 +20,7 @@ use crate::fair_order::FairOrder;
 use crate::protocol::Protocol;
 use crate::step::{Origin, Step};
 use crate::world::{Pending, World};
-use challenges::{Goal, Theorem, Workload};
+use challenge_format::{Goal, Theorem, Workload};
 use corpus::Observation;
 use sim::Rng;
 

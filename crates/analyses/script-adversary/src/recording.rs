@@ -7,7 +7,7 @@ use crate::protocol::{Input, Protocol, Transition};
 use crate::script::Effect;
 use crate::step::{Origin, Step};
 use crate::world::{Event, Violation, World};
-use challenges::NODES_MAX;
+use challenge_format::NODES_MAX;
 use i18n::tr;
 use serde::Serialize;
 

@@ -13,7 +13,7 @@ use crate::stall::{Evidence, Stall};
 use crate::step::{Origin, Step};
 use crate::valency::{self, Delay};
 use crate::world::Violation;
-use challenges::{Challenge, Goal};
+use challenge_format::{Challenge, Goal};
 
 /// The way in which a run ends.
 pub(crate) enum Outcome {

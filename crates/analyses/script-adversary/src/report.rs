@@ -9,7 +9,7 @@ use crate::replay::{Outcome, Replay};
 use crate::script::{ScriptError, warnings};
 use crate::step::Step;
 use crate::world::Violation;
-use challenges::{Challenge, Goal};
+use challenge_format::{Challenge, Goal};
 use i18n::tr;
 use serde::Serialize;
 

@@ -33,7 +33,7 @@ pub use meter::Meter;
 use crate::limits;
 use crate::value::Value;
 use calls::Context;
-use challenges::SystemModel;
+use challenge_format::SystemModel;
 use i18n::tr;
 use outline::Outline;
 use rhai::packages::{

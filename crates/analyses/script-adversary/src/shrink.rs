@@ -7,7 +7,7 @@ use crate::fair_order::FairOrder;
 use crate::protocol::Protocol;
 use crate::step::Step;
 use crate::world::World;
-use challenges::Theorem;
+use challenge_format::Theorem;
 use std::ops::Range;
 
 /// The work budget for shrinking one counterexample.

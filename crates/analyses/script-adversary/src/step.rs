@@ -1,7 +1,7 @@
 //! The adversary's moves, and their text form in links.
 
 use crate::nodes::NodeSet;
-use challenges::NODES_MAX;
+use challenge_format::NODES_MAX;
 use std::fmt::{self, Display, Formatter};
 
 /// The origin of a message or a timer, which identifies it whatever it contains.

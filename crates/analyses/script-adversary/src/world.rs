@@ -15,7 +15,7 @@ use crate::nodes::NodeSet;
 use crate::protocol::{Input, Protocol, Transition, ValueId};
 use crate::script::{Effect, ErrorKind, ScriptError};
 use crate::step::{Origin, Step};
-use challenges::{NODES_MAX, SystemModel};
+use challenge_format::{NODES_MAX, SystemModel};
 use i18n::tr;
 use std::rc::Rc;
 

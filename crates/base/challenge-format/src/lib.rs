@@ -1,7 +1,7 @@
 //! Defines a challenge, which is a problem that a reader solves with a script.
 //!
 //! A [`Challenge`] has texts for the reader, and a [`SystemModel`] that the adversary enforces. It
-//! is stored as TOML in a file, which the crate `lessons` reads, and as JSON in a link.
+//! is stored as TOML in a file, which the crate `content` reads, and as JSON in a link.
 
 mod challenge;
 mod check;

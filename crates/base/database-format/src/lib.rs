@@ -1,8 +1,8 @@
 //! The format of `content/databases/`: each product's settings, its vendor's statements, and the
 //! scenarios that test them.
 //!
-//! The data holds no answers. `lessons` reads the files, and `databases` computes the answers. This
-//! crate is separate from `databases`, so that `lessons` does not depend on the diagrams.
+//! The data holds no answers. `content` reads the files, and `database-answers` computes the
+//! answers. This crate is separate from it, so that `content` does not depend on the diagrams.
 
 mod product;
 mod question;

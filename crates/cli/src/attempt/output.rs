@@ -1,9 +1,9 @@
 //! Formats the results of `bivalent try`: the full report of one script, or a line for each.
 
 use crate::text::wrapped;
-use adversary::{Report, RunKind, RunReport, Status};
 use anyhow::Result;
-use challenges::Challenge;
+use challenge_format::Challenge;
+use script_adversary::{Report, RunKind, RunReport, Status};
 use serde::Serialize;
 use serde_json::json;
 use std::io::Write;

@@ -170,7 +170,7 @@ fn explain(error: &Incomparable, runs: [&Figure; 2], link: &str, node: &str) -> 
             ("Nodes of both runs", first.intersection(&second).cloned().collect())
         }
         Incomparable::NoRecord => {
-            let sketched = diagrams::ENTRIES.iter().filter(|entry| entry.sketcher.is_some());
+            let sketched = catalogue::ENTRIES.iter().filter(|entry| entry.sketcher.is_some());
             ("Diagrams that record their protocol runs", sketched.map(|it| it.id.into()).collect())
         }
         Incomparable::DifferentPrograms => {

@@ -1,7 +1,7 @@
 //! The regions of the manual that list the models and the terms of the glossary.
 
-use models::MODELS;
-use reference::Term;
+use checked_models::MODELS;
+use content::reference::{self, Term};
 use std::fmt::Write;
 
 /// Returns one section for each model of the model checker.
@@ -12,7 +12,7 @@ pub fn models() -> String {
         out.push_str("| Key | Default | Values | Meaning |\n|---|---|---|---|\n");
         for spec in model.specs {
             let (key, help, default) = (spec.id, spec.help, spec.text(spec.default));
-            let values = models::allowed_values(spec).replace('|', "`, `");
+            let values = checked_models::allowed_values(spec).replace('|', "`, `");
             let _ = writeln!(out, "| `{key}` | `{default}` | `{values}` | {help} |");
         }
     }

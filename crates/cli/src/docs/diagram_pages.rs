@@ -1,7 +1,8 @@
 //! The manual's page for each diagram, and the links to those pages in `diagrams.md`.
 
 use super::{GENERATED_HEADER, verdicts};
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons;
 use figure::Entry;
 use params::{Kind, Opt};
 use std::fmt::Write;

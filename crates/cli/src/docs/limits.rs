@@ -3,7 +3,7 @@
 use crate::render::options;
 use crate::text::{count, size};
 use crate::{input_file, judge, quorum};
-use check::history::{transactions, witness};
+use consistency::history::{transactions, witness};
 use machine::Time;
 use protocols::store::{client, services};
 
@@ -22,7 +22,7 @@ fn links_and_runs(name: &str) -> Option<String> {
         "processes" => count(machine::NODES_MAX),
         "run-events" => count(run_limits.events),
         "sampled-run-events" => count(figure::curves::sampling::EVENTS_MAX),
-        "run-history" => count(diagrams::kit::HISTORY_MAX),
+        "run-history" => count(catalogue::kit::HISTORY_MAX),
         "messages-in-flight" => count(run_limits.in_flight),
         "paused-backlog" => count(run_limits.backlog),
         "message-delay" => seconds(sim::DELAY_MAX),
@@ -33,15 +33,15 @@ fn links_and_runs(name: &str) -> Option<String> {
 
 fn in_diagrams(name: &str) -> Option<String> {
     Some(match name {
-        "bivalence-steps" => count(diagrams::bivalence::TURNS_MAX),
-        "hol-length" => seconds(diagrams::hol::END),
-        "guardian-events" => count(diagrams::guardian::EVENTS_MAX),
-        "guardian-evidence" => count(diagrams::guardian::EVIDENCE_EVENTS_MAX),
-        "quorums-replicas" => count(diagrams::quorums::REPLICAS_MAX),
+        "bivalence-steps" => count(catalogue::bivalence::TURNS_MAX),
+        "hol-length" => seconds(catalogue::hol::END),
+        "guardian-events" => count(catalogue::guardian::EVENTS_MAX),
+        "guardian-evidence" => count(catalogue::guardian::EVIDENCE_EVENTS_MAX),
+        "quorums-replicas" => count(catalogue::quorums::REPLICAS_MAX),
         "services" => count(services::SERVICES_MAX),
         "stores" => count(services::STORES_MAX),
-        "service-paths" => count(diagrams::guarantees::PATHS_MAX),
-        "placed-regions" => count(diagrams::kit::SERVERS_MAX),
+        "service-paths" => count(catalogue::guarantees::PATHS_MAX),
+        "placed-regions" => count(catalogue::kit::SERVERS_MAX),
         "latency-samples" => count(input::samples::SAMPLES_MAX),
         "latency-sample" => seconds(Time::us(input::samples::LONGEST_US)),
         "table-regions" => count(geo::REGIONS_MAX),
@@ -60,10 +60,10 @@ fn in_commands(name: &str) -> Option<String> {
         "file-size" => size(input_file::FILE_MAX),
         "scenario-size" => size(scenario::BYTES_MAX as u64),
         "scenario-statements" => count(scenario::STATEMENTS_MAX),
-        "history-nesting" => count(check::import::DEPTH_MAX),
+        "history-nesting" => count(consistency::import::DEPTH_MAX),
         "judge-time" => default_of("judge", "budget")?,
         "judge-memory" => size(judge::BYTES_MAX as u64),
-        "counter-ranges" => count(check::history::workload::counter::RANGES_MAX),
+        "counter-ranges" => count(consistency::history::workload::counter::RANGES_MAX),
         "other-level-steps" => count(transactions::OTHER_LEVEL_STEPS_MAX),
         "shortest-cycle-steps" => count(transactions::SHORTEST_STEPS_MAX),
         "witness-steps" => count(witness::TRIAL_STEPS_MAX),
@@ -72,8 +72,8 @@ fn in_commands(name: &str) -> Option<String> {
         "sweep-runs" => count(lab::sweep::SweepRequest::RUNS_MAX),
         "shrink-seeds" => count(lab::shrink::SEEDS),
         "explore-states" => count(default_of("explore", "budget")?),
-        "explore-paths" => count(models::PATHS_MAX),
-        "quorum-nodes" => count(check::analysis::quorum::NODES_MAX),
+        "explore-paths" => count(checked_models::PATHS_MAX),
+        "quorum-nodes" => count(consistency::analysis::quorum::NODES_MAX),
         "quorum-count" => count(protocols::quorum::LISTED_MAX),
         "quorum-nesting" => count(protocols::quorum::DEPTH_MAX),
         "quorum-votes" => count(protocols::quorum::VOTES_MAX),

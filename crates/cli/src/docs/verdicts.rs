@@ -3,6 +3,7 @@
 //! A diagram does not declare all its verdicts, because they depend on its settings. This module
 //! therefore starts many short runs and collects the ids that they report.
 
+use content::lessons;
 use figure::Entry;
 use params::{Kind, Link, Spec};
 use protocols::store::raft::invariants::{ALL, ELECTION_SAFETY};

@@ -1,9 +1,9 @@
 //! Formats the details of a checked history as text.
 
 use crate::text::{Align, pluralize, table, wrapped};
-use check::Status;
-use check::import::{CheckResult, OpDescription};
-use histories::CheckedHistory;
+use consistency::Status;
+use consistency::import::{CheckResult, OpDescription};
+use history_report::CheckedHistory;
 
 /// Maximum number of counterexample operations in the text output.
 pub const SHOWN_MAX: usize = 50;
@@ -94,7 +94,7 @@ fn format_isolation(result: &CheckedHistory<'_>) -> String {
     for &(level, status) in levels {
         out.push_str(&format!(
             "  {} {}\n",
-            lab::glyph(histories::verdict_status(status)),
+            lab::glyph(history_report::verdict_status(status)),
             level.name()
         ));
     }

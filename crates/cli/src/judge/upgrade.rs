@@ -1,9 +1,9 @@
 //! Warns users who upgrade from version 0.1.0 when the same arguments now check another property.
 
 use super::Args;
-use check::history::transactions::IsolationLevel::{Causal, CausalWithoutSessions};
-use check::import::ModelName;
-use histories::CheckedHistory;
+use consistency::history::transactions::IsolationLevel::{Causal, CausalWithoutSessions};
+use consistency::import::ModelName;
+use history_report::CheckedHistory;
 
 const SET_WARNING: &str = "\
 this history was checked as an eventually consistent set, but version 0.1.0 checked it as a \
@@ -27,8 +27,8 @@ pub fn warning(args: &Args, model: ModelName, result: &CheckedHistory<'_>) -> Op
     let status =
         |wanted| levels.iter().find(|(level, _)| *level == wanted).map(|(_, status)| *status);
     let may_rely_on_causal = args.json || args.isolation == Some(Causal);
-    let only_old_level_holds = status(CausalWithoutSessions) == Some(check::Status::Holds)
-        && status(Causal) == Some(check::Status::Violated);
+    let only_old_level_holds = status(CausalWithoutSessions) == Some(consistency::Status::Holds)
+        && status(Causal) == Some(consistency::Status::Violated);
     let chose_old_level = args.isolation == Some(CausalWithoutSessions);
     (may_rely_on_causal && only_old_level_holds && !chose_old_level).then_some(CAUSAL_WARNING)
 }

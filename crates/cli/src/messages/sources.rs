@@ -2,12 +2,12 @@
 
 use super::{children, file_name};
 use anyhow::{Context, Result};
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
 use params::{Kind, Spec};
+use po_files::{Message, chapter, content, extract};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
-use translations::{Message, chapter, content, extract};
 
 /// The messages of each domain, in the order of the sources.
 pub type Domains = BTreeMap<&'static str, Vec<Message>>;
@@ -78,7 +78,7 @@ pub fn extract(root: &Path) -> Result<Domains> {
         let keys = entry.specs.iter().flat_map(parameter_keys);
         uses.extend(keys.map(|key| (key.to_owned(), path.clone())));
     }
-    for spec in models::MODELS.iter().flat_map(|model| model.specs) {
+    for spec in checked_models::MODELS.iter().flat_map(|model| model.specs) {
         uses.push((spec.help.to_owned(), MODEL_KEYS.to_owned()));
     }
     for folder in ["crates", "web/src", "web/js", "content"] {

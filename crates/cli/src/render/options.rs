@@ -2,13 +2,14 @@
 
 use crate::{input_file, parsers, terminal, text};
 use anyhow::{Result, anyhow, bail, ensure};
+use content::languages;
+use content::story::locale::Locale;
 use figure::Entry;
 use figure::image::PrintOptions;
-use lessons::story::locale::Locale;
+use po_files::Translation;
 use scene::tokens::Theme;
 use site::raster::Rasterizer;
 use svg::Coloring;
-use translations::Translation;
 
 #[derive(clap::Args)]
 pub struct PictureArgs {
@@ -79,7 +80,7 @@ impl PictureArgs {
     /// Returns the language that `--lang` selects, unless that is the `default` tag.
     pub fn locale(&self, default: Option<&str>) -> Result<Option<Locale>> {
         let Some(name) = self.lang.as_deref() else { return Ok(None) };
-        let tag = translations::tag::parse(name).ok();
+        let tag = po_files::tag::parse(name).ok();
         if tag.is_some() && tag.as_deref() == default {
             return Ok(None);
         }

@@ -2,6 +2,7 @@
 
 use crate::open;
 use anyhow::Result;
+use content::lessons;
 use figure::Figure;
 use figure::sketch::split_titles;
 use params::Link;

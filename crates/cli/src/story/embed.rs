@@ -7,8 +7,8 @@
 use super::StoryFile;
 use crate::ExitStatus;
 use anyhow::Result;
-use lessons::story::html::Syntax;
-use lessons::story::{Story, html, print};
+use content::story::html::Syntax;
+use content::story::{Story, html, print};
 use serde_json::json;
 use std::io::Write;
 

@@ -12,15 +12,15 @@ use super::StoryFile;
 use crate::render::options::built_in;
 use crate::{ExitStatus, input_file, text};
 use anyhow::{Context, Result, anyhow, bail, ensure};
-use lessons::story::locale::Locale;
-use lessons::story::print::unmarked;
-use lessons::story::{Problem, ProblemKind, Story};
+use content::story::locale::Locale;
+use content::story::print::unmarked;
+use content::story::{Problem, ProblemKind, Story};
 use place::Place;
+use po_files::{Message, Status};
 use site::files;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 use std::path::PathBuf;
-use translations::{Message, Status};
 
 /// The largest number of messages that a warning lists.
 const LISTED_MAX: usize = 10;
@@ -58,16 +58,16 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let file = args.output.clone().or_else(|| named.clone()).unwrap_or_else(default);
     let name = file.display().to_string();
     let existing = file.exists().then(|| input_file::read_input(&name, &name)).transpose()?;
-    let statuses = |po: &str| translations::statuses(po).map_err(|error| anyhow!("{name}:{error}"));
+    let statuses = |po: &str| po_files::statuses(po).map_err(|error| anyhow!("{name}:{error}"));
     let kept = existing.as_deref().filter(|po| !po.trim().is_empty()).map(statuses).transpose()?;
     for story in &stories {
         // This reports an invalid step with its line.
         story
-            .play(diagrams::ENTRIES, |_| {})
+            .play(catalogue::ENTRIES, |_| {})
             .map_err(|it| anyhow!("{}:{it}", args.source.name()))?;
     }
     let messages = args.messages(&stories, tag, &kept.unwrap_or_default())?;
-    let po = translations::write_po(tag, &messages, existing.as_deref())
+    let po = po_files::write_po(tag, &messages, existing.as_deref())
         .map_err(|error| anyhow!("{name}:{error}"))?;
     files::write(&file, &po)?;
     let translated = statuses(&po)?.into_values().filter(|it| *it == Status::Translated).count();
@@ -107,7 +107,7 @@ impl Args {
             stories.iter().all(|it| it.language == first.language && it.messages == first.messages),
             "the stories of {name} differ in language or messages; select one with --example ID"
         );
-        let chosen = self.lang.as_deref().map(translations::tag::parse).transpose();
+        let chosen = self.lang.as_deref().map(po_files::tag::parse).transpose();
         let chosen = chosen.map_err(|message| anyhow!("--lang: {message}"))?;
         let tag = match (first.language.as_deref(), chosen.as_deref()) {
             (Some(own), Some(other)) if own != other => {

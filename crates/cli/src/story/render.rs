@@ -11,11 +11,11 @@ use crate::render::options::{
 use crate::render::{checked_svg, fit_height, warn_of_excerpt};
 use crate::{ExitStatus, parsers};
 use anyhow::{Context, Result, anyhow, ensure};
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons::Step;
+use content::story::{ReachedStep, Story};
 use figure::image::{self, PrintOptions, PrintedLink};
 use lab::slides::{self, Slides};
-use lessons::Step;
-use lessons::story::{ReachedStep, Story};
 use machine::Time;
 use params::Link;
 use site::files;

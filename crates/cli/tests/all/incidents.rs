@@ -1,8 +1,8 @@
 //! The files in `content/incidents/` are complete, and each step agrees with its run.
 
-use diagrams::ENTRIES;
-use lessons::incidents::{self, Incident};
-use lessons::story::Story;
+use catalogue::ENTRIES;
+use content::incidents::{self, Incident};
+use content::story::Story;
 use params::Link;
 
 /// The parameters that schedule faults, set the load or choose random events.

@@ -163,7 +163,7 @@ fn the_map_of_the_code_is_short() {
 #[test]
 fn every_diagram_has_a_page_and_keeps_its_anchor_in_the_index() {
     let index = read("docs/diagrams.md");
-    for id in diagrams::ENTRIES.iter().map(|entry| entry.id) {
+    for id in catalogue::ENTRIES.iter().map(|entry| entry.id) {
         let link = format!("](diagram-{id}.md)");
         assert!(index.contains(&format!("| [`{id}`{link} |")), "the table lacks {id}");
         assert!(section(&index, &format!("`{id}`")).contains(&link), "#{id} lacks its link");

@@ -120,21 +120,24 @@ fn is_valid_cargo_call(args: &[&str]) -> bool {
         ["run", "--example", name] => exists(format!("tests/examples/{name}.rs")),
         ["run", "--release", "-p", package, "--example", name]
         | ["run", "-p", package, "--example", name, "--", ..] => {
-            let example = format!("crates/{package}/examples/{name}");
+            let example = format!("{}/examples/{name}", package_folder(package));
             exists(format!("{example}.rs")) || exists(format!("{example}/main.rs"))
         }
         ["test", "-p", "bivalent", "--test", "all", args @ ..] => has_tests("crates/cli", args),
-        [
-            "test",
-            "-p",
-            package @ ("adversary" | "databases" | "diagrams"),
-            "--test",
-            "all",
-            args @ ..,
-        ] => has_tests(&format!("crates/{package}"), args),
+        ["test", "-p", package, "--test", "all", args @ ..] => {
+            has_tests(&package_folder(package), args)
+        }
         ["test", "--test", "all", args @ ..] => has_tests("tests", args),
         _ => false,
     }
+}
+
+/// Returns the folder of a library, as the workspace's manifest states it.
+fn package_folder(package: &str) -> String {
+    let start = format!("\n{package} = {{ path = \"");
+    let folder = between(&read("Cargo.toml"), &start, "\"").concat();
+    assert!(!folder.is_empty(), "the workspace has no library {package}");
+    folder
 }
 
 /// Returns true if the filter in `args`, if there is one, starts with a module of tests.

@@ -1,7 +1,8 @@
 //! `bivalent messages`, in this checkout and in small ones that the tests create.
 
 use crate::call::{bivalent, folder, root};
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons;
 use figure::wire::Schema;
 use figure::{Entry, Frame};
 use params::Link;
@@ -112,7 +113,7 @@ fn extracted_keys() -> BTreeSet<String> {
     let keys = |path: PathBuf| {
         // Only an entry with a translation has a status.
         let po = fs::read_to_string(path).expect("a file") + "\n";
-        translations::statuses(&po.replace(" \"\"\n\n", " \"X\"\n\n")).expect("valid").into_keys()
+        po_files::statuses(&po.replace(" \"\"\n\n", " \"X\"\n\n")).expect("valid").into_keys()
     };
     // The site never shows the translations of the tools.
     let is_shown = |path: &PathBuf| !path.ends_with("name.txt") && !path.ends_with("tools.po");

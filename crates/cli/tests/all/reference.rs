@@ -1,12 +1,12 @@
 //! Each link in the reference opens without warnings, and its run shows the claimed result.
 //! A run's switch changes that result, which shows that the row's mechanism causes it.
 
+use content::lessons::{self, Expectations, Observed, released};
+use content::reference::{Expectation, Run, dualities, numbered_tables, runs};
 use figure::image::{self, PrintOptions};
 use figure::{Figure, Report};
-use lessons::{Expectations, Observed, released};
 use machine::Time;
 use params::Link;
-use reference::{Expectation, Run, dualities, numbered_tables, runs};
 
 /// Returns all runs, or those of the diagrams in the comma-separated environment variable `DIAGRAM`.
 fn selected_runs() -> impl Iterator<Item = &'static Run> {
@@ -176,7 +176,7 @@ fn every_switch_changes_the_result_of_its_run() {
 /// The verdict `available` would already be violated by a single unanswered request.
 #[test]
 fn no_request_is_answered_during_the_hang() {
-    let step = lessons::tours::all_steps().find(|step| step.id == "hang").expect("the first step");
+    let step = content::tours::all_steps().find(|step| step.id == "hang").expect("the first step");
     let mut figure = complete_run(&step.step.link);
     let [at_pause, at_resume, end] = [Time::s(5), Time::s(52), figure.end()].map(|at| {
         figure.seek(at);

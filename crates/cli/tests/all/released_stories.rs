@@ -1,8 +1,9 @@
 //! A story that was valid in a release stays valid, and a false claim never passes.
 
 use crate::call::{Output, call, folder, root};
-use diagrams::ENTRIES;
-use lessons::story::{self, ProblemKind};
+use catalogue::ENTRIES;
+use content::lessons;
+use content::story::{self, ProblemKind};
 use std::path::Path;
 use std::process::Command;
 use std::sync::Mutex;

@@ -3,9 +3,9 @@
 use crate::call::{Output, call, folder};
 use crate::manual::read;
 use crate::story_language::story_in;
+use po_files::Translation;
 use serde_json::Value;
 use std::fs;
-use translations::Translation;
 
 const FILES: &str = "tests/compatibility/files-0.4.0";
 

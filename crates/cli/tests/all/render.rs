@@ -1,6 +1,7 @@
 //! `bivalent render`.
 
 use crate::call::{bivalent, call, folder};
+use content::lessons;
 use figure::image::{self, PrintOptions};
 use machine::Time;
 use std::fs;
@@ -87,7 +88,7 @@ fn the_opening_is_the_first_example_with_the_settings_of_the_link() {
 
 #[test]
 fn a_bare_id_is_never_drawn_at_an_empty_moment() {
-    for entry in diagrams::ENTRIES {
+    for entry in catalogue::ENTRIES {
         let mut figure = entry.open(&params::Link::default());
         while figure.work(image::SLICE) {}
         let (time, end) = (figure.representative_time(), figure.end());

@@ -1,6 +1,7 @@
 //! Pictures for print: plain colours, no controls, a chosen span of time, a legend and a link.
 
 use crate::call::bivalent;
+use content::lessons;
 use figure::Figure;
 use figure::image::{self, PrintOptions};
 use machine::Time;
@@ -8,7 +9,7 @@ use scene::{Item, Scene};
 
 /// Opens the first example of each diagram at its opening moment.
 fn first_examples() -> impl Iterator<Item = Figure> {
-    diagrams::ENTRIES.iter().map(|entry| {
+    catalogue::ENTRIES.iter().map(|entry| {
         let example = lessons::of(entry.id).first_example();
         let mut figure = entry.open(&params::Link::parse(&example.link).0);
         image::run_to_end(&mut figure);
@@ -113,7 +114,7 @@ fn a_span_that_cannot_be_drawn_is_reported() {
 
 #[test]
 fn the_legend_and_the_link_are_optional() {
-    let cap = diagrams::ENTRIES.iter().find(|entry| entry.id == "cap").expect("cap");
+    let cap = catalogue::ENTRIES.iter().find(|entry| entry.id == "cap").expect("cap");
     let count_legend_entries = |svg: &str| {
         cap.legend.iter().filter(|symbol| svg.contains(&format!(">{}</text>", symbol.name))).count()
     };

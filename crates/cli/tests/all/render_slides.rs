@@ -1,7 +1,7 @@
 //! Pictures of stories, captioned GIFs, and the fonts of PNG and GIF files.
 
 use crate::call::{Output, call, folder};
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
 use figure::image::{self, PrintOptions};
 use resvg::tiny_skia::Pixmap;
 use scene::{Item, Scene};
@@ -154,7 +154,7 @@ fn a_gif_of_a_run_plays_the_chosen_part() {
 
 #[test]
 fn the_steps_of_a_story_share_one_layout_and_stay_readable() {
-    let story = lessons::story::parse(BANK).expect("a story").remove(0);
+    let story = content::story::parse(BANK).expect("a story").remove(0);
     let mut scenes: Vec<Scene> = Vec::new();
     let played = story.play(ENTRIES, |step| {
         let highlighted = image::print_scene(step.figure, &PrintOptions::default());

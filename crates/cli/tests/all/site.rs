@@ -3,10 +3,11 @@
 mod translations;
 
 use crate::call::{call, folder, root};
+use content::lessons;
 use figure::{Entry, Frame, image};
 use params::Link;
 use resvg::tiny_skia::Pixmap;
-use seeds::all_seeds;
+use sampling::all_seeds;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fs;
@@ -23,7 +24,7 @@ fn site_folder(name: &str) -> PathBuf {
 
 /// Returns the diagrams whose images are drawn. Drawing all of them takes about a minute.
 fn illustrated() -> impl Iterator<Item = &'static Entry> {
-    diagrams::ENTRIES.iter().copied().filter(|entry| all_seeds() || entry.id == "cap")
+    catalogue::ENTRIES.iter().copied().filter(|entry| all_seeds() || entry.id == "cap")
 }
 
 #[test]
@@ -38,7 +39,7 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
     assert_eq!(built.status, 0);
     assert!(!built.err.contains("content/incidents/"), "{}", built.err);
     let worker = fs::read_to_string(dir.join("sw.js")).expect("the service worker");
-    for entry in diagrams::ENTRIES {
+    for entry in catalogue::ENTRIES {
         let read = |name: &str| fs::read_to_string(dir.join(entry.id).join(name)).expect(name);
         let (page, poster) = (read("index.html"), read("poster.svg"));
         let head = page.split("<body").next().expect("a head");
@@ -71,7 +72,7 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
     // The gallery has a social card, and shows each diagram once.
     let gallery = fs::read_to_string(dir.join("index.html")).expect("the gallery");
     assert_eq!(value_after(&gallery, "property=\"og:title\""), "Bivalent");
-    for entry in diagrams::ENTRIES {
+    for entry in catalogue::ENTRIES {
         assert!(dir.join(value_after(&gallery, "og:image\"")).is_file(), "{gallery}");
         let poster_tag = format!("<img src=\"./{}/poster.svg?build=b1\"", entry.id);
         let (_, cards) = gallery.split_once(" id=\"diagrams\"").expect("the list of diagrams");
@@ -139,7 +140,7 @@ fn assert_every_example_and_default_run_has_an_image(dir: &Path) {
     let catalogue: Value = serde_json::from_str(&catalogue).expect("JSON");
     let open = |link: &str| lab::open::link(link).expect(link).0;
     let mut expected = serde_json::Map::new();
-    for entry in diagrams::ENTRIES {
+    for entry in catalogue::ENTRIES {
         let id = entry.id;
         let examples = lessons::of(id).examples.iter();
         let examples = examples
@@ -176,8 +177,8 @@ fn assert_every_example_and_default_run_has_an_image(dir: &Path) {
     };
     let files = catalogue["stills"].as_object().expect("a map").values().filter_map(Value::as_str);
     let of_examples: BTreeSet<_> = files.filter(|path| path.contains("/stills/")).collect();
-    assert_eq!(of_examples.len(), diagrams::ENTRIES.iter().map(count).sum::<usize>());
-    for entry in diagrams::ENTRIES {
+    assert_eq!(of_examples.len(), catalogue::ENTRIES.iter().map(count).sum::<usize>());
+    for entry in catalogue::ENTRIES {
         for example in lessons::released::examples(entry.id) {
             let run = lessons::run_of(entry, example.link).to_string();
             assert!(catalogue["stills"][&run].is_string(), "{run} has lost its image");
@@ -194,7 +195,7 @@ fn value_after<'a>(page: &'a str, marker: &str) -> &'a str {
 /// Checks each diagram's metadata. Its addresses start with `base`, or are relative.
 fn assert_metadata(dir: &Path, base: Option<&str>) {
     let site = base.unwrap_or("..");
-    for entry in diagrams::ENTRIES {
+    for entry in catalogue::ENTRIES {
         let read = |name: &str| fs::read_to_string(dir.join(entry.id).join(name)).expect(name);
         let page = read("index.html");
         let page_url = format!("{site}/{}/", entry.id);
@@ -246,7 +247,7 @@ fn a_base_url_makes_the_metadata_absolute() {
     for page in ["", "read/", "chapter/", "docs/", "docs/links/"]
         .map(str::to_owned)
         .into_iter()
-        .chain(diagrams::ENTRIES.iter().map(|entry| format!("{}/", entry.id)))
+        .chain(catalogue::ENTRIES.iter().map(|entry| format!("{}/", entry.id)))
     {
         assert!(map.contains(&format!("<loc>https://example.org/atlas/{page}</loc>")), "{map}");
     }

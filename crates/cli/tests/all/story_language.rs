@@ -231,7 +231,7 @@ fn the_extension_of_a_translation_may_be_in_capitals() {
     assert_eq!((output.status, &*output.err), (0, ""));
     assert_has(&project.read("cap.svg"), &["veraltet gelesen"]);
 
-    let translation = translations::Translation::parse(PO).expect("a translation");
+    let translation = po_files::Translation::parse(PO).expect("a translation");
     project.write("src/DE.JSON", &serde_json::json!(translation).to_string());
     assert_has(&project.call("story embed src/preis.toml").out, &["Schreibzugriff verpasst"]);
 }

@@ -1,8 +1,9 @@
 //! The files in `content/tours/` are well formed, and each step agrees with its run.
 
+use content::lessons::Observed;
+use content::reference;
+use content::tours::{self, TourStep};
 use figure::image;
-use lessons::Observed;
-use lessons::tours::{self, TourStep};
 use machine::Time;
 use std::collections::BTreeSet;
 

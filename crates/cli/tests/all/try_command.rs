@@ -1,13 +1,13 @@
 //! `bivalent try`.
 
 use crate::call::{bivalent, call, folder};
-use adversary::ScriptLink;
+use script_adversary::ScriptLink;
 use serde_json::{Value, json};
 use std::fs;
 
 #[test]
 fn each_outcome_has_its_exit_status() {
-    let solution = lessons::challenges::CHALLENGES[4].solution.as_deref().expect("a solution");
+    let solution = content::challenges::CHALLENGES[4].solution.as_deref().expect("a solution");
     let cases = [
         (solution, "120s", 0, "won"),
         ("fn on_propose(value) { decide(value); }", "120s", 1, "lost"),
@@ -82,7 +82,7 @@ fn a_mistake_in_a_challenge_file_names_its_line() {
 #[test]
 fn a_link_carries_the_challenge_and_a_script() {
     let [challenge, script] = write("try-link", [("mine.toml", CHALLENGE), ("a.rhai", SELFISH)]);
-    let mine = lessons::challenges::parse(CHALLENGE).expect("a challenge");
+    let mine = content::challenges::parse(CHALLENGE).expect("a challenge");
     let open = |address: &str| ScriptLink::parse(address, &[]).expect("a link");
 
     let address = call(&["try", &challenge, "--link"], b"").out;
@@ -127,7 +127,7 @@ fn bad_arguments_are_refused() {
 fn the_help_names_every_challenge() {
     let help = bivalent("try --help").out;
     let line = help.lines().find(|line| line.contains("A TOML file")).expect("the argument");
-    assert!(lessons::challenges::CHALLENGES.iter().all(|it| line.contains(&it.id)), "{line}");
+    assert!(content::challenges::CHALLENGES.iter().all(|it| line.contains(&it.id)), "{line}");
 }
 
 #[test]
@@ -152,7 +152,7 @@ fn a_challenge_that_would_reach_students_damaged_gets_a_warning() {
 
 #[test]
 fn a_win_says_once_how_far_the_search_went() {
-    let solution = lessons::challenges::CHALLENGES[4].solution.as_deref().expect("a solution");
+    let solution = content::challenges::CHALLENGES[4].solution.as_deref().expect("a solution");
     let out = call(&["try", "rounds", "-"], solution.as_bytes()).out.replace('\n', " ");
     assert!(out.contains("The exhaustive search reached the last decision."), "{out}");
     assert!(!out.contains("completely"), "{out}");

@@ -6,11 +6,11 @@
 mod file;
 mod keys;
 
-use challenges::Challenge;
+use challenge_format::Challenge;
+use po_files::content::{in_process_language, translate_source};
 use std::fmt;
 use std::sync::LazyLock;
 use toml::de::DeTable;
-use translations::content::{in_process_language, translate_source};
 
 macro_rules! challenge {
     ($name:literal) => {

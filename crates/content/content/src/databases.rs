@@ -1,10 +1,10 @@
 //! Reads `content/databases/`: one file for each product, and the folder `scenarios`.
 
+use database_format::{Catalogue, Product, Scenario};
+use po_files::content;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::sync::LazyLock;
-use translations::content;
-use vendors::{Catalogue, Product, Scenario};
 
 const PRODUCTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/databases.rs"));
 const FAMILIES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/databases-scenarios.rs"));
@@ -46,7 +46,7 @@ pub fn parse<S: AsRef<str>>(products: &[(S, S)], families: &[(S, S)]) -> (Catalo
             Err(error) => problems.push(format!("scenarios/{id}.toml: {error}")),
         }
     }
-    match vendors::Record::parse(RECORD) {
+    match database_format::Record::parse(RECORD) {
         Ok(record) => catalogue.real = record,
         Err(error) => problems.push(format!("real-clusters.tsv: {error}")),
     }

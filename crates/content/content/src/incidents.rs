@@ -1,8 +1,8 @@
 //! The real incidents in `content/incidents/`. Each is a story file with the table `[incident]`.
 
 use crate::story::{self, Account, Story};
+use po_files::content::{in_process_language, translate_source};
 use std::sync::LazyLock;
-use translations::content::{in_process_language, translate_source};
 
 /// The id and the text of each file in `content/incidents/`.
 const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/incidents.rs"));

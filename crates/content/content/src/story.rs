@@ -20,7 +20,7 @@ pub use incident::{Account, Date, Kind, Source};
 pub use playback::ReachedStep;
 pub use syntax::syntax_advice;
 
-use crate::{Example, Lesson, Question, Span, Step};
+use crate::lessons::{Example, Lesson, Question, Span, Step};
 use figure::names::Names;
 use locale::Locale;
 use params::Link;
@@ -241,7 +241,7 @@ impl Story {
         };
         let verdicts = list_attribute("verdicts", example.verdicts.as_deref())?;
         let controls = list_attribute("controls", example.controls.as_deref())?;
-        let language = example.language.as_deref().map(translations::tag::parse).transpose();
+        let language = example.language.as_deref().map(po_files::tag::parse).transpose();
         let language = language
             .map_err(|it| Problem::new(key_lines["language"], format!("language: {it}")))?;
         Ok(Self {

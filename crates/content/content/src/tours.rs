@@ -3,7 +3,7 @@
 //! A tour step has the keys of a lesson's [`Step`], and a few more. The reader predicts the outcome
 //! of a run, and then watches the whole run. The step's expectations apply to the end of the run.
 
-use crate::{Question, Step, parse};
+use crate::lessons::{Question, Step, parse};
 use machine::Time;
 use serde::Deserialize;
 use std::sync::LazyLock;

@@ -15,8 +15,8 @@ use super::fault_model::{FaultModel, FaultModelView, ProcessState};
 use super::game::{Delivery, Game, PROCESSES, Payload, detector};
 use super::protocol::{Msg, Protocol, ProtocolView, message_disposition, suspicion};
 
-use explore::{ActionStatus, Actor, Disposition, Model, StateInfo, Successors};
 use machine::{Effect, Effects, Event, Machine, NodeId};
+use model_checker::{ActionStatus, Actor, Disposition, Model, StateInfo, Successors};
 use protocols::consensus::Consensus;
 use protocols::consensus::chandra_toueg::{ChandraToueg, Message, State};
 use protocols::detector::Detector;
@@ -111,7 +111,7 @@ impl DetectorGame {
             let inner = ChandraToueg { inputs, detector: Detector::Commanded };
             FaultModel { inner, synchronous: None, dead }
         };
-        let starts = models::input_vectors(PROCESSES).into_iter().map(start).collect();
+        let starts = checked_models::input_vectors(PROCESSES).into_iter().map(start).collect();
         let max_lead = dead.is_none().then_some(ROUND_LEAD_MAX);
         Self { starts, dead, max_lead, configs_by_key: BTreeMap::new() }
     }

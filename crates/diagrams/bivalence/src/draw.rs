@@ -30,8 +30,8 @@ pub use processes::draw_message_mark;
 pub use tree::{PENDING, taken_style};
 pub use viewport::{Camera, DragRegions};
 
-use explore::valency::Valency;
 use figure::Frame;
+use model_checker::valency::Valency;
 use scene::{Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
 /// The number of recent configurations that the tree shows at first.

@@ -6,8 +6,8 @@
 use super::fault_model::{FaultModel, FaultModelView, ProcessState};
 use super::game::{Delivery, PROCESSES, Payload, suspected};
 use super::protocol::{Disk, Msg, Protocol, ProtocolView};
-use explore::{Disposition, View};
 use machine::{Effect, Effects, Event, Machine, NodeId};
+use model_checker::{Disposition, View};
 use protocols::consensus::{Bit, Note};
 use std::hash::{Hash, Hasher};
 

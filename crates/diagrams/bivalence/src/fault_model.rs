@@ -1,8 +1,8 @@
 //! Wraps a state machine so that one process can crash before its first step, and so that processes
 //! can have clocks that eventually become reliable.
 
-use explore::{Disposition, View};
 use machine::{Effect, Effects, Event, Machine, NodeId, Time};
+use model_checker::{Disposition, View};
 
 /// A state machine with an optional initial crash and optional clocks. The `dead` process never
 /// takes a step.

@@ -10,13 +10,13 @@ use super::report::ReportInput;
 use super::snapshot::BOTH_DECIDED;
 use super::target::BivalenceTarget;
 use super::text::{self, message_name};
-use explore::valency::Valency;
 use figure::{
     Cause, Cure, Explanation, Fact, FactKind, Headline, Outcome, OutcomeKind, Reason, Tone,
     Verdict, VerdictStatus, sentences,
 };
 use i18n::tr;
 use machine::Time;
+use model_checker::valency::Valency;
 use protocols::consensus::naive::Input;
 
 /// The result of a run so far.

@@ -4,8 +4,8 @@
 use super::play::Run;
 use super::snapshot::{ConfigStatus, Endpoints};
 use super::state_graph::StateGraph;
-use explore::valency::Valency;
 use machine::NodeId;
+use model_checker::valency::Valency;
 
 /// The number of deliveries from the root of a tree to its leaves.
 pub const DEPTH: usize = 2;

@@ -11,10 +11,10 @@ use super::execution::Execution;
 use super::fault_model::{FaultModel, FaultModelView};
 use super::params::{self, CoinRule, Params};
 use super::protocol::{Msg, Protocol, ProtocolView};
-use explore::{Action, Actor, Model, Process, Successors, System, View};
+use checked_models::ben_or;
 use i18n::tr;
 use machine::NodeId;
-use models::ben_or;
+use model_checker::{Action, Actor, Model, Process, Successors, System, View};
 use protocols::consensus::ben_or::{BenOr, Coin};
 use protocols::consensus::naive::{NaiveConsensus, Rule};
 
@@ -124,7 +124,7 @@ pub fn event(to: NodeId, from: NodeId) -> String {
 /// Creates the game that the parameters select.
 pub fn open(params: &Params) -> Box<dyn Game> {
     let dead = params.crashed_process();
-    let inputs = models::input_vectors(PROCESSES).into_iter();
+    let inputs = checked_models::input_vectors(PROCESSES).into_iter();
     let rule = match params.protocol {
         params::Protocol::ChandraToueg => return Box::new(DetectorGame::new(dead)),
         params::Protocol::BenOr => {
@@ -295,7 +295,7 @@ impl Model for MachineGame {
         }
     }
 
-    fn inspect(&mut self, state: &[u32]) -> explore::StateInfo {
+    fn inspect(&mut self, state: &[u32]) -> model_checker::StateInfo {
         self.system.inspect(state)
     }
 
@@ -307,10 +307,15 @@ impl Model for MachineGame {
         self.system.describe(state, action)
     }
 
-    fn action_status(&mut self, state: &[u32], taken: u32, event: u32) -> explore::ActionStatus {
+    fn action_status(
+        &mut self,
+        state: &[u32],
+        taken: u32,
+        event: u32,
+    ) -> model_checker::ActionStatus {
         // The bound removes actions, so the game's action numbers are not the system's.
         if self.max_lead.is_some() {
-            return explore::ActionStatus::Unknown;
+            return model_checker::ActionStatus::Unknown;
         }
         self.system.action_status(state, taken, event)
     }

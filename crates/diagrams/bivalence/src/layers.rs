@@ -1,7 +1,7 @@
 //! The order of the state graph, with one layer for each distance from the initial state.
 
 use super::state_graph::StateGraph;
-use explore::valency::Valency;
+use model_checker::valency::Valency;
 
 /// The states that are reachable from one state, grouped by distance.
 pub struct GraphLayers {

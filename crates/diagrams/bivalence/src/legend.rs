@@ -4,9 +4,9 @@ use super::draw::{self, glyph};
 use super::play::Chooser;
 use super::snapshot::{BOTH_DECIDED, ConfigStatus, ZERO_DECIDED};
 use diagram_kit::parts::symbols::{MIDDLE, horizontal_line, symbol};
-use explore::valency::Valency;
 use figure::LegendSymbol;
 use i18n::tr;
+use model_checker::valency::Valency;
 use scene::{Scene, Style, Token};
 
 /// The symbols, in legend order.

@@ -9,8 +9,8 @@ use super::target::{BivalenceTarget, Deliverable};
 use i18n::tr;
 
 use diagram_kit::target::FigureTarget;
-use explore::valency::Valency;
 use figure::action::{Action, ActionId, MenuItem};
+use model_checker::valency::Valency;
 use scene::Target;
 
 /// Returns the menu of a target. `levels` and `siblings` are the tree's view settings.

@@ -10,10 +10,10 @@ use super::report::ReportInput;
 use super::snapshot::BOTH_DECIDED;
 use super::text;
 use diagram_kit::parts::text::paragraph;
-use explore::valency::Valency;
 use figure::{Cue, CueKind, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeId, Time};
+use model_checker::valency::Valency;
 use protocols::consensus::Note;
 
 /// Creates a cue from its sentences.

@@ -14,10 +14,10 @@ use super::order::Item;
 use super::params::{Params, Player};
 use super::snapshot::Endpoints;
 use super::state_graph::{Move, StateGraph};
-use explore::valency::Valency;
-use explore::{Schedule, Step};
 use i18n::tr;
 use machine::{NodeId, stable_hash};
+use model_checker::valency::Valency;
+use model_checker::{Schedule, Step};
 use std::collections::VecDeque;
 
 /// The maximum number of deliveries in a run.

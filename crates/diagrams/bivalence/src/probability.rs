@@ -8,9 +8,9 @@ use super::params::{Params, Player};
 use super::play;
 use super::state_graph::StateGraph;
 use super::text;
-use explore::valency::Scheduler;
 use i18n::tr;
 use machine::stable_hash;
+use model_checker::valency::Scheduler;
 
 /// The number of random runs that are measured.
 pub const RUNS: usize = 400;

@@ -3,12 +3,12 @@
 
 use super::execution::ProcessSummary;
 use super::game::name;
+use checked_models::ben_or::BenOrView;
 use diagram_kit::one_of;
 use diagram_kit::parts::text::series;
-use explore::{Disposition, View};
 use i18n::tr;
 use machine::NodeId;
-use models::ben_or::BenOrView;
+use model_checker::{Disposition, View};
 use protocols::consensus::Consensus;
 use protocols::consensus::ben_or::{BenOr, Phase};
 use protocols::consensus::chandra_toueg::{self, ChandraToueg};
@@ -85,7 +85,7 @@ impl State {
 pub enum ProtocolView {
     /// The simple rules. A message can be processed until its receiver has decided.
     Naive,
-    /// Ben-Or's protocol, with the same view as its model in the `models` crate.
+    /// Ben-Or's protocol, with the same view as its model in the crate `checked-models`.
     BenOr(BenOrView),
     /// Chandra and Toueg's protocol. A message can be processed only in its own phase.
     ChandraToueg,

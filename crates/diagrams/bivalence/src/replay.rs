@@ -3,8 +3,8 @@
 use super::ENTRY;
 use super::game::PROCESSES;
 use super::play::{ScheduleInput, UserChoice, write_all};
-use explore::EventKind;
-use models::Witness;
+use checked_models::Witness;
+use model_checker::EventKind;
 use params::Link;
 
 /// Returns a link that replays `run`, or `None` if this diagram cannot show it. `model` is the

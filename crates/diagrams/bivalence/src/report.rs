@@ -8,10 +8,10 @@ use super::probability::{CurveUnit, UndecidedCurves};
 use super::snapshot::{BOTH_DECIDED, Snapshot, decided_value};
 use super::state_graph::StateGraph;
 use super::text;
-use explore::valency::Valency;
 use figure::{Mark, MarkKind, Metric, Verdict, VerdictStatus, sentences};
 use i18n::tr;
 use machine::{NodeId, Time};
+use model_checker::valency::Valency;
 use protocols::consensus::Note;
 
 /// The most deliveries that a process may wait for its next step in a fair run.

@@ -5,8 +5,8 @@ use super::futures::{Future, Moment};
 use super::game::{Delivery, PROCESSES};
 use super::play::{Chooser, Run};
 use super::state_graph::{Move, StateGraph};
-use explore::valency::Valency;
 use machine::NodeId;
+use model_checker::valency::Valency;
 
 /// The bit set of decided values when only 0 has been decided. The empty set is 0.
 pub const ZERO_DECIDED: u8 = 0b01;

@@ -5,9 +5,9 @@
 //! edge for each outcome. Those edges are adjacent, and all but the first are `is_outcome`.
 
 use super::game::{Delivery, Game};
-use explore::valency::{BivalentExtension, Scheduler, Valencies, Valency};
-use explore::{Edge, Graph, Limits, Schedule, Search, Step};
 use machine::Progress;
+use model_checker::valency::{BivalentExtension, Scheduler, Valencies, Valency};
+use model_checker::{Edge, Graph, Limits, Schedule, Search, Step};
 
 /// An upper bound on the size of every game's graph.
 const STATES_MAX: u32 = 400_000;

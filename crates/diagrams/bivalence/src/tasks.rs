@@ -5,7 +5,7 @@ use super::params::{Params, Protocol};
 use super::play::{Chooser, Run};
 use super::snapshot::BOTH_DECIDED;
 use super::state_graph::StateGraph;
-use explore::valency::Valency;
+use model_checker::valency::Valency;
 
 /// The number of deliveries that the user must choose without causing a decision.
 const USER_DELIVERIES: usize = 12;

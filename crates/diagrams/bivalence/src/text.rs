@@ -12,9 +12,9 @@ use super::snapshot::{
     decided_value,
 };
 use super::state_graph::StateGraph;
-use explore::valency::Valency;
 use i18n::tr;
 use machine::NodeId;
+use model_checker::valency::Valency;
 use protocols::consensus::{Note, ben_or, chandra_toueg};
 use scene::number;
 

@@ -7,9 +7,9 @@ use super::snapshot::{BOTH_DECIDED, decided_value};
 use super::state_graph::StateGraph;
 use super::target::BivalenceTarget;
 use diagram_kit::facts;
-use explore::valency::Valency;
 use figure::{Fact, TraceEvent, TraceKind, TraceMessage};
 use machine::{NodeId, Time};
+use model_checker::valency::Valency;
 use protocols::consensus::Note;
 
 /// Emits every delivery in order, each followed by the messages that its receiver sent.

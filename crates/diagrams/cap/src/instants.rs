@@ -3,7 +3,7 @@
 //!
 //! The horizontal axis counts invocations and responses, because only their order matters.
 
-use check::{RegisterChecker, RegisterOp, Status};
+use consistency::{RegisterChecker, RegisterOp, Status};
 use diagram_kit::lanes::HAIRLINE;
 use diagram_kit::parts::label::{extent, is_free, try_fit};
 use figure::RunTarget;

@@ -5,6 +5,7 @@
 //! visible control moves to its ends and its middle. With `-` as the folder, it only prints the
 //! results of the main runs.
 
+use content::lessons;
 use figure::curves::grid;
 use figure::image::{SLICE, append_scene, run_to_end};
 use figure::{Figure, Frame};
@@ -18,7 +19,7 @@ const SHEETS: [(&str, f32, f32, usize); 2] =
 const CAPTION_HEIGHT: f32 = 80.0;
 
 fn open(link: &Link) -> Figure {
-    let entry = diagrams::ENTRIES.iter().find(|entry| entry.id == link.diagram);
+    let entry = catalogue::ENTRIES.iter().find(|entry| entry.id == link.diagram);
     let mut figure = entry.expect("a diagram's id").open(link);
     while figure.work(SLICE) {}
     figure

@@ -50,7 +50,7 @@ mod tests {
     #[test]
     fn every_model_that_a_page_offers_exists() {
         for name in crate::ENTRIES.iter().flat_map(|entry| entry.models) {
-            assert!(models::start(name, 1).is_ok(), "{name}");
+            assert!(checked_models::start(name, 1).is_ok(), "{name}");
         }
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! A lease's *token* is its fencing token, or the term of a Raft leader.
 
-use check::analysis::evidence::Evidence;
+use consistency::analysis::evidence::Evidence;
 use figure::{Fact, FactKind};
 use machine::Time;
 

@@ -2,7 +2,7 @@
 
 use super::cause;
 use super::diagram::Evidence;
-use check::analysis::evidence::{ActionRecord, Ledger};
+use consistency::analysis::evidence::{ActionRecord, Ledger};
 use figure::Cause;
 use figure::names::node::marked;
 use i18n::tr;

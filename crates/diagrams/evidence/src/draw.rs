@@ -13,7 +13,7 @@ use super::diagram::Evidence;
 use super::params::Validator;
 use super::target::EvidenceTarget;
 use super::{ViewId, lifetime, text};
-use check::analysis::evidence::{ActionKind, ActionRecord, EvidenceKind, Ledger, State};
+use consistency::analysis::evidence::{ActionKind, ActionRecord, EvidenceKind, Ledger, State};
 use diagram_kit::bars;
 use diagram_kit::lanes::{self, SpaceTime};
 use diagram_kit::parts::label::{first_fit, try_fit};

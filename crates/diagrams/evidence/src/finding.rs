@@ -5,7 +5,7 @@
 use super::hindrance::Hindrance;
 use super::params::Params;
 use super::pause::{REPLICA, START};
-use check::analysis::evidence::{Evidence, EvidenceKind, Ledger};
+use consistency::analysis::evidence::{Evidence, EvidenceKind, Ledger};
 use machine::{NodeId, Time};
 use store_kit::cluster::ClusterReport;
 

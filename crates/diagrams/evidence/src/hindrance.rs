@@ -6,7 +6,7 @@ use super::diagram::lock;
 use super::finding::lease_in_use;
 use super::params::Params;
 use super::pause::{REPLICA, START};
-use check::analysis::evidence::Ledger;
+use consistency::analysis::evidence::Ledger;
 use machine::{NodeId, Time};
 use protocols::store::client::Op;
 use std::collections::BTreeSet;

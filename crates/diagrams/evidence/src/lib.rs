@@ -4,7 +4,7 @@
 //! Replicas serve clients either under a lock with leases (`protocols::store::lock`) or under a
 //! leader elected by a majority (`protocols::store::levels`). A lane per server shows each lease as
 //! granted, the period in which its holder relied on it, and the holder's actions.
-//! `check::analysis::evidence` checks those actions against real time.
+//! `consistency::analysis::evidence` checks those actions against real time.
 //!
 //! - This file holds the diagram's entry.
 //! - `cause` declares the recorded causes of late and rejected actions.

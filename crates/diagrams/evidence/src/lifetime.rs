@@ -1,7 +1,7 @@
 //! The duration of a lease, and its state at any time.
 
 use super::params::Params;
-use check::analysis::evidence::{Evidence, EvidenceKind, Ledger, State};
+use consistency::analysis::evidence::{Evidence, EvidenceKind, Ledger, State};
 use machine::Time;
 
 /// Returns a lease's duration in real time. Drift shortens it: the grantor's clock runs fast.

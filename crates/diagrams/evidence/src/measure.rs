@@ -2,7 +2,7 @@
 
 use super::diagram::Evidence;
 use super::params::{HolderClock, Params, Validator};
-use check::analysis::evidence::Ledger;
+use consistency::analysis::evidence::Ledger;
 use diagram_kit::outcomes::{self, RunOutcome};
 use figure::curves::{Measure, Plot, Remark, Sample, Series, Unit, percent};
 use figure::run::Run as _;

@@ -8,7 +8,9 @@ use super::diagram::Store;
 use super::finding::lease_in_use;
 use super::params::{Params, Validator};
 use super::{cause, values};
-use check::analysis::evidence::{ActionKind, ActionRecord, Evidence, EvidenceKind, Ledger, State};
+use consistency::analysis::evidence::{
+    ActionKind, ActionRecord, Evidence, EvidenceKind, Ledger, State,
+};
 use figure::names::node::marked;
 use figure::{Cue, CueKind, FactKind};
 use i18n::tr;

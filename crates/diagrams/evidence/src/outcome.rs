@@ -7,7 +7,7 @@ use super::hindrance::Hindrance;
 use super::params::{Params, Validator};
 use super::target::EvidenceTarget;
 use super::{cause, narration, pause};
-use check::analysis::evidence::{ActionKind, EvidenceKind, Ledger};
+use consistency::analysis::evidence::{ActionKind, EvidenceKind, Ledger};
 use figure::names::node::marked;
 use figure::{Cause, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone};
 use i18n::tr;

@@ -2,7 +2,9 @@
 
 use super::lifetime::state_at;
 use super::params::Params;
-use check::analysis::evidence::{ActionKind, ActionRecord, Evidence, EvidenceKind, Ledger, State};
+use consistency::analysis::evidence::{
+    ActionKind, ActionRecord, Evidence, EvidenceKind, Ledger, State,
+};
 use diagram_kit::parts::text::attributes;
 use figure::names::node::marked;
 use figure::{TextAlternative, sentences};

@@ -1,6 +1,6 @@
 //! The values that the holders read and write, and their colours in the caption.
 
-use check::analysis::evidence::{ActionKind, ActionRecord, EvidenceKind, Ledger};
+use consistency::analysis::evidence::{ActionKind, ActionRecord, EvidenceKind, Ledger};
 use figure::{ColoredValue, ValueRole};
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome};

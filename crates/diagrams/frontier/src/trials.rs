@@ -9,8 +9,8 @@ use super::measurement::{AXES, Coverage, Measurement};
 use super::params::{Axis, Params};
 use super::plans::Plan;
 use super::store::{self, AnyStore, ReplicaRequirements};
-use check::analysis::statistics::{mean, student_t_quantile};
-use check::{Budget, Op, OpStatus, Register, RegisterOp};
+use consistency::analysis::statistics::{mean, student_t_quantile};
+use consistency::{Budget, Op, OpStatus, Register, RegisterOp};
 use diagram_kit::batch::{AuxiliaryRun, Batch};
 use figure::curves::percent;
 use machine::{NodeId, NodeSet, Ratio, Time};
@@ -238,8 +238,8 @@ fn is_write(op: &Op<RegisterOp>) -> bool {
 fn is_linearizable(recorder: &HistoryRecorder) -> bool {
     let budget = Budget { steps: 200_000, bytes: 4 << 20 };
     let verdict =
-        check::check_linearizability(Register::default(), recorder.history.clone(), budget);
-    matches!(verdict, check::Verdict::Linearizable { .. })
+        consistency::check_linearizability(Register::default(), recorder.history.clone(), budget);
+    matches!(verdict, consistency::Verdict::Linearizable { .. })
 }
 
 /// Returns the half-width of the 95 % confidence interval of a mean.

@@ -2,7 +2,7 @@
 
 use super::compose::{Composition, TRANSACTION_OPS};
 use super::lattice::{Axis, CAUSAL, FRESH, LINEARIZABLE, READ_ATOMIC, Vector};
-use check::history::session::{Guarantee, OrderConstraint, SessionChecker, Verdict};
+use consistency::history::session::{Guarantee, OrderConstraint, SessionChecker, Verdict};
 use i18n::tr;
 use machine::{Ratio, Time};
 use protocols::store::client::Outcome;

@@ -7,7 +7,7 @@
 
 use super::awaited::awaited_number;
 use super::run::Lane;
-use check::analysis::statistics;
+use consistency::analysis::statistics;
 use figure::metric::us;
 use machine::{Ratio, Time};
 use protocols::transport::TransportConfig;

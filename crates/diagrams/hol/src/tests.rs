@@ -111,7 +111,7 @@ fn runs_agree_with_the_closed_forms_within_their_confidence_interval() {
         (3, 1_000, 9, 5),
         (4, 5_000, 12, 2),
     ];
-    for (streams, frame_size, later, percent) in seeds::cases(workloads, 1) {
+    for (streams, frame_size, later, percent) in sampling::cases(workloads, 1) {
         let (workload, runs) = (TransportConfig { frame_size, ..ideal(streams, 1, later) }, 300);
         let losses = LossModel::independent(Ratio::percent(percent));
         let lanes = (0..runs)

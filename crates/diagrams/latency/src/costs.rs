@@ -10,9 +10,9 @@ use super::curve::ROWS;
 use super::diagram::{self, Store};
 use super::params::{AckPolicy, ConsistencyLevel, Params, Settings, WritePath};
 use super::transactions::{self, PairHistory};
-use check::analysis::statistics::percentile;
-use check::history::session::{Guarantee, OrderConstraint, SessionChecker, Verdict};
-use check::{Budget, Op, OpStatus, Register, RegisterOp, Witness};
+use consistency::analysis::statistics::percentile;
+use consistency::history::session::{Guarantee, OrderConstraint, SessionChecker, Verdict};
+use consistency::{Budget, Op, OpStatus, Register, RegisterOp, Witness};
 use diagram_kit::batch::Batch;
 use diagram_kit::item_results::{ItemResult, take_round_robin};
 use figure::metric::us;
@@ -500,13 +500,13 @@ pub fn check_guarantee(
     }
     // A transaction's pair of keys is recorded as one register, so this check also covers strict
     // serializability.
-    match check::check_linearizability(
+    match consistency::check_linearizability(
         Register::default(),
         recorder.history.clone(),
         Budget::default(),
     ) {
-        check::Verdict::Linearizable { .. } => VerdictStatus::Holds,
-        check::Verdict::NotLinearizable { .. } => VerdictStatus::Violated,
-        check::Verdict::Unknown { .. } => VerdictStatus::Unknown,
+        consistency::Verdict::Linearizable { .. } => VerdictStatus::Holds,
+        consistency::Verdict::NotLinearizable { .. } => VerdictStatus::Violated,
+        consistency::Verdict::Unknown { .. } => VerdictStatus::Unknown,
     }
 }

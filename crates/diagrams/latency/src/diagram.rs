@@ -14,7 +14,7 @@ use super::race::Races;
 use super::target::LatencyTarget;
 use super::track::Track;
 use super::{ENTRY, ViewId, all_levels, guarantee, narration, replay, text_alternative};
-use check::analysis::statistics::percentile;
+use consistency::analysis::statistics::percentile;
 use figure::curves::{Measure, Sample};
 use figure::diagram::Preserved;
 use figure::metric::us;

@@ -4,7 +4,7 @@
 //! handler sent it. Following the causes back from the response gives the read's *journey*.
 
 use super::diagram::Store;
-use check::{OpStatus, RegisterOp};
+use consistency::{OpStatus, RegisterOp};
 use machine::{Machine, NodeId, Time};
 use protocols::store::any::OneOfFour::{First, Second};
 use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, Value, WireMessage};

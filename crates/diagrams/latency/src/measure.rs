@@ -5,8 +5,8 @@
 
 use super::journey::Trace;
 use super::params::Params;
-use check::analysis::statistics::percentile;
-use check::{OpStatus, RegisterOp};
+use consistency::analysis::statistics::percentile;
+use consistency::{OpStatus, RegisterOp};
 use figure::curves::{Measure, Plot, Sample, Series, Unit, percent};
 use i18n::tr;
 use machine::{Ratio, Time};

@@ -5,8 +5,8 @@ use super::costs::{self, Cost, Costs, Strategy};
 use super::diagram::Latency;
 use super::params::{ConsistencyLevel, Params};
 use super::transactions::{self, PairHistory};
-use check::history::transactions::{IsolationChecker, IsolationLevel, Step};
-use check::{History, OpStatus, RegisterOp};
+use consistency::history::transactions::{IsolationChecker, IsolationLevel, Step};
+use consistency::{History, OpStatus, RegisterOp};
 use figure::VerdictStatus;
 use machine::Progress;
 use machine::Time;
@@ -70,7 +70,7 @@ fn median_latencies_match_the_closed_forms_and_guarantees_hold() {
 
 /// Checks a run with the complete checker. If each transaction is one operation, strong session
 /// serializability is sequential consistency.
-fn sequential_consistency(query: &str) -> check::Status {
+fn sequential_consistency(query: &str) -> consistency::Status {
     let params = params(query);
     let run = sample::history(&Latency::config(&params), Vec::new(), u64::MAX)
         .expect("a history")
@@ -105,9 +105,9 @@ fn the_sequential_level_is_sequentially_consistent_and_the_eventual_level_is_not
             let traffic = "net=continent&keys=2&move=on&rate=30&reads=70%&timeout=100ms&len=6s";
             let query = format!("seed={seed}&{faults}&{traffic}");
             let sequential = sequential_consistency(&format!("level=sequential&{query}"));
-            assert_eq!(sequential, check::Status::Holds, "{query}");
+            assert_eq!(sequential, consistency::Status::Holds, "{query}");
             let eventual = sequential_consistency(&format!("level=eventual&{query}"));
-            eventual_violations += usize::from(eventual == check::Status::Violated);
+            eventual_violations += usize::from(eventual == consistency::Status::Violated);
         }
     }
     assert!(eventual_violations > 0, "the workload must be able to show a violation");
@@ -170,9 +170,9 @@ fn a_pair_is_a_linearizable_register_exactly_if_its_transactions_are_strictly_se
             IsolationChecker::new(histories.history).expect("values are written once");
         while checker.advance(100_000) == Progress::Working {}
         let strict = match checker.status(IsolationLevel::StrictSerializable) {
-            check::Status::Holds => VerdictStatus::Holds,
-            check::Status::Violated => VerdictStatus::Violated,
-            check::Status::Unknown(_) => VerdictStatus::Unknown,
+            consistency::Status::Holds => VerdictStatus::Holds,
+            consistency::Status::Violated => VerdictStatus::Violated,
+            consistency::Status::Unknown(_) => VerdictStatus::Unknown,
         };
         assert_eq!(pairs, strict, "seed {seed}");
         counts[usize::from(strict == VerdictStatus::Violated)] += 1;

@@ -16,12 +16,12 @@ use super::experiment::{Experiment, Observation, RUNS, TestRun};
 use super::measurements::Measurement;
 use super::params::{Params, Settings};
 use super::requests::{Phases, Request};
+use database_models::ProductSettings;
 use diagram_kit::batch::{AuxiliaryRun, Batch};
 use diagram_kit::item_results::{ItemResult, take_round_robin};
 use figure::work_items::WorkItems;
 use machine::NodeSet;
 use params::Parameters;
-use products::ProductSettings;
 use store_kit::cluster::{Cluster, HistoryAnalysis, RecordWriter};
 use store_kit::setups::{ProductStore, Setup};
 

@@ -1,9 +1,9 @@
 //! The four PACELC classes (Abadi 2012), and the class that each store is designed for.
 
 use super::params::Settings;
+use database_models::Profile;
 use i18n::tr;
 use params::choice;
-use products::Profile;
 use store_kit::setups::Setup;
 
 choice! {

@@ -2,7 +2,7 @@
 
 use super::experiment::{Observation, Shares};
 use super::params::Settings;
-use check::analysis::statistics::{mean, student_t_quantile};
+use consistency::analysis::statistics::{mean, student_t_quantile};
 use machine::Time;
 use scene::number;
 

@@ -5,11 +5,11 @@
 //! defaults, so `db=mongodb` alone is a complete link.
 
 use super::params::Settings;
+use database_models::Profile;
 use figure::sentences;
 use i18n::tr;
 use machine::Time;
 use params::{Parameters, Spec, Warning};
-use products::Profile;
 use store_kit::cluster::param_groups::Partition;
 use store_kit::geography::Sites;
 

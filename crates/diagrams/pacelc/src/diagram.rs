@@ -17,6 +17,7 @@ use super::tree::Tree;
 use super::{
     ENTRY, ViewId, cluster_view, defaults, followed, leaf, narration, table, text_alternative,
 };
+use database_models::Product;
 use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use figure::diagram::Preserved;
 use figure::knowledge::{Incomparable, Knowledge};
@@ -28,7 +29,6 @@ use figure::{
 use i18n::tr;
 use machine::{NodeId, Ratio};
 use params::{ChoiceOrServers, Warning};
-use products::Product;
 use scene::{Scene, Target};
 use sim::Input;
 use store_kit::cluster::{

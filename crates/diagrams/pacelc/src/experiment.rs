@@ -343,7 +343,7 @@ impl Experiment {
         let latencies: Vec<f64> = healthy.map(|op| latency(op).as_s_f64()).collect();
         ClientResult {
             in_minority: self.in_minority(client),
-            latency: check::analysis::statistics::mean(&latencies),
+            latency: consistency::analysis::statistics::mean(&latencies),
             // A half without requests takes the shares of the other half.
             halves: first.or(second).zip(second.or(first)).map(<[Shares; 2]>::from),
         }

@@ -8,7 +8,7 @@
 //! - `diagram` configures the main run and computes the verdicts and metrics.
 //! - `finding` decides the main result, and `headline` words it.
 //! - `params` declares the parameters, and `class` relates the two switches to the stores.
-//! - `defaults` derives the defaults under a product (the crate `products`).
+//! - `defaults` derives the defaults under a product (the crate `database-models`).
 //! - `requests` counts the requests of a run on each branch of the tree.
 //! - `experiment` defines one test run, `measurements` classifies a store from its test runs, and
 //!   `cost` prices the results.

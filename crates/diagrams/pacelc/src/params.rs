@@ -6,10 +6,10 @@
 
 use super::class::{self, DuringPartition, Otherwise, PacelcClass};
 use super::defaults;
+use database_models::{ClockBound, Deployment, Product, ProductSettings, Profile, conditions};
 use i18n::tr;
 use machine::{Ratio, Time};
 use params::{Parameters, Spec, Warning, WithTexts, choice, ms, params, percent, rate, secs};
-use products::{ClockBound, Deployment, Product, ProductSettings, Profile, conditions};
 use std::ops::{Deref, DerefMut};
 use store_kit::cluster::param_groups::{Clients, Elections, Faults, Pace, Partition};
 use store_kit::geography::{Conditions, Regions, Sites, Spread};

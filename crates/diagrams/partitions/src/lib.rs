@@ -9,7 +9,7 @@
 //! - `preset` translates the five kinds of fault into those parameters.
 //! - `cluster` combines the detectors and Raft into one state machine, and `run` sets up its run.
 //! - `record` stores the detectors' output, and `ground_truth` gives the actual state of the links
-//!   and processes. `report` compares the two (`check::analysis::quality`).
+//!   and processes. `report` compares the two (`consistency::analysis::quality`).
 //! - `measure` defines the sliders' curves, and explains how a slider changes the suspicions.
 //! - `heartbeats` logs every heartbeat, and `cause` finds the causes of a suspicion in that log.
 //! - `finding` decides the result, `outcome` puts it into words, and `narration` narrates the run.

@@ -8,7 +8,7 @@ use super::heartbeats::Loss;
 use super::params::{HeartbeatChoice, Params};
 use super::record::{Record, SuspicionChange};
 use super::run;
-use check::analysis::statistics::mean;
+use consistency::analysis::statistics::mean;
 use figure::curves::{Measure, Plot, Remark, Sample, Series, Unit, percent};
 use figure::{Cure, Explanation};
 use i18n::tr;

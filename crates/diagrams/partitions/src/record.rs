@@ -9,7 +9,7 @@ use super::ground_truth::{GroundTruth, LinkState};
 use super::heartbeats::HeartbeatLog;
 use super::params::Topic;
 use super::stages::{Stage, StageLog};
-use check::analysis::quality::{DetectorTrace, QualityOfService};
+use consistency::analysis::quality::{DetectorTrace, QualityOfService};
 use machine::{NodeId, NodeSet, Time};
 use protocols::detector::estimate::Method;
 use protocols::detector::monitor::{self, HeartbeatMonitor};

@@ -6,7 +6,7 @@ use super::ground_truth::LinkState;
 use super::params::Params;
 use super::report::ReportInput;
 use super::text;
-use check::analysis::quality::is_suspected_at;
+use consistency::analysis::quality::is_suspected_at;
 use diagram_kit::parts::menu::process_named;
 use diagram_kit::sketch::{Labels, Replay};
 use figure::knowledge::{Incomparable, InputKind, Knowledge, Typed};

@@ -1,6 +1,6 @@
 //! Summarizes the false suspicion rate and detection time of many runs in a few sentences.
 
-use check::analysis::statistics::Summary;
+use consistency::analysis::statistics::Summary;
 use figure::sentences;
 use i18n::tr;
 use scene::number;

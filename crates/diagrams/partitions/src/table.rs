@@ -8,7 +8,7 @@ use super::params::{Direction, FaultyLinks, HeartbeatChoice, Params};
 use super::record::{Record, RecordWriter};
 use super::run;
 use super::text;
-use check::analysis::quality;
+use consistency::analysis::quality;
 use diagram_kit::batch::{AuxiliaryRun, Batch};
 use i18n::tr;
 use machine::{NodeId, Ratio, Time};

@@ -9,7 +9,7 @@ use super::params::{Params, QuorumKind, Settings, WriteBack};
 use super::staleness::Staleness;
 use super::system::{self, QuorumAnalysis};
 use super::{ENTRY, ViewId, draw, narration, overlap};
-use check::analysis::statistics::percentile;
+use consistency::analysis::statistics::percentile;
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::metric::us;
 use figure::sketch::{Detail, Sketch};

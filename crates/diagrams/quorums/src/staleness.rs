@@ -5,7 +5,7 @@
 
 use super::params::{DelayProfile, QuorumKind, Settings};
 use super::staleness_chart::StalenessChart;
-use check::analysis::pbs::{DelaySampler, LatencyFit, QuorumSizes, Trials};
+use consistency::analysis::pbs::{DelaySampler, LatencyFit, QuorumSizes, Trials};
 use figure::Metric;
 use i18n::tr;
 use scene::{Rect, Scene, TextStyle};

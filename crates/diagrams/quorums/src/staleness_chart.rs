@@ -7,7 +7,7 @@
 
 use super::params::DelayProfile;
 use super::target::{FrozenSample, QuorumTarget};
-use check::analysis::pbs::{QuorumSizes, Trials};
+use consistency::analysis::pbs::{QuorumSizes, Trials};
 use diagram_kit::parts::label::try_fit;
 use diagram_kit::plot::Plot;
 use i18n::tr;

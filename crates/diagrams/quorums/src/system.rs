@@ -5,7 +5,7 @@
 //! means A and B, or C. [`normalize`] builds the system and stores its analysis in the parameters.
 
 use super::params::{DrawnQuorum, Params, QuorumKind, ReplicaPlacement, Settings};
-use check::analysis::quorum::{Availability, Capacity, optimal_strategy};
+use consistency::analysis::quorum::{Availability, Capacity, optimal_strategy};
 use figure::sentences;
 use geo::Topology;
 use i18n::tr;

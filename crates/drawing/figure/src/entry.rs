@@ -8,7 +8,7 @@ use crate::diagram::Diagram;
 use crate::legend::LegendSymbol;
 use crate::sketch::{self, Sketcher};
 use crate::{Figure, View};
-use check::analysis::statistics::Summary;
+use consistency::analysis::statistics::Summary;
 use i18n::tr;
 use machine::NodeId;
 use params::{Kind, Link, Parameters, Spec, Warning};

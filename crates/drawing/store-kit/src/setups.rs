@@ -1,5 +1,5 @@
 //! A store for each replication mechanism, for diagrams that compare them. The timers follow from
-//! the network. Some ids name a product, but the models of products are in the crate `products`.
+//! the network. Some ids name a product, but the models of products are in `database-models`.
 
 use crate::geography::Sites;
 use figure::{FaultKind, FaultSetting};

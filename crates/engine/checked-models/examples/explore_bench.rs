@@ -1,19 +1,20 @@
 //! Measures the speed and memory use of the model checker.
 //!
-//! Run `cargo run --release -p models --example explore_bench` for a default set of models. To
+//! Run `cargo run --release -p checked-models --example explore_bench` for a default set of models. To
 //! choose the models, append their specifications: `-- "ben-or n=5 f=2" paxos`.
 
-use explore::valency::Valencies;
-use explore::{Limits, Search};
+use checked_models::ben_or;
 use machine::Progress;
-use models::ben_or;
+use model_checker::valency::Valencies;
+use model_checker::{Limits, Search};
 use protocols::consensus::ben_or::Coin;
 use std::time::Instant;
 
 /// Measures a model of the catalogue: states per second, and peak memory per state.
 fn model(spec: &str, budget: u32) {
     let start = Instant::now();
-    let mut exploration = models::start(spec, budget).unwrap_or_else(|error| panic!("{error}"));
+    let mut exploration =
+        checked_models::start(spec, budget).unwrap_or_else(|error| panic!("{error}"));
     let mut longest = 0.0_f64;
     loop {
         let slice = Instant::now();

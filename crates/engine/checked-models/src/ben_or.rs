@@ -6,8 +6,8 @@
 //! far ahead. Some coins are an exception, which `message_slot` handles.
 
 use crate::{consensus, input_vectors};
-use explore::{Disposition, Process, Property, System, View};
 use machine::NodeId;
+use model_checker::{Disposition, Process, Property, System, View};
 use protocols::consensus::ben_or::{BenOr, Coin, Msg, Phase, State, round_and_phase};
 
 /// The model checker's view of Ben-Or's protocol: its reductions, properties and event labels.

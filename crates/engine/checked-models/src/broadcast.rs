@@ -3,9 +3,9 @@
 
 use crate::keys::{BroadcastParams, QuorumSize};
 use crate::model::{BOTH_VALUES, Inputs, Model};
-use explore::{Disposition, Process, Property, PropertyKind, System, View};
 use i18n::tr;
 use machine::{NodeId, NodeSet};
+use model_checker::{Disposition, Process, Property, PropertyKind, System, View};
 use protocols::byzantine::reliable_broadcast::{Message, ReliableBroadcast, State};
 use protocols::byzantine::{ByzantineStrategy, ByzantineSystem};
 use protocols::consensus::Consensus;

@@ -4,9 +4,9 @@
 use crate::byzantine_rules::{BoundedRules, BrachaRules};
 use crate::keys::{BftParams, BrachaParams, QuorumSize, Symmetry};
 use crate::model::{Inputs, Model, reduced};
-use explore::{ByzantinePool, PoolRules};
 use i18n::{tr, translate};
 use machine::Time;
+use model_checker::{ByzantinePool, PoolRules};
 use protocols::byzantine;
 use protocols::byzantine::hotstuff::HotStuff;
 use protocols::byzantine::pbft::Pbft;

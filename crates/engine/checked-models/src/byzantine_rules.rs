@@ -9,9 +9,9 @@
 //! The search covers at most views 0 and 1, and process `v` leads view `v`. Throughout, `signed`
 //! lists the *evidence*: the honest messages whose signatures can be reused, with their senders.
 
-use explore::PoolRules;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
+use model_checker::PoolRules;
 use protocols::byzantine::hotstuff::{self, Certificate, HotStuff, Phase};
 use protocols::byzantine::pbft::{self, Pbft, PreparedCertificate, ViewChangeVote};
 use protocols::byzantine::reliable_broadcast as bracha;

@@ -11,8 +11,8 @@
 //! cover detectors that make mistakes for longer.
 
 use crate::consensus;
-use explore::{Disposition, Process, Property, System, View};
 use machine::{Effect, Effects, Event, Machine, NodeId, Time};
+use model_checker::{Disposition, Process, Property, System, View};
 use protocols::consensus::chandra_toueg::{ChandraToueg, Message, Round, State};
 use protocols::consensus::{Bit, Consensus, CrashFlag, Note};
 use protocols::detector::{Detector, suspect, trust};

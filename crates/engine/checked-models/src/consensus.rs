@@ -1,9 +1,9 @@
 //! The properties and the default view that the consensus models share.
 
 use crate::model::{BOTH_VALUES, Inputs, Model};
-use explore::{Disposition, Faults, Process, Property, PropertyKind, System, View};
 use i18n::tr;
 use machine::NodeId;
+use model_checker::{Disposition, Faults, Process, Property, PropertyKind, System, View};
 use protocols::consensus::{Bit, Consensus};
 use std::fmt::Display;
 

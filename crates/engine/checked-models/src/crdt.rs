@@ -3,10 +3,10 @@
 
 use crate::keys::{CrdtParams, MergeRule};
 use crate::model::{Inputs, Model};
-use check::analysis::convergence::find_divergence;
-use explore::{Process, ProcessResult, Property, PropertyKind, System, TimeoutKind, View};
+use consistency::analysis::convergence::find_divergence;
 use i18n::tr;
 use machine::{NodeId, Time};
+use model_checker::{Process, ProcessResult, Property, PropertyKind, System, TimeoutKind, View};
 use protocols::crdt::{Message, State, StateBasedCrdt};
 
 /// Convergence of the values that reads return, and of the whole state with its tags and

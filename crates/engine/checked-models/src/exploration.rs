@@ -4,10 +4,10 @@ use crate::enumeration::ExecutionCounter;
 use crate::model::{Inputs, Model};
 use crate::report::{Report, search_report};
 use crate::witness::NodeNamer;
-use explore::valency::Valency;
-use explore::{Limits, Search, SharedModel, Threads};
 use machine::NodeId;
 use machine::Progress;
+use model_checker::valency::Valency;
+use model_checker::{Limits, Search, SharedModel, Threads};
 use serde::Serialize;
 
 /// The progress counters of an exploration.

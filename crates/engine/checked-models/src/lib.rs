@@ -10,8 +10,8 @@
 //!
 //! ```
 //! use machine::Progress;
-//! use explore::valency::Valency;
-//! let mut exploration = models::start("ben-or coin=zero", 1_000_000).unwrap();
+//! use model_checker::valency::Valency;
+//! let mut exploration = checked_models::start("ben-or coin=zero", 1_000_000).unwrap();
 //! while exploration.work(10_000) == Progress::Working {}
 //! let report = exploration.report();
 //! assert_eq!((report.states, report.edges, report.depth), (980, 2_514, 12));

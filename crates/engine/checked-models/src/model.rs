@@ -1,8 +1,8 @@
 //! A model to search: a transition system and the inputs of its initial states.
 
 use crate::keys::{CrashMode, Symmetry};
-use explore::{Faults, SharedModel, Symmetric, SymmetryReduced};
 use machine::NodeSet;
+use model_checker::{Faults, SharedModel, Symmetric, SymmetryReduced};
 use protocols::consensus::Bit;
 
 /// The bit set that contains the decision values 0 and 1.

@@ -3,9 +3,9 @@
 
 use crate::keys::{FaultKind, PnutsParams};
 use crate::model::{Inputs, Model};
-use explore::{Faults, Process, Property, PropertyKind, System as TransitionSystem, View};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Ratio, Time};
+use model_checker::{Faults, Process, Property, PropertyKind, System as TransitionSystem, View};
 use protocols::store::client::Process::{Client, Server};
 use protocols::store::client::{self, Pace, System, Workload};
 use protocols::store::pnuts::{Disk, Pnuts, ReadMode};

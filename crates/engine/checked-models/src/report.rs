@@ -3,9 +3,9 @@
 use crate::enumeration::ExecutionCounter;
 use crate::model::{BOTH_VALUES, Inputs};
 use crate::witness::{NodeNamer, Witness};
-use explore::valency::{Counts, Valencies, Valency};
-use explore::{Outcome, Search};
 use i18n::tr;
+use model_checker::valency::{Counts, Valencies, Valency};
+use model_checker::{Outcome, Search};
 use protocols::consensus::SafetyViolation;
 use serde::{Serialize, Serializer};
 
@@ -71,7 +71,7 @@ impl Violation {
     }
 }
 
-type BoxedSearch = Search<Box<dyn explore::SharedModel>>;
+type BoxedSearch = Search<Box<dyn model_checker::SharedModel>>;
 
 impl Report {
     /// Adds a link to each violation for which `replay` returns one. `replay` receives the model's

@@ -11,11 +11,11 @@
 
 use crate::keys::ReadGuarantee;
 use crate::model::{Inputs, Model};
-use explore::{
-    Disposition, Faults, Process, ProcessResult, Property, PropertyKind, System, TimeoutKind, View,
-};
 use i18n::tr;
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
+use model_checker::{
+    Disposition, Faults, Process, ProcessResult, Property, PropertyKind, System, TimeoutKind, View,
+};
 use protocols::store::client::{
     Op, OpId, Outcome, Server, ServerEffects, ServerEvent, Session, Value,
 };

@@ -5,9 +5,9 @@ use crate::keys::{
 };
 use crate::model::{Model, faults};
 use crate::store_system::{StoreSystem, StoreView, Timer};
-use explore::Faults;
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
+use model_checker::Faults;
 use protocols::quorum::QuorumSystem;
 use protocols::store::epaxos::{self, EPaxos};
 use protocols::store::levels::{self, Level, Levels, WriteConcern};

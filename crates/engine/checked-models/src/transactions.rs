@@ -6,12 +6,14 @@
 
 use crate::keys::{TxnParams, TxnWorkload};
 use crate::model::{Inputs, Model};
-use check::history::transactions::{IsolationChecker, IsolationLevel as Isolation, Step};
-use check::{History, Status};
-use explore::{Faults, Process, ProcessResult, Property, PropertyKind, System, TimeoutKind, View};
+use consistency::history::transactions::{IsolationChecker, IsolationLevel as Isolation, Step};
+use consistency::{History, Status};
 use i18n::tr;
 use machine::Progress;
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
+use model_checker::{
+    Faults, Process, ProcessResult, Property, PropertyKind, System, TimeoutKind, View,
+};
 use protocols::store::client::{Op, Pace};
 use protocols::store::raft;
 use protocols::store::txn::invariants;

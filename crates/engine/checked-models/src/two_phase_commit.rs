@@ -3,8 +3,8 @@
 
 use crate::keys::Symmetry;
 use crate::model::{BOTH_VALUES, Inputs, Model, reduced};
-use explore::{Actor, Property, PropertyKind, SharedModel, StateInfo, Successors, Symmetric};
 use i18n::tr;
+use model_checker::{Actor, Property, PropertyKind, SharedModel, StateInfo, Successors, Symmetric};
 use protocols::consensus::two_phase_commit::Phase;
 use protocols::consensus::two_phase_commit::spec::{Action, State};
 
@@ -69,7 +69,7 @@ fn decode<const N: usize>(words: &[u32]) -> State<N> {
     }
 }
 
-impl<const N: usize> explore::Model for Spec<N> {
+impl<const N: usize> model_checker::Model for Spec<N> {
     fn initial(&mut self, out: &mut Successors) {
         out.push(&encode(&State::<N>::initial()), Actor::ENVIRONMENT);
     }

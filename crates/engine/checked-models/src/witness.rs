@@ -1,9 +1,9 @@
 //! Counterexamples, both as text and as events that can be drawn.
 
 use crate::model::Inputs;
-use explore::{Event, EventKind, MessageInfo, ProcessResult, Schedule, Search, SharedModel};
 use i18n::tr;
 use machine::{NodeId, NodeSet};
+use model_checker::{Event, EventKind, MessageInfo, ProcessResult, Schedule, Search, SharedModel};
 use protocols::consensus::Consensus;
 use protocols::consensus::rounds::census::{Census, Execution};
 use protocols::consensus::rounds::{Faults, Rounds, SynchronousProtocol};

@@ -1,12 +1,12 @@
-//! Prints the cost of checking histories: `cargo run --release -p check --example bench`.
+//! Prints the cost of checking histories: `cargo run --release -p consistency --example bench`.
 //!
 //! The measurements that `cargo xtask bench` compares with its goals are printed as JSON objects,
 //! one per line.
 
-use check::history::model::{KeyValue, KeyValueOp, PrefixSet};
-use check::history::zones::ZoneChecker;
-use check::import::{self, CheckOptions, Format, ModelName};
-use check::{
+use consistency::history::model::{KeyValue, KeyValueOp, PrefixSet};
+use consistency::history::zones::ZoneChecker;
+use consistency::import::{self, CheckOptions, Format, ModelName};
+use consistency::{
     Budget, History, LinearizabilityChecker, Register, RegisterChecker, RegisterOp, Status,
 };
 use machine::Progress;

@@ -1,10 +1,10 @@
-//! Prints the cost of checking queues: `cargo run --release -p check --example bench_queues`.
+//! Prints the cost of checking queues: `cargo run --release -p consistency --example bench_queues`.
 //!
 //! Each measurement is a JSON object on its own line. It covers parsing the history as Jepsen's EDN,
 //! the check, and the linearization or the minimal witness.
 
-use check::Status;
-use check::import::{self, CheckOptions, Format, ModelName};
+use consistency::Status;
+use consistency::import::{self, CheckOptions, Format, ModelName};
 use machine::Progress;
 use rand_core::{Rng, SeedableRng};
 use rand_pcg::Pcg32;

@@ -1,12 +1,12 @@
 //! Times each phase of checking the history files that are named on the command line.
 
-use check::import::{CheckOptions, Format, ModelName, load, parse};
+use consistency::import::{CheckOptions, Format, ModelName, load, parse};
 use machine::Progress;
 use std::ops::ControlFlow;
 use std::time::Instant;
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
-    let budget = check::Budget { steps: u64::MAX, bytes: 1 << 30 };
+    let budget = consistency::Budget { steps: u64::MAX, bytes: 1 << 30 };
     let options = CheckOptions { budget, ..CheckOptions::new(ModelName::Auto) };
     let parses_only = std::env::args().any(|argument| argument == "--parse");
     for file in std::env::args().skip(1).filter(|argument| argument != "--parse") {

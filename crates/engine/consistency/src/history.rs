@@ -87,7 +87,7 @@ pub struct Event {
 /// The requests that processes made and the responses that they received, in chronological order.
 ///
 /// ```
-/// use check::{History, RegisterOp::{Read, Write}};
+/// use consistency::{History, RegisterOp::{Read, Write}};
 /// use machine::Time;
 /// let mut history = History::default();
 /// let write = history.invoke(Time(10), 0, 0, Write(7));

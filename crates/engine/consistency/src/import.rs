@@ -47,12 +47,12 @@
 //! `f` except for transactions. An empty cell is nil. `input::table` finds the separator.
 //!
 //! ```
-//! use check::import::{start_check, parse, Format, ModelName, CheckOptions};
+//! use consistency::import::{start_check, parse, Format, ModelName, CheckOptions};
 //! let events = parse("0 :invoke :write 3\n0 :ok :write 3\n1 :invoke :read nil\n1 :ok :read nil", Format::Auto)?;
 //! let mut checker = start_check(&events, &CheckOptions::new(ModelName::Register))?;
 //! while checker.advance(10_000) == machine::Progress::Working {}
 //! assert_eq!(checker.report().explanation, "process 1: read nil (line 3) began after process 0: write 3 (line 1) had returned");
-//! # Ok::<(), check::import::LoadError>(())
+//! # Ok::<(), consistency::import::LoadError>(())
 //! ```
 
 use i18n::tr;

@@ -16,7 +16,7 @@
 //! - [`Schedule`] is a path through the state graph, such as a shortest counterexample.
 //!
 //! ```
-//! use explore::{Actor, Limits, StateInfo, Model, Search, Successors};
+//! use model_checker::{Actor, Limits, StateInfo, Model, Search, Successors};
 //!
 //! /// Two processes that each count to two.
 //! struct Counters;

@@ -7,8 +7,8 @@
 //! valency is unknown otherwise.
 //!
 //! ```
-//! use explore::{Actor, Limits, StateInfo, Model, Search, Successors};
-//! use explore::valency::{Valencies, Valency};
+//! use model_checker::{Actor, Limits, StateInfo, Model, Search, Successors};
+//! use model_checker::valency::{Valencies, Valency};
 //!
 //! /// The scheduler lets one of two processes go first, and that process's input is decided.
 //! struct FirstWins;

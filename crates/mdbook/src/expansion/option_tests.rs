@@ -5,6 +5,7 @@ use super::tests::{HTML, PAPER, error};
 use crate::output::{HostPage, OutputTarget, Site};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use content::lessons;
 use std::cell::{Cell, RefCell};
 use std::fs;
 

@@ -4,8 +4,8 @@
 //! meaning, by the rules of `web/js/story/formula-text.js`.
 
 use super::{BLOCK_ELEMENTS, attribute};
+use content::story::html;
 use html5ever::tokenizer::{Tag, TagKind, Token};
-use lessons::story::html;
 
 /// The attributes of MathML that carry meaning or layout.
 const ATTRIBUTES: &str =

@@ -36,7 +36,7 @@ impl HostPage for Page {
 
 #[test]
 fn a_scenario_gives_the_figure_of_its_link_in_every_output() {
-    let link = scenario::compile(&[LINK, STATEMENTS].join("\n"), diagrams::ENTRIES)
+    let link = scenario::compile(&[LINK, STATEMENTS].join("\n"), catalogue::ENTRIES)
         .expect("a scenario")
         .link;
     for book in [HTML, PAPER, OutputTarget { page: Some(&Page), ..HTML }] {
@@ -109,7 +109,7 @@ fn a_variant_keeps_the_compiled_times() {
 /// Returns the link of [`LINK`] with statements, as `bivalent scenario` prints it.
 fn link_with_text(statements: &str) -> String {
     let text = format!("{LINK}\n{statements}");
-    let link = scenario::compile(&text, diagrams::ENTRIES).expect("a scenario").link;
+    let link = scenario::compile(&text, catalogue::ENTRIES).expect("a scenario").link;
     scenario::with_text(&link, &text).expect("a short text")
 }
 

@@ -2,6 +2,7 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use content::lessons;
 use mdbook_bivalent::{OutputTarget, Site, expand, expand_in};
 use pulldown_cmark::{Event, Parser, Tag};
 use std::cell::RefCell;

@@ -1,7 +1,7 @@
 //! The functions that the host provides. It ends the program if one of them fails.
 
 use anyhow::Result;
-use languages::{LANGUAGES, Language};
+use content::languages::{LANGUAGES, Language};
 use site::Folder;
 
 #[expect(unsafe_code, reason = "the host never changes the program's memory")]

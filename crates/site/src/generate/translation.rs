@@ -7,10 +7,11 @@ use super::{Builder, Options, in_parallel};
 use crate::versions::without_break_marks;
 use crate::{messages, pages, search};
 use anyhow::{Context, Result};
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::languages::Language;
+use content::lessons::Texts;
+use content::reference;
 use figure::Entry;
-use languages::Language;
-use lessons::Texts;
 use serde_json::Value;
 use std::path::Path;
 

@@ -3,8 +3,8 @@
 use super::{Page, Site};
 use crate::modules;
 use anyhow::Result;
+use content::challenges::CHALLENGES;
 use i18n::tr;
-use lessons::challenges::CHALLENGES;
 use minijinja::context;
 
 /// The page's address, title and description.

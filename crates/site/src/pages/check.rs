@@ -2,8 +2,8 @@
 
 use super::{Page, Site};
 use anyhow::Result;
-use check::history::transactions::IsolationLevel;
-use check::import::ModelName;
+use consistency::history::transactions::IsolationLevel;
+use consistency::import::ModelName;
 use minijinja::context;
 
 /// The page's address, title and description.

@@ -4,7 +4,9 @@ use super::{Page, Site, variables};
 use crate::modules;
 use crate::templates::{list, strings};
 use anyhow::{Context, Result};
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons;
+use content::reference;
 use figure::{Entry, TextAlternative};
 use minijinja::context;
 
@@ -17,7 +19,7 @@ pub fn render(site: &Site<'_>, entry: &Entry, table: &TextAlternative) -> Result
     };
     let related = &lessons::of(entry.id).related;
     let related = related.iter().filter_map(|id| lab::open::entry(id).ok());
-    let challenges = lessons::challenges::CHALLENGES.iter();
+    let challenges = content::challenges::CHALLENGES.iter();
     let challenges = challenges.filter(|it| it.diagrams.iter().any(|id| id == entry.id));
     let source = |name: &String| {
         reference::source_named(name).with_context(|| format!("unknown source {name:?}"))

@@ -3,7 +3,7 @@
 use super::{Page, Site, variables};
 use crate::templates::list;
 use anyhow::Result;
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
 use figure::Entry;
 use i18n::{tr, translate};
 use minijinja::{Value, context};
@@ -18,7 +18,7 @@ const PAGE: Page<'_> = Page {
 
 /// Returns the diagram that runs in the page. It is the one that needs the least background.
 pub fn featured() -> &'static Entry {
-    &diagrams::cap::ENTRY
+    &catalogue::cap::ENTRY
 }
 
 /// Renders the page.

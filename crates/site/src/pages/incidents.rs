@@ -4,9 +4,9 @@ use super::{Page, Site, variables};
 use crate::templates::{list, strings};
 use crate::{images, messages};
 use anyhow::{Context, Result};
+use content::incidents::{self, Incident};
+use content::story::{Source, Story};
 use i18n::tr;
-use lessons::incidents::{self, Incident};
-use lessons::story::{Source, Story};
 use minijinja::{Value, context};
 use params::Link;
 
@@ -94,7 +94,7 @@ fn summary(Incident { id, account, .. }: &Incident) -> Value {
 fn run(site: &Site<'_>, story: &Story, alt_texts: &[String]) -> Value {
     let image = |number: usize| {
         let address = image_path(story, number) + &site.assets.query();
-        Some(lessons::story::html::image_attributes(&address, alt_texts.get(number - 1)?))
+        Some(content::story::html::image_attributes(&address, alt_texts.get(number - 1)?))
     };
     context! {
         id => &story.id,

@@ -137,7 +137,7 @@ pub fn diagram_path(id: &str) -> String {
 }
 
 /// Returns the address of an example scenario in the manual.
-pub fn scenario_path(example: lessons::scenarios::ExampleScenario) -> String {
+pub fn scenario_path(example: content::scenarios::ExampleScenario) -> String {
     format!("{}#{}", path(example.page), markdown::github_slug(example.title))
 }
 
@@ -204,7 +204,7 @@ fn with_live_scenarios(markdown: &str) -> Result<String> {
     let mut page = parts.next().unwrap_or_default().to_owned();
     for part in parts {
         let text = part.split("\n```").next().unwrap_or_default();
-        let link = scenario::compile(text, diagrams::ENTRIES)
+        let link = scenario::compile(text, catalogue::ENTRIES)
             .map_err(|error| anyhow!("{error}\n{text}"))?
             .link;
         let link = scenario::with_text(&link, text).unwrap_or(link);
@@ -240,7 +240,7 @@ mod tests {
     #[test]
     fn every_diagram_has_a_page() {
         let pages: Vec<_> = DIAGRAM_TOPICS.iter().map(|topic| path(topic.name)).collect();
-        let expected: Vec<_> = diagrams::ENTRIES.iter().map(|it| diagram_path(it.id)).collect();
+        let expected: Vec<_> = catalogue::ENTRIES.iter().map(|it| diagram_path(it.id)).collect();
         assert_eq!(pages, expected, "DIAGRAM_TOPICS must list the ids of ENTRIES");
     }
 
@@ -304,7 +304,7 @@ mod tests {
 
     #[test]
     fn every_example_scenario_is_live_at_its_address() {
-        for example in lessons::scenarios::all() {
+        for example in content::scenarios::all() {
             let topic = all_topics().find(|topic| topic.name == example.page).unwrap();
             let html = topic.document().unwrap().html;
             let start = format!("docs/{}/#", example.page);

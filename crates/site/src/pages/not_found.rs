@@ -3,7 +3,7 @@
 use super::{Page, Site, variables};
 use crate::templates::list;
 use anyhow::Result;
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
 use minijinja::context;
 
 const PAGE: Page<'_> = Page {

@@ -6,9 +6,9 @@ use crate::modules;
 use crate::templates::{list, strings};
 use crate::versions::without_break_marks;
 use anyhow::{Context, Result, ensure};
-use databases::{Answer, Product, Question, Report, Source};
+use content::databases::{catalogue, problems};
+use database_answers::{Answer, Product, Question, Report, Source};
 use i18n::tr;
-use lessons::databases::{catalogue, problems};
 use minijinja::{Value, context};
 
 /// The page's address, title and description.
@@ -48,12 +48,13 @@ fn link(product: &Product) -> Value {
 /// Renders the page. Readers without scripts get the answers for each product's defaults, unless
 /// `images` excludes the runs of the products' diagram.
 pub fn render(site: &Site<'_>, images: Selection<'_>) -> Result<String> {
-    let diagram = diagrams::pacelc::ENTRY.id;
+    let diagram = catalogue::pacelc::ENTRY.id;
     let has_runs = images.includes(diagram);
     let products: Result<Value> =
         catalogue().products.iter().map(|it| product(it, has_runs)).collect();
     let questions = Question::ANOMALIES.into_iter().chain([Question::CutOff, Question::Latency]);
-    let question = |it: Question| context! { id => it.id(), text => databases::question_text(it) };
+    let question =
+        |it: Question| context! { id => it.id(), text => database_answers::question_text(it) };
     let content = context! {
         products => products?,
         questions => list(questions, question),
@@ -67,7 +68,7 @@ pub fn render(site: &Site<'_>, images: Selection<'_>) -> Result<String> {
 
 fn product(product: &Product, has_runs: bool) -> Result<Value> {
     let Product { id, name, version, settings, sources, .. } = product;
-    let report = has_runs.then(|| databases::answer(catalogue(), id, &[]));
+    let report = has_runs.then(|| database_answers::answer(catalogue(), id, &[]));
     let report = report.transpose().with_context(|| format!("cannot answer for {name}"))?;
     let assumed = |it: &Report| [&it.assumptions[..], std::slice::from_ref(&it.reads)].concat();
     let assumptions = report.as_ref().map(assumed).unwrap_or_default();

@@ -47,7 +47,7 @@ fn translated(english: &str) -> Cow<'_, str> {
     if i18n::catalogue().is_none() {
         return english.into();
     }
-    translations::chapter::translate(english).into()
+    po_files::chapter::translate(english).into()
 }
 
 /// Returns the headings of each section. The section's own heading comes first. A translated

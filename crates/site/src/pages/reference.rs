@@ -5,12 +5,13 @@ use super::variables::{run, source, step};
 use super::{Page, Site, products};
 use crate::templates::{list, strings};
 use anyhow::Result;
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons::{self, Erratum};
+use content::reference::{self, Duality, Insight, Pole, Row, Table, Term};
+use content::tours;
 use figure::Entry;
 use i18n::tr;
-use lessons::{Erratum, tours};
 use minijinja::{Value, context};
-use reference::{Duality, Insight, Pole, Row, Table, Term};
 
 /// The page's address, title and description.
 pub const PAGE: Page<'_> = Page {

@@ -16,5 +16,5 @@ pub const PAGE: Page<'_> = Page {
 
 /// Renders the page.
 pub fn render(site: &Site<'_>) -> Result<String> {
-    site.render(&PAGE, context! { tours => list(lessons::tours::all(), variables::tour) })
+    site.render(&PAGE, context! { tours => list(content::tours::all(), variables::tour) })
 }

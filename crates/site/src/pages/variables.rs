@@ -4,11 +4,12 @@ use super::Site;
 use crate::images;
 use crate::modules::LAB;
 use crate::templates::{list, strings};
+use content::lessons;
+use content::reference::{Run, Source, source_named};
+use content::tours::{Tour, TourStep, TransferQuestion};
 use figure::Entry;
 use i18n::translate;
-use lessons::tours::{Tour, TourStep, TransferQuestion};
 use minijinja::{Value, context};
-use reference::{Run, Source, source_named};
 
 /// Converts a name to an HTML id.
 pub fn slug(name: &str) -> String {

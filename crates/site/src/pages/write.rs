@@ -18,7 +18,7 @@ pub const PAGE: Page<'_> = Page {
 
 /// Renders the page.
 pub fn render(site: &Site<'_>) -> Result<String> {
-    let examples: Vec<_> = lessons::scenarios::all()
+    let examples: Vec<_> = content::scenarios::all()
         .map(|it| json!({ "id": it.id, "title": translate_content(it.title), "script": it.text }))
         .collect();
     let keywords = scenario::FORMS.map(|form| form.keyword);

@@ -1,6 +1,7 @@
 //! The fonts of a PNG or GIF: the embedded fonts, with installed fonts as fallbacks.
 
 use anyhow::Result;
+use po_files::east_asian;
 use resvg::usvg::fontdb::{Database, FaceInfo, ID, Stretch, Style, Weight};
 use resvg::usvg::{Group, Node, Options, Tree};
 use scene::metrics::LINE_BREAK;
@@ -8,7 +9,6 @@ use skrifa::{FontRef, MetadataProvider, Tag};
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use translations::east_asian;
 
 /// The family used for all sans-serif text. It derives from Liberation Sans, whose metrics the
 /// scenes use for layout.

@@ -3,6 +3,7 @@
 use super::auxiliary;
 use super::messages::{self, Message};
 use super::rules::Evidence;
+use content::lessons;
 use figure::curves::grid;
 use figure::image::SLICE;
 use figure::{Clock, Entry, Figure, Frame, Tone};
@@ -116,7 +117,7 @@ impl Text {
 }
 
 pub fn entry(id: &str) -> &'static Entry {
-    diagrams::ENTRIES.iter().find(|entry| entry.id == id).expect(id)
+    catalogue::ENTRIES.iter().find(|entry| entry.id == id).expect(id)
 }
 
 fn link_of(example: &lessons::Example) -> Link {
@@ -296,7 +297,7 @@ impl Start {
         // With all seeds, the same table shows that no other row needs the auxiliary runs.
         if scene.is_provisional
             || figure.report().headline.tone == Tone::Waiting
-            || seeds::all_seeds()
+            || sampling::all_seeds()
         {
             auxiliary::complete(figure);
             scene = self.draw(figure);

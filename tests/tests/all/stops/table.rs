@@ -22,7 +22,7 @@ pub fn sections(table: &str) -> BTreeMap<String, String> {
 /// Returns the table with these sections.
 pub fn join(sections: &BTreeMap<String, String>) -> String {
     let section = |id| Some(format!("{HEADING}{id}\n{}", sections.get(id)?));
-    let sections = diagrams::ENTRIES.iter().filter_map(|entry| section(entry.id));
+    let sections = catalogue::ENTRIES.iter().filter_map(|entry| section(entry.id));
     [HEADER.to_owned()].into_iter().chain(sections).collect()
 }
 

@@ -1,7 +1,7 @@
 //! Controls one real cluster, which the scripts in `tests/real/` run.
 
 use anyhow::{Context, Result, ensure};
-use databases::Configuration;
+use database_answers::Configuration;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};

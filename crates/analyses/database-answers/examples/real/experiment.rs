@@ -6,7 +6,7 @@ use crate::history;
 use crate::jobs::{Task, fails_over_twice, performs};
 use crate::subjects::Subject;
 use anyhow::{Context, Result, anyhow, ensure};
-use databases::{DOUBLE_FAILOVER, Question, RECOVERY_MARKER, Scenario};
+use database_answers::{DOUBLE_FAILOVER, Question, RECOVERY_MARKER, Scenario};
 use scenario::{Operation, Reply};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -240,7 +240,7 @@ impl Observations {
         scenario: &Scenario,
         operations: &[Operation],
     ) -> Result<bool> {
-        let simulation = scenario::perform(&model.text(scenario), diagrams::ENTRIES)?;
+        let simulation = scenario::perform(&model.text(scenario), catalogue::ENTRIES)?;
         let is_conclusive = history::succeeds_like(operations, &simulation.history);
         let (id, mut is_final) = (&scenario.id, true);
         for &question in scenario.questions.iter().filter(|it| **it != Question::Latency) {
@@ -274,7 +274,7 @@ fn request(scenario: &Scenario, subjects: &[&Subject]) -> Result<(Value, Option<
     let texts: Vec<_> = subjects.iter().map(|it| it.model.text(scenario)).collect();
     let parsed = texts
         .iter()
-        .map(|text| scenario::parse(text, diagrams::ENTRIES))
+        .map(|text| scenario::parse(text, catalogue::ENTRIES))
         .collect::<Result<Vec<_>, _>>()?;
     let lines = &parsed[0].statements;
     ensure!(

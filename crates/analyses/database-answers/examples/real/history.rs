@@ -1,8 +1,8 @@
 //! Reads a real history, and finds its anomalies.
 
 use crate::comparison::answer;
-use check::{Budget, Register, check_linearizability};
-use databases::{Configuration, Question, Verdict, client_history, find_anomaly};
+use consistency::{Budget, Register, check_linearizability};
+use database_answers::{Configuration, Question, Verdict, client_history, find_anomaly};
 use machine::{NodeId, Time};
 use scenario::{Operation, Reply};
 use serde::Deserialize;
@@ -98,5 +98,5 @@ pub fn breaks_linearizability(model: &Configuration<'_>, operations: &[Operation
         check_linearizability(Register::default(), client_history(operations), Budget::default())
     };
     Question::ANOMALIES.into_iter().all(is_ruled_out)
-        && !matches!(check(), check::Verdict::Linearizable { .. })
+        && !matches!(check(), consistency::Verdict::Linearizable { .. })
 }

@@ -5,7 +5,7 @@ use crate::comparison::{excludes_double_failover, version_caveat};
 use crate::experiment::Results;
 use crate::subjects::{Entry, Plan, Subject};
 use anyhow::{Context, Result};
-use databases::{DOUBLE_FAILOVER, Question, Scenario};
+use database_answers::{DOUBLE_FAILOVER, Question, Scenario};
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 use std::thread;

@@ -16,7 +16,7 @@ mod subjects;
 
 use anyhow::{Context, Result, ensure};
 use cluster::Installation;
-use databases::Record;
+use database_answers::Record;
 use experiment::Results;
 use jobs::Task;
 use std::sync::Mutex;

@@ -5,7 +5,7 @@ use crate::comparison::script_rows;
 use crate::experiment::{ATTEMPTS, Observations, Results};
 use crate::subjects::{PLANS, Plan};
 use anyhow::Result;
-use databases::Question;
+use database_answers::Question;
 use std::collections::BTreeSet;
 use std::process::Command;
 use std::{env, thread};

@@ -1,7 +1,7 @@
 //! The *subjects*: the settings that run on real servers.
 
 use crate::comparison;
-use databases::Configuration;
+use database_answers::Configuration;
 
 /// The settings that differ from the defaults. A subject of the benchmark also has the ids of its
 /// read and its write in the diagram `latency`.

@@ -5,9 +5,9 @@ use crate::configuration::Configuration;
 use crate::error::{Error, ErrorKind};
 use crate::report::QUESTIONS;
 use crate::severity::Severity;
+use database_format::{Catalogue, Product, Question, Settings};
 use i18n::tr;
 use std::collections::BTreeMap;
-use vendors::{Catalogue, Product, Question, Settings};
 
 /// The largest number of combinations of values that are run for one comparison.
 const COMBINATIONS_MAX: usize = 32;

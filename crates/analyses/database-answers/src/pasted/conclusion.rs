@@ -8,8 +8,8 @@ use super::summary;
 use crate::configuration::assignments;
 use crate::error::Error;
 use crate::report::{Doubt, Reading};
+use database_format::{Condition, Question, Settings};
 use i18n::tr;
-use vendors::{Condition, Question, Settings};
 
 /// A line that was not used, but may be in effect.
 struct Suspect<'a> {

@@ -4,7 +4,7 @@ use super::document::{Document, Item};
 use super::syntax::{Form, is_in_name};
 use super::words::{Words, letters};
 use crate::names;
-use vendors::{Place, Product};
+use database_format::{Place, Product};
 
 /// The parents under which every product reads its settings.
 pub const CONTAINERS: [&str; 5] = ["environment", "env", "command", "args", "entrypoint"];

@@ -6,8 +6,8 @@ use super::words::{Words, letters};
 use super::{INPUT_MAX, NAMED_MAX, unreadable};
 use crate::error::Error;
 use crate::names;
+use database_format::{Catalogue, Product};
 use i18n::tr;
-use vendors::{Catalogue, Product};
 
 /// The number of a line. The only line of a text, such as a connection string, has none.
 pub type Line = Option<usize>;

@@ -7,9 +7,9 @@ use super::syntax::Form;
 use super::{NAMED_MAX, unreadable};
 use crate::error::{Error, ErrorKind};
 use crate::names;
+use database_format::{Catalogue, Place, Product};
 use i18n::tr;
 use std::collections::{BTreeMap, BTreeSet};
-use vendors::{Catalogue, Place, Product};
 
 /// The words with which YAML, JSON and SQL select a setting's default.
 const DEFAULTS: [&str; 3] = ["null", "~", "default"];

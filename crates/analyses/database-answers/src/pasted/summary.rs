@@ -4,8 +4,8 @@ use super::conclusion::overriding;
 use super::document::Line;
 use super::reader::{Candidate, Origin, Reader, Reason, Unused};
 use crate::configuration::assignments;
+use database_format::{Product, Settings};
 use i18n::tr;
-use vendors::{Product, Settings};
 
 /// The number of skipped lines whose numbers are listed.
 const LISTED_LINES_MAX: usize = 10;

@@ -1,9 +1,9 @@
 //! The answers for values that have no model of their own.
 
 use crate::support::{ask, changes, configured, select};
-use databases::Question::{CutOff, Latency, LostWrite, OwnWrite};
-use databases::{ErrorKind, Placement, Question, Verdict};
-use lessons::databases::catalogue;
+use content::databases::catalogue;
+use database_answers::Question::{CutOff, Latency, LostWrite, OwnWrite};
+use database_answers::{ErrorKind, Placement, Question, Verdict};
 
 #[test]
 fn a_preferred_member_gets_the_worse_answer_of_both() {

@@ -1,8 +1,8 @@
 //! The files in `content/databases/` agree with the models.
 
 use crate::support::{configured, open};
-use databases::{Catalogue, Configuration, Question, Verdict};
-use lessons::databases::{catalogue, problems};
+use content::databases::{catalogue, problems};
+use database_answers::{Catalogue, Configuration, Question, Verdict};
 use params::Kind;
 use scenario::{Action, Statement};
 use std::collections::BTreeSet;
@@ -13,7 +13,7 @@ const UNSAMPLED_MAX: u64 = 64;
 #[test]
 fn the_files_describe_every_product_of_the_diagram() {
     assert_eq!(problems(), [""; 0]);
-    let spec = diagrams::pacelc::ENTRY.specs.iter().find(|it| it.id == "db").unwrap();
+    let spec = catalogue::pacelc::ENTRY.specs.iter().find(|it| it.id == "db").unwrap();
     let Kind::Choice(options) = spec.kind else { panic!("db is a choice") };
     let ids: Vec<_> = catalogue().products.iter().map(|it| it.id.as_str()).collect();
     assert_eq!(ids, options[1..].iter().map(|it| it.id).collect::<Vec<_>>());
@@ -61,7 +61,7 @@ fn every_scenario_is_used_and_has_only_the_assumed_faults() {
             {
                 let text = configuration.text(scenario);
                 assert!(scenario.skew || !text.contains("skew="), "{text}");
-                for line in scenario::parse(&text, diagrams::ENTRIES).unwrap().statements {
+                for line in scenario::parse(&text, catalogue::ENTRIES).unwrap().statements {
                     let is_assumed = match line.statement {
                         Statement::Act(Action::ClockRate { .. }) => scenario.skew,
                         Statement::Act(
@@ -85,7 +85,7 @@ fn the_data_gives_the_same_answers_after_its_transfer_as_json() {
     let copy: Catalogue =
         serde_json::from_str(&serde_json::to_string(catalogue()).unwrap()).unwrap();
     assert_eq!(
-        databases::answer(&copy, "mongodb", &[]).unwrap(),
+        database_answers::answer(&copy, "mongodb", &[]).unwrap(),
         configured("mongodb").report().unwrap()
     );
 }
@@ -134,7 +134,7 @@ fn every_setting_has_answers_and_every_documented_anomaly_is_a_yes() {
         let all: Vec<_> = configured(&product.id).alternatives().collect();
         let count = all.len() as u64;
         let indices =
-            if count > UNSAMPLED_MAX { seeds::seeds(count) } else { (0..count).step_by(1) };
+            if count > UNSAMPLED_MAX { sampling::seeds(count) } else { (0..count).step_by(1) };
         failures.extend(indices.flat_map(|index| disagreements(&all[index as usize])));
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));

@@ -123,7 +123,7 @@ fn strong_is_refused_for_distant_regions() {
     let run = |level| {
         scenario::perform(
             &format!("pacelc?{level}&in=iad.dub.sin\nBob reads at C"),
-            diagrams::ENTRIES,
+            catalogue::ENTRIES,
         )
     };
     assert!(format!("{:?}", run(STRONG).unwrap_err()).contains("8,000 km"));

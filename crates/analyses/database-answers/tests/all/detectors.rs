@@ -1,6 +1,6 @@
 //! The definitions of the anomalies and of availability, on small histories.
 
-use databases::{Question, client_history, cut_off_outcome, find_anomaly};
+use database_answers::{Question, client_history, cut_off_outcome, find_anomaly};
 use machine::{NodeId, Time};
 use scenario::{Operation, Reply};
 
@@ -35,7 +35,7 @@ fn operation(text: &str) -> Operation {
     }
 }
 
-fn history(text: &str) -> check::History<check::RegisterOp> {
+fn history(text: &str) -> consistency::History<consistency::RegisterOp> {
     client_history(&text.split(',').map(operation).collect::<Vec<_>>())
 }
 

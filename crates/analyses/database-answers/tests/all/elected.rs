@@ -80,7 +80,7 @@ fn a_forwarded_write_survives_a_short_partition() {
 /// Returns true if A has stepped down after the statements.
 fn steps_down(settings: &str, statements: &str) -> bool {
     let text = format!("pacelc?{settings}\n{statements}\nexpect event: step-down node=A");
-    scenario::perform(&text, diagrams::ENTRIES).unwrap().compiled.unmet().next().is_none()
+    scenario::perform(&text, catalogue::ENTRIES).unwrap().compiled.unmet().next().is_none()
 }
 
 #[test]

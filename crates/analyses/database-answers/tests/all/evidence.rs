@@ -1,10 +1,10 @@
 //! An answer's evidence is counted from the record, and only from the same settings.
 
 use crate::support::{configured, select};
-use databases::EvidenceKind::{Model, Seen, Tested};
-use databases::Question::{CutOff, Latency, LostWrite, OwnWrite, StaleRead, UndoneRead};
-use databases::{Catalogue, EvidenceKind, Placement, Question, Record};
-use lessons::databases::catalogue;
+use content::databases::catalogue;
+use database_answers::EvidenceKind::{Model, Seen, Tested};
+use database_answers::Question::{CutOff, Latency, LostWrite, OwnWrite, StaleRead, UndoneRead};
+use database_answers::{Catalogue, EvidenceKind, Placement, Question, Record};
 
 const MAJORITY: &str =
     "settings causalConsistency=false readConcern=local readPreference=primary w=majority";

@@ -1,7 +1,7 @@
 //! The scenarios of every product contain every kind of fault that the answers assume.
 
 use crate::support::configured;
-use lessons::databases::catalogue;
+use content::databases::catalogue;
 use machine::{NodeId, NodeSet, Time};
 use scenario::{Action, Event, Role, Roles, Statement};
 use std::collections::{BTreeMap, BTreeSet};
@@ -100,8 +100,8 @@ impl Survey {
 }
 
 fn faults_of(text: &str) -> BTreeSet<Fault> {
-    let lines = scenario::parse(text, diagrams::ENTRIES).unwrap().statements;
-    let roles = scenario::perform(text, diagrams::ENTRIES).expect(text).roles;
+    let lines = scenario::parse(text, catalogue::ENTRIES).unwrap().statements;
+    let roles = scenario::perform(text, catalogue::ENTRIES).expect(text).roles;
     let mut survey = Survey::default();
     for (line, roles) in lines.iter().zip(roles) {
         if let Statement::Act(action) = &line.statement {

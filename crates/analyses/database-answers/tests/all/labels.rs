@@ -1,10 +1,10 @@
 //! An answer's label has every limit that real servers or the vendor's documents add to the runs.
 
 use crate::support::{ask, configured, select};
-use databases::Availability::{No, Works};
-use databases::Question::{CutOff, Latency, LostWrite, OwnWrite, StaleRead, UndoneRead};
-use databases::{Configuration, ErrorKind, Region, Verdict};
-use lessons::databases::catalogue;
+use content::databases::catalogue;
+use database_answers::Availability::{No, Works};
+use database_answers::Question::{CutOff, Latency, LostWrite, OwnWrite, StaleRead, UndoneRead};
+use database_answers::{Configuration, ErrorKind, Region, Verdict};
 
 #[test]
 fn a_label_names_the_limits_of_its_answer_and_each_is_explained() {

@@ -1,7 +1,9 @@
 //! Connection strings and configuration files give their settings, and never their secrets.
 
-use databases::{Error, ErrorKind, INPUT_MAX, Reading, assignments, read_arguments, read_text};
-use lessons::databases::catalogue;
+use content::databases::catalogue;
+use database_answers::{
+    Error, ErrorKind, INPUT_MAX, Reading, assignments, read_arguments, read_text,
+};
 use proptest::prelude::*;
 
 /// Reads a text on a page that shows etcd.

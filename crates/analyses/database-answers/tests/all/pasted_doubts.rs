@@ -1,9 +1,9 @@
 //! A doubt about a pasted text never improves an answer.
 
-use databases::{
+use content::databases::catalogue;
+use database_answers::{
     Error, ErrorKind, Question, Reading, Verdict, answer, assignments, read_arguments, read_text,
 };
-use lessons::databases::catalogue;
 
 fn read(product: &str, text: &str) -> Result<Reading, Error> {
     read_arguments(catalogue(), &[product.to_owned()], Some(text))

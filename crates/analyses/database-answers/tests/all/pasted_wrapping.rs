@@ -1,7 +1,7 @@
 //! Settings that are wrapped in any syntax get the same answers, or a doubt, or a refusal.
 
-use databases::{Configuration, Question, Settings, Verdict, read_text};
-use lessons::databases::catalogue;
+use content::databases::catalogue;
+use database_answers::{Configuration, Question, Settings, Verdict, read_text};
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use std::collections::BTreeMap;

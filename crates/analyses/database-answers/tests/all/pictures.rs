@@ -10,9 +10,9 @@ use std::collections::BTreeSet;
 /// Checks that each new value of a node comes with an arrow or a label, and that the picture has
 /// only the clients and the requests of the text.
 fn assert_explained(text: &str) {
-    let compiled = scenario::compile(text, diagrams::ENTRIES).expect(text);
+    let compiled = scenario::compile(text, catalogue::ENTRIES).expect(text);
     let link = Link::parse(&scenario::with_text(&compiled.link, text).expect("a short text")).0;
-    let entry = diagrams::ENTRIES.iter().find(|it| it.id == link.diagram).expect("a diagram");
+    let entry = catalogue::ENTRIES.iter().find(|it| it.id == link.diagram).expect("a diagram");
     for detail in Detail::ALL {
         let mut figure = entry.open(&Link { detail: Some(detail), ..link.clone() });
         while figure.work(4_096) {}
@@ -112,7 +112,7 @@ proptest! {
         for store in STORES {
             let text = format!("{store}; {body}; Frank reads at B; wait 1s").replace("; ", "\n");
             // Some statements are impossible, such as a second hold of the same link.
-            if scenario::compile(&text, diagrams::ENTRIES).is_ok() {
+            if scenario::compile(&text, catalogue::ENTRIES).is_ok() {
                 assert_explained(&text);
             }
         }

@@ -8,9 +8,9 @@ use Fault::{
     Crash, CutLink, CutOneWay, IsolatedRestart, Isolation, Kill, KillWithLoss, Partition,
     PartitionOfTwo, Pause, Restart,
 };
-use check::RegisterOp::{Read, Write};
-use check::{History, RegisterOp};
-use databases::{Clocks, Configuration};
+use consistency::RegisterOp::{Read, Write};
+use consistency::{History, RegisterOp};
+use database_answers::{Clocks, Configuration};
 use figure::stepper::{Reply, StepEvent, Stepper};
 use machine::{NodeId, NodeSet, Time, command};
 use sim::{Input, Intervention, NodeNames, Rng};
@@ -124,7 +124,7 @@ pub fn run_with(configuration: &Configuration<'_>, seed: u64, faults: &[Fault]) 
 /// Returns one of the product's durations, as a scenario reads it.
 fn wait(configuration: &Configuration<'_>, name: &str) -> Time {
     let text = format!("pacelc\nwait {}", configuration.deployment.waits[name]);
-    match scenario::parse(&text, diagrams::ENTRIES).expect("a duration").statements[0].statement {
+    match scenario::parse(&text, catalogue::ENTRIES).expect("a duration").statements[0].statement {
         scenario::Statement::Wait(duration) => duration,
         _ => unreachable!("the statement is a wait"),
     }

@@ -1,7 +1,7 @@
 //! The rules by which the models must agree with a record of real servers. They apply to the
 //! committed record, and to each new one that `cargo xtask test --real` makes.
 
-use databases::{
+use database_answers::{
     Answer, Configuration, DOUBLE_FAILOVER, Question, RealOutcome, Record, Scenario, Settings,
     Trials, UntriedFault, Verdict,
 };
@@ -38,7 +38,7 @@ const REQUIRED: [Known; 6] = [
 /// Returns the model of a product with these settings.
 pub fn model(product: &str, settings: &Settings) -> Configuration<'static> {
     let settings: Vec<_> = settings.clone().into_iter().collect();
-    Configuration::new(lessons::databases::catalogue(), product, &settings).expect("valid settings")
+    Configuration::new(content::databases::catalogue(), product, &settings).expect("valid settings")
 }
 
 /// Returns the record's row for each scenario of a model. Its hash covers the scenario's own link

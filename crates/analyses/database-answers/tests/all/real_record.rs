@@ -3,11 +3,11 @@
 use crate::real_comparison::{
     ANOMALY, answer, contradictions, excess_ms, is_close, missing_anomalies, model, script_rows,
 };
-use databases::{DOUBLE_FAILOVER, Question, Record, Settings};
+use database_answers::{DOUBLE_FAILOVER, Question, Record, Settings};
 use std::collections::BTreeSet;
 
 fn record() -> &'static Record {
-    &lessons::databases::catalogue().real
+    &content::databases::catalogue().real
 }
 
 #[test]

@@ -2,7 +2,7 @@
 //! tests/compatibility/README.md explains what to do when this test fails.
 
 use crate::support::configured;
-use databases::QUESTIONS;
+use database_answers::QUESTIONS;
 use serde_json::json;
 use std::collections::BTreeMap;
 

@@ -1,9 +1,9 @@
 //! A remedy states its limits, and any risk that it adds, in its own sentence.
 
 use crate::support::{ask, changes, configured, edited};
-use databases::Question::{self, LostWrite, OwnWrite, StaleRead, UndoneRead};
-use databases::{Answer, Verdict};
-use lessons::databases::catalogue;
+use content::databases::catalogue;
+use database_answers::Question::{self, LostWrite, OwnWrite, StaleRead, UndoneRead};
+use database_answers::{Answer, Verdict};
 
 fn remedy(arguments: &str, question: Question) -> String {
     ask(catalogue(), arguments, question).remedy.expect("a remedy").text
@@ -75,7 +75,7 @@ fn every_remedy_that_adds_an_anomaly_says_so() {
     let mut warnings = 0;
     for product in &catalogue().products {
         let all: Vec<_> = configured(&product.id).alternatives().collect();
-        for configuration in seeds::cases(&all, 0) {
+        for configuration in sampling::cases(&all, 0) {
             let before = configuration.report().unwrap().answers;
             for remedy in before.iter().filter_map(|it| it.remedy.as_ref()) {
                 let mut settings = configuration.settings.clone();

@@ -1,9 +1,9 @@
 //! The rules that turn runs and a vendor's statements into answers. Some tests falsify the data.
 
 use crate::support::{ask, changes, configured, edited, select};
-use databases::Question::{CutOff, Latency, LostWrite, StaleRead, UndoneRead};
-use databases::{Availability, Condition, ErrorKind, RealOutcome, Region, Verdict};
-use lessons::databases::{catalogue, parse};
+use content::databases::{catalogue, parse};
+use database_answers::Question::{CutOff, Latency, LostWrite, StaleRead, UndoneRead};
+use database_answers::{Availability, Condition, ErrorKind, RealOutcome, Region, Verdict};
 
 #[test]
 fn no_cites_a_promise_and_shows_the_same_attempt_failing() {
@@ -13,7 +13,7 @@ fn no_cites_a_promise_and_shows_the_same_attempt_failing() {
     assert!(weak.runs[0].sentence.contains("gone after recovery"), "{weak:?}");
     assert!(safe.runs[0].sentence.contains("never confirmed"), "{safe:?}");
     assert_eq!(
-        scenario::compile(&weak.runs[0].scenario, diagrams::ENTRIES).unwrap().link,
+        scenario::compile(&weak.runs[0].scenario, catalogue::ENTRIES).unwrap().link,
         weak.link
     );
     assert!(safe.basis.unwrap().source.unwrap().url.contains("mongodb"));
@@ -48,7 +48,7 @@ fn skew_is_a_fault_only_where_the_clocks_have_no_bound() {
     let answer = ask(catalogue(), arguments, StaleRead);
     assert_eq!((answer.answer, answer.label.as_str()), (Verdict::Yes, "Yes, with clock skew"));
     assert_eq!(answer.remedy.unwrap().text, "No setting here rules this out.");
-    let managed = edited("cassandra", |it| it.clocks = databases::Clocks::Managed);
+    let managed = edited("cassandra", |it| it.clocks = database_answers::Clocks::Managed);
     assert_eq!(ask(&managed, arguments, StaleRead).answer, Verdict::No);
     let partial = ask(catalogue(), "cassandra write=QUORUM", StaleRead).remedy.unwrap();
     assert!(

@@ -6,7 +6,7 @@ use scenario::{Operation, Reply};
 fn requests(settings: &str, statements: &str) -> Vec<Operation> {
     let lines: Vec<_> = statements.split(';').map(str::trim).collect();
     let text = format!("pacelc?{settings}&stored=on\n{}", lines.join("\n"));
-    let run = scenario::perform(&text, diagrams::ENTRIES)
+    let run = scenario::perform(&text, catalogue::ENTRIES)
         .unwrap_or_else(|error| panic!("{text}\n{error:?}"));
     run.history.into_iter().filter(|request| request.line.is_some()).collect()
 }

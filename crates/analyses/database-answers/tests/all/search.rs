@@ -2,12 +2,12 @@
 
 use crate::random_run::{self, RandomRun};
 use crate::support::{configured, open};
-use check::history::session::{self, Guarantee, SessionChecker};
-use check::{Budget, Op, OpStatus, Register, RegisterOp, Verdict, check_linearizability};
-use databases::Question::{self, LostWrite, OwnWrite, StaleRead, UndoneRead};
-use databases::{Anomaly, Configuration, find_anomaly};
+use consistency::history::session::{self, Guarantee, SessionChecker};
+use consistency::{Budget, Op, OpStatus, Register, RegisterOp, Verdict, check_linearizability};
+use content::databases::catalogue;
+use database_answers::Question::{self, LostWrite, OwnWrite, StaleRead, UndoneRead};
+use database_answers::{Anomaly, Configuration, find_anomaly};
 use figure::HistoryEventKind;
-use lessons::databases::catalogue;
 
 /// The number of runs that a product's configurations share, with all seeds.
 const RUNS_PER_PRODUCT: u64 = 1_200;
@@ -75,7 +75,7 @@ fn no_random_run_breaks_a_promise() {
         let count = RUNS_PER_PRODUCT.div_ceil(promising.len().max(1) as u64);
         for (configuration, index) in promising.iter().zip(0..) {
             let mut has_final_value = false;
-            let found = seeds::seeds(count).find_map(|seed| {
+            let found = sampling::seeds(count).find_map(|seed| {
                 let run = random_run::run(configuration, index * count + seed);
                 let mut final_reads =
                     run.history.ops().iter().filter(|it| it.invoked >= run.recovered);
@@ -126,7 +126,7 @@ fn the_search_finds_the_anomalies_of_weak_settings() {
 #[ignore = "slow: cargo xtask test"]
 fn mysql_with_before_is_linearizable_while_no_member_restarts() {
     let configuration = configured("mysql consistency=BEFORE");
-    for seed in seeds::seeds(RUNS_PER_PRODUCT / 4) {
+    for seed in sampling::seeds(RUNS_PER_PRODUCT / 4) {
         let run = random_run::run_with(&configuration, seed, &random_run::WITHOUT_CRASHES);
         let verdict = check_linearizability(Register { init: 0 }, run.history, Budget::default());
         assert!(matches!(verdict, Verdict::Linearizable { .. }), "{}", run.link);

@@ -3,9 +3,9 @@
 use crate::random_run;
 use crate::scripted::{durations, results};
 use crate::support::configured;
-use check::OpStatus;
-use databases::Question::{self, LostWrite, OwnWrite, StaleRead, UndoneRead};
-use databases::{Verdict, find_anomaly};
+use consistency::OpStatus;
+use database_answers::Question::{self, LostWrite, OwnWrite, StaleRead, UndoneRead};
+use database_answers::{Verdict, find_anomaly};
 
 const SYNCHRONOUS: &str = "db=postgres&pg-mode=on";
 
@@ -178,7 +178,7 @@ fn a_primary_returns_after_random_faults_and_synchronous_mode_loses_nothing() {
         ("redis appendonly=yes", true),
     ] {
         let configuration = configured(arguments);
-        for seed in seeds::seeds(300) {
+        for seed in sampling::seeds(300) {
             let run = random_run::run(&configuration, seed);
             let mut last = run.history.ops().iter().filter(|it| it.invoked >= run.recovered);
             assert!(last.any(|it| it.end == OpStatus::Ok), "{}", run.link);

@@ -1,8 +1,8 @@
 //! Selects configurations, and opens links.
 
-use databases::{Answer, Catalogue, Configuration, Error, Product, Question, assignments};
+use content::databases::catalogue;
+use database_answers::{Answer, Catalogue, Configuration, Error, Product, Question, assignments};
 use figure::Figure;
-use lessons::databases::catalogue;
 use params::Link;
 
 /// Selects a configuration by the command's arguments, such as `mongodb w=1`.
@@ -20,7 +20,7 @@ pub fn configured(arguments: &str) -> Configuration<'static> {
 
 /// Opens a link of `pacelc`, without computing its run.
 pub fn open(link: &str) -> Figure {
-    diagrams::pacelc::ENTRY.open(&Link::parse(link).0)
+    catalogue::pacelc::ENTRY.open(&Link::parse(link).0)
 }
 
 /// Returns the built-in data with a change to one product.

@@ -1,8 +1,8 @@
 //! Keys, values and times that could be misread are either understood or reported.
 
 use crate::reading::read_with;
-use check::Status;
-use check::import::{CheckOptions, CheckResult, Format, ModelName, parse, start_check};
+use consistency::Status;
+use consistency::import::{CheckOptions, CheckResult, Format, ModelName, parse, start_check};
 use machine::Progress;
 
 /// Checks operations that run one after another. Each has its name and the remaining fields of its

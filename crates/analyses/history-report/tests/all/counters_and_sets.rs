@@ -2,8 +2,8 @@
 
 use crate::reading::read_with;
 use crate::sequence::{checked, edn, notes};
-use check::Status::{Holds, Violated};
-use check::import::{CheckOptions, ModelName};
+use consistency::Status::{Holds, Violated};
+use consistency::import::{CheckOptions, ModelName};
 use machine::{Limit, Progress};
 
 #[test]
@@ -49,7 +49,9 @@ fn a_set_respects_the_memory_budget() {
     let adds: Vec<_> = (0..3_000).map(|element| format!("ok add {element}")).collect();
     let text = edn(&adds.join(";"));
     // A copy of the set for each add would take 18 MB.
-    for (bytes, expected) in [(8 << 20, Holds), (2 << 20, check::Status::Unknown(Limit::Memory))] {
+    for (bytes, expected) in
+        [(8 << 20, Holds), (2 << 20, consistency::Status::Unknown(Limit::Memory))]
+    {
         let mut options = CheckOptions::new(ModelName::Set);
         options.budget.bytes = bytes;
         let mut history = read_with(&text, &options).unwrap();

@@ -1,7 +1,7 @@
 //! The pictures and tables of a checked history.
 
-use check::import::{CheckOptions, Format, ModelName};
-use histories::{CheckSummary, HistoryDisplay, ImportedHistory, TimelineWindow};
+use consistency::import::{CheckOptions, Format, ModelName};
+use history_report::{CheckSummary, HistoryDisplay, ImportedHistory, TimelineWindow};
 use machine::Progress;
 use std::ops::ControlFlow;
 

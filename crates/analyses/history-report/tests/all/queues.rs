@@ -2,8 +2,8 @@
 
 use crate::reading::read_with;
 use crate::sequence::{checked, checked_text, edn, error, notes};
-use check::Status::{Holds, Violated};
-use check::import::{CheckOptions, ModelName};
+use consistency::Status::{Holds, Violated};
+use consistency::import::{CheckOptions, ModelName};
 use machine::Progress;
 
 fn witness(model: &str, ops: &str) -> Vec<String> {

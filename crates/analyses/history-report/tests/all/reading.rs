@@ -1,8 +1,8 @@
 //! Reading a history: its formats, its faults, its times, and the limits on reading.
 
-use check::Budget;
-use check::import::{CheckOptions, Format, ModelName};
-use histories::{ImportError, ImportedHistory};
+use consistency::Budget;
+use consistency::import::{CheckOptions, Format, ModelName};
+use history_report::{ImportError, ImportedHistory};
 use std::ops::ControlFlow;
 
 pub fn read_with(text: &str, options: &CheckOptions<'_>) -> Result<ImportedHistory, ImportError> {
@@ -19,7 +19,7 @@ const READ: &str = "0 :invoke :read nil\n0 :ok :read nil\n";
 fn faults(names: &[&str], events: usize) -> Vec<String> {
     let logged = |f: &&str| format!(":nemesis\t:info\t:{f}\n").repeat(events) + READ;
     let history = read(&names.iter().map(logged).collect::<String>()).unwrap();
-    let span = |fault: &check::import::Fault| {
+    let span = |fault: &consistency::import::Fault| {
         let end = fault.end.map(|end| (end / 2).to_string()).unwrap_or_default();
         format!("{} {}..{end}", fault.name, fault.start / 2)
     };

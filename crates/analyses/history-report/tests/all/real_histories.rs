@@ -1,10 +1,10 @@
 //! Histories as real tools write them are read correctly, or refused with the reason.
 
-use check::history::transactions::IsolationLevel::{
+use consistency::history::transactions::IsolationLevel::{
     self, ReadCommitted, Serializable, StrictSerializable,
 };
-use check::import::{CheckOptions, Format, ModelName};
-use histories::ImportedHistory;
+use consistency::import::{CheckOptions, Format, ModelName};
+use history_report::ImportedHistory;
 use machine::Progress;
 
 /// Returns the verdict, the limit, the witness and the notes, or else the error.

@@ -1,7 +1,7 @@
 //! An operation whose result denies success never counts as a success.
 
 use crate::sequence::{error, notes};
-use check::Status::{Holds, Violated};
+use consistency::Status::{Holds, Violated};
 
 #[test]
 fn a_refused_cas_has_no_effect() {

@@ -1,8 +1,8 @@
 //! The result reports the coverage of the check and the location of a violation.
 
 use crate::reading::read_with;
-use check::import::{CheckOptions, ModelName};
-use histories::ImportedHistory;
+use consistency::import::{CheckOptions, ModelName};
+use history_report::ImportedHistory;
 use machine::Progress;
 use serde_json::json;
 

@@ -1,9 +1,9 @@
 //! Checks a history that is written as one line of consecutive operations.
 
 use crate::reading::read_with;
-use check::Status;
-use check::import::CheckOptions;
-use histories::ImportedHistory;
+use consistency::Status;
+use consistency::import::CheckOptions;
+use history_report::ImportedHistory;
 use machine::Progress;
 
 /// Expands operations such as `ok cas [1 3] -> false`, separated by semicolons, into EDN. Each has

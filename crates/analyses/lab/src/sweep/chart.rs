@@ -10,7 +10,7 @@ mod varied_param;
 
 use super::{Error, Plan, Row};
 use crate::open;
-use check::analysis::statistics::SampleStatistics;
+use consistency::analysis::statistics::SampleStatistics;
 use figure::Chart;
 use i18n::{tr, translate};
 use params::Link;
@@ -410,9 +410,12 @@ mod tests {
     #[test]
     fn every_verdict_has_a_label_for_its_property() {
         let mut unlabelled = Vec::new();
-        for entry in diagrams::ENTRIES {
-            for query in
-                lessons::of(entry.id).examples.iter().map(lessons::Example::query).chain([""])
+        for entry in catalogue::ENTRIES {
+            for query in content::lessons::of(entry.id)
+                .examples
+                .iter()
+                .map(content::lessons::Example::query)
+                .chain([""])
             {
                 let (figure, _) = open::link(&format!("{}?{query}", entry.id)).expect("a link");
                 let others = figure.report().verdicts.into_iter().filter(|verdict| {
@@ -467,7 +470,7 @@ mod tests {
 
     #[test]
     fn charts_refer_to_existing_parameters_and_metrics() {
-        for entry in diagrams::ENTRIES {
+        for entry in catalogue::ENTRIES {
             for chart in entry.charts {
                 let (key, values) = chart.over;
                 let spec = entry.specs.iter().find(|spec| spec.id == key).expect(key);
@@ -481,7 +484,10 @@ mod tests {
                     assert!(report.verdicts.iter().all(|verdict| verdict.id != chart.id));
                     report.metrics.into_iter().map(|metric| metric.id).collect::<Vec<_>>()
                 };
-                let links = lessons::of(entry.id).examples.iter().map(lessons::Example::query);
+                let links = content::lessons::of(entry.id)
+                    .examples
+                    .iter()
+                    .map(content::lessons::Example::query);
                 let links = links.chain([""]).map(|query| format!("{}?{query}", entry.id));
                 let metric_ids: Vec<_> = links.flat_map(|link| metrics(&link)).collect();
                 for curve in chart.curves {

@@ -6,7 +6,7 @@
 
 use super::{Column, Error, Outcomes, Plan, WorstCriterion, WorstRun};
 use crate::open;
-use check::analysis::statistics::{SampleStatistics, Summary};
+use consistency::analysis::statistics::{SampleStatistics, Summary};
 use figure::VerdictStatus;
 use figure::metric::Amount;
 use params::Link;

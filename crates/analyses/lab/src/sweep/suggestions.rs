@@ -112,7 +112,7 @@ mod tests {
 
     #[test]
     fn every_suggested_value_is_valid() {
-        for spec in diagrams::ENTRIES.iter().flat_map(|entry| entry.specs) {
+        for spec in catalogue::ENTRIES.iter().flat_map(|entry| entry.specs) {
             for text in suggested_values(spec) {
                 let (value, warning) = spec.parse(&text, spec.default);
                 assert_eq!((spec.text(value), warning), (text, None), "{}", spec.id);

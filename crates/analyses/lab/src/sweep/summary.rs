@@ -1,7 +1,7 @@
 //! Selection of a setting's worst run, and formatting of statistics.
 
 use super::{Error, Outcome, Plan};
-use check::analysis::statistics::SampleStatistics;
+use consistency::analysis::statistics::SampleStatistics;
 use figure::VerdictStatus;
 use figure::metric::Amount;
 use serde::Serialize;
@@ -124,7 +124,7 @@ fn format_thousandths(number: f64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use check::analysis::statistics::Summary;
+    use consistency::analysis::statistics::Summary;
 
     #[test]
     fn statistics_are_formatted_exactly_or_to_three_decimals() {

@@ -1,6 +1,6 @@
 //! A comparison lists every setting that differs, and shows how the first differing events differ.
 
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
 use lab::compare::Comparison;
 
 const THREE_REGIONS: &str = "Oslo,Rome,41,Delhi,140,120";

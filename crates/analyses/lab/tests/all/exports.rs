@@ -1,9 +1,9 @@
 //! Exports are faithful: an exported history gets the same verdict as its run, and vector clocks
 //! agree with the messages.
 
-use check::import::{CheckOptions, Format, ModelName};
+use consistency::import::{CheckOptions, Format, ModelName};
 use figure::{Figure, image};
-use histories::{HistoryDisplay, ImportedHistory, TimelineWindow};
+use history_report::{HistoryDisplay, ImportedHistory, TimelineWindow};
 use lab::{history, open, trace};
 use machine::Progress;
 use std::collections::BTreeMap;
@@ -14,7 +14,7 @@ const STALE: &str = "cap?mode=ap&len=4s&seed=7";
 /// A run in which one side of a partition refuses requests.
 const REFUSES: &str = "cap?mode=cp&len=4s&seed=7";
 
-fn read(text: &str, model: ModelName) -> Result<ImportedHistory, histories::ImportError> {
+fn read(text: &str, model: ModelName) -> Result<ImportedHistory, history_report::ImportError> {
     ImportedHistory::read(text, Format::Auto, &CheckOptions::new(model), &mut |_| {
         std::ops::ControlFlow::Continue(())
     })

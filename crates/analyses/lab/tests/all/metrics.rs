@@ -1,6 +1,7 @@
 //! Exported metrics are exact numbers, not the rounded text that readers see.
 
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons;
 use figure::metric::Amount;
 use figure::{Metric, Report};
 use lab::open;

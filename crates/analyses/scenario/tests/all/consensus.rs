@@ -162,7 +162,7 @@ fn the_example_in_an_error_is_valid_for_the_protocol() {
         for form in scenario::FORMS {
             let error = error(&format!("{start}; {} to to", form.keyword));
             let example = error.message.rsplit('"').nth(1).expect("an example");
-            let result = scenario::compile(&format!("{start}\n{example}"), diagrams::ENTRIES);
+            let result = scenario::compile(&format!("{start}\n{example}"), catalogue::ENTRIES);
             let problem = result.err().map(|it| it.message).unwrap_or_default();
             let is_foreign = ["has no statement", "cannot select", "verdict", "not a statement"];
             assert!(!is_foreign.iter().any(|it| problem.contains(it)), "{start}: {problem}");
@@ -220,14 +220,14 @@ fn only_consensus_is_brief_by_default() {
 
 #[test]
 fn the_vocabulary_is_that_of_the_protocol() {
-    let words = |text: &str| scenario::vocabulary(text, diagrams::ENTRIES);
+    let words = |text: &str| scenario::vocabulary(text, catalogue::ENTRIES);
     let (paxos, commit) = (words(&format!("{PAXOS}\nA proposes X")), words(COMMIT));
     assert_eq!([paxos.values.join(" "), commit.values.join(" ")], ["X", "abort commit"]);
     assert_eq!([paxos.servers.join(" "), commit.servers.join(" ")], ["A B C"; 2]);
     for (start, vocabulary) in [(PAXOS, paxos), (COMMIT, commit), ("cap", words("cap"))] {
         for form in scenario::FORMS {
             let result =
-                scenario::compile(&format!("{start}\n{}", form.example), diagrams::ENTRIES);
+                scenario::compile(&format!("{start}\n{}", form.example), catalogue::ENTRIES);
             let is_refused = result.is_err_and(|it| it.message.contains("has no statement"));
             let is_offered = vocabulary.forms.iter().any(|it| it.syntax == form.syntax);
             assert_ne!(is_offered, is_refused, "{start}: {}", form.syntax);

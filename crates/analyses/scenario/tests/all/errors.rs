@@ -206,9 +206,9 @@ fn the_limits_on_the_text_are_exact() {
 
 #[test]
 fn a_program_with_one_diagram_gives_the_same_errors_about_the_others() {
-    let alone = |text| scenario::compile(text, &[&diagrams::cap::ENTRY]);
+    let alone = |text| scenario::compile(text, &[&catalogue::cap::ENTRY]);
     for text in ["hol", "capp?n=3", "cap?db=etcd", "cap?streams=2", "cap?n=3\nAl writes 1 at A"] {
-        assert_eq!(alone(text), scenario::compile(text, diagrams::ENTRIES), "{text}");
+        assert_eq!(alone(text), scenario::compile(text, catalogue::ENTRIES), "{text}");
     }
     assert!(alone("cap?db=etcd").unwrap_err().message.ends_with("these have it: pacelc."));
     assert!(alone("hol").unwrap_err().message.starts_with("The diagram hol does not take"));

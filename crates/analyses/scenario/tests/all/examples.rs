@@ -1,7 +1,7 @@
 //! The textbook examples.
 
 use crate::{compiled, met};
-use lessons::scenarios;
+use content::scenarios;
 
 #[test]
 fn each_example_meets_its_expectations_at_three_latencies_with_five_seeds() {

@@ -22,7 +22,7 @@ use scenario::{Compiled, ScenarioError};
 #[track_caller]
 fn replay(address: &str) -> Figure {
     let (link, warnings) = Link::parse(address);
-    let entry = diagrams::ENTRIES.iter().find(|it| it.id == link.diagram).expect("a diagram");
+    let entry = catalogue::ENTRIES.iter().find(|it| it.id == link.diagram).expect("a diagram");
     let mut figure = entry.open(&link);
     while figure.work(4_096) {}
     assert_eq!([&warnings[..], figure.warnings()].concat(), [], "{address}");
@@ -32,7 +32,7 @@ fn replay(address: &str) -> Figure {
 /// Compiles and replays a valid scenario. A semicolon and a space stand for a line break.
 #[track_caller]
 fn compiled(text: &str) -> Compiled {
-    let compiled = scenario::compile(&text.replace("; ", "\n"), diagrams::ENTRIES);
+    let compiled = scenario::compile(&text.replace("; ", "\n"), catalogue::ENTRIES);
     let compiled = compiled.unwrap_or_else(|error| panic!("{error}\n{text}"));
     replay(&compiled.link);
     compiled
@@ -53,12 +53,12 @@ fn link(text: &str) -> Link {
 
 #[track_caller]
 fn error(text: &str) -> ScenarioError {
-    scenario::compile(&text.replace("; ", "\n"), diagrams::ENTRIES).expect_err(text)
+    scenario::compile(&text.replace("; ", "\n"), catalogue::ENTRIES).expect_err(text)
 }
 
 /// Performs a scenario that must meet its expectations.
 #[track_caller]
 fn performed(text: &str) -> scenario::Performance {
     met(text);
-    scenario::perform(&text.replace("; ", "\n"), diagrams::ENTRIES).expect(text)
+    scenario::perform(&text.replace("; ", "\n"), catalogue::ENTRIES).expect(text)
 }

@@ -12,7 +12,7 @@ fn damaged_line() -> impl Strategy<Value = String> {
     let word = prop_oneof![
         "\\PC{0,6}",
         "[\"“„'«»|:：#＃.,，= \u{200b}0-9A-C]{0,4}",
-        select(scenario::vocabulary("", diagrams::ENTRIES).words)
+        select(scenario::vocabulary("", catalogue::ENTRIES).words)
     ];
     (select(&FORMS[..]), any::<prop::sample::Index>(), word).prop_map(|(form, index, word)| {
         let mut words: Vec<_> = form.example.split(' ').collect();
@@ -49,8 +49,8 @@ fn consensus_statement() -> impl Strategy<Value = String> {
 proptest! {
     #[test]
     fn a_suggestion_for_any_line_is_a_statement(line in prop_oneof![damaged_line(), "[^\n]{0,30}"]) {
-        let _ = compile(&line, diagrams::ENTRIES);
-        if let Err(error) = parse(&format!("cap\n{line}"), diagrams::ENTRIES) {
+        let _ = compile(&line, catalogue::ENTRIES);
+        if let Err(error) = parse(&format!("cap\n{line}"), catalogue::ENTRIES) {
             prop_assert_eq!(error.line, 2);
             prop_assert!(error.suggestion.as_deref().is_none_or(is_statement), "{}", error);
         }
@@ -58,7 +58,7 @@ proptest! {
 
     #[test]
     fn decoration_changes_no_statement(line in prop_oneof![statement(), consensus_statement()], bullet in " {0,2}([-*+•] |[1-9][.)] )?", end in "\\.? ?(\r\n){0,2}") {
-        let statement = |text: String| parse(&text, diagrams::ENTRIES).map(|it| it.statements[0].statement.clone());
+        let statement = |text: String| parse(&text, catalogue::ENTRIES).map(|it| it.statements[0].statement.clone());
         let decorated = statement(format!("\u{feff}cap\r\n{bullet}{line}{end}"))?;
         prop_assert_eq!(decorated, statement(format!("cap\n{line}"))?);
     }
@@ -74,7 +74,7 @@ proptest! {
         mut lines in prop::collection::vec(statement(), 4..16),
     ) {
         loop {
-            match compile(&format!("{link}\n{}", lines.join("\n")), diagrams::ENTRIES) {
+            match compile(&format!("{link}\n{}", lines.join("\n")), catalogue::ENTRIES) {
                 Ok(compiled) => break drop(replay(&compiled.link)),
                 Err(error) => {
                     prop_assert!(!error.message.contains("do not end"), "{}", error);
@@ -91,7 +91,7 @@ proptest! {
         mut lines in prop::collection::vec(consensus_statement(), 4..20),
     ) {
         let run = loop {
-            match scenario::perform(&format!("{link}\n{}", lines.join("\n")), diagrams::ENTRIES) {
+            match scenario::perform(&format!("{link}\n{}", lines.join("\n")), catalogue::ENTRIES) {
                 Ok(run) => break run,
                 Err(error) => drop(lines.remove(error.line - 2)),
             }

@@ -38,7 +38,7 @@ fn the_names_of_the_first_line_are_kept_and_can_be_used() {
 fn the_example_of_each_form_is_a_statement() {
     for form in FORMS {
         assert!(
-            scenario::parse(&format!("cap\n{}", form.example), diagrams::ENTRIES).is_ok(),
+            scenario::parse(&format!("cap\n{}", form.example), catalogue::ENTRIES).is_ok(),
             "{}",
             form.example
         );
@@ -49,7 +49,7 @@ fn the_example_of_each_form_is_a_statement() {
 fn an_unfinished_text_has_a_vocabulary() {
     let words = scenario::vocabulary(
         "evidence?n=2\n\"Dr No\" writes 5 to x\nBob rea\nAl reads",
-        diagrams::ENTRIES,
+        catalogue::ENTRIES,
     );
     let lists = [words.servers, words.clients, words.keys, words.values];
     assert_eq!(lists.map(|it| it.join(" ")), ["A B C D", "\"Dr No\" Al", "x", "5"]);

@@ -20,7 +20,7 @@ fn link_with_text(text: &str) -> String {
 /// Opens a link as a module with the compiler does.
 fn live(address: &str) -> Figure {
     let (link, _) = Link::parse(address);
-    let entry = diagrams::ENTRIES.iter().find(|it| it.id == link.diagram).expect("a diagram");
+    let entry = catalogue::ENTRIES.iter().find(|it| it.id == link.diagram).expect("a diagram");
     let mut figure = entry.open(&link);
     figure.follow_scenario(&link, scenario::performer);
     while figure.work(4_096) {}
@@ -59,7 +59,7 @@ fn all_texts() -> Vec<String> {
         paths.sort();
         paths.into_iter().filter_map(|path| fs::read_to_string(path).ok())
     };
-    let mut texts: Vec<_> = lessons::scenarios::all().map(|it| it.text.to_owned()).collect();
+    let mut texts: Vec<_> = content::scenarios::all().map(|it| it.text.to_owned()).collect();
     for page in files("../../../docs") {
         let blocks = page.split("```scenario\n").skip(1);
         texts.extend(blocks.map(|it| it.split("```").next().unwrap().to_owned()));
@@ -90,7 +90,7 @@ fn every_scenario_keeps_its_story_at_seven_latencies() {
             changed.pairs.retain(|(key, _)| key != spec.id);
             changed.pairs.push((spec.id.to_owned(), value));
             *first = changed.to_string();
-            let direct = scenario::compile(&lines.join("\n"), diagrams::ENTRIES);
+            let direct = scenario::compile(&lines.join("\n"), catalogue::ENTRIES);
             let holds = direct.as_ref().is_ok_and(|it| it.unmet().next().is_none());
             assert!(holds || deviation.is_some(), "{place}");
             assert!(!holds || deviation.is_none() || !text.contains("\nexpect"), "{place}");
@@ -119,7 +119,7 @@ fn a_link_with_its_text_has_the_run_of_the_plain_link() {
 
 #[test]
 fn a_false_expectation_about_a_decision_gives_the_actual_decision() {
-    let adoption = lessons::scenarios::all().find(|it| it.id == "paxos-adoption").expect("a text");
+    let adoption = content::scenarios::all().find(|it| it.id == "paxos-adoption").expect("a text");
     let commit = "layers?show=commit; A starts the transaction";
     let paxos = "flp-triangle?protocol=paxos&n=3";
     for (text, (id, value), sentence) in [

@@ -105,7 +105,7 @@ fn every_store_is_ready_for_the_first_request() {
         ("evidence", "check"),
     ];
     for (id, key) in choices {
-        let entry = diagrams::ENTRIES.iter().find(|it| it.id == id).expect("a diagram");
+        let entry = catalogue::ENTRIES.iter().find(|it| it.id == id).expect("a diagram");
         let spec = entry.specs.iter().find(|it| it.id == key).expect("a setting");
         let Kind::Choice(options) = spec.kind else { panic!("{key} is not a choice") };
         // PBFT has no clients.
@@ -128,7 +128,7 @@ fn a_claim_is_checked_at_its_line_and_in_the_authors_words() {
 #[test]
 fn the_log_invariants_and_their_summary_can_be_claimed_with_either_status() {
     met("cap?mode=cp; Al writes 1; expect leader-completeness: holds; expect log-safety: holds");
-    let figure_8 = lessons::scenarios::all().find(|it| it.id == "figure-8").expect("the example");
+    let figure_8 = content::scenarios::all().find(|it| it.id == "figure-8").expect("the example");
     met(&format!("{}expect log-safety: violated", figure_8.text));
 }
 

@@ -4,7 +4,7 @@ use super::Network;
 use crate::protocol::Protocol;
 use crate::step::Step;
 use crate::world::{Pending, Violation, World};
-use challenges::Timing;
+use challenge_format::Timing;
 use sim::Rng;
 use std::collections::BTreeMap;
 

@@ -2,7 +2,7 @@
 
 use crate::step::Step;
 use crate::world::{Request, World};
-use challenges::{Faults, Goal, SystemModel, Theorem};
+use challenge_format::{Faults, Goal, SystemModel, Theorem};
 use i18n::tr;
 
 /// The value of a bound that no run has reached.

@@ -11,7 +11,7 @@ use crate::protocol::{Protocol, ValueId};
 use crate::script::Effect;
 use crate::step::Origin;
 use crate::world::{Event, World};
-use explore::Interner;
+use model_checker::Interner;
 
 /// A node's state, and the id of its latest request. The id tells equal states apart that come
 /// before and after a request.

@@ -15,8 +15,8 @@ use crate::fair_order::FairOrder;
 use crate::protocol::Protocol;
 use crate::step::{Origin, Step};
 use crate::world::World;
-use challenges::{Goal, Theorem};
-use explore::{Actor, Model, Property, PropertyKind, StateInfo, Successors};
+use challenge_format::{Goal, Theorem};
+use model_checker::{Actor, Model, Property, PropertyKind, StateInfo, Successors};
 use std::cell::RefCell;
 use std::rc::Rc;
 

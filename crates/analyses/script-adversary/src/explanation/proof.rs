@@ -5,7 +5,7 @@ use crate::nodes::NodeSet;
 use crate::recording::Recording;
 use crate::step::Step;
 use crate::world::{Violation, World};
-use challenges::{NODES_MAX, Theorem};
+use challenge_format::{NODES_MAX, Theorem};
 use i18n::tr;
 
 /// Returns the note for a run that ends in a violation.

@@ -8,7 +8,7 @@ use crate::recording::{Recording, Valency};
 use crate::stall::{Evidence, Unmet};
 use crate::valency::Delay;
 use crate::world::{Request, Violation, World};
-use challenges::Workload;
+use challenge_format::Workload;
 use i18n::tr;
 
 /// Explains a run whose last `period` steps repeat.

@@ -7,7 +7,7 @@ use crate::replay::Outcome;
 use crate::stall::Unmet;
 use crate::step::Step;
 use crate::world::{Request, Violation, World};
-use challenges::Workload;
+use challenge_format::Workload;
 use i18n::tr;
 use scene::{Point, Rect, Shape, Style, TEXT, Token};
 

@@ -8,7 +8,7 @@ use super::Dice;
 use crate::protocol::{Input, Protocol, Transition, ValueId};
 use crate::step::Step;
 use crate::world::World;
-use explore::Interner;
+use model_checker::Interner;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
@@ -81,7 +81,7 @@ impl Corpus {
     /// Keeps each prefix of a run that ends in a novel step. The first `known` steps are not novel.
     pub fn add(&mut self, steps: &[Step], observations: &[Observation], known: usize) {
         let mut timeouts = 0;
-        let mut latest_timeouts = [0; challenges::NODES_MAX];
+        let mut latest_timeouts = [0; challenge_format::NODES_MAX];
         for &Observation { step, node, is_timeout, branch, states } in observations {
             let latest_timeout = &mut latest_timeouts[usize::from(node)];
             if is_timeout {

@@ -7,7 +7,7 @@
 use super::{Dice, Walk};
 use crate::step::Step;
 use crate::world::{Pending, World};
-use challenges::NODES_MAX;
+use challenge_format::NODES_MAX;
 use machine::hash_words;
 
 /// The largest number of requests before the final reads.

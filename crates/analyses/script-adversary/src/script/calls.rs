@@ -3,7 +3,7 @@
 use super::errors::InvalidDuration;
 use crate::limits;
 use crate::value::Value;
-use challenges::{SystemModel, Workload};
+use challenge_format::{SystemModel, Workload};
 use i18n::{tr, translate};
 use rhai::{Dynamic, Engine, EvalAltResult, NativeCallContext};
 use std::cell::RefCell;

@@ -2,7 +2,7 @@
 
 use super::errors::ScriptError;
 use super::outline::{Function, Outline, nearest};
-use challenges::{SystemModel, Workload};
+use challenge_format::{SystemModel, Workload};
 use i18n::tr;
 
 /// A function that a script defines for one kind of event.

@@ -4,7 +4,7 @@ use super::errors::ScriptError;
 use super::handlers::Handler;
 use super::outline::{Function, Outline, nearest};
 use super::tokens::Token;
-use challenges::SystemModel;
+use challenge_format::SystemModel;
 use i18n::tr;
 
 /// The largest number of warnings of one kind.

@@ -4,7 +4,7 @@
 use super::{Event, Pending, Request, World};
 use crate::nodes::NodeSet;
 use crate::step::Origin;
-use challenges::{Goal, SystemModel};
+use challenge_format::{Goal, SystemModel};
 use machine::hash_words;
 
 /// The byte that encodes `None`.

@@ -4,7 +4,7 @@ use super::{INITIAL_VALUE, Pending, World};
 use crate::limits;
 use crate::nodes::NodeSet;
 use crate::step::Step;
-use challenges::{Goal, Partitions};
+use challenge_format::{Goal, Partitions};
 
 impl World {
     /// Returns true if messages have deadlines and timers are exact.

@@ -4,8 +4,8 @@ use super::{INITIAL_VALUE, Request, World};
 use crate::protocol::{Protocol, ValueId};
 use crate::script::ScriptError;
 use crate::value::Value;
-use challenges::{Goal, NODES_MAX, SystemModel, Workload};
-use check::{RegisterChecker, RegisterOp, Status};
+use challenge_format::{Goal, NODES_MAX, SystemModel, Workload};
+use consistency::{RegisterChecker, RegisterOp, Status};
 use i18n::tr;
 use machine::{Progress, Time};
 

@@ -2,8 +2,8 @@
 
 use crate::replays::{assert_legible, replay};
 use crate::{attack, attack_with_budget, challenge, start};
-use adversary::{Replay, Status};
-use challenges::{Challenge, Faults, Goal};
+use challenge_format::{Challenge, Faults, Goal};
+use script_adversary::{Replay, Status};
 
 const PAXOS: &str = include_str!("../scripts/review/paxos.rhai");
 

@@ -1,7 +1,7 @@
 //! The messages and the latency of protocols, against values that follow from their design.
 
 use crate::{challenge, start};
-use adversary::{Costs, Network, measure_costs};
+use script_adversary::{Costs, Network, measure_costs};
 
 fn measure(id: &str, script: &str, latency_ms: u32, loss_percent: u32) -> Costs {
     measure_costs(challenge(id).model(), script, Network { latency_ms, loss_percent }).unwrap()

@@ -1,10 +1,10 @@
 //! Pasted code, misnamed handlers, warnings, and the advice for habits from other languages.
 
 use crate::{challenge, start};
-use adversary::{Attack, ScriptError, warnings};
-use challenges::Challenge;
-use lessons::challenges::CHALLENGES;
+use challenge_format::Challenge;
+use content::challenges::CHALLENGES;
 use proptest::prelude::*;
+use script_adversary::{Attack, ScriptError, warnings};
 
 /// Compiles a script and starts its nodes. Returns the error, if there is one.
 fn error_in(challenge: &Challenge, script: &str) -> Option<ScriptError> {

@@ -1,9 +1,9 @@
 //! Challenge files, which are a stored format.
 
 use crate::{attack_with_budget, challenge};
-use adversary::{Attack, Replay, ScriptLink, Status, limits};
-use challenges::{Challenge, Faults, Goal, Partitions, Timing};
-use lessons::challenges::{CHALLENGES, parse};
+use challenge_format::{Challenge, Faults, Goal, Partitions, Timing};
+use content::challenges::{CHALLENGES, parse};
+use script_adversary::{Attack, Replay, ScriptLink, Status, limits};
 
 /// The required keys, in lines 1 to 4.
 fn file(workload: &str, rest: &str) -> String {
@@ -145,8 +145,8 @@ fn several_mistakes_are_reported_together() {
 
 #[test]
 fn a_file_has_the_limits_of_a_script() {
-    assert_eq!(challenges::SCRIPT_BYTES, limits::SOURCE_BYTES);
-    assert_eq!(i64::from(challenges::TIMER_MS), limits::TIMER_MS);
+    assert_eq!(challenge_format::SCRIPT_BYTES, limits::SOURCE_BYTES);
+    assert_eq!(i64::from(challenge_format::TIMER_MS), limits::TIMER_MS);
 }
 
 #[test]
@@ -177,7 +177,7 @@ fn the_standard_rules_follow_the_system_model() {
 /// Returns the goals that a script violates, after checking that the links of its runs replay.
 fn violated(challenge: &Challenge, script: &str) -> Vec<Goal> {
     let (report, _) = attack_with_budget(challenge, script, 1);
-    let replay = |run: &adversary::RunReport| {
+    let replay = |run: &script_adversary::RunReport| {
         let link = ScriptLink::parse(&run.link, &*CHALLENGES).expect("a link");
         Replay::of_link(&link).and_then(|replay| replay.goal()).expect(&run.cause)
     };

@@ -2,8 +2,8 @@
 //! limit, hides an error or panics.
 
 use crate::challenge;
-use adversary::{Attack, ScriptError, Status};
 use machine::Progress;
+use script_adversary::{Attack, ScriptError, Status};
 use std::cell::Cell;
 
 /// The version of Rhai whose source was checked, function by function.
@@ -80,7 +80,7 @@ fn no_function_panics_or_hangs_on_extreme_arguments() {
     let all = values.join(", ");
     let pairs = values.iter().flat_map(|a| values.map(|b| (*a, b)));
     let calls = FUNCTIONS.split(' ').flat_map(|name| pairs.clone().map(move |pair| (name, pair)));
-    let stride = if seeds::all_seeds() { 1 } else { 131 };
+    let stride = if sampling::all_seeds() { 1 } else { 131 };
     for (name, (a, b)) in calls.step_by(stride) {
         let body = format!(
             "try {{ {name}({a}) }} catch {{ }} try {{ {name}({a}, {b}) }} catch {{ }} \

@@ -1,10 +1,10 @@
 //! Script links, which are a stored format.
 
 use crate::{challenge, start};
-use adversary::{Replay, ScriptLink};
-use challenges::Challenge;
-use lessons::challenges::CHALLENGES;
+use challenge_format::Challenge;
+use content::challenges::CHALLENGES;
 use proptest::prelude::*;
+use script_adversary::{Replay, ScriptLink};
 
 fn link(run: &str) -> ScriptLink {
     let script = start("cap", "local-reads").to_owned();
@@ -154,5 +154,5 @@ proptest! {
 fn a_stored_run_replays_although_a_handler_is_misnamed() {
     let script = "fn onRead(request) { reply(request, 0); }".to_owned();
     let replay = Replay::of_link(&ScriptLink { script, ..link("i0.r0-1") }).expect("a run");
-    assert_eq!(replay.goal(), Some(challenges::Goal::Answers));
+    assert_eq!(replay.goal(), Some(challenge_format::Goal::Answers));
 }

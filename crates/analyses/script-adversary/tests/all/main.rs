@@ -13,9 +13,9 @@ mod scripts;
 mod stalls;
 mod verdicts;
 
-use adversary::{Attack, Replay, Report};
-use challenges::Challenge;
+use challenge_format::Challenge;
 use machine::Progress;
+use script_adversary::{Attack, Replay, Report};
 
 fn attack(id: &str, script: &str) -> (Report, Vec<Replay>) {
     attack_with_budget(challenge(id), script, 1)
@@ -33,7 +33,7 @@ fn attack_with_budget(challenge: &Challenge, script: &str, budget: u32) -> (Repo
 }
 
 fn challenge(id: &str) -> &'static Challenge {
-    lessons::challenges::built_in(id).expect(id)
+    content::challenges::built_in(id).expect(id)
 }
 
 fn start(challenge_id: &str, id: &str) -> &'static str {

@@ -3,14 +3,14 @@
 //! `tests/scripts/CHALLENGE/` holds correct solutions, and a *mutant* is one of them with one small
 //! change. Some mutants are still correct, so `tests/mutants.tsv` records an outcome for each. Its
 //! `won` means that the mutant has also survived a far larger search. To rewrite the file, run
-//! `UPDATE=1 cargo test -p adversary --test all mutants::the_file_lists -- --include-ignored`.
+//! `UPDATE=1 cargo test -p script-adversary --test all mutants::the_file_lists -- --include-ignored`.
 
 mod mutator;
 mod tokens;
 
 use crate::{attack_with_budget, challenge};
-use adversary::{Attack, Status};
 use mutator::Mutator;
+use script_adversary::{Attack, Status};
 use sim::Rng;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
@@ -157,9 +157,9 @@ fn assert_no_wrong_mutant_wins(challenge: &'static str) {
 
 fn assert_correct_scripts_win(challenge: &'static str) {
     let offset = CHALLENGES.iter().position(|id| *id == challenge).expect(challenge);
-    let step = if seeds::all_seeds() { 1 } else { WINNER_STEP };
+    let step = if sampling::all_seeds() { 1 } else { WINNER_STEP };
     let winners = winners_and_others(challenge).0.into_iter().step_by(step);
-    let scripts = seeds::cases(solutions(challenge), offset).into_iter().chain(winners);
+    let scripts = sampling::cases(solutions(challenge), offset).into_iter().chain(winners);
     let mut results: Vec<_> = scripts.map(|script| (script.search(1), script.label)).collect();
     results.retain(|(status, _)| *status != Status::Won);
     assert!(results.is_empty(), "These scripts do not win: {results:#?}");

@@ -1,9 +1,9 @@
 //! The challenge files of earlier releases, and the links that carry them, keep their results.
 
 use crate::attack_with_budget;
-use adversary::{Replay, ScriptLink, Status};
-use challenges::{Challenge, Goal};
-use lessons::challenges::{CHALLENGES, parse};
+use challenge_format::{Challenge, Goal};
+use content::challenges::{CHALLENGES, parse};
+use script_adversary::{Replay, ScriptLink, Status};
 use std::collections::BTreeSet;
 use std::fs;
 

@@ -1,10 +1,10 @@
 //! The words, the pictures and the moves of replayed runs.
 
 use crate::{challenge, start};
-use adversary::{Attack, Replay, Report, RunKind, RunReport, ScriptLink, Status};
-use challenges::{Challenge, Faults, Partitions};
-use lessons::challenges::CHALLENGES;
+use challenge_format::{Challenge, Faults, Partitions};
+use content::challenges::CHALLENGES;
 use scene::Item;
+use script_adversary::{Attack, Replay, Report, RunKind, RunReport, ScriptLink, Status};
 
 const SIZES: [(f32, f32); 2] = [(640.0, 300.0), (340.0, 260.0)];
 
@@ -175,7 +175,7 @@ fn a_plain_bug_has_no_losses_and_no_note_about_crashes() {
 fn a_node_can_contradict_itself() {
     let script = "fn on_propose(value) { decide(value); if me() == 1 { decide(1); } }";
     let challenge =
-        Challenge { goals: vec![challenges::Goal::Agreement], ..challenge("flp").clone() };
+        Challenge { goals: vec![challenge_format::Goal::Agreement], ..challenge("flp").clone() };
     let run = replay(&challenge, script, "x0.p1-0");
     assert!(run.cause.contains("although B has already decided 0"), "{}", run.cause);
 }

@@ -1,8 +1,8 @@
 //! Mistakes and limits of scripts.
 
 use crate::attack;
-use adversary::{Attack, ScriptError, Status};
 use proptest::prelude::*;
+use script_adversary::{Attack, ScriptError, Status};
 
 /// Returns the error of a script whose second line is the body of `on_read`.
 fn error(body: &str) -> ScriptError {
@@ -85,7 +85,7 @@ proptest! {
     #[test]
     #[ignore = "slow: cargo xtask test"]
     fn any_script_gives_the_same_drawable_result_twice(
-        challenge in prop::sample::select(lessons::challenges::CHALLENGES.iter().collect::<Vec<_>>()),
+        challenge in prop::sample::select(content::challenges::CHALLENGES.iter().collect::<Vec<_>>()),
         bodies in prop::collection::vec(prop::collection::vec(prop::sample::select(&STATEMENTS[..]), 0..3), 5),
     ) {
         let signatures = ["on_write(a, b)", "on_read(a)", "on_propose(a)", "on_message(a, b)", "on_timer(a)"];

@@ -2,9 +2,9 @@
 
 use crate::replays::{assert_legible, play, replay};
 use crate::{challenge, start};
-use adversary::{Attack, Replay, Report, RunKind, ScriptLink, Status, Valency};
-use lessons::challenges::CHALLENGES;
+use content::challenges::CHALLENGES;
 use machine::Progress;
+use script_adversary::{Attack, Replay, Report, RunKind, ScriptLink, Status, Valency};
 
 const PAXOS: &str = include_str!("../scripts/review/paxos-flp.rhai");
 const BEN_OR: &str = include_str!("../scripts/review/ben-or-own-coin.rhai");

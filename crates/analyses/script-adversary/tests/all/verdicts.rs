@@ -1,9 +1,9 @@
 //! Wrong protocols lose, and right ones win.
 
 use crate::{attack, challenge, start};
-use adversary::{Attack, Replay, ScriptLink, Status};
-use challenges::Goal;
-use lessons::challenges::CHALLENGES;
+use challenge_format::Goal;
+use content::challenges::CHALLENGES;
+use script_adversary::{Attack, Replay, ScriptLink, Status};
 
 fn solution(challenge: &str) -> &'static str {
     crate::challenge(challenge).solution.as_deref().expect("a solution")

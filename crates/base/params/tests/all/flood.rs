@@ -1,5 +1,5 @@
 use params::{Link, Parameters};
-use seeds::scaled;
+use sampling::scaled;
 
 use crate::sample::Store;
 

@@ -2,7 +2,8 @@
 
 use super::place::Place;
 use super::survey::is_small;
-use lessons::story::Story;
+use content::languages;
+use content::story::Story;
 
 /// A kind of story.
 #[derive(Clone, Copy)]

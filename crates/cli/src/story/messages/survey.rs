@@ -3,12 +3,12 @@
 use super::log::{Log, record};
 use super::place::Place;
 use anyhow::{Result, anyhow};
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons::Step;
+use content::story::{Story, print};
 use figure::{Entry, Figure, Frame, MenuItem, Report, image, wire};
 use i18n::translate;
 use lab::slides::{self, Format, Slides};
-use lessons::Step;
-use lessons::story::{Story, print};
 use machine::Time;
 use params::{Kind, Link, Spec};
 use scene::metrics::with_wider_text;

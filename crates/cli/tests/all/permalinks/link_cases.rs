@@ -4,6 +4,7 @@
 use crate::call::{call, root};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use content::lessons;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::decompress_to_vec_zlib;
 use params::Link;
@@ -39,7 +40,7 @@ fn tracking_keys_are_ignored_and_are_no_parameters() {
     for key in texts("trackingKeys") {
         assert_restored(&format!("?{key}=a&v=1&n=5?{key}=b"), "?v=1&n=5");
     }
-    for entry in diagrams::ENTRIES {
+    for entry in catalogue::ENTRIES {
         for id in entry.specs.iter().map(|it| it.id).chain(entry.texts.iter().map(|it| it.id)) {
             assert_eq!(Link::parse(&format!("{id}=1")).0.pairs.len(), 1, "{id}");
         }

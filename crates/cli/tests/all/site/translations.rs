@@ -1,9 +1,10 @@
 //! Checks of the translated pages, in the sites that the tests of `bivalent site` write.
 
 use super::{assert_links_resolve, attribute, tags};
-use ::translations::Translation;
-use languages::{LANGUAGES, Language};
-use lessons::incidents;
+use content::incidents;
+use content::languages::{LANGUAGES, Language};
+use content::lessons;
+use po_files::Translation;
 use serde_json::Value;
 use std::fs;
 use std::path::Path;
@@ -13,7 +14,7 @@ const NOTICE: &str =
 
 /// Returns the folders of the pages that have translations.
 fn pages() -> impl Iterator<Item = String> {
-    let diagrams = diagrams::ENTRIES.iter().map(|entry| format!("{}/", entry.id));
+    let diagrams = catalogue::ENTRIES.iter().map(|entry| format!("{}/", entry.id));
     let incidents = incidents::all().iter().map(|incident| format!("incidents/{}/", incident.id));
     let others = ["", "databases/", "incidents/", "read/", "try/", "write/"].map(str::to_owned);
     others.into_iter().chain(diagrams).chain(incidents)
@@ -34,7 +35,7 @@ pub fn write_built_files(dir: &Path) {
     let modules = dir.join("assets/b1/modules");
     fs::create_dir_all(&modules).expect("a folder");
     fs::write(modules.join("cap.js"), "").expect("written");
-    fs::write(modules.join("cap_bg.wasm"), diagrams::cap::ENTRY.title).expect("written");
+    fs::write(modules.join("cap_bg.wasm"), catalogue::cap::ENTRY.title).expect("written");
     fs::write(dir.join("licences.txt"), "").expect("written");
 }
 
@@ -116,7 +117,7 @@ fn assert_data_is_translated(dir: &Path, language: &Language, whole: &Translatio
     let translated = |file: &str| json(&format!("{}/{file}", language.tag));
     assert!(json("languages.json").as_array().expect("tags").contains(&language.tag.into()));
 
-    let title = diagrams::cap::ENTRY.title;
+    let title = catalogue::cap::ENTRY.title;
     assert_eq!(translated("cap.json")["messages"][title], whole.messages[title]);
     assert_eq!(translated("hol.json"), translated("interface.json"), "hol has no module here");
     assert_eq!(translated("interface.json")["messages"][title], Value::Null);

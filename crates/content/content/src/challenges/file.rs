@@ -1,7 +1,9 @@
 //! Reads a challenge file, and fills in its defaults.
 
 use super::{Problem, keys};
-use challenges::{Challenge, Faults, Goal, StartingPoint, SystemModel, Theorem, Timing, Workload};
+use challenge_format::{
+    Challenge, Faults, Goal, StartingPoint, SystemModel, Theorem, Timing, Workload,
+};
 use serde::Deserialize;
 use toml::de::{DeTable, DeValue};
 

@@ -2,8 +2,8 @@
 
 use super::Story;
 use super::markdown::checked_address;
-use crate::{Question, Span, Step};
-use translations::Translation;
+use crate::lessons::{Question, Span, Step};
+use po_files::Translation;
 
 /// The characters that MDX or one of its common plugins reads as syntax between tags.
 const MDX_SYNTAX: &str = "{}*_`[]\\~$";

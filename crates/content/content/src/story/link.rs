@@ -1,12 +1,12 @@
 //! Writes a story as a link. `web/js/story/story-link.js` reads this form, and has the same limits.
 
 use super::Story;
-use crate::Step;
+use crate::lessons::Step;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec_zlib;
+use po_files::Translation;
 use serde::Serialize;
-use translations::Translation;
 
 const VERSION: u32 = 1;
 const COMPRESSION_LEVEL: u8 = 9;

@@ -3,9 +3,9 @@
 //! The author's translations come first, then those of a built-in language, and then English.
 
 use i18n::Catalogue;
+use po_files::Translation;
 use std::fmt;
 use std::sync::LazyLock;
-use translations::Translation;
 
 /// An empty catalogue, which also hides the catalogue of the process.
 static ENGLISH: LazyLock<&Catalogue> = LazyLock::new(|| Catalogue::load(String::new()));
@@ -57,7 +57,7 @@ impl Locale {
     ) -> Result<Self, String> {
         let mut own: Translation = serde_json::from_str(json)
             .map_err(|error| format!("the translation is damaged: {error}"))?;
-        own.language = translations::tag::parse(&own.language)?;
+        own.language = po_files::tag::parse(&own.language)?;
         Ok(Self::of_translation(tag, Some(own), built_in))
     }
 

@@ -1,6 +1,6 @@
 //! Reads captions that are written in inline Markdown.
 
-use crate::Span;
+use crate::lessons::Span;
 use pulldown_cmark::{Event, LinkType, Parser, Tag, TagEnd};
 
 /// A word that is put before a caption, so that a leading `1.`, `#` or `-` starts no block.

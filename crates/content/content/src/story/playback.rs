@@ -4,7 +4,7 @@
 //! Consecutive steps with the same link share one computed run, which a [`Figure`] holds.
 
 use super::{EVENTS_PER_SLICE, Problem, ProblemKind, Story, locale, print};
-use crate::{Observed, Step, Unmet};
+use crate::lessons::{Observed, Step, Unmet};
 use figure::{Entry, Figure, FocusTarget, Frame, LogLine};
 use machine::Time;
 use params::Link;

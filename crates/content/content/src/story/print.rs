@@ -2,7 +2,7 @@
 
 use super::html::single_spaced;
 use super::markdown::{checked_address, is_east_asian};
-use crate::{Question, Span, Step};
+use crate::lessons::{Question, Span, Step};
 use i18n::tr;
 use scene::metrics::without_line_breaks;
 

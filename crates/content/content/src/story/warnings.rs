@@ -4,7 +4,7 @@
 //! answers; and mistakes in names. A story's names replace ids on screen: `A:Oslo` renames node A.
 
 use super::{EVENTS_PER_SLICE, Problem, Story, line_at};
-use crate::Step;
+use crate::lessons::Step;
 use figure::names::Names;
 use figure::{Entry, Figure, Frame};
 use machine::Time;

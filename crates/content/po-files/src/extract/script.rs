@@ -1,5 +1,4 @@
-//! Finds the calls of `tr` in JavaScript. The build script of `languages` includes this file, so it
-//! uses only the standard library.
+//! Finds the calls of `tr` in JavaScript.
 
 use std::str::Chars;
 

@@ -1,8 +1,8 @@
 //! Checks that neither the canonical key nor the bound on rounds changes what can be decided.
 
 use super::*;
-use explore::valency::{Valencies, Valency};
-use explore::{Limits, Search};
+use model_checker::valency::{Valencies, Valency};
+use model_checker::{Limits, Search};
 use std::collections::BTreeSet;
 
 /// Returns true if `value` is locked from round `lock` on, so that no schedule can decide another

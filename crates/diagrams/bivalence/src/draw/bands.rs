@@ -3,8 +3,8 @@
 
 use super::{Picture, glyph};
 use crate::text;
-use explore::valency::Valency;
 use i18n::{tr, translate};
+use model_checker::valency::Valency;
 use scene::layout::Span::Share;
 use scene::{Rect, Scene, Style, TextStyle};
 

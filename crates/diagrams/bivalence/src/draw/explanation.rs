@@ -13,9 +13,9 @@ use crate::game::{self, event};
 use crate::snapshot::{ConfigStatus, DelayExplanation, Diamond, Endpoints};
 use crate::target::BivalenceTarget;
 use crate::text;
-use explore::valency::Valency;
 use figure::sentences;
 use i18n::{tr, translate};
+use model_checker::valency::Valency;
 use scene::{Font, Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
 /// The smallest area that shows all steps in a grid instead of in tabs.

@@ -7,8 +7,8 @@ use crate::snapshot::{ConfigStatus, Endpoints, ONE_DECIDED, ZERO_DECIDED};
 use crate::target::BivalenceTarget;
 use crate::text;
 use diagram_kit::lanes::draw_arrow_end;
-use explore::valency::Valency;
 use i18n::tr;
+use model_checker::valency::Valency;
 use scene::{Hit, Point, Rect, Scene, Style, TEXT, Token};
 
 /// The size of a state's symbol, and the distance from its centre to the end of a line.

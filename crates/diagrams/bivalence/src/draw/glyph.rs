@@ -3,7 +3,7 @@
 use crate::snapshot::{BOTH_DECIDED, ConfigStatus, ONE_DECIDED, ZERO_DECIDED};
 use crate::target::BivalenceTarget;
 use crate::text;
-use explore::valency::Valency;
+use model_checker::valency::Valency;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, tokens};
 
 /// The alpha of a symbol that is not faded.

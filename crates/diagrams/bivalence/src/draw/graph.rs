@@ -14,8 +14,8 @@ use crate::snapshot::ConfigStatus;
 use crate::target::BivalenceTarget;
 use crate::text::{self, message_name};
 use diagram_kit::parts::label::try_fit;
-use explore::valency::Valency;
 use i18n::tr;
+use model_checker::valency::Valency;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics, number, sin_cos};
 

@@ -9,8 +9,8 @@ use crate::execution::PendingMessage;
 use crate::params::{Player, Protocol};
 use crate::play::{Chooser, Run};
 use crate::text::message_name;
-use explore::valency::Valency;
 use i18n::tr;
+use model_checker::valency::Valency;
 use scene::{Point, Rect, Scene, Style, TEXT, Token};
 
 /// The height of the row, and the smallest height of a picture that has room for it.

@@ -14,9 +14,9 @@ use crate::play::Chooser;
 use crate::snapshot::{BOTH_DECIDED, Branch, ConfigStatus, Level, ONE_DECIDED, ZERO_DECIDED};
 use crate::target::{BivalenceTarget, Deliverable};
 use crate::text::{self, message_name};
-use explore::valency::Valency;
 use i18n::tr;
 use machine::NodeId;
+use model_checker::valency::Valency;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics, tokens};
 

@@ -5,7 +5,7 @@ use super::{Picture, heading};
 use crate::probability::{CurveUnit, RUNS, UndecidedCurves};
 use crate::target::BivalenceTarget;
 use crate::text;
-use check::analysis::statistics::wilson_interval;
+use consistency::analysis::statistics::wilson_interval;
 use i18n::tr;
 use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle};
 use scene::{Rect, Scene, Shape, Token};

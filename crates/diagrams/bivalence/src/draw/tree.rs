@@ -11,9 +11,9 @@ use crate::play::{Chooser, ScheduleInput, UserChoice};
 use crate::snapshot::{Branch, Level};
 use crate::target::{BivalenceTarget, Deliverable};
 use crate::text;
-use explore::valency::Valency;
 use figure::RunTarget;
 use i18n::tr;
+use model_checker::valency::Valency;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
 /// The text style of a delivery's label.

@@ -7,9 +7,9 @@ use crate::game::{self, PROCESSES, Payload, detector};
 use crate::params::{CoinRule, CrashedProcess, Params, Protocol};
 use crate::protocol::Msg;
 use crate::snapshot::Endpoints;
-use explore::Action;
+use checked_models::ben_or;
 use machine::NodeId;
-use models::ben_or;
+use model_checker::Action;
 use protocols::consensus::ben_or::Coin;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,7 +1,8 @@
 //! Properties that every diagram must have.
 
 use crate::helpers::selected;
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons;
 use figure::VerdictStatus::Holds;
 use figure::{Action, Clock, Frame};
 use figure::{Entry, Figure, MenuLevel};
@@ -360,7 +361,7 @@ fn a_bivalence_game_that_is_too_large_disables_timeouts_with_a_warning() {
 
 #[test]
 fn every_place_of_the_map_opens_a_run() {
-    for place in diagrams::layers::map::NODES {
+    for place in catalogue::layers::map::NODES {
         let (link, _) = Link::parse(place.run);
         let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram);
         let figure = entry.unwrap_or_else(|| panic!("{}: {}", place.id, place.run)).open(&link);
@@ -420,7 +421,7 @@ fn after_any_control_change_a_figure_has_the_same_results_as_its_link() {
         };
         let mut figure = finished(entry, query);
         final_results(&mut figure);
-        for spec in seeds::cases(entry.specs, entry.number.into()) {
+        for spec in sampling::cases(entry.specs, entry.number.into()) {
             let current = spec.parse(&figure.param_value(spec.id).unwrap_or_default(), 0).0;
             let other = if current > spec.min {
                 current.saturating_sub(spec.step)

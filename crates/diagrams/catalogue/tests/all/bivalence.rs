@@ -2,6 +2,7 @@
 
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{intervene, metric_text, status};
+use content::lessons;
 use figure::Figure;
 use figure::{Action, Entry, Frame, Report, VerdictStatus};
 use machine::Time;
@@ -15,7 +16,7 @@ fn deliveries(figure: &mut Figure) -> Vec<String> {
 }
 
 fn entry() -> &'static Entry {
-    diagrams::ENTRIES.iter().find(|entry| entry.id == "bivalence").expect("the diagram")
+    catalogue::ENTRIES.iter().find(|entry| entry.id == "bivalence").expect("the diagram")
 }
 
 fn computed(link: &str) -> Figure {

@@ -142,7 +142,7 @@ fn the_blamed_faults_decide_the_outcome() {
     let (mut problems, mut compared) = (Vec::new(), 0);
     for (index, store) in (0..).zip(STORES) {
         let before = compared;
-        for seed in 0..seeds::scaled(SCENARIOS) {
+        for seed in 0..sampling::scaled(SCENARIOS) {
             let scenario = Scenario::random(store, index * 1_000 + seed);
             let link = scenario.link_with(|_| true);
             let (ending, causes) = last_request(&link);

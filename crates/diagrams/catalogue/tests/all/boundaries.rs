@@ -47,7 +47,7 @@ fn every_counted_noun_has_a_singular() {
 fn no_output_of_a_figure_has_a_mark() {
     let mut problems = Vec::new();
     for entry in selected() {
-        let random = (0..seeds::scaled(76)).map(|seed| random_link(entry, seed));
+        let random = (0..sampling::scaled(76)).map(|seed| random_link(entry, seed));
         for link in example_links(entry).into_iter().chain(random) {
             let mut figure = bounded_run(entry, &link);
             figure.seek(figure.representative_time());

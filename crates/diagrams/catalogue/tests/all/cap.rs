@@ -1,14 +1,15 @@
 //! The verdicts and metrics of the CAP diagram for known links.
 
 use crate::helpers::{intervene, metric_text, status};
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons;
 use figure::Entry;
 use figure::{Action, Figure, Frame, MarkKind, Report, VerdictStatus};
 use machine::Time;
 use params::Link;
 use proptest::prelude::*;
+use sampling::scaled;
 use scene::{Point, Rect, Scene, Target};
-use seeds::scaled;
 
 fn entry() -> &'static Entry {
     ENTRIES.iter().find(|entry| entry.id == "cap").expect("the diagram")

@@ -13,7 +13,7 @@ const RAFT_WRITE: &str = "cap?mode=cp&part=none&seed=32&clients=2&pace=manual&va
                           ev=pDE@0.95,ic1-1@1,xA@1.2,h@1.3,ic2-0@2.4";
 
 fn cues(link: &str) -> Vec<Cue> {
-    bounded_run(&diagrams::cap::ENTRY, link).narration().cues
+    bounded_run(&catalogue::cap::ENTRY, link).narration().cues
 }
 
 fn kinds(causes: &[figure::Fact]) -> Vec<&'static str> {
@@ -41,13 +41,13 @@ fn the_trace_confirms_every_cause() {
 
 #[test]
 fn a_refusal_just_after_an_election_is_not_blamed_on_missing_replies() {
-    let reason = bounded_run(&diagrams::cap::ENTRY, "cap?mode=cp").reason().expect("a reason");
+    let reason = bounded_run(&catalogue::cap::ENTRY, "cap?mode=cp").reason().expect("a reason");
     assert_eq!((reason.kind, kinds(&reason.basis.causes)), ("request-refused", vec!["no-leader"]));
 }
 
 #[test]
 fn a_crashed_replica_does_not_count_toward_its_side() {
-    let reason = bounded_run(&diagrams::cap::ENTRY, CRASHED_SIDE).reason().expect("a reason");
+    let reason = bounded_run(&catalogue::cap::ENTRY, CRASHED_SIDE).reason().expect("a reason");
     assert_eq!(kinds(&reason.basis.causes), ["no-leader", "no-majority"]);
     assert_eq!(reason.basis.causes[1].field("peers"), Some("B,D"));
 }
@@ -57,7 +57,7 @@ fn replicas_that_replaced_a_write_with_a_sibling_are_not_said_to_have_missed_it(
     // A and B both store 871. A then replaces it with 1070, which is concurrent with the old 940.
     let link = "cap?lat=24ms&loss=1%&shape=exp&jitter=100%&part=none&rate=40&reads=70%&clients=6\
                 &repair=off&sloppy=off&sync=0ms&len=10s&seed=499&ev=xD@6.166";
-    let reason = bounded_run(&diagrams::cap::ENTRY, link).reason().expect("a reason");
+    let reason = bounded_run(&catalogue::cap::ENTRY, link).reason().expect("a reason");
     assert_eq!(reason.basis.causes[0].field("newer"), Some("871"));
     assert_eq!(kinds(&reason.basis.causes), ["answered-by"]);
 }
@@ -143,7 +143,7 @@ fn the_narration_of_a_read_names_all_its_siblings() {
 #[test]
 fn every_text_about_a_stale_read_names_all_its_siblings() {
     let mut figure = bounded_run(
-        &diagrams::cap::ENTRY,
+        &catalogue::cap::ENTRY,
         "cap?nodes=2&r=1&w=1&clients=2&pace=manual&values=ordered&part=none\
          &ev=ic1-1@1,ic2-1@1,pB@1.4,ic1-1@1.5,ic2-0@2",
     );

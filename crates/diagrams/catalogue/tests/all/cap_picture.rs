@@ -1,6 +1,7 @@
 //! The main picture of the CAP diagram, and its comparison of the two stores.
 
 use crate::helpers::{finish, open};
+use content::lessons;
 use figure::{Action, Figure, Frame};
 use machine::Time;
 use scene::{Item, Point, Rect, Scene, Style, Token};

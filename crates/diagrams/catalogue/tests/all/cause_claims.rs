@@ -42,7 +42,7 @@ pub type Checker = fn(&Claim<'_>) -> Option<bool>;
 /// the `kinds` must occur, and one of the checkers must confirm each cause.
 pub fn check_causes(id: &str, extra: &[&str], kinds: &[&str], checkers: &[Checker]) {
     let entry = open(id).entry();
-    let random = (0..seeds::scaled(RUNS)).map(|seed| random_link(entry, seed));
+    let random = (0..sampling::scaled(RUNS)).map(|seed| random_link(entry, seed));
     let links = example_links(entry).into_iter().chain(extra.iter().map(|it| (*it).to_owned()));
     let (mut problems, mut counts) = (Vec::new(), BTreeMap::<_, usize>::new());
     for link in links.chain(random) {

@@ -7,8 +7,8 @@ use crate::helpers::{
 use figure::curves::{ChartView, Curves, grid};
 use figure::{Entry, Figure, VerdictStatus};
 use params::Spec;
+use sampling::{all_seeds, cases};
 use scene::{Point, Rect};
-use seeds::{all_seeds, cases};
 
 /// The charts that do improve with more faults, for some entry of the diagram's first menu: the
 /// diagram, the slider and the reason. A sentence under each of them has to explain it.

@@ -6,7 +6,7 @@ use figure::curves::grid;
 use figure::{Access, Entry, Figure, HistoryEventKind, Report, Tone, VerdictStatus};
 use machine::Time;
 use params::Spec;
-use seeds::{cases, scaled};
+use sampling::{cases, scaled};
 use sim::Rng;
 
 /// The number of seeded pairs of moves in each diagram, with all seeds.

@@ -1,15 +1,15 @@
 //! The model checker's counterexamples replay in a diagram with the same verdict.
 
+use checked_models::Violation;
 use figure::VerdictStatus::{Unknown, Violated};
 use machine::Progress;
-use models::Violation;
 use params::Link;
 
 /// Checks a model, and returns its violation of `property`.
 fn violation(spec: &str, property: &str) -> Violation {
-    let mut exploration = models::start(spec, 100_000).expect("a model");
+    let mut exploration = checked_models::start(spec, 100_000).expect("a model");
     while exploration.work(10_000) == Progress::Working {}
-    let found = exploration.report().with_links(diagrams::counterexample_link).violations;
+    let found = exploration.report().with_links(catalogue::counterexample_link).violations;
     found.into_iter().find(|violation| violation.property == property).expect(property)
 }
 
@@ -33,7 +33,7 @@ fn a_counterexample_replays_in_the_diagram_with_the_same_verdict() {
         let link = violation(spec, property).link.expect(spec);
         let (parsed, warnings) = Link::parse(&link);
         assert_eq!(warnings, [], "{link}");
-        let mut figure = diagrams::bivalence::ENTRY.open(&parsed);
+        let mut figure = catalogue::bivalence::ENTRY.open(&parsed);
         while figure.work(10_000) {}
         assert_eq!(figure.warnings(), [], "{link}");
         let found = figure.report().verdicts.into_iter().find(|found| found.id == verdict);

@@ -1,6 +1,7 @@
 //! An author's names appear in every text for the reader, and change nothing else.
 
 use crate::helpers::{assert_none, measured, run, selected};
+use content::lessons;
 use figure::{Figure, Frame};
 use machine::Time;
 use params::Link;

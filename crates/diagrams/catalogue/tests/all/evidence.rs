@@ -3,6 +3,7 @@
 use crate::agreeing_texts::{after_change, picture};
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{achieved, amount, labels, run, violated};
+use content::lessons;
 use machine::Time;
 use scene::Target;
 
@@ -11,7 +12,7 @@ const PAUSE: &str =
 
 fn example_link(id: &str) -> String {
     let example =
-        lessons::of(diagrams::evidence::ENTRY.id).examples.iter().find(|example| example.id == id);
+        lessons::of(catalogue::evidence::ENTRY.id).examples.iter().find(|example| example.id == id);
     format!("evidence?{}", example.expect(id).query())
 }
 

@@ -22,7 +22,7 @@ const RESENT: &str = "evidence?clock=monotonic&buffer=250ms&resend=on&lease=380m
                       values=ordered&len=4s&seed=5&ev=ic1-1@0.56,ic3-1@2";
 
 fn run(link: &str) -> Figure {
-    bounded_run(&diagrams::evidence::ENTRY, link)
+    bounded_run(&catalogue::evidence::ENTRY, link)
 }
 
 fn cues(link: &str) -> Vec<Cue> {

@@ -2,6 +2,7 @@
 
 use crate::helpers::{achieved, amount, finish, measured, run};
 use crate::slider_helpers::{adjusted, apply_cure, means};
+use content::lessons;
 use figure::{Figure, Frame};
 use scene::{Item, Point, Scene};
 

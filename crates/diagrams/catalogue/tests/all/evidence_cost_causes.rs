@@ -11,7 +11,7 @@ use libm::pow;
 const SECONDS_PER_YEAR: f64 = 365.25 * 86_400.0;
 
 fn run(query: &str) -> Figure {
-    bounded_run(&diagrams::evidence_cost::ENTRY, &format!("evidence-cost?{query}"))
+    bounded_run(&catalogue::evidence_cost::ENTRY, &format!("evidence-cost?{query}"))
 }
 
 /// Returns the probability that a node and the peers that answer it are a majority of `nodes`. It

@@ -1,7 +1,7 @@
 //! The examples in the lesson files agree with the runs, and follow the rules for guides.
 
 use crate::helpers::{assert_none, selected};
-use lessons::{Example, Step};
+use content::lessons::{self, Example, Step};
 use std::collections::BTreeSet;
 
 /// The longest caption that fits its box, in characters.
@@ -14,7 +14,7 @@ fn every_step_agrees_with_its_run() {
     for entry in selected() {
         let file = format!("../../../content/lessons/{}.toml", entry.id);
         let text = std::fs::read_to_string(&file).expect(&file);
-        for story in lessons::story::parse(&text).expect(&file) {
+        for story in content::story::parse(&text).expect(&file) {
             let found = story.play(&[entry], |_| {}).unwrap_or_else(|problem| vec![problem]);
             problems.extend(found.iter().map(|problem| format!("{file}:{problem}")));
         }

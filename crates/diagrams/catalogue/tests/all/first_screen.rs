@@ -1,6 +1,7 @@
 //! The rules for a diagram's page: its tabs, visible controls and a short result.
 
 use crate::helpers::{amount, assert_none, finish, open, selected, visible_controls};
+use content::lessons;
 use figure::{Figure, Frame, Headline, Tone};
 use params::{Kind, Link, Spec};
 use scene::Scene;

@@ -4,13 +4,14 @@ use crate::agreeing_texts::{after_change, explanation};
 use crate::first_screen::{SIZES, draw, main_texts};
 use crate::helpers::{intervene, metric_text, status};
 use crate::slider_helpers::{adjusted, apply_cure, means};
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons;
 use figure::Entry;
 use figure::{Action, Figure, Frame, Report, VerdictStatus};
 use machine::Time;
 use params::Link;
+use sampling::seeds;
 use scene::{Point, Scene, Target};
-use seeds::seeds;
 
 /// The link keys of the five properties that no protocol can have together.
 const PROPERTIES: [&str; 5] = ["async", "crash", "det", "safe", "live"];

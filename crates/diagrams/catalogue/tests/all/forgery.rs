@@ -4,7 +4,7 @@
 use crate::helpers::{run, violated};
 use crate::slider_helpers::{adjusted, apply_cure};
 use figure::{Figure, Tone, Verdict};
-use seeds::seeds;
+use sampling::seeds;
 
 fn nothing_forged(figure: &Figure) -> Verdict {
     let mut verdicts = figure.report().verdicts.into_iter();
@@ -53,7 +53,7 @@ fn only_masking_quorums_outvote_an_adaptive_forgery() {
 
 #[test]
 fn the_runs_that_the_map_offers_test_their_forgery() {
-    let nodes = diagrams::layers::map::NODES.iter();
+    let nodes = catalogue::layers::map::NODES.iter();
     for link in nodes.map(|node| node.run).filter(|link| link.contains("=masking")) {
         assert!(!nothing_forged(&run(link)).waiting, "{link}");
     }

@@ -1,7 +1,8 @@
 //! The designs of the `frontier` diagram, and their measurement in work items.
 
 use crate::helpers::status;
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons;
 use figure::Entry;
 use figure::{Action, Figure, Frame, Report, VerdictStatus};
 use params::Link;
@@ -419,7 +420,7 @@ fn the_option_opening_does_not_follow_the_start_of_the_page() {
 fn the_ends_of_the_fault_sliders_keep_a_frontier() {
     let opening = &lessons::of("frontier").first_example().link;
     let faults =
-        diagrams::frontier::ENTRY.specs.iter().filter(|it| ["loss", "crash"].contains(&it.id));
+        catalogue::frontier::ENTRY.specs.iter().filter(|it| ["loss", "crash"].contains(&it.id));
     for spec in faults {
         let mut figure = opened(&format!("{opening}&{}={}", spec.id, spec.text(spec.max)));
         assert_eq!(status(&finish(&mut figure), "frontier"), VerdictStatus::Unknown);

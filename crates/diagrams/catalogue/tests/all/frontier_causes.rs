@@ -54,7 +54,7 @@ fn the_design_that_the_answer_to_why_names_is_better() {
 
 #[test]
 fn the_default_run_has_this_narration() {
-    let cues = bounded_run(&diagrams::frontier::ENTRY, "frontier").narration().cues;
+    let cues = bounded_run(&catalogue::frontier::ENTRY, "frontier").narration().cues;
     let mut texts: Vec<_> = cues.into_iter().map(|cue| cue.text).collect();
     texts[1..].sort();
     let expected = [

@@ -1,14 +1,15 @@
 //! Guarantees in a chain of services: the lattice, the counterexamples, random chains, and editing.
 
-use diagrams::guarantees::lattice::{Axis, FRESH, RANGE, TRANSACTION, Vector, within};
-use diagrams::guarantees::{Composition, ENTRY, Graph, Params};
+use catalogue::guarantees::lattice::{Axis, FRESH, RANGE, TRANSACTION, Vector, within};
+use catalogue::guarantees::{Composition, ENTRY, Graph, Params};
+use content::lessons;
 use figure::Figure;
 use figure::{Action, Frame, Verdict, VerdictStatus};
 use machine::Time;
 use params::{Link, Parameters};
 use proptest::prelude::*;
+use sampling::{all_seeds, seeds};
 use scene::{Item, Scene, Target};
-use seeds::{all_seeds, seeds};
 use sim::Rng;
 
 fn finish(figure: &mut Figure) {

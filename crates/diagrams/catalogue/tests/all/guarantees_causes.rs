@@ -4,7 +4,7 @@ use crate::cause_claims::{Claim, check_causes};
 use crate::cluster_causes;
 use crate::cluster_replay::{Past, ends, fact, is_at, says};
 use crate::random_runs::bounded_run;
-use diagrams::guarantees::ENTRY;
+use catalogue::guarantees::ENTRY;
 use figure::TraceKind::{Arrived, Client, Sent, Server};
 use figure::{Cue, TraceEvent};
 

@@ -1,8 +1,9 @@
 //! The four levels of visibility, and expiring credentials, in a chain of services.
 
 use crate::helpers::{amount, metric_text, run, violated};
-use diagrams::guarantees::lattice::Axis;
-use diagrams::guarantees::{Graph, Params};
+use catalogue::guarantees::lattice::Axis;
+use catalogue::guarantees::{Graph, Params};
+use content::lessons;
 use params::{Link, Parameters};
 
 fn example(id: &str) -> &'static str {
@@ -48,7 +49,7 @@ fn read_atomic_permits_the_long_fork_that_snapshot_isolation_forbids() {
 
 #[test]
 fn a_store_keeps_its_level_under_faults_unless_a_second_copy_answers() {
-    for seed in seeds::seeds(100) {
+    for seed in sampling::seeds(100) {
         for store in ["read-atomic", "snapshot"] {
             let faults = "loss=8%&dup=5%&timeout=40ms&ev=xB@0.5,rB@0.52,pA@0.7,h@0.8";
             let link = format!(

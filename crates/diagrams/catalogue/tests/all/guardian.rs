@@ -2,12 +2,13 @@
 
 use crate::agreeing_texts::picture;
 use crate::helpers::{achieved, amount, finish, labels, measured, run, violated};
-use diagrams::guardian::ENTRY;
+use catalogue::guardian::ENTRY;
+use content::lessons;
 use figure::Figure;
 use machine::Time;
 use params::Kind;
+use sampling::scaled;
 use scene::{Item, Target};
-use seeds::scaled;
 
 fn mechanisms() -> impl Iterator<Item = &'static str> {
     let Kind::Choice(mechanisms) = ENTRY.specs[0].kind else { panic!("the mechanism comes first") };

@@ -5,7 +5,8 @@ use crate::cluster_causes::confirms;
 use crate::cluster_replay::{Past, ends, fact, has_word, is_at, says};
 use crate::helpers::assert_none;
 use crate::random_runs::{bounded_run, example_links, random_link};
-use diagrams::guardian::ENTRY;
+use catalogue::guardian::ENTRY;
+use content::lessons;
 use figure::TraceKind::{Arrived, Crash, Restart, Resume, Sent};
 use figure::{Cue, Fact, Figure, TraceEvent};
 use machine::Time;
@@ -311,7 +312,7 @@ fn the_trace_confirms_every_cause() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn the_control_runs_trace_confirms_its_causes() {
-    let random = (0..seeds::scaled(600)).map(|seed| random_link(&ENTRY, seed));
+    let random = (0..sampling::scaled(600)).map(|seed| random_link(&ENTRY, seed));
     let (mut problems, mut checked) = (Vec::new(), BTreeSet::new());
     for link in example_links(&ENTRY).into_iter().chain(random) {
         let separator = if link.contains('?') { '&' } else { '?' };

@@ -1,6 +1,7 @@
 //! Helpers that run a link to its end and read the results.
 
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons;
 use figure::{Action, Entry, Figure, Frame, Report, VerdictStatus};
 use params::{Link, Spec};
 use scene::Scene;

@@ -3,6 +3,7 @@
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{amount, run};
 use crate::slider_helpers::{means, sampled_run};
+use content::lessons;
 use figure::{Frame, Tone};
 use machine::Time;
 use scene::Scene;
@@ -37,9 +38,9 @@ fn a_click_drops_a_packet_at_once() {
 
 #[test]
 fn every_preset_draws_in_every_view_at_every_moment() {
-    for preset in &lessons::of(diagrams::hol::ENTRY.id).examples {
+    for preset in &lessons::of(catalogue::hol::ENTRY.id).examples {
         let (link, _) = params::Link::parse(&format!("hol?{}", preset.query()));
-        let mut figure = diagrams::hol::ENTRY.open(&link);
+        let mut figure = catalogue::hol::ENTRY.open(&link);
         assert_eq!(figure.warnings(), [], "{}", preset.id);
         let end = figure.end().as_us();
         for (tenth, view) in

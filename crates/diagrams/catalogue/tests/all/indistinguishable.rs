@@ -210,7 +210,7 @@ fn an_observer_acts_the_same_in_runs_that_compare_equal() {
     for entry in selected().into_iter().filter(|entry| entry.sketcher.is_some()) {
         let (runs, mut rng) = (runs_of(entry.id), Rng::new(entry.number.into()));
         let mut witnesses = BTreeSet::new();
-        for first in runs.iter().cycle().take(90 + seeds::scaled::<usize>(300)) {
+        for first in runs.iter().cycle().take(90 + sampling::scaled::<usize>(300)) {
             let second = first.disturbed(&mut rng);
             if check(first, &second, &mut problems) {
                 witnesses.insert(second.link);

@@ -2,6 +2,7 @@
 
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{assert_none, finish, open, selected};
+use content::lessons;
 use scene::{Item, Rect, Scene, Segment};
 
 /// Returns an item that `rect` covers. The test's geometry is coarser than the placement's, and
@@ -34,7 +35,7 @@ fn covered(scene: &Scene, rect: Rect) -> Option<&Item> {
 #[test]
 fn no_hint_asks_for_a_click_on_a_touch_screen() {
     let says = |text: &str, verb| text.to_lowercase().split(' ').any(|word| word == verb);
-    for entry in diagrams::ENTRIES {
+    for entry in catalogue::ENTRIES {
         i18n::set_touch(false);
         assert_eq!(entry.shown_hint(), entry.hint);
         i18n::set_touch(true);

@@ -1,6 +1,6 @@
 //! The metrics and actions of the `latency` diagram for known links.
 
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
 use figure::Entry;
 use figure::{Figure, Metric, Report, Verdict, VerdictStatus};
 use params::Link;

@@ -4,7 +4,7 @@ use crate::cause_claims::{Claim, check_causes};
 use crate::cluster_causes::confirms;
 use crate::cluster_replay::{Past, ends, fact, is_at, says};
 use crate::random_runs::bounded_run;
-use diagrams::latency::ENTRY;
+use catalogue::latency::ENTRY;
 use figure::TraceKind::{Arrived, Client, Lost, Sent, Timeout};
 use figure::{Figure, TraceEvent};
 use std::cell::RefCell;

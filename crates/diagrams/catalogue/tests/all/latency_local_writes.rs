@@ -2,8 +2,8 @@
 
 use crate::helpers::{amount, opening, run, violated};
 use figure::{Access, HistoryEventKind};
+use sampling::seeds;
 use scene::Target;
-use seeds::seeds;
 
 const WEAK: [&str; 4] = ["eventual", "monotonic", "ryw", "causal"];
 const SCRIPTED: &str = "latency?writes=local&pace=manual&values=ordered&len=6s";
@@ -23,7 +23,7 @@ fn only_the_weak_levels_write_during_a_partition() {
 
 #[test]
 fn the_opening_answers_its_read_at_every_level() {
-    let specs = diagrams::latency::ENTRY.specs;
+    let specs = catalogue::latency::ENTRY.specs;
     let spec = specs.iter().find(|spec| spec.id == "level").expect("the level");
     for level in (spec.min..=spec.max).map(|value| spec.text(value)) {
         let mut figure = opening("latency");

@@ -14,7 +14,7 @@ fn points(query: &str) -> Vec<String> {
 
 #[test]
 fn the_points_are_the_recorded_latencies_of_the_readers_region() {
-    let record = &lessons::databases::catalogue().real;
+    let record = &content::databases::catalogue().real;
     let read = record.latencies.iter().find(|it| it.product == "etcd").expect("a measurement");
     for (query, region) in [("from=iad", 0), ("from=dub", 1), ("in=dub.iad.sin&lead=iad", 2)] {
         let (points, value) =

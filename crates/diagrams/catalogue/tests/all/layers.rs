@@ -1,7 +1,7 @@
 //! The map and its workbench, as a reader uses them.
 
 use crate::first_screen::{main_texts, picture_problems};
-use diagrams::layers::map::NODES;
+use catalogue::layers::map::NODES;
 use figure::Figure;
 use figure::VerdictStatus::{self, Holds, Unknown, Violated};
 use figure::{Action, Frame};
@@ -13,7 +13,7 @@ struct Page(Figure);
 
 /// Opens the figure of a query at the end of its run.
 fn page(query: &str) -> Page {
-    let mut page = Page(diagrams::layers::ENTRY.open(&Link::parse(&format!("layers?{query}")).0));
+    let mut page = Page(catalogue::layers::ENTRY.open(&Link::parse(&format!("layers?{query}")).0));
     page.finish();
     page
 }
@@ -190,7 +190,7 @@ fn an_invalid_parameter_warns_and_falls_back() {
         ("at=nowhere", "at", "", "no such item"),
     ] {
         let figure =
-            diagrams::layers::ENTRY.open_with_limit(1, &Link::parse(&format!("layers?{query}")).0);
+            catalogue::layers::ENTRY.open_with_limit(1, &Link::parse(&format!("layers?{query}")).0);
         assert_eq!(figure.param_value(key).unwrap_or_default(), fallback, "{query}");
         let warnings = figure.warnings();
         assert!(

@@ -4,7 +4,7 @@
 use crate::cause_claims::{Claim, check_causes};
 use crate::helpers::{open, run, violated};
 use crate::random_runs::bounded_run;
-use diagrams::layers::map::{Assumption, map_node};
+use catalogue::layers::map::{Assumption, map_node};
 use figure::{Figure, Tone, TraceEvent, TraceKind};
 use std::collections::BTreeSet;
 

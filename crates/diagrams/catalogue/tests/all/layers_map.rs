@@ -3,7 +3,7 @@
 mod benches;
 mod faults;
 
-use diagrams::layers::map::{Layer, NODES};
+use catalogue::layers::map::{Layer, NODES};
 use faults::Model;
 use figure::Figure;
 use figure::VerdictStatus::{self, Holds, Violated};
@@ -21,7 +21,7 @@ const SEEDS: u64 = 6;
 /// Opens a link and moves to the end of its run.
 fn open(link: &str) -> Figure {
     let link = Link::parse(link).0;
-    let entry = diagrams::ENTRIES.iter().find(|entry| entry.id == link.diagram);
+    let entry = catalogue::ENTRIES.iter().find(|entry| entry.id == link.diagram);
     let mut figure = entry.expect("a diagram").open(&link);
     while figure.work(100_000) {}
     figure.seek(figure.end());
@@ -118,7 +118,7 @@ fn the_map_finds_agreement_where_a_protocol_reaches_it() {
 
 #[test]
 fn the_run_of_the_two_generals_disagrees_without_a_crash() {
-    let link = diagrams::layers::map::map_node("generals").expect("a node").run;
+    let link = catalogue::layers::map::map_node("generals").expect("a node").run;
     let mut run = open(link);
     assert_eq!(status(&run, "agreement"), Violated);
     assert!(run.text_alternative().rows.iter().all(|row| row[3] != "crashed"));

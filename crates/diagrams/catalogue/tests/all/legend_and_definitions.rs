@@ -2,9 +2,9 @@
 //! verdict is defined.
 
 use crate::helpers::selected;
+use content::lessons::{self, Example};
 use figure::Frame;
 use figure::{Entry, Figure};
-use lessons::Example;
 use machine::Time;
 use params::Link;
 use scene::{Item, Point, Rect, Scene, Shape};

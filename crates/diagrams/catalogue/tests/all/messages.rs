@@ -52,7 +52,7 @@ fn is_pseudo(c: char) -> bool {
 /// Returns the examples and some random runs of each diagram.
 fn links() -> Vec<String> {
     let of = |entry| {
-        let random = (0..seeds::scaled(RANDOM_RUNS)).map(move |seed| random_link(entry, seed));
+        let random = (0..sampling::scaled(RANDOM_RUNS)).map(move |seed| random_link(entry, seed));
         example_links(entry).into_iter().chain(random)
     };
     selected().into_iter().flat_map(of).collect()

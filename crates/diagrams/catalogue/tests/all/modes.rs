@@ -4,9 +4,10 @@ use crate::agreeing_texts::{after_change, picture};
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{achieved, amount, labels, run, violated};
 use crate::slider_helpers::{adjusted, apply_cure, means, sampled_run};
+use content::lessons;
 use machine::Time;
+use sampling::seeds;
 use scene::Item;
-use seeds::seeds;
 
 fn opening() -> &'static str {
     &lessons::of("modes").first_example().link
@@ -144,7 +145,7 @@ fn each_task_is_completed_by_following_its_hint() {
 #[test]
 fn circuit_breakers_stay_open_as_long_as_their_libraries_specify() {
     for (id, open_seconds) in [("hystrix", 5), ("resilience4j", 60)] {
-        let example = lessons::of(diagrams::modes::ENTRY.id)
+        let example = lessons::of(catalogue::modes::ENTRY.id)
             .examples
             .iter()
             .find(|example| example.id == id)

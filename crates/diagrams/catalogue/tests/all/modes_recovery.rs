@@ -4,8 +4,8 @@ use crate::cluster_replay::{fact, is_at};
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{amount, opening, run, violated};
 use machine::Time;
+use sampling::seeds;
 use scene::Item;
-use seeds::seeds;
 
 const SCRIPTED: &str = "modes?part=none&pace=manual&values=ordered&jitter=0%";
 

@@ -2,6 +2,7 @@
 
 use crate::first_screen::draw;
 use crate::helpers::{assert_none, run};
+use content::lessons;
 use figure::curves::grid;
 use figure::{Access, Figure, HistoryEventKind};
 use scene::{Item, Scene};

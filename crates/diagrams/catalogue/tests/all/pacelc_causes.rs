@@ -15,7 +15,7 @@ const INHERITED: &str = "pacelc?store=kafka&acks=1&lead=lon&pace=manual&at=60s&k
                          ev=xE@2.9,ic1-1@3,xB@3.1,xD@3.1,ic1-0@6";
 
 fn cues(link: &str) -> Vec<Cue> {
-    bounded_run(&diagrams::pacelc::ENTRY, link).narration().cues
+    bounded_run(&catalogue::pacelc::ENTRY, link).narration().cues
 }
 
 /// Returns the trace up to the event that a cause rests on, and the part since its request began.

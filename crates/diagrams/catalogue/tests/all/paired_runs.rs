@@ -112,7 +112,7 @@ fn a_race_rests_when_both_reads_have_ended() {
 
 #[test]
 fn every_level_keeps_its_guarantee_when_clients_retry() {
-    let params::Kind::Choice(levels) = diagrams::latency::ENTRY.specs[0].kind else {
+    let params::Kind::Choice(levels) = catalogue::latency::ENTRY.specs[0].kind else {
         panic!("the level comes first")
     };
     for (level, seed) in levels.iter().flat_map(|it| (0..4).map(|seed| (it.id, seed))) {

@@ -3,6 +3,7 @@
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{amount, finish, open, opening, run};
 use crate::slider_helpers::{adjusted, apply_cure, means, sampled_run};
+use content::lessons;
 use figure::{Action, CueKind, FactKind, Tone};
 use scene::{Item, Style, Token};
 

@@ -1,10 +1,10 @@
 //! Checks the chapter's statements about each kind of fault against simulated runs.
 
-use diagrams::partitions::ENTRY;
+use catalogue::partitions::ENTRY;
 use figure::metric::Amount;
 use figure::{Figure, Report, VerdictStatus};
 use params::Link;
-use seeds::seeds;
+use sampling::seeds;
 
 fn run(query: &str) -> Figure {
     let (link, warnings) = Link::parse(&format!("partitions?{query}"));

@@ -1,6 +1,7 @@
 //! A shared link holds the whole figure, and its fingerprint follows the run.
 
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons;
 use figure::Action;
 use figure::Figure;
 use machine::Time;
@@ -73,7 +74,7 @@ fn an_intervention_changes_the_fingerprint_and_undoing_it_restores_it() {
 #[test]
 fn changing_a_shared_run_causes_no_replay_warning() {
     let link = computed("cap").permalink(false);
-    let mut figure = diagrams::cap::ENTRY.open(&link);
+    let mut figure = catalogue::cap::ENTRY.open(&link);
     figure.set_param("seed", "8").expect("a seed");
     assert_eq!(finished(figure).replay_warning(), None);
 }

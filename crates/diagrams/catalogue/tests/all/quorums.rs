@@ -1,7 +1,8 @@
 //! The verdicts and metrics of the `quorums` diagram for known links.
 
 use crate::helpers::{metric_text, opening, run, status};
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons;
 use figure::Entry;
 use figure::{Action, Figure, Frame, VerdictStatus};
 use params::Link;
@@ -112,7 +113,7 @@ fn byzantine_replicas_cannot_forge_signed_values() {
 #[test]
 fn quorums_can_be_typed_and_drawn() {
     let mut figure = measured("");
-    let parse = diagrams::quorums::TypedQuorums::parse;
+    let parse = catalogue::quorums::TypedQuorums::parse;
     let typed = parse("A*B + C*D\nA*C + B*D").expect("quorums");
     assert_eq!([&typed.reads, &typed.writes], ["A * B + C * D", "A * C + B * D"]);
     assert_eq!(parse("Writes: A*C + B*D\nreads: A*B + C*D").as_ref(), Ok(&typed));

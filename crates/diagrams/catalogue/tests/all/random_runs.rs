@@ -1,6 +1,7 @@
 //! Seeded random runs that no example describes: other settings, crashes, pauses and partitions.
 
 use crate::helpers::{intervene, visible_controls};
+use content::lessons;
 use figure::{Clock, Entry, Figure};
 use machine::Time;
 use params::{Kind, Link};

@@ -2,13 +2,14 @@
 //!
 //! A figure must draw after every action, and must end in the same state as its link opened afresh.
 
+use content::lessons;
 use figure::{Action, Entry, Figure, Frame};
 use machine::Time;
 use params::{Kind, Link, Spec};
 use proptest::prelude::Rng;
 use proptest::test_runner::{RngAlgorithm, TestRng};
+use sampling::scaled;
 use scene::{Scene, Target};
-use seeds::scaled;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 /// The number of sequences for each diagram, with all seeds.

@@ -5,8 +5,8 @@ use crate::first_screen::{SIZES, draw};
 use crate::helpers::{assert_none, open, opening, selected, visible_controls};
 use figure::Figure;
 use figure::image::{PrintOptions, print_scene};
+use sampling::cases;
 use scene::{Item, Scene, Unfitted};
-use seeds::cases;
 
 /// Returns the labels of the main picture that are covered or missing, at every size.
 pub fn label_problems(figure: &mut Figure) -> Vec<String> {

@@ -10,7 +10,7 @@ const RAFT: &str = "cap?mode=cp&n=3&detail=brief; A times out";
 
 /// Returns the complete picture of a scenario, by default at the height that it needs.
 fn picture(text: &str, width: f32, height: Option<f32>) -> Scene {
-    let compiled = scenario::compile(&text.replace("; ", "\n"), diagrams::ENTRIES);
+    let compiled = scenario::compile(&text.replace("; ", "\n"), catalogue::ENTRIES);
     let mut figure = run(&compiled.expect(text).link);
     let view = figure.entry().sequence_view();
     let end = figure.sheet().expect("a sketch").sequence_end();

@@ -72,9 +72,9 @@ fn a_short_run_has_all_its_labels_at_every_width() {
 
 #[test]
 fn no_label_of_an_example_scenario_overlaps_another_or_is_missing() {
-    for example in lessons::scenarios::all() {
+    for example in content::scenarios::all() {
         let mut figure =
-            run(&scenario::compile(example.text, diagrams::ENTRIES).expect(example.id).link);
+            run(&scenario::compile(example.text, catalogue::ENTRIES).expect(example.id).link);
         for width in [320.0, 360.0, 700.0] {
             for twelfths in 0..=12 {
                 let (scene, id) = (frame(&mut figure, width, twelfths), example.id);
@@ -249,7 +249,7 @@ fn a_cut_without_a_wall_is_named_until_it_heals() {
 fn cuts_that_a_client_bypasses_are_no_wall() {
     let count = |fault: &str| {
         let text = format!("cap?n=3&r=1&w=1\nAlice writes 1 at A\n{fault}\nAlice reads at C");
-        let link = scenario::compile(&text, diagrams::ENTRIES).expect(fault).link;
+        let link = scenario::compile(&text, catalogue::ENTRIES).expect(fault).link;
         walls(&frame(&mut run(&link), 700.0, 12)).len()
     };
     assert_eq!(["cut C and A B", "partition A B | C"].map(count), [0, 1]);
@@ -304,11 +304,11 @@ fn a_commit_sequence_includes_the_decisions() {
 #[ignore = "slow: cargo xtask test"]
 fn no_example_ends_before_its_outcome() {
     let mut links = Vec::new();
-    for entry in diagrams::ENTRIES.iter().filter(|entry| entry.sequence_view().is_some()) {
+    for entry in catalogue::ENTRIES.iter().filter(|entry| entry.sequence_view().is_some()) {
         links.extend(example_links(entry));
     }
-    for example in lessons::scenarios::all() {
-        links.push(scenario::compile(example.text, diagrams::ENTRIES).expect(example.id).link);
+    for example in content::scenarios::all() {
+        links.push(scenario::compile(example.text, catalogue::ENTRIES).expect(example.id).link);
     }
     assert_none(&links.iter().flat_map(|link| early_ending(link)).collect::<Vec<_>>());
 }

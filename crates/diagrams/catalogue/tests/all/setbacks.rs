@@ -86,7 +86,7 @@ fn click_series(entry: &Entry, seed: u64) -> Option<String> {
 #[ignore = "slow: cargo xtask test --full"]
 fn no_clicks_hide_a_broken_promise_or_an_unanswered_request() {
     let series =
-        |entry| (0..seeds::scaled(SERIES)).filter_map(move |seed| click_series(entry, seed));
+        |entry| (0..sampling::scaled(SERIES)).filter_map(move |seed| click_series(entry, seed));
     assert_none(&selected().into_iter().flat_map(series).collect::<Vec<_>>());
 }
 
@@ -110,7 +110,7 @@ fn a_read_that_outlasts_the_run_is_its_result() {
 fn a_mechanism_that_blocks_a_request_keeps_its_lesson() {
     for (guard, title) in [("own-term", "Invariant holds so far"), ("masking", "No read succeeded")]
     {
-        let example = subject_example(&diagrams::guardian::ENTRY, guard).expect(guard);
+        let example = subject_example(&catalogue::guardian::ENTRY, guard).expect(guard);
         assert_eq!(run(&format!("{}&on=on", example.link(false))).report().headline.title, title);
     }
 }

@@ -137,8 +137,8 @@ fn no_label_overlaps_and_no_delayed_message_vanishes() {
 
 #[test]
 fn the_sketches_of_the_example_scenarios_are_legible_at_any_time() {
-    let links = lessons::scenarios::all()
-        .map(|it| scenario::compile(it.text, diagrams::ENTRIES).expect(it.id).link);
+    let links = content::scenarios::all()
+        .map(|it| scenario::compile(it.text, catalogue::ENTRIES).expect(it.id).link);
     assert_none(&links.flat_map(|link| faults_at_any_time(&link)).collect::<Vec<_>>());
 }
 

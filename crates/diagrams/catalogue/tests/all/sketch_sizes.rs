@@ -1,7 +1,8 @@
 //! Generates the data from which the element reserves a sketch's height before any module has loaded.
 
 use crate::helpers::{open, run};
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons;
 use figure::Entry;
 use params::Kind;
 use std::fmt::Write;
@@ -9,7 +10,7 @@ use std::path::Path;
 use std::{env, fs};
 
 const HEADER: &str = "\
-// Made by `UPDATE=1 cargo test -p diagrams --test all sketch_sizes -- --include-ignored`.
+// Made by `UPDATE=1 cargo test -p catalogue --test all sketch_sizes -- --include-ignored`.
 
 /**
  * For each diagram with a sketch: the link of its opening, and its default numbers of nodes and clients. If only some of

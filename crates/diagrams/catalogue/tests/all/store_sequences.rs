@@ -169,7 +169,8 @@ fn only_a_connected_observer_notices_a_write() {
 #[test]
 fn a_hint_names_its_owner_and_is_handed_off() {
     let text = "cap?n=4&w=3&sloppy=on\nB crashes\nAl writes 1 at A\nwait 1s\nB restarts\nwait 2s";
-    let messages = contents(&sketch(&scenario::compile(text, diagrams::ENTRIES).expect(text).link));
+    let messages =
+        contents(&sketch(&scenario::compile(text, catalogue::ENTRIES).expect(text).link));
     for expected in ["AD write 1, hint for B", "DB hand off 1"] {
         assert!(messages.iter().any(|it| it == expected), "{messages:?}");
     }
@@ -178,7 +179,7 @@ fn a_hint_names_its_owner_and_is_handed_off() {
 #[test]
 fn a_value_in_etcd_is_pale_until_it_commits() {
     let text = "pacelc?db=etcd&stored=on\nwait 1s\npartition C\nAlice writes 2 at A\nwait 1s";
-    let sketch = sketch(&scenario::compile(text, diagrams::ENTRIES).expect(text).link);
+    let sketch = sketch(&scenario::compile(text, catalogue::ENTRIES).expect(text).link);
     for actor in &sketch.actors[..2] {
         let values = actor.looks.iter().map(|(_, look)| &look.value);
         let mut fills: Vec<_> = values.filter(|it| it.text == "2").map(|it| it.fill).collect();

@@ -1,8 +1,8 @@
 //! Every task can be completed from its start with the controls that it shows, and not by watching.
 
 use crate::helpers::{achieved, assert_none, finish, open, selected};
+use content::lessons::{Lesson, Move, Task};
 use figure::{Entry, Figure, Frame, MenuItem};
-use lessons::{Lesson, Move, Task};
 use machine::Time;
 use params::Link;
 use scene::{Scene, Target};

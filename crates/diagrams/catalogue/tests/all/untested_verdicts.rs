@@ -1,7 +1,8 @@
 //! A check shows a tick only after the run has tested it, and no label contradicts the picture.
 
 use crate::helpers::run;
-use diagrams::ENTRIES;
+use catalogue::ENTRIES;
+use content::lessons;
 use figure::{Entry, Figure, Frame, Verdict, VerdictStatus};
 use machine::Time;
 use scene::{Item, Scene, Shape};

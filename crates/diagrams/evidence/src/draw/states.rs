@@ -7,7 +7,7 @@
 use super::{Picture, State, lifetime, text};
 use crate::params::Validator;
 use crate::target::EvidenceTarget;
-use check::analysis::evidence::EvidenceKind;
+use consistency::analysis::evidence::EvidenceKind;
 use diagram_kit::bars;
 use diagram_kit::parts::label::labelled_box;
 use diagram_kit::state_diagram::{draw_transition, glide};

@@ -4,7 +4,7 @@
 use super::{LeaseLanes, Picture, State, draw_bar, text};
 use crate::diagram::Store;
 use crate::target::EvidenceTarget;
-use check::analysis::evidence::Evidence;
+use consistency::analysis::evidence::Evidence;
 use figure::Server;
 use figure::names::node::marked;
 use i18n::tr;

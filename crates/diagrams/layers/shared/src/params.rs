@@ -11,9 +11,9 @@ pub use assumption::Assumption;
 pub use choices::*;
 
 use crate::{STEP, steps};
+use checked_models::CrdtType;
 use i18n::tr;
 use machine::{Ratio, Time};
-use models::CrdtType;
 use params::{Link, Parameters, ms, params, percent, secs};
 
 /// The `when` condition of the parameters that apply to every protocol, but not to the map.

@@ -10,7 +10,7 @@ use crate::record::SuspicionLevels;
 use crate::run;
 use crate::target::DetectorTarget;
 use crate::text;
-use check::analysis::quality;
+use consistency::analysis::quality;
 use figure::ServerPair;
 use i18n::tr;
 use machine::Time;

@@ -4,7 +4,7 @@
 //! same settings are run with several seeds, and an [`Estimate`] summarizes those runs.
 
 use super::{Plot, Remark};
-use check::analysis::statistics::{Summary, wilson_interval};
+use consistency::analysis::statistics::{Summary, wilson_interval};
 use i18n::{tr, translate};
 use scene::chart::format_short;
 use scene::{Token, number};

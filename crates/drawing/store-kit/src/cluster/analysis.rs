@@ -11,9 +11,9 @@ use super::record::{Connectivity, Record};
 use super::stale_reads::{aborted_writes, stale_reads};
 use super::store::{NEVER_WRITTEN, SHOWN_KEY};
 use super::text;
-use check::history::session::{Guarantee, SessionChecker, Verdict};
-use check::history::staleness::ReadStaleness;
-use check::{History, Op as HistoryOp, RegisterChecker, RegisterOp};
+use consistency::history::session::{Guarantee, SessionChecker, Verdict};
+use consistency::history::staleness::ReadStaleness;
+use consistency::{History, Op as HistoryOp, RegisterChecker, RegisterOp};
 use i18n::tr;
 use machine::Progress;
 use machine::Time;
@@ -220,7 +220,7 @@ impl HistoryAnalysis {
     }
 
     /// Adds an explanation to a witness that was found in [`HistoryAnalysis::history`].
-    pub fn explain(&self, witness: check::Witness) -> PropertyViolation {
+    pub fn explain(&self, witness: consistency::Witness) -> PropertyViolation {
         let describe = |op: &u32| {
             let op = self.checker.op(*op);
             self.describe(op.key as Key, op)
@@ -371,7 +371,7 @@ impl HistoryAnalysis {
             let ops: Vec<&HistoryOp<RegisterOp>> =
                 violation.witness.ops.iter().map(|&op| self.checker.op(op)).collect();
             let key = violation.key as Key;
-            let why = check::history::witness::explain(&ops, &|op| self.describe(key, op));
+            let why = consistency::history::witness::explain(&ops, &|op| self.describe(key, op));
             PropertyViolation {
                 violated_at: violation.witness.violated_at,
                 ops: violation.witness.ops,

@@ -3,7 +3,7 @@
 use super::config::{Run, latency};
 use super::record::EventKind;
 use super::store::ObservableStore;
-use check::analysis::evidence::ActionKind;
+use consistency::analysis::evidence::ActionKind;
 use figure::{Milestone, MilestoneId, MilestoneResult};
 use machine::Time;
 use protocols::store::client::{ClientNote, Outcome};

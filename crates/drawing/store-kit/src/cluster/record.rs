@@ -6,7 +6,7 @@
 mod requests;
 mod writer;
 
-use check::analysis::evidence::{Event, Ledger};
+use consistency::analysis::evidence::{Event, Ledger};
 use figure::CueKind;
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Bit;

@@ -8,8 +8,8 @@ use super::analysis::{ClientOperation, HistoryAnalysis, PropertyViolation, Tally
 use super::record::{EventKind, Record};
 use super::store::InvariantInfo;
 use super::text;
-use check::analysis::evidence::Ledger;
-use check::history::session::Guarantee;
+use consistency::analysis::evidence::Ledger;
+use consistency::history::session::Guarantee;
 use figure::{Claim, Mark, MarkKind};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
@@ -118,12 +118,12 @@ impl<'a> ClusterReport<'a> {
     }
 
     /// Returns the history of the whole run, for other checkers.
-    pub fn history(&self) -> check::History<check::RegisterOp> {
+    pub fn history(&self) -> consistency::History<consistency::RegisterOp> {
         self.analysis.history()
     }
 
     /// Adds an explanation to a witness that another checker found in that history.
-    pub fn explain(&self, witness: check::Witness) -> PropertyViolation {
+    pub fn explain(&self, witness: consistency::Witness) -> PropertyViolation {
         self.analysis.explain(witness)
     }
 

@@ -7,7 +7,7 @@ use super::config::ClusterConfig;
 use super::store::{Cluster, ObservableStore};
 use super::trial::HistoryRecorder;
 use crate::client_median::client_median;
-use check::{History, OpStatus, RegisterOp};
+use consistency::{History, OpStatus, RegisterOp};
 use figure::curves::{Measure, Plot, Remark, Sample, Series, Unit, percent};
 use i18n::tr;
 use machine::Time;
@@ -97,7 +97,7 @@ pub fn measure_with_retries() -> Measure {
 #[must_use]
 pub fn shares_with_retries(recorder: &HistoryRecorder, timeout: Time) -> Sample {
     let (ops, mut sample) = (recorder.history.ops(), request_shares(recorder));
-    let is_retried = |op: &check::Op<RegisterOp>| {
+    let is_retried = |op: &consistency::Op<RegisterOp>| {
         op.end == OpStatus::Ok && op.ended.is_some_and(|ended| ended - op.invoked > timeout)
     };
     let stale = recorder.stale_reads().into_iter().filter(|it| is_retried(&ops[it.read]));
@@ -150,7 +150,7 @@ pub fn shares_and_read_latency<S: ObservableStore>(
     let (history, timeout) = (&recorder.requests.history, config.clients.timeout);
     let is_healthy = |at| recorder.partitioned.iter().rfind(|it| it.0 <= at).is_none_or(|it| !it.1);
     let reads = history.ops().iter().filter(|op| matches!(op.data, RegisterOp::Read(_)));
-    let latency = |op: &check::Op<RegisterOp>| {
+    let latency = |op: &consistency::Op<RegisterOp>| {
         let latency = op.ended? - op.invoked;
         Some((
             if op.end == OpStatus::Ok { latency } else { latency.max(timeout) },

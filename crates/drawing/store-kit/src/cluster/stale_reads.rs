@@ -4,8 +4,8 @@
 //! may take effect at any later time. The simulator knows more. A write is *aborted* if its client
 //! has given up and the store's log has never committed it. Every write that began later is newer.
 
-use check::history::staleness::{ReadStaleness, staleness};
-use check::{Op, RegisterOp};
+use consistency::history::staleness::{ReadStaleness, staleness};
+use consistency::{Op, RegisterOp};
 use protocols::store::client::OpId;
 
 /// Returns the sorted indices of the aborted writes among the `abandoned` ones, whose clients have

@@ -23,7 +23,7 @@ mod write_region;
 use super::record::{EventKind, InvariantViolation, Notice};
 #[cfg(feature = "stepping")]
 use super::trace::Traced;
-use check::analysis::evidence::Event;
+use consistency::analysis::evidence::Event;
 use machine::{Machine, NodeId, Time};
 use protocols::invariant::Invariant;
 use protocols::store::client::{

@@ -3,8 +3,10 @@
 
 use super::stale_reads::{aborted_writes, stale_reads};
 use super::store::{Cluster, ObservableStore};
-use check::history::staleness::ReadStaleness;
-use check::{History, LinearizabilityChecker, Op as HistoryOp, OpStatus, Register, RegisterOp};
+use consistency::history::staleness::ReadStaleness;
+use consistency::{
+    History, LinearizabilityChecker, Op as HistoryOp, OpStatus, Register, RegisterOp,
+};
 use diagram_kit::batch::AuxiliaryRun;
 use machine::Progress;
 use machine::Time;

@@ -1,4 +1,4 @@
-//! The integration tests of `models`, built as one program.
+//! The integration tests of `checked-models`, built as one program.
 
 mod stores;
 mod valency;

@@ -1,9 +1,10 @@
 //! Exhaustive checks of the replicated stores, over every order of message delivery.
 
-use models::Report;
+use checked_models::Report;
 
 fn report(spec: &str, budget: u32) -> Report {
-    let mut exploration = models::start(spec, budget).unwrap_or_else(|error| panic!("{error}"));
+    let mut exploration =
+        checked_models::start(spec, budget).unwrap_or_else(|error| panic!("{error}"));
     while exploration.work(10_000) == machine::Progress::Working {}
     exploration.report()
 }

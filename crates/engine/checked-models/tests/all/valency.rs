@@ -2,10 +2,10 @@
 //! exact counts, check each lemma in every configuration, and compare the results with a naive
 //! second implementation.
 
-use explore::valency::{Counts, Scheduler, Valencies, Valency};
-use explore::{Graph, Limits, Outcome, Search, Step};
-use models::Report;
-use models::ben_or::{self, BenOrSystem};
+use checked_models::Report;
+use checked_models::ben_or::{self, BenOrSystem};
+use model_checker::valency::{Counts, Scheduler, Valencies, Valency};
+use model_checker::{Graph, Limits, Outcome, Search, Step};
 use protocols::consensus::ben_or::Coin;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,7 +19,8 @@ fn explored(coin: Coin) -> (Search<BenOrSystem>, Valencies) {
 }
 
 fn report(spec: &str) -> Report {
-    let mut exploration = models::start(spec, 2_000_000).unwrap_or_else(|error| panic!("{error}"));
+    let mut exploration =
+        checked_models::start(spec, 2_000_000).unwrap_or_else(|error| panic!("{error}"));
     while exploration.work(10_000) == machine::Progress::Working {}
     exploration.report()
 }
@@ -84,7 +85,7 @@ fn a_state_takes_less_than_a_hundred_bytes() {
     for spec in ["ben-or n=5 f=2", "ben-or n=5 f=2 coin=local crash=yes", "ben-or n=7 f=3", "paxos"]
     {
         let mut exploration =
-            models::start(spec, 300_000).unwrap_or_else(|error| panic!("{error}"));
+            checked_models::start(spec, 300_000).unwrap_or_else(|error| panic!("{error}"));
         while exploration.work(10_000) == machine::Progress::Working {}
         let stats = exploration.stats();
         let bytes = stats.bytes / stats.states as usize;
@@ -309,8 +310,9 @@ fn lemma_1_events_at_different_processes_commute() {
                 continue;
             }
             let then = |search: &mut Search<BenOrSystem>, taken: u32, event: u32, to: u32| {
-                match explore::Model::action_status(search.model_mut(), &words, taken, event) {
-                    explore::ActionStatus::Pending(event) => search.graph().action(to, event),
+                match model_checker::Model::action_status(search.model_mut(), &words, taken, event)
+                {
+                    model_checker::ActionStatus::Pending(event) => search.graph().action(to, event),
                     _ => None,
                 }
             };
@@ -397,7 +399,7 @@ fn a_truncated_graph_never_reports_a_wrong_valency() {
 
 #[test]
 fn a_truncated_report_lists_unknown_properties() {
-    let mut exploration = models::start("paxos ballots=2", 20_000).expect("a model");
+    let mut exploration = checked_models::start("paxos ballots=2", 20_000).expect("a model");
     while exploration.work(1_000) == machine::Progress::Working {}
     let stats = exploration.stats();
     let report = exploration.report();
@@ -513,7 +515,8 @@ fn a_report_states_the_limits_of_its_model() {
 
 #[test]
 fn invalid_specifications_give_clear_errors() {
-    let error_of = |spec: &str| models::start(spec, 10).err().map(|error| error.to_string());
+    let error_of =
+        |spec: &str| checked_models::start(spec, 10).err().map(|error| error.to_string());
     let message = error_of("ben-xor").expect("an error");
     assert!(
         message.starts_with("unknown model \"ben-xor\"; expected one of ben-or, wait-all"),

@@ -1,15 +1,15 @@
 //! Prints the cost of reading and checking transactions, for 10,000 and 100,000 of each shape:
-//! `cargo run --release -p check --example bench_transactions`.
+//! `cargo run --release -p consistency --example bench_transactions`.
 //!
 //! An argument selects the shapes whose names contain it, and a second one sets the larger size.
 //! The measurements that `cargo xtask bench` compares with its goals are printed as JSON objects.
 
 mod shapes;
 
-use check::Status;
-use check::history::transactions::IsolationLevel;
-use check::history::verdict::Budget;
-use check::import::{self, CheckOptions, Format, ModelName};
+use consistency::Status;
+use consistency::history::transactions::IsolationLevel;
+use consistency::history::verdict::Budget;
+use consistency::import::{self, CheckOptions, Format, ModelName};
 use machine::Progress;
 use shapes::{SHAPES, Shape};
 use std::ops::ControlFlow;

@@ -63,7 +63,7 @@ pub fn mean(values: &[f64]) -> Option<f64> {
 /// all elements.
 ///
 /// ```
-/// use check::analysis::statistics::percentile;
+/// use consistency::analysis::statistics::percentile;
 /// use machine::Ratio;
 /// let sorted: Vec<u32> = (1..=200).collect();
 /// assert_eq!(percentile(&sorted, Ratio::percent(99)), Some(198));

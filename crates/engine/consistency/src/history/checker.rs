@@ -23,9 +23,9 @@ pub type RegisterChecker = LinearizabilityChecker<Register>;
 /// bounded number of steps at a time.
 ///
 /// ```
-/// use check::{RegisterChecker, Status};
+/// use consistency::{RegisterChecker, Status};
 /// use machine::Progress;
-/// use check::RegisterOp::{Read, Write};
+/// use consistency::RegisterOp::{Read, Write};
 /// use machine::Time;
 /// let mut check = RegisterChecker::default();
 /// let (x, y) = (0, 1);
@@ -492,9 +492,9 @@ impl<M: Model> KeyChecker<M> {
 /// exhausted.
 ///
 /// ```
-/// use check::check_linearizability;
-/// use check::{Budget, History, Register, Verdict};
-/// use check::RegisterOp::{Read, Write};
+/// use consistency::check_linearizability;
+/// use consistency::{Budget, History, Register, Verdict};
+/// use consistency::RegisterOp::{Read, Write};
 /// use machine::Time;
 /// let mut history = History::default();
 /// let write = history.invoke(Time(0), 0, 0, Write(7));

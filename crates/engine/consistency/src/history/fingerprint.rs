@@ -11,7 +11,7 @@ use std::rc::Rc;
 /// 10^-24 for a megabyte.
 ///
 /// ```
-/// use check::history::model::TextFingerprint;
+/// use consistency::history::model::TextFingerprint;
 /// assert_eq!(TextFingerprint::from("ab").concat(&"c".into()), "abc".into());
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -74,9 +74,9 @@ enum StopReason {
 /// complete when the search begins, because all its results are known from the start.
 ///
 /// ```
-/// use check::{History, Register, Search};
+/// use consistency::{History, Register, Search};
 /// use machine::Progress;
-/// use check::RegisterOp::{Read, Write};
+/// use consistency::RegisterOp::{Read, Write};
 /// use machine::Time;
 /// let mut search = Search::new(Register::default(), History::default());
 /// let write = search.invoke(Time(1), 0, 0, Write(7));

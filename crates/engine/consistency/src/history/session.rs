@@ -17,8 +17,8 @@
 //! invocation and return among all events. A *witness* lists the operations that prove a violation.
 //!
 //! ```
-//! use check::history::session::{Guarantee, SessionChecker, Verdict};
-//! use check::{History, RegisterOp::{Read, Write}};
+//! use consistency::history::session::{Guarantee, SessionChecker, Verdict};
+//! use consistency::{History, RegisterOp::{Read, Write}};
 //! use machine::Time;
 //! let mut history = History::default();
 //! for (at, process, data) in [(0, 0, Write(1)), (2, 0, Write(2)), (4, 1, Read(2)), (6, 1, Read(1))] {

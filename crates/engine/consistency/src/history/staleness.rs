@@ -25,9 +25,9 @@ pub struct ReadStaleness {
 /// to be comparable only between operations on the same key.
 ///
 /// ```
-/// use check::history::staleness::staleness;
-/// use check::History;
-/// use check::RegisterOp::{Read, Write};
+/// use consistency::history::staleness::staleness;
+/// use consistency::History;
+/// use consistency::RegisterOp::{Read, Write};
 /// use machine::Time;
 /// let mut history = History::default();
 /// for (at, value) in [(0, 1), (20, 2), (40, 3)] {

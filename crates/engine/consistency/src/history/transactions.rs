@@ -10,9 +10,9 @@
 //! some version order explains the history, and it is violated only if none does.
 //!
 //! ```
-//! use check::history::transactions::{IsolationLevel, IsolationChecker};
-//! use check::history::transactions::Step::{Append, List};
-//! use check::{History, Status};
+//! use consistency::history::transactions::{IsolationLevel, IsolationChecker};
+//! use consistency::history::transactions::Step::{Append, List};
+//! use consistency::{History, Status};
 //! use machine::Progress;
 //! use machine::Time;
 //! let (x, y) = (0, 1);
@@ -27,7 +27,7 @@
 //! assert_eq!(checker.status(IsolationLevel::SnapshotIsolation), Status::Holds);
 //! assert_eq!(checker.status(IsolationLevel::Serializable), Status::Violated);
 //! assert_eq!(checker.anomalies()[0].name, "G2-item");
-//! # Ok::<(), check::history::transactions::DuplicateWrite>(())
+//! # Ok::<(), consistency::history::transactions::DuplicateWrite>(())
 //! ```
 
 mod agenda;

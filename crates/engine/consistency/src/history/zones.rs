@@ -31,8 +31,8 @@ use subset::Subset;
 /// key is checked by [`crate::LinearizabilityChecker`].
 ///
 /// ```
-/// use check::history::zones::ZoneChecker;
-/// use check::{Budget, History, Register, RegisterOp::{Read, Write}};
+/// use consistency::history::zones::ZoneChecker;
+/// use consistency::{Budget, History, Register, RegisterOp::{Read, Write}};
 /// use machine::{Progress, Time};
 /// let mut history = History::default();
 /// for data in [Write(1), Write(2), Read(2), Write(3), Read(2)] {

@@ -1,11 +1,11 @@
 //! Tests the bounded cycle search against the complete isolation checker.
 
-use check::history::session::{OrderConstraint, SessionChecker};
-use check::history::transactions::{IsolationChecker, IsolationLevel, Step};
-use check::{History, RegisterOp, Status};
+use consistency::history::session::{OrderConstraint, SessionChecker};
+use consistency::history::transactions::{IsolationChecker, IsolationLevel, Step};
+use consistency::{History, RegisterOp, Status};
 use machine::Progress;
 use machine::{Time, stable_hash};
-use seeds::{scaled, seeds};
+use sampling::{scaled, seeds};
 
 /// Generates five turns of two operations each, by three clients. An operation writes an unwritten
 /// key or reads any version. Each key is written once, so both checkers know its version order.

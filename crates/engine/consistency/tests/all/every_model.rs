@@ -4,11 +4,11 @@
 mod generate;
 mod reference;
 
-use check::Status;
-use check::import::{CheckOptions, CheckResult, Format, ModelName, parse, start_check};
+use consistency::Status;
+use consistency::import::{CheckOptions, CheckResult, Format, ModelName, parse, start_check};
 use machine::Progress;
 use reference::{Call, End, Op, holds};
-use seeds::seeds;
+use sampling::seeds;
 
 /// Returns the result of the check, and the order that it found.
 fn checked(model: ModelName, text: &str) -> (CheckResult, Vec<u32>) {

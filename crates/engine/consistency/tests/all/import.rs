@@ -1,8 +1,8 @@
 //! Tests imported histories whose verdicts are known.
 
-use check::Status;
-use check::history::transactions::IsolationLevel as Isolation;
-use check::import::{CheckOptions, CheckResult, Format, ModelName, parse, start_check};
+use consistency::Status;
+use consistency::history::transactions::IsolationLevel as Isolation;
+use consistency::import::{CheckOptions, CheckResult, Format, ModelName, parse, start_check};
 use machine::Progress;
 use proptest::prelude::*;
 

@@ -1,17 +1,17 @@
 //! Tests the linearizability checker on small random histories, against a brute-force search of all
 //! orders that respect real time.
 
-use check::history::NEVER;
-use check::history::model::{
+use consistency::history::NEVER;
+use consistency::history::model::{
     KeyValue, KeyValueOp, MicroOp, MultiRegister, Mutex, MutexOp, PrefixSet,
 };
-use check::history::model::{Queue, QueueOp, Set, SetOp};
-use check::{
+use consistency::history::model::{Queue, QueueOp, Set, SetOp};
+use consistency::{
     History, LinearizabilityChecker, Model, Op, OpStatus, Register, RegisterOp, Status, Verdict,
 };
 use machine::Time;
 use machine::{Limit, Progress};
-use seeds::seeds;
+use sampling::seeds;
 use std::rc::Rc;
 
 /// splitmix64 (Steele, Lea and Flood 2014).
@@ -101,8 +101,11 @@ fn compare<M: Model<Op: std::fmt::Debug + PartialEq>>(
         let mut history = random(&mut Rng(seed), op);
         let violation_at = first_violation(model, &history);
         violated += u64::from(violation_at.is_some());
-        match check::check_linearizability(model.clone(), history.clone(), check::Budget::default())
-        {
+        match consistency::check_linearizability(
+            model.clone(),
+            history.clone(),
+            consistency::Budget::default(),
+        ) {
             Verdict::Linearizable { points } => {
                 assert_eq!(violation_at, None, "seed {seed}: {history:?}");
                 history.close();
@@ -124,7 +127,7 @@ fn compare<M: Model<Op: std::fmt::Debug + PartialEq>>(
 fn assert_explains<M: Model>(
     model: &M,
     history: &History<M::Op>,
-    points: &[check::LinearizationPoint],
+    points: &[consistency::LinearizationPoint],
 ) {
     let mut state = model.init();
     for (index, point) in points.iter().enumerate() {
@@ -329,7 +332,7 @@ fn a_limit_on_one_key_is_reported_with_a_violation_on_another() {
     done(0, RegisterOp::Write(1));
     done(0, RegisterOp::Read(0));
     (0..100).for_each(|value| done(1, RegisterOp::Write(value)));
-    let budget = check::Budget { steps: 50, ..check::Budget::default() };
+    let budget = consistency::Budget { steps: 50, ..consistency::Budget::default() };
     let mut checker =
         LinearizabilityChecker::from_history(Register::default(), history).with_budget(budget);
     while checker.advance(u64::MAX) == Progress::Working {}
@@ -376,7 +379,7 @@ fn early_shrinking_agrees_with_the_exhaustive_search() {
         let mut checker =
             LinearizabilityChecker::from_history(Register::default(), history.clone());
         history.close();
-        let mut search = check::Search::new(Register::default(), history);
+        let mut search = consistency::Search::new(Register::default(), history);
         while search.advance(u64::MAX) == Progress::Working {}
         while checker.advance(300) == Progress::Working {}
         let violation_at =
@@ -426,7 +429,7 @@ fn a_hard_key_does_not_hide_an_easy_violation() {
 fn hard_keys_take_no_more_memory_together_than_one_may() {
     let mut history = History::default();
     (0..20).for_each(|key| hard(&mut history, key));
-    let budget = check::Budget { bytes: 1 << 20, ..check::Budget::default() };
+    let budget = consistency::Budget { bytes: 1 << 20, ..consistency::Budget::default() };
     let mut checker =
         LinearizabilityChecker::from_history(KeyValue::default(), history).with_budget(budget);
     while checker.advance(10_000) == Progress::Working {

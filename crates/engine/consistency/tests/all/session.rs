@@ -1,10 +1,10 @@
 //! Tests the session guarantees against their definitions, on small random histories.
 
-use check::RegisterOp::{Read, Write};
-use check::history::session::{Guarantee, SessionChecker, Verdict};
-use check::{History, Op, OpStatus, RegisterOp};
+use consistency::RegisterOp::{Read, Write};
+use consistency::history::session::{Guarantee, SessionChecker, Verdict};
+use consistency::{History, Op, OpStatus, RegisterOp};
 use machine::Time;
-use seeds::{scaled, seeds};
+use sampling::{scaled, seeds};
 
 /// splitmix64 (Steele, Lea and Flood 2014).
 struct Rng(u64);

@@ -1,6 +1,6 @@
 //! Tests that a thousands separator in a table is never taken for a decimal sign.
 
-use check::import::{Format, parse};
+use consistency::import::{Format, parse};
 
 /// Returns the value of each write in a table with this separator, or the error.
 fn written(separator: &str, values: &[&str]) -> Result<Vec<String>, String> {

@@ -5,9 +5,9 @@ mod cost;
 mod definitions;
 mod random;
 
-use check::history::transactions::Step::{Append, List, Read, Write};
-use check::history::transactions::{IsolationChecker, IsolationLevel, Step};
-use check::{History, Status};
+use consistency::history::transactions::Step::{Append, List, Read, Write};
+use consistency::history::transactions::{IsolationChecker, IsolationLevel, Step};
+use consistency::{History, Status};
 use machine::Time;
 use random::{Rng, checked};
 

@@ -1,8 +1,8 @@
 //! Tests that shrinking reduces thousands of operations to the few that prove a violation.
 
-use check::check_linearizability;
-use check::history::model::{Mutex, MutexOp, Queue, QueueOp};
-use check::{Budget, History, Model, OpStatus, Verdict, Witness};
+use consistency::check_linearizability;
+use consistency::history::model::{Mutex, MutexOp, Queue, QueueOp};
+use consistency::{Budget, History, Model, OpStatus, Verdict, Witness};
 use machine::Time;
 
 /// Builds a history in which each event has its own time.
@@ -101,7 +101,7 @@ fn a_value_dequeued_twice_has_both_dequeues_as_witness() {
     let mut builder = queued(3_000);
     let again = builder.complete(4, QueueOp::Dequeue(2_000));
     let found = witness(Queue, builder.history.clone());
-    let is_first = |op: &check::Op<QueueOp>| op.data == QueueOp::Dequeue(2_000);
+    let is_first = |op: &consistency::Op<QueueOp>| op.data == QueueOp::Dequeue(2_000);
     let first = builder.history.ops().iter().position(is_first).unwrap() as u32;
     assert_eq!((found.ops, found.minimal), (vec![first, again], true));
 }

@@ -1,7 +1,9 @@
 //! Tests the eventually consistent sets and counters, and the bank, on imported histories.
 
-use check::Status;
-use check::import::{CheckOptions, CheckResult, Format, LoadError, LoadedHistory, ModelName, load};
+use consistency::Status;
+use consistency::import::{
+    CheckOptions, CheckResult, Format, LoadError, LoadedHistory, ModelName, load,
+};
 use machine::{Limit, Progress};
 use std::ops::ControlFlow;
 

@@ -1,13 +1,13 @@
 //! Tests the zone checker against the general search, and validates its orders and witnesses.
 
-use check::RegisterOp::{Cas, Read, Write};
-use check::history::zones::ZoneChecker;
-use check::{Budget, History, Model, OpStatus, Register, RegisterChecker, RegisterOp};
-use check::{LinearizationPoint, Status, Verdict, check_linearizability};
+use consistency::RegisterOp::{Cas, Read, Write};
+use consistency::history::zones::ZoneChecker;
+use consistency::{Budget, History, Model, OpStatus, Register, RegisterChecker, RegisterOp};
+use consistency::{LinearizationPoint, Status, Verdict, check_linearizability};
 use machine::{Progress, Time};
 use rand_core::{Rng, SeedableRng};
 use rand_pcg::Pcg64;
-use seeds::{scaled, seeds};
+use sampling::{scaled, seeds};
 
 #[derive(Clone, Copy)]
 struct Shape {

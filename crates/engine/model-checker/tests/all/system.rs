@@ -1,7 +1,7 @@
 //! Tests timeouts, losses and restarts in a `System` against manually derived state counts.
 
-use explore::{Action, EventKind, Faults, Limits, Model, Search, System, View};
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
+use model_checker::{Action, EventKind, Faults, Limits, Model, Search, System, View};
 
 /// A machine that stores the messages it has received on disk, and can run two timers.
 #[derive(Clone)]
@@ -52,9 +52,9 @@ impl View<Counter> for TimerOrder {
         me: NodeId,
         _state: &u8,
         _timer: <Counter as Machine>::Timer,
-        all: &[&explore::Process<Counter>],
+        all: &[&model_checker::Process<Counter>],
     ) -> bool {
-        let waits = matches!(all[0], explore::Process::Up(_, timers) if !timers.is_empty());
+        let waits = matches!(all[0], model_checker::Process::Up(_, timers) if !timers.is_empty());
         !self.0 || me == NodeId(0) || !waits
     }
 }
@@ -104,7 +104,7 @@ fn restarted_process_keeps_its_disk_and_pending_messages() {
     assert_eq!(graph_size(sends.clone(), faults, false), (6, 6, 3));
 
     let mut system = System::new(vec![sends], 2, TimerOrder(false)).with_faults(faults);
-    let mut out = explore::Successors::default();
+    let mut out = model_checker::Successors::default();
     system.initial(&mut out);
     let mut words = out.state(0).to_vec();
     let mut observed = Vec::new();
@@ -155,7 +155,7 @@ fn trace_records_when_each_message_was_sent() {
     let among = [NodeId(0)].into_iter().collect::<NodeSet>();
     let faults = Faults { among, crashes: 1, recover: true, losses: 0 };
     let mut system = System::new(vec![sends], 2, TimerOrder(false)).with_faults(faults);
-    let mut out = explore::Successors::default();
+    let mut out = model_checker::Successors::default();
     system.initial(&mut out);
     let start = out.state(0).to_vec();
     let (mut words, mut actions) = (start.clone(), Vec::new());

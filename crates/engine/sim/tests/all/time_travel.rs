@@ -2,7 +2,7 @@
 
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Ratio, Time};
 use proptest::prelude::*;
-use seeds::scaled;
+use sampling::scaled;
 use sim::{
     Delay, Input, Network, NodeNames, Observer, ProcessState, RandomCrashes, Recorder, Setup,
     SimEvent, Timeline, World,

@@ -1,7 +1,7 @@
 //! The plotted quantity, and its estimate from the runs of one setting.
 
 use crate::sweep::{Column, Error, Plan, Row};
-use check::analysis::statistics::{SampleStatistics, wilson_interval};
+use consistency::analysis::statistics::{SampleStatistics, wilson_interval};
 use i18n::{tr, translate};
 use scene::chart::format_short;
 

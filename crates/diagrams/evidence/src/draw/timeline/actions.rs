@@ -10,7 +10,7 @@ use crate::params::Validator;
 use crate::target::EvidenceTarget;
 use crate::text;
 use crate::values::{find_operation, operation_of, value};
-use check::analysis::evidence::{ActionKind, ActionRecord};
+use consistency::analysis::evidence::{ActionKind, ActionRecord};
 use diagram_kit::bars;
 use diagram_kit::parts::replica::Look;
 use diagram_kit::parts::text::value as value_text;

@@ -5,7 +5,7 @@ use crate::draw::draw_renewal;
 use crate::params::Validator;
 use crate::target::EvidenceTarget;
 use crate::{lifetime, text};
-use check::analysis::evidence::{EvidenceKind, State};
+use consistency::analysis::evidence::{EvidenceKind, State};
 use diagram_kit::bars;
 use diagram_kit::state_diagram::draw_arrow;
 use figure::names::node::marked;

@@ -2,8 +2,8 @@
 
 use super::listed;
 use crate::{Conclusion, Notes, Script as _, name};
-use check::history::transactions::{IsolationChecker, IsolationLevel, Step};
-use check::{History, Status};
+use consistency::history::transactions::{IsolationChecker, IsolationLevel, Step};
+use consistency::{History, Status};
 use diagram_kit::parts::text;
 use figure::{Claim, Cure, Explanation, Headline, OutcomeKind, Tone, Verdict, VerdictStatus};
 use i18n::{tr, translate};

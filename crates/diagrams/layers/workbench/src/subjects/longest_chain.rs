@@ -11,7 +11,7 @@ use crate::finding::Finding;
 use crate::metrics::in_steps;
 use crate::protocol::{Protocol, State};
 use crate::setup::byzantine;
-use check::analysis::mining;
+use consistency::analysis::mining;
 use figure::{Metric, Verdict, VerdictStatus};
 use i18n::tr;
 use layers_shared::STEP;

@@ -11,7 +11,7 @@
 use super::requests::Tracker;
 use super::{Circumstance, Connectivity, EventKind, Failure, Hop, OneWay, Record, RecordedEvent};
 use crate::cluster::store::{self, Cluster, MessageKind, ObservableStore, World, Write};
-use check::analysis::evidence::Event;
+use consistency::analysis::evidence::Event;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, WireMessage};
 use sim::{Observer, ProcessState, Recorder, SimEvent};

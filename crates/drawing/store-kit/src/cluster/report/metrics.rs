@@ -3,7 +3,7 @@
 use super::ClusterReport;
 use crate::cluster::analysis::{ClientOperation, Tally};
 use crate::cluster::elections::Elections;
-use check::analysis::statistics::percentile;
+use consistency::analysis::statistics::percentile;
 use figure::Metric;
 use figure::metric::us;
 use i18n::tr;

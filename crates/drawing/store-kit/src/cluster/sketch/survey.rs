@@ -9,7 +9,7 @@ use super::traffic::{Traffic, Transmission};
 use super::values::Values;
 use crate::cluster::store::{Cluster, Msg, World};
 use crate::cluster::{ClientOperation, text};
-use check::analysis::evidence;
+use consistency::analysis::evidence;
 use diagram_kit::sketch::{EVENTS_MAX, Replay};
 use figure::sketch::Look;
 use i18n::tr;

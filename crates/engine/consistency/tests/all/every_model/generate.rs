@@ -1,7 +1,7 @@
 //! Generates small histories of any model, and writes them as Jepsen's EDN.
 
 use super::reference::{Call, End, Op, SCALE, Values, is_bank, is_counter, outcomes};
-use check::import::ModelName;
+use consistency::import::ModelName;
 use rand_core::{Rng, SeedableRng};
 use rand_pcg::Pcg32;
 

@@ -1,6 +1,6 @@
 //! Decides every model by brute force. This file uses none of the checker's code.
 
-use check::import::ModelName;
+use consistency::import::ModelName;
 
 /// A request. A step of a transaction is a key with the value to write, or with `None` for a read.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,9 +3,9 @@
 #[path = "../../../examples/bench_transactions/shapes.rs"]
 mod shapes;
 
-use check::Status;
-use check::history::verdict::Budget;
-use check::import::{self, CheckOptions, CheckResult, Format, ModelName};
+use consistency::Status;
+use consistency::history::verdict::Budget;
+use consistency::import::{self, CheckOptions, CheckResult, Format, ModelName};
 use machine::{Limit, Progress};
 use shapes::SHAPES;
 use std::ops::ControlFlow;

@@ -1,9 +1,9 @@
 //! Decides the isolation levels by brute force, from their definitions by visibility and
 //! arbitration.
 
-use check::history::transactions::Step::{Append, List, Read, Write};
-use check::history::transactions::{IsolationLevel, Step};
-use check::{History, Op, OpStatus};
+use consistency::history::transactions::Step::{Append, List, Read, Write};
+use consistency::history::transactions::{IsolationLevel, Step};
+use consistency::{History, Op, OpStatus};
 
 /// The keys of a history are below this number.
 pub(super) const KEYS: u32 = 3;

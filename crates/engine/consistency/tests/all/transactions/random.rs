@@ -1,13 +1,13 @@
 //! Compares the checker with the definitions of the levels, on random histories.
 
 use super::definitions::{KEYS, elements, explained};
-use check::history::transactions::Step::{Append, List, Read, Write};
-use check::history::transactions::{
+use consistency::history::transactions::Step::{Append, List, Read, Write};
+use consistency::history::transactions::{
     Dependency, DependencyKind, IsolationChecker, IsolationLevel, Step,
 };
-use check::{History, Op, Status};
+use consistency::{History, Op, Status};
 use machine::{Progress, Time};
-use seeds::{scaled, seeds};
+use sampling::{scaled, seeds};
 
 /// splitmix64 (Steele, Lea and Flood 2014).
 pub(super) struct Rng(pub(super) u64);

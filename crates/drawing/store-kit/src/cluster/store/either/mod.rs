@@ -13,7 +13,7 @@ use super::{
     EventKind, InvariantInfo, InvariantViolation, LogView, MessageKind, ObservableStore,
     ServerData, ServerView, Servers, Write,
 };
-use check::analysis::evidence::Event;
+use consistency::analysis::evidence::Event;
 use machine::{NodeId, Time};
 use protocols::store::any::{Either, OneOfFive, OneOfFour, OneOfSix, OneOfThree};
 use protocols::store::client::{OpId, Value};

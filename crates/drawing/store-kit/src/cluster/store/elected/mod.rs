@@ -8,7 +8,7 @@ use super::{
     EventKind, InvariantInfo, InvariantViolation, LogView, MessageKind, Notice, ObservableStore,
     Role, SHOWN_KEY, ServerData, ServerView, Servers, Write,
 };
-use check::analysis::evidence::Event;
+use consistency::analysis::evidence::Event;
 use figure::CueKind;
 use i18n::{tr, translate};
 use machine::NodeId;

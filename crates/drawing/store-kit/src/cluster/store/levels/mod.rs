@@ -9,7 +9,7 @@ use super::{
     ServerData, ServerView, Servers, Write,
 };
 use crate::cluster::text;
-use check::analysis::evidence::{self, Action, Event};
+use consistency::analysis::evidence::{self, Action, Event};
 use i18n::tr;
 use machine::NodeId;
 use protocols::store::client::{Op, OpId};

@@ -13,7 +13,7 @@ use super::{
     Servers, Write,
 };
 use crate::cluster::text;
-use check::analysis::evidence::{self, Event};
+use consistency::analysis::evidence::{self, Event};
 use figure::CueKind;
 use i18n::tr;
 use machine::{NodeId, NodeSet};

@@ -12,7 +12,7 @@ use super::{
     ServerData, ServerView, Servers, Write,
 };
 use crate::cluster::text;
-use check::analysis::evidence::Event;
+use consistency::analysis::evidence::Event;
 use diagram_kit::parts::text::series;
 use figure::sentences;
 use i18n::tr;

@@ -12,7 +12,7 @@ use super::{
 };
 use crate::cluster::raft_admin::change_label;
 use crate::cluster::text::{self, register};
-use check::analysis::evidence::Event;
+use consistency::analysis::evidence::Event;
 use diagram_kit::parts::text::series;
 use figure::{CueKind, sentences};
 use i18n::tr;

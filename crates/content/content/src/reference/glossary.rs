@@ -30,7 +30,7 @@ struct File {
 #[must_use]
 pub fn terms() -> &'static [Term] {
     static FILE: LazyLock<File> = LazyLock::new(|| {
-        translations::content::parse(include_str!("../../../../content/glossary.toml"))
+        po_files::content::parse(include_str!("../../../../../content/glossary.toml"))
             .unwrap_or_else(|error| panic!("content/glossary.toml: {error}"))
     });
     &FILE.terms

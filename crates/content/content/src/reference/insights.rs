@@ -1,8 +1,8 @@
 //! The insights: short theses about distributed systems, each with sources and runs that show it.
 
-use crate::content::load;
-use crate::runs::{self, Run};
-use crate::sources::{self, Source};
+use crate::reference::files::load;
+use crate::reference::runs::{self, Run};
+use crate::reference::sources::{self, Source};
 use serde::Deserialize;
 use std::sync::LazyLock;
 

@@ -1,7 +1,7 @@
 //! The dualities: trade-offs, each with a pair of runs.
 
-use crate::content::load;
-use crate::runs::{self, Run};
+use crate::reference::files::load;
+use crate::reference::runs::{self, Run};
 use serde::{Deserialize, Deserializer, de};
 use std::sync::LazyLock;
 

@@ -1,8 +1,8 @@
 //! The tables, each of which is one file in `content/reference/tables/`.
 
-use crate::content::load;
-use crate::runs::{self, Run};
-use crate::sources::{self, Source};
+use crate::reference::files::load;
+use crate::reference::runs::{self, Run};
+use crate::reference::sources::{self, Source};
 use serde::Deserialize;
 use std::sync::LazyLock;
 
@@ -84,7 +84,7 @@ pub fn all_tables() -> impl Iterator<Item = &'static Table> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::content::parse;
+    use crate::reference::files::parse;
     use std::collections::BTreeSet;
 
     #[test]

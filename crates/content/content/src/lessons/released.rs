@@ -9,7 +9,7 @@ use params::Link;
 use std::cell::LazyCell;
 use std::sync::LazyLock;
 
-const FILE: &str = include_str!("../../../../content/released-examples.tsv");
+const FILE: &str = include_str!("../../../../../content/released-examples.tsv");
 
 /// The text of a column that has no value.
 const NO_VALUE: &str = "-";
@@ -60,15 +60,15 @@ pub fn examples(diagram: &str) -> impl DoubleEndedIterator<Item = &'static Relea
 /// releases had the same run, the newest one counts.
 #[must_use]
 pub fn retired(entry: &Entry) -> Vec<(Link, &'static ReleasedExample)> {
-    let current = &crate::of(entry.id).examples;
+    let current = &crate::lessons::of(entry.id).examples;
     // Opening a link can be slow, so compare the texts first.
     let is_changed = |example: &&ReleasedExample| current.iter().all(|it| it.link != example.link);
     let current_runs = LazyCell::new(|| {
-        current.iter().map(|it| crate::run_of(entry, &it.link)).collect::<Vec<_>>()
+        current.iter().map(|it| crate::lessons::run_of(entry, &it.link)).collect::<Vec<_>>()
     });
     let mut retired: Vec<(Link, _)> = Vec::new();
     for example in examples(entry.id).rev().filter(is_changed) {
-        let run = crate::run_of(entry, example.link);
+        let run = crate::lessons::run_of(entry, example.link);
         if !current_runs.contains(&run) && retired.iter().all(|(other, _)| *other != run) {
             retired.push((run, example));
         }

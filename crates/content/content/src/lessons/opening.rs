@@ -1,7 +1,7 @@
 //! The *opening* of a diagram: the run, the moment and the view that the option `opening` selects.
 //! It never changes after a release. The page starts with it, unless the lesson has a newer start.
 
-use crate::{Example, Step};
+use crate::lessons::{Example, Step};
 use params::Link;
 
 /// The keys that mark a link as a complete run: the format's version, and compressed settings.
@@ -16,7 +16,7 @@ const ELECTION_TIMEOUT: &str = "et";
 /// The diagram has no lesson file.
 #[must_use]
 pub fn opening_link(id: &str) -> Link {
-    let mut link = link_to(crate::of(id).opening_example());
+    let mut link = link_to(crate::lessons::of(id).opening_example());
     link.pairs.retain(|(key, value)| key != ELECTION_TIMEOUT || value != params::AUTO_TEXT);
     link
 }
@@ -27,7 +27,7 @@ pub fn opening_link(id: &str) -> Link {
 /// The diagram has no lesson file.
 #[must_use]
 pub fn page_link(id: &str) -> Link {
-    link_to(crate::of(id).first_example())
+    link_to(crate::lessons::of(id).first_example())
 }
 
 fn link_to(example: &Example) -> Link {
@@ -43,7 +43,7 @@ fn link_to(example: &Example) -> Link {
 #[must_use]
 pub fn with_opening(link: &str) -> Option<String> {
     let diagram = Link::parse(link).0.diagram;
-    let id = crate::ids().find(|id| *id == diagram)?;
+    let id = crate::lessons::ids().find(|id| *id == diagram)?;
     let address = link.trim().split('#').next().unwrap_or_default();
     let (path, query) = address.split_once('?').unwrap_or((address, ""));
     let is_complete = Link::keys_in(query).any(|key| COMPLETE_RUN_KEYS.contains(&key.as_str()));
@@ -56,7 +56,7 @@ mod tests {
 
     #[test]
     fn a_bare_id_becomes_the_opening() {
-        for id in crate::ids() {
+        for id in crate::lessons::ids() {
             assert_eq!(with_opening(id), Some(opening_link(id).to_string()));
         }
     }

@@ -1,6 +1,6 @@
 //! Tasks and their solutions, as they are written in a lesson file.
 
-use crate::example::moment;
+use crate::lessons::example::moment;
 use machine::Time;
 use serde::{Deserialize, Serialize};
 

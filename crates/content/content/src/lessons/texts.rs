@@ -1,6 +1,6 @@
 //! The file `texts.json`, which a page loads once its figure is live.
 
-use crate::{Erratum, Example, Invitation, Step, Task};
+use crate::lessons::{Erratum, Example, Invitation, Step, Task};
 use figure::Entry;
 use figure::wire::SEARCH;
 use machine::Time;
@@ -66,8 +66,8 @@ impl Texts {
     /// Collects the texts of a diagram from its entry and its lesson.
     #[must_use]
     pub fn of(entry: &Entry, precomputed: BTreeMap<String, String>) -> Self {
-        let lesson = crate::of(entry.id);
-        let retired = crate::released::retired(entry).into_iter();
+        let lesson = crate::lessons::of(entry.id);
+        let retired = crate::lessons::released::retired(entry).into_iter();
         Self {
             examples: lesson.examples.iter().map(|it| ExampleText::of(entry, it)).collect(),
             openings: retired.filter_map(|(run, it)| Some((run.to_string(), it.at?))).collect(),
@@ -102,7 +102,7 @@ pub struct ExampleText {
 impl ExampleText {
     fn of(entry: &Entry, example: &'static Example) -> Self {
         let normalized = |step: Step| {
-            let link = crate::run_of(entry, &step.link).to_string();
+            let link = crate::lessons::run_of(entry, &step.link).to_string();
             Step { link, ..step }
         };
         let steps = example.opening_and_steps().into_iter().map(normalized).collect();

@@ -5,8 +5,11 @@ use serde::de::DeserializeOwned;
 /// Embeds the file at this path within `content/`, and parses it. Panics if it is malformed.
 macro_rules! load {
     ($path:literal) => {
-        $crate::content::parse($path, include_str!(concat!("../../../../content/", $path)))
-            .unwrap_or_else(|message| panic!("{message}"))
+        $crate::reference::files::parse(
+            $path,
+            include_str!(concat!("../../../../../content/", $path)),
+        )
+        .unwrap_or_else(|message| panic!("{message}"))
     };
 }
 pub(crate) use load;

@@ -2,10 +2,10 @@
 //!
 //! A *domain* is one PO file of a language, such as `figures` or `cap`. Each key is in one domain.
 
+use po_files::tag::is_same_written_language;
+use po_files::{Message, Translation};
 use std::collections::BTreeMap;
 use std::sync::{LazyLock, Mutex, PoisonError};
-use translations::tag::is_same_written_language;
-use translations::{Message, Translation};
 
 /// A language other than English that the site is translated into.
 #[derive(Clone, Copy)]

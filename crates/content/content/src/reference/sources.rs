@@ -1,6 +1,6 @@
 //! The bibliography.
 
-use crate::content::load;
+use crate::reference::files::load;
 use serde::{Deserialize, Deserializer, de};
 use std::sync::LazyLock;
 

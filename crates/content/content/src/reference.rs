@@ -2,14 +2,13 @@
 //! tables, 25 insights, seven dualities, and their sources. The site shows both at `chapter/`.
 //!
 //! Each claim that can be simulated links to a [`Run`] with an expected result, and
-//! `crates/cli/tests/all/reference.rs` checks that result. This crate never runs a simulation.
+//! `crates/cli/tests/all/reference.rs` checks that result. This module never runs a simulation.
 //!
 //! The files are embedded at build time, and parsed on first use. A malformed file causes a panic
-//! that names the file and the line. Neither `diagrams` nor a WebAssembly module depends on this
-//! crate, so editing the files never recompiles them.
+//! that names the file and the line.
 
-mod content;
 mod dualities;
+mod files;
 mod glossary;
 mod insights;
 mod runs;

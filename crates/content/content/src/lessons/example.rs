@@ -3,7 +3,7 @@
 //! A lesson holds a diagram's built-in examples. A story is an example that an author writes in a
 //! file of their own, so some fields apply only to stories.
 
-use crate::Expectations;
+use crate::lessons::Expectations;
 use machine::Time;
 use serde::ser::SerializeStruct;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};

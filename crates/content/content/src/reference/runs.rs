@@ -1,6 +1,6 @@
 //! The runs that the reference links to, each with its expected results.
 
-use crate::content::load;
+use crate::reference::files::load;
 use serde::{Deserialize, Deserializer, de};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
