@@ -5,93 +5,31 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::LazyLock;
 
-/// The pure crates, each with the workspace crates that it may depend on. For example, a protocol
-/// cannot inspect the simulator, and the simulator cannot favour a protocol.
-const CORE: [(&str, &str); 26] = [
-    ("i18n", "i18n-macro"),
-    ("machine", ""),
-    ("input", "i18n"),
-    ("geo", "i18n input"),
-    ("params", "i18n"),
-    ("scene", "i18n"),
-    ("svg", "scene"),
+/// The folders of the libraries, below `crates/`. A library may depend on its own folder and on the
+/// earlier ones. The programs, which are all other packages, may also depend on each other.
+const FOLDERS: [&str; 6] = ["base", "engine", "drawing", "diagrams", "content", "analyses"];
+
+/// The packages with a stricter rule, and the packages and folders that each may depend on.
+const STRICTER: [(&str, &str); 13] = [
+    // A protocol cannot inspect its driver, and no driver or checker can favour a protocol.
     ("protocols", "machine"),
     ("sim", "machine"),
-    ("consistency", "i18n input machine"),
-    ("model-checker", "i18n machine"),
-    ("checked-models", "consistency model-checker i18n machine params protocols"),
-    ("figure", "consistency i18n machine params scene sim svg"),
-    ("diagram-kit", "figure i18n machine protocols scene sim"),
-    ("store-kit", "consistency diagram-kit figure geo i18n machine params protocols scene sim"),
-    ("database-models", "i18n machine params protocols store-kit"),
-    ("catalogue", "diagram-kit figure machine protocols sim store-kit"),
-    ("po-files", "i18n scene"),
-    ("content", "challenge-format figure i18n machine params scene svg po-files database-format"),
-    ("database-format", ""),
-    (
-        "database-answers",
-        "consistency catalogue figure i18n input machine scenario database-format",
-    ),
-    ("challenge-format", "i18n"),
-    ("script-adversary", "challenge-format consistency model-checker i18n machine scene sim"),
-    ("scenario", "catalogue figure i18n machine params scene sim"),
-    ("history-report", "consistency figure i18n input machine scene svg"),
-    (
-        "lab",
-        "consistency catalogue model-checker figure history-report i18n input machine checked-models params scene svg",
-    ),
-];
-
-/// The workspace crates that a diagram may depend on. No other diagram is among them.
-const DIAGRAM: &str = "consistency diagram-kit model-checker figure geo i18n machine checked-models params protocols \
-                       scene sim store-kit";
-
-/// The crates of the diagram that has several. Each may depend on the listed ones, and on the
-/// crates in [`DIAGRAM`].
-const DIAGRAM_PARTS: [(&str, &str); 5] = [
-    ("layers-diagram", "layers-map layers-scripted layers-shared layers-workbench"),
-    ("layers-map", "layers-shared layers-workbench"),
-    ("layers-scripted", "layers-shared"),
-    ("layers-shared", ""),
-    ("layers-workbench", "layers-shared"),
-];
-
-/// The other packages, which may use files, threads or a browser, with their allowed dependencies.
-const PROGRAMS: [(&str, &str); 11] = [
-    (
-        "site",
-        "consistency database-answers catalogue figure i18n lab content content machine mdbook-bivalent params \
-         content scenario scene svg po-files",
-    ),
-    (
-        "bivalent",
-        "script-adversary challenge-format consistency catalogue model-checker figure geo history-report i18n input lab content \
-         content machine checked-models params protocols content scenario scene server sim site svg \
-         po-files database-answers mdbook-bivalent",
-    ),
-    (
-        "mdbook-bivalent",
-        "catalogue figure i18n input content content machine params content scenario scene svg \
-         po-files",
-    ),
-    (
-        "bivalent_web",
-        "script-adversary challenge-format consistency catalogue figure geo history-report i18n input lab machine checked-models \
-         params scenario scene svg database-answers",
-    ),
-    ("i18n-macro", ""),
-    ("quick-pages", "content scenario site"),
-    ("server", ""),
-    ("sampling", ""),
+    ("consistency", "base/ machine"),
+    ("model-checker", "base/ machine"),
+    ("figure", "base/ consistency machine scene sim svg"),
+    // A scene knows nothing of runs.
+    ("scene", "base/"),
+    ("svg", "scene"),
+    // An edit of a diagram must not recompile these.
+    ("content", "base/ machine figure scene svg po-files"),
+    ("po-files", "base/ scene"),
+    ("history-report", "base/ consistency machine figure scene svg"),
+    ("script-adversary", "base/ consistency machine model-checker sim scene"),
+    // `cargo xtask` must start before the libraries are compiled.
     ("xtask", "sampling server"),
-    ("bindgen-command", ""),
-    (
-        "suite",
-        "script-adversary challenge-format consistency catalogue model-checker figure history-report i18n lab content content \
-         machine checked-models params protocols content scenario scene sampling sim site svg po-files \
-         xtask database-answers mdbook-bivalent",
-    ),
+    ("server", ""),
 ];
 
 /// Crates whose modules may import each other. In `figure`, a `Diagram` names its `Entry`, and the
@@ -108,7 +46,7 @@ const BROWSER: [&str; 5] =
 /// Libraries that only `scene` may depend on, because all charts are drawn there.
 const CHARTS: [&str; 2] = ["plotters", "plotters-backend"];
 
-/// The APIs that no crate in [`CORE`] may use: files, threads, sockets, clocks and the environment.
+/// The APIs that no library may use: files, threads, sockets, clocks and the environment.
 const IMPURE_APIS: [&str; 7] = [
     "std::fs",
     "std::net",
@@ -122,33 +60,41 @@ const IMPURE_APIS: [&str; 7] = [
 /// The most lines of a module, not counting its tests and line comments.
 const MODULE_LINES_MAX: usize = 500;
 
+/// The folder of each package, by the package's name.
+static PACKAGE_FOLDERS: LazyLock<BTreeMap<String, PathBuf>> = LazyLock::new(|| {
+    let folder = |package: &Value| Path::new(&text(&package["manifest_path"])).with_file_name("");
+    packages().iter().map(|package| (text(&package["name"]), folder(package))).collect()
+});
+
 #[test]
-fn packages_have_only_their_allowed_dependencies() {
-    let packages = packages();
-    let names = packages.iter().map(|package| text(&package["name"])).collect::<Vec<_>>();
-    let diagrams = names.iter().filter(|name| is_diagram(name)).map(|it| (it.as_str(), DIAGRAM));
-    let rules: BTreeMap<_, _> = CORE.into_iter().chain(PROGRAMS).chain(diagrams).collect();
-    assert_eq!(rules.len(), packages.len(), "each package has one rule");
-    for (name, package) in names.iter().zip(&packages) {
-        let allowed = rules.get(name.as_str()).unwrap_or_else(|| panic!("no rule for {name}"));
-        for dependency in
-            dependencies(package).iter().filter(|dependency| names.contains(dependency))
-        {
-            let is_listed_diagram =
-                name == "catalogue" && is_diagram(dependency) && dependency.ends_with("-diagram");
-            let is_own_part = DIAGRAM_PARTS
-                .iter()
-                .any(|(user, parts)| user == name && parts.split(' ').any(|it| it == dependency));
-            // An edit of a product must recompile only this diagram.
-            let runs_products = name == "pacelc-diagram" && dependency == "database-models";
-            assert!(
-                is_listed_diagram
-                    || is_own_part
-                    || runs_products
-                    || allowed.split(' ').any(|it| it == dependency),
-                "{name} must not depend on {dependency}"
-            );
+fn a_folder_depends_only_on_the_folders_before_it() {
+    for (user, used) in workspace_dependencies() {
+        assert!(level(&used) <= level(&user), "{user} must not depend on {used}");
+    }
+}
+
+#[test]
+fn some_packages_depend_on_less_than_their_folder_may() {
+    let edges = workspace_dependencies();
+    for (name, allowed) in STRICTER {
+        assert!(PACKAGE_FOLDERS.contains_key(name), "no package is called {name}");
+        for (_, used) in edges.iter().filter(|(user, _)| user == name) {
+            let folder = FOLDERS.get(level(used)).map(|folder| format!("{folder}/"));
+            let is_allowed = |it: &str| it == used || Some(it) == folder.as_deref();
+            assert!(allowed.split(' ').any(is_allowed), "{name} must not depend on {used}");
         }
+    }
+}
+
+/// An edit of a diagram or of a database's model must recompile no other diagram.
+#[test]
+fn diagrams_do_not_depend_on_each_other() {
+    for (user, used) in workspace_dependencies() {
+        let is_catalogue = user == "catalogue";
+        if diagram_of(&used).is_some() && !is_catalogue {
+            assert_eq!(diagram_of(&user), diagram_of(&used), "{user} must not depend on {used}");
+        }
+        assert!(used != "database-models" || user == "pacelc-diagram", "{user} depends on {used}");
     }
 }
 
@@ -215,8 +161,8 @@ fn only_scene_depends_on_plotters() {
 }
 
 #[test]
-fn the_core_uses_no_impure_api() {
-    for folder in folders(|name| is_diagram(name) || CORE.iter().any(|(core, _)| *core == name)) {
+fn the_libraries_use_no_impure_api() {
+    for folder in folders(|name| level(name) < FOLDERS.len()) {
         for file in files(&folder.join("src"), &["rs"]) {
             let text = without_tests(&read(&file));
             for api in IMPURE_APIS {
@@ -228,9 +174,8 @@ fn the_core_uses_no_impure_api() {
 
 #[test]
 fn the_diagrams_have_no_debug_assertion_that_their_profile_would_skip() {
-    let folders = folders(|name| {
-        ["diagram-kit", "catalogue", "database-models", "store-kit"].contains(&name)
-    });
+    let folders = ["diagrams", "drawing/diagram-kit", "drawing/store-kit"];
+    let folders = folders.map(|folder| root().join("crates").join(folder));
     for file in folders.iter().flat_map(|folder| files(folder, &["rs"])) {
         let text = read(&file).replace("figure::debug_assert_ok", "");
         assert!(!text.contains("debug_assert"), "{}", file.display());
@@ -309,25 +254,45 @@ fn the_architecture_page_names_every_package_and_only_existing_paths() {
             assert!(root().join(path).exists(), "{file} names {path}, which is not there");
         }
     }
-    for folder in folders(|name| !is_diagram(name)) {
-        let folder = folder.strip_prefix(root());
-        let folder = format!("{}/", folder.expect("a folder of the workspace").display());
-        assert!(quoted.contains(&folder.as_str()), "ARCHITECTURE.md does not name {folder}");
+    // The table of folders names each library without its path.
+    for (name, folder) in PACKAGE_FOLDERS.iter().filter(|(name, _)| !is_diagram(name)) {
+        let path = folder.strip_prefix(root()).expect("a folder of the workspace");
+        let is_named = |word: &&str| match level(name) < FOLDERS.len() {
+            true => word == name,
+            false => Path::new(word) == path,
+        };
+        assert!(quoted.iter().any(is_named), "ARCHITECTURE.md does not name {name}");
     }
 }
 
-/// Returns true for a diagram's crate, and for each of its parts.
+/// Returns the index of a package's folder in [`FOLDERS`]. A program comes after all of them.
+fn level(package: &str) -> usize {
+    let is_inside = |it| PACKAGE_FOLDERS[package].starts_with(root().join("crates").join(it));
+    FOLDERS.iter().position(is_inside).unwrap_or(FOLDERS.len())
+}
+
+/// Returns the id of the diagram whose folder contains a package.
+fn diagram_of(package: &str) -> Option<&'static str> {
+    let mut ids = catalogue::ENTRIES.iter().map(|entry| entry.id);
+    ids.find(|id| PACKAGE_FOLDERS[package].starts_with(root().join("crates/diagrams").join(id)))
+}
+
 fn is_diagram(package: &str) -> bool {
-    DIAGRAM_PARTS.iter().any(|(part, _)| *part == package)
-        || catalogue::ENTRIES.iter().any(|entry| package.strip_suffix("-diagram") == Some(entry.id))
+    diagram_of(package).is_some()
 }
 
 /// Returns the folders of the packages whose names are selected.
 fn folders(is_selected: impl Fn(&str) -> bool) -> Vec<PathBuf> {
-    let selected = packages().into_iter().filter(|package| is_selected(&text(&package["name"])));
-    selected
-        .filter_map(|it| Some(Path::new(&text(&it["manifest_path"])).parent()?.into()))
-        .collect()
+    PACKAGE_FOLDERS.iter().filter(|(name, _)| is_selected(name)).map(|it| it.1.clone()).collect()
+}
+
+/// Returns the names of each package and of each of its dependencies within the workspace.
+fn workspace_dependencies() -> Vec<(String, String)> {
+    let pairs = |package: &Value| {
+        let user = text(&package["name"]);
+        dependencies(package).into_iter().map(move |used| (user.clone(), used))
+    };
+    packages().iter().flat_map(pairs).filter(|it| PACKAGE_FOLDERS.contains_key(&it.1)).collect()
 }
 
 fn packages() -> Vec<Value> {
