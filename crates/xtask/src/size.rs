@@ -27,9 +27,34 @@ const OWN_LIMITS: [(&str, Option<usize>); 5] = [
     ("read/", None),
 ];
 
+/// The share by which a translated page may exceed the English page's limit, in per cent.
+const TRANSLATION_ALLOWANCE: usize = 10;
+
+/// The address of the English front page.
+const FRONT_PAGE: &str = "./";
+
+/// A page of the site.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Page {
+    /// The page's address, such as `zh-Hans/cap/`.
+    address: String,
+    /// The address of the same page in English, such as `cap/`.
+    english: String,
+}
+
+impl Page {
+    /// Returns the most bytes that the page may request, if this check limits them.
+    fn limit(&self) -> Option<usize> {
+        let own = OWN_LIMITS.iter().find(|it| it.0 == self.english);
+        let limit = own.map_or(Some(LIMIT), |it| it.1)?;
+        let allowance = if self.address == self.english { 0 } else { TRANSLATION_ALLOWANCE };
+        Some(limit * (100 + allowance) / 100)
+    }
+}
+
 /// The measurements of one page. Sizes are in bytes.
 struct Download {
-    page: String,
+    page: Page,
     requested: usize,
     /// The requested size in the form that the record holds.
     portable: Size,
@@ -44,7 +69,8 @@ pub(crate) fn check(site: &Path) -> Result<()> {
     ensure!(is_production, "{} holds a draft; run `cargo xtask build`", site.display());
     let file = xtask::root().join(record::FILE);
     let downloads = measure(site, pages)?;
-    let measured: Record = downloads.iter().map(|it| (it.page.clone(), it.portable)).collect();
+    let measured: Record =
+        downloads.iter().map(|it| (it.page.address.clone(), it.portable)).collect();
     if env::var_os("UPDATE").is_some() {
         fs::write(&file, record::format(&measured)).with_context(|| file.display().to_string())?;
     }
@@ -55,27 +81,50 @@ pub(crate) fn check(site: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Returns the addresses of the front page and of the pages directly below it.
-fn pages(site: &Path) -> Result<BTreeSet<String>> {
-    let entries = fs::read_dir(site).with_context(|| format!("cannot read {}", site.display()))?;
-    let folders = entries.flatten().map(|entry| format!("{}/", entry.file_name().display()));
-    let is_page = |folder: &String| site.join(folder).join("index.html").is_file();
-    let pages: BTreeSet<_> = folders.chain(["./".to_owned()]).filter(is_page).collect();
+/// Returns the front page and the pages directly below it, in every language.
+fn pages(site: &Path) -> Result<BTreeSet<Page>> {
+    let mut pages = BTreeSet::new();
+    for address in addresses_in(site)? {
+        if !is_language(site, &address)? {
+            pages.insert(Page { english: address.clone(), address });
+            continue;
+        }
+        for english in addresses_in(&site.join(&address))? {
+            let address = format!("{address}{}", english.trim_start_matches(FRONT_PAGE));
+            pages.insert(Page { address, english });
+        }
+    }
     ensure!(!pages.is_empty(), "no site in {}; run `cargo xtask build`", site.display());
     Ok(pages)
 }
 
+/// Returns the relative addresses of a folder's own page and of the pages directly below it.
+fn addresses_in(folder: &Path) -> Result<Vec<String>> {
+    let entries =
+        fs::read_dir(folder).with_context(|| format!("cannot read {}", folder.display()))?;
+    let addresses = entries.flatten().map(|entry| format!("{}/", entry.file_name().display()));
+    let is_page = |address: &String| folder.join(address).join("index.html").is_file();
+    Ok(addresses.chain([FRONT_PAGE.to_owned()]).filter(is_page).collect())
+}
+
+/// Returns true if the page is a translated front page, whose folder is named after its language.
+fn is_language(site: &Path, address: &str) -> Result<bool> {
+    let html = fs::read_to_string(site.join(address).join("index.html"))?;
+    Ok(html.contains(&format!("<html lang=\"{}\"", address.trim_end_matches('/'))))
+}
+
 /// Measures the pages, and prints a row for each.
-fn measure(site: &Path, pages: BTreeSet<String>) -> Result<Vec<Download>> {
+fn measure(site: &Path, pages: BTreeSet<Page>) -> Result<Vec<Download>> {
     let browser = requested::Browser::start()?;
     println!("{:>9}  page, and its largest file", "requested");
-    let measure_page = |page: String| {
+    let measure_page = |page: Page| {
+        let address = &page.address;
         let files =
-            browser.files_of(site, &page).with_context(|| format!("cannot measure {page}"))?;
+            browser.files_of(site, address).with_context(|| format!("cannot measure {address}"))?;
         let requested = total_size(&files)?;
         let largest = files.iter().max_by_key(|file| file.metadata().map_or(0, |it| it.len()));
         let largest = largest.and_then(|file| file.file_name()).unwrap_or_default().display();
-        println!("{:>6} KB  {page:<15} {largest}", requested.div_ceil(1000));
+        println!("{:>6} KB  {address:<23} {largest}", requested.div_ceil(1000));
         let lab = files.iter().find(|file| file.ends_with("lab_bg.wasm"));
         let lab_bytes = lab.map_or(Ok(0), |file| gzipped_size(&fs::read(file)?))?;
         let portable = Size { bytes: requested - lab_bytes, has_lab: lab.is_some() };
@@ -87,9 +136,9 @@ fn measure(site: &Path, pages: BTreeSet<String>) -> Result<Vec<Download>> {
 /// Describes the page's hard limit if the page exceeds it. The record has no effect on this limit.
 fn broken_limit(download: &Download) -> Option<String> {
     let Download { page, requested, .. } = download;
-    let limit = OWN_LIMITS.iter().find(|it| it.0 == page).map_or(Some(LIMIT), |it| it.1)?;
+    let (address, limit) = (&page.address, page.limit()?);
     (*requested > limit)
-        .then(|| format!("{page} requests {requested} bytes, over its hard limit of {limit}"))
+        .then(|| format!("{address} requests {requested} bytes, over its hard limit of {limit}"))
 }
 
 fn total_size(files: &BTreeSet<PathBuf>) -> Result<usize> {
@@ -106,14 +155,49 @@ fn gzipped_size(bytes: &[u8]) -> Result<usize> {
 mod tests {
     use super::*;
 
-    fn failure(page: &str, requested: usize) -> Option<String> {
-        let portable = Size { bytes: 0, has_lab: false };
-        broken_limit(&Download { page: page.to_owned(), requested, portable })
+    /// Returns the pages of a small site in two languages.
+    fn sample_pages() -> BTreeSet<Page> {
+        let site = env::temp_dir().join(format!("bivalent-size-{}", std::process::id()));
+        let english = ["", "cap", "compare", "databases", "docs", "docs/limits", "try"];
+        let chinese = ["zh-Hans", "zh-Hans/cap", "zh-Hans/read", "zh-Hans/try"];
+        for (language, folders) in [("en", &english[..]), ("zh-Hans", &chinese[..])] {
+            for folder in folders.iter().map(|it| site.join(it)) {
+                fs::create_dir_all(&folder).unwrap();
+                fs::write(folder.join("index.html"), format!("<html lang=\"{language}\">"))
+                    .unwrap();
+            }
+        }
+        let pages = pages(&site).unwrap();
+        fs::remove_dir_all(site).unwrap();
+        pages
+    }
+
+    #[test]
+    fn every_language_is_measured_and_a_translated_page_may_be_a_tenth_larger() {
+        let pages = sample_pages();
+        let limits: Vec<_> = pages.iter().map(|it| (it.address.as_str(), it.limit())).collect();
+        let expected = [
+            ("./", Some(750_000)),
+            ("cap/", Some(750_000)),
+            ("compare/", None),
+            ("databases/", Some(1_200_000)),
+            ("docs/", Some(750_000)),
+            ("try/", Some(1_200_000)),
+            ("zh-Hans/", Some(825_000)),
+            ("zh-Hans/cap/", Some(825_000)),
+            ("zh-Hans/read/", None),
+            ("zh-Hans/try/", Some(1_320_000)),
+        ];
+        assert_eq!(limits, expected);
     }
 
     #[test]
     fn a_page_may_request_no_more_than_its_limit() {
-        for (page, limit) in [("cap/", 750_000), ("databases/", 1_200_000), ("try/", 1_200_000)] {
+        let failure = |address: &str, requested| {
+            let page = Page { address: address.to_owned(), english: address.to_owned() };
+            broken_limit(&Download { page, requested, portable: Size { bytes: 0, has_lab: false } })
+        };
+        for (page, limit) in [("cap/", 750_000), ("databases/", 1_200_000), ("write/", 1_200_000)] {
             assert_eq!(failure(page, limit), None);
             assert!(failure(page, limit + 1).is_some_and(|it| it.starts_with(page)));
         }
