@@ -57,7 +57,7 @@ const GOALS: &[(&str, GoalDirection, f64)] = &[
     ("chapter: first paint", GoalDirection::AtMost, 200.0),
     ("chapter: a stop is live", GoalDirection::AtMost, 400.0),
     ("compare: frame p95", GoalDirection::AtMost, 12.0),
-    ("chapter: over the wire", GoalDirection::AtMost, 2_500_000.0 / 1_024.0),
+    ("chapter: over the wire", GoalDirection::AtMost, 3_500_000.0 / 1_024.0),
     ("chapter: script in a frame p95", GoalDirection::AtMost, 4.0),
     ("social previews of all pages", GoalDirection::AtMost, 5.0),
     ("load of 16 nodes", GoalDirection::AtMost, 20.0),

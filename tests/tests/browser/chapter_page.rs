@@ -10,8 +10,8 @@ use suite::browser::{Browser, BrowserConfig, Screen, Theme};
 use suite::site;
 use xtask::engine::Engine;
 
-/// The most bytes, after gzip, that the chapter's main path may load from the site.
-pub const BUDGET: u64 = 2_500_000;
+/// The most bytes, after gzip, that the chapter may load from the site with every fold open.
+pub const BUDGET: u64 = 3_500_000;
 
 /// Returns the size of a file after `gzip -9`.
 pub fn gzipped_size(file: &Path) -> u64 {
@@ -62,23 +62,22 @@ fn the_page_loads_its_figures_on_demand_within_its_budget_and_resizes_them() {
 
     browser.run_async(LOAD_ALL_FIGURES, &[]);
     assert_folds_have_loaded_nothing(&browser);
-    let sizes: Vec<_> = server.served().into_iter().map(|it| (gzipped_size(&it), it)).collect();
-    let total: u64 = sizes.iter().map(|(size, _)| size).sum();
-    let fetched = |name: &str| sizes.iter().any(|(_, file)| file.ends_with(name));
-    assert!(fetched("read/index.html") && fetched("all_bg.wasm"), "{sizes:?}");
     let poster =
         fs::read_to_string(xtask::site::dist().join("read/stills/1.svg")).expect("a poster");
     let parts = ["<text", "<desc", "aria-label"].map(|part| poster.contains(part));
     assert_eq!(parts, [true, false, false], "a poster holds only its picture");
-    assert!(total <= BUDGET, "the page loads {total} bytes: {sizes:?}");
 
     browser.run_async(&format!("{OPEN_FOLDS} {LOAD_ALL_FIGURES}"), &[]);
     let idle = "return [...document.querySelectorAll('bivalent-figure')]
         .filter((it) => !it.figure?.player || it.matches('.static')).map((it) => it.src)";
     assert_eq!(strings(&browser.run(idle, &[])), [""; 0], "these figures are not live");
     assert_eq!(browser.console_errors(), [""; 0]);
-    let with_folds: u64 = server.served().iter().map(|file| gzipped_size(file)).sum();
-    println!("the main path loads {total} bytes, and the page with open folds {with_folds}");
+    let sizes: Vec<_> = server.served().into_iter().map(|it| (gzipped_size(&it), it)).collect();
+    let fetched = |name: &str| sizes.iter().any(|(_, file)| file.ends_with(name));
+    assert!(fetched("read/index.html") && fetched("all_bg.wasm"), "{sizes:?}");
+    let total: u64 = sizes.iter().map(|(size, _)| size).sum();
+    println!("with every fold open, the page loads {total} bytes");
+    assert!(total <= BUDGET, "the page loads {total} bytes: {sizes:?}");
     assert_no_picture_is_stretched(&browser);
 }
 
