@@ -1,5 +1,5 @@
-# Runs the default tests, and publishes the site from main. No other workflow deploys the site.
-# docs/deploying.md describes the setup.
+# Runs the default tests, checks a pull request's download sizes, and publishes the site from main.
+# No other workflow deploys the site. docs/deploying.md describes the setup.
 name: CI
 
 on:
@@ -42,6 +42,21 @@ jobs:
       - run: cargo xtask test
       - if: github.ref == 'refs/heads/main'
         run: cargo xtask test --only deployment-tests
+
+  # A page that is too large would otherwise pass here, and block the deployment after the merge.
+  # The job has the same system as `site`, so that it can restore that job's caches from main.
+  size:
+    if: github.event_name == 'pull_request'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+        with:
+          cache: site
+      - run: cargo xtask size
 
   # This job runs each release's own command, so it needs the system on which releases are packed.
   # That system has Google Chrome and its driver.

@@ -63,3 +63,15 @@ fn only_main_is_deployed_and_only_after_the_tests() {
     assert!(text.contains("  workflow_dispatch:\n"));
     assert!(WORKFLOW.contains(&format!("gh workflow run {name} --ref main")));
 }
+
+#[test]
+fn a_separate_job_checks_the_download_sizes_of_a_pull_request() {
+    let ci = include_str!("../../../.github/workflows/ci.yml");
+    assert!(ci.contains("\n  pull_request:\n"));
+    let (_, rest) = ci.split_once("\n  size:\n").expect("the job `size`");
+    let job: Vec<_> = rest.lines().take_while(|line| line.starts_with("    ")).collect();
+    assert!(job.contains(&"    if: github.event_name == 'pull_request'"), "{job:?}");
+    assert!(job.contains(&"      - run: cargo xtask size"), "{job:?}");
+    // A job that `deploy` needs must not be skipped on main.
+    assert!(!ci.lines().any(|line| line.starts_with("    needs:") && line.contains("size")));
+}
