@@ -22,8 +22,3 @@ pub use js::to_js;
 pub use lab::{Animation, Compare, Exploring, Shrink, Sweep, Whole};
 pub use paint::paint;
 pub use player::{Player, entries, run, run_hash};
-
-/// This allocator makes the download 3 KB smaller than the standard library's, and is no slower.
-#[cfg(target_arch = "wasm32")]
-#[global_allocator]
-static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();

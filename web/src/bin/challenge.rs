@@ -21,11 +21,6 @@ mod js;
 /// The target time between two reports of progress, in milliseconds.
 const SLICE_MS: f64 = 40.0;
 
-/// A smaller allocator than the standard library's.
-#[cfg(target_arch = "wasm32")]
-#[global_allocator]
-static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
-
 /// One script for one challenge, with the runs that the page shows.
 #[wasm_bindgen]
 pub struct Attempt {

@@ -24,11 +24,6 @@ const BYTES_MAX: usize = 400_000_000;
 /// The target time between two reports of progress, in milliseconds.
 const SLICE_MS: f64 = 30.0;
 
-/// A smaller allocator than the standard library's.
-#[cfg(target_arch = "wasm32")]
-#[global_allocator]
-static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
-
 #[wasm_bindgen]
 extern "C" {
     /// Sends a message from the worker to its page.

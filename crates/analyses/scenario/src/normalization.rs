@@ -1,4 +1,5 @@
-//! Unicode normalization. WebAssembly borrows it from its host, which saves 28 KB of tables.
+//! Unicode normalization. WebAssembly borrows it from its host, which saves 28 KB of tables, or
+//! almost 3 % of the page `write/`.
 
 /// Converts a text to the normalization form `NFC` or `NFD`.
 pub type Normalizer = fn(text: &str, form: &str) -> String;

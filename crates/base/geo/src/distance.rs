@@ -5,8 +5,7 @@
 //! then converts the arc between them to a length. Symbols and coefficients follow his paper.
 
 use crate::OneWayDelay;
-use crate::trigonometry::{cos, sin, tan};
-use libm::{asin, atan, atan2, hypot};
+use libm::{asin, atan, atan2, cos, hypot, sin, tan};
 
 /// A point on the earth, in degrees.
 #[derive(Clone, Copy, Debug, PartialEq)]

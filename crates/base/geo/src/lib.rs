@@ -13,7 +13,6 @@ mod link;
 mod partial;
 mod paste;
 mod topology;
-mod trigonometry;
 
 pub use city::{CITIES, City};
 pub use distance::{Coordinates, Medium};

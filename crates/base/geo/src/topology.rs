@@ -75,7 +75,7 @@ fn measured() -> Matrix {
 }
 
 /// Reads the embedded file, which is a square table of whole milliseconds. The reader of users'
-/// tables is not used here, because every diagram would have to download it.
+/// tables is not used here, because it would add over 20 KB (3 %) to the pages with this matrix.
 fn parse_measured() -> Matrix {
     let (mut regions, mut rtts) = (Vec::new(), Vec::new());
     for line in MEASURED.split('\n').skip(1) {

@@ -25,7 +25,7 @@ pub use summary::{ChartView, Label, Layer};
 
 use params::Spec;
 use serde::Serialize;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 /// The number of runs at each point of a finished curve.
 pub const RUNS: usize = 16;
@@ -95,8 +95,8 @@ pub struct CurvePlan {
 /// A plan, the results so far, and the runs that remain.
 pub struct Curves {
     plan: CurvePlan,
-    /// The result of each seed, sorted by link. A map would add 3 KB to a page.
-    results: Vec<(String, [Option<Sample>; RUNS])>,
+    /// The result of each seed, by link.
+    results: BTreeMap<String, [Option<Sample>; RUNS]>,
     /// The link and the run index (the seed minus 1) of each run that has not been handed out yet.
     queue: VecDeque<(String, usize)>,
 }
@@ -105,7 +105,7 @@ impl Curves {
     /// Creates curves that have no results yet.
     #[must_use]
     pub fn new(plan: CurvePlan) -> Self {
-        let mut curves = Self { plan, results: Vec::new(), queue: VecDeque::new() };
+        let mut curves = Self { plan, results: BTreeMap::new(), queue: VecDeque::new() };
         curves.fill_queue();
         curves
     }
@@ -115,7 +115,7 @@ impl Curves {
         self.plan = plan;
         let needed: Vec<&String> = self.plan.links().collect();
         if self.results.len() > needed.len() + SPARE_SETTINGS {
-            self.results.retain(|(link, _)| needed.contains(&link));
+            self.results.retain(|link, _| needed.contains(&link));
         }
         self.fill_queue();
     }
@@ -152,7 +152,7 @@ impl Curves {
         let mut pending = Vec::new();
         while pending.len() < count && !self.is_too_long() {
             let Some((link, run)) = self.queue.pop_front() else { break };
-            if self.results_of(&link).is_none_or(|runs| runs[run].is_none()) {
+            if self.results.get(&link).is_none_or(|runs| runs[run].is_none()) {
                 pending.push(SampledRun { link, seed: run as u32 + 1, values: Vec::new() });
             }
         }
@@ -163,22 +163,9 @@ impl Curves {
     pub fn add_results(&mut self, runs: Vec<SampledRun>) {
         for SampledRun { link, seed, values } in runs {
             if (1..=RUNS).contains(&(seed as usize)) {
-                let index = self.position(&link).unwrap_or_else(|index| {
-                    self.results.insert(index, (link, Default::default()));
-                    index
-                });
-                self.results[index].1[seed as usize - 1] = Some(values);
+                self.results.entry(link).or_default()[seed as usize - 1] = Some(values);
             }
         }
-    }
-
-    /// Returns the index of a link's results, or else the index at which they belong.
-    fn position(&self, link: &str) -> Result<usize, usize> {
-        self.results.binary_search_by(|(known, _)| known.as_str().cmp(link))
-    }
-
-    fn results_of(&self, link: &str) -> Option<&[Option<Sample>; RUNS]> {
-        Some(&self.results[self.position(link).ok()?].1)
     }
 
     /// Computes all pending runs on this thread.
@@ -200,7 +187,7 @@ impl Curves {
 
     /// Returns the seed and the values of each computed run of a link.
     pub fn runs(&self, link: &str) -> impl Iterator<Item = (u32, &Sample)> + Clone {
-        let runs = self.results_of(link).into_iter().flatten();
+        let runs = self.results.get(link).into_iter().flatten();
         (1..).zip(runs).filter_map(|(seed, values)| Some((seed, values.as_ref()?)))
     }
 

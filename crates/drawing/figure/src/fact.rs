@@ -23,15 +23,10 @@ impl Fact {
     /// Adds a field.
     #[must_use]
     pub fn with(mut self, name: &'static str, value: impl Display) -> Self {
-        self.push(name, &value);
-        self
-    }
-
-    /// This function is not generic, so that a page downloads it once.
-    fn push(&mut self, name: &'static str, value: &dyn Display) {
         let mut text = value.to_string();
         scene::id_marks::unmark(&mut text);
         self.fields.push((name, text));
+        self
     }
 
     /// Returns the value of a field.

@@ -316,10 +316,8 @@ fn kind_of(id: &str) -> Option<Kind> {
 /// Returns true if `word` only looks like an id: an "A" without a [mark](node::marked) before
 /// another word, or at the start of a sentence that a line break cuts short.
 fn is_ordinary_word(before: &str, word: &str, after: &str) -> bool {
-    // Unicode's table of letters would add 2 KB to a page. Symbols and punctuation start at U+2000.
-    let is_letter =
-        |c: char| c.is_ascii_alphabetic() || matches!(c, 'À'..'\u{2000}' | '\u{3040}'..);
-    let precedes_word = after.strip_prefix(' ').is_some_and(|it| it.starts_with(is_letter));
+    let precedes_word =
+        after.strip_prefix(' ').is_some_and(|it| it.starts_with(char::is_alphabetic));
     let is_cut_short = after.is_empty() && before.ends_with(". ");
     word == "A" && !before.ends_with(node::MARK) && (precedes_word || is_cut_short)
 }

@@ -1,18 +1,12 @@
 //! Arithmetic on points and rectangles.
 
 use crate::item::{Point, Rect};
-use std::f64::consts::TAU;
 
 /// Returns the sine and cosine of an angle in radians, identically in native code and WebAssembly.
-/// It sums their power series, because `libm` would add 4 KB to a page to handle huge angles.
 #[must_use]
 pub fn sin_cos(angle: f32) -> (f32, f32) {
-    let x = f64::from(angle) - TAU * (f64::from(angle) / TAU).round();
-    let series = |first: u32| {
-        let divisor = |k: u32| f64::from((2 * k + first - 1) * (2 * k + first));
-        (1..=15).rev().fold(1.0, |sum, k| 1.0 - sum * x * x / divisor(k))
-    };
-    ((x * series(1)) as f32, series(0) as f32)
+    let (sin, cos) = libm::sincos(f64::from(angle));
+    (sin as f32, cos as f32)
 }
 
 impl Point {
@@ -154,20 +148,5 @@ impl Rect {
     #[must_use]
     pub fn distance(self, point: Point) -> f32 {
         point.distance(self.nearest(point))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn sines_and_cosines_are_exact_whatever_the_angle() {
-        for step in -1_000..=1_000 {
-            let angle = step as f32 * 0.01;
-            let ((sin, cos), exact) = (sin_cos(angle), libm::sincos(f64::from(angle)));
-            assert!((f64::from(sin) - exact.0).abs() < 6e-8, "{angle}");
-            assert!((f64::from(cos) - exact.1).abs() < 6e-8, "{angle}");
-        }
     }
 }

@@ -1,4 +1,5 @@
-//! Number formatting with integer arithmetic. Rust's float formatting would add 20 KB to a page.
+//! Number formatting with integer arithmetic. Rust's float formatting would add 8 KB to a page, or
+//! 2.5 % of the smallest diagram page.
 
 /// The thousands separator: a thin non-breaking space (ISO 80000-1, 7.3.1).
 pub const THIN_SPACE: char = '\u{202f}';

@@ -12,7 +12,7 @@ pub struct NodeId(pub u8);
 impl NodeId {
     /// Returns the index of this process in a list of all processes.
     #[must_use]
-    #[inline(always)] // In wasm, a call is larger than this single instruction.
+    #[inline]
     pub fn index(self) -> usize {
         usize::from(self.0)
     }

@@ -1,8 +1,8 @@
 //! One stable O(n log n) sort for the code that pages download.
 //!
 //! The standard sort is compiled again for every element type and key. Those copies add about 20 KB
-//! to the largest page, which then exceeds its budget. These functions share one copy by sorting
-//! indices. Inner loops and code that no page waits for call the standard sorts directly.
+//! to the largest diagram page, or 3 %. These functions share one copy by sorting indices. Inner
+//! loops and code that no page waits for call the standard sorts directly.
 
 use std::cmp::Ordering;
 

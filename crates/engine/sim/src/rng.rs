@@ -84,8 +84,10 @@ impl Rng {
     }
 }
 
-/// Returns `cos(2 pi turn)` for `turn` from 0 to 1, by its power series. `libm::cos` would add 4 KB
-/// of code to handle large angles.
+/// Returns `cos(2 pi turn)` for `turn` from 0 to 1, by its power series.
+///
+/// Released runs with log-normal delays depend on this function. `libm::cos` differs in the last bits,
+/// which in rare cases changes a delay by a microsecond.
 fn cos_of_turn(turn: f64) -> f64 {
     let x = std::f64::consts::TAU * (turn - 0.5);
     // cos x = 1 - x^2/(1*2) * (1 - x^2/(3*4) * (1 - ...)). Shifting x by half a turn negates the

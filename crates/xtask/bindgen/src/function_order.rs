@@ -1,7 +1,8 @@
 //! Orders a module's functions so that it compresses better.
 //!
 //! gzip finds only repetitions within 32 KB, and wasm-bindgen orders functions by size. The new
-//! order makes neighbours of similar functions, such as the instances of a generic.
+//! order makes neighbours of similar functions, such as the instances of a generic. It saves 7 KB
+//! (2 %) of the smallest diagram page, and 23 KB (3.5 %) of the largest.
 
 use anyhow::{Result, anyhow};
 use std::convert::Infallible;

@@ -4,8 +4,8 @@ use crate::tools;
 use anyhow::Result;
 use std::path::Path;
 
-/// The modules whose pages are nearest to their download budgets. `wasm-opt` saves about 2.5 % after
-/// gzip, but needs ten seconds for each megabyte, so the other modules do without it.
+/// The modules of the largest pages. `wasm-opt` saves about 2 % of such a page, but needs ten seconds
+/// for each megabyte, so the other modules do without it.
 pub(super) const MODULES: [&str; 3] = ["all", "pacelc-scenario", "pacelc"];
 
 /// The features that Rust's target uses. Any other could exclude a supported browser.
@@ -18,7 +18,8 @@ const FEATURES: [&str; 6] = [
     "sign-ext",
 ];
 
-/// These passes remove or separate repetitions that gzip would store in fewer bytes.
+/// These passes remove or separate repetitions that gzip would store in fewer bytes. Skipping them
+/// is 7 KB of the saving on the page of `pacelc`, or 1 % of that page.
 const SKIPPED_PASSES: [&str; 5] = [
     "inlining-optimizing",
     "local-cse",
@@ -33,10 +34,5 @@ pub(super) fn shrink(module: &Path) -> Result<()> {
     wasm_opt.arg(tools::wasm_opt()).arg(module).arg("--output").arg(module);
     wasm_opt.args(FEATURES.map(|feature| format!("--enable-{feature}")));
     wasm_opt.args(SKIPPED_PASSES.map(|pass| format!("--skip-pass={pass}")));
-    // Rebuilding the control flow doubles the time and saves another 0.5 %, which only this module needs.
-    if module.ends_with("pacelc_bg.wasm") {
-        wasm_opt.args(["--flatten", "--rereloop", "-Oz"]);
-    }
-    // The first kilobyte of the memory is the far end of the stack.
-    tools::run(wasm_opt.args(["-Oz", "--low-memory-unused"]))
+    tools::run(wasm_opt.arg("-Oz"))
 }
