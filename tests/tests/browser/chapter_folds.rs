@@ -12,6 +12,18 @@ const FOLDED: [&str; 2] = ["how-long-a-lease-should-last", "fig-lifecycle"];
 
 const OPEN_COUNT: &str = "return document.querySelectorAll('main details[open]').length";
 
+const HAS_LIVE_FIGURE_NEARBY: &str =
+    "return [...document.querySelectorAll('article > div > bivalent-figure')]
+        .some((it) => it.figure?.player && it.getBoundingClientRect().top > -2 * innerHeight)";
+
+/// The steps that Chromium takes after Ctrl+P and before it prints: it sends `beforeprint`, fetches
+/// the lazy images, and keeps the page running until they arrive. A driver cannot open that dialog,
+/// and in some versions, such as 148, `Page.printToPDF` fetches no lazy image of any page.
+const PREPARE_AS_PRINT_DIALOG: &str = "dispatchEvent(new Event('beforeprint'));
+    const images = [...document.querySelectorAll('img[loading=lazy]')];
+    for (const image of images) image.loading = 'eager';
+    while (images.some((it) => !it.complete)) await new Promise(requestAnimationFrame);";
+
 fn desktop() -> Browser {
     open(&BrowserConfig::new(Screen::DESKTOP, Theme::Light))
 }
@@ -62,9 +74,7 @@ fn a_fold_loads_its_figures_only_when_it_is_opened() {
     let browser = desktop();
     let fold = format!("const fold = document.getElementById('{}').closest('details');", FOLDED[1]);
     browser.run(&format!("{fold} fold.scrollIntoView(); fold.firstElementChild.focus()"), &[]);
-    let is_live = "return [...document.querySelectorAll('article > div > bivalent-figure')]
-        .some((it) => it.figure?.player && it.getBoundingClientRect().top > -2 * innerHeight)";
-    browser.wait_for("a figure near the fold", is_live);
+    browser.wait_for("a figure near the fold", HAS_LIVE_FIGURE_NEARBY);
     browser.wait_for_frames();
     assert_folds_have_loaded_nothing(&browser);
     browser.press(key::ENTER);
@@ -120,13 +130,20 @@ fn printing_loads_the_pictures_of_the_folds_and_starts_none_of_their_figures() {
         return;
     }
     let browser = desktop();
-    let count_at_the_end = "document.querySelector('details').scrollIntoView();
-    addEventListener('afterprint', () => {
+    browser.run("document.querySelector('details').scrollIntoView()", &[]);
+    browser.wait_for("a figure near the fold", HAS_LIVE_FIGURE_NEARBY);
+    browser.run_async(PREPARE_AS_PRINT_DIALOG, &[]);
+    browser.wait_for_frames();
+    let count_on_paper = "matchMedia('print').addEventListener('change', () => {
         const images = [...document.querySelectorAll('details [slot=poster] img')];
+        const missing = images.filter((it) => !it.naturalWidth || !it.checkVisibility());
+        window.onPaper = [images.length > 0, missing.length];
+    }, { once: true });
+    addEventListener('afterprint', () => {
         const started = [...document.querySelectorAll('details bivalent-figure')].filter((it) => it.figure);
-        window.printed = [images.length > 0, images.filter((it) => !it.naturalWidth).length, started.length];
+        window.printed = [...window.onPaper, started.length];
     })";
-    browser.run(count_at_the_end, &[]);
+    browser.run(count_on_paper, &[]);
     browser.devtools("Page.printToPDF", &json!({ "pageRanges": "1" }));
     assert_eq!(
         browser.wait_for("the printed pictures", "return window.printed"),
