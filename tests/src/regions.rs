@@ -1,5 +1,6 @@
 //! Runs stores across five regions without jitter, so that latencies have a closed form.
 
+use machine::command::Request;
 use machine::{NodeId, Time};
 use protocols::store::client::{ClientNote, Note, Op, Outcome, Server, System, Workload};
 use sim::{Delay, Input, Intervention, Network, Observer, Setup, SimEvent, World};
@@ -64,10 +65,10 @@ impl<S: Server> Observer<System<S>> for OpRecorder {
     }
 }
 
-/// Runs the commands and returns the completed operations. Each command is a region, a command code
+/// Runs the commands and returns the completed operations. Each command is a region, a request
 /// and a time in ms. Each region has one client next to its server.
 #[must_use]
-pub fn run<S: Server>(store: S, commands: &[(u8, u32, u64)]) -> Vec<CompletedOp> {
+pub fn run<S: Server>(store: S, commands: &[(u8, Request, u64)]) -> Vec<CompletedOp> {
     let (servers, clients) = (REGIONS as u8, REGIONS as u8);
     let workload = Workload { timeout: Time::s(9), attempts: 1, ..Workload::new(servers, clients) };
     // A link's index is `from * NODES + to`.
@@ -82,9 +83,9 @@ pub fn run<S: Server>(store: S, commands: &[(u8, u32, u64)]) -> Vec<CompletedOp>
     let network = Network { delays, kinds, ..Network::uniform(Delay::Fixed(Time::ZERO)) };
     let seed = 0;
     let mut setup = Setup::new(System { server: store, workload }, NODES, seed, network);
-    let input = |&(home, code, at): &(u8, u32, u64)| Input {
+    let input = |&(home, request, at): &(u8, Request, u64)| Input {
         at: Time::ms(at),
-        intervention: Intervention::Command { node: NodeId(servers + home), code },
+        intervention: Intervention::Command { node: NodeId(servers + home), code: request.code() },
     };
     setup.inputs = commands.iter().map(input).collect();
     let mut recorder = OpRecorder::default();

@@ -2,6 +2,7 @@
 //! duplication, reordering, crashes and partitions, followed by a period without faults.
 
 use consistency::{Budget, History, Register, RegisterOp, Verdict};
+use machine::command::Request;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{
     ClientNote, Key, Note, Op, Outcome, Process, System, Value, Workload,
@@ -128,9 +129,12 @@ fn setup(store: &Dynamo, seed: u64) -> Setup<System<Dynamo>> {
     let home = |node| if node < servers { NodeId(node) } else { workload.home(NodeId(node)) };
     setup.colocated_with = (0..servers + CLIENTS).map(home).collect();
     setup.inputs = faults(servers, &mut rng);
+    let requests: Vec<_> =
+        (0..KEYS).flat_map(|key| [Request::read(key), Request::write(key)]).collect();
     for number in 0..60 {
         let node = NodeId(servers + (number % CLIENTS));
-        let intervention = Intervention::Command { node, code: rng.below(2 * u32::from(KEYS)) };
+        let code = requests[rng.below(requests.len() as u32) as usize].code();
+        let intervention = Intervention::Command { node, code };
         setup.inputs.push(Input { at: rng.time(&(Time::ZERO..=FAULTS_END)), intervention });
     }
     setup.inputs.sort_by_key(|input| input.at);

@@ -1,6 +1,7 @@
 //! Egalitarian Paxos under thousands of seeds: loss, duplication, reordering, crashes and
 //! partitions. Its invariants must hold, and every history must be linearizable.
 
+use machine::command::Request;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{ClientNote, Note, Outcome, Pace, Process, System, Workload};
 use protocols::store::epaxos::{self, EPaxos, State, invariants};
@@ -143,8 +144,9 @@ fn lost_disks_make_servers_disagree() {
 #[test]
 fn latencies_match_the_closed_forms() {
     // Without conflicts, a server commits in one round trip to its two nearest peers.
-    let sequential: Vec<(u8, u32, u64)> =
-        (0..10).map(|turn| (turn as u8 % 5, turn % 2, 1_000 * u64::from(turn))).collect();
+    let request = |turn: u8| if turn % 2 == 1 { Request::write(0) } else { Request::read(0) };
+    let sequential: Vec<_> =
+        (0..10).map(|turn| (turn % 5, request(turn), 1_000 * u64::from(turn))).collect();
     let completed = regions::run(EPaxos::new(5), &sequential);
     assert_eq!(completed.len(), sequential.len());
     for op in completed {
@@ -153,7 +155,8 @@ fn latencies_match_the_closed_forms() {
     }
     // Singapore writes when Virginia's write has reached only Dublin. Singapore's two nearest
     // peers report different dependencies, so a majority has to accept their union.
-    let completed = regions::run(EPaxos::new(5), &[(0, 1, 0), (2, 1, 60)]);
+    let write = Request::write(0);
+    let completed = regions::run(EPaxos::new(5), &[(0, write, 0), (2, write, 60)]);
     let singapore = completed.iter().find(|op| op.home == 2).map(|op| op.latency);
     let expected = EPaxos::new(5).commit_latency(&regions::round_trips(2), true);
     assert_eq!(singapore, expected);

@@ -2,6 +2,7 @@
 //! faults, its latency, and the migration of masters.
 
 use consistency::history::session::Guarantee;
+use machine::command::Request;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{
     ClientNote, Key, Note, Op, Outcome, Pace, Process, ProcessDisk, System, Value, Workload,
@@ -197,8 +198,9 @@ fn round_trip(a: NodeId, b: NodeId) -> Time {
     Time::ms(1 + 40 * u64::from(a.0.abs_diff(b.0)))
 }
 
-/// Makes a client invoke an operation. The code is `2 * key` to read and `2 * key + 1` to write.
-fn request(at: Time, home: u8, code: u32) -> Input {
+/// Makes the client of the server `home` send a request.
+fn request(at: Time, home: u8, request: Request) -> Input {
+    let code = request.code();
     Input { at, intervention: Intervention::Command { node: NodeId(SERVERS + home), code } }
 }
 
@@ -206,7 +208,7 @@ fn request(at: Time, home: u8, code: u32) -> Input {
 fn a_record_moves_to_where_it_is_written() {
     let server = Pnuts::new(SERVERS, Time::ms(161), ReadMode::Any);
     // Key 0 begins at A; D writes it five times.
-    let writes = (1..=5).map(|n| request(Time::s(n), 3, 1)).collect();
+    let writes = (1..=5).map(|n| request(Time::s(n), 3, Request::write(0))).collect();
     let (_, recorder) = run(&fault_free(server.clone(), writes));
     let latencies = recorder.outcomes.iter().zip(1..).map(|((at, _, outcome), n)| {
         assert_eq!(*outcome, Outcome::Written);
@@ -220,14 +222,14 @@ fn a_record_moves_to_where_it_is_written() {
 #[test]
 fn a_client_partitioned_from_the_master_can_read_but_not_write() {
     let inputs = vec![
-        request(Time::s(1), 0, 1),
+        request(Time::s(1), 0, Request::write(0)),
         Input {
             at: Time::s(2),
             intervention: Intervention::Partition(vec![[NodeId(3)].into_iter().collect()]),
         },
-        request(Time::s(4), 3, 1),
-        request(Time::s(5), 3, 0),
-        request(Time::s(6), 0, 1),
+        request(Time::s(4), 3, Request::write(0)),
+        request(Time::s(5), 3, Request::read(0)),
+        request(Time::s(6), 0, Request::write(0)),
     ];
     let (_, recorder) = run(&fault_free(Pnuts::new(SERVERS, Time::ms(161), ReadMode::Any), inputs));
     let outcomes = recorder.outcomes.iter().map(|&(_, _, outcome)| outcome).collect::<Vec<_>>();

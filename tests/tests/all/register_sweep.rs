@@ -1,6 +1,7 @@
 //! Tests the quorum register with thousands of seeds: the mechanisms that make it atomic, and the
 //! effect of removing each one. Latencies are compared with their closed forms.
 
+use machine::command::Request;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::quorum::QuorumSystem;
 use protocols::store::client::{Note, Op, Outcome, Pace, Process, System, Workload};
@@ -194,8 +195,9 @@ fn masking_quorums_tolerate_exactly_f_byzantine_servers() {
 fn latencies_match_the_closed_forms() {
     let paper = Abd { write_back: WriteBack::Always, ..Abd::new(5) };
     let single = Abd { writer: Some(NodeId(0)), ..Abd::new(5) };
-    let commands: Vec<(u8, u32, u64)> =
-        (0..10).map(|turn| (turn as u8 / 2, 1 - turn % 2, 1_000 * u64::from(turn))).collect();
+    let request = |turn: u8| if turn % 2 == 1 { Request::read(0) } else { Request::write(0) };
+    let commands: Vec<_> =
+        (0..10).map(|turn| (turn / 2, request(turn), 1_000 * u64::from(turn))).collect();
     for abd in [Abd::new(5), paper, single, quorums(5, 2, 4)] {
         let completed = regions::run(abd.clone(), &commands);
         assert_eq!(completed.len(), commands.len());

@@ -1,5 +1,6 @@
 //! Runs the scripts of the replicated stores.
 
+use machine::command::Request;
 use machine::{NodeId, NodeSet, Time};
 use protocols::quorum::QuorumSystem;
 use protocols::store::client::{
@@ -81,10 +82,10 @@ where
         if let Some(code) = S::command(args) {
             return Some(code);
         }
-        let key: u32 = args.get(1).map_or(Some(0), |key| key.parse().ok())?;
+        let key: u8 = args.get(1).map_or(Some(0), |key| key.parse().ok())?;
         match *args.first()? {
-            "read" => Some(2 * key),
-            "write" => Some(2 * key + 1),
+            "read" => Some(Request::read(key).code()),
+            "write" => Some(Request::write(key).code()),
             _ => None,
         }
     }

@@ -168,8 +168,8 @@ impl Cast {
     }
 
     /// Returns the number of a request's key.
-    pub fn key(&self, request: &Request) -> u32 {
-        request.key.as_ref().and_then(|word| self.find_key(word)).unwrap_or(0) as u32
+    pub fn key(&self, request: &Request) -> u8 {
+        request.key.as_ref().and_then(|word| self.find_key(word)).unwrap_or(0) as u8
     }
 
     fn find_server(&self, word: &str) -> Option<NodeId> {

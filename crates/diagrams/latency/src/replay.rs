@@ -8,6 +8,7 @@ use super::params::Params;
 use figure::run::Run as _;
 use figure::{Action, ActionId, MenuItem};
 use machine::Time;
+use machine::command::Request;
 use sim::{Input, Intervention};
 use store_kit::cluster::param_groups::Pace;
 use store_kit::cluster::{ClusterDiagram, Run};
@@ -21,8 +22,12 @@ const MARGIN: Time = Time::ms(400);
 /// scripted read has begun, or heals such a partition.
 pub fn action(params: &Params, run: &Run<Store>, item: &MenuItem) -> Option<Action> {
     let (settings, client) = (&params.values, params.texts.sites().own_client());
-    // An even code reads a key.
-    let is_own_read = |input: &&Input| matches!(input.intervention, Intervention::Command { node, code } if node == client && code % 2 == 0);
+    let is_own_read = |input: &&Input| match input.intervention {
+        Intervention::Command { node, code } => {
+            node == client && !Request::from_code(code).is_write
+        }
+        _ => false,
+    };
     let read = run.inputs().iter().rfind(is_own_read)?.at;
     let Action::Intervene(code) = &item.action else { return None };
     if settings.clients.pace != Pace::Manual {

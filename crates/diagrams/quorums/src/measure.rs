@@ -9,6 +9,7 @@
 use super::params::{Params, QuorumKind, ReplicaPlacement, Settings, WriteBack};
 use figure::curves::Measure;
 use i18n::tr;
+use machine::command::Request;
 use machine::{NodeId, NodeSet, Time};
 use sim::{Input, Intervention};
 use store_kit::cluster::param_groups::Pace;
@@ -20,9 +21,6 @@ const TRIALS: u64 = 3;
 const PAUSE: Time = Time::ms(50);
 /// The longest run that a link allows.
 const LONGEST: Time = Time::s(600);
-/// The commands that make a client read and write the register.
-const READ: u32 = 0;
-const WRITE: u32 = 1;
 
 fn has_trials(settings: &Settings) -> bool {
     settings.clients.pace == Pace::Manual
@@ -78,8 +76,8 @@ pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
         inputs.insert(index, Input { at, intervention });
     };
     for start in (0..TRIALS).map(|trial| PAUSE + step * (2 * trial)) {
-        add(start, Intervention::Command { node: writer, code: WRITE });
-        add(start + step, Intervention::Command { node: reader, code: READ });
+        add(start, Intervention::Command { node: writer, code: Request::write(0).code() });
+        add(start + step, Intervention::Command { node: reader, code: Request::read(0).code() });
         if stores < replicas.into() {
             add(start + cut.min(step), Intervention::Partition(vec![side]));
             add(start + step + heal, Intervention::Heal);

@@ -13,6 +13,7 @@ use diagram_kit::parts::label::{extent, is_free, try_fit};
 use diagram_kit::parts::replica;
 use figure::run::Run as _;
 use i18n::tr;
+use machine::command::Request;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Outcome, Pace};
 use scene::layout::Span::{Fixed, Share};
@@ -86,9 +87,10 @@ fn clients_in(context: &DrawContext<'_, Register>, half: usize) -> NodeSet {
         if !is_scripted(context) {
             return (client.index() - snapshot.servers) % 2 == 1;
         }
-        // An odd code is a write.
         let writes = context.run.inputs().iter().filter_map(|input| match input.intervention {
-            Intervention::Command { node, code } if node == client => Some(code % 2 == 1),
+            Intervention::Command { node, code } if node == client => {
+                Some(Request::from_code(code).is_write)
+            }
             _ => None,
         });
         writes.reduce(|a, b| a && b).unwrap_or(false)

@@ -12,7 +12,8 @@ use consistency::RegisterOp::{Read, Write};
 use consistency::{History, RegisterOp};
 use database_answers::{Clocks, Configuration};
 use figure::stepper::{Reply, StepEvent, Stepper};
-use machine::{NodeId, NodeSet, Time, command};
+use machine::command::Request;
+use machine::{NodeId, NodeSet, Time};
 use sim::{Input, Intervention, NodeNames, Rng};
 use std::collections::BTreeMap;
 
@@ -322,7 +323,7 @@ impl Driver {
     }
 
     fn request(&mut self, node: NodeId, server: NodeId, key: u32, is_write: bool) {
-        let code = command::addressed(2 * key + u32::from(is_write), server);
+        let code = Request { key: key as u8, is_write, server: Some(server) }.code();
         self.apply(Intervention::Command { node, code });
     }
 

@@ -133,8 +133,9 @@ impl Resolver<'_> {
                 client = request.client
             )));
         }
-        let code = 2 * self.cast.key(request) + u32::from(request.value.is_some());
-        let code = if server == home { code } else { command::addressed(code, server) };
+        let (key, is_write) = (self.cast.key(request), request.value.is_some());
+        let addressee = (server != home).then_some(server);
+        let code = command::Request { key, is_write, server: addressee }.code();
         let index = self.run.operations.len();
         self.run.act(Intervention::Command { node, code }, self.index);
         self.mark(RunTarget::Operation(index));

@@ -11,6 +11,7 @@ use super::record::RecordWriter;
 use super::store::{self, Cluster, ObservableStore, World};
 use super::trial::{HistoryRecorder, Trial};
 use figure::run::SimRun;
+use machine::command::Request;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{self, OpId, System, Workload};
 use sim::{
@@ -92,7 +93,7 @@ impl NetworkModel for Links {
 pub const TRAIL_WINDOWS: u64 = 4;
 
 /// Returns the ids of the writes among the interventions, in time order. A client numbers its
-/// requests from 1, and an odd code is a write.
+/// requests from 1.
 fn scripted_writes(servers: u64, inputs: &[Input]) -> Vec<OpId> {
     let mut requests_by_client = [0; u8::MAX as usize + 1];
     let mut writes = Vec::new();
@@ -101,7 +102,7 @@ fn scripted_writes(servers: u64, inputs: &[Input]) -> Vec<OpId> {
             && u64::from(client.0) >= servers
         {
             requests_by_client[client.index()] += 1;
-            if code % 2 == 1 {
+            if Request::from_code(code).is_write {
                 writes.push(OpId { client, number: requests_by_client[client.index()] });
             }
         }
@@ -231,7 +232,7 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
             let choose = |_: &World<S>, setup: &Setup<Cluster<S>>| {
                 vec![Intervention::Command {
                     node: NodeId(setup.machine.workload.servers),
-                    code: 1,
+                    code: Request::write(0).code(),
                 }]
             };
             schedule(&mut setup, PlannedIntervention { at: self.begin, choose });

@@ -7,7 +7,8 @@ use diagram_kit::target::FigureTarget;
 use figure::RunTarget;
 use figure::action::{Action, ActionId, MenuItem};
 use i18n::tr;
-use machine::{NodeId, NodeSet, Time, command};
+use machine::command::Request;
+use machine::{NodeId, NodeSet, Time};
 use scene::Target;
 use sim::{Intervention, MsgId, NodeNames};
 
@@ -123,19 +124,19 @@ impl<S: ObservableStore> Menu<'_, S> {
     }
 
     fn client_items(&self, node: NodeId) -> Vec<MenuItem> {
-        let keys = u32::from(self.run.setup().machine.workload.keys.min(KEYS_MAX));
-        // The code `2 * key` reads a key, and the next code writes it.
-        let item = |code| {
-            let item = self.item(&Intervention::Command { node, code });
-            if code < 2 { item } else { item.under_more() }
+        let item = |request: Request| {
+            let item = self.item(&Intervention::Command { node, code: request.code() });
+            if request.key == 0 && request.server.is_none() { item } else { item.under_more() }
         };
+        let requests =
+            |key, server| [false, true].map(|is_write| Request { key, is_write, server });
         let system = &self.run.setup().machine;
         let others = (0..self.servers().min(menu::SERVERS_MAX)).map(NodeId).filter(|&server| {
             server != system.workload.home(node) && system.server.serves_clients(server)
         });
-        let elsewhere =
-            others.flat_map(|server| [0, 1].map(|code| command::addressed(code, server)));
-        (0..2 * keys).chain(elsewhere).map(item).collect()
+        let at_home = (0..system.workload.keys.min(KEYS_MAX)).flat_map(|key| requests(key, None));
+        let elsewhere = others.flat_map(|server| requests(0, Some(server)));
+        at_home.chain(elsewhere).map(item).collect()
     }
 
     fn message_items(&self, id: MsgId) -> Vec<MenuItem> {

@@ -78,7 +78,7 @@ fn named_server<S: ObservableStore>(run: &Run<S>, request: &ClientOperation) -> 
         sim::Intervention::Command { node, code }
             if (input.at, node) == (request.invoked, request.id.client) =>
         {
-            machine::command::split(code).1
+            machine::command::Request::from_code(code).server
         }
         _ => None,
     })

@@ -2,8 +2,8 @@
 
 use super::{LISTED_MAX, key, list, name};
 use i18n::tr;
-use machine::{NodeSet, command};
-use protocols::store::client::Key;
+use machine::NodeSet;
+use machine::command::Request;
 use sim::{Intervention, NodeNames};
 
 /// Describes an intervention in a list or on the timeline: `crash A`. A command to a client is
@@ -34,13 +34,13 @@ pub fn intervention(names: NodeNames, action: &Intervention) -> String {
             tr!("make {node} revoke the lock")
         }
         Intervention::Command { code, .. } => {
-            // The code `2 * key` reads a key, and the next code writes it.
-            let key = key((code / 2) as Key);
-            match (code % 2, command::split(*code).1) {
-                (0, None) => tr!("make {node} read {key}"),
-                (_, None) => tr!("make {node} write {key}"),
-                (0, Some(_)) => tr!("make {node} read {key} at {other}"),
-                (_, Some(_)) => tr!("make {node} write {key} at {other}"),
+            let request = Request::from_code(*code);
+            let key = key(request.key);
+            match (request.is_write, request.server) {
+                (false, None) => tr!("make {node} read {key}"),
+                (true, None) => tr!("make {node} write {key}"),
+                (false, Some(_)) => tr!("make {node} read {key} at {other}"),
+                (true, Some(_)) => tr!("make {node} write {key} at {other}"),
             }
         }
     }
@@ -71,12 +71,13 @@ pub fn intervention_in_menu(names: NodeNames, action: &Intervention) -> String {
             tr!("Make {node} revoke the lock")
         }
         Intervention::Command { code, .. } => {
-            let key = key((code / 2) as Key);
-            match (code % 2, command::split(*code).1) {
-                (0, None) => tr!("Read {key}"),
-                (_, None) => tr!("Write {key}"),
-                (0, Some(_)) => tr!("Read {key} at {other}"),
-                (_, Some(_)) => tr!("Write {key} at {other}"),
+            let request = Request::from_code(*code);
+            let key = key(request.key);
+            match (request.is_write, request.server) {
+                (false, None) => tr!("Read {key}"),
+                (true, None) => tr!("Write {key}"),
+                (false, Some(_)) => tr!("Read {key} at {other}"),
+                (true, Some(_)) => tr!("Write {key} at {other}"),
             }
         }
         Intervention::Hold(..) => tr!("Hold messages from {node} to {other}"),
@@ -96,7 +97,7 @@ fn processes(names: NodeNames, action: &Intervention) -> [String; 2] {
         | Intervention::Resume(node)
         | Intervention::ClockRate { node, .. }
         | Intervention::Timeout(node) => [Some(node), None],
-        Intervention::Command { node, code } => [Some(node), command::split(code).1],
+        Intervention::Command { node, code } => [Some(node), Request::from_code(code).server],
         Intervention::CutOneWay(a, b)
         | Intervention::CutLink(a, b)
         | Intervention::HealLink(a, b)

@@ -2,7 +2,7 @@
 
 use super::{LISTED_MAX, key, nodes};
 use machine::NodeSet;
-use protocols::store::client::Key;
+use machine::command::Request;
 use sim::{Intervention, NodeNames};
 
 /// Describes an intervention in the fixed wording of the traces of `partitions`.
@@ -63,9 +63,9 @@ pub fn intervention_in_consensus_trace(names: NodeNames, action: &Intervention) 
             format!("make {} revoke the lock", name(node))
         }
         Intervention::Command { node, code } => {
-            // The code `2 * key` reads a key, and the next code writes it.
-            let verb = if code % 2 == 0 { "read" } else { "write" };
-            format!("make {} {verb} {}", name(node), key((code / 2) as Key))
+            let request = Request::from_code(*code);
+            let verb = if request.is_write { "write" } else { "read" };
+            format!("make {} {verb} {}", name(node), key(request.key))
         }
     }
 }

@@ -1,9 +1,10 @@
 //! The client's event handlers, which issue operations one at a time and retry them.
 
 use super::{
-    ClientNote, ClientState, ClientTimer, Key, Note, Op, OpId, Outcome, Pace, PendingOp, QUEUE_MAX,
+    ClientNote, ClientState, ClientTimer, Note, Op, OpId, Outcome, Pace, PendingOp, QUEUE_MAX,
     Server, Session, System, Timer, Value, WireMessage, Workload,
 };
+use machine::command::Request;
 use machine::{Effects, Event, NodeId, Ratio, Time};
 
 type State<S> = ClientState<<S as Server>::Session>;
@@ -87,18 +88,16 @@ impl<S: Server> System<S> {
                 self.handle_timeout(me, state, out);
             }
             Event::Chosen(choice) => {
-                let (kind_choice, key) = (choice / keys, choice % keys);
+                let (kind_choice, key) = (choice / keys, (choice % keys) as u8);
                 let is_write = kind_choice >= self.workload.read_odds().reads;
-                let code = if is_write { 2 * key + 1 } else { 2 * key };
-                self.invoke(me, state, code, out);
+                self.invoke(me, state, Request { key, is_write, server: None }.code(), out);
             }
             Event::Command(code) => self.invoke(me, state, code, out),
             Event::Message { .. } | Event::Timeout(Timer::Server(_)) => {}
         }
     }
 
-    /// Starts the operation `code`, or queues it if the client is busy. Code `2k` reads key `k`,
-    /// and code `2k + 1` writes it. The code may be [addressed](machine::command) to a server.
+    /// Starts the [`Request`] with this code, or queues it if the client is busy.
     fn invoke(&self, me: NodeId, state: &mut State<S>, code: u32, out: &mut Effects<Self>) {
         if state.pending.is_some() {
             if state.queue.len() < QUEUE_MAX {
@@ -109,9 +108,8 @@ impl<S: Server> System<S> {
         }
         state.number += 1;
         let id = OpId { client: me, number: state.number };
-        let (code, server) = machine::command::split(code);
-        let key = (code / 2) as Key;
-        let op = if code.is_multiple_of(2) {
+        let Request { key, is_write, server } = Request::from_code(code);
+        let op = if !is_write {
             Op::Read(key)
         } else if self.workload.increasing_values {
             Op::Write(key, out.next_serial())

@@ -1,6 +1,7 @@
 use super::*;
 use crate::store::raft::{self, Raft};
 use machine::Effect;
+use machine::command::Request;
 
 type Store = System<Raft>;
 
@@ -78,21 +79,24 @@ fn clients_are_spread_evenly_over_the_servers() {
 #[test]
 fn written_values_are_small_and_unique() {
     let mut client = Client::new(Pace::Manual);
-    let sent = requests(client.step(Event::Command(3)));
+    let sent = requests(client.step(Event::Command(Request::write(1).code())));
     assert_eq!(sent, [(NodeId(1), client.id(1), Op::Write(1, 2))]);
     client.receive(1, Outcome::Written);
-    assert_eq!(requests(client.step(Event::Command(1)))[0].2, Op::Write(0, 5));
+    assert_eq!(
+        requests(client.step(Event::Command(Request::write(0).code())))[0].2,
+        Op::Write(0, 5)
+    );
 
     let disk = client.store.crash(client.state.clone());
     client.state = client.store.boot(client.me, disk, &mut Effects::default());
-    let sent = requests(client.step(Event::Command(1)));
+    let sent = requests(client.step(Event::Command(Request::write(0).code())));
     assert_eq!(sent, [(NodeId(1), client.id(3), Op::Write(0, 8))]);
 }
 
 #[test]
 fn a_retry_keeps_its_id_and_the_last_timeout_returns_unknown() {
     let mut client = Client::new(Pace::Manual);
-    let first = requests(client.step(Event::Command(1)));
+    let first = requests(client.step(Event::Command(Request::write(0).code())));
     let retry = requests(client.step(Event::Timeout(Timer::Client(ClientTimer::Timeout))));
     assert_eq!(first, retry);
     let id = client.id(1);
@@ -103,13 +107,13 @@ fn a_retry_keeps_its_id_and_the_last_timeout_returns_unknown() {
 #[test]
 fn a_refusal_is_trusted_only_at_the_first_attempt() {
     let mut client = Client::new(Pace::Manual);
-    client.step(Event::Command(1));
+    client.step(Event::Command(Request::write(0).code()));
     let (first, second) = (client.id(1), client.id(2));
     assert_eq!(
         client.receive(1, Outcome::Refused),
         [ClientNote::Returned(first, Outcome::Refused)]
     );
-    client.step(Event::Command(1));
+    client.step(Event::Command(Request::write(0).code()));
     client.time_out();
     assert_eq!(
         client.receive(2, Outcome::Refused),
@@ -121,7 +125,7 @@ fn a_refusal_is_trusted_only_at_the_first_attempt() {
 fn commands_wait_for_the_pending_operation_and_too_many_are_dropped() {
     let mut client = Client::new(Pace::Manual);
     for _ in 0..20 {
-        client.step(Event::Command(0));
+        client.step(Event::Command(Request::read(0).code()));
     }
     let mut answered = 0;
     while let Process::Client(state) = &client.state
