@@ -34,21 +34,8 @@ whole manual of this version. The file reference.md joins the reference pages in
 Example:
   bivalent docs manual";
 
-macro_rules! pages {
-    ($($name:literal)*) => {
-        [$((concat!($name, ".md"), include_str!(concat!("../../../docs/", $name, ".md")))),*]
-    };
-}
-
-/// The file name and the text of each page.
-const PAGES: [(&str, &str); 34] = pages!(
-    "getting-started" "diagrams" "links" "command-line" "histories" "sweeps" "model-checking"
-    "embedding" "books" "stories" "lessons" "deploying" "output-formats" "limits" "performance"
-    "compatibility" "contributing" "glossary" "your-data" "challenges" "accessibility"
-    "challenge-files" "translating"
-    "readers-guide" "recipes" "design" "corrected-results" "small-steps" "scenarios" "databases"
-    "making-figures" "consensus-scenarios" "corrected-results-earlier" "README"
-);
+/// The manual's index, which the site replaces with a page of its own.
+const INDEX: &str = include_str!("../../../docs/README.md");
 
 const REGION_START: &str = "<!-- generated: ";
 const REGION_END: &str = "<!-- end -->";
@@ -61,9 +48,12 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let dir = &args.dir;
     fs::create_dir_all(dir).with_context(|| dir.display().to_string())?;
     let diagrams = DiagramPage::all();
-    let pages = PAGES.into_iter().map(|(name, text)| (name.to_owned(), text.to_owned()));
+    let mut topics: Vec<_> = site::MANUAL.iter().flat_map(|(_, topics)| *topics).collect();
+    topics.sort_by_key(|topic| topic.number);
+    let pages = topics.iter().map(|it| (format!("{}.md", it.name), it.markdown.to_owned()));
+    let pages = pages.chain([("README.md".to_owned(), INDEX.to_owned())]);
     let diagram_files = diagrams.iter().map(|page| (page.file_name(), page.text()));
-    let reference = ("reference.md".to_owned(), reference::page(&PAGES, &diagrams));
+    let reference = ("reference.md".to_owned(), reference::page(&topics, &diagrams));
     for (name, built_in) in pages.chain(diagram_files).chain([reference]) {
         let path = dir.join(name);
         update(&path, &built_in).with_context(|| path.display().to_string())?;
@@ -105,6 +95,7 @@ fn fill_regions(page: &str) -> Result<String> {
 /// Returns the text of a region: either whole paragraphs, or a part of one line.
 fn generate(name: &str) -> Option<String> {
     let block = match name {
+        "pages" => page_index(),
         "diagrams" => diagram_pages::index(),
         "models" => catalogue::models(),
         "glossary" => catalogue::glossary(),
@@ -118,6 +109,19 @@ fn generate(name: &str) -> Option<String> {
         },
     };
     Some(format!("\n\n{}\n\n", block.trim()))
+}
+
+/// Returns a section with a table of pages for each audience.
+fn page_index() -> String {
+    let mut out = String::new();
+    for (audience, topics) in site::MANUAL {
+        let _ = writeln!(out, "\n## {audience}\n\n| Page | Contents |\n|---|---|");
+        for site::Topic { name, summary, markdown, .. } in topics {
+            let title = markdown.lines().next().unwrap_or_default().trim_start_matches("# ");
+            let _ = writeln!(out, "| [{title}]({name}.md) | {summary} |");
+        }
+    }
+    out
 }
 
 fn example_scenario(id: &str) -> Option<String> {

@@ -1,27 +1,28 @@
 //! `reference.md`, which joins the reference pages of the manual into one file.
 
 use super::diagram_pages::DiagramPage;
+use site::Topic;
 
 /// The start of the links in `diagrams.md`. The reference has the diagrams' pages in their place.
 const DIAGRAM_INDEX: &str = "\n<!-- generated: diagrams -->";
 
 /// The heading of each section, and the page that it comes from.
 const SECTIONS: [(&str, &str); 6] = [
-    ("Links", "links.md"),
-    ("Diagrams", "diagrams.md"),
-    ("Models", "model-checking.md"),
-    ("Commands", "command-line.md"),
-    ("Fields", "output-formats.md"),
-    ("Histories", "histories.md"),
+    ("Links", "links"),
+    ("Diagrams", "diagrams"),
+    ("Models", "model-checking"),
+    ("Commands", "command-line"),
+    ("Fields", "output-formats"),
+    ("Histories", "histories"),
 ];
 
-/// Returns the file's text. `pages` has the file name and the text of each page of the manual.
-pub fn page(pages: &[(&str, &str)], diagrams: &[DiagramPage]) -> String {
+/// Returns the file's text.
+pub fn page(pages: &[&Topic], diagrams: &[DiagramPage]) -> String {
     let mut out =
         format!("{}. Edits are overwritten. -->\n\n# Reference\n", super::GENERATED_HEADER);
-    for (heading, file) in SECTIONS {
+    for (heading, name) in SECTIONS {
         out += &format!("\n## {heading}\n");
-        let text = pages.iter().find(|(name, _)| *name == file).map_or("", |(_, text)| text);
+        let text = pages.iter().find(|page| page.name == name).map_or("", |page| page.markdown);
         let text = match text.split_once(DIAGRAM_INDEX) {
             Some((introduction, _)) => {
                 let sections: String = diagrams.iter().map(DiagramPage::section).collect();

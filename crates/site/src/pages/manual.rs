@@ -14,12 +14,15 @@ const LIVE_TOPICS: [&str; 4] =
     ["making-figures", "small-steps", "scenarios", "consensus-scenarios"];
 
 /// A page of the manual.
-struct Topic {
+pub struct Topic {
+    /// The position in the output of `bivalent docs`. A new page takes the next free number.
+    pub number: u8,
     /// The file name without `.md`, which is also the page's folder.
-    name: &'static str,
+    pub name: &'static str,
     /// One line for the index and for search engines.
-    summary: &'static str,
-    markdown: &'static str,
+    pub summary: &'static str,
+    /// The text of the file.
+    pub markdown: &'static str,
 }
 
 impl Topic {
@@ -32,8 +35,9 @@ impl Topic {
 }
 
 macro_rules! topics {
-    ($($name:literal: $summary:literal),* $(,)?) => {
+    ($($number:literal $name:literal: $summary:literal),* $(,)?) => {
         &[$(Topic {
+            number: $number,
             name: $name,
             summary: $summary,
             markdown: include_str!(concat!("../../../../docs/", $name, ".md")),
@@ -41,59 +45,60 @@ macro_rules! topics {
     };
 }
 
-/// The pages by audience. `docs/README.md` is the same index for readers of the repository.
-const GROUPS: [(&str, &[Topic]); 4] = [
+/// The manual's pages by audience, apart from the diagrams' pages. `bivalent docs` writes the pages
+/// of this list, and generates the index in `docs/README.md` from it.
+pub static GROUPS: [(&str, &[Topic]); 4] = [
     (
         "For readers",
         topics![
-            "getting-started": "Run the site, install the command and make a first run.",
-            "readers-guide": "Play, change and share a run.",
-            "databases": "The anomalies, availability and latency of twelve database products.",
-            "diagrams": "The parameters, views and verdicts of each diagram.",
-            "accessibility": "Keyboard use, alt text, the checks that were made and the known gaps.",
-            "glossary": "Definitions of the technical terms.",
+            1 "getting-started": "Run the site, install the command and make a first run.",
+            24 "readers-guide": "Play, change and share a run.",
+            30 "databases": "The anomalies, availability and latency of twelve database products.",
+            2 "diagrams": "The parameters, views and verdicts of each diagram.",
+            21 "accessibility": "Keyboard use, alt text, the checks that were made and the known gaps.",
+            18 "glossary": "Definitions of the technical terms.",
         ],
     ),
     (
         "For authors",
         topics![
-            "making-figures": "Start with a scenario, and learn when to use anything else.",
-            "scenarios": "Write a run in words, and get its space-time diagram.",
-            "consensus-scenarios": "Scenarios of Paxos, two-phase commit and Raft.",
-            "small-steps": "Build an explanation from sketches and pairs of runs.",
-            "stories": "Your own steps, captions, names and questions, in the browser, in HTML or in a file.",
-            "embedding": "Put a live figure in a web page.",
-            "books": "Put figures in books, documentation sites and notebooks.",
-            "links": "How a link describes a run.",
-            "deploying": "Build the site and publish it on a static host.",
-            "translating": "Correct a translation of the site, or add a language.",
+            31 "making-figures": "Start with a scenario, and learn when to use anything else.",
+            29 "scenarios": "Write a run in words, and get its space-time diagram.",
+            32 "consensus-scenarios": "Scenarios of Paxos, two-phase commit and Raft.",
+            28 "small-steps": "Build an explanation from sketches and pairs of runs.",
+            10 "stories": "Your own steps, captions, names and questions, in the browser, in HTML or in a file.",
+            8 "embedding": "Put a live figure in a web page.",
+            9 "books": "Put figures in books, documentation sites and notebooks.",
+            3 "links": "How a link describes a run.",
+            12 "deploying": "Build the site and publish it on a static host.",
+            23 "translating": "Correct a translation of the site, or add a language.",
         ],
     ),
     (
         "For teachers",
         topics![
-            "challenges": "Write your own protocol, and let an adversary search for a run that breaks it.",
-            "challenge-files": "Set your own challenge, share it as a link, and grade a class.",
-            "lessons": "The format of the files that hold examples, guided steps and tasks.",
+            20 "challenges": "Write your own protocol, and let an adversary search for a run that breaks it.",
+            22 "challenge-files": "Set your own challenge, share it as a link, and grade a class.",
+            11 "lessons": "The format of the files that hold examples, guided steps and tasks.",
         ],
     ),
     (
         "For developers",
         topics![
-            "command-line": "Every command, with its options and exit statuses.",
-            "histories": "Check a history that you recorded from your own system.",
-            "your-data": "The encodings, tables and numbers that Bivalent reads.",
-            "sweeps": "Run a diagram with many seeds and parameter values.",
-            "model-checking": "Explore every schedule of a small model.",
-            "output-formats": "The fields of the output that is meant for programs.",
-            "limits": "The limits on size, nesting and count.",
-            "performance": "Measured speeds and sizes, with the commands that measure them.",
-            "compatibility": "The links and interfaces that stay stable between releases.",
-            "corrected-results": "The wrong results of earlier releases, and their corrections.",
-            "corrected-results-earlier": "The corrections of the releases up to 0.5.0.",
-            "contributing": "The development commands, tests and conventions.",
-            "recipes": "Where to change the code, and how to add a diagram.",
-            "design": "The reasons for choices in the code.",
+            4 "command-line": "Every command, with its options and exit statuses.",
+            5 "histories": "Check a history that you recorded from your own system.",
+            19 "your-data": "The encodings, tables and numbers that Bivalent reads.",
+            6 "sweeps": "Run a diagram with many seeds and parameter values.",
+            7 "model-checking": "Explore every schedule of a small model.",
+            13 "output-formats": "The fields of the output that is meant for programs.",
+            14 "limits": "The limits on size, nesting and count.",
+            15 "performance": "Measured speeds and sizes, with the commands that measure them.",
+            16 "compatibility": "The links and interfaces that stay stable between releases.",
+            27 "corrected-results": "The wrong results of earlier releases, and their corrections.",
+            33 "corrected-results-earlier": "The corrections of the releases up to 0.5.0.",
+            17 "contributing": "The development commands, tests and conventions.",
+            25 "recipes": "Where to change the code, and how to add a diagram.",
+            26 "design": "The reasons for choices in the code.",
         ],
     ),
 ];
@@ -101,6 +106,7 @@ const GROUPS: [(&str, &[Topic]); 4] = [
 macro_rules! diagram_topics {
     ($($id:literal)*) => {
         &[$(Topic {
+            number: u8::MAX,
             name: concat!("diagram-", $id),
             summary: concat!("The parameters, views and verdicts of the diagram ", $id, "."),
             markdown: include_str!(concat!("../../../../docs/diagram-", $id, ".md")),
@@ -245,19 +251,10 @@ mod tests {
     }
 
     #[test]
-    fn the_repository_has_the_same_index_as_the_site() {
-        let index = include_str!("../../../../docs/README.md");
-        let sections: Vec<_> = index.split("\n## ").skip(1).collect();
-        assert_eq!(sections.len(), GROUPS.len());
-        let row = |Topic { name, summary, markdown }: &Topic| {
-            let title = markdown.lines().next().unwrap().trim_start_matches("# ");
-            format!("| [{title}]({name}.md) | {summary} |")
-        };
-        for (section, (title, topics)) in sections.into_iter().zip(GROUPS) {
-            assert_eq!(section.lines().next(), Some(title));
-            let rows: Vec<_> = section.lines().filter(|line| line.starts_with("| [")).collect();
-            assert_eq!(rows, topics.iter().map(row).collect::<Vec<_>>());
-        }
+    fn the_pages_have_consecutive_numbers() {
+        let mut numbers: Vec<_> = GROUPS.iter().flat_map(|it| it.1).map(|it| it.number).collect();
+        numbers.sort_unstable();
+        assert_eq!(numbers, (1..=numbers.len() as u8).collect::<Vec<_>>());
     }
 
     #[test]
