@@ -1,4 +1,4 @@
-// The dialog of links, lines of code and files. It and its styles are loaded when it is opened.
+// The Share dialog, which offers links, embed code and files. This script and its styles load when the dialog first opens.
 
 import { Job } from "../workers/job.js";
 import { exportControls } from "../export/controls.js";
@@ -11,7 +11,10 @@ import { asset } from "../site/addresses.js";
 import { tr } from "../i18n.js";
 import { sentences } from "../sentences.js";
 
-/** Opens it for the run at hand; in a frame of no origin, which may keep none, without files. */
+/**
+ * Opens the dialog for the figure's current run. In a sandboxed frame, whose origin is "null", the browser may
+ * block downloads, so the dialog offers no files there.
+ */
 export async function share(figure) {
   const host = figure.page ? document.body : figure.root;
   const isOpen = () => host.querySelector("dialog");
@@ -19,7 +22,7 @@ export async function share(figure) {
   const closed = new AbortController();
   const resume = figure.hold();
   const [links] = await Promise.all([linkSection(figure, closed.signal), styles(figure.root.getRootNode())]);
-  // Asked for twice, or of a figure that has stopped meanwhile.
+  // During the wait, the figure may have stopped, or a second click may have opened the dialog.
   if (!figure.player || isOpen()) return closed.abort();
   figure.useLanguage();
   const files = origin === "null" ? null : new Files(figure, figure.address(permalink(figure, true)), !figure.entry.clock);
@@ -63,10 +66,10 @@ export async function share(figure) {
 }
 
 let rules;
-/** The dialogs' sheet by the window of its document: no other document takes it. */
+/** The dialogs' style sheet for each window. A document can adopt only the sheets that its own window has constructed. */
 const sheets = new WeakMap();
 
-/** Puts the dialogs' styles into the page or the shadow root where they are to stand. */
+/** Adds the dialogs' styles to `root`, which is the document or the shadow root that shows a dialog. */
 export async function styles(root) {
   rules ??= fetch(asset("share.css")).then((answer) => answer.text());
   try {
@@ -77,23 +80,23 @@ export async function styles(root) {
     made.replaceSync(text);
     if (!root.adoptedStyleSheets.includes(made)) root.adoptedStyleSheets.push(made);
   } catch {
-    // Plain, and tried again the next time.
+    // The dialog opens without styles, and the next call fetches them again.
     rules = null;
   }
 }
 
-/** The animations of the open story or of the run, and the story's offline file. */
+/** Returns the section that exports the open story or the run as an animation, and the story as an offline file. */
 function exportSection(figure) {
   const { story } = figure.guide;
   const title = story ? tr("Save the story for slides or offline use") : tr("Save the narrated run for slides");
   return fold(title, exportControls(figure, story && (() => story)));
 }
 
-/** What can be kept as a file. The whole run is computed once, in a worker, when the first is asked for. */
+/** The section that saves a picture, the history or the trace. A worker computes the whole run once, for the first file. */
 export class Files {
   /**
    * @param {Pick<import("../figure/figure.js").Figure, "entry" | "language">} figure
-   * @param {string} address the run, with the time and the view of its picture
+   * @param {string} address the run's link, including the time and the view of the picture
    * @param {boolean} hasTimeAxis
    */
   constructor(figure, address, hasTimeAxis) {
@@ -222,8 +225,9 @@ function png(bitmap) {
   return canvas.convertToBlob();
 }
 
-/** A PNG with a description in the file, right after its header of 33 bytes. */
+/** Returns the PNG with its description in an iTXt chunk. The chunk follows the signature and the header, which take 33 bytes. */
 function described(png, description) {
+  // The dots reserve four bytes for the chunk's length, and four for its CRC-32 checksum.
   const chunk = new TextEncoder().encode(`....iTXtDescription\0\0\0\0\0${description}....`);
   const numbers = new DataView(chunk.buffer);
   let sum = -1;
@@ -239,7 +243,7 @@ function described(png, description) {
 const row = (label, hint, ...buttons) =>
   h("div.keep", { role: "group", "aria-label": label }, h("span", {}, label, " ", h("small", {}, hint)), ...buttons);
 
-/** Bytes, for people. */
+/** Formats a number of bytes in kB or MB. */
 const size = (bytes) => (bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `${(bytes / 1e6).toFixed(1)} MB`);
 
 /**
