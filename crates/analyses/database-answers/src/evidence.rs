@@ -29,7 +29,7 @@ impl Configuration<'_> {
         found.unwrap_or_else(|| evidence(EvidenceKind::Model, tr!("Model only").to_owned(), &[]))
     }
 
-    /// Returns the version that the model follows, if its servers had an outcome.
+    /// Returns the product's main tested version, if its servers had an outcome.
     pub(crate) fn real_version(
         &self,
         id: &str,

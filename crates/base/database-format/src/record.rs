@@ -6,7 +6,7 @@
 //! | Kind | Other fields |
 //! |---|---|
 //! | `date`, `method` | A text |
-//! | `product` | The id, the name, the version and the client. The model follows a product's first version. |
+//! | `product` | The id, the name, the version and the client. A product's first version is its main one. |
 //! | `script` | A scenario and the hash of the statements that the servers performed. Only a test reads it. |
 //! | `settings` | Each setting, as `name=value` |
 //! | `outcome` | The scenario or [`DOUBLE_FAILOVER`], the question and the outcome |
@@ -30,7 +30,7 @@ pub struct Record {
     pub date: String,
     /// The description of the test setup.
     pub method: String,
-    /// The tested version that each product's model follows, by the product's id.
+    /// Each product's main tested version, by its id. It can differ from the modelled version.
     pub versions: BTreeMap<String, String>,
     /// The outcomes that were seen.
     pub outcomes: Vec<RealOutcome>,

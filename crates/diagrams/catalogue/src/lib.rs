@@ -1,8 +1,9 @@
 //! The catalogue of the fifteen diagrams. Each runs real protocols, draws the run, and checks it.
 //!
-//! A diagram is one crate in this folder and one line in [`ENTRIES`]. The gallery, pages, links,
-//! controls, custom element, command line and smoke tests are derived from that list. Diagrams share
-//! code through `diagram_kit` and `store_kit`. They never use a browser, a file or a clock.
+//! Each diagram has its own crate beside this one, and an entry in [`ENTRIES`]. The gallery, pages,
+//! links, controls, custom element, command line and smoke tests are derived from that list.
+//! `docs/recipes.md` has all the steps that add a diagram. Diagrams share code through
+//! `diagram_kit` and `store_kit`. They never use a browser, a file or a clock.
 
 pub mod bench;
 pub mod kit;
