@@ -4,7 +4,6 @@
 use super::execution::ProcessSummary;
 use super::game::name;
 use checked_models::ben_or::BenOrView;
-use diagram_kit::one_of;
 use diagram_kit::parts::text::series;
 use i18n::tr;
 use machine::NodeId;
@@ -14,11 +13,19 @@ use protocols::consensus::ben_or::{BenOr, Phase};
 use protocols::consensus::chandra_toueg::{self, ChandraToueg};
 use protocols::consensus::naive::NaiveConsensus;
 use protocols::detector;
+use protocols::one_of;
 use std::cmp::Ordering;
 use std::fmt;
 
-// Defines the enums `Protocol`, `State` and `Msg`, each with one variant for each protocol.
-one_of!(Naive(NaiveConsensus), BenOr(BenOr), ChandraToueg(ChandraToueg));
+// Also declares the enums `State`, `Disk`, `Msg` and `Timer`, with the same variants.
+one_of! {
+    /// The selected protocol.
+    pub enum Protocol: Consensus {
+        Naive(NaiveConsensus),
+        BenOr(BenOr),
+        ChandraToueg(ChandraToueg),
+    }
+}
 
 impl Protocol {
     /// Returns the detector commands that make a process abandon its current coordinator.

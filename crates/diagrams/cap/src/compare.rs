@@ -6,9 +6,9 @@ use diagram_kit::target::ClusterTarget;
 use figure::Tone;
 use figure::run::Run as _;
 use i18n::tr;
-use protocols::store::any::Store;
 use scene::{Rect, Scene, TextStyle, Token};
 use store_kit::cluster::{ClusterMonitor, ControlRun, DrawContext, Run, StoreFinding};
+use store_kit::raft_or_dynamo::Store;
 
 /// The largest number of events in the second run, which is computed at once.
 const EVENTS_MAX: u64 = 100_000;

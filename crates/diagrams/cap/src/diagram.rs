@@ -12,7 +12,6 @@ use figure::{Entry, Frame, MenuItem, Metric, Outcome};
 use i18n::tr;
 use machine::{NodeId, Time};
 use params::Warning;
-use protocols::store::any::{Either, Store};
 use protocols::store::dynamo::{self, Dynamo};
 use protocols::store::raft::{ADMINISTERED_MAX, Raft};
 use scene::{Scene, Style, Target, Token, number};
@@ -23,6 +22,7 @@ use store_kit::cluster::{
     ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, NetworkModel, Run, raft_admin,
     shared_view,
 };
+use store_kit::raft_or_dynamo::{Store, StoreState};
 
 /// The CAP diagram.
 #[derive(Default)]
@@ -98,8 +98,8 @@ impl ClusterDiagram for Cap {
     fn server_commands(run: &Run<Store>, target: &Target) -> Option<Vec<MenuItem>> {
         // Only Raft, the left variant, accepts membership commands.
         raft_admin::menu(run, target, |state| match state {
-            Either::Left(state) => Some(state),
-            Either::Right(_) => None,
+            StoreState::Raft(state) => Some(state),
+            StoreState::Dynamo(_) => None,
         })
     }
 
@@ -217,8 +217,8 @@ fn clamp_params(params: &mut Params) -> Vec<Warning> {
 pub fn config_for(params: &Params, mode: Mode) -> ClusterConfig<'_, Store> {
     let (server, begin) = match mode {
         // Clients wait for three election timeouts, which is usually enough to elect a leader.
-        Mode::Cp => (Either::Left(raft(params)), params.election_timeout() * 3),
-        Mode::Ap => (Either::Right(dynamo(params)), Time::ZERO),
+        Mode::Cp => (Store::Raft(raft(params)), params.election_timeout() * 3),
+        Mode::Ap => (Store::Dynamo(dynamo(params)), Time::ZERO),
     };
     ClusterConfig {
         server,

@@ -5,12 +5,12 @@ use diagram_kit::parts::text::attributes;
 use figure::RunTarget;
 use figure::sketch::{Actor, Sketch};
 use machine::{NodeId, Time};
-use protocols::store::any::{Either, Store};
 use protocols::store::client::WireMessage;
 use protocols::store::dynamo::{PeerMessage, Versions};
 use scene::Target;
 use sim::{Observer, Setup, SimEvent, World};
 use store_kit::cluster::{Cluster, SHOWN_KEY, server};
+use store_kit::raft_or_dynamo::{Store, StoreMsg, StoreState};
 
 /// Labels the replicas and the updates with their vectors for the first key.
 pub fn annotate(sketch: &mut Sketch, setup: &Setup<Cluster<Store>>) {
@@ -72,7 +72,7 @@ impl Observer<Cluster<Store>> for Annotator<'_> {
         let next = self.sketch.messages.get_mut(self.next_message);
         let Some(message) = next.filter(|it| it.target == target) else { return };
         self.next_message += 1;
-        if let WireMessage::Peer(Either::Right(peer)) = &flight.msg
+        if let WireMessage::Peer(StoreMsg::Dynamo(peer)) = &flight.msg
             && let Some(versions) = update(peer)
         {
             let vector = text(Some(versions), self.vectors.len());
@@ -82,7 +82,7 @@ impl Observer<Cluster<Store>> for Annotator<'_> {
 
     fn on_step(&mut self, world: &World<Cluster<Store>>, node: NodeId) {
         let vector = match server(world, node) {
-            Some(Either::Right(state)) => text(state.versions(SHOWN_KEY), self.vectors.len()),
+            Some(StoreState::Dynamo(state)) => text(state.versions(SHOWN_KEY), self.vectors.len()),
             _ => String::new(),
         };
         if let Some(vectors) = self.vectors.get_mut(node.index())

@@ -65,7 +65,7 @@ fn profile(settings: &ProductSettings, _: &InSync) -> Profile {
 }
 
 fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStore {
-    ProductStore::Second(model(deployment.servers(), &settings.cassandra))
+    ProductStore::Dynamo(model(deployment.servers(), &settings.cassandra))
 }
 
 /// Returns Cassandra with its default timers. A read at ONE asks no other server, and no read repairs

@@ -4,7 +4,6 @@ use super::{Deployment, Descriptor, ProductSettings, Profile, Refusal};
 use i18n::tr;
 use machine::{NodeId, Time};
 use params::{choice, params, secs};
-use protocols::store::any::Either;
 use protocols::store::write_region::{Level, WriteRegion};
 use store_kit::cluster::{LeaderTitle, ProductSketch};
 use store_kit::geography::Sites;
@@ -67,7 +66,7 @@ fn profile(settings: &ProductSettings, _: &InSync) -> Profile {
 
 fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStore {
     let (settings, sites) = (&settings.cosmos, deployment.sites);
-    ProductStore::Sixth(Either::Left(WriteRegion {
+    ProductStore::WriteRegion(WriteRegion {
         servers: sites.servers.len() as u8,
         writer: NodeId(sites.leader as u8),
         level: match settings.level {
@@ -79,7 +78,7 @@ fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStor
             CosmosLevel::Prefix | CosmosLevel::Eventual => Level::Eventual,
         },
         heartbeat: Time::ms(500).max(sites.diameter() * 2),
-    }))
+    })
 }
 
 fn refusal(settings: &ProductSettings, sites: &Sites) -> Option<Refusal> {

@@ -74,7 +74,7 @@ fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStor
     let (servers, settings) = (deployment.servers(), &settings.dynamodb);
     match settings.table {
         DynamoTable::GlobalEventual => {
-            ProductStore::Second(without_leader(servers, settings.is_consistent))
+            ProductStore::Dynamo(without_leader(servers, settings.is_consistent))
         }
         DynamoTable::Region | DynamoTable::GlobalStrong => {
             elected::store(with_leader(servers, settings), deployment)

@@ -48,5 +48,5 @@ fn store(_: &ProductSettings, deployment: &Deployment<'_>) -> ProductStore {
     let log = setups::in_sync_log(deployment.sites, deployment.in_sync);
     let last = NodeId(log.servers - 1);
     let controller = if last == log.first_leader { log.controller } else { last };
-    ProductStore::Fourth(IsrLog { controller, heartbeat: FETCH_WAIT, kraft: Some(TIMERS), ..log })
+    ProductStore::IsrLog(IsrLog { controller, heartbeat: FETCH_WAIT, kraft: Some(TIMERS), ..log })
 }

@@ -3,7 +3,6 @@
 use super::{Deployment, Descriptor, ProductSettings, Profile, no_refusal};
 use machine::{NodeId, Time};
 use params::{choice, params};
-use protocols::store::any::Either;
 use protocols::store::supervised::{Confirmation, Storage, Supervised, Synchronous};
 use store_kit::cluster::{LeaderTitle, ProductSketch};
 use store_kit::setups::{InSync, ProductStore, Setup};
@@ -92,7 +91,7 @@ fn profile(settings: &ProductSettings, _: &InSync) -> Profile {
 
 fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStore {
     let settings = &settings.postgres;
-    ProductStore::Sixth(Either::Right(Supervised {
+    ProductStore::Supervised(Supervised {
         servers: deployment.servers(),
         first_primary: NodeId(deployment.sites.leader as u8),
         // This is Patroni's `ttl`.
@@ -116,5 +115,5 @@ fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStor
             _ => Storage::Immediate,
         },
         reads_at_standby: settings.from == PostgresFrom::Standby,
-    }))
+    })
 }

@@ -3,7 +3,6 @@
 use super::{Deployment, Descriptor, ProductSettings, Profile, no_refusal};
 use machine::{NodeId, Time};
 use params::{choice, params};
-use protocols::store::any::Either;
 use protocols::store::supervised::{Confirmation, Storage, Supervised, Synchronous};
 use store_kit::cluster::{LeaderTitle, ProductSketch};
 use store_kit::setups::{InSync, ProductStore, Setup};
@@ -55,7 +54,7 @@ fn profile(settings: &ProductSettings, _: &InSync) -> Profile {
 
 fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStore {
     let Redis { min_replicas, wait, has_log_file, from } = settings.redis;
-    ProductStore::Sixth(Either::Right(Supervised {
+    ProductStore::Supervised(Supervised {
         servers: deployment.servers(),
         first_primary: NodeId(deployment.sites.leader as u8),
         // This is `down-after-milliseconds`.
@@ -68,5 +67,5 @@ fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStor
         // The delay is that of `appendfsync everysec`.
         storage: if has_log_file { Storage::Background(Time::s(1)) } else { Storage::Never },
         reads_at_standby: from == RedisFrom::Replica,
-    }))
+    })
 }

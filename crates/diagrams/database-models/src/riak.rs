@@ -52,7 +52,7 @@ fn profile(settings: &ProductSettings, _: &InSync) -> Profile {
 }
 
 fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStore {
-    ProductStore::Second(model(deployment.servers(), &settings.riak))
+    ProductStore::Dynamo(model(deployment.servers(), &settings.riak))
 }
 
 /// Returns Riak with its default timers.

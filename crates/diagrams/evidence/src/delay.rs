@@ -1,13 +1,12 @@
 //! Finds out from the recorded messages how a write came to reach the storage after its lease.
 
 use super::cause;
-use super::diagram::Evidence;
+use super::diagram::{Evidence, StoreMsg};
 use consistency::analysis::evidence::{ActionRecord, Ledger};
 use figure::Cause;
 use figure::names::node::marked;
 use i18n::tr;
 use machine::Time;
-use protocols::store::any::Either;
 use protocols::store::client::WireMessage;
 use protocols::store::lock::PeerMessage;
 use scene::number::duration;
@@ -44,7 +43,7 @@ impl Delay {
         let lease = &ledger.evidence[action.evidence];
         let copies = || {
             at.run.trail().messages().filter(|it| {
-matches!(it.msg, WireMessage::Peer(Either::Left(PeerMessage::Act(token, id, Some(_))))
+matches!(it.msg, WireMessage::Peer(StoreMsg::Lock(PeerMessage::Act(token, id, Some(_))))
     if token == lease.epoch && Some((id.client, id.number)) == action.act.operation)
 })
         };

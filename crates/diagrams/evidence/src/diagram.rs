@@ -25,7 +25,7 @@ use figure::{
 use i18n::{tr, translate};
 use machine::{NodeId, Ratio, Time};
 use params::Warning;
-use protocols::store::any::Either;
+use protocols::one_of;
 use protocols::store::client::Op;
 use protocols::store::levels::{Level, Levels};
 use protocols::store::lock::Lock;
@@ -39,8 +39,14 @@ use store_kit::cluster::{
 /// The claim that no action took effect on an expired lease.
 pub const IN_TIME: Claim = ("in-time", tr!(const "no action on expired evidence"));
 
-/// The simulated store: replicas under a lock, or replicas that elect a leader by majority.
-pub type Store = Either<Lock, Levels>;
+one_of! {
+    /// The simulated store: replicas under a lock, or replicas that elect a leader by majority.
+    pub enum Store: Server {
+        Lock(Lock),
+        Levels(Levels),
+    }
+    with store_kit::forward_observable_store, store_kit::forward_sketched_store
+}
 
 /// The evidence diagram.
 #[derive(Default)]
@@ -78,7 +84,7 @@ pub fn lock(params: &Params) -> Lock {
 fn store(params: &Params) -> Store {
     let lock = lock(params);
     if !params.is_raft() {
-        return Either::Left(lock);
+        return Store::Lock(lock);
     }
     let mut levels = Levels::new(lock.replicas, params.network.latency * 2, Level::ReadIndex);
     levels.raft.heartbeat = params.renewal;
@@ -95,7 +101,7 @@ fn store(params: &Params) -> Store {
         let longest = if is_unset { lease } else { election_timeout.max(params.renewal) };
         levels.raft.election = longest / 2..=longest;
     }
-    Either::Right(levels)
+    Store::Levels(levels)
 }
 
 /// Returns the configuration of the run.

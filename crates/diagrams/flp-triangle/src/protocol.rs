@@ -5,7 +5,6 @@ use super::competition;
 use super::voting::Voting;
 use diagram_kit::agreement::ObservableConsensus;
 use diagram_kit::agreement::notation::bit;
-use diagram_kit::one_of;
 use diagram_kit::parts::text::series;
 use figure::names::node::marked;
 use i18n::tr;
@@ -16,11 +15,20 @@ use protocols::consensus::flood_set::{FloodSet, Values};
 use protocols::consensus::naive::{Input, NaiveConsensus};
 use protocols::consensus::paxos::{Message, Paxos};
 use protocols::consensus::rounds::Rounds;
+use protocols::one_of;
 use sim::World;
 use std::hash::{Hash, Hasher};
 
-// Defines the enums `Protocol`, `State` and `Msg`, each with one variant for each protocol.
-one_of!(Naive(NaiveConsensus), Paxos(Paxos), FloodSet(Rounds<FloodSet>), BenOr(Voting));
+// Also declares the enums `State`, `Disk`, `Msg` and `Timer`, with the same variants.
+one_of! {
+    /// The selected witness protocol.
+    pub enum Protocol: Consensus {
+        Naive(NaiveConsensus),
+        Paxos(Paxos),
+        FloodSet(Rounds<FloodSet>),
+        BenOr(Voting),
+    }
+}
 
 impl ObservableConsensus for Protocol {
     #[cfg(feature = "stepping")]

@@ -2,8 +2,8 @@
 
 use machine::{NodeId, NodeSet, Time};
 use params::choice;
+use protocols::one_of;
 use protocols::quorum::QuorumSystem;
-use protocols::store::any::OneOfFour::{self, First, Fourth, Second, Third};
 use protocols::store::dynamo::Dynamo;
 use protocols::store::epaxos::EPaxos;
 use protocols::store::levels::{Level, Levels, WriteConcern};
@@ -46,8 +46,16 @@ choice! {
     }
 }
 
-/// A store that runs any of the four protocols that designs use.
-pub type AnyStore = OneOfFour<Levels, Dynamo, Abd, EPaxos>;
+one_of! {
+    /// A store that runs any of the four protocols that designs use.
+    pub enum AnyStore: Server {
+        Levels(Levels),
+        Dynamo(Dynamo),
+        Abd(Abd),
+        EPaxos(EPaxos),
+    }
+    with store_kit::forward_observable_store
+}
 
 /// The fractions of its replicas that a design depends on.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -75,29 +83,30 @@ impl StoreKind {
     /// Builds the store for the replicas in `sites` and for the clients' request `timeout`.
     pub fn build(self, sites: &Sites, timeout: Time) -> AnyStore {
         let levels = |level, concern| levels(sites, level, concern);
-        let dynamo =
-            |owners, quorum, sloppy| Second(dynamo(sites, timeout, (owners, quorum), sloppy));
+        let dynamo = |owners, quorum, sloppy| {
+            AnyStore::Dynamo(dynamo(sites, timeout, (owners, quorum), sloppy))
+        };
         let servers = sites.servers.len() as u8;
         match self {
-            Self::Lease => First(levels(Level::Lease, WriteConcern::ByMajority)),
-            Self::Log => First(levels(Level::ReadIndex, WriteConcern::ByMajority)),
+            Self::Lease => AnyStore::Levels(levels(Level::Lease, WriteConcern::ByMajority)),
+            Self::Log => AnyStore::Levels(levels(Level::ReadIndex, WriteConcern::ByMajority)),
             Self::Flexible => {
                 let mut store = levels(Level::Lease, WriteConcern::ByMajority);
                 // Reduces the write quorum from a majority to two replicas.
                 store.raft.quorum_reduction = (store.raft.servers / 2).saturating_sub(1);
-                First(store)
+                AnyStore::Levels(store)
             }
-            Self::Follower => First(levels(Level::Eventual, WriteConcern::ByMajority)),
-            Self::Leader => First(levels(Level::Primary, WriteConcern::ByLeader)),
+            Self::Follower => AnyStore::Levels(levels(Level::Eventual, WriteConcern::ByMajority)),
+            Self::Leader => AnyStore::Levels(levels(Level::Primary, WriteConcern::ByLeader)),
             Self::Strict => dynamo(3, 2, false),
             Self::Sloppy => dynamo(3, 2, true),
             // Every replica owns every key, so the nearest replica can answer.
             Self::One => dynamo(servers, 1, true),
-            Self::Register => Third(Abd::new(servers)),
+            Self::Register => AnyStore::Abd(Abd::new(servers)),
             Self::Signed => {
                 let byzantine = (servers - 1) / 3;
                 let quorums = QuorumSystem::dissemination(servers, byzantine);
-                Third(Abd {
+                AnyStore::Abd(Abd {
                     reads: quorums.clone(),
                     writes: quorums,
                     // The last replicas are Byzantine.
@@ -106,7 +115,7 @@ impl StoreKind {
                     ..Abd::new(servers)
                 })
             }
-            Self::EPaxos => Fourth(EPaxos::for_network(servers, sites.diameter())),
+            Self::EPaxos => AnyStore::EPaxos(EPaxos::for_network(servers, sites.diameter())),
         }
     }
 }
@@ -115,18 +124,18 @@ impl StoreKind {
 pub fn replica_requirements(store: &AnyStore) -> ReplicaRequirements {
     let share = |count: usize, total: u8| count as f64 / f64::from(total);
     match store {
-        First(Levels { raft, level, write_concern, .. }) => {
+        AnyStore::Levels(Levels { raft, level, write_concern, .. }) => {
             let leader_only = *write_concern == WriteConcern::ByLeader;
             let writes = if leader_only { 1 } else { raft.quorum() };
             let reads = if *level == Level::Eventual { 1 } else { raft.election_quorum() };
             let [writes, reads] = [writes, reads].map(|count| share(count, raft.servers));
             ReplicaRequirements { writes, reads, honest: 1.0 }
         }
-        Second(Dynamo { n, r, w, .. }) => {
+        AnyStore::Dynamo(Dynamo { n, r, w, .. }) => {
             let [writes, reads] = [w, r].map(|count| share((*count).into(), *n));
             ReplicaRequirements { writes, reads, honest: 1.0 }
         }
-        Third(abd) => {
+        AnyStore::Abd(abd) => {
             let smallest_share = |quorums: &QuorumSystem| {
                 let size = |size: &usize| quorums.is_quorum(NodeSet::first(*size));
                 share((1..).find(size).unwrap_or_default(), abd.servers)
@@ -138,7 +147,7 @@ pub fn replica_requirements(store: &AnyStore) -> ReplicaRequirements {
                 honest,
             }
         }
-        Fourth(epaxos) => {
+        AnyStore::EPaxos(epaxos) => {
             // The fast quorum may be larger, but a majority is enough to commit.
             let majority = share(epaxos.majority(), epaxos.servers);
             ReplicaRequirements { writes: majority, reads: majority, honest: 1.0 }

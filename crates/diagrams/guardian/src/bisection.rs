@@ -4,13 +4,12 @@
 //! finds an event such that the run is correct if the mechanism is enabled just before it, and
 //! incorrect if it is enabled just after.
 
-use super::config::{Store, cluster_config};
+use super::config::{Store, StoreNote, cluster_config};
 use super::params::Params;
 use super::probe::{EVENTS_MAX, Event, Probe};
 use diagram_kit::parts::text::name;
 use i18n::tr;
 use machine::{NodeId, Time};
-use protocols::store::any::OneOfFive::First;
 use protocols::store::client::Note;
 use protocols::store::raft::{self, AdminNote};
 use sim::{InFlightMessage, Input, NodeNames, SimEvent};
@@ -60,7 +59,7 @@ impl Bisection {
                 // A request can share its step with other interventions.
                 SimEvent::Noted(
                     node,
-                    Note::Server(First(raft::Note::Admin(note @ AdminNote::Started(_)))),
+                    Note::Server(StoreNote::Raft(raft::Note::Admin(note @ AdminNote::Started(_)))),
                 ) => {
                     description = Some(text::describe_event(
                         guarded.names(),

@@ -4,8 +4,8 @@ use super::params::{Guard, Params};
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::byzantine::pbft::Pbft;
 use protocols::byzantine::{ByzantineStrategy, ByzantineSystem};
+use protocols::one_of;
 use protocols::quorum::QuorumSystem;
-use protocols::store::any::OneOfFive::{self, Fifth, First, Fourth, Second, Third};
 use protocols::store::consensus_server::ConsensusServer;
 use protocols::store::lazy::{self, LazyReplication};
 use protocols::store::lock::Lock;
@@ -15,9 +15,17 @@ use sim::Clock;
 use store_kit::cluster::param_groups::{Clients, Elections, Pace};
 use store_kit::cluster::{ClusterConfig, NetworkModel, homes};
 
-/// A store that runs any of the five protocols that the mechanisms belong to.
-pub type Store =
-    OneOfFive<Raft, Lock, Abd, LazyReplication, ConsensusServer<ByzantineSystem<Pbft>>>;
+one_of! {
+    /// A store that runs any of the five protocols that the mechanisms belong to.
+    pub enum Store: Server {
+        Raft(Raft),
+        Lock(Lock),
+        Abd(Abd),
+        Lazy(LazyReplication),
+        Pbft(ConsensusServer<ByzantineSystem<Pbft>>),
+    }
+    with store_kit::forward_observable_store, store_kit::forward_sketched_store
+}
 
 /// The clock drift in the runs with leases.
 const ACTUAL_DRIFT: Ratio = Ratio::percent(20);
@@ -100,9 +108,9 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
         if mechanism == Mechanism::CommitBeforeChange {
             raft = raft.with_administration(0);
         }
-        (First(raft), election * 3, Vec::new())
+        (Store::Raft(raft), election * 3, Vec::new())
     };
-    let register = |abd| (Third(abd), Time::ZERO, Vec::new());
+    let register = |abd| (Store::Abd(abd), Time::ZERO, Vec::new());
     let lazy = |mechanism, ttl| {
         let lazy = LazyReplication {
             ttl,
@@ -114,7 +122,7 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
         let error = CLOCK_ERROR.as_us().cast_signed();
         // The first replica's clock is ahead, and the others are behind.
         let clocks = (0..n).map(|index| clock(if index == 0 { error } else { -error }));
-        (Fourth(lazy), Time::ZERO, clocks.collect())
+        (Store::Lazy(lazy), Time::ZERO, clocks.collect())
     };
     match params.guard {
         Guard::Majority => raft(Mechanism::Majority),
@@ -126,7 +134,7 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
         Guard::Session => raft(Mechanism::Session),
         Guard::StoredSession => raft(Mechanism::StoredSession),
         Guard::Membership => raft(Mechanism::CommitBeforeChange),
-        Guard::Pbft => (Fifth(ConsensusServer(pbft(params))), Time::ZERO, Vec::new()),
+        Guard::Pbft => (Store::Pbft(ConsensusServer(pbft(params))), Time::ZERO, Vec::new()),
         Guard::Fencing => {
             let (lease, renewal) = (Time::s(1), Time::ms(200));
             let lock = Lock { lease, renewal, drift: ASSUMED_DRIFT, fencing: on, ..Lock::new(n) };
@@ -135,7 +143,7 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
             // The lease holders' clocks are slow, and the lock service's clock is fast.
             let mut clocks = vec![clock(-drift); n.into()];
             clocks.push(clock(drift));
-            (Second(lock), params.network.latency * 8, clocks)
+            (Store::Lock(lock), params.network.latency * 8, clocks)
         }
         Guard::Dependencies => lazy(lazy::Mechanism::Dependencies, None),
         Guard::CommitWait => lazy(lazy::Mechanism::CommitWait, None),

@@ -9,7 +9,7 @@ use super::cards::MECHANISM;
 use super::cause;
 use super::chain;
 use super::comparison;
-use super::config::{Store, cluster_config};
+use super::config::{Store, StoreState, cluster_config};
 use super::draw::Picture;
 use super::finding::{MainFinding, invariant_verdict};
 use super::measure;
@@ -32,7 +32,6 @@ use figure::{
 use i18n::tr;
 use machine::Ratio;
 use params::{Parameters, Warning};
-use protocols::store::any::OneOfFive::First;
 use scene::{Point, Scene, Style, Target, Token};
 use sim::{Input, Intervention, NodeNames};
 use std::cell::RefCell;
@@ -214,7 +213,7 @@ impl ClusterDiagram for Guardian {
 
     fn server_commands(run: &Run<Store>, target: &Target) -> Option<Vec<MenuItem>> {
         raft_admin::menu(run, target, |state| match state {
-            First(state) => Some(state),
+            StoreState::Raft(state) => Some(state),
             _ => None,
         })
     }

@@ -5,11 +5,11 @@
 //! counterexample, and shrinking can remove any action.
 
 use super::chain;
-use super::config::{Store, cluster_config};
+use super::config::{Store, StoreNote, cluster_config};
 use super::params::Params;
 use super::probe::{Event, Probe};
+use machine::command::Request;
 use machine::{NodeId, NodeSet, Time};
-use protocols::store::any::OneOfFive::First;
 use protocols::store::client::{ClientNote, Note, Server};
 use protocols::store::raft::Note::{BecameLeader, Committed, Voted};
 use protocols::store::raft::{AdminAction, AdminRequest};
@@ -126,8 +126,8 @@ fn requests(params: &Params, rng: &mut Rng) -> Vec<Input> {
         let gap_max = Time::us(2_000_000_000 / clients.rate);
         at = next_millisecond(at + rng.time(&(Time::ZERO..=gap_max)));
         let node = NodeId(config.servers as u8 + rng.below(clients.count as u32) as u8);
-        // A command's code is twice the key, plus one for a write.
-        let code = 2 * rng.below(clients.keys as u32) + u32::from(!rng.bernoulli(clients.reads));
+        let key = rng.below(clients.keys as u32) as u8;
+        let code = Request { key, is_write: !rng.bernoulli(clients.reads), server: None }.code();
         inputs.push(Input { at, intervention: Intervention::Command { node, code } });
     }
     inputs
@@ -137,9 +137,12 @@ impl Trigger {
     fn matches(self, note: &Note<<Store as Server>::Note>) -> bool {
         matches!(
             (self, note),
-            (Self::Vote, Note::Server(First(Voted { .. })))
-                | (Self::Lead, Note::Server(First(BecameLeader { .. } | Committed { .. })))
-                | (Self::Election, Note::Server(First(BecameLeader { .. })))
+            (Self::Vote, Note::Server(StoreNote::Raft(Voted { .. })))
+                | (
+                    Self::Lead,
+                    Note::Server(StoreNote::Raft(BecameLeader { .. } | Committed { .. }))
+                )
+                | (Self::Election, Note::Server(StoreNote::Raft(BecameLeader { .. })))
                 | (Self::Request, Note::Client(ClientNote::Invoked(..)))
         )
     }

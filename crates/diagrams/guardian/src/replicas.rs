@@ -5,7 +5,7 @@
 //! have the same value, that side names the value once.
 
 use super::comparison::Panel;
-use super::config::byzantine;
+use super::config::{StoreState, byzantine};
 use super::evidence::Act;
 use super::params::Guard;
 use super::violation;
@@ -18,7 +18,6 @@ use figure::names::node::marked;
 use figure::{RunTarget, Verdict, VerdictStatus};
 use i18n::tr;
 use machine::{NodeId, NodeSet};
-use protocols::store::any::OneOfFive::{First, Fourth};
 use protocols::store::client::{Op, Outcome, Value};
 use protocols::store::register::FORGED;
 use scene::layout::Span::{Fixed, Share};
@@ -141,11 +140,11 @@ impl ClusterView<'_> {
                     [tr!("clock {error} slow"), format!("−{error}")]
                 }
             }
-            (Guard::Dependencies, Fourth(state)) => {
+            (Guard::Dependencies, StoreState::Lazy(state)) => {
                 let other = state.entries().iter().rfind(|entry| entry.key != SHOWN_KEY)?;
                 same(assignment(other.key, other.value))
             }
-            (Guard::Tombstones, Fourth(state)) => match state.entry(SHOWN_KEY)?.value {
+            (Guard::Tombstones, StoreState::Lazy(state)) => match state.entry(SHOWN_KEY)?.value {
                 NEVER_WRITTEN => same(tr!("tombstone").to_owned()),
                 value => self.is_revived(value).then(|| same(tr!("revived").to_owned()))?,
             },
@@ -157,7 +156,7 @@ impl ClusterView<'_> {
                 let server = &monitor.snapshot().nodes[id.index()].server;
                 (server.role == Role::Leader).then(|| same(server.version.clone()))?
             }
-            (Guard::OwnTerm, First(state)) => {
+            (Guard::OwnTerm, StoreState::Raft(state)) => {
                 let (index, term) = attempt?.inherited.filter(|it| it.0 >= state.log().base())?;
                 if state.log().term_at(index) == Some(term) {
                     [tr!("has entry {index}"), tr!("entry {index}")]
@@ -165,12 +164,14 @@ impl ClusterView<'_> {
                     [tr!("lacks entry {index}"), tr!("no entry {index}")]
                 }
             }
-            (Guard::Membership, First(state)) => {
+            (Guard::Membership, StoreState::Raft(state)) => {
                 let mut everyone = monitor.snapshot().all_servers().iter();
                 let removed = marked(everyone.find(|other| !state.members().is_voter(*other))?);
                 [tr!("excludes {removed}"), tr!("drops {removed}")]
             }
-            (guard, First(state)) if guard == Guard::Vote || violation::is_split(self.verdict) => {
+            (guard, StoreState::Raft(state))
+                if guard == Guard::Vote || violation::is_split(self.verdict) =>
+            {
                 same(tr!("term {term}", term = state.term()))
             }
             _ => return None,

@@ -27,7 +27,7 @@ use machine::{NodeId, Ratio, Time};
 use params::Parameters as _;
 use params::Warning;
 use protocols::latency::Latency as LatencyModel;
-use protocols::store::any::OneOfFour::{self, First, Fourth, Second, Third};
+use protocols::one_of;
 use protocols::store::client::Op;
 use protocols::store::epaxos::EPaxos;
 use protocols::store::lazy::LazyReplication;
@@ -55,9 +55,17 @@ pub struct Latency {
     scale: Option<Scale>,
 }
 
-/// The simulated store: a leader-based store at the selected level, a leaderless register,
-/// EPaxos, or lazy replication with local writes.
-pub type Store = OneOfFour<Levels, Abd, EPaxos, LazyReplication>;
+one_of! {
+    /// The simulated store: a leader-based store at the selected level, a leaderless register,
+    /// EPaxos, or lazy replication with local writes.
+    pub enum Store: Server {
+        Levels(Levels),
+        Abd(Abd),
+        EPaxos(EPaxos),
+        Lazy(LazyReplication),
+    }
+    with store_kit::forward_observable_store
+}
 
 /// The number of operations that read the same state with [`ConsistencyLevel::Snapshot`].
 pub const SNAPSHOT_OPERATIONS: u8 = 4;
@@ -70,7 +78,11 @@ pub fn store(settings: &Settings, sites: &Sites) -> Store {
     let servers = sites.servers.len() as u8;
     if let level @ Some(_) = settings.lazy_level() {
         let clients_move = settings.clients_move;
-        return Fourth(LazyReplication { level, clients_move, ..LazyReplication::new(servers) });
+        return Store::Lazy(LazyReplication {
+            level,
+            clients_move,
+            ..LazyReplication::new(servers)
+        });
     }
     let level = match settings.level {
         ConsistencyLevel::Eventual => Level::Eventual,
@@ -87,17 +99,17 @@ pub fn store(settings: &Settings, sites: &Sites) -> Store {
         ConsistencyLevel::Lease => Level::Lease,
         ConsistencyLevel::ReadIndex => Level::ReadIndex,
         ConsistencyLevel::Log => Level::Log,
-        ConsistencyLevel::Register => return Second(Abd::new(servers)),
+        ConsistencyLevel::Register => return Store::Abd(Abd::new(servers)),
         ConsistencyLevel::EPaxos => {
             let store = EPaxos::for_network(servers, sites.diameter());
-            return Third(EPaxos { clients_move: settings.clients_move, ..store });
+            return Store::EPaxos(EPaxos { clients_move: settings.clients_move, ..store });
         }
     };
     let write_concern = match settings.acknowledge {
         AckPolicy::Majority => WriteConcern::ByMajority,
         AckPolicy::Leader => WriteConcern::ByLeader,
     };
-    First(Levels {
+    Store::Levels(Levels {
         write_concern,
         leader: NodeId(sites.leader as u8),
         clients_move: settings.clients_move,
@@ -110,8 +122,8 @@ pub fn store(settings: &Settings, sites: &Sites) -> Store {
 pub fn predicted_latency(settings: &Settings, sites: &Sites, client: usize) -> LatencyModel {
     let store = store(settings, sites);
     sites.latency(client, |home| match &store {
-        First(levels) => levels.latency(home, &|a, b| sites.round_trip(a, b)),
-        Second(abd) => {
+        Store::Levels(levels) => levels.latency(home, &|a, b| sites.round_trip(a, b)),
+        Store::Abd(abd) => {
             // The client reaches its home replica, which then waits for a quorum.
             let local_trip = sites.round_trip(home, home);
             let round_trip =
@@ -123,8 +135,8 @@ pub fn predicted_latency(settings: &Settings, sites: &Sites, client: usize) -> L
                     .map(|latency| local_trip + latency.unwrap_or_default());
             LatencyModel { read, write }
         }
-        Third(epaxos) => epaxos.latency(home, &|a, b| sites.round_trip(a, b)),
-        Fourth(_) => {
+        Store::EPaxos(epaxos) => epaxos.latency(home, &|a, b| sites.round_trip(a, b)),
+        Store::Lazy(_) => {
             let local_trip = sites.round_trip(home, home);
             LatencyModel { read: local_trip, write: local_trip }
         }

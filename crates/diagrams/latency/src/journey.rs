@@ -3,10 +3,9 @@
 //! While a read is pending, the tracer records every message with its *cause*: the message whose
 //! handler sent it. Following the causes back from the response gives the read's *journey*.
 
-use super::diagram::Store;
+use super::diagram::{Store, StoreMsg};
 use consistency::{OpStatus, RegisterOp};
 use machine::{Machine, NodeId, Time};
-use protocols::store::any::OneOfFour::{First, Second};
 use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, Value, WireMessage};
 use protocols::store::{levels, raft, register};
 use sim::{Observer, SimEvent, World};
@@ -178,11 +177,11 @@ fn reports_value(message: &<Cluster<Store> as Machine>::Msg) -> bool {
     const NEVER_WRITTEN: Value = 0;
     match message {
         WireMessage::Response(_, outcome, _)
-        | WireMessage::Peer(First(
+        | WireMessage::Peer(StoreMsg::Levels(
             levels::PeerMessage::Outcome(_, outcome, _)
             | levels::PeerMessage::Raft(raft::Message::Relay(_, outcome)),
         )) => matches!(outcome, Outcome::Read(value, _) if *value != NEVER_WRITTEN),
-        WireMessage::Peer(Second(register::PeerMessage::Answer { copy, .. })) => {
+        WireMessage::Peer(StoreMsg::Abd(register::PeerMessage::Answer { copy, .. })) => {
             copy.value != NEVER_WRITTEN
         }
         _ => false,

@@ -15,7 +15,6 @@ use figure::sketch::{Detail, Sketch};
 use figure::{Claim, Cue, Entry, Frame, MenuItem, Metric, Outcome, Verdict, VerdictStatus};
 use i18n::{tr, translate};
 use machine::{NodeId, NodeSet, Ratio, Time};
-use protocols::store::any::{Either, Store};
 use protocols::store::dynamo::{self, Dynamo};
 use protocols::store::modes::breaker::{self, CallOutcome, CallerConfig};
 use protocols::store::modes::{Mode, Modes};
@@ -26,6 +25,7 @@ use store_kit::cluster::{
     CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
     SHOWN_KEY, raft_admin,
 };
+use store_kit::raft_or_dynamo::{Store, StoreState};
 
 /// The claim that every mode kept its promise.
 pub const PROMISES_KEPT: Claim = ("contract", tr!(const "every mode kept its promise"));
@@ -42,12 +42,12 @@ fn store(params: &Params) -> Store {
         Policy::Cp => {
             let election = params.network.latency * 7;
             let heartbeat = params.network.latency * 2;
-            Either::Left(
+            Store::Raft(
                 Raft { election: election..=election * 2, heartbeat, ..Raft::new(servers) }
                     .with_administration(0),
             )
         }
-        Policy::Ap => Either::Right(Dynamo {
+        Policy::Ap => Store::Dynamo(Dynamo {
             servers,
             n: 3,
             r: 2,
@@ -66,8 +66,8 @@ fn store(params: &Params) -> Store {
 /// Returns the replicas that must store the key in the picture.
 pub fn owners(params: &Params) -> NodeSet {
     match store(params) {
-        Either::Left(_) => NodeSet::first(params.replicas as usize),
-        Either::Right(dynamo) => dynamo.owners(SHOWN_KEY).collect(),
+        Store::Raft(_) => NodeSet::first(params.replicas as usize),
+        Store::Dynamo(dynamo) => dynamo.owners(SHOWN_KEY).collect(),
     }
 }
 
@@ -127,8 +127,8 @@ impl ClusterDiagram for OperatingModes {
 
     fn server_commands(run: &Run<Modes<Store>>, target: &Target) -> Option<Vec<MenuItem>> {
         raft_admin::menu(run, target, |state| match state.store() {
-            Either::Left(raft) => Some(raft),
-            Either::Right(_) => None,
+            StoreState::Raft(raft) => Some(raft),
+            StoreState::Dynamo(_) => None,
         })
     }
 

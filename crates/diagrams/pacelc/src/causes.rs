@@ -59,7 +59,7 @@ impl Causes<'_> {
     pub fn path(self, read: &ClientOperation) -> Option<ReadPath> {
         let (origin, home) = (self.report.origin(read)?, self.report.receiver(read));
         let settings = &self.params.values;
-        if let ProductStore::Fifth(store) = self.store()
+        if let ProductStore::Elected(store) = self.store()
             && self.report.servers() > 1
             && origin.source != Source::OutsideGroup
         {

@@ -7,13 +7,12 @@ use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use figure::LegendSymbol;
 use i18n::tr;
 use machine::NodeSet;
-use protocols::store::any::OneOfSix::Fourth;
 use protocols::store::client::{Process, ProcessDisk};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 use sim::ProcessState;
 use store_kit::cluster::shared_view;
 use store_kit::cluster::{DrawContext, Run};
-use store_kit::setups::ProductStore;
+use store_kit::setups::{ProductStore, StoreDisk, StoreState};
 
 /// The legend symbols that this view adds to those of the cluster.
 pub const SYMBOLS: &[LegendSymbol] =
@@ -56,11 +55,14 @@ pub fn draw(context: &mut DrawContext<'_, Pacelc>, zoom: f32, scene: &mut Scene)
 
 /// Returns the set on the controller's disk at the playhead, if the store has a controller.
 fn in_sync_set(run: &Run<ProductStore>) -> Option<NodeSet> {
-    // The fourth kind of `ProductStore` is the log with an in-sync replica set.
-    let Fourth(store) = &run.setup().machine.server else { return None };
+    let ProductStore::IsrLog(store) = &run.setup().machine.server else { return None };
     match run.playhead().process_state(store.controller) {
-        ProcessState::Up(Process::Server(Fourth(state))) => Some(state.disk.metadata.in_sync),
-        ProcessState::Down(ProcessDisk::Server(Fourth(disk))) => Some(disk.metadata.in_sync),
+        ProcessState::Up(Process::Server(StoreState::IsrLog(state))) => {
+            Some(state.disk.metadata.in_sync)
+        }
+        ProcessState::Down(ProcessDisk::Server(StoreDisk::IsrLog(disk))) => {
+            Some(disk.metadata.in_sync)
+        }
         _ => None,
     }
 }

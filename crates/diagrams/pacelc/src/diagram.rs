@@ -375,7 +375,7 @@ fn place_clients(params: &mut Params) -> Option<Warning> {
     let homes: Vec<usize> = match params.values.homes {
         ChoiceOrServers::Choice(Homes::Regions) => match params.values.server(sites) {
             // Kafka's clients are beside its brokers, and not beside its controller.
-            ProductStore::Fourth(log)
+            ProductStore::IsrLog(log)
                 if params.values.has_product()
                     && log.servers > 1
                     && !params.texts.names_clients() =>

@@ -11,8 +11,8 @@
 use super::params::Settings;
 use super::{defaults, diagram};
 use diagram_kit::batch::AuxiliaryRun;
+use machine::command::Request;
 use machine::{NodeId, NodeSet, Time};
-use protocols::store::any::OneOfSix::Fourth;
 use protocols::store::client::{Key, Op, Outcome};
 use sim::{Input, Intervention};
 use store_kit::cluster::param_groups::{Pace, Partition};
@@ -30,9 +30,6 @@ pub const RUNS: usize = 4;
 
 /// The highest request rate of a client in a test run, in requests per second.
 const RATE_MAX: u64 = 20;
-
-/// The command that makes a client write the first key.
-const WRITE_COMMAND: u32 = 1;
 
 /// The schedule of the test runs. It is the same for all stores, and longer for a product.
 pub struct Experiment {
@@ -145,8 +142,7 @@ impl Experiment {
     fn staged(&self, store: Setup) -> Option<Self> {
         let (mut settings, mut sites) =
             (Settings { store, ..self.settings.clone() }, self.sites.clone());
-        // The fourth kind of `ProductStore` is the log with an in-sync replica set.
-        let Fourth(log) = settings.server(&sites) else {
+        let ProductStore::IsrLog(log) = settings.server(&sites) else {
             return None;
         };
         // The minority is the smallest permitted in-sync set, but leaves out at least one replica.
@@ -209,7 +205,7 @@ impl Experiment {
             let mut inputs = vec![Input { at: self.start, intervention: partition }];
             // One write reaches the minority before any replica can detect the partition.
             if let Some(node) = self.clients().find(|client| self.in_minority(*client)) {
-                let write = Intervention::Command { node, code: WRITE_COMMAND };
+                let write = Intervention::Command { node, code: Request::write(0).code() };
                 inputs.push(Input { at: self.start + Time::ms(1), intervention: write });
             }
             return inputs;

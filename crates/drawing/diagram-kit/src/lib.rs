@@ -1,10 +1,9 @@
 //! The building blocks that any diagram can use. The crate `store_kit` adds those for stores.
 //!
 //! - [`base_entry!`] and [`views!`] declare a diagram's entry and its views.
-//! - [`agreement`] records, describes and draws a run of a consensus protocol, and [`one_of!`]
-//!   combines several such protocols into one state machine.
-//! - [`sketch`] records and draws the view of that name.
-//! - [`lanes`] lays out lanes over a time axis, on which [`sequence`] draws messages.
+//! - [`agreement`] records, describes and draws a run of a consensus protocol.
+//! - [`sketch`] records a run, and draws the views `sketch` and `sequence`.
+//! - [`lanes`] lays out lanes over a time axis, on which [`lanes_view`] draws messages.
 //! - [`parts`] has the look of a replica, and common legend symbols, menu entries and text.
 //! - [`bars`] draws periods of time as bars, and [`state_diagram`] draws states with moving tokens.
 //! - [`plot`] draws the axes and direct labels of a large chart.
@@ -27,13 +26,12 @@ pub mod facts;
 pub mod holds;
 pub mod item_results;
 pub mod lanes;
+pub mod lanes_view;
 pub mod message_interventions;
-mod one_of;
 pub mod outcomes;
 pub mod parts;
 pub mod plot;
 pub mod remarks;
-pub mod sequence;
 pub mod sketch;
 pub mod state_diagram;
 #[cfg(feature = "stepping")]

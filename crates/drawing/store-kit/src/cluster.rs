@@ -74,6 +74,8 @@ pub use sketch::{LeaderTitle, ProductSketch};
 pub use snapshot::EndedMessage;
 
 pub use monitor::{ClusterMonitor, VIEWS, zoom_for_window};
+#[doc(hidden)]
+pub use store::forwarding;
 pub use store::{Cluster, MessageKind, NEVER_WRITTEN, ObservableStore, Role, SHOWN_KEY, server};
 pub use text::message;
 pub use trial::{HistoryRecorder, Trial};

@@ -6,8 +6,7 @@ use figure::{FaultKind, FaultSetting};
 use i18n::tr;
 use machine::{NodeId, Time};
 use params::{Warning, choice, ms, params, secs};
-use protocols::store::any::Either;
-use protocols::store::any::OneOfSix::{self, First, Fourth, Second, Third};
+use protocols::one_of;
 use protocols::store::dynamo::{self, Completion, Dynamo, Timestamps};
 use protocols::store::elected::Elected;
 use protocols::store::isr::{self, IsrLog};
@@ -98,9 +97,19 @@ impl InSync {
     }
 }
 
-/// The store of any product, or of any [`Setup`].
-pub type ProductStore =
-    OneOfSix<Levels, Dynamo, Pnuts, IsrLog, Elected, Either<WriteRegion, Supervised>>;
+one_of! {
+    /// The store of any product, or of any [`Setup`].
+    pub enum ProductStore: Server {
+        Levels(Levels),
+        Dynamo(Dynamo),
+        Pnuts(Pnuts),
+        IsrLog(IsrLog),
+        Elected(Elected),
+        WriteRegion(WriteRegion),
+        Supervised(Supervised),
+    }
+    with crate::forward_observable_store, crate::forward_sketched_store
+}
 
 /// The number of heartbeat intervals before clients start. By then a leader is elected and holds a
 /// lease.
@@ -206,24 +215,26 @@ impl Setup {
         uncertainty: Time,
     ) -> ProductStore {
         let (servers, diameter) = (sites.servers.len() as u8, sites.diameter());
-        let levels = |level, write_concern| First(levels(sites, level, write_concern));
+        let levels =
+            |level, write_concern| ProductStore::Levels(levels(sites, level, write_concern));
         let strict = |owners, quorum| dynamo(sites, timeout, (owners, quorum), false);
         let sloppy = |owners, quorum| dynamo(sites, timeout, (owners, quorum), true);
-        let wall_clock = |store, completion| Second(with_wall_clock(&store, timeout, completion));
+        let wall_clock =
+            |store, completion| ProductStore::Dynamo(with_wall_clock(&store, timeout, completion));
         match self {
             Self::Log => levels(Level::ReadIndex, WriteConcern::ByMajority),
             Self::Follower => levels(Level::Eventual, WriteConcern::ByMajority),
             Self::Session => levels(Level::ReadYourWrites, WriteConcern::ByMajority),
             Self::Leader => levels(Level::Primary, WriteConcern::ByLeader),
-            Self::Timeline => Third(Pnuts::new(servers, diameter, ReadMode::Any)),
-            Self::Strict => Second(strict(3, 2)),
-            Self::Sloppy => Second(sloppy(3, 2)),
+            Self::Timeline => ProductStore::Pnuts(Pnuts::new(servers, diameter, ReadMode::Any)),
+            Self::Strict => ProductStore::Dynamo(strict(3, 2)),
+            Self::Sloppy => ProductStore::Dynamo(sloppy(3, 2)),
             // Every replica owns every key, so the nearest replica can answer.
-            Self::One => Second(sloppy(servers, 1)),
+            Self::One => ProductStore::Dynamo(sloppy(servers, 1)),
             Self::Lease => levels(Level::Lease, WriteConcern::ByMajority),
             Self::CassandraQuorum => wall_clock(strict(3, 2), Completion::BlockingRepair),
             Self::CassandraOne => wall_clock(strict(servers, 1), Completion::Replies),
-            Self::WallClock => Second(Dynamo {
+            Self::WallClock => ProductStore::Dynamo(Dynamo {
                 timestamps: Timestamps::PlainWallClock,
                 ..with_wall_clock(&strict(servers, 1), timeout, Completion::Replies)
             }),
@@ -231,7 +242,7 @@ impl Setup {
                 let conflict = dynamo::ConflictResolution::Siblings;
                 wall_clock(Dynamo { conflict, ..sloppy(3, 2) }, Completion::Replies)
             }
-            Self::Cosmos => Third(Pnuts {
+            Self::Cosmos => ProductStore::Pnuts(Pnuts {
                 write_region: Some(NodeId(sites.leader as u8)),
                 // With 0, the master never moves.
                 moves_after: 0,
@@ -244,8 +255,8 @@ impl Setup {
             Self::Downgrade => {
                 wall_clock(strict(servers, servers / 2 + 1), Completion::Downgrading)
             }
-            Self::Kafka => Fourth(in_sync_log(sites, in_sync)),
-            Self::Spanner => First(Levels {
+            Self::Kafka => ProductStore::IsrLog(in_sync_log(sites, in_sync)),
+            Self::Spanner => ProductStore::Levels(Levels {
                 clock_uncertainty: Some(uncertainty),
                 ..self::levels(sites, Level::Lease, WriteConcern::ByMajority)
             }),

@@ -13,6 +13,7 @@
 //! - [`quorum`]: quorum systems.
 //!
 //! [`invariant`] defines named safety invariants, and [`latency`] has closed-form latencies.
+//! [`one_of!`] combines several protocols into one, which is selected at run time.
 //!
 //! A protocol never reads a clock, draws a random number or performs I/O. It requests timers,
 //! choices and messages as effects. The crate does not depend on the simulator or on the model
@@ -27,6 +28,7 @@ pub mod detector;
 pub mod invariant;
 pub mod latency;
 pub mod merkle_proof;
+mod one_of;
 pub mod quorum;
 pub mod transaction;
 pub mod transport;

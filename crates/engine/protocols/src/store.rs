@@ -26,10 +26,9 @@
 //! The adapters:
 //! - [`modes`] adds a failure detector and circuit breakers to any store.
 //! - [`services`] puts caches, gateways and routers in front of stores.
-//! - [`any`] selects one of several stores at run time.
+//! - [`one_of!`](crate::one_of!) selects one of several stores at run time.
 //! - [`consensus_server`] runs a consensus protocol through the server interface.
 
-pub mod any;
 pub mod client;
 pub mod consensus_server;
 pub mod dynamo;

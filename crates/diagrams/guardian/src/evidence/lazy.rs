@@ -1,10 +1,10 @@
 //! The evidence in lazy replication: an update's causes, a tombstone, and the time that has passed.
 
 use super::{Act, Attempts, Collector, Event, Piece, Remark, Wait, Worth};
+use crate::config::{StoreMsg, StoreState};
 use crate::params::{Guard, Params};
 use i18n::tr;
 use machine::NodeId;
-use protocols::store::any::OneOfFive::Fourth;
 use protocols::store::client::Op;
 use protocols::store::lazy::{Entry, Stamp, State};
 use sim::Clock;
@@ -21,7 +21,7 @@ impl Collector for Waits {
             Event::Request(id, op @ Op::Write(..)) if attempts.stamp(id, now).is_none() => {
                 attempts.serve(node, (id, op), 0).lack = Some(Remark::NoTimestamp);
             }
-            Event::Stepped(Fourth(state)) => {
+            Event::Stepped(StoreState::Lazy(state)) => {
                 for attempt in attempts.recent().filter(|it| it.actor == node && it.wait.is_none())
                 {
                     let is_own =
@@ -53,7 +53,7 @@ pub struct Updates {
 impl Collector for Updates {
     fn observe(&mut self, attempts: &mut Attempts, node: NodeId, event: Event<'_>) {
         match event {
-            Event::Received(_, Fourth(message)) => {
+            Event::Received(_, StoreMsg::Lazy(message)) => {
                 for update in message.entries.iter().filter(|it| it.value != NEVER_WRITTEN) {
                     if self.guard == Guard::Tombstones {
                         self.compare_stamps(attempts, node, update);
@@ -62,7 +62,7 @@ impl Collector for Updates {
                     }
                 }
             }
-            Event::Stepped(Fourth(state)) => {
+            Event::Stepped(StoreState::Lazy(state)) => {
                 self.pending
                     .retain(|(at, it)| *at != node || find_causes(attempts, node, it, state));
                 let before = std::mem::replace(&mut self.states[node.index()], state.clone());

@@ -2,13 +2,13 @@
 //! the votes in PBFT.
 
 use super::{Act, Attempts, Collector, Event, Piece, Remark, Worth};
+use crate::config::{StoreMsg, StoreNote, StoreState};
 use crate::params::{Guard, Params};
 use machine::{NodeId, NodeSet};
 use protocols::byzantine::pbft::{Message, View};
 use protocols::byzantine::{max_faulty, quorum};
 use protocols::consensus;
 use protocols::quorum::QuorumSystem;
-use protocols::store::any::OneOfFive::{Fifth, Third};
 use protocols::store::client::{Op, OpId};
 use protocols::store::register::{Note, PeerMessage, VersionedValue};
 
@@ -70,23 +70,23 @@ impl Collector for Reads {
                 attempts.serve(node, (id, op), self.needed);
             }
             // The server's own copy is the first reply.
-            Event::Stepped(Third(state)) => {
+            Event::Stepped(StoreState::Abd(state)) => {
                 let new = attempts.open(node).find(|attempt| attempt.pieces.is_empty());
                 if let Some((Some(id), Act::Answer(op))) = new.map(|it| (it.request, it.act)) {
                     self.add_reply(attempts, (id, node, state.versioned_value(op.key())));
                 }
             }
-            Event::Received(from, &Third(PeerMessage::Answer { op, copy })) => {
+            Event::Received(from, &StoreMsg::Abd(PeerMessage::Answer { op, copy })) => {
                 self.add_reply(attempts, (op, from, copy));
             }
-            Event::Noted(&Third(Note::WritesBack { op: id, .. })) if !self.is_masking => {
+            Event::Noted(&StoreNote::Abd(Note::WritesBack { op: id, .. })) if !self.is_masking => {
                 if let Some(Act::Answer(op)) = attempts.serving(id).map(|attempt| attempt.act) {
                     let attempt = attempts.serve(node, (id, op), self.needed);
                     attempt.topic = WRITING_BACK;
                     attempt.add(Piece::reply(now, node));
                 }
             }
-            Event::Received(from, &Third(PeerMessage::Stored { op, .. })) => {
+            Event::Received(from, &StoreMsg::Abd(PeerMessage::Stored { op, .. })) => {
                 let attempt = attempts.serving(op).filter(|it| it.topic == WRITING_BACK);
                 attempt.into_iter().for_each(|attempt| attempt.add(Piece::reply(now, from)));
             }
@@ -113,10 +113,14 @@ impl Collector for Votes {
         let now = attempts.now;
         let (voter, view, value) = match event {
             _ if self.ignored.contains(node) => return,
-            Event::Sent(&Fifth(Message::Commit(view, value))) => (node, view, value),
-            Event::Received(from, &Fifth(Message::Commit(view, value))) => (from, view, value),
-            Event::Received(from, &Fifth(Message::Decided(value))) => (from, REPORTS, value),
-            Event::Noted(&Fifth(consensus::Note::Decided(value))) => {
+            Event::Sent(&StoreMsg::Pbft(Message::Commit(view, value))) => (node, view, value),
+            Event::Received(from, &StoreMsg::Pbft(Message::Commit(view, value))) => {
+                (from, view, value)
+            }
+            Event::Received(from, &StoreMsg::Pbft(Message::Decided(value))) => {
+                (from, REPORTS, value)
+            }
+            Event::Noted(&StoreNote::Pbft(consensus::Note::Decided(value))) => {
                 let tallies = attempts.open(node).filter(|it| it.topic.1 == u32::from(value));
                 let best = tallies.max_by_key(|it| (!it.lacks_evidence(now), it.pieces.len()));
                 let Some((needed, votes)) = best.map(|it| (it.needed, it.pieces.clone())) else {

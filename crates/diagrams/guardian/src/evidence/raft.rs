@@ -2,10 +2,10 @@
 //! applied requests.
 
 use super::{Act, Attempt, Attempts, Collector, Event, Piece, Remark, Worth};
+use crate::config::{StoreMsg, StoreNote, StoreState};
 use crate::params::{Guard, Params};
 use i18n::tr;
 use machine::{NodeId, NodeSet};
-use protocols::store::any::OneOfFive::First;
 use protocols::store::client::{Op, OpId, Outcome};
 use protocols::store::raft::{AdminAction, AdminNote, Append, Message, Note, Role, State};
 use std::ops::RangeInclusive;
@@ -45,22 +45,29 @@ pub struct Replies {
 impl Collector for Replies {
     fn observe(&mut self, attempts: &mut Attempts, node: NodeId, event: Event<'_>) {
         match event {
-            Event::Request(id, op) | Event::Received(_, &First(Message::Forward(id, op))) => {
+            Event::Request(id, op)
+            | Event::Received(_, &StoreMsg::Raft(Message::Forward(id, op))) => {
                 self.on_request(attempts, node, (id, op));
             }
-            Event::Sent(&First(Message::Relay(id, outcome))) => attempts.answer(id, outcome),
-            Event::Sent(First(Message::Append(append))) => self.on_append(attempts, node, append),
+            Event::Sent(&StoreMsg::Raft(Message::Relay(id, outcome))) => {
+                attempts.answer(id, outcome);
+            }
+            Event::Sent(StoreMsg::Raft(Message::Append(append))) => {
+                self.on_append(attempts, node, append);
+            }
             Event::Response(id, Outcome::Refused) if self.guard == Guard::Majority => {
                 // A server refuses a write if it knows no leader, so its own election has failed.
                 let votes = latest_pieces(attempts, node, |act| matches!(act, Act::Lead(_)));
                 attempts.serving(id).into_iter().for_each(|it| it.pieces.clone_from(&votes));
             }
-            Event::Received(_, First(Message::RequestVote(ballot))) => {
+            Event::Received(_, StoreMsg::Raft(Message::RequestVote(ballot))) => {
                 self.servers[node.index()].candidate_log = (ballot.last_term, ballot.last_index);
             }
-            Event::Received(from, First(message)) => self.on_reply(attempts, [from, node], message),
-            Event::Noted(First(note)) => self.on_note(attempts, node, *note),
-            Event::Stepped(First(state)) => {
+            Event::Received(from, StoreMsg::Raft(message)) => {
+                self.on_reply(attempts, [from, node], message);
+            }
+            Event::Noted(StoreNote::Raft(note)) => self.on_note(attempts, node, *note),
+            Event::Stepped(StoreState::Raft(state)) => {
                 if matches!(self.guard, Guard::Session | Guard::StoredSession) {
                     self.check_records(attempts, node, state);
                 }

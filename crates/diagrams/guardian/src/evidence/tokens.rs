@@ -1,10 +1,10 @@
 //! The evidence under a lease: the holder's fencing token, and the storage's check of it.
 
 use super::{Attempts, Collector, Event, Piece, Remark, Worth};
+use crate::config::{StoreMsg, StoreNote};
 use crate::params::Params;
 use i18n::tr;
 use machine::NodeId;
-use protocols::store::any::OneOfFive::Second;
 use protocols::store::lock::{Epoch, HolderAction, Note, PeerMessage};
 
 /// Collects the token of each request.
@@ -26,25 +26,26 @@ impl Collector for Tokens {
     fn observe(&mut self, attempts: &mut Attempts, node: NodeId, event: Event<'_>) {
         let highest = self.highest;
         let (id, token, worth, remark) = match event {
-            Event::Request(id, op) | Event::Received(_, &Second(PeerMessage::Forward(id, op))) => {
+            Event::Request(id, op)
+            | Event::Received(_, &StoreMsg::Lock(PeerMessage::Forward(id, op))) => {
                 attempts.serve(node, (id, op), 1).lack = Some(Remark::NoToken(node));
                 return;
             }
-            Event::Sent(&Second(PeerMessage::Outcome(id, outcome))) => {
+            Event::Sent(&StoreMsg::Lock(PeerMessage::Outcome(id, outcome))) => {
                 return attempts.answer(id, outcome);
             }
-            Event::Sent(&Second(PeerMessage::Act(token, id, _))) => {
+            Event::Sent(&StoreMsg::Lock(PeerMessage::Act(token, id, _))) => {
                 self.sent[node.index()] = token;
                 (id, token, Worth::Invalid, Remark::TokenInFlight)
             }
             // The storage reports no event for a repeated write.
-            Event::Received(_, &Second(PeerMessage::Done(id, _))) if self.is_checked => {
+            Event::Received(_, &StoreMsg::Lock(PeerMessage::Done(id, _))) if self.is_checked => {
                 (id, self.sent[node.index()], Worth::Valid, Remark::TokenAccepted)
             }
-            Event::Noted(&Second(Note::Fenced(token, id))) => {
+            Event::Noted(&StoreNote::Lock(Note::Fenced(token, id))) => {
                 (id, token, Worth::Invalid, Remark::TokenRejected(highest))
             }
-            Event::Noted(&Second(Note::Acted { epoch, act, is_local })) => {
+            Event::Noted(&StoreNote::Lock(Note::Acted { epoch, act, is_local })) => {
                 self.highest = if is_local { highest } else { highest.max(epoch) };
                 let (HolderAction::Read(id) | HolderAction::Write(id)) = act else { return };
                 let (worth, remark) = match (self.is_checked, epoch < highest) {

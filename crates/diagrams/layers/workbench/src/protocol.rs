@@ -4,7 +4,6 @@ use super::subjects::commit::atomic_commit::{self, ABORT, AtomicCommit, NO, YES}
 use super::subjects::generals::sole_order;
 use super::subjects::vote::quorum_vote::QuorumVote;
 use diagram_kit::agreement::ObservableConsensus;
-use diagram_kit::one_of;
 use machine::{NodeId, NodeSet};
 use protocols::byzantine::approximate::ApproximateAgreement;
 use protocols::byzantine::cachin::Cachin;
@@ -27,29 +26,33 @@ use protocols::consensus::rounds::Rounds;
 use protocols::crdt::StateBasedCrdt;
 use protocols::crdt::escrow::{self, Bank};
 use protocols::crdt::operations::OperationBasedCrdt;
+use protocols::one_of;
 
-// Defines the enums `Protocol`, `Msg`, `State` and `Disk`, each with one variant per protocol.
-one_of!(
-    Pbft(ByzantineSystem<Pbft>),
-    Log(ByzantineSystem<Log>),
-    HotStuff(ByzantineSystem<HotStuff>),
-    Broadcast(ByzantineSystem<ReliableBroadcast>),
-    Coin(ByzantineSystem<CommonCoin>),
-    Local(ByzantineSystem<LocalCoin>),
-    Flood(Rounds<FloodMin>),
-    Gossip(Gossip),
-    Chain(LongestChain),
-    Data(StateBasedCrdt),
-    Close(ByzantineSystem<ApproximateAgreement>),
-    Rabin(ByzantineSystem<Rabin>),
-    Operations(OperationBasedCrdt),
-    Bank(Bank),
-    Commit(AtomicCommit),
-    Vote(QuorumVote),
-    Oral(Rounds<Attacked<OralMessages>>),
-    Signed(Rounds<Attacked<DolevStrong>>),
-    Cachin(ByzantineSystem<Cachin>)
-);
+// Also declares the enums `State`, `Disk`, `Msg` and `Timer`, with the same variants.
+one_of! {
+    /// The selected protocol.
+    pub enum Protocol: Consensus {
+        Pbft(ByzantineSystem<Pbft>),
+        Log(ByzantineSystem<Log>),
+        HotStuff(ByzantineSystem<HotStuff>),
+        Broadcast(ByzantineSystem<ReliableBroadcast>),
+        Coin(ByzantineSystem<CommonCoin>),
+        Local(ByzantineSystem<LocalCoin>),
+        Flood(Rounds<FloodMin>),
+        Gossip(Gossip),
+        Chain(LongestChain),
+        Data(StateBasedCrdt),
+        Close(ByzantineSystem<ApproximateAgreement>),
+        Rabin(ByzantineSystem<Rabin>),
+        Operations(OperationBasedCrdt),
+        Bank(Bank),
+        Commit(AtomicCommit),
+        Vote(QuorumVote),
+        Oral(Rounds<Attacked<OralMessages>>),
+        Signed(Rounds<Attacked<DolevStrong>>),
+        Cachin(ByzantineSystem<Cachin>),
+    }
+}
 
 impl Protocol {
     /// Returns the Byzantine processes.

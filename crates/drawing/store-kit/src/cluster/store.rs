@@ -4,9 +4,9 @@
 //! implements `Traced`, and its `sketch.rs`, if it has a sketch, implements `SketchedStore`.
 
 mod dynamo;
-mod either;
 mod elected;
 mod epaxos;
+pub mod forwarding;
 mod isr;
 mod lazy;
 mod levels;

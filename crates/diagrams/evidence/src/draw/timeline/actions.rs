@@ -5,6 +5,7 @@
 
 use super::Timeline;
 use super::notes::Note;
+use crate::diagram::StoreMsg;
 use crate::draw::ACTIONS_MAX;
 use crate::params::Validator;
 use crate::target::EvidenceTarget;
@@ -19,7 +20,6 @@ use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;
 use machine::{NodeId, Time};
-use protocols::store::any::Either;
 use protocols::store::client::{Op, OpId, Outcome, WireMessage};
 use protocols::store::lock::PeerMessage;
 use protocols::store::reason::Reason;
@@ -300,7 +300,7 @@ impl Timeline<'_> {
         let arrived = messages.filter(move |it| it.to == holder && it.lost.is_none());
         arrived.filter_map(|message| match message.msg {
             WireMessage::Request(id, Op::Write(..), _)
-            | WireMessage::Peer(Either::Left(PeerMessage::Forward(id, Op::Write(..)))) => {
+            | WireMessage::Peer(StoreMsg::Lock(PeerMessage::Forward(id, Op::Write(..)))) => {
                 Some((message.ended, id))
             }
             _ => None,
@@ -325,7 +325,7 @@ impl Timeline<'_> {
         let messages = self.picture.context.run.trail().messages();
         let mut stored = messages.filter(|it| it.from == holder && it.ended == time);
         let write = stored.find_map(|message| match message.msg {
-            WireMessage::Peer(Either::Left(PeerMessage::Act(_, id, Some(_)))) => Some(id),
+            WireMessage::Peer(StoreMsg::Lock(PeerMessage::Act(_, id, Some(_)))) => Some(id),
             _ => None,
         })?;
         let (at, ..) = self.requests(holder).find(|(_, id)| *id == write)?;

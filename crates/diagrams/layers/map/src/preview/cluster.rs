@@ -6,12 +6,13 @@ use super::labels::ClusterLabels;
 use diagram_kit::sketch::Replay;
 use figure::sketch::Sketch;
 use i18n::tr;
+use machine::command::Request;
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::ben_or::{BenOr, Coin};
 use protocols::consensus::flood_set::FloodSet;
 use protocols::consensus::paxos::{Paxos, Proposers};
 use protocols::consensus::rounds::Rounds;
-use protocols::store::any::OneOfSix::{self, Fifth, First, Fourth, Second, Sixth, Third};
+use protocols::one_of;
 use protocols::store::client::{OpId, System, Workload};
 use protocols::store::consensus_server::ConsensusServer;
 use protocols::store::dynamo::Dynamo;
@@ -19,15 +20,17 @@ use protocols::store::raft::Raft;
 use protocols::store::register::Abd;
 use sim::{Delay, Input, Intervention, Network, NodeNames, Setup};
 
-/// Three stores and three consensus protocols, which share one instance of the simulator.
-pub type AnyServer = OneOfSix<
-    Raft,
-    Dynamo,
-    Abd,
-    ConsensusServer<Paxos>,
-    ConsensusServer<BenOr>,
-    ConsensusServer<Rounds<FloodSet>>,
->;
+one_of! {
+    /// Three stores and three consensus protocols, which share one instance of the simulator.
+    pub enum AnyServer: Server {
+        Raft(Raft),
+        Dynamo(Dynamo),
+        Abd(Abd),
+        Paxos(ConsensusServer<Paxos>),
+        BenOr(ConsensusServer<BenOr>),
+        FloodSet(ConsensusServer<Rounds<FloodSet>>),
+    }
+}
 
 const SERVERS: u8 = 3;
 const A: NodeId = NodeId(0);
@@ -35,9 +38,6 @@ const B: NodeId = NodeId(1);
 /// The clients of A and of B.
 const WRITER: NodeId = NodeId(SERVERS);
 const READER: NodeId = NodeId(SERVERS + 1);
-/// The codes of a client's commands.
-const READ: u32 = 0;
-const WRITE: u32 = 1;
 /// The proposal of each node in a consensus protocol.
 const PROPOSALS: [u8; SERVERS as usize] = [1, 0, 1];
 
@@ -50,19 +50,25 @@ const LENGTH: Time = Time::ms(700);
 pub fn record(id: &str, has_losses: bool) -> Option<(&'static str, Sketch)> {
     let (servers, inputs) = (SERVERS, PROPOSALS.to_vec());
     Some(match id {
-        "raft" => store(First(Raft::new(servers)), has_losses),
-        "dynamo" => store(Second(Dynamo { servers, r: 1, w: 1, ..Dynamo::default() }), has_losses),
-        "register" => store(Third(Abd::new(servers)), has_losses),
+        "raft" => store(AnyServer::Raft(Raft::new(servers)), has_losses),
+        "dynamo" => store(
+            AnyServer::Dynamo(Dynamo { servers, r: 1, w: 1, ..Dynamo::default() }),
+            has_losses,
+        ),
+        "register" => store(AnyServer::Abd(Abd::new(servers)), has_losses),
         "paxos" => {
             let paxos =
                 Paxos { proposers: Proposers::Any(NodeSet::first(1)), ..Paxos::new(inputs) };
-            consensus(Fourth(ConsensusServer(paxos)), has_losses)
+            consensus(AnyServer::Paxos(ConsensusServer(paxos)), has_losses)
         }
         // These two protocols need reliable links.
-        "ben-or" => consensus(Fifth(ConsensusServer(BenOr::new(inputs, 1, Coin::Local))), false),
-        "flood-set" => {
-            consensus(Sixth(ConsensusServer(Rounds::new(FloodSet { inputs, rounds: 2 }))), false)
+        "ben-or" => {
+            consensus(AnyServer::BenOr(ConsensusServer(BenOr::new(inputs, 1, Coin::Local))), false)
         }
+        "flood-set" => consensus(
+            AnyServer::FloodSet(ConsensusServer(Rounds::new(FloodSet { inputs, rounds: 2 }))),
+            false,
+        ),
         _ => return None,
     })
 }
@@ -72,15 +78,15 @@ fn isolate_b() -> Intervention {
 }
 
 fn store(server: AnyServer, is_partitioned: bool) -> (&'static str, Sketch) {
-    let has_leader = matches!(server, First(_));
-    let request = |node, code| Some(Intervention::Command { node, code });
+    let has_leader = matches!(server, AnyServer::Raft(_));
+    let request = |node, it: Request| Some(Intervention::Command { node, code: it.code() });
     let script = [
         (1, has_leader.then_some(Intervention::Timeout(A))),
-        (100, request(WRITER, WRITE)),
+        (100, request(WRITER, Request::write(0))),
         (305, is_partitioned.then(isolate_b)),
-        (310, request(WRITER, WRITE)),
+        (310, request(WRITER, Request::write(0))),
         (460, (has_leader && is_partitioned).then_some(Intervention::Timeout(B))),
-        (470, request(READER, READ)),
+        (470, request(READER, Request::read(0))),
     ];
     let inputs = script
         .into_iter()

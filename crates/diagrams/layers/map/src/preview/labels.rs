@@ -1,16 +1,13 @@
 //! The values and the remarks in the sketches that `cluster` records.
 
-use super::cluster::AnyServer;
+use super::cluster::{AnyServer, StoreMsg, StoreNote, StoreState};
 use diagram_kit::agreement::notation::{ben_or, circle};
 use diagram_kit::sketch::Labels;
 use figure::sketch::{Fill, Look, Value};
 use i18n::tr;
 use machine::{Machine, NodeId, Time};
 use protocols::consensus::{self, paxos};
-use protocols::store::any::OneOfSix::{Fifth, First, Fourth, Second, Sixth, Third};
-use protocols::store::client::{
-    ClientNote, Note, Op, Outcome, Process, Server, System, WireMessage,
-};
+use protocols::store::client::{ClientNote, Note, Op, Outcome, Process, System, WireMessage};
 use protocols::store::{dynamo, raft, register};
 use scene::Token;
 use sim::{InFlightMessage, SimEvent, World};
@@ -54,24 +51,28 @@ impl ClusterLabels {
         }
     }
 
-    fn peer_value(&self, message: &<AnyServer as Server>::Peer) -> Option<Value> {
+    fn peer_value(&self, message: &StoreMsg) -> Option<Value> {
         use paxos::Message::{Accept, Accepted, Chosen, Prepare, Promise};
         use register::PeerMessage::{Answer, Store};
         Some(match message {
-            First(raft::Message::Append(it)) if !it.entries.as_slice().is_empty() => {
+            StoreMsg::Raft(raft::Message::Append(it)) if !it.entries.as_slice().is_empty() => {
                 self.data(self.newest)
             }
-            First(raft::Message::Appended { .. }) if self.is_reply_visible => Value::default(),
-            First(raft::Message::Relay(_, Outcome::Read(value, _))) => self.data(*value),
-            Second(dynamo::PeerMessage::Put { versions, .. }) => self.data(versions.read().0),
-            Third(Answer { copy, .. } | Store { copy, .. }) => self.data(copy.value),
-            Fourth(Accept(_, value) | Accepted(_, value)) => circle(*value, Fill::Hollow),
-            Fourth(Chosen(value)) => circle(*value, Fill::Solid),
-            Fifth(message) => ben_or(*message)?.0,
-            First(raft::Message::Forward(..))
-            | Third(_)
-            | Fourth(Prepare(_) | Promise(..))
-            | Sixth(_) => Value::default(),
+            StoreMsg::Raft(raft::Message::Appended { .. }) if self.is_reply_visible => {
+                Value::default()
+            }
+            StoreMsg::Raft(raft::Message::Relay(_, Outcome::Read(value, _))) => self.data(*value),
+            StoreMsg::Dynamo(dynamo::PeerMessage::Put { versions, .. }) => {
+                self.data(versions.read().0)
+            }
+            StoreMsg::Abd(Answer { copy, .. } | Store { copy, .. }) => self.data(copy.value),
+            StoreMsg::Paxos(Accept(_, value) | Accepted(_, value)) => circle(*value, Fill::Hollow),
+            StoreMsg::Paxos(Chosen(value)) => circle(*value, Fill::Solid),
+            StoreMsg::BenOr(message) => ben_or(*message)?.0,
+            StoreMsg::Raft(raft::Message::Forward(..))
+            | StoreMsg::Abd(_)
+            | StoreMsg::Paxos(Prepare(_) | Promise(..))
+            | StoreMsg::FloodSet(_) => Value::default(),
             _ => return None,
         })
     }
@@ -91,7 +92,9 @@ impl Labels<Cluster> for ClusterLabels {
             Note::Client(ClientNote::Returned(_, outcome)) => {
                 self.looks[index].remark = Some(self.remark(outcome));
             }
-            Note::Server(Fourth(note) | Fifth(note) | Sixth(note)) => match note {
+            Note::Server(
+                StoreNote::Paxos(note) | StoreNote::BenOr(note) | StoreNote::FloodSet(note),
+            ) => match note {
                 consensus::Note::Adopted(value) if self.looks[index].remark.is_none() => {
                     self.looks[index].value = circle(value, Fill::Hollow);
                 }
@@ -107,11 +110,13 @@ impl Labels<Cluster> for ClusterLabels {
 
     fn look(&self, world: &World<Cluster>, node: NodeId) -> Look {
         let (value, is_leader) = match world.state(node) {
-            Some(Process::Server(First(it))) => (it.value(0), it.role() == raft::Role::Leader),
-            Some(Process::Server(Second(it))) => {
+            Some(Process::Server(StoreState::Raft(it))) => {
+                (it.value(0), it.role() == raft::Role::Leader)
+            }
+            Some(Process::Server(StoreState::Dynamo(it))) => {
                 (it.versions(0).map_or(0, |it| it.read().0), false)
             }
-            Some(Process::Server(Third(it))) => (it.versioned_value(0).value, false),
+            Some(Process::Server(StoreState::Abd(it))) => (it.versioned_value(0).value, false),
             _ => return self.looks[node.index()].clone(),
         };
         let state = if is_leader { tr!("leader") } else { "" }.to_owned();

@@ -40,11 +40,15 @@ pub struct NodeState {
     pub decision: Option<Bit>,
     /// The key of the word for the server's role, with its colour.
     pub role: Option<(&'static str, Token)>,
+    /// The state by which the server decides between leaders or between writes.
     pub tag: Option<Tag>,
+    /// The end of the server's log.
     pub log: Option<LogView>,
+    /// True if the server keeps a Raft log.
     pub has_raft_log: bool,
     /// True if the look lists the terms of the log's entries.
     pub shows_log: bool,
+    /// True if the server is Byzantine.
     pub is_byzantine: bool,
 }
 

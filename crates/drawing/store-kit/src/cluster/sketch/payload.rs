@@ -160,13 +160,16 @@ pub fn skew_text(offset_us: i64) -> String {
 /// The contents of a message, as far as a sketch shows them.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Payload {
+    /// The kind of message.
     pub kind: Kind,
+    /// The state that the message carries to decide between leaders or between writes.
     pub tag: Option<Tag>,
     /// See [`Kind::essential`].
     pub is_essential: bool,
 }
 
 impl Payload {
+    /// Returns the contents with this tag.
     pub fn tagged(self, tag: impl Into<Option<Tag>>) -> Self {
         Self { tag: tag.into(), ..self }
     }

@@ -3,7 +3,6 @@
 //! Each heartbeat reports its sender's *progress*, a summary of the data that the sender has. The
 //! wrapped store transfers the data itself, by log replication, hinted handoff or anti-entropy.
 
-use crate::store::any::Either::{self, Left, Right};
 use crate::store::client::{Key, Server};
 use crate::store::dynamo::{self, Dynamo, Versions};
 use crate::store::raft::{Index, Raft, Term};
@@ -78,39 +77,5 @@ impl CatchUp for Dynamo {
     /// replicas. An empty comparison has no other effect.
     fn keep_alive(&self) -> Option<Self::Peer> {
         Some(dynamo::PeerMessage::Compare(Box::default()))
-    }
-}
-
-impl<L: CatchUp, R: CatchUp> CatchUp for Either<L, R> {
-    type Progress = Either<L::Progress, R::Progress>;
-
-    fn progress(state: &Self::State) -> Self::Progress {
-        match state {
-            Left(state) => Left(L::progress(state)),
-            Right(state) => Right(R::progress(state)),
-        }
-    }
-
-    fn has_reached(&self, me: NodeId, state: &Self::State, progress: &Self::Progress) -> bool {
-        match (self, state, progress) {
-            (Left(store), Left(state), Left(progress)) => store.has_reached(me, state, progress),
-            (Right(store), Right(state), Right(progress)) => store.has_reached(me, state, progress),
-            // All servers run the same store, so no mix of variants occurs.
-            _ => false,
-        }
-    }
-
-    fn can_rejoin(state: &Self::State, reachable: NodeSet) -> bool {
-        match state {
-            Left(state) => L::can_rejoin(state, reachable),
-            Right(state) => R::can_rejoin(state, reachable),
-        }
-    }
-
-    fn keep_alive(&self) -> Option<Self::Peer> {
-        match self {
-            Left(store) => store.keep_alive().map(Left),
-            Right(store) => store.keep_alive().map(Right),
-        }
     }
 }

@@ -1,46 +1,16 @@
-//! A macro that combines several consensus protocols into one state machine, so that a page
-//! contains only one instance of the simulator or the model checker.
+//! `Machine` and `Consensus` for an enum of consensus protocols.
 
-/// Declares an enum `Protocol` of the given machines and implements `Machine` and `Consensus` for
-/// it. Also declares the matching enums `State`, `Disk`, `Msg` and `Timer`.
-///
-/// The call `one_of!(First(A), Second(B))` gives each enum the variants `First` and `Second`. Each
-/// method unwraps its arguments, calls the chosen machine, and wraps the results. All processes
-/// run the same protocol, so the wildcard arms are never reached.
+/// Implements the traits for an enum that [`one_of!`](crate::one_of!) has declared.
+#[doc(hidden)]
 #[macro_export]
-macro_rules! one_of {
-    ($($variant:ident($machine:ty)),+) => {
-        /// The chosen protocol. All processes run the same one.
-        #[derive(Clone, PartialEq)]
-        pub enum Protocol { $($variant($machine)),+ }
-
-        /// The state of a process that is up.
-        #[derive(Clone, PartialEq, Eq, Hash)]
-        pub enum State { $($variant(<$machine as machine::Machine>::State)),+ }
-
-        /// The state that survives a crash.
-        #[derive(Clone, PartialEq, Eq, Hash, Default)]
-        pub enum Disk {
-            /// Nothing was ever written.
-            #[default]
-            Empty,
-            $($variant(<$machine as machine::Machine>::Disk)),+
-        }
-
-        /// A message.
-        #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        pub enum Msg { $($variant(<$machine as machine::Machine>::Msg)),+ }
-
-        /// A timer.
-        #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        pub enum Timer { $($variant(<$machine as machine::Machine>::Timer)),+ }
-
-        impl machine::Machine for Protocol {
+macro_rules! forward_consensus {
+    ($name:ident { $($variant:ident($machine:ty),)+ }) => {
+        impl machine::Machine for $name {
             type State = State;
             type Disk = Disk;
             type Msg = Msg;
             type Timer = Timer;
-            type Note = protocols::consensus::Note;
+            type Note = $crate::consensus::Note;
 
             fn boot(&self, me: machine::NodeId, disk: Disk, out: &mut machine::Effects<Self>) -> State {
                 match self {
@@ -105,14 +75,14 @@ macro_rules! one_of {
             }
         }
 
-        impl protocols::consensus::Consensus for Protocol {
-            fn inputs(&self) -> &[protocols::consensus::Bit] {
+        impl $crate::consensus::Consensus for $name {
+            fn inputs(&self) -> &[$crate::consensus::Bit] {
                 match self {
                     $(Self::$variant(machine) => machine.inputs()),+
                 }
             }
 
-            fn decision(state: &State) -> Option<protocols::consensus::Bit> {
+            fn decision(state: &State) -> Option<$crate::consensus::Bit> {
                 match state {
                     $(State::$variant(state) => <$machine>::decision(state)),+
                 }

@@ -1,0 +1,66 @@
+//! `SketchedStore` for an enum of stores.
+
+/// Implements `SketchedStore` for an enum of stores. List it after `with` in `one_of!`.
+#[macro_export]
+macro_rules! forward_sketched_store {
+    ($name:ident { $($variant:ident($store:ty),)+ }) => {
+        const _: () = {
+            use $crate::cluster::forwarding::*;
+
+            impl SketchedStore for $name {
+                fn payload(&self, from: NodeId, to: NodeId, message: &StoreMsg) -> Payload {
+                    match (self, message) {
+                        $((Self::$variant(store), StoreMsg::$variant(message)) => {
+                            SketchedStore::payload(store, from, to, message)
+                        })+
+                        _ => Kind::Gossip.routine(),
+                    }
+                }
+
+                fn node_state(&self, node: NodeId, state: &StoreState) -> NodeState {
+                    match (self, state) {
+                        $((Self::$variant(store), StoreState::$variant(state)) => {
+                            SketchedStore::node_state(store, node, state)
+                        })+
+                        _ => NodeState::default(),
+                    }
+                }
+
+                fn service_name(&self, node: NodeId) -> Option<&'static str> {
+                    match self {
+                        $(Self::$variant(store) => SketchedStore::service_name(store, node),)+
+                    }
+                }
+
+                fn has_warm_up(&self) -> bool {
+                    match self {
+                        $(Self::$variant(store) => SketchedStore::has_warm_up(store),)+
+                    }
+                }
+
+                fn reads_clock(&self) -> bool {
+                    match self {
+                        $(Self::$variant(store) => SketchedStore::reads_clock(store),)+
+                    }
+                }
+
+                fn program(&self, observer: NodeId) -> Self {
+                    match self {
+                        $(Self::$variant(store) => {
+                            Self::$variant(SketchedStore::program(store, observer))
+                        })+
+                    }
+                }
+
+                fn tuned_timeout(&self, timer: StoreTimer) -> Option<Time> {
+                    match (self, timer) {
+                        $((Self::$variant(store), StoreTimer::$variant(timer)) => {
+                            SketchedStore::tuned_timeout(store, timer)
+                        })+
+                        _ => None,
+                    }
+                }
+            }
+        };
+    };
+}
