@@ -17,7 +17,6 @@ pub mod shared_link;
 pub mod tcp;
 
 use machine::{NodeId, Time};
-use std::hash::{Hash, Hasher};
 use std::ops::Range;
 
 mod bbr;
@@ -40,16 +39,6 @@ pub const TICK: Time = Time::ms(1);
 #[must_use]
 pub fn ticks(count: u32) -> Time {
     Time::us(u64::from(count) * TICK.as_us())
-}
-
-/// An optional part of a state. A state without the part has the hash that released runs recorded.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct HashedIfSome<T>(Option<T>);
-
-impl<T: Hash> Hash for HashedIfSome<T> {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.0.iter().for_each(|part| part.hash(hasher));
-    }
 }
 
 /// The workload and its pacing, identical for both transports.

@@ -10,7 +10,7 @@ mod requests;
 
 use super::reason::{Obstacle, Reason};
 use machine::{ClockReading, Effects, ElectionTimer, Event, Machine, NodeId, Ratio, Time};
-use std::hash::{Hash, Hasher};
+use std::hash::Hash;
 use std::ops::RangeInclusive;
 
 /// The key of a register.
@@ -380,23 +380,13 @@ pub struct ClientState<C = ()> {
 }
 
 /// The operation for which a client awaits a response.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct PendingOp {
     op: Op,
     /// The number of earlier attempts.
     attempt: u8,
     /// The server to which the command was addressed, if any.
     server: Option<NodeId>,
-}
-
-/// Leaves out a missing server, because the hashes of released runs must not change.
-impl Hash for PendingOp {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (self.op, self.attempt).hash(hasher);
-        if let Some(server) = self.server {
-            server.hash(hasher);
-        }
-    }
 }
 
 /// The maximum number of commands that a busy client queues. Further commands are dropped.

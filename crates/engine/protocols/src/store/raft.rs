@@ -44,7 +44,6 @@ pub use store::{StateMachine, Store};
 use crate::store::client::admission::AdmissionRecord;
 use crate::store::client::{self, Key, OpId, Server, ServerEvent, Value};
 use crate::store::reason::Obstacle;
-use batching::OpenBatch;
 use leader::{PendingRead, PendingWrite, Progress};
 use machine::{ElectionTimer, NodeId, NodeSet, Time};
 use std::hash::{Hash, Hasher};
@@ -257,7 +256,8 @@ pub struct State<S: StateMachine = Store> {
     term_start: Index,
     /// On a leader, the target of the leadership transfer that is in progress.
     transfer: Option<NodeId>,
-    open_batch: OpenBatch,
+    /// The number of entries at the end of a leader's log that it may not send yet.
+    open_batch: Index,
 }
 
 impl Disk {
@@ -422,7 +422,7 @@ impl<S: StateMachine> Server for Raft<S> {
             round_acks: NodeSet::default(),
             term_start: 0,
             transfer: None,
-            open_batch: OpenBatch::default(),
+            open_batch: 0,
             disk,
         };
         state.bump_version();

@@ -26,7 +26,6 @@ use crate::store::client::{
 use crate::store::isr::{Entry, Log, Offset, Tick};
 use crate::store::reason::{Obstacle, Reason, Source};
 use machine::{NodeId, NodeSet, Time};
-use std::hash::{Hash, Hasher};
 
 type Step<'a> = StepContext<'a, WriteRegion>;
 
@@ -62,22 +61,12 @@ pub enum Level {
 }
 
 /// A session token: the length of the longest log that has served the client.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Token(Offset);
 
 impl Session for Token {
     fn merge(&mut self, other: Self) {
         self.0 = self.0.max(other.0);
-    }
-}
-
-/// Leaves out an empty token. The clients of other stores carry one too, and the hashes of their
-/// released runs must not change.
-impl Hash for Token {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        if self.0 > 0 {
-            self.0.hash(hasher);
-        }
     }
 }
 

@@ -1,8 +1,8 @@
 //! Runs a transport and a competing TCP connection between the same two hosts, so that their
 //! packets share one link and its queue.
 
+use super::Note;
 use super::tcp::{self, Tcp};
-use super::{HashedIfSome, Note};
 use machine::{Effects, Event, Machine, NodeId};
 
 /// A transport and its competitor, if any. Only the main transport reports deliveries.
@@ -20,7 +20,7 @@ pub enum Flow<M, C> {
 
 /// One host's endpoints of both connections.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Endpoints<S>(S, HashedIfSome<tcp::State>);
+pub struct Endpoints<S>(S, Option<tcp::State>);
 
 impl<M: Machine<Disk = (), Note = Note>> Machine for SharedLink<M> {
     type State = Endpoints<M::State>;
@@ -35,7 +35,7 @@ impl<M: Machine<Disk = (), Note = Note>> Machine for SharedLink<M> {
         let competitor = self.1.as_ref().map(|tcp| tcp.boot(me, (), &mut competing));
         main.forward(out, Flow::Main, Flow::Main, Some);
         competing.forward(out, Flow::Competing, Flow::Competing, |_| None);
-        Endpoints(state, HashedIfSome(competitor))
+        Endpoints(state, competitor)
     }
 
     fn step(
@@ -56,7 +56,7 @@ impl<M: Machine<Disk = (), Note = Note>> Machine for SharedLink<M> {
             Event::Timeout(Flow::Competing(timer)) => Flow::Competing(Event::Timeout(timer)),
             Event::Command(_) | Event::Chosen(_) => return,
         };
-        match (event, self.1.as_ref().zip(state.1.0.as_mut())) {
+        match (event, self.1.as_ref().zip(state.1.as_mut())) {
             (Flow::Main(event), _) => {
                 let mut effects = Effects::default();
                 self.0.step(me, &mut state.0, event, &mut effects);

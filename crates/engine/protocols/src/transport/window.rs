@@ -1,8 +1,8 @@
 //! Round-trip time estimation and the congestion window, following RFC 5681, 6298, 9002 and 9438.
 
+use super::TICK;
 use super::bbr::Bbr;
 use super::cubic::Cubic;
-use super::{HashedIfSome, TICK};
 use machine::Time;
 
 /// The maximum number of times that a timeout doubles.
@@ -159,7 +159,7 @@ pub struct CongestionWindow {
     /// CUBIC's state, or `None` for another algorithm.
     cubic: Option<Cubic>,
     /// BBR's state. Its window overrides the one that the other fields describe.
-    bbr: HashedIfSome<Bbr>,
+    bbr: Option<Bbr>,
 }
 
 impl CongestionWindow {
@@ -172,18 +172,18 @@ impl CongestionWindow {
         let cubic = (control == CongestionControl::Cubic).then(Cubic::default);
         let bbr = (control == CongestionControl::Bbr)
             .then(|| Bbr::new(cwnd, segment, RttEstimator::INITIAL));
-        Self { cwnd, ssthresh: u64::MAX, segment, cubic, bbr: HashedIfSome(bbr) }
+        Self { cwnd, ssthresh: u64::MAX, segment, cubic, bbr }
     }
 
     /// Gives an initial window the handshake's round-trip time, which sets BBR's first rate.
     pub(super) fn after_handshake(mut self, rtt: Time) -> Self {
-        self.bbr.0 = self.bbr.0.map(|_| Bbr::new(self.cwnd, self.segment, rtt));
+        self.bbr = self.bbr.map(|_| Bbr::new(self.cwnd, self.segment, rtt));
         self
     }
 
     /// Returns BBR's state, to which the transport reports each packet and acknowledgement.
     pub(super) fn bbr(&mut self) -> Option<&mut Bbr> {
-        self.bbr.0.as_mut()
+        self.bbr.as_mut()
     }
 
     /// Returns false if pacing delays the next packet beyond this tick. Only BBR paces.
@@ -206,7 +206,7 @@ impl CongestionWindow {
     /// Returns the window in bytes.
     #[must_use]
     pub fn cwnd(&self) -> u64 {
-        self.bbr.0.as_ref().map_or(self.cwnd, |bbr| bbr.cwnd)
+        self.bbr.as_ref().map_or(self.cwnd, |bbr| bbr.cwnd)
     }
 
     /// Returns the slow start threshold in bytes.

@@ -2,11 +2,10 @@
 
 use super::version::{Dot, VersionVector, Versions};
 use crate::store::client::{Key, Session};
-use std::hash::{Hash, Hasher};
 
 /// The writes that a client has seen: for each key, the latest write of each coordinator. It stays
 /// empty without [`Dynamo::has_client_context`](super::Dynamo::has_client_context).
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ClientContext(Vec<(Key, Dot)>);
 
 impl ClientContext {
@@ -37,14 +36,5 @@ impl ClientContext {
 impl Session for ClientContext {
     fn merge(&mut self, other: Self) {
         other.0.iter().for_each(|&(key, dot)| self.add(key, dot));
-    }
-}
-
-/// Leaves out an empty context, because the hashes of released runs must not change.
-impl Hash for ClientContext {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        if !self.0.is_empty() {
-            self.0.hash(hasher);
-        }
     }
 }

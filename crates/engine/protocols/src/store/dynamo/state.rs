@@ -7,10 +7,9 @@ use super::small_list::SmallList;
 use super::version::{Sibling, VersionVector, Versions};
 use crate::store::client::{Key, OpId, Outcome};
 use machine::{NodeId, NodeSet, Time};
-use std::hash::{Hash, Hasher};
 
 /// The state of a running server.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     pub(super) disk: Disk,
     pub(super) suspected: NodeSet,
@@ -18,16 +17,6 @@ pub struct State {
     pub(super) pending: Vec<PendingRequest>,
     /// The older values that the slowest replica in this server's region still holds.
     pub(super) lagging: Store,
-}
-
-/// Leaves out `lagging` if it is empty, because the hashes of released runs must not change.
-impl Hash for State {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (&self.disk, self.suspected, &self.pending).hash(hasher);
-        if !self.lagging.0.is_empty() {
-            self.lagging.hash(hasher);
-        }
-    }
 }
 
 impl State {

@@ -10,22 +10,12 @@ use crate::store::client::{Key, Op, Outcome, ServerEffects, ServerEvent, Value};
 
 use crate::store::raft::{self, GroupStatus, Note};
 use crate::store::reason::{Obstacle, Reason, Source};
-use std::hash::{Hash, Hasher};
 
 /// A server's status, with the latest errant value of each key. The values survive a crash.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Membership {
     pub status: GroupStatus,
     errant: Vec<(Key, Value)>,
-}
-
-/// Leaves out an online server's membership, because the hashes of released runs must not change.
-impl Hash for Membership {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        if self.status != GroupStatus::Online {
-            (self.status, &self.errant).hash(hasher);
-        }
-    }
 }
 
 impl Membership {

@@ -5,25 +5,11 @@
 //! the leader's log, so a follower cannot distinguish a batch from a slow network.
 
 use super::{Index, Raft, RaftEffects, State, StateMachine, Timer};
-use std::hash::{Hash, Hasher};
-
-/// The number of entries at the end of a leader's log that it may not send yet.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct OpenBatch(Index);
-
-/// An empty batch adds nothing, so that runs without batching keep their hashes.
-impl Hash for OpenBatch {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        if self.0 > 0 {
-            self.0.hash(hasher);
-        }
-    }
-}
 
 impl<S: StateMachine> State<S> {
     /// Returns the index of the first entry that the leader may not send yet.
     pub(super) fn batch_start(&self) -> Index {
-        self.last_index().saturating_sub(self.open_batch.0) + 1
+        self.last_index().saturating_sub(self.open_batch) + 1
     }
 }
 
@@ -35,10 +21,10 @@ impl<S: StateMachine> Raft<S> {
         may_wait: bool,
         out: &mut RaftEffects<S>,
     ) {
-        state.open_batch.0 += 1;
-        match self.flush.filter(|_| may_wait && state.open_batch.0 < self.batch) {
+        state.open_batch += 1;
+        match self.flush.filter(|_| may_wait && state.open_batch < self.batch) {
             None => self.send_batch(state, out),
-            Some(delay) if state.open_batch.0 == 1 => out.set_timer(Timer::Flush, delay..=delay),
+            Some(delay) if state.open_batch == 1 => out.set_timer(Timer::Flush, delay..=delay),
             Some(_) => {}
         }
     }
@@ -46,7 +32,7 @@ impl<S: StateMachine> Raft<S> {
     /// Sends the open batch, if there is one, to the followers that were sent all earlier entries.
     pub(super) fn send_batch(&self, state: &mut State<S>, out: &mut RaftEffects<S>) {
         let batch = state.batch_start()..=state.last_index();
-        if std::mem::take(&mut state.open_batch).0 == 0 {
+        if std::mem::take(&mut state.open_batch) == 0 {
             return;
         }
         for to in self.followers(state) {

@@ -189,7 +189,7 @@ impl<S: StateMachine> Raft<S> {
     fn clear_leader_state(&self, state: &mut State<S>, out: &mut RaftEffects<S>) {
         debug_assert_eq!(state.role, Role::Leader);
         state.abandon_requests(out);
-        state.open_batch = super::OpenBatch::default();
+        state.open_batch = 0;
         state.progress.clear();
         out.cancel_timer(Timer::Heartbeat);
         self.set_election_timer(out);
