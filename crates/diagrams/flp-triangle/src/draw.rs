@@ -19,7 +19,7 @@ use super::stabilization::Stabilization;
 use super::{ViewId, competition, text};
 use diagram_kit::agreement::{Lanes, ObservableConsensus as _, Record};
 use diagram_kit::lanes::{self, MessageStyle};
-use diagram_kit::sequence::Message;
+use diagram_kit::lanes_view::Message;
 use figure::Frame;
 use i18n::tr;
 use machine::{NodeId, Time};

@@ -12,7 +12,7 @@ use crate::subjects::node_count;
 use crate::{Workbench, WorkbenchRun, claim_style};
 use diagram_kit::agreement::{DecisionTerm, RoundTerm};
 use diagram_kit::lanes::MessageStyle;
-use diagram_kit::sequence::Band;
+use diagram_kit::lanes_view::Band;
 use figure::sketch::{Detail, Sketch};
 use figure::{Cause, Cue, Headline, Metric, Verdict};
 use i18n::{tr, translate};

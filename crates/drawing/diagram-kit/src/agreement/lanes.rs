@@ -1,14 +1,14 @@
-//! The sequence diagram of a consensus run. Each process has a lane with its proposal, its
+//! The view `lanes` of a consensus run. Each process has a lane with its proposal, its
 //! messages and its decision.
 //!
-//! `sequence` draws the lanes and the arrows. This file adds the rounds behind them, and the
+//! `lanes_view` draws the lanes and the arrows. This file adds the rounds behind them, and the
 //! symbols of the events on them. A *hit* is a region that the reader can point at.
 
 use super::record::{EventKind, RecordedEvent};
 use super::{Narrator, ObservableConsensus, glyph};
 use crate::lanes::{self, MessageStyle, SpaceTime};
+use crate::lanes_view::{Band, LanesView, Message, TEXT};
 use crate::parts::label::{first_fit, is_free, try_fit};
-use crate::sequence::{Band, Message, Sequence, TEXT};
 use crate::target::AgreementTarget;
 use figure::RunTarget;
 use figure::names::node::marked;
@@ -41,7 +41,7 @@ const FAINT: Style = Style::stroke(Token::Gray, 1.0).alpha(70);
 /// A function that returns the label of a message, given its content and its arrow.
 type Labeller<'a, P> = &'a dyn Fn(&<P as Machine>::Msg, &Message) -> Option<String>;
 
-/// The input for drawing the sequence diagram of a consensus run.
+/// The input for drawing the view `lanes` of a consensus run.
 pub struct Lanes<'a, P: ObservableConsensus> {
     /// The run and the descriptions of its objects.
     pub narrator: Narrator<'a, P>,
@@ -69,11 +69,6 @@ impl<P: ObservableConsensus> Lanes<'_, P> {
         self.draw(area, scene, Vec::new(), label);
     }
 
-    /// Draws the lanes into `area`, with bands that show the phases of the processes.
-    pub fn draw_with_phases(&self, area: Rect, scene: &mut Scene, phases: Vec<Band>) {
-        self.draw(area, scene, phases, &|content, _| Some(P::message_label(content)));
-    }
-
     /// Draws the lanes into `area`, with both bands and a choice of labels.
     pub fn draw(&self, area: Rect, scene: &mut Scene, phases: Vec<Band>, label: Labeller<'_, P>) {
         let axis_height = if self.steps { 42.0 } else { 26.0 };
@@ -85,13 +80,13 @@ impl<P: ObservableConsensus> Lanes<'_, P> {
             (area.h - margins).max(1.0),
         );
         let mut view = View::new(self, rect);
-        view.sequence.bands.extend(phases);
-        for (message, (_, content)) in view.sequence.messages.iter_mut().zip(&view.contents) {
+        view.drawing.bands.extend(phases);
+        for (message, (_, content)) in view.drawing.messages.iter_mut().zip(&view.contents) {
             if label(content, message).is_none() {
                 message.style.line = FAINT;
             }
         }
-        let (sequence, plot) = (&view.sequence, &view.sequence.plot);
+        let (drawing, plot) = (&view.drawing, &view.drawing.plot);
         let (margin, baseline) = (8.0, area.y + 16.0);
         let title = metrics::ellipsize(self.title, TEXT.font, area.w - 2.0 * margin);
         scene.text(Point::new(area.x + margin, baseline), title, TEXT.muted());
@@ -104,13 +99,13 @@ impl<P: ObservableConsensus> Lanes<'_, P> {
         view.draw_gst(scene);
         view.draw_rounds(scene);
         view.draw_names(scene);
-        sequence.draw_arrows_and_bands(scene);
+        drawing.draw_arrows_and_bands(scene);
         // The hits that the events add are the areas that the messages' labels must avoid.
         let first_event_hit = scene.hits.len();
         view.draw_events(scene);
         let occupied = scene.hits[first_event_hit..].iter().map(|hit| hit.rect).collect();
-        sequence.draw_omissions(scene, view.heartbeats);
-        sequence.draw_labels(scene, occupied, &|message| {
+        drawing.draw_omissions(scene, view.heartbeats);
+        drawing.draw_labels(scene, occupied, &|message| {
             let found = view.contents.iter().rfind(|(id, _)| *id == message.id);
             found.and_then(|(_, content)| label(content, message)).unwrap_or_default()
         });
@@ -120,8 +115,8 @@ impl<P: ObservableConsensus> Lanes<'_, P> {
 /// The layout of one drawing.
 struct View<'a, P: ObservableConsensus> {
     input: &'a Lanes<'a, P>,
-    sequence: Sequence,
-    /// The id and the content of each message in `sequence`.
+    drawing: LanesView,
+    /// The id and the content of each message in `drawing`.
     contents: Vec<(u32, &'a P::Msg)>,
     /// The number of heartbeats in the window, which are not drawn.
     heartbeats: usize,
@@ -164,12 +159,12 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         let plot = SpaceTime::new(lanes, lane_of, world.now(), messages.len());
         let plot = SpaceTime { steps: input.steps, ..plot };
         let bands = crash_bands(input.narrator.record().events_until(world.now()), world.now());
-        Self { input, sequence: Sequence { plot, messages, bands }, contents, heartbeats, from }
+        Self { input, drawing: LanesView { plot, messages, bands }, contents, heartbeats, from }
     }
 
     /// Draws each lane with its name, its caption, and its proposal or the Byzantine mark.
     fn draw_names(&self, scene: &mut Scene) {
-        let (lanes, record) = (&self.sequence.plot.lanes, self.input.narrator.record());
+        let (lanes, record) = (&self.drawing.plot.lanes, self.input.narrator.record());
         let (rect, height) = (lanes.rect, lanes.height());
         let (name_x, name_width, proposal_x) = (rect.x - 62.0, 26.0, rect.x - 22.0);
         let (hit_width, hit_height) = (54.0, height.min(44.0));
@@ -182,7 +177,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
             let (from, to) = (Point::new(rect.x, y), Point::new(rect.right(), y));
             let name = node.to_string();
             let name_area =
-                self.sequence.draw_lane(scene, (lane, name_x, name_width), &marked(node), false);
+                self.drawing.draw_lane(scene, (lane, name_x, name_width), &marked(node), false);
             let target = Target::from(RunTarget::Process(&name));
             let description = self.input.narrator.describe_process(node);
             let lane_hit = Hit::pointer_only(
@@ -227,7 +222,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         let Some(mut current_round) = self.input.first_round else { return };
         let mut round_start = Time::ZERO;
         let record = self.input.narrator.record();
-        for event in record.events_until(self.sequence.plot.now) {
+        for event in record.events_until(self.drawing.plot.now) {
             if let EventKind::Noted(Note::EnteredRound(round)) = event.kind
                 && round > current_round
                 && !record.byzantine.contains(event.node)
@@ -236,11 +231,11 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
                 (current_round, round_start) = (round, event.at);
             }
         }
-        self.draw_round(scene, current_round, round_start, self.sequence.plot.now);
+        self.draw_round(scene, current_round, round_start, self.drawing.plot.now);
     }
 
     fn draw_round(&self, scene: &mut Scene, round: u32, start: Time, end: Time) {
-        let lanes = &self.sequence.plot.lanes;
+        let lanes = &self.drawing.plot.lanes;
         let (left, right) =
             (lanes.x(start.max(self.from).as_us()), lanes.x(end.max(self.from).as_us()));
         let band = Rect::new(left, lanes.rect.y, right - left, lanes.rect.h);
@@ -271,7 +266,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
     /// Draws the global stabilization time, after which message delays are bounded.
     fn draw_gst(&self, scene: &mut Scene) {
         let Some(gst) = self.input.gst else { return };
-        let lanes = &self.sequence.plot.lanes;
+        let lanes = &self.drawing.plot.lanes;
         let rect = lanes.rect;
         let x = lanes.x(gst.as_us()).min(rect.right());
         if x > rect.x {
@@ -299,7 +294,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
     /// Draws the rounds, values, crashes and decisions on their lanes.
     fn draw_events(&self, scene: &mut Scene) {
         let record = self.input.narrator.record();
-        let events = record.events_until(self.sequence.plot.now);
+        let events = record.events_until(self.drawing.plot.now);
         let first_visible = events.partition_point(|event| event.at < self.from);
         // An adopted value has no symbol in a protocol whose values are not shown.
         let is_shown = |(_, event): &(usize, &RecordedEvent)| {
@@ -315,7 +310,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
 
     /// Draws the start of a round, a crash or a checkpoint.
     fn draw_event(&self, scene: &mut Scene, event: &RecordedEvent) {
-        let Some(at) = self.sequence.plot.position(event.node, event.at) else { return };
+        let Some(at) = self.drawing.plot.position(event.node, event.at) else { return };
         match event.kind {
             EventKind::Noted(Note::EnteredRound(_)) => glyph::round(scene, at),
             EventKind::Crashed => scene.mark(at, Shape::Cross, 5.0, glyph::CRASHED),
@@ -326,7 +321,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
 
     /// Draws a newly adopted value, unless it would cover a decision or another text.
     fn draw_adopted_value(&self, scene: &mut Scene, event: &RecordedEvent) {
-        let (plot, size) = (&self.sequence.plot, value_size(self.sequence.plot.lanes.height()));
+        let (plot, size) = (&self.drawing.plot, value_size(self.drawing.plot.lanes.height()));
         if let EventKind::Noted(Note::Adopted(value)) = event.kind
             && let Some(at) = plot.position(event.node, event.at)
             && is_free(scene, Rect::around(at, size, size))
@@ -337,7 +332,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
 
     /// Adds a hit region for an event, identified by its index in the record.
     fn add_hit(&self, scene: &mut Scene, (index, event): (usize, &RecordedEvent)) {
-        let Some(at) = self.sequence.plot.position(event.node, event.at) else { return };
+        let Some(at) = self.drawing.plot.position(event.node, event.at) else { return };
         let symbol = match event.kind {
             EventKind::Noted(Note::EnteredRound(_)) => "round",
             EventKind::Noted(Note::Adopted(value)) => glyph::symbol_id(value),
@@ -353,13 +348,13 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
 
     /// Draws the decisions. A decision made before the visible window appears at its left edge.
     fn draw_decisions(&self, scene: &mut Scene) {
-        let events = self.input.narrator.record().events_until(self.sequence.plot.now);
+        let events = self.input.narrator.record().events_until(self.drawing.plot.now);
         let mut drawn: Vec<(NodeId, f32)> = Vec::new();
         // A later decision of a process hides an earlier one at the same position.
         for (index, event) in events.iter().enumerate().rev() {
             let EventKind::Noted(Note::Decided(value)) = event.kind else { continue };
             let offset = if event.at < self.from { DECISION_RADIUS + 1.0 } else { 0.0 };
-            let Some(at) = self.sequence.plot.position(event.node, event.at.max(self.from)) else {
+            let Some(at) = self.drawing.plot.position(event.node, event.at.max(self.from)) else {
                 continue;
             };
             let at = at.offset(offset, 0.0);
@@ -370,7 +365,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
                 continue;
             }
             drawn.push((event.node, at.x));
-            let size = (self.sequence.plot.lanes.height() * 0.35).min(9.0);
+            let size = (self.drawing.plot.lanes.height() * 0.35).min(9.0);
             if self.input.abort == Some(value) {
                 glyph::abort(scene, at, size);
             } else {

@@ -19,7 +19,7 @@ use crate::{Workbench, list};
 use atomic_commit::{ABORT, AtomicCommit, COMMIT, COORDINATOR, NO, STARTED, YES};
 use causes::Trigger;
 use diagram_kit::agreement::{DECIDED, EventKind, Record, VALID};
-use diagram_kit::sequence::Band;
+use diagram_kit::lanes_view::Band;
 use figure::names::node::marked;
 use figure::{Headline, Metric, RunTarget, Tone, Verdict, VerdictStatus};
 use i18n::{tr, translate};

@@ -1,4 +1,4 @@
-//! The view "Messages" of a cluster. It selects the lanes, messages and bands that `sequence`
+//! The view "Messages" of a cluster. It selects the lanes, messages and bands that `lanes_view`
 //! draws.
 //!
 //! Each process has a horizontal *lane*. A *band* is a labelled period on a lane: a server's role,
@@ -9,9 +9,9 @@ use super::{ViewInput, message_style};
 use crate::cluster::record::EventKind;
 use crate::cluster::{MessageKind, text};
 use diagram_kit::lanes::{self, SpaceTime};
+use diagram_kit::lanes_view::{Band, LanesView, Message, TEXT};
 use diagram_kit::parts::label::try_fit;
 use diagram_kit::parts::text::{name, replica};
-use diagram_kit::sequence::{Band, Message, Sequence, TEXT};
 use diagram_kit::target::ClusterTarget;
 use figure::RunTarget;
 use i18n::tr;
@@ -38,7 +38,7 @@ const AXIS_HEIGHT: f32 = 26.0;
 /// The height of the row above the lanes that labels the partitions.
 const LABEL_HEIGHT: f32 = 20.0;
 
-/// Draws the sequence diagram into `area`.
+/// Draws the view `lanes` into `area`.
 pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     let margin_top = if area.covers(scene.bounds()) { 24.0 } else { 46.0 };
     let height = area.h - margin_top - AXIS_HEIGHT;
@@ -59,22 +59,22 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     let plot = SpaceTime::new(lanes, lane_of, snapshot.at, messages.len());
     let mut bands = role_bands(input, from);
     bands.append(&mut request_bands(input, (from, to)));
-    let sequence = Sequence { plot, messages, bands };
+    let drawing = LanesView { plot, messages, bands };
 
     draw_partitions(input, &lanes, scene);
-    sequence.plot.draw_axis(scene, area);
+    drawing.plot.draw_axis(scene, area);
     lanes::limit_axis(scene, input.messages_since);
     for (lane, &node) in order.iter().enumerate() {
         let is_client = node.index() >= snapshot.servers;
         let name = if is_client { text::client(input.names, node) } else { input.names.name(node) };
         let bounds =
-            sequence.draw_lane(scene, (lane, area.x + NAME_INDENT, NAME_WIDTH), &name, is_client);
+            drawing.draw_lane(scene, (lane, area.x + NAME_INDENT, NAME_WIDTH), &name, is_client);
         let (label, symbol) = if is_client { (name, "client") } else { (replica(node), "replica") };
         let target = super::target(input.names, node);
         scene.add_hit(Hit::pointer_only(target, label, bounds).symbol(symbol));
     }
-    sequence.draw_arrows_and_bands(scene);
-    sequence.draw_omissions(scene, routine.len());
+    drawing.draw_arrows_and_bands(scene);
+    drawing.draw_omissions(scene, routine.len());
     // A repair follows the messages of its read closely, so their labels would leave it no room.
     let comes_first = |message: &Message| {
         input.is_scripted
@@ -89,8 +89,8 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
         let is_due = is_between_servers && comes_first(message) == is_first;
         if is_due { (input.label)(message.id) } else { String::new() }
     };
-    let occupied = sequence.draw_labels(scene, Vec::new(), &|message| label(message, true));
-    sequence.draw_labels(scene, occupied, &|message| label(message, false));
+    let occupied = drawing.draw_labels(scene, Vec::new(), &|message| label(message, true));
+    drawing.draw_labels(scene, occupied, &|message| label(message, false));
 }
 
 /// Returns the process of each lane. Clients are above or below the replicas, whichever is closer

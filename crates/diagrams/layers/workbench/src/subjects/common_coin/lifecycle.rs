@@ -6,8 +6,8 @@
 use crate::Workbench;
 use crate::protocol::{Disk, Protocol, State};
 use diagram_kit::agreement::EventKind;
+use diagram_kit::lanes_view::TEXT;
 use diagram_kit::parts::replica::Look;
-use diagram_kit::sequence::TEXT;
 use diagram_kit::state_diagram::{draw_transition, label_state};
 use diagram_kit::target::AgreementTarget;
 use figure::{Headline, Tone};

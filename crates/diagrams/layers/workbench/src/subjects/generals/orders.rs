@@ -5,7 +5,7 @@ use crate::narration::unsafe_setting;
 use crate::protocol::{Msg, Protocol, State};
 use crate::{PROPOSAL, Workbench};
 use diagram_kit::lanes::MessageStyle;
-use diagram_kit::sequence::Band;
+use diagram_kit::lanes_view::Band;
 use figure::names::node::marked;
 use figure::{Cause, Headline, RunTarget, Verdict};
 use i18n::tr;

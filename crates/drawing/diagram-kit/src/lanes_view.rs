@@ -1,4 +1,4 @@
-//! The sequence diagram of a run, shared by the stores and the consensus protocols. Each process
+//! The view `lanes` of a run, shared by the stores and the consensus protocols. Each process
 //! has a named lane. Bands on a lane show its roles and requests, and messages are labelled arrows.
 //!
 //! Time runs to the right, and each arrow grows with the playhead. A *hit* is a region that the
@@ -31,7 +31,7 @@ const OUTLINED_HALF_HEIGHT: f32 = 9.0;
 /// The smallest lane height that has room for three rows of labels.
 const TALL_LANE: f32 = 80.0;
 
-/// A message in a sequence diagram.
+/// A message between two lanes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Message {
     /// The message id.
@@ -72,8 +72,8 @@ struct Arrow<'a> {
     tip: Point,
 }
 
-/// One drawing of a sequence diagram.
-pub struct Sequence {
+/// One drawing of the view.
+pub struct LanesView {
     /// The lanes and their time window.
     pub plot: SpaceTime,
     /// The messages in the window, apart from routine messages.
@@ -82,7 +82,7 @@ pub struct Sequence {
     pub bands: Vec<Band>,
 }
 
-impl Sequence {
+impl LanesView {
     /// Draws a lane's line, and its name in a box of `width` from `left`. Returns the box.
     pub fn draw_lane(
         &self,
