@@ -46,4 +46,5 @@ mod tidy;
 mod translated_scripts;
 mod txn_scripts;
 mod txn_sweep;
+mod unused_functions;
 mod write_region_sweep;

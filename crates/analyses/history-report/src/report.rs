@@ -87,13 +87,6 @@ impl CheckedHistory<'_> {
         violating_operation(self.history, &self.report)
     }
 
-    /// Returns true if the fault was active at the violation: during the operation at which the
-    /// history became contradictory or, in a cycle of transactions, during any of them.
-    #[must_use]
-    pub fn was_active(&self, fault: &Fault) -> bool {
-        self.violation_spans().iter().any(|span| overlaps(fault, span))
-    }
-
     /// Returns the first and the last event of each operation at which the violation happened.
     pub(super) fn violation_spans(&self) -> Vec<(usize, usize)> {
         let span = |op: &OpDescription| {

@@ -156,12 +156,6 @@ impl Shrinker {
         self.best.figure.link(false)
     }
 
-    /// Returns the number of runs tried.
-    #[must_use]
-    pub fn runs_tried(&self) -> u32 {
-        self.runs_tried
-    }
-
     /// Returns the size of the original run and of the smallest counterexample so far.
     #[must_use]
     pub fn sizes(&self) -> [Size; 2] {

@@ -92,12 +92,6 @@ impl Graph {
         &self.levels
     }
 
-    /// Returns the distance of `state` from the initial states, in actions.
-    #[must_use]
-    pub fn depth_of(&self, state: u32) -> u32 {
-        self.levels.partition_point(|first| *first <= state) as u32 - 1
-    }
-
     /// Returns the number of initial states. They have the lowest numbers.
     #[must_use]
     pub fn initial(&self) -> u32 {

@@ -79,7 +79,7 @@ pub use intern::Interner;
 pub use model::{
     ActionStatus, Actor, Model, Property, PropertyKind, SharedModel, StateInfo, Successors,
 };
-pub use path::{Executions, Schedule, Step};
+pub use path::{Schedule, Step};
 pub use pool::{ByzantinePool, PoolRules};
 pub use process::Process;
 pub use search::parallel::{Job, Threads};

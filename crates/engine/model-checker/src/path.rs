@@ -44,15 +44,6 @@ impl From<Edge> for Step {
     }
 }
 
-/// The number of complete runs in an acyclic graph.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Executions {
-    /// The number of paths from an initial state to a state without actions.
-    pub all: u128,
-    /// The number of those paths whose last state violates one of the selected properties.
-    pub violating: u128,
-}
-
 impl Graph {
     /// Returns the path by which `state` was found, which is a shortest path.
     #[must_use]
@@ -116,52 +107,6 @@ impl Graph {
             head += 1;
         }
         None
-    }
-
-    /// Counts all runs, and the runs whose last state violates a property in `mask`. Returns `None`
-    /// if the graph has a cycle or is incomplete.
-    #[must_use]
-    pub fn executions(&self, mask: u8) -> Option<Executions> {
-        let order = self.topological_order()?;
-        let mut path_counts = vec![0u128; self.states() as usize];
-        let mut executions = Executions { all: 0, violating: 0 };
-        path_counts[..self.initial() as usize].fill(1);
-        for state in order {
-            let paths = path_counts[state as usize];
-            let mut is_terminal = true;
-            for edge in self.actions(state) {
-                is_terminal = false;
-                path_counts[edge.to as usize] += paths;
-            }
-            if is_terminal {
-                executions.all += paths;
-                executions.violating += if self.holds(state) & mask == mask { 0 } else { paths };
-            }
-        }
-        Some(executions)
-    }
-
-    /// Returns all states in topological order, or `None` if the graph has a cycle or is
-    /// incomplete.
-    fn topological_order(&self) -> Option<Vec<u32>> {
-        let mut in_degrees = vec![0u32; self.states() as usize];
-        for state in 0..self.states() {
-            self.actions(state).for_each(|edge| in_degrees[edge.to as usize] += 1);
-        }
-        let sources = (0..self.states()).filter(|state| in_degrees[*state as usize] == 0);
-        let mut order: Vec<u32> = sources.collect();
-        let mut head = 0;
-        while head < order.len() {
-            for edge in self.actions(order[head]) {
-                let in_degree = &mut in_degrees[edge.to as usize];
-                *in_degree -= 1;
-                if *in_degree == 0 {
-                    order.push(edge.to);
-                }
-            }
-            head += 1;
-        }
-        (order.len() == self.states() as usize && self.is_complete()).then_some(order)
     }
 }
 

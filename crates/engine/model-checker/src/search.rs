@@ -174,12 +174,6 @@ impl<M: Model> Search<M> {
         self.found.deadlocks
     }
 
-    /// Returns the deadlock that is nearest to an initial state.
-    #[must_use]
-    pub fn first_deadlock(&self) -> Option<u32> {
-        self.found.first_deadlock
-    }
-
     /// Returns the peak memory use so far, in bytes.
     #[must_use]
     pub fn bytes(&self) -> usize {

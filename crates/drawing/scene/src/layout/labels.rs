@@ -1,8 +1,7 @@
 //! Label placement that keeps labels inside the picture and prevents overlaps.
 
 use crate::geometry::sin_cos;
-use crate::item::{Font, Point, Rect};
-use crate::metrics::text_width;
+use crate::item::{Point, Rect};
 
 /// A request to place a label near an object.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -20,19 +19,6 @@ pub struct LabelRequest {
 }
 
 impl LabelRequest {
-    /// Creates a request for one line of text.
-    #[must_use]
-    pub fn of_text(text: &str, font: Font, at: Point) -> Self {
-        let (width, height) = (text_width(text, font), font.size * LINE_HEIGHT);
-        Self { at, gap: 4.0, toward: Point::new(0.0, -1.0), width, height }
-    }
-
-    /// Sets the minimum distance in pixels and the preferred direction.
-    #[must_use]
-    pub fn with_gap(self, gap: f32, toward: Point) -> Self {
-        Self { gap, toward, ..self }
-    }
-
     /// Returns the label's rectangle in the direction `turn` eighths of a circle from the preferred
     /// one.
     fn candidate(&self, turn: i32, gap: f32) -> Rect {
@@ -72,8 +58,6 @@ pub fn place_labels(bounds: Rect, requests: &[LabelRequest], taken: &[Rect]) -> 
 
 /// The rotations to try, in eighths of a circle from the preferred direction, smallest first.
 const TURNS: [i32; 8] = [0, 1, -1, 2, -2, 3, -3, 4];
-/// Line height as a share of the font's size.
-const LINE_HEIGHT: f32 = 1.2;
 /// The rounding error that is ignored in a distance, in pixels.
 const TOLERANCE: f32 = 0.01;
 

@@ -22,7 +22,6 @@ pub struct SearchState {
     /// The configurations that wait to be expanded, if `limits.keep_states` is not set.
     pub unexpanded: Queue,
     pub deadlocks: u32,
-    pub first_deadlock: Option<u32>,
     /// The highest memory use measured so far.
     pub peak_bytes: usize,
 }
@@ -134,7 +133,6 @@ impl SearchState {
             }
         }
         if has_no_actions && !self.graph.may_end(state) {
-            self.first_deadlock.get_or_insert(state);
             self.deadlocks += 1;
             debug_assert!(
                 self.deadlocks <= self.graph.expanded(),

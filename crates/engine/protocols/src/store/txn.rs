@@ -36,7 +36,6 @@ mod snapshot;
 mod stamp;
 
 pub use client::{Client, Workload};
-pub use coordinator::Coordination;
 pub use locks::{LockRequest, LockTable};
 pub use message::{
     Call, Decision, Message, OPS_MAX, Ops, Reads, Snapshot, Transaction, is_write, key,

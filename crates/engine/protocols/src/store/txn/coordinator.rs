@@ -45,18 +45,6 @@ pub enum Stage {
 }
 
 impl Coordination {
-    /// Returns the transaction.
-    #[must_use]
-    pub fn transaction(&self) -> &Transaction {
-        &self.txn
-    }
-
-    /// Returns the coordinator's progress.
-    #[must_use]
-    pub fn stage(&self) -> Stage {
-        self.stage
-    }
-
     /// Returns the shards whose votes the coordinator still awaits.
     pub fn missing(&self) -> impl Iterator<Item = u8> + '_ {
         let votes = self.votes.iter().filter(|vote| vote.prepared.is_none());

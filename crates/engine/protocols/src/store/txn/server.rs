@@ -50,13 +50,6 @@ impl LeaderState {
     pub fn locks(&self) -> &LockTable {
         &self.locks
     }
-
-    /// Returns the transactions that this leader is coordinating, and the last decided transaction
-    /// of each client.
-    #[must_use]
-    pub fn coordinated(&self) -> &[Coordination] {
-        &self.coordinated
-    }
 }
 
 impl Server {
