@@ -11,6 +11,7 @@
 //!   into numbered *work items* for web workers.
 //! - The *narration* is a list of timed sentences that describe the run.
 
+mod changes;
 mod fault_test;
 mod sketch;
 

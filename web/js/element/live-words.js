@@ -2,7 +2,6 @@
 
 import { withKey } from "./attributes.js";
 import { settingsOf, targetsOf, wordMistakes } from "./word-markup.js";
-import { showsText } from "../figure/scenario-text.js";
 import { h } from "../figure/shell.js";
 import { report, TrialRun } from "../story/mistakes.js";
 import { tr } from "../i18n.js";
@@ -58,19 +57,7 @@ export function describeWord(figures, word) {
 export function applyPhrase(figures, phrase) {
   const settings = settingsOf(phrase);
   for (const figure of figures) {
-    const now = figure.moment;
-    // Without `ev`, a single run would stretch its script as it does for a slider. Each run of a pair keeps its own.
-    const performs = showsText(figure.plain) && !settings.has("ev");
-    const script =
-      performs || settings.has("ev") || figure.call("partner_link") ? "" : `&ev=${/[?&]ev=([^&]*)/.exec(figure.plain)?.[1] ?? ""}`;
-    // Unlike a control, a phrase gives its values to both runs of a pair.
-    const overrides = [...new URLSearchParams(figure.secondRun?.overrides)].filter(([key]) => !settings.has(key));
-    figure.call("set_partner_overrides", String(new URLSearchParams(overrides)));
-    const issue = figure.call("act", "set", phrase.set + script);
-    const restarts = figure.playing && settings.has("ev");
-    // A scenario that was performed again has moved the playhead to its outcome.
-    figure.rerun(restarts ? 0 : performs && !figure.playing && !figure.cycle ? figure.call("now") : now);
-    if (restarts && figure.cycle) figure.playback.awaitCycle("opening");
+    const issue = figure.setPhrase(phrase.set ?? "");
     if (!figure.player) continue;
     const values = figure.call("values");
     const changes = figure.entry.specs.flatMap(({ id, label }, at) => (settings.has(id) ? [`${label}: ${values[at].display}`] : []));

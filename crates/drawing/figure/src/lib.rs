@@ -68,7 +68,10 @@ pub use crate::fingerprint::Fingerprint;
 pub use crate::headline::{Cure, Explanation, Headline, Tone};
 pub use crate::kinds::{CueKind, FactKind};
 pub use crate::legend::{LEGEND_SAMPLE_SIZE, LegendSymbol, concat_legends};
-pub use crate::live::{FaultReport, FaultTest, Figure, Removal, SufficientFault, second_link};
+pub use crate::live::{
+    Change, FaultReport, FaultTest, Figure, PlaybackCommand, PlaybackState, Reaction, Removal,
+    SufficientFault, second_link,
+};
 pub use crate::milestone::{Milestone, MilestoneId, MilestoneResult};
 pub use crate::narration::{Cue, Narration, Reason, sentences};
 pub use crate::outcome_kind::OutcomeKind;

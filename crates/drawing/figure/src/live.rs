@@ -16,23 +16,24 @@ mod instance;
 mod pair;
 mod pending_seek;
 mod picture;
+mod reaction;
 mod results;
 mod scenario;
 mod script;
 mod settings;
 mod sliders;
 mod stretch;
+mod timing;
 
 pub use self::fault_test::{FaultReport, FaultTest, Removal, SufficientFault};
 pub use self::pair::second_link;
+pub use self::reaction::{Change, PlaybackCommand, PlaybackState, Reaction};
 
-use self::adjust::{Origin, Playhead};
 use self::any_params::{Params, TypedParams};
 use self::instance::Instance;
-use self::pair::Pair;
-use self::scenario::Scenario;
-use self::script::{Plan, Script};
+use self::script::Plan;
 use self::sliders::Sliders;
+use self::timing::Timing;
 use crate::Fingerprint;
 use crate::action::{Action, Adjustment, InterventionRecord, MenuItem};
 use crate::curves::Curves;
@@ -108,16 +109,11 @@ pub struct Figure {
     hides_idle_clients: bool,
     /// The time at which the link starts the sketch and the sequence.
     since: Option<Time>,
-    /// The scenario that each change of settings performs again, in place of stretching a script.
-    scenario: Option<Scenario>,
-    /// The script with its original times, from the first change of settings to an intervention.
-    script: Option<Script>,
-    /// The comparison of the shown script with its intended outcome, once there is one.
+    /// The effect of a change of settings on the times of the interventions.
+    timing: Timing,
+    /// The comparison of the shown script with its intended outcome, once there is one. A run with
+    /// random faults has one in every kind of timing.
     plan: Option<Plan>,
-    /// The playhead after the last change to a script's settings.
-    playhead: Option<Playhead>,
-    /// The scenario before the reader began to move the present control.
-    origin: Option<Origin>,
     /// True if the reader has chosen the run in the view "Many runs".
     is_sampled: bool,
     sliders: Sliders,
@@ -129,7 +125,6 @@ pub struct Figure {
     shows_sketch: bool,
     /// The contents of the sketch, from their first use until a run changes or is checked.
     sheet: OnceCell<Result<Sheet, String>>,
-    pair: Option<Box<Pair>>,
 }
 
 impl Figure {
@@ -178,18 +173,14 @@ impl Figure {
                 || since.is_some()
                 || link.detail.is_some_and(Detail::is_brief),
             since,
-            scenario: None,
-            script: None,
+            timing: Timing::default(),
             plan: None,
-            playhead: None,
-            origin: None,
             is_sampled: false,
             sliders: Sliders::default(),
             is_adjusted: false,
             shows_curve: false,
             shows_sketch: false,
             sheet: OnceCell::new(),
-            pair: None,
         };
         live.sliders.enlarged.clone_from(&link.curve);
         live.instance.sync_to_playhead();
@@ -244,8 +235,7 @@ impl Figure {
         // An intervention may move the playhead. Its immediate effects must still be logged.
         self.logged_until = self.logged_until.min(now);
         self.rebuild_for_inputs();
-        self.scenario = None;
-        self.forget_script();
+        self.forget_scenario();
         self.reset_run_status();
         self.instance.on_intervention();
         self.instance.sync_to_playhead();
@@ -328,7 +318,7 @@ impl Figure {
             metric: self.chosen_metric.clone(),
             detail: self.detail,
             since: self.since.map(Time::as_us),
-            scenario: self.scenario.as_ref().map(|it| it.text.clone()),
+            scenario: self.timing.scenario().map(|it| it.text.clone()),
             moment: with_moment.then(|| self.now().max(self.picture_start()).as_us()),
             ..Link::default()
         }
@@ -379,7 +369,7 @@ impl Figure {
             self.warnings.extend(self.link_fingerprint.and_then(compare));
         }
         let checking = self.instance.check_run(!running)
-            || self.pair.as_mut().is_some_and(|pair| pair.figure.work(events));
+            || self.timing.pair_mut().is_some_and(|pair| pair.figure.work(events));
         if !running && !checking && !self.is_judged {
             self.is_judged = true;
             self.sheet.take();
@@ -472,19 +462,11 @@ impl Figure {
             Action::Intervene(code) => self.intervene_in_both(code).map_err(warning),
             Action::Set(query) => {
                 let (link, _) = Link::parse(query);
-                // An empty `ev=` removes all interventions, but parses like a missing one.
-                let replaces_inputs = query.split('&').any(|pair| pair.starts_with("ev="));
-                if !replaces_inputs {
-                    let adjustment =
-                        self.adjust_settings(&link.pairs, adjust::ChangeSource::Action);
-                    return adjustment.warning.map_or(Ok(()), Err);
+                if settings::replaces_inputs(query) {
+                    return self.replace_inputs(link);
                 }
-                self.forget_script();
-                let result = self.change(&link.pairs, Some(link.ev));
-                if let Some(moment) = link.moment {
-                    self.request_seek(Time::us(moment));
-                }
-                result
+                let adjustment = self.adjust_settings(&link.pairs, adjust::ChangeSource::Action);
+                adjustment.warning.map_or(Ok(()), Err)
             }
             Action::Sample(code) => self.show_chosen_run(code),
             // The page handles these actions.
@@ -515,8 +497,7 @@ impl Figure {
         self.remove_from_partner(index);
         self.instance.remove_input(index);
         self.rebuild_for_inputs();
-        self.scenario = None;
-        self.forget_script();
+        self.forget_scenario();
         self.reset_run_status();
         self.instance.sync_to_playhead();
         self.request_seek(now);

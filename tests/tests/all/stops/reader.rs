@@ -1,4 +1,4 @@
-//! Moves a figure's controls as `web/js/figure/changes.js` does, and reads the figure at rest.
+//! Moves a figure's controls as a page does, and reads the figure at rest.
 
 use super::auxiliary;
 use super::messages::{self, Message};
@@ -6,7 +6,7 @@ use super::rules::Evidence;
 use content::lessons;
 use figure::curves::grid;
 use figure::image::SLICE;
-use figure::{Clock, Entry, Figure, Frame, Tone};
+use figure::{Change, Clock, Entry, Figure, Frame, PlaybackState, Reaction, Tone};
 use machine::Time;
 use params::{Kind, Link, Spec};
 use scene::Scene;
@@ -255,14 +255,13 @@ impl Start {
             }
         }
         let (now, was_at_end) = (figure.now(), figure.now() >= figure.end());
-        let (warning, moment) = if self.is_bare && self.link.scenario.is_none() {
-            (figure.set_param(id, value).err(), None)
-        } else {
-            let adjustment = figure.adjust(id, value);
-            (adjustment.warning, adjustment.moment)
-        };
+        let change =
+            if self.is_bare { Change::Setting(id, value) } else { Change::Control(id, value) };
+        let paused =
+            PlaybackState { moment: now, intended_moment: now, ..PlaybackState::default() };
+        let Reaction { warning, moment, .. } = figure.react(change, paused);
         while figure.work(SLICE) {}
-        figure.seek(moment.unwrap_or(now).min(figure.end()));
+        figure.seek(moment.min(figure.end()));
         if self.has_cycle {
             self.end_cycle(figure);
         } else if entry.clock != Clock::Time && was_at_end && figure.report().caption.is_none() {

@@ -8,6 +8,7 @@ mod explanations;
 mod performance;
 mod pictures;
 mod properties;
+mod reactions;
 mod reading;
 mod roles;
 mod sliders;

@@ -18,7 +18,7 @@ fn link_with_text(text: &str) -> String {
 }
 
 /// Opens a link as a module with the compiler does.
-fn live(address: &str) -> Figure {
+pub fn live(address: &str) -> Figure {
     let (link, _) = Link::parse(address);
     let entry = catalogue::ENTRIES.iter().find(|it| it.id == link.diagram).expect("a diagram");
     let mut figure = entry.open(&link);

@@ -5,6 +5,7 @@ use super::experiment::resting_time;
 use super::pending_seek::EAGER_SLICES;
 use super::script::{Script, without_faults};
 use super::stretch::Stretched;
+use super::timing::Timing;
 use super::{Figure, SLICE};
 use crate::Adjustment;
 use crate::diagram::Preserved;
@@ -16,6 +17,7 @@ use std::rc::Rc;
 
 /// The scenario before the first of several consecutive moves of one control. Each move starts from
 /// it, so that the positions in between leave no trace in other settings.
+#[derive(Clone)]
 pub struct Origin {
     /// The ids of the parameters that the control sets.
     ids: Vec<String>,
@@ -47,50 +49,52 @@ impl Figure {
         pairs: &[(String, String)],
         source: ChangeSource,
     ) -> Adjustment {
-        // The runs of a pair share a clock, so neither may stretch its script. A scenario is
-        // performed again instead.
-        if self.pair.is_some() || self.scenario.is_some() {
+        if !self.timing.allows_stretching() {
             self.forget_script();
             let warning = self.change(pairs, None).err();
-            self.is_adjusted |= self.pair.is_none();
-            let moment = self.scenario.is_some().then(|| self.requested_time());
+            self.is_adjusted |= self.timing.pair().is_none();
+            let moment = self.timing.scenario().map(|_| self.requested_time());
             return Adjustment { warning, moment };
         }
         (self.is_adjusted, self.is_sampled) = (true, false);
         let before = self.requested_time();
         let ids: Vec<_> = pairs.iter().map(|(id, _)| id.clone()).collect();
-        let origin = self.origin.take().filter(|origin| origin.ids == ids).unwrap_or_else(|| {
-            let (params, ev) = self.reader_scenario();
-            Origin { ids, params: params.clone(), ev }
-        });
+        let origin =
+            self.timing.origin().filter(|it| it.ids == ids).cloned().unwrap_or_else(|| {
+                let (params, ev) = self.reader_scenario();
+                Origin { ids, params: params.clone(), ev }
+            });
         let (mut params, warning) = Self::params_after(&origin.params, pairs);
         if source == ChangeSource::Control {
             params.follow_control(&*origin.params);
         }
         let count = self.instance.input_count();
-        if self.adjust_script(&params).is_none() {
+        self.timing = if let Some((script, playhead)) = self.adjust_script(&params) {
+            Timing::Script { script, playhead, origin }
+        } else {
             self.forget_script();
             self.adjust_unscripted(params, &origin);
-        }
-        self.origin = Some(origin);
+            Timing::Plain { origin: Some(origin) }
+        };
         let removal = removal_warning(count.saturating_sub(self.instance.input_count()));
         let after = self.requested_time();
         Adjustment { warning: warning.or(removal), moment: (after != before).then_some(after) }
     }
 
-    /// Shows the run's script under new settings. Returns `None`, and leaves the run as it is,
-    /// unless the run has a script that can stay.
-    fn adjust_script(&mut self, params: &Params) -> Option<()> {
-        let specs = self.entry.specs;
-        let script = self.script.take();
-        let mut script = script.or_else(|| Script::of(&self.params, self.instance.ev(), specs))?;
+    /// Shows the run's script under new settings, and returns that script and the new playhead.
+    /// Returns `None`, and leaves the run as it is, unless the run has a script that can stay.
+    fn adjust_script(&mut self, params: &Params) -> Option<(Box<Script>, Playhead)> {
+        let (mut script, playhead) = match std::mem::take(&mut self.timing) {
+            Timing::Script { script, playhead, .. } => (script, Some(playhead)),
+            _ => (Box::new(Script::of(&self.params, self.instance.ev(), self.entry.specs)?), None),
+        };
         if !params.is_scripted() || params.preserved_since(&*script.params) == Preserved::Nothing {
             return None;
         }
         script.params = params.clone();
         let now = self.requested_time();
         // The earlier choice holds, unless the reader has since moved the playhead.
-        let chosen = match (self.playhead, &self.plan) {
+        let chosen = match (playhead, &self.plan) {
             (Some(playhead), _) if playhead.shown == now => playhead.chosen,
             (_, Some(plan)) => plan.script.original_time(now),
             (_, None) => now,
@@ -107,9 +111,8 @@ impl Figure {
             self.instance.take_run(run);
         }
         self.request_seek(if script.is_as_opened() { chosen } else { plan.outcome_at });
-        self.playhead = Some(Playhead { chosen, shown: self.requested_time() });
-        (self.script, self.plan) = (Some(script), Some(plan));
-        Some(())
+        self.plan = Some(plan);
+        Some((script, Playhead { chosen, shown: self.requested_time() }))
     }
 
     /// Changes the settings of a run whose interventions keep their times. The playhead moves to the
@@ -153,8 +156,7 @@ impl Figure {
         };
         let (params, ev) = self.reader_scenario();
         let (params, _) = Self::params_after(params, &pairs);
-        self.scenario = None;
-        self.forget_script();
+        self.forget_scenario();
         self.show_sampled_run((&params, &ev), seed);
         (self.is_adjusted, self.is_sampled) = (true, true);
         Ok(())
@@ -162,8 +164,16 @@ impl Figure {
 
     /// Makes the shown run the reader's own, so that its times are the original ones from now on.
     pub(super) fn forget_script(&mut self) {
-        (self.script, self.plan, self.playhead, self.is_sampled) = (None, None, None, false);
-        self.origin = None;
+        if self.timing.allows_stretching() {
+            self.timing = Timing::default();
+        }
+        (self.plan, self.is_sampled) = (None, false);
         self.sliders.invalidate();
+    }
+
+    /// Like [`Figure::forget_script`], and also ends the run's scenario.
+    pub(super) fn forget_scenario(&mut self) {
+        self.timing.take_scenario();
+        self.forget_script();
     }
 }

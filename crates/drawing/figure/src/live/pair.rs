@@ -1,6 +1,7 @@
 //! A second run on the figure's clock, and the comparison of two runs for an observer.
 
 use super::any_params::Params;
+use super::scenario::Scenario;
 use super::settings::repaired;
 use super::{Figure, SLICE};
 use crate::Clock;
@@ -17,6 +18,8 @@ pub struct Pair {
     pub figure: Figure,
     pub observers: Vec<String>,
     pub titles: [String; 2],
+    /// The scenario of the first run, if it has one.
+    pub first_scenario: Option<Box<Scenario>>,
     /// The second run's own settings, which are applied again after each change.
     overrides: Vec<(String, String)>,
     /// Each run's settings and interventions before a series of changes to the settings.
@@ -125,21 +128,27 @@ impl Figure {
             .filter(|id| self.param_value(id) != other.param_value(id))
             .map(|id| (id.to_owned(), other.param_value(id).unwrap_or_default()))
             .collect();
-        let pair = Pair { figure: other, observers: names, titles, overrides, origins: None };
-        self.pair = Some(Box::new(pair));
+        self.timing.set_pair(Box::new(Pair {
+            figure: other,
+            observers: names,
+            titles,
+            first_scenario: None,
+            overrides,
+            origins: None,
+        }));
         self.is_judged = false;
         self.sheet.take();
     }
 
     /// Returns the second run of a pair.
     pub fn partner(&self) -> Option<&Self> {
-        self.pair.as_ref().map(|pair| &pair.figure)
+        self.timing.pair().map(|pair| &pair.figure)
     }
 
     /// Returns the settings that the second run of a pair keeps. At first, they are those in which
     /// it differs from the first run.
     pub fn partner_overrides(&mut self) -> Option<&mut Vec<(String, String)>> {
-        self.pair.as_mut().map(|pair| &mut pair.overrides)
+        self.timing.pair_mut().map(|pair| &mut pair.overrides)
     }
 
     /// Sets several parameters at once, and the interventions if they are given, in this run and in
@@ -149,7 +158,7 @@ impl Figure {
         pairs: &[(String, String)],
         ev: Option<String>,
     ) -> Result<(), Warning> {
-        let Some(mut pair) = self.pair.take() else { return self.change_run(pairs, ev) };
+        let Some(mut pair) = self.timing.take_pair() else { return self.change_run(pairs, ev) };
         let scenario = |run: &Self| (run.params.clone(), run.instance.ev());
         let origins = pair.origins.take().unwrap_or_else(|| [&*self, &pair.figure].map(scenario));
         let shared = pairs.iter().filter(|(id, _)| pair.overrides.iter().all(|it| it.0 != *id));
@@ -160,7 +169,7 @@ impl Figure {
             self.restore_interventions(first);
             pair.figure.restore_interventions(second);
         }
-        self.pair = Some(pair);
+        self.timing.set_pair(pair);
         self.is_judged = false;
         self.sheet.take();
         result
@@ -168,7 +177,7 @@ impl Figure {
 
     /// Brings back the interventions that an earlier position of a control has ruled out.
     fn restore_interventions(&mut self, (params, ev): &(Params, String)) {
-        if self.scenario.is_none()
+        if self.timing.scenario().is_none()
             && self.instance.ev() != *ev
             && self.params.preserved_since(&**params) != Preserved::Nothing
         {
@@ -180,7 +189,7 @@ impl Figure {
 
     /// Returns the second run of a pair, in order to change its interventions.
     fn partner_to_change(&mut self) -> Option<&mut Self> {
-        let pair = self.pair.as_mut()?;
+        let pair = self.timing.pair_mut()?;
         pair.origins = None;
         self.is_judged = false;
         self.sheet.take();

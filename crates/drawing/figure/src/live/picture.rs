@@ -120,7 +120,7 @@ impl Figure {
 
     fn new_sheet(&self) -> Result<Sheet, String> {
         let mut sheet = Sheet { chosen_time: self.chosen_time(), ..Sheet::default() };
-        let Some(pair) = &self.pair else {
+        let Some(pair) = self.timing.pair() else {
             sheet.runs.push((String::new(), self.sketch_of(self)?));
             sheet.finding_time = self.instance.outcome(self.computed_until()).moment();
             return Ok(sheet);
@@ -143,7 +143,7 @@ impl Figure {
             sketch.start_at(since);
         }
         // The runs of a pair keep the same actors.
-        if self.pair.is_none() && self.hides_idle_clients {
+        if self.timing.pair().is_none() && self.hides_idle_clients {
             sketch.remove_idle_clients();
         }
         let nodes = sketch.node_count();

@@ -5,7 +5,7 @@ use super::script::Plan;
 #[cfg(feature = "stepping")]
 use crate::TraceEvent;
 use crate::{Account, Clock, InterventionRecord, LogLine, Mark, MarkKind, Narration, Outcome};
-use crate::{Reason, Report, TextAlternative, VerdictStatus};
+use crate::{Explanation, Reason, Report, TextAlternative, VerdictStatus};
 use i18n::tr;
 use machine::Time;
 
@@ -54,13 +54,11 @@ impl Figure {
             .max(self.picture_start())
     }
 
-    /// Returns the verdicts, metrics and task progress at the playhead, and the timeline marks.
-    pub fn report(&self) -> Report {
-        let (account, outcome) = (self.account(), self.instance.outcome(self.now()));
-        let headline = match &self.plan {
-            Some(plan) => plan.result(outcome.headline(), self.now()),
-            None => outcome.headline(),
-        };
+    /// Returns the caption and the explanation of the report. `outcome` is the one at the playhead.
+    pub(super) fn explain_playhead(
+        &self,
+        outcome: &dyn Outcome,
+    ) -> (Option<String>, Option<Explanation>) {
         let is_resting = self.is_judged && outcome.moment() == Some(self.now());
         let explain = |outcome: &dyn Outcome| match &self.plan {
             Some(plan) => plan.explanation(outcome),
@@ -68,18 +66,29 @@ impl Figure {
         };
         // The cure for the reader's change stays on offer during playback.
         let explanation = if is_resting {
-            explain(&*outcome)
+            explain(outcome)
         } else {
             let at = self.plan.as_ref().map_or(self.computed_until(), |plan| plan.outcome_at);
             self.is_adjusted.then(|| explain(&*self.instance.outcome(at))).flatten()
         };
+        (is_resting.then(|| outcome.caption()), explanation)
+    }
+
+    /// Returns the verdicts, metrics and task progress at the playhead, and the timeline marks.
+    pub fn report(&self) -> Report {
+        let (account, outcome) = (self.account(), self.instance.outcome(self.now()));
+        let headline = match &self.plan {
+            Some(plan) => plan.result(outcome.headline(), self.now()),
+            None => outcome.headline(),
+        };
+        let (caption, explanation) = self.explain_playhead(&*outcome);
         // A run that counts steps can always be continued by the reader.
         let is_over = self.clock() == Clock::Time && self.is_checked && self.now() >= self.end();
         let metrics = account.metrics();
         let headline = self.with_chosen_metric(headline, &metrics);
         self.names.in_report(Report {
             headline: if is_over { headline.at_end() } else { headline },
-            caption: is_resting.then(|| outcome.caption()),
+            caption,
             explanation,
             note: self
                 .is_sampled
@@ -87,7 +96,7 @@ impl Figure {
             earlier_outcome: self
                 .plan
                 .as_ref()
-                .filter(|_| self.script.is_some())
+                .filter(|_| self.timing.script().is_some())
                 .and_then(Plan::earlier_outcome),
             scenario: self.scenario_status(),
             values: account.colored_values(),

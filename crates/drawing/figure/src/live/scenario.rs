@@ -70,7 +70,8 @@ impl Figure {
         let (wanted, opened) = (self.params.clone(), (self.params.clone(), opened));
         let (origin, own, status) = (None, Vec::new(), None);
         let needs_check = performer.fails_as_written();
-        self.scenario = Some(Scenario { text, performer, opened, wanted, origin, own, status });
+        let scenario = Scenario { text, performer, opened, wanted, origin, own, status };
+        self.timing.set_scenario(Box::new(scenario));
         if needs_check {
             self.check_scenario();
         }
@@ -80,7 +81,7 @@ impl Figure {
     /// if its text is invalid. Otherwise, it returns the warning about the change.
     pub(super) fn change_scenario(
         &mut self,
-        mut scenario: Scenario,
+        mut scenario: Box<Scenario>,
         pairs: &[(String, String)],
     ) -> Result<Option<Warning>, Warning> {
         let warning = scenario.change(pairs);
@@ -97,7 +98,7 @@ impl Figure {
         self.rerun(params, Some(shown.ev.clone()));
         self.since = shown.since.or(scenario.opened.1.since).map(Time::us);
         self.link_time = shown.moment.map(Time::us);
-        self.scenario = Some(scenario);
+        self.timing.set_scenario(scenario);
         let is_computed = (0..EAGER_SLICES).any(|_| !self.work(SLICE));
         let rests_at_finding = is_computed && !self.shows_sketch;
         let finding = rests_at_finding.then(|| resting_time(&*self.instance, self.end())).flatten();
@@ -109,17 +110,19 @@ impl Figure {
     /// after Undo. The [report](Figure::report) then has the result, unless the link has other times
     /// than its scenario.
     pub fn check_scenario(&mut self) {
-        if let Some(scenario) = self.scenario.as_mut().filter(|it| it.status.is_none()) {
+        if let Some(scenario) = self.timing.scenario_mut().filter(|it| it.status.is_none()) {
             let performed = scenario.perform().filter(|it| it.link.ev == self.instance.ev());
             scenario.status = performed.map(|it| scenario.status_with(it.deviation));
         }
-        self.pair.iter_mut().for_each(|pair| pair.figure.check_scenario());
+        if let Some(pair) = self.timing.pair_mut() {
+            pair.figure.check_scenario();
+        }
     }
 
     /// Returns the status of the figure's scenario, or of both scenarios of a pair.
     pub(super) fn scenario_status(&self) -> Option<ScenarioStatus> {
-        let of = |run: &Self| run.scenario.as_ref()?.status.clone();
-        let Some(pair) = &self.pair else { return of(self) };
+        let of = |run: &Self| run.timing.scenario()?.status.clone();
+        let Some(pair) = self.timing.pair() else { return of(self) };
         let statuses = [of(self), of(&pair.figure)];
         let titled = statuses.iter().zip(pair.shown_titles()).filter_map(|(status, name)| {
             let meaning = status.as_ref()?.deviation.as_ref()?;

@@ -8,7 +8,7 @@
 use super::any_params::Params;
 use super::experiment::{Experiment, TestResult, resting_time};
 use super::instance::Instance;
-use super::stretch::{Factor, LENGTH, Stretched, Timing, end_of, with_length};
+use super::stretch::{Factor, LENGTH, ReferenceTimes, Stretched, end_of, with_length};
 use crate::curves::grid;
 use crate::{Cure, Explanation, Headline, Outcome, Tone};
 use i18n::tr;
@@ -38,7 +38,7 @@ pub struct Script {
     opened: Params,
     opened_run: Rc<dyn Instance>,
     /// The timing of the last reference run, with that run's settings, as a cache.
-    timing: Option<(Params, Timing)>,
+    timing: Option<(Params, ReferenceTimes)>,
     /// The experiment for the last chosen time, as a cache.
     experiment: Option<(Time, Experiment)>,
     /// The last intended outcome, as a cache.
@@ -141,7 +141,7 @@ impl Script {
         let is_count = |spec: &Spec| matches!(spec.kind, Kind::Count { .. });
         let reference = self.with_opened(|spec| grid::is_slider(spec) && !is_count(spec));
         if self.timing.as_ref().is_none_or(|(known, _)| **known != *reference) {
-            let timing = Timing::of(&*self.complete(&reference, &self.ev)?);
+            let timing = ReferenceTimes::of(&*self.complete(&reference, &self.ev)?);
             self.timing = Some((reference, timing));
         }
         let (_, timing) = self.timing.as_ref()?;

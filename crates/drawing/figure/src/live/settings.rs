@@ -5,6 +5,7 @@
 
 use super::Figure;
 use super::any_params::Params;
+use crate::Action;
 use crate::diagram::Preserved;
 use crate::link_inputs::{removal_warning, unmarked};
 use crate::names::Names;
@@ -20,6 +21,12 @@ pub fn repaired(link: &Link, params: &Params, events: u64) -> Link {
         Names::parse(&link.names, &mut warnings);
         warnings.len()
     })
+}
+
+/// Returns true if the query of a change replaces the interventions. An empty `ev=` removes them all,
+/// but parses like a missing one.
+pub fn replaces_inputs(query: &str) -> bool {
+    query.split('&').any(|pair| pair.starts_with("ev="))
 }
 
 impl Figure {
@@ -89,6 +96,31 @@ impl Figure {
         (params, parse_warning.or(new_warning).map(unmarked))
     }
 
+    /// Applies the settings of `link`, replaces the interventions with its own, and moves the
+    /// playhead to its time.
+    pub(super) fn replace_inputs(&mut self, link: Link) -> Result<(), Warning> {
+        self.forget_script();
+        let result = self.change(&link.pairs, Some(link.ev));
+        if let Some(moment) = link.moment {
+            self.request_seek(Time::us(moment));
+        }
+        result
+    }
+
+    /// Applies the query of a phrase in an author's prose. Unlike a control, a phrase stretches no
+    /// script, and gives its values to both runs of a pair.
+    pub(super) fn apply_phrase(&mut self, query: &str) -> Result<(), Warning> {
+        if self.timing.allows_stretching() && !replaces_inputs(query) {
+            // The ampersand protects the last value, from which parsing would strip punctuation.
+            let (link, _) = Link::parse(&format!("{query}&ev="));
+            return self.replace_inputs(Link { ev: self.instance.ev(), ..link });
+        }
+        if let Some(overrides) = self.partner_overrides() {
+            overrides.retain(|(id, _)| Link::keys_in(query).all(|key| key != *id));
+        }
+        self.apply_action(&Action::Set(query.to_owned()))
+    }
+
     /// Sets several parameters at once, and the interventions if they are given. An invalid value does
     /// not prevent the other changes.
     pub(super) fn change_run(
@@ -96,7 +128,7 @@ impl Figure {
         pairs: &[(String, String)],
         ev: Option<String>,
     ) -> Result<(), Warning> {
-        let scenario = self.scenario.take().filter(|_| ev.is_none());
+        let scenario = self.timing.take_scenario().filter(|_| ev.is_none());
         let damage = match scenario.map(|it| self.change_scenario(it, pairs)) {
             Some(Ok(warning)) => return warning.map_or(Ok(()), Err),
             Some(Err(damage)) => Some(damage),

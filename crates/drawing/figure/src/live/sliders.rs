@@ -108,7 +108,7 @@ impl Figure {
     /// Returns the reader's own settings and interventions. They differ from those of the shown
     /// run if its script is stretched.
     pub(super) fn reader_scenario(&self) -> (&Params, String) {
-        match &self.script {
+        match self.timing.script() {
             Some(script) => (&script.params, script.ev.clone()),
             None => (&self.params, self.instance.ev()),
         }

@@ -30,7 +30,7 @@ const AUTO_ELECTION_WAIT: Time = Time::s(20);
 pub type Factor = (u64, u64);
 
 /// The steps and the milestones of the reference run.
-pub struct Timing {
+pub struct ReferenceTimes {
     steps: Vec<InterventionRecord>,
     milestones: Vec<Milestone>,
     end: Time,
@@ -59,8 +59,8 @@ pub fn with_length(params: &Params, specs: &[Spec], length: Time) -> Params {
     params
 }
 
-impl Timing {
-    /// Reads the timing from a completely computed reference run.
+impl ReferenceTimes {
+    /// Reads the times from a completely computed reference run.
     pub fn of(run: &dyn Instance) -> Self {
         let end = end_of(run);
         Self { steps: run.inputs(), milestones: run.milestones(end), end }

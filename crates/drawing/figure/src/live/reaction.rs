@@ -1,0 +1,268 @@
+//! Decides the playhead and the playback after a reader's change.
+//!
+//! A page passes each [`Change`] to [`Figure::react`], together with the state of its playback, and
+//! carries out the [`Reaction`]. The page itself knows nothing about the kinds of timing.
+//!
+//! A *cycle* is the part of the run that a bare, paired or repeating figure plays
+//! ([`Figure::cycle`]). The page moves such a figure to its outcome once the run is computed.
+
+use super::Figure;
+use super::settings::replaces_inputs;
+use crate::{Action, Adjustment, Clock};
+use machine::Time;
+use params::{Link, Warning};
+use serde::Serialize;
+
+/// A reader's change to a figure. Ids and values are in link syntax.
+#[derive(Clone, Copy, Debug)]
+pub enum Change<'a> {
+    /// A parameter's id and its new value. The interventions keep their times, unless the run has a
+    /// scenario.
+    Setting(&'a str, &'a str),
+    /// A parameter's id and the value to which its control has moved. See [`Figure::adjust`].
+    Control(&'a str, &'a str),
+    /// The query of a phrase in an author's prose. It changes the settings as keys of a link would.
+    Phrase(&'a str),
+    /// The action of a menu item or of a gesture.
+    Action(&'a Action),
+}
+
+/// The state of a page's playback just before a change.
+#[derive(Clone, Copy, Debug, Default)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct PlaybackState {
+    /// The time that the page shows or is seeking.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub moment: Time,
+    /// Like `moment`, but a run that ends too early does not lower it.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub intended_moment: Time,
+    /// True while the figure plays.
+    pub is_playing: bool,
+    /// True if the moment is a preview, such as an example's opening.
+    pub is_preview: bool,
+    /// True if the picture does not depend on the playhead.
+    pub is_timeless: bool,
+    /// True if the figure is bare, paired or repeating.
+    pub has_cycle: bool,
+    /// True while the reader works on a task.
+    pub has_task: bool,
+    /// True if the reader prefers reduced motion.
+    pub reduces_motion: bool,
+}
+
+/// The playhead and the playback after a change.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Reaction {
+    /// The problem with the change, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub warning: Option<Warning>,
+    /// True if an action was not possible. Only the warning then applies.
+    pub is_refused: bool,
+    /// The time at which the page continues in the changed run.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub moment: Time,
+    /// True if the picture glides from the earlier settings to the new ones.
+    pub glides: bool,
+    /// True if the page shows that moment and its caption at once, before it obeys the command.
+    pub shows_at_once: bool,
+    /// The playback that follows.
+    pub command: PlaybackCommand,
+}
+
+/// An instruction to a page's playback. With reduced motion, no command starts to play.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(tag = "kind", content = "time", rename_all = "kebab-case")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub enum PlaybackCommand {
+    /// The figure stays paused, or goes on playing.
+    #[default]
+    Keep,
+    /// Moves the playhead to a time, and keeps the caption.
+    Show(#[cfg_attr(feature = "types", ts(type = "number"))] Time),
+    /// Moves the playhead to a time as a reader would, so that the caption narrates it.
+    Seek(#[cfg_attr(feature = "types", ts(type = "number"))] Time),
+    /// Plays from the reaction's moment.
+    Play,
+    /// Moves the playhead to a time, and plays from there.
+    Replay(#[cfg_attr(feature = "types", ts(type = "number"))] Time),
+    /// Plays until the [consequence](crate::Narration::consequence) of the reaction's moment.
+    PlayToConsequence,
+    /// Plays until the run's [representative time](Figure::representative_time).
+    PlayToRepresentativeTime,
+    /// Continues the new cycle from the reaction's moment.
+    ContinueCycle,
+    /// Plays the new cycle from its start.
+    RestartCycle,
+}
+
+/// The facts from before a change, on which the reaction depends.
+struct Before {
+    playback: PlaybackState,
+    was_at_end: bool,
+    had_scenario: bool,
+    event_count: u64,
+}
+
+/// Returns the time from which the settings of an action replay the run, if they name one.
+fn replay_time(action: &Action) -> Option<Time> {
+    let Action::Set(query) = action else { return None };
+    Link::parse(query).0.moment.map(Time::us)
+}
+
+impl Figure {
+    /// Applies a reader's change, and decides the playhead and the playback that follow it.
+    pub fn react(&mut self, change: Change<'_>, playback: PlaybackState) -> Reaction {
+        let before = Before {
+            playback,
+            was_at_end: playback.moment >= self.end(),
+            had_scenario: self.timing.scenario().is_some(),
+            event_count: self.event_count(),
+        };
+        let change = match change {
+            // A scenario has no times to keep, because every change performs it again.
+            Change::Setting(id, text) if before.had_scenario => Change::Control(id, text),
+            other => other,
+        };
+        let link = matches!(change, Change::Action(_)).then(|| self.link(false));
+        let Adjustment { warning, moment: outcome } = self.apply_change(change);
+        // A change of settings can take effect and still have a warning.
+        if warning.is_some() && link.is_some_and(|link| link == self.link(false)) {
+            let moment = playback.moment;
+            return Reaction { warning, is_refused: true, moment, ..Reaction::default() };
+        }
+        let moment = self.moment_after(change, outcome, &before);
+        let glides = self.counts_steps()
+            && match change {
+                Change::Setting(..) | Change::Control(..) => !before.had_scenario,
+                Change::Action(Action::Set(_)) => !playback.has_cycle,
+                Change::Action(_) | Change::Phrase(_) => false,
+            };
+        let shows_at_once = glides && !playback.has_cycle && !matches!(change, Change::Setting(..));
+        let explained = shows_at_once.then(|| self.show_explanation(moment, &before)).flatten();
+        let command = explained.unwrap_or_else(|| self.command_after(change, moment, &before));
+        Reaction { warning, is_refused: false, moment, glides, shows_at_once, command }
+    }
+
+    /// Returns true if the diagram counts steps, even if the present settings give it a clock.
+    fn counts_steps(&self) -> bool {
+        matches!(self.entry.clock, Clock::Steps(_))
+    }
+
+    /// Changes the run. Only a control's adjustment has a moment, which is that of the new outcome.
+    fn apply_change(&mut self, change: Change<'_>) -> Adjustment {
+        let result = match change {
+            Change::Control(id, text) => return self.adjust(id, text),
+            Change::Setting(id, text) => self.set_param(id, text),
+            Change::Phrase(query) => self.apply_phrase(query),
+            Change::Action(action) => self.apply_action(action),
+        };
+        Adjustment { warning: result.err(), moment: None }
+    }
+
+    /// Returns the time at which the page continues. `outcome` is the time to which a control has
+    /// moved the playhead.
+    fn moment_after(&self, change: Change<'_>, outcome: Option<Time>, before: &Before) -> Time {
+        let PlaybackState { moment, intended_moment, is_playing, has_cycle, .. } = before.playback;
+        // A reader who is watching the run goes on watching.
+        let rests = !is_playing && !has_cycle;
+        match change {
+            Change::Control(..) if self.counts_steps() && !before.had_scenario => {
+                outcome.filter(|_| !has_cycle).unwrap_or(moment)
+            }
+            Change::Control(..) => outcome.filter(|_| rests).unwrap_or(intended_moment),
+            // A phrase's own interventions play from their start.
+            Change::Phrase(query) if replaces_inputs(query) => {
+                if is_playing {
+                    Time::ZERO
+                } else {
+                    moment
+                }
+            }
+            // A scenario that was performed again has moved the playhead to its outcome.
+            Change::Phrase(_) if before.had_scenario && rests => self.now(),
+            Change::Setting(..) | Change::Phrase(_) => moment,
+            Change::Action(action @ Action::Set(_)) => {
+                replay_time(action).unwrap_or(if has_cycle { moment } else { self.now() })
+            }
+            Change::Action(_) => self.now(),
+        }
+    }
+
+    /// Moves the playhead of a run that counts steps towards `moment`. Returns a command if the
+    /// caption there explains the change. The run must then not start to play, because its
+    /// narration would replace that caption.
+    fn show_explanation(&mut self, moment: Time, before: &Before) -> Option<PlaybackCommand> {
+        self.seek(moment.min(self.computed_until()));
+        let (caption, explanation) = self.explain_playhead(&*self.instance.outcome(self.now()));
+        if caption.is_some_and(|caption| !caption.is_empty()) {
+            return Some(PlaybackCommand::Keep);
+        }
+        let end = PlaybackCommand::Show(self.end());
+        explanation.map(|_| if before.was_at_end { end } else { PlaybackCommand::Keep })
+    }
+
+    /// Returns the playback that follows a change, from `moment` on.
+    fn command_after(&self, change: Change<'_>, moment: Time, before: &Before) -> PlaybackCommand {
+        let PlaybackState { is_playing, has_cycle, reduces_motion, .. } = before.playback;
+        match change {
+            Change::Action(action) => self.command_after_action(action, moment, before.playback),
+            Change::Phrase(query) if has_cycle && is_playing && replaces_inputs(query) => {
+                PlaybackCommand::RestartCycle
+            }
+            Change::Phrase(_) => PlaybackCommand::Keep,
+            // With reduced motion, nothing would play from the start of a replay.
+            Change::Control(..) if reduces_motion => PlaybackCommand::Keep,
+            Change::Setting(..) | Change::Control(..) => {
+                self.replay_start(before).map_or(PlaybackCommand::Keep, PlaybackCommand::Replay)
+            }
+        }
+    }
+
+    /// Returns the time from which a new value of a parameter replays the run, if it does. A reader
+    /// who has seen the end of a run that counts steps sees the next run from its beginning.
+    fn replay_start(&self, before: &Before) -> Option<Time> {
+        let Before { playback, was_at_end, had_scenario, event_count } = *before;
+        let saw_end = was_at_end && !playback.is_preview && !playback.has_cycle;
+        let is_new_run = self.event_count() != event_count;
+        (self.counts_steps() && !had_scenario && saw_end && is_new_run).then_some(Time::ZERO)
+    }
+
+    fn command_after_action(
+        &self,
+        action: &Action,
+        moment: Time,
+        playback: PlaybackState,
+    ) -> PlaybackCommand {
+        let (is_intervention, has_own_script) = match action {
+            Action::Intervene(_) => (true, false),
+            Action::Set(query) => (false, replaces_inputs(query)),
+            _ => return PlaybackCommand::Keep,
+        };
+        let has_consequence = is_intervention || replay_time(action).is_some();
+        if playback.has_cycle && has_consequence {
+            return PlaybackCommand::ContinueCycle;
+        }
+        if playback.has_cycle || playback.is_timeless {
+            return PlaybackCommand::Keep;
+        }
+        // A run that counts steps plays the steps that the action has added. With reduced motion,
+        // it skips to their end, unless a task may need several actions at one step.
+        let skips = playback.reduces_motion && !playback.has_task && moment == playback.moment;
+        if self.counts_steps() && is_intervention && skips {
+            PlaybackCommand::Seek(self.end())
+        } else if moment >= self.end() {
+            PlaybackCommand::Keep
+        } else if self.counts_steps() {
+            PlaybackCommand::Play
+        } else if has_consequence {
+            PlaybackCommand::PlayToConsequence
+        } else if has_own_script && moment == Time::ZERO {
+            PlaybackCommand::PlayToRepresentativeTime
+        } else {
+            PlaybackCommand::Keep
+        }
+    }
+}
