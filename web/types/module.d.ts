@@ -365,6 +365,22 @@ export class Player {
      */
     plays(): boolean;
     /**
+     * Applies an action, given its kind and its code. An unknown kind has no reaction.
+     */
+    react_to_action(kind: string, code: string, state: wire.PlaybackState): wire.Reaction | undefined;
+    /**
+     * Sets a parameter for one of the figure's own controls, which keeps the scene.
+     */
+    react_to_control(id: string, text: string, state: wire.PlaybackState): wire.Reaction;
+    /**
+     * Applies the settings of a phrase in an author's prose.
+     */
+    react_to_phrase(query: string, state: wire.PlaybackState): wire.Reaction;
+    /**
+     * Sets a parameter. The interventions keep their times, unless the run has a scenario.
+     */
+    react_to_setting(id: string, text: string, state: wire.PlaybackState): wire.Reaction;
+    /**
      * Returns the plain answer to "Why?" about the result at the playhead, if there is one.
      */
     reason(): wire.Reason | undefined;

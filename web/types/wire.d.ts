@@ -563,6 +563,77 @@ warning?: Issue,
 moment?: number, };
 
 /**
+ * The state of a page's playback just before a change.
+ */
+export type PlaybackState = {
+/**
+ * The time that the page shows or is seeking.
+ */
+moment: number,
+/**
+ * Like `moment`, but a run that ends too early does not lower it.
+ */
+intended_moment: number,
+/**
+ * True while the figure plays.
+ */
+is_playing: boolean,
+/**
+ * True if the moment is a preview, such as an example's opening.
+ */
+is_preview: boolean,
+/**
+ * True if the picture does not depend on the playhead.
+ */
+is_timeless: boolean,
+/**
+ * True if the figure is bare, paired or repeating.
+ */
+has_cycle: boolean,
+/**
+ * True while the reader works on a task.
+ */
+has_task: boolean,
+/**
+ * True if the reader prefers reduced motion.
+ */
+reduces_motion: boolean, };
+
+/**
+ * The playhead and the playback after a change.
+ */
+export type Reaction = {
+/**
+ * The problem with the change, if there is one.
+ */
+warning?: Issue,
+/**
+ * True if an action was not possible. Only the warning then applies.
+ */
+is_refused: boolean,
+/**
+ * The time at which the page continues in the changed run.
+ */
+moment: number,
+/**
+ * True if the picture glides from the earlier settings to the new ones.
+ */
+glides: boolean,
+/**
+ * True if the page shows that moment and its caption at once, before it obeys the command.
+ */
+shows_at_once: boolean,
+/**
+ * The playback that follows.
+ */
+command: PlaybackCommand, };
+
+/**
+ * An instruction to a page's playback. With reduced motion, no command starts to play.
+ */
+export type PlaybackCommand = { "kind": "keep" } | { "kind": "show", "time": number } | { "kind": "seek", "time": number } | { "kind": "play" } | { "kind": "replay", "time": number } | { "kind": "play-to-consequence" } | { "kind": "play-to-representative-time" } | { "kind": "continue-cycle" } | { "kind": "restart-cycle" };
+
+/**
  * The comparison of a scenario's run under a reader's settings with its author's outcome.
  */
 export type ScenarioStatus = {
