@@ -48,8 +48,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let dir = &args.dir;
     fs::create_dir_all(dir).with_context(|| dir.display().to_string())?;
     let diagrams = DiagramPage::all();
-    let mut topics: Vec<_> = site::MANUAL.iter().flat_map(|(_, topics)| *topics).collect();
-    topics.sort_by_key(|topic| topic.number);
+    let topics: Vec<_> = site::MANUAL.iter().flat_map(|(_, topics)| *topics).collect();
     let pages = topics.iter().map(|it| (format!("{}.md", it.name), it.markdown.to_owned()));
     let pages = pages.chain([("README.md".to_owned(), INDEX.to_owned())]);
     let diagram_files = diagrams.iter().map(|page| (page.file_name(), page.text()));

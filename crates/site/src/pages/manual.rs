@@ -15,8 +15,6 @@ const LIVE_TOPICS: [&str; 4] =
 
 /// A page of the manual.
 pub struct Topic {
-    /// The position in the output of `bivalent docs`. A new page takes the next free number.
-    pub number: u8,
     /// The file name without `.md`, which is also the page's folder.
     pub name: &'static str,
     /// One line for the index and for search engines.
@@ -35,9 +33,8 @@ impl Topic {
 }
 
 macro_rules! topics {
-    ($($number:literal $name:literal: $summary:literal),* $(,)?) => {
+    ($($name:literal: $summary:literal),* $(,)?) => {
         &[$(Topic {
-            number: $number,
             name: $name,
             summary: $summary,
             markdown: include_str!(concat!("../../../../docs/", $name, ".md")),
@@ -51,54 +48,54 @@ pub static GROUPS: [(&str, &[Topic]); 4] = [
     (
         "For readers",
         topics![
-            1 "getting-started": "Run the site, install the command and make a first run.",
-            24 "readers-guide": "Play, change and share a run.",
-            30 "databases": "The anomalies, availability and latency of twelve database products.",
-            2 "diagrams": "The parameters, views and verdicts of each diagram.",
-            21 "accessibility": "Keyboard use, alt text, the checks that were made and the known gaps.",
-            18 "glossary": "Definitions of the technical terms.",
+            "getting-started": "Run the site, install the command and make a first run.",
+            "readers-guide": "Play, change and share a run.",
+            "databases": "The anomalies, availability and latency of twelve database products.",
+            "diagrams": "The parameters, views and verdicts of each diagram.",
+            "accessibility": "Keyboard use, alt text, the checks that were made and the known gaps.",
+            "glossary": "Definitions of the technical terms.",
         ],
     ),
     (
         "For authors",
         topics![
-            31 "making-figures": "Start with a scenario, and learn when to use anything else.",
-            29 "scenarios": "Write a run in words, and get its space-time diagram.",
-            32 "consensus-scenarios": "Scenarios of Paxos, two-phase commit and Raft.",
-            28 "small-steps": "Build an explanation from sketches and pairs of runs.",
-            10 "stories": "Your own steps, captions, names and questions, in the browser, in HTML or in a file.",
-            8 "embedding": "Put a live figure in a web page.",
-            9 "books": "Put figures in books, documentation sites and notebooks.",
-            3 "links": "How a link describes a run.",
-            12 "deploying": "Build the site and publish it on a static host.",
-            23 "translating": "Correct a translation of the site, or add a language.",
+            "making-figures": "Start with a scenario, and learn when to use anything else.",
+            "scenarios": "Write a run in words, and get its space-time diagram.",
+            "consensus-scenarios": "Scenarios of Paxos, two-phase commit and Raft.",
+            "small-steps": "Build an explanation from sketches and pairs of runs.",
+            "stories": "Your own steps, captions, names and questions, in the browser, in HTML or in a file.",
+            "embedding": "Put a live figure in a web page.",
+            "books": "Put figures in books, documentation sites and notebooks.",
+            "links": "How a link describes a run.",
+            "deploying": "Build the site and publish it on a static host.",
+            "translating": "Correct a translation of the site, or add a language.",
         ],
     ),
     (
         "For teachers",
         topics![
-            20 "challenges": "Write your own protocol, and let an adversary search for a run that breaks it.",
-            22 "challenge-files": "Set your own challenge, share it as a link, and grade a class.",
-            11 "lessons": "The format of the files that hold examples, guided steps and tasks.",
+            "challenges": "Write your own protocol, and let an adversary search for a run that breaks it.",
+            "challenge-files": "Set your own challenge, share it as a link, and grade a class.",
+            "lessons": "The format of the files that hold examples, guided steps and tasks.",
         ],
     ),
     (
         "For developers",
         topics![
-            4 "command-line": "Every command, with its options and exit statuses.",
-            5 "histories": "Check a history that you recorded from your own system.",
-            19 "your-data": "The encodings, tables and numbers that Bivalent reads.",
-            6 "sweeps": "Run a diagram with many seeds and parameter values.",
-            7 "model-checking": "Explore every schedule of a small model.",
-            13 "output-formats": "The fields of the output that is meant for programs.",
-            14 "limits": "The limits on size, nesting and count.",
-            15 "performance": "Measured speeds and sizes, with the commands that measure them.",
-            16 "compatibility": "The links and interfaces that stay stable between releases.",
-            27 "corrected-results": "The wrong results of earlier releases, and their corrections.",
-            33 "corrected-results-earlier": "The corrections of the releases up to 0.5.0.",
-            17 "contributing": "The development commands, tests and conventions.",
-            25 "recipes": "Where to change the code, and how to add a diagram.",
-            26 "design": "The reasons for choices in the code.",
+            "command-line": "Every command, with its options and exit statuses.",
+            "histories": "Check a history that you recorded from your own system.",
+            "your-data": "The encodings, tables and numbers that Bivalent reads.",
+            "sweeps": "Run a diagram with many seeds and parameter values.",
+            "model-checking": "Explore every schedule of a small model.",
+            "output-formats": "The fields of the output that is meant for programs.",
+            "limits": "The limits on size, nesting and count.",
+            "performance": "Measured speeds and sizes, with the commands that measure them.",
+            "compatibility": "The links and interfaces that stay stable between releases.",
+            "corrected-results": "The wrong results of earlier releases, and their corrections.",
+            "corrected-results-earlier": "The corrections of the releases up to 0.5.0.",
+            "contributing": "The development commands, tests and conventions.",
+            "recipes": "Where to change the code, and how to add a diagram.",
+            "design": "The reasons for choices in the code.",
         ],
     ),
 ];
@@ -106,7 +103,6 @@ pub static GROUPS: [(&str, &[Topic]); 4] = [
 macro_rules! diagram_topics {
     ($($id:literal)*) => {
         &[$(Topic {
-            number: u8::MAX,
             name: concat!("diagram-", $id),
             summary: concat!("The parameters, views and verdicts of the diagram ", $id, "."),
             markdown: include_str!(concat!("../../../../docs/diagram-", $id, ".md")),
@@ -248,13 +244,6 @@ mod tests {
         let pages: Vec<_> = DIAGRAM_TOPICS.iter().map(|topic| path(topic.name)).collect();
         let expected: Vec<_> = catalogue::ENTRIES.iter().map(|it| diagram_path(it.id)).collect();
         assert_eq!(pages, expected, "DIAGRAM_TOPICS must list the ids of ENTRIES");
-    }
-
-    #[test]
-    fn the_pages_have_consecutive_numbers() {
-        let mut numbers: Vec<_> = GROUPS.iter().flat_map(|it| it.1).map(|it| it.number).collect();
-        numbers.sort_unstable();
-        assert_eq!(numbers, (1..=numbers.len() as u8).collect::<Vec<_>>());
     }
 
     #[test]
