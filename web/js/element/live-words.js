@@ -2,7 +2,7 @@
 
 import { withKey } from "./attributes.js";
 import { settingsOf, targetsOf, wordMistakes } from "./word-markup.js";
-import { h } from "../figure/shell.js";
+import { h, setPhrase } from "../figure/shell.js";
 import { report, TrialRun } from "../story/mistakes.js";
 import { tr } from "../i18n.js";
 
@@ -57,7 +57,7 @@ export function describeWord(figures, word) {
 export function applyPhrase(figures, phrase) {
   const settings = settingsOf(phrase);
   for (const figure of figures) {
-    const issue = figure.setPhrase(phrase.set ?? "");
+    const issue = setPhrase(figure, phrase.set ?? "");
     if (!figure.player) continue;
     const values = figure.call("values");
     const changes = figure.entry.specs.flatMap(({ id, label }, at) => (settings.has(id) ? [`${label}: ${values[at].display}`] : []));

@@ -3,7 +3,7 @@
 
 import { AddressBar, search } from "./address.js";
 import { Stage } from "./canvas.js";
-import { perform, setParameter, setPhrase } from "./changes.js";
+import { perform, setParameter } from "./changes.js";
 import { Controls } from "./controls.js";
 import { Cycle } from "./cycle.js";
 import { clamp, h, section } from "./dom.js";
@@ -454,11 +454,6 @@ export class Figure extends EventTarget {
   /** Sets a parameter; the issue there is with it, or null. The playhead stays where it is. */
   set(id, value) {
     return setParameter(this, id, value);
-  }
-
-  /** @param {string} query the settings of a phrase in an author's prose. Returns the problem with them, if there is one. */
-  setPhrase(query) {
-    return setPhrase(this, query);
   }
 
   /** Does what a choice or a gesture means: an intervention, parameters set, or another look. */
