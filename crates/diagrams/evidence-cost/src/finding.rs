@@ -157,7 +157,7 @@ impl Outcome for CostOutcome<'_> {
                      lifetime costs {lowest}.");
                 return Headline::new(
                     Tone::Measured,
-                    tr!("Message loss dominates the cost"),
+                    tr!("Message loss drives the cost"),
                     sentence,
                 );
             }

@@ -243,7 +243,7 @@ fn the_result_names_the_loss_if_no_lifetime_would_save_much() {
     let result =
         |query: &str| run(&format!("evidence-cost?kind=ring&harm=200&{query}")).report().headline;
     let lossy = result("life=10s&lat=110ms&loss=47%");
-    assert_eq!(lossy.title, "Message loss dominates the cost");
+    assert_eq!(lossy.title, "Message loss drives the cost");
     assert_eq!(
         lossy.sentence.replace('\u{a0}', " "),
         "A lifetime of 10 s costs about $24 million a year. Even the cheapest lifetime costs $23 \
