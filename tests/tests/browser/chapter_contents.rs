@@ -51,6 +51,7 @@ fn the_reading_times_add_up_in_every_language_and_are_not_printed() {
         .map((it) => Number(/\\d+/.exec(it.textContent)))";
     let [chinese, english] = ["zh-Hans/", ""].map(|folder| {
         browser.open(&format!("{}{folder}read/", site::url()));
+        browser.wait_for("the contents", "return !!document.querySelector('.contents p b')");
         serde_json::from_value::<Vec<u32>>(browser.run(read, &[])).expect("minutes")
     });
     assert_eq!(chinese, english);

@@ -217,6 +217,7 @@ fn every_form_of_steps_reports_its_mistakes() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_attribute_moment_opens_the_moment_that_the_command_draws() {
     let browser = open_host_page("");
+    browser.wait_for("the element", "return !!customElements.get('bivalent-figure')");
     // The figure is out of view, where it would compute nothing by itself.
     let open = "const figure = document.createElement('bivalent-figure'); \
         Object.assign(figure, arguments[0]); \
