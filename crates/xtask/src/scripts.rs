@@ -21,7 +21,8 @@ const FOOTER: &str = "\n\nexport default function init(): Promise<unknown>;\n";
 
 /// Checks the scripts' sources, and runs their unit tests. This needs no built site.
 pub(crate) fn check() -> Result<()> {
-    let linted = ["web/js", "web/npm", "web/tests", "web/tools", "tests/real"];
+    let linted =
+        ["web/js", "web/npm", "web/tests", "web/tools", "tests/examples/shots", "tests/real"];
     let formatted = ["--ignore-path", "web/.prettierignore", "--check", "web/types"];
     tools::run(
         command("prettier")

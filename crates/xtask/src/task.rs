@@ -66,7 +66,14 @@ enum Task {
     /// Build the site and check web/types/module.d.ts against it; UPDATE=1 rewrites the file
     Types,
     /// Save screenshots of every page, or of the named pages, in target/shots/
-    Shots { pages: Vec<String> },
+    Shots {
+        /// Save a sheet of twelve frames of each diagram's playback, and print how long its picture
+        /// is still. A page such as 'cap?mode=cp' is recorded after that change of a control.
+        #[arg(long)]
+        motion: bool,
+        /// The pages, such as cap
+        pages: Vec<String>,
+    },
     /// Write the chapter to target/book/ as an mdBook, an EPUB and a PDF
     Book {
         /// The URL of the site, from which the live figures load and to which the links lead
@@ -124,7 +131,7 @@ pub fn run() -> ExitCode {
         Task::Bench => bench::run(),
         Task::Types => site::build(BuildMode::Tested).and_then(|()| scripts::check_declarations()),
         Task::Size { site } => check_size(site),
-        Task::Shots { pages } => shots(&pages),
+        Task::Shots { motion, pages } => shots(motion, &pages),
         Task::Dist { into, commands } => {
             build_site().and_then(|()| release::dist(into.as_deref(), commands.as_deref()))
         }
@@ -186,8 +193,11 @@ fn messages(action: &str, language: Option<&str>) -> Result<()> {
     tools::run(tools::command("cargo").args(command).args(language))
 }
 
-fn shots(pages: &[String]) -> Result<()> {
-    build_site()?;
+fn shots(is_motion: bool, pages: &[String]) -> Result<()> {
+    // A recording has its own clock, so an unoptimised draft gives the same frames.
+    if is_motion { site::build(BuildMode::Draft(None)) } else { build_site() }?;
     tools::install(&[Requirement::Browser(Engine::Chromium)])?;
-    tools::run(tools::command("cargo").args(["run", "-q", "--example", "shots", "--"]).args(pages))
+    let mut cargo = tools::command("cargo");
+    cargo.args(["run", "-q", "--example", "shots", "--"]).args(is_motion.then_some("--motion"));
+    tools::run(cargo.args(pages))
 }
