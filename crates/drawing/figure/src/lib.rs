@@ -73,7 +73,7 @@ pub use crate::live::{
     SufficientFault, second_link,
 };
 pub use crate::milestone::{Milestone, MilestoneId, MilestoneResult};
-pub use crate::narration::{Cue, Narration, Reason, sentences};
+pub use crate::narration::{Cue, KeyMessage, Narration, Reason, sentences};
 pub use crate::outcome_kind::OutcomeKind;
 pub use crate::queries::{Account, Objects, Outcome};
 pub use crate::report::{

@@ -125,6 +125,8 @@ pub struct Figure {
     shows_sketch: bool,
     /// The contents of the sketch, from their first use until a run changes or is checked.
     sheet: OnceCell<Result<Sheet, String>>,
+    /// The narration that gives the pictures their emphasis, from its first use until a run changes.
+    beats: OnceCell<crate::Narration>,
 }
 
 impl Figure {
@@ -181,6 +183,7 @@ impl Figure {
             shows_curve: false,
             shows_sketch: false,
             sheet: OnceCell::new(),
+            beats: OnceCell::new(),
         };
         live.sliders.enlarged.clone_from(&link.curve);
         live.instance.sync_to_playhead();
@@ -373,6 +376,7 @@ impl Figure {
         if !running && !checking && !self.is_judged {
             self.is_judged = true;
             self.sheet.take();
+            self.beats.take();
             self.judge_linked_script();
         }
         checking || running
@@ -386,6 +390,7 @@ impl Figure {
         let more = self.instance.work_auxiliary(events);
         let was_checked = std::mem::replace(&mut self.is_checked, self.is_complete && !more);
         if self.is_checked && !was_checked {
+            self.beats.take();
             self.check_chosen_metric();
         }
         more
@@ -477,6 +482,7 @@ impl Figure {
             }
             Action::ChangeView(code) => {
                 let result = self.instance.change_view(code);
+                self.beats.take();
                 self.logged_until = self.logged_until.min(self.now());
                 self.instance.sync_to_playhead();
                 result.map_err(warning)

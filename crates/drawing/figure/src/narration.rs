@@ -7,6 +7,12 @@
 //! There are two clocks: a [`Time`] is simulated time in the run, and a number of `ms` is real
 //! playing time. The *pace* maps one to the other.
 
+mod beat;
+mod pace;
+
+pub use beat::KeyMessage;
+pub use pace::KEY_MESSAGE_MS;
+
 use crate::{Basis, Cause, CueKind, Fact};
 use i18n::tr;
 use machine::Time;
@@ -24,10 +30,6 @@ const IDEOGRAPH_WIDTH: usize = 2;
 const IDEOGRAPH_READING: usize = 5;
 /// The shortest time for which a sentence is shown.
 const SENTENCE_MS_MIN: u32 = 1_600;
-/// The time in which the playhead crosses a quiet stretch.
-const SKIP_MS: u32 = 300;
-/// The shortest playing time of a run. A run with few cues is slowed down to this time.
-const TOTAL_MS_MIN: u32 = 10_500;
 /// The playing time above which optional cues are left out.
 const TOTAL_MS_MAX: u32 = 20_000;
 /// The number of attempts to reach that time while some optional cues remain.
@@ -78,6 +80,15 @@ pub struct Cue {
     /// The causes that the text states, and the events that it rests on.
     #[serde(skip)]
     pub basis: Basis,
+    /// The objects in the main picture that the sentence is about.
+    #[serde(skip)]
+    pub actors: Vec<Target>,
+    /// The messages that the reader should follow during the sentence.
+    #[serde(skip)]
+    pub key_messages: Vec<KeyMessage>,
+    /// True if the time before the cue is preparation.
+    #[serde(skip)]
+    pub starts_story: bool,
 }
 
 impl Cue {
@@ -87,8 +98,7 @@ impl Cue {
     }
 
     fn with_text(kind: CueKind, at: Time, text: String) -> Self {
-        let (name, basis) = (String::new(), Basis::default());
-        Self { kind, at, until: at, text, name, is_outcome: false, is_optional: false, basis }
+        Self { kind, at, until: at, text, name: String::new(), is_outcome: false, is_optional: false, basis: Basis::default(), actors: Vec::new(), key_messages: Vec::new(), starts_story: false }
     }
 
     /// Appends the sentence of a recorded cause, if there is one.
@@ -117,7 +127,8 @@ impl Cue {
     /// Extends the cue, so that the playhead moves slowly until `until` while the sentence is read.
     #[must_use]
     pub fn until(self, until: Time) -> Self {
-        Self { until: until.max(self.at), ..self }
+        let until = self.key_messages.iter().map(|it| it.ended).fold(until.max(self.at), Time::max);
+        Self { until, ..self }
     }
 
     /// Names the moment on the playback bar, in one to three words.
@@ -166,6 +177,9 @@ impl Cue {
             self.name = std::mem::take(&mut later.name);
         }
         self.until = self.until.max(later.until);
+        self.actors.append(&mut later.actors);
+        self.key_messages.append(&mut later.key_messages);
+        self.starts_story |= later.starts_story;
         self.is_outcome |= later.is_outcome;
         self.is_optional &= later.is_optional;
     }
@@ -187,7 +201,8 @@ impl Narration {
     /// Orders a diagram's cues, and derives the pace of a run that ends at `end`.
     #[must_use]
     pub fn new(mut cues: Vec<Cue>, end: Time) -> Self {
-        cues.retain(|cue| cue.at <= end);
+        let start = cues.iter().find(|cue| cue.starts_story && cue.at <= end).map(|cue| cue.at);
+        cues.retain(|cue| (start.unwrap_or(Time::ZERO)..=end).contains(&cue.at));
         machine::sort_by_key(&mut cues, |cue| cue.at);
         // Remove optional cues one at a time, from the last. If a few removals are not enough,
         // remove all of them.
@@ -213,33 +228,7 @@ impl Narration {
             }
             is_simultaneous
         });
-        let mut pace = vec![(Time::ZERO, 0)];
-        // Extends the playback by `ms`, in which the playhead moves on to `time`.
-        let mut play_until = |time: Time, ms: u32| {
-            let (last, elapsed) = pace[pace.len() - 1];
-            if time > last {
-                pace.push((time, elapsed + ms));
-            }
-        };
-        for (index, cue) in cues.iter().enumerate() {
-            let next = cues.get(index + 1).map_or(end, |next| next.at);
-            play_until(cue.at, SKIP_MS);
-            // Time advances slowly during a sentence about an instant, so that the picture keeps
-            // moving.
-            let quarter_of_gap = (next - cue.at).as_us() / 4;
-            let percent_of_run = end.as_us() / 100;
-            let advance_min = Time::us(quarter_of_gap.min(percent_of_run).max(1));
-            let sentence_end = cue.until.max(cue.at + advance_min).min(next);
-            play_until(sentence_end, cue.reading_ms());
-        }
-        play_until(end, SKIP_MS);
-        let (_, total_ms) = pace[pace.len() - 1];
-        let total = u64::from(total_ms.max(1));
-        if total < TOTAL_MS_MIN.into() {
-            for (_, ms) in &mut pace {
-                *ms = (u64::from(*ms) * u64::from(TOTAL_MS_MIN) / total) as u32;
-            }
-        }
+        let pace = pace::of(&cues, end);
         Self { cues, pace }
     }
 
@@ -266,6 +255,17 @@ impl Narration {
             return self.pace.last().map_or(Time::ZERO, |(time, _)| *time);
         };
         from + Time::us((to - from).as_us() * u64::from(ms - from_ms) / u64::from(to_ms - from_ms))
+    }
+
+    /// Returns the milliseconds after which automatic playback shows `time`.
+    #[must_use]
+    pub fn ms_until(&self, time: Time) -> u32 {
+        let is_unfinished = |stretch: &&[(Time, u32)]| matches!(stretch, [_, (to, _)] if time < *to);
+        let Some(&[(from, from_ms), (to, to_ms)]) = self.pace.windows(2).find(is_unfinished) else {
+            return self.duration_ms();
+        };
+        let elapsed = time.saturating_sub(from);
+        from_ms + pace::scaled(to_ms - from_ms, elapsed.as_us(), (to - from).as_us())
     }
 
     /// Returns the cue that describes the time `now`.
@@ -351,7 +351,7 @@ mod tests {
 
     #[test]
     fn a_short_narration_is_slowed_down_and_a_long_one_loses_its_optional_cues() {
-        assert_eq!(Narration::new(Vec::new(), Time::s(1)).duration_ms(), TOTAL_MS_MIN);
+        assert_eq!(Narration::new(Vec::new(), Time::s(1)).duration_ms(), pace::TOTAL_MS_MIN);
         let count = |characters| {
             let cues = vec![cue(0, characters), cue(10, characters).optional()];
             Narration::new(cues, Time::s(1)).cues.len()

@@ -17,7 +17,7 @@ pub const TEXT: TextStyle = TextStyle::new(13.0);
 
 impl Scene {
     /// Empties the scene and sets its size. It keeps the buffers, so that a frame allocates little,
-    /// and it keeps [`Scene::pointed`], [`Scene::print`] and [`Scene::glide`].
+    /// and it keeps [`Scene::pointed`], [`Scene::print`], [`Scene::is_playing`] and [`Scene::glide`].
     pub fn clear(&mut self, width: f32, height: f32) {
         self.width = width;
         self.height = height;
@@ -26,6 +26,7 @@ impl Scene {
         self.hits.clear();
         self.is_provisional = false;
         self.is_excerpt = false;
+        self.beat = crate::Beat::default();
         self.time_axis = None;
         self.time_bands.clear();
         self.unfitted.clear();

@@ -288,6 +288,10 @@ pub struct Scene {
     pub is_excerpt: bool,
     /// The state of the animation, for a diagram whose clock counts steps.
     pub glide: Glide,
+    /// True if the scene is a frame of a playback. New objects then grow instead of appearing.
+    pub is_playing: bool,
+    /// The emphasis of the narration's present sentence.
+    pub beat: crate::Beat,
     /// The start and end of the time axis drawn last, in microseconds, if the scene has one.
     pub time_axis: Option<(u64, u64)>,
     /// The area of each event time in microseconds, in order, if the picture is not to scale.

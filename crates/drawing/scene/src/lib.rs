@@ -4,6 +4,7 @@
 //! never depends on a painter, a protocol or a parameter. It never asks a browser to measure text.
 
 mod batches;
+mod beat;
 mod builder;
 mod callout;
 pub mod chart;
@@ -25,6 +26,7 @@ pub mod target;
 pub mod tokens;
 mod validate;
 
+pub use beat::Beat;
 pub use builder::{HAIRLINE, PathBuilder, TEXT, TextStyle};
 pub use callout::Callout;
 pub use fitting::Unfitted;

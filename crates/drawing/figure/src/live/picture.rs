@@ -9,7 +9,7 @@ use crate::target::FocusTarget;
 use crate::{Frame, Narration, RunTarget};
 use i18n::tr;
 use machine::Time;
-use scene::{Scene, Target, TextStyle};
+use scene::{Beat, Scene, Target, TextStyle};
 
 /// The height of the sentence that replaces a sketch.
 const NOTICE_HEIGHT: f32 = 96.0;
@@ -34,11 +34,29 @@ impl Figure {
                 }
             }
         } else {
+            into.beat = self.beat(into.is_playing);
             self.instance.draw(frame, into);
             self.names.apply_to_scene(into);
         }
         let targets: Vec<Target> = self.highlights.iter().map(|it| self.resolved(it)).collect();
         highlight(into, &targets, &|target| self.instance.objects().related_targets(target));
+    }
+
+    /// Returns the emphasis at the playhead. A run has none until it is computed.
+    fn beat(&self, is_playing: bool) -> Beat {
+        if !self.is_judged {
+            return Beat::default();
+        }
+        let mut beat = self.beats.get_or_init(|| self.narration()).beat_at(self.now(), is_playing);
+        // A message that an author or a reader has highlighted is never faint.
+        if !beat.key_messages.is_empty() {
+            let plain = |target: &Target| match target.decode() {
+                Some(FocusTarget::Focus(inner)) => inner,
+                None => target.clone(),
+            };
+            beat.key_messages.extend(self.highlights.iter().map(plain));
+        }
+        beat
     }
 
     /// Returns a target with the id in place of an author's name: `n:c2` for `n:Bob`.
