@@ -16,7 +16,8 @@ use store_kit::cluster::param_groups::Pace;
 use store_kit::cluster::{ClusterMonitor, MessageKind, Run, SHOWN_KEY};
 use store_kit::geography::{Map, Pins, Projection, ROUTE};
 
-use diagram_kit::parts::traveller::{progress, traveller};
+use diagram_kit::cast::progress;
+use diagram_kit::parts::traveller::traveller;
 use machine::{NodeId, Time};
 use protocols::store::client::Value;
 use scene::layout::Span::{Fixed, Share};

@@ -4,7 +4,8 @@
 //! - [`agreement`] records, describes and draws a run of a consensus protocol.
 //! - [`sketch`] records a run, and draws the views `sketch` and `sequence`.
 //! - [`lanes`] lays out lanes over a time axis, on which [`lanes_view`] draws messages.
-//! - [`parts`] has the look of a replica, and common legend symbols, menu entries and text.
+//! - [`cast`] paints the nodes, clients, messages and partitions of every picture.
+//! - [`parts`] has common legend symbols, menu entries and text.
 //! - [`bars`] draws periods of time as bars, and [`state_diagram`] draws states with moving tokens.
 //! - [`plot`] draws the axes and direct labels of a large chart.
 //! - [`target`] names the objects that a reader can point at in the shared views.
@@ -20,6 +21,7 @@
 pub mod agreement;
 pub mod bars;
 pub mod batch;
+pub mod cast;
 mod entry;
 #[cfg(feature = "stepping")]
 pub mod facts;

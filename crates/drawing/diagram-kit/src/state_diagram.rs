@@ -84,7 +84,7 @@ pub fn glide(now: Time, duration: Time, place: &dyn Fn(Time) -> Point) -> Point 
     }
     let arrival = change_toward(now + duration);
     let departure = change_toward(arrival.saturating_sub(duration).min(now));
-    here.lerp(place(arrival), super::parts::traveller::progress(departure, arrival, now))
+    here.lerp(place(arrival), super::cast::progress(departure, arrival, now))
 }
 
 #[cfg(test)]

@@ -98,7 +98,19 @@ impl Cue {
     }
 
     fn with_text(kind: CueKind, at: Time, text: String) -> Self {
-        Self { kind, at, until: at, text, name: String::new(), is_outcome: false, is_optional: false, basis: Basis::default(), actors: Vec::new(), key_messages: Vec::new(), starts_story: false }
+        Self {
+            kind,
+            at,
+            until: at,
+            text,
+            name: String::new(),
+            is_outcome: false,
+            is_optional: false,
+            basis: Basis::default(),
+            actors: Vec::new(),
+            key_messages: Vec::new(),
+            starts_story: false,
+        }
     }
 
     /// Appends the sentence of a recorded cause, if there is one.
@@ -260,7 +272,8 @@ impl Narration {
     /// Returns the milliseconds after which automatic playback shows `time`.
     #[must_use]
     pub fn ms_until(&self, time: Time) -> u32 {
-        let is_unfinished = |stretch: &&[(Time, u32)]| matches!(stretch, [_, (to, _)] if time < *to);
+        let is_unfinished =
+            |stretch: &&[(Time, u32)]| matches!(stretch, [_, (to, _)] if time < *to);
         let Some(&[(from, from_ms), (to, to_ms)]) = self.pace.windows(2).find(is_unfinished) else {
             return self.duration_ms();
         };

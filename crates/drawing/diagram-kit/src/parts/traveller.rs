@@ -1,7 +1,6 @@
 //! A travelling request or reply that stays visible where its label has no room.
 
 use super::pill::pill;
-use machine::Time;
 use scene::{Point, Rect, Scene, Style, Token};
 
 const DOT_RADIUS: f32 = 5.0;
@@ -17,12 +16,4 @@ pub fn traveller(scene: &mut Scene, at: Point, texts: &[&str], token: Token, fil
         .flat_map(|dy| texts.iter().map(move |text| (at.offset(0.0, dy), *text)));
     let placed = choices.find_map(|(at, text)| pill(scene, at, text, token, filled));
     placed.unwrap_or(Rect::around(at, DOT_RADIUS, DOT_RADIUS))
-}
-
-/// Returns the fraction of the period from `start` to `end` that has passed at `now`.
-pub fn progress(start: Time, end: Time, now: Time) -> f32 {
-    if now >= end {
-        return 1.0;
-    }
-    now.saturating_sub(start).as_us() as f32 / end.saturating_sub(start).as_us().max(1) as f32
 }

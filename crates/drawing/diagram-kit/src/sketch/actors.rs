@@ -3,15 +3,13 @@
 use super::LABEL;
 use super::layout::{HALO, Layout, NAME_HEIGHT, Place, REMARK_HEIGHT};
 use super::space::{FAR, Space};
-use crate::parts::replica;
+use crate::cast;
 use crate::target::SketchTarget;
-use figure::sketch::{Fill, Look, Status, Value};
+use figure::sketch::{Look, Value};
 use machine::Time;
 use scene::metrics::{text_width, wrap};
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Hit, Rect, Scene, Style, TextStyle, Token};
 
-/// The opacity of the fill of an unconfirmed value.
-const PALE_ALPHA: u8 = 72;
 /// The height that a state and a remark of one line each take from the space around them.
 const STACK_EXTRA: f32 = 2.0;
 
@@ -33,9 +31,12 @@ pub fn draw(
     let body = Rect::around(center, radius, radius);
     let mut texts = Vec::new();
     if actor.home.is_some() {
-        draw_person(scene, center, radius * 0.75, look.status);
-    } else {
-        texts.extend(draw_node(scene, body, look));
+        cast::person(scene, center, radius * 0.75, look.status);
+    } else if let Some((outline, text)) = cast::node_body(scene, body, &look.value, look.status) {
+        for value in look.other_values.iter().chain([&look.value]) {
+            add_value_hits(scene, outline, value);
+        }
+        texts.push(text);
     }
     let name_top = body.bottom() + HALO;
     let (room, style) = text_room(place, &actor.name, TextStyle::new(14.0).middle().muted());
@@ -109,83 +110,14 @@ fn text_room(place: &Place, text: &str, mut style: TextStyle) -> (Rect, TextStyl
     (Rect::new(x, 0.0, w, lines.len() as f32 * style.font.line_height()), style)
 }
 
-/// Draws the symbol of a client.
-pub fn draw_person(scene: &mut Scene, center: Point, size: f32, status: Status) {
-    let (style, _) = replica::Look::of(status == Status::Crashed, false).styles();
-    let at = |x: f32, y: f32| center.offset(x * size, y * size);
-    scene.circle(at(0.0, -0.5), 0.46 * size, style);
-    let body = scene.path().move_to(at(-0.82, 1.0));
-    body.cubic_to(at(-0.78, -0.15), at(0.78, -0.15), at(0.82, 1.0)).close().draw(style);
-}
-
-/// Draws a node, and returns the rectangle of its value.
-fn draw_node(scene: &mut Scene, body: Rect, look: &Look) -> Option<Rect> {
-    let (center, radius) = (body.center(), body.w / 2.0);
-    if look.status == Status::Crashed {
-        scene.circle(center, radius, replica::Look::Crashed.styles().0);
-        scene.mark(center, Shape::Cross, radius * 0.36, Style::stroke(Token::Red, 3.0));
-        return None;
-    }
-    // A long value has no room for its key.
-    let is_narrow = |name: &&str| text_width(name, LABEL.font) <= 1.8 * radius;
-    let text = look.value.names().find(is_narrow).or(look.value.names().last()).unwrap_or_default();
-    let large = TextStyle::new((radius * 0.78).round().max(13.0)).middle().bold();
-    let is_short = text_width(text, large.font) <= 1.35 * radius;
-    let style = if is_short { large } else { TextStyle::new(13.0).middle() };
-    // A small node widens for a word that its circle cannot hold.
-    let lines =
-        if radius >= 19.0 { wrap(text, style.font, 1.8 * radius) } else { vec![text.to_owned()] };
-    let width = lines.iter().map(|line| text_width(line, style.font)).fold(0.0, f32::max);
-    let body = Rect::around(center, (width / 2.0 + 2.5).min(36.0).max(radius), radius);
-    for value in &look.other_values {
-        add_value_hits(scene, body, value);
-    }
-    let ink = draw_disc(scene, body, &look.value);
-    let text = scene.fit_text(
-        body.centered((width + 0.5).min(body.w - 4.0), body.h - 4.0),
-        &[text],
-        style.token(ink),
-    );
-    if look.status == Status::Byzantine {
-        scene.rect(body, radius, Style::stroke(Token::Red, 3.0));
-        for side in [-1.0, 1.0] {
-            let at = |x: f32, y: f32| center.offset(side * x * radius, -y * radius);
-            let horn = [at(0.45, 0.89), at(0.98, 1.15), at(0.85, 0.53)];
-            scene.path().polyline(horn).close().draw(Style::fill(Token::Red));
-        }
-    } else if look.status == Status::Paused {
-        let corner = Point::new(body.right() + 2.0, body.y + 2.0);
-        scene.mark(corner, Shape::Bars, 5.0, Style::stroke(Token::Red, 3.0));
-    }
-    Some(text)
-}
-
 fn add_value_hits(scene: &mut Scene, body: Rect, value: &Value) {
     for name in value.names() {
         scene.add_hit(Hit::pointer_only(SketchTarget::Value(name), &value.text, body));
     }
 }
 
-/// Draws the shape of a node or a message, and returns the colour for the text in it.
+/// Draws a [`cast::disc`] that linked words can find, and returns the colour for the text in it.
 pub fn draw_disc(scene: &mut Scene, body: Rect, value: &Value) -> Token {
     add_value_hits(scene, body, value);
-    let (token, radius) = (value.token(), body.h / 2.0);
-    let (outline, fill) = match value.fill {
-        Fill::Hollow => (Token::Ink, Token::Surface),
-        Fill::Pale => (token, Token::Day),
-        Fill::Solid => (token, token),
-    };
-    scene.rect(body, radius, Style::stroke(outline, 1.5).filled(fill));
-    if value.fill == Fill::Pale {
-        scene.rect(body, radius, Style::fill(token).alpha(PALE_ALPHA));
-    } else if fill == Token::Orange {
-        // Orange and green are the same grey in print, so orange also has a ring.
-        let inset = radius / 8.0;
-        scene.rect(
-            body.inset(inset, inset),
-            radius - inset,
-            Style::stroke(Token::Surface, inset / 2.0),
-        );
-    }
-    scene::tokens::text_on(fill)
+    cast::disc(scene, body, value)
 }

@@ -2,9 +2,10 @@
 //!
 //! They have no ids. A picture has a symbol if it has the styles of the symbol's sample.
 
-use super::actors::{draw_disc, draw_person};
+use super::actors::draw_disc;
 use super::links::draw_barrier;
 use super::sequence::styles;
+use crate::cast;
 use crate::lanes::{HAIRLINE, draw_arrow_end};
 use figure::LegendSymbol;
 use figure::sketch::{Fill, Status, Value};
@@ -28,7 +29,7 @@ pub const SYMBOLS: [LegendSymbol; 21] = [
         disc(it, Fill::Pale);
     }),
     symbol(tr!(const "Older or undecided value, or none"), |it| disc(it, Fill::Hollow)),
-    symbol(tr!(const "Client"), |it| draw_person(it, CENTER, 7.0, Status::Running)),
+    symbol(tr!(const "Client"), |it| cast::person(it, CENTER, 7.0, Status::Running)),
     symbol(tr!(const "Message"), |it| arrow(it, styles::arrow(Token::Muted))),
     symbol(tr!(const "Message with a new value"), |it| arrow(it, styles::arrow(Token::Blue))),
     symbol(tr!(const "Answer with an anomaly or a failure"), |it| {
@@ -37,7 +38,7 @@ pub const SYMBOLS: [LegendSymbol; 21] = [
     symbol(HELD, |it| arrow(it, styles::arrow(Token::Muted).dashed())),
     symbol(HELD, |it| arrow(it, styles::arrow(Token::Blue).dashed())),
     symbol(LOST, |it| draw_arrow_end(it, (LEFT, CENTER), HAIRLINE, true)),
-    symbol(LOST, |it| it.mark(CENTER, Shape::Cross, 4.5, Style::stroke(Token::Red, 2.75))),
+    symbol(LOST, |it| _ = cast::cross(it, CENTER)),
     symbol(REQUEST, |it| bar(it, Style::fill(Token::Blue))),
     symbol(REQUEST, |it| bar(it, Style::fill(Token::Ink))),
     symbol(tr!(const "Request with an anomaly or a failure"), |it| {

@@ -4,26 +4,18 @@ use super::layout::Layout;
 use super::route::Route;
 use super::space::Space;
 use super::visibility::Shown;
+use crate::cast::{self, Line};
 use crate::target::ClusterTarget;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;
 use machine::{NodeId, Time};
 use scene::{Hit, Point, Rect, Scene, Style, Token};
 
-/// The two ends of a straight line.
-pub type Line = (Point, Point);
-
 const LINK: Style = Style::stroke(Token::Line, 1.75);
-/// The length of one stroke of a zigzag along its line, and its distance from that line.
-const TOOTH: (f32, f32) = (11.0, 5.5);
+/// Half the width of the hit region of an upright line.
+const HIT_REACH: f32 = 5.5;
 /// The length by which a barrier extends beyond the outermost link that it cuts.
 const OVERHANG: f32 = 18.0;
-
-/// Moves a point at a right angle to a line, to the right of the line's direction.
-pub fn aside(point: Point, (from, to): Line, by: f32) -> Point {
-    let scale = by / from.distance(to).max(0.01);
-    point.offset((from.y - to.y) * scale, (to.x - from.x) * scale)
-}
 
 /// Returns the share of the first line at which the second crosses it.
 pub fn crossing((a, b): Line, (c, d): Line) -> Option<f32> {
@@ -110,21 +102,7 @@ impl<'a> Links<'a> {
 
 /// Draws a zigzag along a line, which is faint where a text is in its way.
 pub fn draw_barrier(scene: &mut Scene, line @ (from, to): Line, texts: &[Rect]) {
-    let teeth = (from.distance(to) / TOOTH.0).max(4.0) as u16;
-    let corner = |index: u16| {
-        let side = if index.is_multiple_of(2) { TOOTH.1 } else { -TOOTH.1 };
-        aside(from.lerp(to, f32::from(index) / f32::from(teeth)), line, side)
-    };
-    let corners: Vec<Point> = (0..=teeth).map(corner).collect();
-    let is_clear =
-        |a: &Point, b: &Point| !texts.iter().any(|it| [*a, *b].iter().any(|at| it.contains(*at)));
-    let style = Style::stroke(Token::Red, 2.75);
-    if corners.chunk_by(is_clear).count() > 1 {
-        scene.path().polyline(corners.iter().copied()).draw(style.alpha(56));
-    }
-    for part in corners.chunk_by(is_clear).filter(|part| part.len() > 1) {
-        scene.path().polyline(part.iter().copied()).draw(style);
-    }
+    cast::zigzag(scene, line, 1.0, texts);
     let hit = Hit::pointer_only(ClusterTarget::Partition, tr!("Partition"), bounds(line));
     let is_upright = (from.x - to.x).abs() < 1.0;
     scene.add_hit(if is_upright { hit } else { hit.along(from, to) });
@@ -142,7 +120,7 @@ fn draw_around(scene: &mut Scene, route: Route, texts: &[Rect], style: Style) {
 }
 
 fn bounds((from, to): Line) -> Rect {
-    Rect::around(from, TOOTH.1, 2.0).union(Rect::around(to, TOOTH.1, 2.0))
+    Rect::around(from, HIT_REACH, 2.0).union(Rect::around(to, HIT_REACH, 2.0))
 }
 
 /// Returns the borders between the groups, if the cuts divide a ring into groups of neighbours.

@@ -6,16 +6,15 @@ use super::links::crossing;
 use super::route::Route;
 use super::space::{FAR, NEAR, Space};
 use super::visibility::Shown;
+use crate::cast::{self, MESSAGE_RADIUS as RADIUS};
 use crate::target::SketchTarget;
 use figure::sketch::{Ending, Fill, Message, Sketch};
 use i18n::tr;
 use machine::Time;
-use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 const VALUE: TextStyle = TextStyle::new(13.0).middle().bold();
-/// The radius of a message, and of one that has no value or no room for it.
-const RADIUS: f32 = 11.5;
+/// The radius of a message that has no value or no room for it.
 const DOT_RADIUS: f32 = 5.5;
 /// The length of the streak behind a message, which shows its direction.
 const TAIL: f32 = 20.0;
@@ -53,7 +52,7 @@ impl<'a> Placed<'a> {
     /// Places a message without regard to the others.
     fn new(space: &Space, Shown { message, slot }: Shown<'a>, now: Time) -> Self {
         let route = Route::new(space.layout, message.from, message.to);
-        let half = (text_width(&message.value.text, VALUE.font) / 2.0 + 5.0).max(RADIUS);
+        let half = cast::half_width(&message.value);
         let (length, start) = (route.length(), (half + 1.0).min(route.length() / 2.0));
         let end = start.max(match message.ending {
             Ending::Delivered | Ending::Ignored => length - start,
@@ -65,10 +64,7 @@ impl<'a> Placed<'a> {
                 length * shares.reduce(f32::min).unwrap_or(share) - half - CROSS_ROOM
             }
         });
-        let progress = |from: Time, to: Time| {
-            let [elapsed, whole] = [now, to].map(|it| it.saturating_sub(from).as_us() as f32);
-            if now >= to { 1.0 } else { elapsed / whole.max(1.0) }
-        };
+        let progress = |from: Time, to: Time| cast::progress(from, to, now);
         let position = if let Some((stop, resume)) = message.held {
             let wait = slot.map_or(start, |it| start.max(end - QUEUE_GAP - it as f32 * QUEUE_STEP));
             let (before, after) = (progress(message.sent, stop), progress(resume, message.ended));
@@ -133,7 +129,7 @@ impl<'a> Placed<'a> {
             Stage::Waiting => {
                 scene.arrow_head(at, self.ahead(half + 7.0), 5.0, Style::fill(token).alpha(127));
             }
-            _ => scene.line(at, self.ahead(-TAIL - half), Style::stroke(token, 7.0).alpha(64)),
+            _ => cast::trail(scene, (at, self.ahead(-TAIL - half)), value),
         }
     }
 
@@ -154,7 +150,7 @@ impl<'a> Placed<'a> {
             scene.text_middle(body.center(), &value.text, VALUE.token(ink));
         }
         if let Some(cross) = self.cross() {
-            scene.mark(cross, Shape::Cross, 4.5, Style::stroke(Token::Red, 2.75));
+            cast::cross(scene, cross);
         }
         // Linked words name a message without a value by "?".
         for name in self.message.names().chain(value.text.is_empty().then_some("?")) {

@@ -1,7 +1,7 @@
 //! The path of a link. It is straight, unless a client's link has to bend around another node.
 
 use super::layout::Layout;
-use super::links::{Line, aside};
+use crate::cast::{Line, aside};
 use scene::Point;
 
 /// The distance between a link and a node that it passes, which has room for a message.

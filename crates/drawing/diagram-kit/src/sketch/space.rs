@@ -1,7 +1,8 @@
 //! Keeps track of the free space in a sketch, and puts labels into it.
 
 use super::layout::Layout;
-use super::links::{Line, crossing};
+use super::links::crossing;
+use crate::cast::Line;
 use scene::metrics::{text_width, wrap};
 use scene::{Point, Rect, Scene, Style, TextStyle, Token};
 
