@@ -39,6 +39,7 @@ mod reason;
 mod report;
 mod setback;
 mod stale_reads;
+mod story;
 
 mod adapter;
 pub mod client_box;
@@ -66,10 +67,11 @@ pub use draw::{draw_partition_mark, message_style, pill_style};
 pub use finding::{StoreFinding, fits_caption, with_remark};
 pub use legend::LEGEND;
 pub use narration::Narrator;
-pub use record::{Circumstance, Outage, Record, RecordWriter};
+pub use record::{Circumstance, LoggedMessage, Outage, Record, RecordWriter};
 pub use record::{EventKind, HISTORY_MAX};
 pub use report::{CONVERGED, ClusterReport};
 pub use search::ViolationSearch;
+pub use sketch::payload::Kind as Purpose;
 pub use sketch::{LeaderTitle, ProductSketch};
 pub use snapshot::EndedMessage;
 

@@ -121,10 +121,7 @@ fn a_heal_plays_until_the_replicas_agree() {
     let narration = figure.narration();
     let pause = narration.consequence(Time::ms(1_400));
     let sentence = narration.cue_at(pause).map(|cue| cue.text.as_str());
-    assert_eq!(
-        sentence,
-        Some("The running replicas have caught up on what they missed in the partition.")
-    );
+    assert_eq!(sentence, Some("The running replicas have caught up."));
 }
 
 #[test]

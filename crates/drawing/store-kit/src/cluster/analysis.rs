@@ -46,6 +46,10 @@ pub struct ClientOperation {
     /// The index of a read that had returned a newer value before this read began, which is a
     /// *new-old inversion*. A stale read has none.
     pub inversion: Option<usize>,
+    /// The time at which a replica first showed a write's value, if that was before the answer.
+    pub stored: Option<Time>,
+    /// True for the write that stores the value with which a script's story starts.
+    pub is_initial: bool,
 }
 
 impl ClientOperation {
@@ -59,6 +63,16 @@ impl ClientOperation {
         self.outcome.filter(|_| self.ended.is_some_and(|ended| ended <= now))
     }
 
+    /// Returns true if a replica had stored a write's value by `now`.
+    pub fn is_stored_by(&self, now: Time) -> bool {
+        self.stored.is_some_and(|at| at <= now) || self.ended_by(now) == Some(Outcome::Written)
+    }
+
+    /// Returns true if the operation is the initial write and succeeds, so that pictures omit it.
+    pub fn is_preparation(&self) -> bool {
+        self.is_initial && self.outcome == Some(Outcome::Written)
+    }
+
     /// Returns true if the operation had succeeded by `now`.
     pub fn answered_by(&self, now: Time) -> bool {
         matches!(self.ended_by(now), Some(Outcome::Written | Outcome::Read(..)))
@@ -66,10 +80,12 @@ impl ClientOperation {
 }
 
 /// Returns the *newest value* as of `now`, which pictures draw with a solid fill. It is the value
-/// of the last write to the shown key that has begun and has not been refused.
+/// of the last write to the shown key that a replica has stored, and that has not been refused.
+/// The value with which a story starts is never the newest.
 pub fn newest_value(operations: &[ClientOperation], now: Time) -> Option<Value> {
     let begun = &operations[..operations.partition_point(|operation| operation.invoked <= now)];
-    begun.iter().rev().find_map(|operation| match operation.op {
+    let stored = begun.iter().filter(|it| it.is_stored_by(now) && !it.is_initial);
+    stored.rev().find_map(|operation| match operation.op {
         Op::Write(SHOWN_KEY, value) if operation.ended_by(now) != Some(Outcome::Refused) => {
             Some(value)
         }
@@ -108,6 +124,8 @@ pub struct HistoryAnalysis {
     operations: Vec<ClientOperation>,
     /// The number of history events consumed.
     consumed: usize,
+    /// The number of the record's `first_stores` that were consumed.
+    consumed_stores: usize,
     /// The record's rewind count when those events were consumed.
     rewinds: u32,
     /// The first violation of linearizability.
@@ -159,6 +177,12 @@ impl HistoryAnalysis {
             }
         }
         self.consumed = record.history.len();
+        for (at, id) in &record.first_stores[self.consumed_stores..] {
+            if let Some(write) = self.operations.iter_mut().rfind(|it| it.id == *id) {
+                write.stored = Some(*at);
+            }
+        }
+        self.consumed_stores = record.first_stores.len();
         if self.is_up_to_date {
             return false;
         }
@@ -304,6 +328,8 @@ impl HistoryAnalysis {
                     lost_in_network: false,
                     stale: None,
                     inversion: None,
+                    stored: None,
+                    is_initial: self.operations.is_empty() && record.initial_write == Some(at),
                 });
             }
             ClientNote::Returned(id, Outcome::Read(value, siblings)) if siblings > 1 => {

@@ -1,20 +1,14 @@
-//! The box of a store's client, with its name and its latest operation.
+//! A store's client in a picture, with its name and its latest operation.
 
 use crate::cluster::{ClientOperation, SHOWN_KEY, newest_value, text};
-use diagram_kit::parts::label::labelled_box;
-use diagram_kit::parts::replica::fills_page;
+use diagram_kit::cast::{Client, Status};
 use diagram_kit::parts::text::attributes;
+use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome, Value};
-use scene::{Rect, Scene, Style, TextStyle, Token, metrics};
-
-/// The smallest height of a box with two lines of text, and its smallest size for a larger font.
-const TWO_LINE_HEIGHT: f32 = 32.0;
-const LARGE_FONT_SIZE: (f32, f32) = (120.0, 42.0);
-/// The width of a box that its text cannot use.
-const PADDING: f32 = 6.0;
+use scene::{Rect, Scene, Token};
 
 /// Returns a client's latest operation as of `now`.
 pub fn latest_operation(
@@ -38,28 +32,38 @@ pub fn operation_token(operation: &ClientOperation, newest: Option<Value>, now: 
         {
             Token::Blue
         }
+        (Op::Write(SHOWN_KEY, _), None) if !operation.is_stored_by(now) => Token::Blue,
         _ => Token::Ink,
     }
 }
 
-/// Returns the labels of an operation, longest first.
-fn activity(operation: &ClientOperation, now: Time) -> [String; 3] {
-    let mut labels = text::operation_labels(operation, now);
-    if let Op::Write(key, value) = operation.op {
-        let assignment = text::assignment(key, value);
-        match operation.ended_by(now) {
-            None => labels[0] = tr!("writing {assignment}"),
-            Some(Outcome::Written) => labels[0] = tr!("wrote {assignment}"),
-            Some(_) => {}
-        }
-    }
-    labels
+/// Returns the wordings of an operation's progress or outcome, longest first.
+fn activity(operation: &ClientOperation, now: Time) -> [String; 2] {
+    let with_key = |value: String| match operation.op.key() {
+        SHOWN_KEY => value,
+        key => format!("{}={value}", text::key(key)),
+    };
+    let value = with_key(match operation.op {
+        Op::Write(_, value) => text::value(value),
+        Op::Read(_) => text::values_read(operation, tr!("value" => "nothing")),
+    });
+    let (long, short) = match (operation.op, operation.ended_by(now)) {
+        (Op::Read(_), None) => (tr!("reading…").to_owned(), tr!("request" => "read")),
+        (Op::Write(..), None) => (tr!("writing {value}…"), tr!("request" => "write")),
+        (_, Some(Outcome::Refused)) => (tr!("refused").to_owned(), ""),
+        (_, Some(Outcome::Unknown)) => (tr!("no answer").to_owned(), "?"),
+        (_, Some(Outcome::Written)) => (tr!("wrote {value}"), tr!("message" => "ok")),
+        _ if operation.stale.is_some() => (tr!("got {value}: stale"), tr!("stale")),
+        _ if operation.inversion.is_some() => (tr!("got {value}: older"), tr!("older")),
+        _ => (tr!("got {value}"), &*value),
+    };
+    [long, short.to_owned()]
 }
 
 /// The box of one client.
 pub struct ClientBox {
     /// The wordings of the client's latest operation, longest first.
-    pub activity: [String; 3],
+    pub activity: [String; 2],
     /// The colour of that operation.
     pub token: Token,
 }
@@ -67,11 +71,9 @@ pub struct ClientBox {
 impl ClientBox {
     /// Creates the box of `client` as of `now`, from the operations of all clients.
     pub fn new(operations: &[ClientOperation], client: NodeId, now: Time) -> Self {
-        let Some(latest) = latest_operation(operations, client, now) else {
-            return Self {
-                activity: [tr!("idle"), "", ""].map(str::to_owned),
-                token: Token::Muted,
-            };
+        let latest = latest_operation(operations, client, now).filter(|it| !it.is_preparation());
+        let Some(latest) = latest else {
+            return Self { activity: Default::default(), token: Token::Muted };
         };
         let token = operation_token(latest, newest_value(operations, now), now);
         Self { activity: activity(latest, now), token }
@@ -82,33 +84,11 @@ impl ClientBox {
         attributes(&[name, &tr!("connected to {home}", home = marked(home)), &self.activity[0]])
     }
 
-    /// Draws the box with the first of `names` that fits. A low box has one line, and a box among
-    /// many has only the name.
-    pub fn draw(&self, scene: &mut Scene, rect: Rect, names: [&str; 2]) {
-        let is_large =
-            fills_page(scene) && rect.w >= LARGE_FONT_SIZE.0 && rect.h >= LARGE_FONT_SIZE.1;
-        let style = TextStyle::new(if is_large { 15.0 } else { 13.0 });
-        let width = match self.token {
-            Token::Muted => 0.75,
-            Token::Red => 2.5,
-            _ => 1.5,
-        };
-        let outline = Style::stroke(self.token, width).filled(Token::Surface);
-        let activity = self.activity.each_ref().map(String::as_str);
-        let fits = |text: &&str| {
-            !text.is_empty() && metrics::text_width(text, style.font) + PADDING <= rect.w
-        };
-        if rect.h >= TWO_LINE_HEIGHT && activity.iter().any(fits) {
-            // In a narrow box, a regular name is clearer than a bold id.
-            let fits_bold = metrics::text_width(names[0], style.bold().font) + PADDING <= rect.w;
-            let name_style = if fits_bold { style.bold() } else { style };
-            let lines = [(&names[..], name_style), (&activity[..], style.token(self.token))];
-            labelled_box(scene, rect, outline, &lines);
-        } else {
-            let [name, short_name] = names;
-            let line = tr!("{label}: {value}", label = name, value = activity[0]);
-            let wordings = [&line, name, short_name];
-            labelled_box(scene, rect, outline, &[(&wordings, style.token(self.token))]);
-        }
+    /// Draws the client into `room`. `names` has its name, and the id that replaces a long name.
+    pub fn draw(&self, scene: &mut Scene, room: Rect, names: [&str; 2]) {
+        let target = RunTarget::Process(names[1]).into();
+        let outcome = &self.activity.each_ref().map(String::as_str);
+        Client { target, names: &names, outcome, token: self.token, status: Status::Running }
+            .draw(scene, room);
     }
 }

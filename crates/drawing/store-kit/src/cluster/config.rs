@@ -131,8 +131,11 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
         trail_min: Time,
     ) -> Run<S> {
         let servers = NodeSet::first(self.servers as usize);
-        let writer = RecordWriter::new(self.server.clone(), servers);
+        let mut writer = RecordWriter::new(self.server.clone(), servers);
         let mut setup = self.setup();
+        writer.logs_messages = setup.machine.workload.pace == Pace::Manual;
+        writer.record.initial_write =
+            Some(self.begin).filter(|_| self.has_initial_write && writer.logs_messages);
         if self.orders_values() {
             setup.machine.workload.ordered_writes = scripted_writes(self.servers, &inputs);
         }

@@ -9,16 +9,17 @@ mod repairs;
 
 use super::analysis::{ClientOperation, connectivity_at};
 use super::config::Run;
-use super::record::{EventKind, RecordedEvent};
+use super::record::{EventKind, LoggedMessage, RecordedEvent};
 use super::report::ClusterReport;
 use super::store::ObservableStore;
 use super::{ids, text};
 use figure::run::Run as _;
-use figure::{Cue, CueKind, Fact, FactKind};
+use figure::{Cue, CueKind, Fact, FactKind, KeyMessage};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Outcome, Pace};
 use protocols::store::reason::Reason;
+use scene::Target;
 use sim::{Input, Intervention};
 
 /// The narrator of a store's run. A diagram uses [`Narrator::all`], or combines some of the parts
@@ -43,6 +44,7 @@ impl<'a> Narrator<'a> {
         let notes = if self.report.has_leaders { self.notes() } else { Vec::new() };
         let votes = if self.is_scripted { self.refused_votes() } else { Vec::new() };
         let parts = [
+            Vec::from_iter(self.story_start()),
             self.faults(),
             self.elections(),
             votes,
@@ -56,7 +58,8 @@ impl<'a> Narrator<'a> {
     /// Returns the cue for the start of the run.
     pub fn introduction(&self) -> Cue {
         let count = self.report.names.servers;
-        let cue = |text| Cue::new(CueKind::Introduction, Time::ZERO, text);
+        let cue =
+            |text| Cue::new(CueKind::Introduction, Time::ZERO, text).about(self.all_servers());
         let mut events = self.report.record.events.iter();
         match events.find(|event| matches!(event.kind, EventKind::BecameLeader(_))) {
             Some(first) => cue(tr!("One replica starts without a leader."
@@ -69,6 +72,35 @@ impl<'a> Narrator<'a> {
             None => cue(tr!("One replica serves steady requests."
                 | "{count} replicas serve steady requests." % count)),
         }
+    }
+
+    /// Returns the cue with which a script's story starts, if its initial write has succeeded before
+    /// the first intervention. Playback skips the time before that cue.
+    pub fn story_start(&self) -> Option<Cue> {
+        let write = self.report.operations().first().filter(|it| it.is_preparation())?;
+        let at = self.inputs.first()?.at;
+        let Op::Write(key, value) = write.op else { return None };
+        let text = tr!("The store holds {value}.", value = text::assignment(key, value));
+        let cue = Cue::new(CueKind::Introduction, at, text).about(self.all_servers());
+        write.answered_by(at).then(|| cue.starting_story())
+    }
+
+    fn actors(&self, nodes: impl IntoIterator<Item = NodeId>) -> Vec<Target> {
+        nodes.into_iter().map(|node| self.report.actor(node)).collect()
+    }
+
+    fn all_servers(&self) -> Vec<Target> {
+        self.actors(NodeSet::first(self.report.servers()).iter())
+    }
+
+    /// Returns the messages that `is_key` selects among those sent in a period.
+    fn key_messages(
+        &self,
+        (from, to): (Time, Time),
+        is_key: &dyn Fn(&LoggedMessage) -> bool,
+    ) -> Vec<KeyMessage> {
+        let sent = self.report.record.messages.sent_during(from, to).iter();
+        sent.filter(|it| is_key(it)).filter_map(LoggedMessage::key_message).collect()
     }
 
     /// Returns cues for the servers' other notable events, of which only the first snapshot and a
@@ -87,7 +119,8 @@ impl<'a> Narrator<'a> {
             if !narrated.iter().any(is_repeated_by) {
                 narrated.push(event);
                 let line = text::describe_event(self.report.names, event.node, &event.kind);
-                let cue = Cue::new(kind, event.at, tr!("log line as a sentence" => "{line}."));
+                let cue = Cue::new(kind, event.at, tr!("log line as a sentence" => "{line}."))
+                    .about(self.actors([event.node]));
                 let is_first_snapshot =
                     kind == CueKind::Snapshot && cues.iter().all(|it: &Cue| it.kind != kind);
                 let is_required = is_first_snapshot || kind == CueKind::Degraded;
@@ -176,7 +209,10 @@ impl<'a> Narrator<'a> {
                 Cue::new(CueKind::Write, at, text)
             }
         };
-        let invocation = invocation.until(operation.ended.unwrap_or(at));
+        let invocation = invocation
+            .until(operation.ended.unwrap_or(at))
+            .about(self.actors([operation.id.client, receiver]))
+            .showing(self.report.key_messages(operation));
         match self.response(operation) {
             Some(response) => vec![invocation, response],
             None => vec![invocation.outcome()],
@@ -208,7 +244,7 @@ impl<'a> Narrator<'a> {
         let fact =
             Fact::new(FactKind::MajorityStored).with("node", leader).with("peers", ids(holders));
         let cue = Cue::new(CueKind::Commit, at, text).stating(fact.with("value", value));
-        Some(cue.until(write.ended?).outcome())
+        Some(cue.about(self.actors(holders.iter())).until(write.ended?).outcome())
     }
 
     /// Returns the cue for the response to a request, with its cause. A successful write has none.
@@ -269,7 +305,9 @@ impl ClusterReport<'_> {
             ),
             _ => return None,
         };
-        Some(Cue::new(kind, at, text).named(name).outcome())
+        Some(
+            Cue::new(kind, at, text).about([self.actor(operation.id.client)]).named(name).outcome(),
+        )
     }
 }
 

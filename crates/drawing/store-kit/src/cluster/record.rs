@@ -3,6 +3,7 @@
 //! The record may reach beyond the playhead, so views read it up to a time `now`. When the run's
 //! inputs change, it is *rewound*: cut back to an earlier checkpoint, and written again from there.
 
+mod messages;
 mod requests;
 mod writer;
 
@@ -18,6 +19,7 @@ use protocols::store::raft::AdminNote;
 use protocols::store::reason::Reason;
 use protocols::store::register::Forgery;
 
+pub use messages::{LoggedMessage, MessageLog};
 pub use requests::{Circumstance, Failure, Hop, Origin, Silence};
 pub use writer::{HISTORY_MAX, RecordWriter};
 
@@ -30,6 +32,12 @@ pub struct Record {
     pub forgeries: Vec<(Time, Forgery)>,
     /// The clients' invocations and returns.
     pub history: Vec<(Time, ClientNote)>,
+    /// The messages of a script.
+    pub messages: MessageLog,
+    /// The time at which a replica first shows the value of each write.
+    pub first_stores: Vec<(Time, OpId)>,
+    /// The time of the write that stores the value with which the story starts, if there is one.
+    pub initial_write: Option<Time>,
     /// All other events, such as crashes and elections.
     pub events: Vec<RecordedEvent>,
     /// The events about leases and votes, if the store has any.

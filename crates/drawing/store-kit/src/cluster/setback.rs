@@ -198,7 +198,8 @@ pub fn narrate<C: ClusterDiagram>(diagram: &C, at: ClusterAt<'_, C>) -> Vec<Cue>
         for cue in cues.iter_mut().filter(|cue| cue.at == request.invoked) {
             cue.is_outcome = false;
         }
-        let cue = Cue::new(CueKind::RequestTimedOut, end, report.describe_wait(request));
+        let cue = Cue::new(CueKind::RequestTimedOut, end, report.describe_wait(request))
+            .about([report.actor(request.id.client)]);
         cues.push(cue.because(report.causes(request).pop()).outcome());
     }
     cues

@@ -1,7 +1,8 @@
 //! The interface through which diagrams observe a replicated store.
 //!
 //! Each store or wrapper has one folder. Its `mod.rs` implements [`ObservableStore`], its `trace.rs`
-//! implements `Traced`, and its `sketch.rs`, if it has a sketch, implements `SketchedStore`.
+//! implements `Traced`, and its `sketch.rs`, if it has a sketch, implements `Payloads` and
+//! `SketchedStore`.
 
 mod dynamo;
 mod elected;
@@ -21,6 +22,7 @@ mod supervised;
 mod write_region;
 
 use super::record::{EventKind, InvariantViolation, Notice};
+use super::sketch::payload::Payloads;
 #[cfg(feature = "stepping")]
 use super::trace::Traced;
 use consistency::analysis::evidence::Event;
@@ -49,7 +51,7 @@ impl<S> Traced for S {}
 
 /// A replicated store that a diagram can display and check. The trait describes the store's servers
 /// and messages, and defines its invariants, convergence and durability.
-pub trait ObservableStore: Server + Traced + 'static {
+pub trait ObservableStore: Payloads + Traced + 'static {
     /// The history (ghost) variables of the invariants. They must be bounded in size, because every
     /// checkpoint clones them.
     type Ghost: Clone;

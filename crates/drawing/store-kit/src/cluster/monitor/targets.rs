@@ -7,10 +7,12 @@
 use super::ClusterMonitor;
 use crate::cluster::analysis::ClientOperation;
 use crate::cluster::config::{Run, names};
+use crate::cluster::sketch::stores::payload;
 use crate::cluster::snapshot::EndedMessage;
 use crate::cluster::store::{self, Msg, ObservableStore};
-use crate::cluster::text;
 use crate::cluster::text_alternative::{self, role_name};
+use crate::cluster::{Purpose, story, text};
+use diagram_kit::cast;
 use diagram_kit::parts::menu::process_named;
 use diagram_kit::parts::text::{attributes, name, replica};
 use figure::diagram::{TimeJump, message_jumps};
@@ -139,6 +141,25 @@ impl ClusterMonitor {
                 label => label,
             })
             .unwrap_or_default()
+    }
+
+    /// Returns the token of a message. It is empty if the run no longer keeps the message.
+    pub fn message_token<S: ObservableStore>(&self, run: &Run<S>, id: u32) -> cast::Value {
+        let Some(MessageView { ends: (from, to), msg, status, .. }) = find_message(run, id) else {
+            return cast::Value::default();
+        };
+        let (operations, served) = (self.analysis.operations(), text::operation::<S>(msg));
+        let request = served.and_then(|id| operations.iter().rfind(|it| it.id == id));
+        let purpose = payload(&run.setup().machine.server, from, to, msg).kind;
+        let mut token =
+            story::token(purpose.within(request.map(|it| it.op)), operations, self.snapshot.at);
+        if purpose == Purpose::Unnamed {
+            token.text = text::message_label::<S>(msg);
+        }
+        if status == Status::Held {
+            token.text = tr!("{label} (held)", label = token.text);
+        }
+        token
     }
 
     /// Returns the operation that a message serves, or the messages of an operation.

@@ -1,8 +1,8 @@
 //! The cues for elections, and for leaders that step down.
 
 use super::Narrator;
-use crate::cluster::ids;
 use crate::cluster::record::{EventKind, RecordedEvent};
+use crate::cluster::{LoggedMessage, Purpose, ids};
 use figure::{Cue, CueKind, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeSet, Time};
@@ -72,18 +72,25 @@ impl Narrator<'_> {
             );
             let fact =
                 Fact::new(FactKind::LogBehind).with("node", candidate).with("peers", ids(voters));
-            cues.push(Cue::new(CueKind::VoteRefused, at, text).stating(fact));
+            let votes = self.key_messages((at, at), &|it| matches!(it.purpose, Purpose::Vote(_)));
+            let cue = Cue::new(CueKind::VoteRefused, at, text).about(self.actors(voters.iter()));
+            cues.push(cue.showing(votes).stating(fact));
         }
         cues
     }
 
     fn candidacy(&self, event: &RecordedEvent, term: u32, later: &[RecordedEvent]) -> Cue {
         let text = tr!("{name} asks for votes to lead term {term}.", name = self.name(event.node));
-        let cue = Cue::new(CueKind::Candidacy, event.at, text);
+        let requests = self.key_messages((event.at, event.at), &|it| it.from == event.node);
+        let cue = Cue::new(CueKind::Candidacy, event.at, text)
+            .about(self.actors([event.node]))
+            .showing(requests);
         let is_own_victory =
             |it: &&RecordedEvent| it.node == event.node && it.kind == EventKind::BecameLeader(term);
         if let Some(won) = later.iter().find(is_own_victory) {
-            return cue.until(won.at);
+            let is_vote =
+                |it: &LoggedMessage| it.to == event.node && matches!(it.purpose, Purpose::Vote(_));
+            return cue.until(won.at).showing(self.key_messages((event.at, won.at), &is_vote));
         }
         cue.because(self.reasons_of(event).find_map(|reason| match reason {
             Reason::NeedsVotes(votes) => self.report.minority_cause(event.node, event.at, votes),
@@ -94,7 +101,9 @@ impl Narrator<'_> {
     fn election_won(&self, event: &RecordedEvent, term: u32) -> Cue {
         let (at, name) = (event.at, self.name(event.node));
         let text = tr!("{name} wins a majority of the votes, and leads term {term}.");
-        let cue = Cue::new(CueKind::Elected, at, text).named(tr!("{name} elected"));
+        let cue = Cue::new(CueKind::Elected, at, text)
+            .about(self.actors([event.node]))
+            .named(tr!("{name} elected"));
         // After a heal, the outcome is that the replicas catch up.
         let is_healing = self.report.record.heals.iter().any(|&(healed, converged)| {
             healed <= at && converged.is_some_and(|converged| at < converged)
@@ -104,8 +113,11 @@ impl Narrator<'_> {
 
     fn step_down(&self, event: &RecordedEvent) -> Cue {
         let name = self.name(event.node);
-        let cue =
-            |text| Cue::new(CueKind::StepDown, event.at, text).named(tr!("{name} steps down"));
+        let cue = |text| {
+            Cue::new(CueKind::StepDown, event.at, text)
+                .about(self.actors([event.node]))
+                .named(tr!("{name} steps down"))
+        };
         let fact = |kind, peers| Fact::new(kind).with("node", event.node).with("peers", ids(peers));
         if let EventKind::Deposed(by, term) = event.kind {
             let text =

@@ -3,9 +3,10 @@
 use super::Narrator;
 use crate::cluster::analysis::connectivity_at;
 use crate::cluster::record::{Connectivity, EventKind, OneWay, RecordedEvent};
-use crate::cluster::text;
-use figure::{Cue, CueKind};
+use crate::cluster::{LoggedMessage, Purpose, text};
+use figure::{Cue, CueKind, KeyMessage};
 use i18n::tr;
+use machine::{NodeSet, Time};
 
 impl Narrator<'_> {
     /// Returns the cues for partitions, heals, crashes, restarts, pauses and holds.
@@ -18,7 +19,8 @@ impl Narrator<'_> {
             if (before.is_partitioned, &before.components, before.one_way)
                 != (after.is_partitioned, &after.components, after.one_way)
             {
-                cues.push(self.network_change(after));
+                let cue = self.network_change(after).about(self.all_servers());
+                cues.push(cue.showing(self.missed_values(after.at)));
             }
             before = after;
         }
@@ -33,14 +35,32 @@ impl Narrator<'_> {
                          Other replicas may lack them."
                     )
                 } else {
-                    tr!("The running replicas have caught up on what they missed in the partition.")
+                    tr!("The running replicas have caught up.")
                 };
-                cues.push(Cue::new(CueKind::Converged, at.max(healed), text).outcome());
+                cues.push(
+                    Cue::new(CueKind::Converged, at.max(healed), text)
+                        .about(self.all_servers())
+                        .outcome(),
+                );
             }
         }
         cues.extend(record.events.iter().filter_map(|event| self.process_fault(event)));
         cues.extend(diagram_kit::holds::cues(self.report.names, self.inputs, self.report.now));
         cues
+    }
+
+    /// Returns the messages that first bring a value to each replica after the heal at `healed`.
+    fn missed_values(&self, healed: Time) -> Vec<KeyMessage> {
+        let record = self.report.record;
+        let Some(&(_, Some(converged))) = record.heals.iter().find(|(at, _)| *at == healed) else {
+            return Vec::new();
+        };
+        let mut receivers = NodeSet::default();
+        let sent = record.messages.sent_during(healed, converged).iter().filter(|it| {
+            matches!(it.purpose, Purpose::Copy(_) | Purpose::Handoff(_) | Purpose::Repair(_))
+                && it.loss.is_none()
+        });
+        sent.filter(|it| receivers.insert(it.to)).filter_map(LoggedMessage::key_message).collect()
     }
 
     fn network_change(&self, network: &Connectivity) -> Cue {
@@ -105,7 +125,9 @@ impl Narrator<'_> {
     fn process_fault(&self, event: &RecordedEvent) -> Option<Cue> {
         let name = self.name(event.node);
         let cue = |kind, text: String, label: String| {
-            Cue::new(kind, event.at, text).named(self.shared_label(event).unwrap_or(label))
+            Cue::new(kind, event.at, text)
+                .about(self.actors([event.node]))
+                .named(self.shared_label(event).unwrap_or(label))
         };
         Some(match event.kind {
             EventKind::Crashed if self.report.leader_before(event.at) == Some(event.node) => {

@@ -2,7 +2,7 @@
 
 use super::Narrator;
 use crate::cluster::record::{EventKind, Notice};
-use crate::cluster::text;
+use crate::cluster::{Purpose, text};
 use figure::{Cue, CueKind};
 use i18n::tr;
 use machine::{NodeId, NodeSet};
@@ -31,7 +31,9 @@ impl Narrator<'_> {
                 let others = self.report.group(others);
                 tr!("Read repair: {name} sends the newer value of {key} to {others}.")
             };
-            Cue::new(CueKind::ReadRepair, at, text)
+            let repairs =
+                self.key_messages((at, at), &|it| matches!(it.purpose, Purpose::Repair(_)));
+            Cue::new(CueKind::ReadRepair, at, text).about(self.actors([node])).showing(repairs)
         });
         cues.collect()
     }

@@ -27,6 +27,8 @@ pub const HISTORY_MAX: usize = 1_000_000;
 pub struct RecordWriter<S: ObservableStore> {
     /// The record so far.
     pub record: Record,
+    /// True if the record includes the messages.
+    pub(in crate::cluster) logs_messages: bool,
     store: S,
     servers: NodeSet,
     state: WriterState<S>,
@@ -41,6 +43,8 @@ struct WriterState<S: ObservableStore> {
     goal: Option<S::Goal>,
     /// The writes that are waiting for a response, at most one for each client.
     pending_writes: Vec<Write>,
+    /// The latest write of each client, until a replica stores its value or the client has an answer.
+    unstored: Vec<Write>,
     /// The acknowledged writes that are monitored for loss.
     acknowledged: Vec<AcknowledgedWrite>,
     /// The requests that reached a server and have had no successful response yet.
@@ -78,6 +82,7 @@ impl<S: ObservableStore> RecordWriter<S> {
             ghost: store.ghost(),
             goal: None,
             pending_writes: Vec::new(),
+            unstored: Vec::new(),
             acknowledged: Vec::new(),
             owed: Vec::new(),
             healed: None,
@@ -93,7 +98,7 @@ impl<S: ObservableStore> RecordWriter<S> {
             blocked: None,
         };
         let record = Record { connectivity_changes: vec![first], ..Record::default() };
-        Self { record, store, servers, state }
+        Self { record, logs_messages: false, store, servers, state }
     }
 
     fn record_event(&mut self, at: Time, node: NodeId, kind: EventKind) {
@@ -107,12 +112,15 @@ impl<S: ObservableStore> RecordWriter<S> {
         match note {
             ClientNote::Invoked(id, Op::Write(key, value)) => {
                 state.pending_writes.push((id, key, value));
+                state.unstored.retain(|(other, ..)| other.client != id.client);
+                state.unstored.extend((key == store::SHOWN_KEY).then_some((id, key, value)));
             }
             ClientNote::Returned(id, outcome) => {
                 // If no server owes a response, the network lost the request or the response.
                 if outcome == Outcome::Unknown && !state.owed.contains(&id) {
                     self.record.lost_in_network.push(self.record.history.len() as u32 - 1);
                 }
+                state.unstored.retain(|(write, ..)| *write != id || outcome == Outcome::Unknown);
                 // A client never has two requests at a time.
                 state.owed.retain(|owed| owed.client != id.client);
                 let Some(index) =
@@ -358,6 +366,9 @@ fn written_before(
 impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<S>>) {
         self.track_requests(at, event);
+        if self.logs_messages {
+            self.record.messages.on_event(&self.store, at, event);
+        }
         if matches!(
             event,
             SimEvent::Lost(..) | SimEvent::Held(_) | SimEvent::Paused(_) | SimEvent::Crashed(_)
@@ -417,6 +428,12 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
 
     fn on_step(&mut self, world: &World<S>, node: NodeId) {
         let servers = |id| store::server(world, id);
+        self.record.messages.after_step();
+        if let Some(state) = servers(node).filter(|_| !self.state.unstored.is_empty()) {
+            let shown = S::server_view(state).value;
+            let stored = self.state.unstored.extract_if(.., |(.., value)| *value == shown);
+            self.record.first_stores.extend(stored.map(|(id, ..)| (world.now(), id)));
+        }
         let obstacle = |holder, id| self.store.obstacle(servers(holder)?, id);
         self.state.requests.after_step(world.now(), &obstacle, &mut self.record);
         for violation in self.store.check_invariants(&mut self.state.ghost, &servers, node) {
@@ -438,6 +455,8 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
 /// writer's own state.
 #[derive(Clone)]
 pub struct RecordPosition<S: ObservableStore> {
+    messages: (usize, usize),
+    first_stores_len: usize,
     history_len: usize,
     events_len: usize,
     connectivity_changes_len: usize,
@@ -470,6 +489,8 @@ impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
     fn position(&self) -> RecordPosition<S> {
         let record = &self.record;
         RecordPosition {
+            messages: record.messages.position(),
+            first_stores_len: record.first_stores.len(),
             history_len: record.history.len(),
             events_len: record.events.len(),
             connectivity_changes_len: record.connectivity_changes.len(),
@@ -493,6 +514,8 @@ impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
 
     fn rewind_to(&mut self, position: &RecordPosition<S>) {
         let record = &mut self.record;
+        record.messages.rewind_to(position.messages);
+        record.first_stores.truncate(position.first_stores_len);
         record.history.truncate(position.history_len);
         record.events.truncate(position.events_len);
         record.connectivity_changes.truncate(position.connectivity_changes_len);

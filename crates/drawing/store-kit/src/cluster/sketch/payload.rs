@@ -8,11 +8,19 @@ use figure::sketch::{self, Fill};
 use i18n::{tr, translate};
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Bit;
-use protocols::store::client::{Op, Outcome, Value};
+use protocols::store::client::{Op, Outcome, Server, Value};
 use scene::number;
 
+/// A store that states the meaning of its messages.
+pub trait Payloads: Server {
+    /// Returns the contents of a message between servers. By default, a message has no words.
+    fn payload(&self, _from: NodeId, _to: NodeId, _message: &Self::Peer) -> Payload {
+        Kind::Unnamed.essential()
+    }
+}
+
 /// The purpose of a message.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
     /// A request for a value.
     Query,
@@ -52,6 +60,8 @@ pub enum Kind {
     Agreement(Phase, Bit),
     /// Any other message, with the key of its word.
     Control(&'static str),
+    /// A message of a store that has no sketch.
+    Unnamed,
     /// A periodic comparison of replicas.
     Gossip,
     /// A step in a comparison of Merkle trees, with the key of its words.
@@ -59,7 +69,7 @@ pub enum Kind {
 }
 
 /// The phases of PBFT.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Phase {
     Propose,
     Prepare,
@@ -85,6 +95,16 @@ impl Kind {
             | Self::Handoff(value)
             | Self::Response(Outcome::Read(value, _)) => Some(value),
             _ => None,
+        }
+    }
+
+    /// Returns the purpose that the message has as a part of a client's request.
+    #[must_use]
+    pub fn within(self, request: Option<Op>) -> Self {
+        match (self, request) {
+            (Self::Query, Some(Op::Write(..))) => Self::VersionQuery,
+            (Self::Copy(value), Some(Op::Read(_))) => Self::WriteBack(value),
+            _ => self,
         }
     }
 
@@ -197,8 +217,15 @@ impl Payload {
     }
 
     fn action(self, values: &Values) -> String {
-        let value = self.kind.value().map(|value| values.word(value)).unwrap_or_default();
-        match self.kind {
+        self.kind.words(self.kind.value().map(|value| values.word(value)).unwrap_or_default())
+    }
+}
+
+impl Kind {
+    /// Returns the purpose in one to three words, given the text of the carried value.
+    pub fn words(self, value: String) -> String {
+        match self {
+            Kind::Unnamed => String::new(),
             Kind::Query => tr!("message" => "read").into(),
             Kind::Load => tr!("message" => "load").into(),
             Kind::VersionQuery => tr!("version?").into(),

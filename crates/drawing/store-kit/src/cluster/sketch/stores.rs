@@ -12,8 +12,6 @@ pub const LOG_DIFFERS: Kind = Kind::Rejection(tr!(const "log differs"));
 
 /// A store that has a sketch.
 pub trait SketchedStore: ObservableStore + PartialEq {
-    /// Returns the contents of a message between servers.
-    fn payload(&self, from: NodeId, to: NodeId, message: &Self::Peer) -> Payload;
     /// Returns the visible part of a server's state.
     fn node_state(&self, node: NodeId, state: &Self::State) -> NodeState;
     /// Returns the name of a server that is not a replica.
@@ -40,7 +38,12 @@ pub trait SketchedStore: ObservableStore + PartialEq {
 }
 
 /// Returns the contents of any message in a cluster.
-pub fn payload<S: SketchedStore>(store: &S, from: NodeId, to: NodeId, message: &Msg<S>) -> Payload {
+pub fn payload<S: ObservableStore>(
+    store: &S,
+    from: NodeId,
+    to: NodeId,
+    message: &Msg<S>,
+) -> Payload {
     match message {
         WireMessage::Request(_, op, _) => Kind::from(*op).essential(),
         WireMessage::Response(_, outcome, _) => Kind::Response(*outcome).essential(),

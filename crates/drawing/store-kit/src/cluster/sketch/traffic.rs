@@ -60,13 +60,12 @@ impl Traffic {
     /// Adds a message, whose meaning may depend on its request `op` and on its cause.
     pub fn add(&mut self, mut message: Transmission, op: Option<Op>) {
         let (payload, cause) = (&mut message.payload, message.cause.map(|it| &self.messages[it]));
-        match (payload.kind, op, cause.map(|it| it.payload.kind)) {
-            (Kind::Query, Some(Op::Write(..)), _) => payload.kind = Kind::VersionQuery,
-            (Kind::Copy(value), Some(Op::Read(_)), _) => payload.kind = Kind::WriteBack(value),
-            (Kind::Copy(value), _, Some(Kind::Gossip | Kind::Repair(_))) => {
+        payload.kind = payload.kind.within(op);
+        match (payload.kind, cause.map(|it| it.payload.kind)) {
+            (Kind::Copy(value), Some(Kind::Gossip | Kind::Repair(_))) => {
                 *payload = Kind::Repair(value).routine().tagged(payload.tag);
             }
-            (Kind::Heartbeat, _, Some(Kind::Query)) => {
+            (Kind::Heartbeat, Some(Kind::Query)) => {
                 *payload = Kind::Confirmation.essential().tagged(payload.tag);
                 message.operation = cause.and_then(|it| it.operation);
             }

@@ -1,7 +1,7 @@
 //! The sketch of Dynamo.
 
 use crate::cluster::sketch::nodes::NodeState;
-use crate::cluster::sketch::payload::{Kind, Payload, Tag};
+use crate::cluster::sketch::payload::{Kind, Payload, Payloads, Tag};
 use crate::cluster::sketch::stores::{SketchedStore, replica};
 use crate::cluster::store::{NEVER_WRITTEN, ObservableStore, SHOWN_KEY};
 use i18n::tr;
@@ -46,7 +46,7 @@ fn comparison(store: &Dynamo, message: &dynamo::PeerMessage) -> Option<Kind> {
     Some(Kind::Comparison(words))
 }
 
-impl SketchedStore for Dynamo {
+impl Payloads for Dynamo {
     fn payload(&self, from: NodeId, to: NodeId, message: &Self::Peer) -> Payload {
         use dynamo::PeerMessage::{Exchange, Get, Got, Handoff, HandoffAck, Put, PutAck, Repair};
         if let Some(step) = comparison(self, message) {
@@ -80,7 +80,9 @@ impl SketchedStore for Dynamo {
             _ => Kind::Gossip.routine(),
         }
     }
+}
 
+impl SketchedStore for Dynamo {
     fn node_state(&self, node: NodeId, state: &Self::State) -> NodeState {
         let versions = |key| {
             let hint = || state.hints().iter().find(|hint| hint.key == key);

@@ -1,7 +1,7 @@
 //! The sketch of the database with an elected leader.
 
 use crate::cluster::sketch::nodes::NodeState;
-use crate::cluster::sketch::payload::{Kind, Payload};
+use crate::cluster::sketch::payload::{Kind, Payload, Payloads};
 use crate::cluster::sketch::stores::{SketchedStore, replica};
 use i18n::tr;
 use machine::NodeId;
@@ -9,7 +9,7 @@ use protocols::store::elected::{Elected, PeerMessage};
 use protocols::store::raft::{GroupStatus, Message};
 use scene::Token;
 
-impl SketchedStore for Elected {
+impl Payloads for Elected {
     fn payload(&self, from: NodeId, to: NodeId, message: &PeerMessage) -> Payload {
         match message {
             PeerMessage::Raft(message, _) => {
@@ -24,7 +24,9 @@ impl SketchedStore for Elected {
             PeerMessage::Applied(_) => Kind::Control(tr!(const "applied")).routine(),
         }
     }
+}
 
+impl SketchedStore for Elected {
     /// Shows the applied values, and lists no log entries.
     fn node_state(&self, node: NodeId, state: &Self::State) -> NodeState {
         let values = NodeState { has_raft_log: true, ..replica(&|key| state.value(key)) };

@@ -10,12 +10,15 @@ use super::{
     EventKind, MessageKind, Notice, ObservableStore, SHOWN_KEY, ServerData, ServerView, Servers,
     Write,
 };
+use crate::cluster::sketch::payload::Payloads;
 use crate::cluster::text;
 use figure::CueKind;
 use i18n::tr;
 use machine::NodeSet;
 use protocols::store::client::OpId;
 use protocols::store::epaxos::{Command, CommandId, EPaxos, Note, PeerMessage, Phase, State};
+
+impl Payloads for EPaxos {}
 
 impl ObservableStore for EPaxos {
     type Ghost = ();

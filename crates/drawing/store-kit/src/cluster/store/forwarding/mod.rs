@@ -14,7 +14,7 @@ pub use super::{
 };
 pub use crate::cluster::record::{EventKind, InvariantViolation};
 pub use crate::cluster::sketch::nodes::NodeState;
-pub use crate::cluster::sketch::payload::{Kind, Payload};
+pub use crate::cluster::sketch::payload::{Kind, Payload, Payloads};
 pub use crate::cluster::sketch::stores::SketchedStore;
 pub use consistency::analysis::evidence::Event;
 pub use machine::{NodeId, Time};
@@ -67,6 +67,17 @@ macro_rules! forward_observable_store {
 
             $crate::if_stepping! {
                 $crate::forward_traced!($name { $($variant($store),)+ });
+            }
+
+            impl Payloads for $name {
+                fn payload(&self, from: NodeId, to: NodeId, message: &StoreMsg) -> Payload {
+                    match (self, message) {
+                        $((Self::$variant(store), StoreMsg::$variant(message)) => {
+                            Payloads::payload(store, from, to, message)
+                        })+
+                        _ => Kind::Gossip.routine(),
+                    }
+                }
             }
 
             impl ObservableStore for $name {

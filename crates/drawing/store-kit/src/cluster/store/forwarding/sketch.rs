@@ -8,15 +8,6 @@ macro_rules! forward_sketched_store {
             use $crate::cluster::forwarding::*;
 
             impl SketchedStore for $name {
-                fn payload(&self, from: NodeId, to: NodeId, message: &StoreMsg) -> Payload {
-                    match (self, message) {
-                        $((Self::$variant(store), StoreMsg::$variant(message)) => {
-                            SketchedStore::payload(store, from, to, message)
-                        })+
-                        _ => Kind::Gossip.routine(),
-                    }
-                }
-
                 fn node_state(&self, node: NodeId, state: &StoreState) -> NodeState {
                     match (self, state) {
                         $((Self::$variant(store), StoreState::$variant(state)) => {

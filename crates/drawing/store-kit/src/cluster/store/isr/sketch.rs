@@ -1,14 +1,14 @@
 //! The sketch of the log with an in-sync replica set.
 
 use crate::cluster::sketch::nodes::{LEADER, NodeState};
-use crate::cluster::sketch::payload::{Kind, Payload, Tag};
+use crate::cluster::sketch::payload::{Kind, Payload, Payloads, Tag};
 use crate::cluster::sketch::stores::{LOG_DIFFERS, SketchedStore, replica};
 use crate::cluster::store::ObservableStore;
 use i18n::tr;
 use machine::NodeId;
 use protocols::store::isr::{self, IsrLog};
 
-impl SketchedStore for IsrLog {
+impl Payloads for IsrLog {
     fn payload(&self, _from: NodeId, _to: NodeId, message: &isr::Message) -> Payload {
         use isr::Message::{Diverged, Entries, Fetch, Forward, Heartbeat, Metadata, Relay};
         match message {
@@ -29,7 +29,9 @@ impl SketchedStore for IsrLog {
             Relay(_, outcome) => Kind::Response(*outcome).essential(),
         }
     }
+}
 
+impl SketchedStore for IsrLog {
     fn node_state(&self, _node: NodeId, state: &Self::State) -> NodeState {
         let disk = &state.disk;
         let tag = Some(Tag::Epoch(disk.metadata.epoch));

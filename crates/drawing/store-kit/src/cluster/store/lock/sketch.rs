@@ -2,7 +2,7 @@
 //! no look, so it stays hidden.
 
 use crate::cluster::sketch::nodes::NodeState;
-use crate::cluster::sketch::payload::{Kind, Payload, Tag};
+use crate::cluster::sketch::payload::{Kind, Payload, Payloads, Tag};
 use crate::cluster::sketch::stores::{SketchedStore, replica};
 use crate::cluster::store::{NEVER_WRITTEN, SHOWN_KEY};
 use i18n::tr;
@@ -15,7 +15,7 @@ fn token(lock: &Lock, epoch: u32) -> Option<Tag> {
     (lock.fencing && epoch > 0).then_some(Tag::Token(epoch))
 }
 
-impl SketchedStore for Lock {
+impl Payloads for Lock {
     fn payload(&self, _from: NodeId, _to: NodeId, message: &PeerMessage) -> Payload {
         let with_token = |payload: Payload, epoch| payload.tagged(token(self, epoch));
         match *message {
@@ -45,7 +45,9 @@ impl SketchedStore for Lock {
             PeerMessage::Outcome(_, outcome) => Kind::Response(outcome).essential(),
         }
     }
+}
 
+impl SketchedStore for Lock {
     fn node_state(&self, _node: NodeId, state: &State) -> NodeState {
         match state {
             State::Replica(holder) => {

@@ -3,14 +3,14 @@
 //! Its subject is each server's mode, which replaces the wrapped store's roles, terms and elections.
 
 use crate::cluster::sketch::nodes::NodeState;
-use crate::cluster::sketch::payload::{Kind, Payload};
+use crate::cluster::sketch::payload::{Kind, Payload, Payloads};
 use crate::cluster::sketch::stores::SketchedStore;
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::modes::{CatchUp, Mode, Modes, PeerMessage, Timer};
 use scene::Token;
 
-impl<S: SketchedStore + CatchUp> SketchedStore for Modes<S> {
+impl<S: Payloads + CatchUp> Payloads for Modes<S> {
     fn payload(&self, from: NodeId, to: NodeId, message: &Self::Peer) -> Payload {
         let PeerMessage::Store(message) = message else { return Kind::Heartbeat.routine() };
         let payload = self.store.payload(from, to, message);
@@ -19,7 +19,9 @@ impl<S: SketchedStore + CatchUp> SketchedStore for Modes<S> {
             _ => payload.tagged(None),
         }
     }
+}
 
+impl<S: SketchedStore + CatchUp> SketchedStore for Modes<S> {
     fn node_state(&self, node: NodeId, state: &Self::State) -> NodeState {
         let role = Some(match state.mode() {
             Mode::Target => (tr!(const "normal mode"), Token::Muted),

@@ -1,7 +1,7 @@
 //! The sketch of PBFT with Byzantine replicas.
 
 use crate::cluster::sketch::nodes::NodeState;
-use crate::cluster::sketch::payload::{Kind, Payload, Phase, Tag};
+use crate::cluster::sketch::payload::{Kind, Payload, Payloads, Phase, Tag};
 use crate::cluster::sketch::stores::SketchedStore;
 use i18n::tr;
 use machine::NodeId;
@@ -15,7 +15,7 @@ fn tag(view: u32) -> Option<Tag> {
     (view > 0).then_some(Tag::View(view))
 }
 
-impl SketchedStore for ConsensusServer<ByzantineSystem<Pbft>> {
+impl Payloads for ConsensusServer<ByzantineSystem<Pbft>> {
     fn payload(&self, _from: NodeId, _to: NodeId, message: &Message) -> Payload {
         let (kind, view) = match *message {
             Message::PrePrepare(value) => (Kind::Agreement(Phase::Propose, value), 0),
@@ -27,7 +27,9 @@ impl SketchedStore for ConsensusServer<ByzantineSystem<Pbft>> {
         };
         kind.essential().tagged(tag(view))
     }
+}
 
+impl SketchedStore for ConsensusServer<ByzantineSystem<Pbft>> {
     fn node_state(&self, node: NodeId, state: &State) -> NodeState {
         let is_byzantine = self.0.byzantine.contains(node);
         let decision = Pbft::decision(state).filter(|_| !is_byzantine);

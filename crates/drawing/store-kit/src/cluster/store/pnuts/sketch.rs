@@ -1,13 +1,13 @@
 //! The sketch of PNUTS.
 
 use crate::cluster::sketch::nodes::{KEYS, LEADER, NodeState};
-use crate::cluster::sketch::payload::{Kind, Payload};
+use crate::cluster::sketch::payload::{Kind, Payload, Payloads};
 use crate::cluster::sketch::stores::{SketchedStore, replica};
 use crate::cluster::store::{NEVER_WRITTEN, SHOWN_KEY};
 use machine::NodeId;
 use protocols::store::pnuts::{self, Pnuts};
 
-impl SketchedStore for Pnuts {
+impl Payloads for Pnuts {
     fn payload(&self, _from: NodeId, _to: NodeId, message: &Self::Peer) -> Payload {
         use pnuts::PeerMessage::{Forward, Outcome, Update, Versions};
         match message {
@@ -17,7 +17,9 @@ impl SketchedStore for Pnuts {
             Outcome(_, outcome, _) => Kind::Response(*outcome).essential(),
         }
     }
+}
 
+impl SketchedStore for Pnuts {
     fn node_state(&self, node: NodeId, state: &Self::State) -> NodeState {
         let record = |key| state.disk().record(key);
         let is_master = |key| {

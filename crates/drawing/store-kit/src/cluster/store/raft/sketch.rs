@@ -1,7 +1,7 @@
 //! The sketch of Raft.
 
 use crate::cluster::sketch::nodes::{CANDIDATE, LEADER, NodeState};
-use crate::cluster::sketch::payload::{Kind, Payload, Tag};
+use crate::cluster::sketch::payload::{Kind, Payload, Payloads, Tag};
 use crate::cluster::sketch::stores::{LOG_DIFFERS, SketchedStore, replica};
 use crate::cluster::store::{NEVER_WRITTEN, ObservableStore, SHOWN_KEY};
 use i18n::tr;
@@ -30,12 +30,7 @@ fn batch_payload(append: &Append) -> Payload {
     append_payload(append).tagged((writes > 1).then_some(Tag::Batch(writes)))
 }
 
-/// With batching, the subject is the appends. The sketch then omits logs and the first election.
-impl SketchedStore for Raft {
-    fn has_warm_up(&self) -> bool {
-        self.flush.is_some()
-    }
-
+impl Payloads for Raft {
     fn payload(&self, _from: NodeId, _to: NodeId, message: &Message) -> Payload {
         let (kind, term) = match message {
             Message::Append(append) if self.flush.is_some() => return batch_payload(append),
@@ -59,6 +54,13 @@ impl SketchedStore for Raft {
             Message::TimeoutNow { term } => (Kind::Control(tr!(const "take over")), Some(*term)),
         };
         kind.essential().tagged(term.map(Tag::Term))
+    }
+}
+
+/// With batching, the subject is the appends. The sketch then omits logs and the first election.
+impl SketchedStore for Raft {
+    fn has_warm_up(&self) -> bool {
+        self.flush.is_some()
     }
 
     fn node_state(&self, node: NodeId, state: &Self::State) -> NodeState {

@@ -15,6 +15,7 @@ use super::{
     EventKind, InvariantInfo, InvariantViolation, LogView, MessageKind, Notice, ObservableStore,
     ServerData, ServerView, Servers, Write,
 };
+use crate::cluster::sketch::payload::Payloads;
 use crate::cluster::text;
 use figure::CueKind;
 use i18n::tr;
@@ -69,6 +70,8 @@ impl Ghost {
         repeated
     }
 }
+
+impl Payloads for Services {}
 
 impl ObservableStore for Services {
     type Ghost = [Ghost; STORES_MAX];

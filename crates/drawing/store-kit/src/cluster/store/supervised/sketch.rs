@@ -1,14 +1,14 @@
 //! The sketch of the primary whose failover is decided by agents outside the database.
 
 use crate::cluster::sketch::nodes::{LEADER, NodeState};
-use crate::cluster::sketch::payload::{Kind, Payload};
+use crate::cluster::sketch::payload::{Kind, Payload, Payloads};
 use crate::cluster::sketch::stores::{SketchedStore, replica};
 use crate::cluster::store::ObservableStore;
 use i18n::tr;
 use machine::NodeId;
 use protocols::store::supervised::{Message, Occasion, State, Supervised};
 
-impl SketchedStore for Supervised {
+impl Payloads for Supervised {
     fn payload(&self, _from: NodeId, _to: NodeId, message: &Message) -> Payload {
         match message {
             Message::Status(occasion, _) => match occasion {
@@ -29,7 +29,9 @@ impl SketchedStore for Supervised {
             Message::Relay(_, outcome) => Kind::Response(*outcome).essential(),
         }
     }
+}
 
+impl SketchedStore for Supervised {
     fn node_state(&self, _node: NodeId, state: &State) -> NodeState {
         NodeState {
             role: state.status.is_primary.then_some(LEADER),

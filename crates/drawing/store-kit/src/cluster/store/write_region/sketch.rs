@@ -1,7 +1,7 @@
 //! The sketch of one write region that ships its log to read regions.
 
 use crate::cluster::sketch::nodes::NodeState;
-use crate::cluster::sketch::payload::{Kind, Payload, Tag};
+use crate::cluster::sketch::payload::{Kind, Payload, Payloads, Tag};
 use crate::cluster::sketch::stores::{SketchedStore, replica};
 use crate::cluster::store::ObservableStore;
 use i18n::tr;
@@ -9,7 +9,7 @@ use machine::NodeId;
 use protocols::store::write_region::{Level, Message, State, WriteRegion};
 use scene::Token;
 
-impl SketchedStore for WriteRegion {
+impl Payloads for WriteRegion {
     fn payload(&self, _from: NodeId, _to: NodeId, message: &Message) -> Payload {
         match message {
             Message::Ship(shipment) => match shipment.entries.last() {
@@ -24,7 +24,9 @@ impl SketchedStore for WriteRegion {
             Message::Relay(_, outcome, _) => Kind::Response(*outcome).essential(),
         }
     }
+}
 
+impl SketchedStore for WriteRegion {
     fn node_state(&self, _node: NodeId, state: &State) -> NodeState {
         let has_shrunk = state.is_writer && state.quorum != self.regions();
         NodeState {
