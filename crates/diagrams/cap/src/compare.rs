@@ -47,7 +47,10 @@ pub fn draw(
         } else {
             // Interventions apply to the chosen store, so the other one only has tooltips.
             let first_hit = scene.hits.len();
+            // The key messages belong to the chosen store too.
+            let key_messages = std::mem::take(&mut scene.beat.key_messages);
             draw_store(&mut other.monitor, &other.run, mode, half, scene);
+            scene.beat.key_messages = key_messages;
             for (index, hit) in scene.hits[first_hit..].iter_mut().enumerate() {
                 (hit.target, hit.focusable) = (ClusterTarget::Compared(index).into(), false);
             }

@@ -3,6 +3,7 @@
 use super::node::CRASHED;
 use super::{Status, fills_page, name_style};
 use scene::label::try_fit;
+use scene::metrics::text_width;
 use scene::{Point, Rect, Scene, Style, Target, TextStyle, Token};
 
 /// The height of the outcome, and of the name.
@@ -11,6 +12,9 @@ const LINE_HEIGHT: f32 = 19.0;
 const SIZE_MAX: f32 = 21.0;
 /// The smallest height that has room for a person between two lines of text.
 const STACKED_HEIGHT_MIN: f32 = 56.0;
+/// The smallest height that has room for two lines of text.
+const TWO_LINE_HEIGHT: f32 = 30.0;
+const SMALL: TextStyle = TextStyle::new(13.0).middle();
 
 /// A client to draw.
 pub struct Client<'a> {
@@ -40,10 +44,23 @@ impl Client<'_> {
         Rect::around(room.center(), size, size)
     }
 
+    /// Returns the end of the link from a client in `room` to `other`. A steep link starts beyond
+    /// the client's texts.
+    pub fn port(room: Rect, other: Point) -> Point {
+        let (body, center) = (Self::body(room), room.center());
+        let is_steep = (other.y - center.y).abs() > (other.x - center.x).abs();
+        if is_steep {
+            Rect { y: room.y, h: room.h, ..body }
+        } else {
+            Rect { y: center.y, h: 0.0, ..body }
+        }
+        .nearest(other)
+    }
+
     /// Draws the client into `room`. A client among many shows only the texts that fit.
     pub fn draw(&self, scene: &mut Scene, room: Rect) {
         let mut name = name_style(scene, &self.target);
-        let mut outcome = TextStyle::new(13.0).middle().bold().token(self.token);
+        let mut outcome = SMALL.bold().token(self.token);
         let (text_room, reach) = if room.h >= STACKED_HEIGHT_MIN {
             let size = Self::body(room).h / 2.0;
             person(scene, room.center(), size, self.status);
@@ -51,16 +68,33 @@ impl Client<'_> {
                 outcome.font.size = 16.0;
             }
             (room, size + LINE_HEIGHT / 2.0 + 1.0)
+        } else if room.h >= TWO_LINE_HEIGHT && !self.fits_beside_person(room) {
+            return self.draw_narrow(scene, room, outcome);
         } else {
             let size = (room.h / 2.0 - 1.0).clamp(1.0, 11.0).min(room.w / 8.0);
             let (left, rest) = room.split_left(2.0 * size);
             person(scene, left.center(), size, self.status);
             name.font.size = 13.0;
-            (rest, if room.h >= 30.0 { 7.5 } else { 0.0 })
+            (rest, if room.h >= TWO_LINE_HEIGHT { 7.5 } else { 0.0 })
         };
         let (center, bounds) = (text_room.center(), text_room.inset(0.0, -2.0));
         try_fit(scene, bounds, center.offset(0.0, reach), self.names, name);
         try_fit(scene, bounds, center.offset(0.0, -reach), self.outcome, outcome);
+    }
+
+    fn fits_beside_person(&self, room: Rect) -> bool {
+        self.names.first().is_none_or(|name| text_width(name, SMALL.font) <= 0.75 * room.w)
+    }
+
+    /// Draws the person above its name. A failure takes the place of the person.
+    fn draw_narrow(&self, scene: &mut Scene, room: Rect, outcome: TextStyle) {
+        let (top, bottom) = room.split_top(room.h - SMALL.font.line_height());
+        try_fit(scene, room, bottom.center(), self.names, SMALL.muted());
+        if self.token != Token::Red
+            || try_fit(scene, room, top.center(), self.outcome, outcome).is_none()
+        {
+            person(scene, top.center(), top.h.min(top.w) / 2.0, self.status);
+        }
     }
 }
 

@@ -133,7 +133,7 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
         let servers = NodeSet::first(self.servers as usize);
         let mut writer = RecordWriter::new(self.server.clone(), servers);
         let mut setup = self.setup();
-        writer.logs_messages = setup.machine.workload.pace == Pace::Manual;
+        writer.logs_messages = self.clients.pace == Pace::Manual;
         writer.record.initial_write =
             Some(self.begin).filter(|_| self.has_initial_write && writer.logs_messages);
         if self.orders_values() {

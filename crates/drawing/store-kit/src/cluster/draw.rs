@@ -12,6 +12,7 @@ mod messages;
 mod replicas;
 mod server;
 pub mod strip;
+mod two_sides;
 mod zones;
 
 use super::analysis::{HistoryAnalysis, PartitionSide};
@@ -19,8 +20,8 @@ use super::record::Record;
 use super::shared_view;
 use super::snapshot::{ProcessStatus, ProcessView, Snapshot};
 use super::store::{MessageKind, Role};
+use diagram_kit::cast;
 use diagram_kit::lanes::MessageStyle;
-use diagram_kit::parts::symbols::jagged_line;
 use figure::{Frame, RunTarget};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
@@ -61,6 +62,8 @@ pub struct ViewInput<'a> {
     /// The function that returns the label of the message with an id. It searches the run, so call
     /// it only for messages that get a label.
     pub label: &'a dyn Fn(u32) -> String,
+    /// The function that returns the token of the message with an id. It searches the run too.
+    pub token: &'a dyn Fn(u32) -> cast::Value,
 }
 
 impl ViewInput<'_> {
@@ -158,8 +161,7 @@ pub fn pill_style(kind: MessageKind) -> (Token, bool) {
 /// Returns the style of a kind of message in the space-time diagram.
 ///
 /// Reads and responses are cyan, writes are blue, and heartbeats and gossip are pale. Requests are
-/// solid lines, and responses are dashed. The head of the line is the message's symbol in the
-/// cluster view.
+/// solid lines, and responses are dashed.
 pub fn message_style(kind: MessageKind) -> MessageStyle {
     let (shape, size, style) = glyph(kind);
     let line = match kind {
@@ -194,19 +196,7 @@ fn message_symbol(kind: MessageKind) -> &'static str {
 
 /// Draws a short piece of a partition's boundary.
 pub fn draw_partition_mark(scene: &mut Scene, at: Point) {
-    jagged_line(scene, Rect::around(at, 2.0, 8.0));
-}
-
-/// Draws a countdown ring that runs out clockwise. `remaining` is the remaining fraction.
-pub fn countdown(scene: &mut Scene, at: Point, radius: f32, remaining: f32) {
-    const SEGMENTS_PER_TURN: f32 = 24.0;
-    let steps = (SEGMENTS_PER_TURN * remaining) as u32 + 1;
-    let point = |step: u32| {
-        let (sin, cos) =
-            scene::sin_cos(-std::f32::consts::TAU * remaining * step as f32 / steps as f32);
-        at.offset(sin * radius, -cos * radius)
-    };
-    scene.path().polyline((0..=steps).map(point)).draw(Style::stroke(Token::Orange, 2.5));
+    cast::zigzag(scene, (at.offset(0.0, -8.0), at.offset(0.0, 8.0)), 1.0, &[]);
 }
 
 /// Returns the id of the legend symbol for a replica's status and role.

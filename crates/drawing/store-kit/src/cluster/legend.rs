@@ -3,6 +3,7 @@
 use super::draw::{self, message_style};
 use super::store::MessageKind;
 use crate::history;
+use diagram_kit::cast;
 use diagram_kit::lanes::HAIRLINE;
 use diagram_kit::parts::symbols::{self, MIDDLE, symbol};
 use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol};
@@ -20,7 +21,7 @@ pub const LEGEND: &[LegendSymbol] = &[
     symbol("leader", tr!(const "leader, or holder of the lock"), symbols::leader),
     symbol("candidate", tr!(const "candidate"), symbols::candidate),
     symbol("timer", tr!(const "time left on the election timer"), |scene| {
-        draw::countdown(scene, MIDDLE, 7.0, 0.7);
+        cast::timer(scene, (MIDDLE, 2.5), 0.7, Token::Orange);
     }),
     symbol("log", tr!(const "latest log entries (filled if committed)"), draw::draw_log_sample),
     symbol("crashed", tr!(const "crashed"), symbols::crashed),
@@ -93,8 +94,7 @@ fn line(scene: &mut Scene, style: Style) {
 }
 
 fn client(scene: &mut Scene) {
-    let style = Style::stroke(Token::Ink, 1.5).filled(Token::Surface);
-    scene.rect(Rect::around(MIDDLE, 9.0, 7.0), 3.0, style);
+    cast::person(scene, MIDDLE, 7.0, cast::Status::Running);
 }
 
 fn version(scene: &mut Scene) {

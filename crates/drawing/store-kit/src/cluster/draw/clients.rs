@@ -1,6 +1,4 @@
-//! The clients in the picture of a cluster. In a script, the link to a client's replica also shows
-//! the result of its latest request: an arrow in the direction of the value, or a bar at the replica
-//! if the request has failed. A cross would mean a lost message.
+//! The clients in the picture of a cluster, with their links and their notes.
 
 use super::large_cluster::LargeCluster;
 use super::{ViewInput, target};
@@ -15,48 +13,32 @@ use diagram_kit::target::ClusterTarget;
 use i18n::tr;
 use machine::NodeId;
 use protocols::store::client::{Op, Outcome};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
+use scene::{Hit, Point, Rect, Scene, TextStyle, Token, metrics};
 
 impl LargeCluster<'_> {
-    /// Draws a client with its latest operation, and its link to the server asked. Returns the
-    /// area of the bar on that link, if the operation has failed.
-    pub fn draw_client(&self, scene: &mut Scene, id: NodeId) -> Option<Rect> {
+    /// Draws a client with its latest operation, and its link to the server asked.
+    pub fn draw_client(&self, scene: &mut Scene, id: NodeId) {
         let ViewInput { snapshot, analysis, names, record, .. } = self.input;
         let rect = self.layout.clients[id.index() - snapshot.servers];
         let client = ClientBox::new(analysis.operations(), id, snapshot.at);
         let server = self.node(id).receiver;
-        let latest = latest_operation(analysis.operations(), id, snapshot.at);
-        let outcome =
-            latest.filter(|_| self.input.is_scripted).and_then(|it| it.ended_by(snapshot.at));
-        let at_client = rect.nearest(self.position(server));
-        let at_replica = self.position(server).toward(at_client, self.layout.radius);
-        let line = Style::stroke(client.token, if client.token == Token::Red { 2.5 } else { 1.5 });
-        let mut failure = None;
-        match outcome {
-            Some(Outcome::Written) => arrow(scene, at_client, at_replica, line),
-            Some(Outcome::Read(..)) => arrow(scene, at_replica, at_client, line),
-            Some(Outcome::Refused | Outcome::Unknown) => {
-                let size = (at_client.distance(at_replica) / 4.0).min(7.0);
-                let stop = at_replica.toward(at_client, size);
-                let (dx, dy) = (at_replica.x - stop.x, at_replica.y - stop.y);
-                failure = Some(Rect::around(stop, size, size));
-                scene.line(at_client, stop, line);
-                scene.line(stop.offset(-dy, dx), stop.offset(dy, -dx), line);
-            }
-            None if client.token == Token::Red => scene.line(at_client, at_replica, line),
-            None => scene.line(at_client, at_replica, HAIRLINE),
-        }
+        let (at_client, at_replica) = self.path((id, server), false);
+        scene.line(at_client, at_replica, HAIRLINE);
         let name = text::client(*names, id);
         client.draw(scene, rect, [&name, &names.name(id)]);
-        let activity = &client.activity[0];
+        // This region lies under the client's own, so that a highlight can name the failure.
+        let latest = latest_operation(analysis.operations(), id, snapshot.at);
+        if let Some(failure @ (Outcome::Refused | Outcome::Unknown)) =
+            latest.and_then(|it| it.ended_by(snapshot.at))
+        {
+            let symbol = if failure == Outcome::Refused { "refused" } else { "unknown" };
+            scene.add_hit(
+                Hit::pointer_only(target(*names, id), &client.activity[0], rect).symbol(symbol),
+            );
+        }
         let label =
             attributes(&[&client.label(&name, server), &situation(snapshot, analysis, record, id)]);
         scene.add_hit(Hit::new(target(*names, id), label, rect).symbol("client"));
-        if let Some(bar) = failure {
-            let symbol = if outcome == Some(Outcome::Refused) { "refused" } else { "unknown" };
-            scene.add_hit(Hit::pointer_only(target(*names, id), activity, bar).symbol(symbol));
-        }
-        failure
     }
 
     /// Notes the value that a script's stale read should have returned, if there is only one such
@@ -70,13 +52,13 @@ impl LargeCluster<'_> {
         })?;
         let (write, text) = operations.iter().rev().find_map(|it| match it.op {
             Op::Write(key, value) if read.op == Op::Read(key) && !read.answered_by(it.invoked) => {
-                Some((it, tr!("expected {assignment}", assignment = text::assignment(key, value))))
+                Some((it, tr!("expected {assignment}", assignment = text::value(value))))
             }
             _ => None,
         })?;
         let client = self.layout.clients[id.index() - self.input.snapshot.servers];
         let style = TextStyle::new(13.0).middle().token(Token::Blue);
-        let at = Point::new(client.center().x, client.y - 12.0);
+        let at = Point::new(client.center().x, client.y - 8.0);
         // The link of a client that is below its replica would cross the note.
         let is_beside = self.position(self.node(id).home).y >= client.y;
         let has_room = is_beside && self.has_room(scene, extent(at, &text, style), None);
@@ -116,9 +98,4 @@ impl LargeCluster<'_> {
             None => scene.report_dropped(&[&texts[0]]),
         }
     }
-}
-
-fn arrow(scene: &mut Scene, from: Point, tip: Point, line: Style) {
-    scene.line(from, tip.toward(from, 6.0), line);
-    scene.arrow_head(from, tip, 6.0, Style::fill(line.stroke.unwrap_or(Token::Ink)));
 }

@@ -1,4 +1,4 @@
-//! The picture of a cluster: its zones, the jagged line of a partition, and the links.
+//! The picture of a cluster: its zones, the zigzag of a partition, and the links.
 //! The modules `clients`, `replicas`, `messages` and `losses` draw the rest.
 //!
 //! A *zone* is a tinted rectangle around neighbouring replicas on one side of a partition. Without
@@ -6,9 +6,12 @@
 
 use super::zones::ZoneLayout;
 use super::{Layout, ViewInput};
+use crate::cluster::LoggedMessage;
+use crate::cluster::analysis::connectivity_at;
+use diagram_kit::cast;
 use diagram_kit::lanes::HAIRLINE;
 use diagram_kit::parts::label::{first_fit, is_free, try_fit};
-use diagram_kit::parts::{replica, symbols, text};
+use diagram_kit::parts::{symbols, text};
 use diagram_kit::target::ClusterTarget;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;
@@ -29,8 +32,8 @@ const LABELLED_LINKS_MAX: usize = 3;
 /// The largest number of failed links that are drawn in a larger cluster.
 const FAILED_MAX: usize = 60;
 
-/// The amplitude of the jagged line, as a share of the gap between two zones.
-const TOOTH_SWING: f32 = 0.18;
+/// The opacity of a link that a boundary cuts.
+const CUT_LINK_ALPHA: u8 = 36;
 
 /// The position of a link's hit area, as a share of the link's length.
 const LINK_HIT_SHARE: f32 = 0.42;
@@ -42,8 +45,8 @@ pub(super) struct LargeCluster<'a> {
     pub area: Rect,
     /// The candidates whose election is shown.
     pub candidates: NodeSet,
-    /// The crosses of the clients' failed requests.
-    crosses: Vec<Rect>,
+    /// The lost messages of the latest scripted requests.
+    pub story_losses: Vec<&'a LoggedMessage>,
 }
 
 /// Draws the cluster into `area`, and returns its layout.
@@ -56,24 +59,24 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) -> Layout {
         .any(|it| !it.server.has_value && !it.server.special_role.is_empty());
     let footer = Fixed(if has_key { KEY_HEIGHT } else { 8.0 });
     let [_, body, footer] = area.rows([Fixed(TITLE_HEIGHT), Share(1.0), footer], 0.0);
-    let layout = ZoneLayout::new(input, body, replica::radius(scene, area.h));
+    let layout = ZoneLayout::new(input, body, cast::node_radius(scene, area.h));
     let candidates = super::elections::candidates(input);
-    let mut view = LargeCluster { input, layout, area, candidates, crosses: Vec::new() };
     let snapshot = input.snapshot;
+    let story_losses = input.record.story_losses(input.analysis.operations(), snapshot.at);
+    let view = LargeCluster { input, layout, area, candidates, story_losses };
     let clients = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
     view.draw_zones(scene);
     view.draw_links(scene);
     view.layout.zones.windows(2).for_each(|pair| view.draw_partition(scene, pair[0], pair[1]));
-    view.crosses = clients.iter().filter_map(|client| view.draw_client(scene, client)).collect();
+    clients.iter().for_each(|client| view.draw_client(scene, client));
     clients.iter().for_each(|client| view.draw_lost_writes(scene, client));
-    let losses = view.losses();
-    let flights = view.flights(&losses);
-    view.draw_trails(scene, &flights);
-    view.draw_losses(scene, &losses);
     view.draw_replicas(scene);
     for client in clients.iter() {
         view.draw_expected_value(scene, client);
     }
+    let losses = view.losses();
+    let flights = view.flights(scene, &losses);
+    view.draw_losses(scene, &losses);
     view.draw_flights(scene, &flights);
     Layout { positions: view.layout.positions, radius: view.layout.radius, footer }
 }
@@ -84,15 +87,14 @@ impl LargeCluster<'_> {
         self.layout.positions[node.index()]
     }
 
-    /// Returns true if `rect` lies in the picture and covers no text, no client, no cross of a
-    /// failed request, and no replica other than `owner`.
+    /// Returns true if `rect` lies in the picture and covers no text, no client, and no
+    /// replica other than `owner`.
     pub fn has_room(&self, scene: &Scene, rect: Rect, owner: Option<NodeId>) -> bool {
         let is_clear =
             |id| Some(id) == owner || rect.distance(self.position(id)) > self.layout.radius;
         self.area.covers(rect)
             && self.input.snapshot.all_servers().iter().all(is_clear)
             && !self.layout.clients.iter().any(|client| client.overlaps(rect))
-            && !self.crosses.iter().any(|cross| cross.overlaps(rect))
             && is_free(scene, rect.inset(0.0, 2.0))
     }
 
@@ -182,7 +184,9 @@ impl LargeCluster<'_> {
         let nearest =
             pairs.min_by_key(|(a, b)| self.position(*a).distance(self.position(*b)) as u32);
         let Some((a, b)) = nearest else { return };
-        symbols::jagged_line(scene, gap.inset(gap.w * (0.5 - TOOTH_SWING), 0.0));
+        let since = connectivity_at(self.input.record, self.input.snapshot.at).at;
+        let line = (Point::new(x, gap.y), Point::new(x, gap.bottom()));
+        cast::zigzag(scene, line, scene.beat.grown_share(since.as_us()), &[]);
         let links = &self.input.snapshot.blocked_links;
         let is_two_way = links.is_blocked(a, b) && links.is_blocked(b, a);
         let (name, short_name, label) = if is_two_way {
@@ -224,7 +228,7 @@ impl LargeCluster<'_> {
         }
     }
 
-    /// Draws a link. A failed link is dashed and crossed. Between zones, the boundary stands for it,
+    /// Draws a link. A failed link is dashed and crossed. Between zones, it is faint,
     /// unless one of its ends is selected. A link that works in one direction is an arrow.
     fn draw_link(&self, scene: &mut Scene, a: NodeId, b: NodeId, is_within_zone: bool) {
         let (links, names) = (&self.input.snapshot.blocked_links, self.input.names);
@@ -249,12 +253,13 @@ impl LargeCluster<'_> {
                     self.label_loss(
                         scene,
                         (from, cross),
-                        [tr!("failed link"), tr!("link" => "failed")],
+                        &[tr!("failed link"), tr!("link" => "failed")],
                     );
                 }
                 "cut"
             }
             (true, true) => {
+                scene.line(from, to, HAIRLINE.alpha(CUT_LINK_ALPHA));
                 if let Some(x) = self.boundary_between(from, to) {
                     let at = from.lerp(to, (x - from.x) / (to.x - from.x));
                     scene.add_hit(Hit::pointer_only(target, label, Rect::around(at, 4.0, 4.0)));

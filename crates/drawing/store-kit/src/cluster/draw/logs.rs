@@ -11,9 +11,9 @@ use crate::cluster::snapshot::{ProcessStatus, ProcessView};
 use crate::cluster::store::{EntryContent, LogEntry, LogView, NEVER_WRITTEN, Role, SHOWN_KEY};
 use crate::cluster::text;
 use crate::cluster::text_alternative::role_name;
+use diagram_kit::cast::{self, Fill, Node, Status};
 use diagram_kit::lanes::HAIRLINE;
-use diagram_kit::parts::label::first_fit;
-use diagram_kit::parts::replica::{Look, Replica};
+use diagram_kit::parts::label::{first_fit, try_fit};
 use diagram_kit::parts::text::attributes;
 use diagram_kit::target::ClusterTarget;
 use figure::sentences;
@@ -177,12 +177,21 @@ impl Table<'_> {
         let radius = (self.row_height / 2.0 - 2.0).min(radius_max);
         let at = Point::new(rect.x + radius + 2.0, rect.center().y);
         // A log shows the values itself, and a fill beside the role would seem to mark the leader.
-        let look = match server::look(self.input, node) {
-            Look::Solid(_) if node.log.is_some() => Look::Hollow,
-            look => look,
-        };
+        let Node { mut value, status, .. } = server::node(self.input, id, "");
+        if node.log.is_some() {
+            value.fill = Fill::Hollow;
+        }
+        // The circle is the header of a row, so it has the name even after a crash.
+        let ink = cast::disc(scene, Rect::around(at, radius, radius), &value);
+        let ink = if status == Status::Crashed { Token::Gray } else { ink };
         let name = &self.input.names.name(id);
-        Replica { name, details: &[], look }.draw(scene, at, radius);
+        try_fit(
+            scene,
+            Rect::around(at, radius, radius),
+            at,
+            &[name],
+            TextStyle::new(13.0).bold().middle().token(ink),
+        );
         let role = match (node.status, node.server.role) {
             (ProcessStatus::Running, Role::Peer | Role::Follower) => match node.server.special_role
             {
@@ -444,8 +453,8 @@ impl Table<'_> {
         let is_stale = server.has_value && self.input.analysis.is_stale(server.value, now);
         for (column, value) in values.iter().enumerate().filter(|(_, value)| is_stored(value)) {
             let (rect, text) = (self.cell(row, column), text::assignment(SHOWN_KEY, *value));
-            let (body, ink) = Look::of(false, Some(*value) == self.input.newest).styles();
-            scene.rect(rect, 3.0, body);
+            let fill = if Some(*value) == self.input.newest { Fill::Solid } else { Fill::Hollow };
+            let ink = cast::disc(scene, rect, &cast::Value::new("", fill));
             let style = SMALL.middle().token(ink);
             let note = if server.siblings > 1 {
                 tr!("concurrent")

@@ -1,22 +1,23 @@
 //! The replicas in the picture of a cluster, with their roles. Terms, votes and election timers
 //! appear only during an election, and logs only in a run in which they diverge.
 //!
-//! A replica is a circle with its name and value. A *tag* is a boxed word on its rim, such as
+//! A replica is a circle with its value. A *tag* is a boxed word on its rim, such as
 //! "leader", and a *note* is two lines of text beside it. Each annotation tries several positions,
 //! and is left out if none is free.
 
 use super::entries::{describe_log, draw_entry_box, entry_labels, term_label};
 use super::large_cluster::LargeCluster;
 use super::zones::LOG_HEIGHT;
-use super::{countdown, elections, server, state_symbol, target};
+use super::{elections, server, state_symbol, target};
 use crate::cluster::snapshot::{ProcessStatus, ProcessView};
 use crate::cluster::store::{EntryContent, Role};
-use crate::cluster::text;
+use crate::cluster::story;
+use diagram_kit::cast::{self, Fill, Node, Side, Value};
 use diagram_kit::parts::label::{labelled_box, try_fit};
 use diagram_kit::parts::text::attributes;
 use diagram_kit::target::ClusterTarget;
 use i18n::tr;
-use machine::NodeId;
+use machine::{NodeId, NodeSet};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
 const SMALL: TextStyle = TextStyle::new(13.0);
@@ -35,6 +36,9 @@ const BELOW: f32 = 1.0;
 /// The smallest radius of a replica that has tags and notes, and the same in a compact layout.
 const ANNOTATED_MIN: f32 = 13.0;
 const COMPACT_ANNOTATED_MIN: f32 = 19.0;
+
+/// The largest number of replicas whose names are outside their circles.
+const NAMED_MAX: usize = 12;
 
 /// The smallest radius at which a replica's tag shows its term.
 const TERM_RADIUS_MIN: f32 = 22.0;
@@ -61,14 +65,19 @@ impl LargeCluster<'_> {
     pub fn draw_replicas(&self, scene: &mut Scene) {
         let all = self.input.snapshot.all_servers();
         let circle = |id| (self.position(id), self.layout.radius);
-        all.iter().for_each(|id| server::draw_body(self.input, scene, circle(id), id));
+        let is_crowded = all.len() > NAMED_MAX || self.layout.radius < ANNOTATED_MIN;
+        for id in all.iter() {
+            let is_named = !is_crowded && self.draw_name(scene, id);
+            server::draw_body(self.input, scene, circle(id), id, !is_named);
+        }
+        for id in all.iter().filter(|id| story::was_down(&self.story_losses, *id)) {
+            let node = Node { was_down: true, ..server::node(self.input, id, "") };
+            self.draw_outside(scene, id, &node);
+        }
         let radius_min = if self.layout.is_compact { COMPACT_ANNOTATED_MIN } else { ANNOTATED_MIN };
         if self.layout.radius < radius_min {
             // A script is about its requests, so its small replicas do without their roles.
-            let is_marked = |id: &NodeId| {
-                !self.input.is_scripted || self.node(*id).status != ProcessStatus::Running
-            };
-            for id in all.iter().filter(is_marked) {
+            for id in all.iter().filter(|_| !self.input.is_scripted) {
                 server::draw_state_mark(scene, circle(id), self.node(id));
             }
             return;
@@ -93,8 +102,46 @@ impl LargeCluster<'_> {
         let has_note = |id: &NodeId| !self.candidates.contains(*id) || Some(*id) == favourite;
         running().filter(has_note).for_each(|id| self.draw_quorum(scene, id));
         if let Some((id, _)) = timer {
-            self.draw_note(scene, id, tr!("election\ntimer"), Token::Orange);
+            self.label_timer(scene, id);
         }
+    }
+
+    /// Writes a replica's name outside its circle. Returns false if there is no room.
+    fn draw_name(&self, scene: &mut Scene, id: NodeId) -> bool {
+        self.draw_outside(scene, id, &server::node(self.input, id, &self.input.names.name(id)))
+    }
+
+    /// Writes a node's texts on the side that is farthest from its links.
+    fn draw_outside(&self, scene: &mut Scene, id: NodeId, node: &Node<'_>) -> bool {
+        let (at, radius, snapshot) = (self.position(id), self.layout.radius, self.input.snapshot);
+        let others = || NodeSet::first(snapshot.nodes.len()).without(id).iter();
+        let is_linked =
+            |other: &NodeId| other.index() < snapshot.servers || self.node(*other).home == id;
+        let mut sides = [
+            (Side::Below, 0.0, 1.0),
+            (Side::Left, -1.0, 0.0),
+            (Side::Right, 1.0, 0.0),
+            (Side::Above, 0.0, -1.0),
+        ];
+        machine::sort_by_key(&mut sides, |&(_, x, y)| {
+            let name = at.offset(x * radius, y * radius);
+            let gaps = others()
+                .filter(is_linked)
+                .map(|it| name.distance_to_line(at, self.position(it)) as u32);
+            let is_on_log = self.layout.has_logs && y * self.log_direction(id) > 0.0;
+            (is_on_log, std::cmp::Reverse(gaps.min()))
+        });
+        let bounds = self.group_area(id).inset(-4.0, -2.0);
+        let has_room = |rect: Rect| {
+            bounds.covers(rect)
+                && snapshot
+                    .all_servers()
+                    .without(id)
+                    .iter()
+                    .all(|it| rect.distance(self.position(it)) > radius + 4.0)
+                && !self.layout.clients.iter().any(|client| client.overlaps(rect))
+        };
+        node.draw_name(scene, Rect::around(at, radius, radius), &sides.map(|it| it.0), &has_room)
     }
 
     /// Returns the state of a process.
@@ -136,7 +183,7 @@ impl LargeCluster<'_> {
 
     fn draw_timer(&self, scene: &mut Scene, id: NodeId, remaining: f32) {
         let (at, reach) = (self.position(id), self.layout.radius + TIMER_GAP);
-        countdown(scene, at, reach, remaining);
+        cast::timer(scene, (at, self.layout.radius), remaining, Token::Orange);
         let label =
             tr!("Election timer: the replica starts an election unless a leader resets it.");
         let top = Rect::around(at.offset(0.0, -reach), 4.0, 3.0);
@@ -254,35 +301,48 @@ impl LargeCluster<'_> {
         }
     }
 
-    /// Notes the votes that a candidate has received, or the copies of a scripted write.
+    /// Draws slots for the votes that a candidate has received, or the copies of a scripted write.
     fn draw_quorum(&self, scene: &mut Scene, id: NodeId) {
         let node = self.node(id);
         let Some(log) = &node.log else { return };
         let Some((received, needed)) = log.quorum else { return };
-        if self.candidates.contains(id) {
-            let note = tr!("needs {count} vote,\nhas {received}"
-                | "needs {count} votes,\nhas {received}" % needed);
-            self.draw_note(scene, id, &note, Token::Ink);
-        } else if self.input.is_scripted
+        let is_writing = self.input.is_scripted
             && node.server.role == Role::Leader
-            && let Some(EntryContent::Write(key, value)) = log.entries.last().map(|it| it.content)
-        {
-            let note = tr!(
-                "{assignment} needs {count} copy:\n{received} confirmed"
-                    | "{assignment} needs {count} copies:\n{received} confirmed" % needed,
-                assignment = text::assignment(key, value)
-            );
-            self.draw_note(scene, id, &note, Token::Blue);
+            && log.entries.last().is_some_and(|it| matches!(it.content, EntryContent::Write(..)));
+        let (title, token) = if self.candidates.contains(id) {
+            (
+                tr!("{received} of {count} vote" | "{received} of {count} votes" % needed),
+                Token::Gray,
+            )
+        } else if is_writing {
+            (
+                tr!("{received} of {count} copy" | "{received} of {count} copies" % needed),
+                Token::Blue,
+            )
+        } else {
+            return;
+        };
+        let width = metrics::text_width(&title, SMALL.font).max(cast::slots_width(needed));
+        let Some(at) = self.note_position(scene, id, width / 2.0) else { return };
+        scene.text_middle(at.offset(0.0, -10.0), title, SMALL.middle());
+        let reply = Value { tint: Some(token), ..Value::new("", Fill::Solid) };
+        cast::slots(scene, at.offset(0.0, 8.0), needed, &vec![reply; received]);
+    }
+
+    fn label_timer(&self, scene: &mut Scene, id: NodeId) {
+        let (note, style) = (tr!("election\ntimer"), SMALL.token(Token::Orange).middle());
+        let width =
+            note.lines().map(|line| metrics::text_width(line, style.font)).fold(0.0, f32::max);
+        let Some(at) = self.note_position(scene, id, width / 2.0) else { return };
+        for (line, direction) in note.lines().zip([ABOVE, BELOW]) {
+            scene.text_middle(at.offset(0.0, direction * NOTE_LINE_HEIGHT / 2.0), line, style);
         }
     }
 
-    /// Writes a note of two lines beside a replica, within its zone and as far from its links as
-    /// possible.
-    fn draw_note(&self, scene: &mut Scene, id: NodeId, note: &str, token: Token) {
-        let lines: [&str; 2] = note.split_once('\n').unwrap_or((note, "")).into();
-        let style = SMALL.token(token).middle();
-        let [first, second] = lines.map(|line| metrics::text_width(line, style.bold().font) / 2.0);
-        let (at, half_width) = (self.position(id), first.max(second));
+    /// Returns the centre of a note of two lines beside a replica, within its zone and as far from
+    /// its links as possible.
+    fn note_position(&self, scene: &Scene, id: NodeId, half_width: f32) -> Option<Point> {
+        let at = self.position(id);
         // The note goes left or right of the replica, at three heights, or else beyond its log.
         let across = self.layout.radius + NOTE_GAP + half_width;
         let down = self.layout.radius + LOG_HEIGHT + (NOTE_LINE_HEIGHT + 2.0);
@@ -294,9 +354,7 @@ impl LargeCluster<'_> {
         let candidates =
             offsets.map(|(x, y)| Rect::around(at.offset(x, y), half_width, NOTE_LINE_HEIGHT));
         let mut zones = self.layout.zones.iter();
-        let Some((zone, members)) = zones.find(|(_, members)| members.contains(id)) else {
-            return;
-        };
+        let (zone, members) = zones.find(|(_, members)| members.contains(id))?;
         let snapshot = self.input.snapshot;
         let clients = (snapshot.servers..snapshot.nodes.len()).map(|client| NodeId(client as u8));
         let linked =
@@ -312,11 +370,7 @@ impl LargeCluster<'_> {
         };
         let free =
             candidates.filter(|rect| zone.covers(*rect) && self.has_room(scene, *rect, None));
-        let Some(rect) = free.min_by_key(crossings) else { return };
-        scene.text_middle(rect.center().offset(0.0, -NOTE_LINE_HEIGHT / 2.0), lines[0], style);
-        let is_timer_note = token == Token::Orange;
-        let emphasis = if is_timer_note { style } else { style.bold() };
-        scene.text_middle(rect.center().offset(0.0, NOTE_LINE_HEIGHT / 2.0), lines[1], emphasis);
+        free.min_by_key(crossings).map(Rect::center)
     }
 
     /// Draws a tag on a replica's rim, preferably in `direction`, which is [`ABOVE`] or [`BELOW`].

@@ -2,53 +2,90 @@
 
 use super::{ViewInput, state_symbol, target};
 use crate::cluster::snapshot::{ProcessStatus, ProcessView};
-use crate::cluster::store::{NEVER_WRITTEN, Role, SHOWN_KEY};
+use crate::cluster::store::{EntryContent, NEVER_WRITTEN, Role, SHOWN_KEY};
 use crate::cluster::text;
 use crate::cluster::text_alternative::{role_name, situation};
-use diagram_kit::parts::replica::{Look, Replica};
+use diagram_kit::cast::{self, Fill, Node, Status, Value};
+use diagram_kit::parts::label::{extent, is_free};
 use diagram_kit::parts::text::{attributes, name, replica};
 use diagram_kit::target::ClusterTarget;
 use i18n::tr;
 use machine::NodeId;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
 /// The distances from a replica's rim to the rings that mark its role and its selection.
 const ROLE_GAP: f32 = 4.0;
 const SELECTION_GAP: f32 = 8.0;
-
-/// The distance from the centre of a replica to the lower edge of its value.
-const VALUE_DEPTH: f32 = 14.0;
 
 /// Half the size of the smallest hit area.
 const HIT_REACH_MIN: f32 = 9.0;
 
 /// Draws a small replica, as on the world map, with marks for its role and status.
 pub fn draw_server(input: &ViewInput<'_>, scene: &mut Scene, circle: (Point, f32), id: NodeId) {
-    draw_body(input, scene, circle, id);
+    draw_body(input, scene, circle, id, true);
     draw_state_mark(scene, circle, &input.snapshot.nodes[id.index()]);
 }
 
-/// Draws a replica with its name, and with its value if there is room.
-pub fn draw_body(input: &ViewInput<'_>, scene: &mut Scene, (at, radius): (Point, f32), id: NodeId) {
-    let node = &input.snapshot.nodes[id.index()];
-    let value = node.server.value;
-    let [long, short] = if value == NEVER_WRITTEN {
-        [tr!("empty"), "–"].map(|initial| text::value_or(value, initial))
-    } else {
-        [text::assignment(SHOWN_KEY, value), text::value(value)]
+/// Returns a replica as the cast draws it. It is solid if it stores the newest value. In a script,
+/// it is pale while its log ends in a write that it does not know to be committed.
+pub fn node<'a>(input: &ViewInput<'_>, id: NodeId, name: &'a str) -> Node<'a> {
+    let ProcessView { server, status, log, siblings, .. } = &input.snapshot.nodes[id.index()];
+    let uncommitted = log.as_ref().filter(|_| input.is_scripted).and_then(|log| {
+        let mut entries = log.entries.iter().rev().take_while(|it| it.index > log.commit);
+        entries.find_map(|it| match it.content {
+            EntryContent::Write(SHOWN_KEY, value) if value != server.value => Some(value),
+            _ => None,
+        })
+    });
+    let fill = if Some(server.value) == input.newest { Fill::Solid } else { Fill::Hollow };
+    let value = match (uncommitted, &siblings[..]) {
+        _ if !server.has_value => Value::default(),
+        (Some(value), _) => Value::new(text::value(value), Fill::Pale),
+        (None, &[a, b]) if input.is_scripted => {
+            Value::new([a, b].map(text::value).join(" | "), fill)
+        }
+        _ => Value::new(text::value_or(server.value, "–"), fill),
     };
-    // The lower edge of the value's line is well below the middle, where the circle is narrower.
-    let half_width = metrics::text_width(&long, TextStyle::new(13.0).font) / 2.0;
-    let is_too_wide = half_width * half_width + VALUE_DEPTH * VALUE_DEPTH > radius * radius;
-    let details = [&*long, &*short];
-    let details = if node.server.has_value { &details[usize::from(is_too_wide)..] } else { &[] };
-    let look = look(input, node);
-    let rect = Replica { name: &input.names.name(id), details, look }.draw(scene, at, radius);
+    let status = match status {
+        ProcessStatus::Running => Status::Running,
+        ProcessStatus::Paused => Status::Paused,
+        ProcessStatus::Crashed => Status::Crashed,
+    };
+    Node { target: target(input.names, id), name, value, status, was_down: false }
+}
+
+/// Draws a replica's circle. With `has_name_inside`, its name takes the place of its value, as in
+/// a large cluster, which has no room for both.
+pub fn draw_body(
+    input: &ViewInput<'_>,
+    scene: &mut Scene,
+    (at, radius): (Point, f32),
+    id: NodeId,
+    has_name_inside: bool,
+) {
+    let Node { value: mut shown, status, .. } = node(input, id, "");
+    let (node, rect) = (&input.snapshot.nodes[id.index()], Rect::around(at, radius, radius));
+    let value = node.server.value;
+    let long = if value == NEVER_WRITTEN {
+        text::value_or(value, tr!("empty"))
+    } else {
+        text::assignment(SHOWN_KEY, value)
+    };
+    if has_name_inside {
+        shown.text = input.names.name(id);
+    }
+    let style = TextStyle::new(13.0).middle();
+    if metrics::text_width(&shown.text, style.font) > 2.0 * radius - 4.0
+        || !is_free(scene, extent(at, &shown.text, style))
+    {
+        shown.text.clear();
+    }
+    cast::node_body(scene, rect, &shown, status);
     if input.selected.contains(id) {
         scene.circle(at, radius + SELECTION_GAP, Style::stroke(Token::Cyan, 2.0).dashed());
     }
     // This region lies under the replica's own. It serves the legend and the highlights.
-    if look == Look::Solid(Token::Blue) {
+    if shown.fill == Fill::Solid {
         scene.add_hit(Hit::pointer_only(ClusterTarget::Value, long, rect).symbol("newest"));
     } else if node.server.has_value && input.analysis.is_stale(value, input.snapshot.at) {
         scene.add_hit(Hit::pointer_only(ClusterTarget::Behind, long, rect).symbol("behind"));
@@ -58,26 +95,15 @@ pub fn draw_body(input: &ViewInput<'_>, scene: &mut Scene, (at, radius): (Point,
     scene.add_hit(hit.symbol(state_symbol(node)));
 }
 
-/// Returns the look of a replica, which is solid if it stores the newest value.
-pub fn look(input: &ViewInput<'_>, node: &ProcessView) -> Look {
-    let has_newest_value = node.server.has_value && Some(node.server.value) == input.newest;
-    Look::of(node.status == ProcessStatus::Crashed, has_newest_value)
-}
-
-/// Marks a replica that has no room for a word about its status or role.
+/// Marks a replica that has no room for a word about its role.
 pub fn draw_state_mark(scene: &mut Scene, (at, radius): (Point, f32), node: &ProcessView) {
     let ring = Style::stroke(Token::Ink, 1.5);
     match (node.status, node.server.role) {
-        (ProcessStatus::Crashed, _) => {
-            scene.mark(at, Shape::Cross, radius * 0.62, Style::stroke(Token::Gray, 2.0));
+        (ProcessStatus::Running, Role::Leader) => scene.circle(at, radius + ROLE_GAP, ring),
+        (ProcessStatus::Running, Role::Candidate) => {
+            scene.circle(at, radius + ROLE_GAP, ring.dashed())
         }
-        (ProcessStatus::Paused, _) => {
-            let corner = at.offset(radius, -radius);
-            scene.mark(corner, Shape::Bars, 3.0, Style::stroke(Token::Ink, 2.0));
-        }
-        (_, Role::Leader) => scene.circle(at, radius + ROLE_GAP, ring),
-        (_, Role::Candidate) => scene.circle(at, radius + ROLE_GAP, ring.dashed()),
-        (_, Role::Peer | Role::Follower) => {}
+        _ => {}
     }
 }
 

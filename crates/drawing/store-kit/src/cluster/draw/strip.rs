@@ -164,7 +164,9 @@ fn window(input: &ViewInput<'_>, capacity: usize) -> (Time, Time) {
         return input.span();
     }
     let (operations, now) = (input.analysis.operations(), input.snapshot.at);
-    let (Some(first), Some(last)) = (operations.first(), operations.last()) else {
+    let (Some(first), Some(last)) =
+        (operations.iter().find(|it| !it.is_preparation()), operations.last())
+    else {
         return input.span();
     };
     let latest = operations.iter().rev().take(capacity.max(1));
@@ -173,7 +175,14 @@ fn window(input: &ViewInput<'_>, capacity: usize) -> (Time, Time) {
     let span_min = input.window / 2;
     let mut from = first.invoked;
     let mut span = history_length.max(span_min);
-    if operations.len() > capacity {
+    if operations.len() <= capacity && operations[0].is_preparation() {
+        // A story also includes its partition, from the first cut until the replicas agree.
+        let changes = input.record.connectivity_changes.iter().skip(1).map(|it| it.at);
+        let times =
+            changes.chain(input.record.heals.iter().filter_map(|(_, converged)| *converged));
+        from = times.clone().fold(from, Time::min);
+        span = (times.fold(end, Time::max) - from).max(span_min);
+    } else if operations.len() > capacity {
         // A violation after the playhead counts too, so that the span never changes.
         let witness_period = input.analysis.violation_at(Time::MAX).and_then(|violation| {
             let earliest = operations.get(*violation.ops.iter().min()? as usize)?;
@@ -205,8 +214,10 @@ impl Strip<'_> {
         let (operations, now) = (self.input.analysis.operations(), self.input.snapshot.at);
         let (from, to) = (Time::us(self.lanes.from_us), Time::us(self.lanes.to_us).min(now));
         let begun = &operations[..operations.partition_point(|op| op.invoked <= to)];
-        let visible =
-            begun.iter().enumerate().filter(|(_, op)| op.ended.is_none_or(|at| at > from));
+        let visible = begun
+            .iter()
+            .enumerate()
+            .filter(|(_, op)| !op.is_preparation() && op.ended.is_none_or(|at| at > from));
         let box_height = (self.lanes.height() * BOX_HEIGHT_SHARE).min(BOX_HEIGHT_MAX);
         // A few operations all have the same form, and their labels are complete.
         let has_long_box = |op: &ClientOperation| {

@@ -39,8 +39,8 @@ const LOGS_GROUP_MAX: usize = 5;
 const GROUP_BASE_UNITS: f32 = 3.0;
 
 /// The largest size of the slot that holds a client's box.
-const SLOT_WIDTH_MAX: f32 = 132.0;
-const SLOT_HEIGHT_MAX: f32 = 52.0;
+const SLOT_WIDTH_MAX: f32 = 116.0;
+const SLOT_HEIGHT_MAX: f32 = 94.0;
 
 /// The width of a slot in which a client has its name instead of its id. To reach that width, a strip
 /// may extend a little into the margins of its group.
@@ -52,10 +52,6 @@ const CLIENTS_SHARE_MAX: f32 = 0.56;
 
 /// The ratio of width to height above which a group's clients are beside its ring.
 const WIDE_ASPECT: f32 = 1.05;
-const WIDE_TRIANGLE_ASPECT: f32 = 1.4;
-
-/// The smallest width of a triangle whose top is centred, and still has room for a message.
-const CENTRED_TOP_WIDTH_MIN: f32 = 240.0;
 
 /// The smallest distance between the centres of neighbouring replicas, in radii.
 const SPACING_MIN: f32 = 2.4;
@@ -80,16 +76,7 @@ impl Layout {
 
     /// Returns the servers inside a closed curve, by the even-odd rule.
     pub fn inside(&self, servers: usize, curve: &[Point]) -> NodeSet {
-        // True if a ray from `at` to the right crosses the edge from `a` to `b`.
-        let crosses = |at: Point, a: Point, b: Point| {
-            (a.y > at.y) != (b.y > at.y) && at.x < (b.x - a.x) * (at.y - a.y) / (b.y - a.y) + a.x
-        };
-        let within = |at: Point| {
-            let edges = curve.iter().zip(curve.iter().cycle().skip(1));
-            edges.filter(|(a, b)| crosses(at, **a, **b)).count() % 2 == 1
-        };
-        let servers = self.positions.iter().take(servers).enumerate();
-        servers.filter(|(_, at)| within(**at)).map(|(node, _)| NodeId(node as u8)).collect()
+        crate::cutting::enclosed(self.ring(servers).0, curve)
     }
 }
 
@@ -117,9 +104,6 @@ enum Shape {
     Ring,
     /// One row, above the clients.
     Row,
-    /// The first of three replicas, which has the only client, above the others. Its way to a
-    /// partition on the right is then free.
-    Triangle,
 }
 
 /// The replicas of one group, before their radius is known.
@@ -160,19 +144,8 @@ impl ZoneLayout {
         for group in groups {
             let rect = Rect { x, w: unit * (group.len() as f32 + GROUP_BASE_UNITS), ..area };
             let margin = if has_logs { LOG_HEIGHT - 4.0 } else { 0.0 };
-            let homes = snapshot.nodes[snapshot.servers..]
-                .iter()
-                .map(|it| it.home)
-                .filter(|home| group.contains(*home));
             let shape = match group.len() {
                 ..=3 if is_compact && area.is_narrow() && count > 1.0 => Shape::Row,
-                3 if zones.is_empty()
-                    && count > 1.0
-                    && !is_compact
-                    && homes.eq(group.iter().take(1)) =>
-                {
-                    Shape::Triangle
-                }
                 _ => Shape::Ring,
             };
             rings.push(Ring::new(input, (rect, margin), group, (zones.is_empty(), shape)));
@@ -201,6 +174,7 @@ impl ZoneLayout {
                 layout.place_clients(input, *strip, clients, ring.is_wide);
             }
         }
+        super::two_sides::arrange(&mut layout, input, radius_max);
         layout
     }
 
@@ -263,8 +237,7 @@ impl Ring {
         group: NodeSet,
         (is_leftmost, shape): (bool, Shape),
     ) -> Self {
-        let aspect = if shape == Shape::Triangle { WIDE_TRIANGLE_ASPECT } else { WIDE_ASPECT };
-        let is_wide = column.w > aspect * column.h && shape != Shape::Row;
+        let is_wide = column.w > WIDE_ASPECT * column.h && shape != Shape::Row;
         let nodes = &input.snapshot.nodes;
         let clients = (input.snapshot.servers..nodes.len())
             .filter(|client| group.contains(nodes[*client].home));
@@ -294,11 +267,6 @@ impl Ring {
             let (x, y) = match shape {
                 Shape::Ring => (cos, sin),
                 Shape::Row => (index as f32, 0.0),
-                Shape::Triangle => [
-                    (if column.w < CENTRED_TOP_WIDTH_MIN { -1.0 } else { 0.0 }, -1.0),
-                    (-1.0, 1.0),
-                    (1.0, 1.0),
-                ][index],
             };
             (node, Point::new(x, y))
         };
@@ -313,14 +281,7 @@ impl Ring {
             let strip = if is_after { &mut clients_after } else { &mut clients_before };
             strip.push(client);
         }
-        let mut ring =
-            Self::with_strips(members, [clients_before, clients_after], (inner, margin), is_wide);
-        if shape == Shape::Triangle && is_wide {
-            // The base extends under the client.
-            let x = ring.strips[0].0.center().x;
-            ring.area = Rect { x, w: ring.area.right() - x, ..ring.area };
-        }
-        ring
+        Self::with_strips(members, [clients_before, clients_after], (inner, margin), is_wide)
     }
 
     /// Divides `inner` into a strip of clients, the ring's area and another strip. A strip without
@@ -337,7 +298,11 @@ impl Ring {
         let (length, size, gap) = if is_wide {
             (inner.w, (inner.w * 0.47).clamp(76.0, SLOT_WIDTH_MAX), (inner.w * gap_share).min(60.0))
         } else {
-            (inner.h, 38.0_f32, (inner.h * gap_share).min(22.0))
+            (
+                inner.h,
+                if inner.h >= 170.0 * used_strips { 60.0_f32 } else { 38.0 },
+                (inner.h * gap_share).min(22.0),
+            )
         };
         // A ring of several columns needs more of the length than a pair does.
         let share_max = match members.len() {

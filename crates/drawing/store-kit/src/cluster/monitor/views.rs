@@ -114,6 +114,7 @@ impl ClusterMonitor {
             zoomed: (zoom - 1.0).abs() > f32::EPSILON,
             messages_since: self.snapshot.at.saturating_sub(run.trail().span()),
             label: &|id| Self::message_label(run, id),
+            token: &|id| self.message_token(run, id),
         })
     }
 
