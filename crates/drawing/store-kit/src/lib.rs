@@ -5,6 +5,7 @@
 //! - `geography` places the replicas of a cluster in regions and draws them on a world map.
 //! - `setups` has a store for each replication mechanism, and `raft_or_dynamo` a choice of two.
 //! - `replica_row` draws replicas in a row, and `row_traffic` draws the messages around them.
+//! - `cutting` finds the replicas that a drawn loop or line cuts off.
 //! - `history` annotates client histories, and `client_median` summarises their latencies.
 //! - `request_cues` narrates the clients' requests, and `crash_remarks` the random crashes.
 
@@ -12,6 +13,7 @@ pub mod client_median;
 pub mod cluster;
 pub mod crash_lane;
 pub mod crash_remarks;
+pub mod cutting;
 pub mod geography;
 pub mod history;
 pub mod raft_or_dynamo;

@@ -311,16 +311,17 @@ impl<C: ClusterDiagram> Objects for Query<'_, C> {
         items
     }
 
-    /// Tries the diagram's own drag and loop gestures first, and then the loop that partitions.
+    /// Tries the diagram's own drag and loop gestures first, and then those that partition.
     fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
         let at = self.at;
         if let Some(dragged) = self.diagram.specific.drag_action(at.params, trail) {
             return Some(dragged);
         }
         let inside = self.diagram.monitor.servers_inside(trail);
-        let action =
-            self.diagram.specific.loop_action(at.params, inside).filter(|_| !inside.is_empty());
-        action.or_else(|| self.diagram.monitor.gesture_action(at.run, trail))
+        match self.diagram.specific.loop_action(at.params, inside) {
+            Some(action) => (!inside.is_empty()).then_some(action),
+            None => self.diagram.monitor.gesture_action(at.run, trail),
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 use super::config::{self, Run};
 use super::store::ObservableStore;
 use diagram_kit::parts::{menu, text};
-use diagram_kit::target::FigureTarget;
+use diagram_kit::target::{ClusterTarget, FigureTarget};
 use figure::RunTarget;
 use figure::action::{Action, ActionId, MenuItem};
 use i18n::tr;
@@ -15,8 +15,8 @@ use sim::{Intervention, MsgId, NodeNames};
 /// The largest number of keys for which a client's menu offers requests.
 const KEYS_MAX: u8 = 3;
 
-/// Returns the actions for a process (`n:A`), a link (`l:AB`), a message (`m:4711`) or the whole
-/// network (the empty target). Other targets have no actions.
+/// Returns the actions for a process (`n:A`), a link (`l:AB`), a message (`m:4711`), a partition
+/// (`cut`) or the whole network (the empty target). Other targets have no actions.
 pub fn items_for<S: ObservableStore>(
     run: &Run<S>,
     selected: NodeSet,
@@ -34,6 +34,7 @@ pub fn items_for<S: ObservableStore>(
         Some(RunTarget::Link(pair)) => menu.items(&menu::of_link(run.playhead(), menu.names, pair)),
         Some(RunTarget::Message(id)) => menu.message_items(MsgId(id)),
         None if target.is_empty() => menu.network_items(),
+        None if target.decode() == Some(ClusterTarget::Partition) => menu.zigzag_items(),
         _ => Vec::new(),
     }
 }
@@ -102,6 +103,12 @@ impl<S: ObservableStore> Menu<'_, S> {
             items.push(self.item(&Intervention::Heal));
         }
         items
+    }
+
+    /// Returns the action of a click on a partition, which heals it.
+    fn zigzag_items(&self) -> Vec<MenuItem> {
+        let heal = || MenuItem { direct: true, ..self.item(&Intervention::Heal) };
+        self.run.playhead().blocked_links().any().then(heal).into_iter().collect()
     }
 
     fn partition_selection_item(&self) -> Option<MenuItem> {

@@ -94,18 +94,15 @@ impl ClusterMonitor {
         self.layout.inside(self.snapshot.servers, trail)
     }
 
-    /// Returns the partition that separates the replicas inside a loop from the others, if both
-    /// groups are non-empty.
+    /// Returns the partition along a loop or a line, if there are replicas on both sides.
     pub fn gesture_action<S: ObservableStore>(
         &self,
         run: &Run<S>,
         trail: &[Point],
     ) -> Option<Action> {
-        let inside = self.servers_inside(trail);
-        let others = self.snapshot.all_servers().minus(inside);
-        let splits_cluster = !inside.is_empty() && !others.is_empty();
-        let code = || names(run).write(&sim::Intervention::Partition(vec![inside]));
-        splits_cluster.then(|| Action::Intervene(code()))
+        let (servers, _) = self.layout.ring(self.snapshot.servers);
+        let side = crate::cutting::cut_off(servers, trail)?;
+        Some(Action::Intervene(names(run).write(&sim::Intervention::Partition(vec![side]))))
     }
 
     /// Returns the latest snapshot.
