@@ -5,6 +5,7 @@ mod cards;
 mod cluster;
 mod levels;
 mod matrix;
+mod messages;
 mod overview;
 mod table;
 mod wire;
@@ -13,16 +14,17 @@ use super::ViewId;
 use super::ground_truth::GroundTruth;
 use super::lifecycle;
 use super::params::{DetectorPanel, Params, Topic};
+use super::record::ProcessEventKind;
 use super::report::ReportInput;
 use super::run::Run;
 use super::table::Table;
-use super::text;
-pub use cluster::{HEARTBEAT, MessageStyle, PROBE, ProcessMarker, RAFT, badge, link};
-use diagram_kit::parts::replica::{Look, Replica};
+pub use cluster::{ProcessMarker, badge, link};
+use diagram_kit::cast::{Fill, Node, Side, Status, Value};
 use figure::{Frame, RunTarget};
 use i18n::tr;
 pub use levels::{link_state_style, suspicion};
 use machine::{NodeId, NodeSet, Time};
+pub use messages::{PROBE, RAFT};
 use protocols::detector::estimate::Method;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, Token};
 
@@ -89,22 +91,23 @@ impl Picture<'_> {
         }
     }
 
-    /// Draws a node with its true state.
-    fn draw_node(&self, node: NodeId, (at, radius): (Point, f32), scene: &mut Scene) {
-        let (look, symbol, details): (_, _, &[&str]) = if self.truth.down(self.now()).contains(node)
-        {
-            (Look::Crashed, "crashed", &[tr!("crashed"), tr!("node" => "down"), "×"])
+    /// Returns a node in its true state. It stores no value, so its circle shows that state.
+    fn node<'n>(&self, node: NodeId, name: &'n str) -> Node<'n> {
+        let (status, word) = if self.truth.down(self.now()).contains(node) {
+            (Status::Crashed, "")
         } else if self.run.playhead().paused(node) {
-            (Look::Hollow, "paused", &[tr!("paused"), tr!("node" => "idle")])
+            (Status::Paused, "")
         } else {
-            (Look::Hollow, "process", &[tr!("node" => "up")])
+            (Status::Running, tr!("node" => "up"))
         };
-        let name = node.to_string();
-        let rect = Replica { name: &name, details, look }.draw(scene, at, radius);
-        scene.add_hit(
-            Hit::new(RunTarget::Process(&name), tr!("Node {node}", node = text::id(node)), rect)
-                .symbol(symbol),
-        );
+        let restart = self.truth.record.last_event(node, &ProcessEventKind::Restarted, self.now());
+        Node {
+            target: RunTarget::Process(&node.to_string()).into(),
+            name,
+            value: Value::new(word, Fill::Hollow),
+            status,
+            was_down: restart.is_some(),
+        }
     }
 
     /// Returns the time at the playhead.
@@ -117,6 +120,22 @@ impl Picture<'_> {
         let (record, nodes) = (&self.run.record().record, self.params.nodes() as usize);
         super::report::suspects(record, nodes, method, self.now())
     }
+}
+
+/// Returns the id of the legend symbol for a node's condition.
+fn status_symbol(status: Status) -> &'static str {
+    match status {
+        Status::Crashed => "crashed",
+        Status::Paused => "paused",
+        Status::Running | Status::Byzantine => "process",
+    }
+}
+
+/// Draws a node with its hit region.
+fn draw_node(node: &Node<'_>, (at, radius): (Point, f32), side: Side, scene: &mut Scene) {
+    let rect = node.draw(scene, at, radius, side);
+    let hit = Hit::new(node.target.clone(), tr!("Node {node}", node = node.name), rect);
+    scene.add_hit(hit.symbol(status_symbol(node.status)));
 }
 
 /// Returns the marker shape and colour of a detector.

@@ -1,10 +1,12 @@
-//! The log of every heartbeat, and the silence that it shows before a suspicion.
+//! The log of every heartbeat and SWIM probe, and the silence that it shows before a suspicion.
 //!
 //! In a pair of nodes, `by` monitors `of`. A heartbeat is *due* once it would have arrived, had it
 //! been as fast as the last heartbeat that did arrive.
 
 use super::cluster::Msg;
+use figure::{KeyMessage, RunTarget};
 use machine::{NodeId, Time};
+use protocols::detector::estimate::Method;
 use protocols::detector::monitor;
 use protocols::store::client::WireMessage;
 use protocols::store::raft;
@@ -57,15 +59,39 @@ enum Stage {
     Lost(Option<Loss>),
     /// A heartbeat of Raft's leader has arrived. The failure detectors do not see it.
     ArrivedFromLeader,
+    /// One of SWIM's messages has arrived or was lost.
+    ProbeEnded {
+        is_lost: bool,
+    },
 }
 
 #[derive(Clone, Copy)]
 struct Entry {
+    id: u32,
     at: Time,
     sent: Time,
     /// The receiver and the sender.
     pair: (NodeId, NodeId),
     stage: Stage,
+}
+
+/// A detector's message that has arrived or was lost.
+#[derive(Clone, Copy)]
+pub struct Transit {
+    /// The id of the message.
+    pub id: u32,
+    /// The send time.
+    pub sent: Time,
+    /// The time of the arrival or the loss.
+    pub ended: Time,
+    /// True if the network lost the message.
+    pub is_lost: bool,
+}
+
+impl From<Transit> for KeyMessage {
+    fn from(Transit { id, sent, ended, .. }: Transit) -> Self {
+        Self { target: RunTarget::Message(id).into(), sent, ended }
+    }
 }
 
 /// The heartbeats of one pair since the last one that arrived.
@@ -95,12 +121,12 @@ impl HeartbeatLog {
         self.add(at, flight, Stage::Sent { will_be_lost: flight.loss.is_some() });
     }
 
-    /// Logs that a message has arrived, if it is a heartbeat.
+    /// Logs that a message has arrived, if it is a heartbeat or a probe.
     pub fn add_arrived(&mut self, at: Time, flight: &InFlightMessage<Msg>) {
         self.add(at, flight, Stage::Arrived);
     }
 
-    /// Logs that a message was lost, if it is a heartbeat.
+    /// Logs that a message was lost, if it is a heartbeat or a probe.
     pub fn add_lost(
         &mut self,
         at: Time,
@@ -114,6 +140,9 @@ impl HeartbeatLog {
     fn add(&mut self, at: Time, flight: &InFlightMessage<Msg>, stage: Stage) {
         let stage = match (&flight.msg, stage) {
             (Msg::Detector(monitor::Msg::Alive(_)), _) => stage,
+            (Msg::Detector(monitor::Msg::Swim(_)), Stage::Arrived | Stage::Lost(_)) => {
+                Stage::ProbeEnded { is_lost: matches!(stage, Stage::Lost(Some(_))) }
+            }
             (
                 Msg::Raft(WireMessage::Peer(
                     raft::Message::Append(_) | raft::Message::InstallSnapshot { .. },
@@ -122,7 +151,13 @@ impl HeartbeatLog {
             ) => Stage::ArrivedFromLeader,
             _ => return,
         };
-        self.0.push(Entry { at, sent: flight.sent, pair: (flight.to, flight.from), stage });
+        self.0.push(Entry {
+            id: flight.id.0,
+            at,
+            sent: flight.sent,
+            pair: (flight.to, flight.from),
+            stage,
+        });
     }
 
     /// Returns the position to which [`HeartbeatLog::rewind_to`] can return.
@@ -164,6 +199,24 @@ impl HeartbeatLog {
         self.between(from, to).iter().filter(is_arrival).map(|entry| entry.at)
     }
 
+    /// Returns the messages from `of` to `by` that a detector uses, and that ended in a period.
+    pub fn transits(
+        &self,
+        pair: (NodeId, NodeId),
+        method: Method,
+        (from, to): (Time, Time),
+    ) -> impl DoubleEndedIterator<Item = Transit> + Clone {
+        self.between(from, to).iter().filter(move |it| it.pair == pair).filter_map(move |it| {
+            let is_lost = match (it.stage, method == Method::Swim) {
+                (Stage::ProbeEnded { is_lost }, true) => is_lost,
+                (Stage::Arrived, false) => false,
+                (Stage::Lost(loss), false) => loss.is_some(),
+                _ => return None,
+            };
+            Some(Transit { id: it.id, sent: it.sent, ended: it.at, is_lost })
+        })
+    }
+
     /// Returns true if a heartbeat of a Raft leader reached `node` in a period.
     pub fn has_heard_leader(&self, node: NodeId, from: Time, to: Time) -> bool {
         let mut entries = self.between(from, to).iter();
@@ -192,7 +245,7 @@ impl HeartbeatLog {
                     silence.late.extend((!will_be_lost).then_some(entry.sent));
                     continue;
                 }
-                Stage::ArrivedFromLeader => continue,
+                Stage::ArrivedFromLeader | Stage::ProbeEnded { .. } => continue,
                 Stage::Lost(Some(loss)) => {
                     let (count, _) = silence.lost[loss as usize];
                     silence.lost[loss as usize] = (count + 1, entry.at);

@@ -2,6 +2,7 @@
 
 use super::draw::{self, ProcessMarker};
 use super::ground_truth::LinkState;
+use diagram_kit::cast::{Fill, Status, Value, faint_dot, token};
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
@@ -18,10 +19,12 @@ pub const LEGEND: &[LegendSymbol] = &[
         disc(scene, ProcessMarker { role: Some(Role::Candidate), ..ProcessMarker::UP });
     }),
     symbol("crashed", tr!(const "crashed"), |scene| {
-        disc(scene, ProcessMarker { crashed: true, ..ProcessMarker::UP });
+        disc(scene, ProcessMarker { status: Status::Crashed, ..ProcessMarker::UP });
     }),
     symbol("paused", tr!(const "paused"), |scene| {
-        disc(scene, ProcessMarker { paused: true, ..ProcessMarker::UP });
+        // The mark of a pause extends above its node.
+        let marker = ProcessMarker { status: Status::Paused, ..ProcessMarker::UP };
+        marker.draw(scene, MIDDLE.offset(-3.0, 2.0), 6.0);
     }),
     symbol("suspected", tr!(const "number of nodes that suspect this node"), |scene| {
         draw::badge(scene, MIDDLE, 2);
@@ -36,7 +39,7 @@ pub const LEGEND: &[LegendSymbol] = &[
     symbol("dead", tr!(const "link that is down in this direction"), |scene| {
         link(scene, LinkState::Dead);
     }),
-    symbol("heartbeat", tr!(const "heartbeat"), |scene| message(scene, draw::HEARTBEAT)),
+    symbol("heartbeat", tr!(const "heartbeat"), |scene| _ = faint_dot(scene, MIDDLE)),
     symbol("probe", tr!(const "SWIM's probe or answer"), |scene| message(scene, draw::PROBE)),
     symbol("raft", tr!(const "Raft's message"), |scene| message(scene, draw::RAFT)),
     symbol("state", tr!(const "state of the link over time"), state),
@@ -56,8 +59,8 @@ fn link(scene: &mut Scene, link_state: LinkState) {
     );
 }
 
-fn message(scene: &mut Scene, (_, shape, size, style): draw::MessageStyle) {
-    scene.mark(MIDDLE, shape, size + 1.0, style);
+fn message(scene: &mut Scene, fill: Fill) {
+    token(scene, Rect::around(MIDDLE, 5.5, 5.5), &Value::new("", fill));
 }
 
 fn state(scene: &mut Scene) {

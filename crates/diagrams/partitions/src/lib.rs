@@ -13,6 +13,7 @@
 //! - `measure` defines the sliders' curves, and explains how a slider changes the suspicions.
 //! - `heartbeats` logs every heartbeat, and `cause` finds the causes of a suspicion in that log.
 //! - `finding` decides the result, `outcome` puts it into words, and `narration` narrates the run.
+//! - `beats` chooses the actors and the key messages of the narration.
 //! - `topic` has the results of the other topics. `classes` classifies the detector. `stages` logs
 //!   the states of a heartbeat or a timeout, and `lifecycle` describes them.
 //! - `table` measures every detector under every kind of fault.
@@ -21,6 +22,7 @@
 //! - `sketch` records the run as a sketch, and the inputs of one node.
 //! - `text`, `text_alternative`, `summary` and `trace` produce the textual output.
 
+mod beats;
 mod belief;
 mod cause;
 mod classes;

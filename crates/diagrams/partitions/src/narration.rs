@@ -4,6 +4,7 @@
 //! or a change to a link or a process. Its *reactions* are the changes in the detector's output up
 //! to the next trigger. In a pair of nodes, `by` monitors `of`.
 
+use super::beats::actors;
 use super::cause::{Diagnosis, has_heartbeats, pair_fact};
 use super::ground_truth::{FaultKind, LinkState};
 use super::params::HeartbeatChoice;
@@ -31,7 +32,8 @@ impl ReportInput<'_> {
     /// Returns the narration of the run up to `self.now`, given the reader's interventions.
     pub fn narration(&self, inputs: &[Input]) -> Vec<Cue> {
         let mut triggers = vec![self.introduction()];
-        triggers.extend(self.link_changes(inputs));
+        let pair: [_; 2] = self.params.pair().into();
+        triggers.extend(self.link_changes(inputs).into_iter().map(|cue| cue.about(actors(pair))));
         triggers.extend(self.process_changes());
         triggers.retain(|cue| cue.at <= self.now);
         machine::sort_by_key(&mut triggers, |cue| cue.at);
@@ -44,8 +46,16 @@ impl ReportInput<'_> {
                 Some(reaction) if !is_introduction => reaction.at,
                 _ => trigger.at + self.params.heartbeat * BEATS_SHOWN,
             };
-            cues.push(trigger.clone().until(until));
+            let first = cues.len();
+            let next = reactions.first().map_or(end, |reaction| reaction.at);
+            cues.push(trigger.clone().until(until).showing(self.affected_messages(trigger, next)));
             cues.extend(reactions);
+            // Among many random crashes, the story follows the selected nodes and the interventions.
+            if self.params.crashes > 0 && inputs.iter().all(|input| input.at != trigger.at) {
+                for cue in &mut cues[first..] {
+                    cue.is_optional = !cue.actors.iter().all(|actor| actors(pair).contains(actor));
+                }
+            }
         }
         cues.extend(self.leader_loss().map(|loss| {
             let text = tr!("Raft has lost its leader, {node}.", node = text::id(loss.node));
@@ -54,7 +64,7 @@ impl ReportInput<'_> {
             } else {
                 CueKind::StepDown
             };
-            Cue::new(kind, loss.at, text).outcome()
+            Cue::new(kind, loss.at, text).about(actors([loss.node])).outcome()
         }));
         cues
     }
@@ -79,6 +89,7 @@ impl ReportInput<'_> {
             _ => tr!("An unusually long silence counts as a crash.").to_owned(),
         };
         Cue::new(CueKind::Introduction, Time::ZERO, sentences(&sending, &rule))
+            .about(actors(params.pair().into()))
     }
 
     /// Returns the cues for the scheduled fault and for the links that the reader changes.
@@ -192,7 +203,7 @@ impl ReportInput<'_> {
                 ProcessEventKind::Paused => tr!("{node} pauses"),
                 _ => text::process_event(event.node, &event.kind),
             };
-            Some(Cue::new(kind, event.at, text).named(name))
+            Some(Cue::new(kind, event.at, text).about(actors([event.node])).named(name))
         })
     }
 
@@ -210,12 +221,18 @@ impl ReportInput<'_> {
         let changes: Vec<_> = all_changes.filter(|change| pair(change) == pair(first)).collect();
         // The first two changes get a cue each, and one more cue covers all the others.
         let mut cues: Vec<_> = changes.iter().take(2).map(|change| self.reaction(change)).collect();
+        if let [suspicion, trust, ..] = changes[..]
+            && trust.at <= suspicion.at + self.params.heartbeat * BEATS_SHOWN
+        {
+            cues[0] = cues[0].clone().showing(self.reassuring_message(trust));
+        }
         match changes[..] {
             [only] => cues.extend(self.disagreement(only).filter(|cue| cue.until <= to)),
             [_, _, third, ..] => {
                 let ((by, of), last) = (text::ids(pair(first)), changes[changes.len() - 1].at);
                 let text = tr!("This repeats: {by} keeps changing its mind about {of}.");
-                cues.push(Cue::new(CueKind::SuspicionsRepeat, third.at, text).until(last));
+                let cue = Cue::new(CueKind::SuspicionsRepeat, third.at, text).until(last);
+                cues.push(cue.about(actors(pair(first).into())));
             }
             _ => {}
         }
@@ -228,7 +245,9 @@ impl ReportInput<'_> {
         } else {
             self.trust(change)
         };
-        cue.until(change.at + self.params.heartbeat * 2).outcome()
+        cue.about(actors(change.pair().into()))
+            .until(change.at + self.params.heartbeat * 2)
+            .outcome()
     }
 
     fn trust(&self, change: &SuspicionChange) -> Cue {
@@ -286,10 +305,12 @@ impl ReportInput<'_> {
         let applies = change.note.suspects && is_one_way && is_trusted;
         (applies && has_heartbeats(params, (of, by))).then(|| {
             let arrival = pair_fact(FactKind::HeartbeatArrived, (of, by)).with("at", arrived);
+            let until = at + params.heartbeat * BEATS_SHOWN;
+            let heartbeats = self.key_messages((of, by), (at, until));
             let (by, of) = text::ids((by, of));
             let text = tr!("The heartbeats from {by} still arrive, so {of} trusts {by}.");
             let cue = Cue::new(CueKind::OneWayTrust, at, text).stating(arrival).rests_on(arrived);
-            cue.until(at + params.heartbeat * BEATS_SHOWN)
+            cue.about(actors(change.pair().into())).until(until).showing(heartbeats)
         })
     }
 
@@ -299,7 +320,11 @@ impl ReportInput<'_> {
             ..LEADERS_REQUIRED => self.leader(won),
             LEADERS_MAX => {
                 let text = tr!("The elections continue, and Raft elects yet another leader.");
-                Some(Cue::new(CueKind::ElectionsContinue, won.at, text).until(self.now))
+                Some(
+                    Cue::new(CueKind::ElectionsContinue, won.at, text)
+                        .about(actors([won.node]))
+                        .until(self.now),
+                )
             }
             _ => self.leader(won).map(Cue::optional),
         };
@@ -313,7 +338,11 @@ impl ReportInput<'_> {
         let (BecameLeader(term), node) = (&won.kind, text::id(won.node)) else { return None };
         let earlier = self.record.events_until(won.at.saturating_sub(Time::us(1)));
         let since = earlier.rsplit(|it| matches!(it.kind, BecameLeader(_))).next()?;
-        let cue = |text| Cue::new(CueKind::LeaderElected, won.at, text).named(tr!("{node} leads"));
+        let cue = |text| {
+            Cue::new(CueKind::LeaderElected, won.at, text)
+                .about(actors([won.node]))
+                .named(tr!("{node} leads"))
+        };
         let Some(start) = since.iter().find(|it| matches!(it.kind, StartedElection(_))) else {
             return Some(cue(tr!("Now {node} leads term {term}.")));
         };

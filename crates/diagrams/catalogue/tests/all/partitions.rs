@@ -192,3 +192,26 @@ fn a_suspicion_that_a_crash_has_ended_is_not_the_result() {
     let sentence = run(link).report().headline.sentence;
     assert!(sentence.contains("suspect") && !sentence.contains("Node A"), "{sentence}");
 }
+
+#[test]
+fn the_timer_runs_out_after_the_lost_heartbeats_which_stay_marked() {
+    let mut figure = opening("partitions");
+    let cues = figure.narration().cues;
+    let fault = cues.iter().find(|cue| cue.kind == CueKind::FaultBegins).expect("a fault");
+    let [first, _, third] = &fault.key_messages[..] else { panic!("{fault:?}") };
+    // The timeline has a cross for each loss before the suspicion, and the link has one more.
+    for (at, crosses, timer) in [
+        (first.sent, 0, "time left"),
+        (third.ended, 4, "time left"),
+        (figure.end(), 4, "timed out"),
+    ] {
+        figure.seek(at);
+        let is_cross = |item: &&Item| matches!(item, Item::Mark { shape: scene::Shape::Cross, style, .. } if style.stroke == Some(Token::Red));
+        assert_eq!(
+            draw(&mut figure, 0, SIZES[0]).items.iter().filter(is_cross).count(),
+            crosses,
+            "{at} s"
+        );
+        assert!(crate::agreeing_texts::picture(&mut figure, "faults").contains(timer), "{at} s");
+    }
+}

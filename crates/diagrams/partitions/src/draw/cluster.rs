@@ -1,16 +1,14 @@
 //! Draws the cluster: processes on a ring, both directions of every link, and messages in flight.
 
-use super::Picture;
-use crate::cluster::Msg;
+use super::{Picture, messages, status_symbol};
 use crate::ground_truth::LinkState;
 use crate::text;
+use diagram_kit::cast::{Node, Side, Status, Value, node_body};
 use diagram_kit::parts::label::first_fit;
-use diagram_kit::parts::replica::Look;
 use diagram_kit::parts::text::list;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;
 use machine::NodeId;
-use protocols::detector::monitor;
 use protocols::store::raft::Role;
 use scene::layout::{Ring, ring};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
@@ -25,14 +23,14 @@ const BADGE_RADIUS: f32 = 8.0;
 
 /// Draws the cluster into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
-    let (top_margin, vertical_margins) = (14.0, 48.0);
+    let (top_margin, vertical_margins) = (18.0, 48.0);
     let field = Rect { y: area.y + top_margin, h: area.h - vertical_margins, ..area };
     let nodes = picture.params.nodes() as usize;
     let view = ClusterView { picture, ring: ring(field.inset(44.0, 14.0), nodes) };
     view.draw_links(scene);
-    view.draw_messages(scene);
-    view.draw_nodes(scene);
+    view.draw_nodes(area, scene);
     view.draw_labels(area, scene);
+    view.draw_messages(scene);
 }
 
 struct ClusterView<'a> {
@@ -97,22 +95,7 @@ impl ClusterView<'_> {
     fn draw_messages(&self, scene: &mut Scene) {
         let now = self.picture.now();
         for flight in self.picture.run.playhead().in_flight_messages() {
-            let (from, to) = self.ends((flight.from, flight.to));
-            let flight_us =
-                flight.apparent_due(self.picture.now()).saturating_sub(flight.sent).as_us().max(1)
-                    as f32;
-            let progress = now.saturating_sub(flight.sent).as_us() as f32 / flight_us;
-            // A lost message travels only half of the link.
-            let progress = if flight.loss.is_some() { progress / 2.0 } else { progress };
-            let at = from.lerp(to, progress.min(1.0));
-            let (symbol_id, shape, size, style) = message_style(&flight.msg);
-            scene.mark(at, shape, size, style);
-            let (from, to) = text::ids((flight.from, flight.to));
-            let label = tr!("Message from {from} to {to}");
-            let target = RunTarget::Message(flight.id.0);
-            scene.add_hit(
-                Hit::pointer_only(target, label, Rect::around(at, 4.0, 4.0)).symbol(symbol_id),
-            );
+            messages::draw_flight(flight, self.ends((flight.from, flight.to)), now, scene);
         }
     }
 
@@ -147,20 +130,23 @@ impl ClusterView<'_> {
         }
     }
 
-    fn draw_nodes(&self, scene: &mut Scene) {
+    fn draw_nodes(&self, area: Rect, scene: &mut Scene) {
         let suspects = self.picture.suspects(self.picture.params.method());
         let down = self.picture.truth.down(self.picture.now());
         for (index, position) in self.ring.slots.iter().enumerate() {
             let (node, radius) = (NodeId(index as u8), self.ring.radius);
             let world = self.picture.run.playhead();
-            let (crashed, paused) = (down.contains(node), world.paused(node));
+            let name = text::id(node);
+            let actor = Node { was_down: false, ..self.picture.node(node, &name) };
             let server = world.state(node).and_then(|state| state.server());
             let role = server.map(protocols::store::raft::State::role);
-            let marker = ProcessMarker { crashed, paused, role };
+            let marker = ProcessMarker { status: actor.status, role };
             marker.draw(scene, position.at, radius);
-            let text_style = TextStyle::new(14.0).bold().middle();
-            let text_style = if crashed { text_style.muted() } else { text_style };
-            scene.text_middle(position.at, text::id(node), text_style);
+            let side = if position.at.y < area.center().y { Side::Above } else { Side::Below };
+            let body = Rect::around(position.at, radius, radius);
+            if !actor.draw_name(scene, body, &[side, Side::Left, Side::Right], &|_| true) {
+                scene.report_dropped(&[&name]);
+            }
             let live_monitors = suspects
                 .iter()
                 .enumerate()
@@ -168,7 +154,7 @@ impl ClusterView<'_> {
             let suspicion_count =
                 live_monitors.filter(|(_, suspected)| suspected.contains(node)).count();
             if suspicion_count > 0 {
-                let at = position.at.offset(radius * 0.8, -radius * 0.8);
+                let at = position.at.offset(-radius * 0.85, -radius * 0.55);
                 badge(scene, at, suspicion_count);
                 let hit = Hit::pointer_only(
                     RunTarget::Process(&node.to_string()),
@@ -181,13 +167,11 @@ impl ClusterView<'_> {
                 );
                 scene.add_hit(hit.symbol("suspected"));
             }
-            let (name, count) = (text::id(node), suspicion_count);
-            let status = if crashed {
-                tr!("{name}, crashed, suspected by {count}")
-            } else if paused {
-                tr!("{name}, paused, suspected by {count}")
-            } else {
-                tr!("{name}, up, suspected by {count}")
+            let count = suspicion_count;
+            let status = match actor.status {
+                Status::Crashed => tr!("{name}, crashed, suspected by {count}"),
+                Status::Paused => tr!("{name}, paused, suspected by {count}"),
+                _ => tr!("{name}, up, suspected by {count}"),
             };
             let label = match server.map(text::role) {
                 Some(role) => format!("{status} ({role})"),
@@ -206,23 +190,20 @@ impl ClusterView<'_> {
 /// The appearance of a process.
 #[derive(Clone, Copy)]
 pub struct ProcessMarker {
-    /// True if the process has crashed.
-    pub crashed: bool,
-    /// True if the process is paused.
-    pub paused: bool,
+    /// The process's condition.
+    pub status: Status,
     /// The process's Raft role, if Raft is enabled.
     pub role: Option<Role>,
 }
 
 impl ProcessMarker {
     /// The marker of a process that is up.
-    pub const UP: Self = Self { crashed: false, paused: false, role: None };
+    pub const UP: Self = Self { status: Status::Running, role: None };
 
     /// Returns the id of the marker's legend symbol.
     fn symbol_id(self) -> &'static str {
         match self.role {
-            _ if self.crashed => "crashed",
-            _ if self.paused => "paused",
+            _ if self.status != Status::Running => status_symbol(self.status),
             Some(Role::Leader) => "leader",
             Some(Role::Candidate | Role::PreCandidate) => "candidate",
             _ => "process",
@@ -231,11 +212,7 @@ impl ProcessMarker {
 
     /// Draws the marker without the name of the process.
     pub fn draw(self, scene: &mut Scene, at: Point, radius: f32) {
-        let (body, _) = Look::of(self.crashed, false).styles();
-        scene.circle(at, radius, body);
-        if self.paused && !self.crashed {
-            scene.mark(at, Shape::Bars, radius * 0.7, Style::stroke(Token::Gray, 2.0));
-        }
+        node_body(scene, Rect::around(at, radius, radius), &Value::default(), self.status);
         match self.role {
             Some(Role::Leader) => {
                 scene.circle(at, radius - ROLE_RING_INSET, Style::stroke(Token::Blue, 1.5));
@@ -280,24 +257,5 @@ pub fn link(scene: &mut Scene, (from, to): (Point, Point), state: LinkState) {
     } else {
         scene.line(from, to, style);
         scene.arrow_head(from, to, 3.5, Style::stroke(token, 1.25));
-    }
-}
-
-/// The appearance of a kind of message: its legend symbol id, shape, size and style.
-pub type MessageStyle = (&'static str, Shape, f32, Style);
-
-/// A heartbeat.
-pub const HEARTBEAT: MessageStyle = ("heartbeat", Shape::Circle, 3.5, Style::fill(Token::Ink));
-/// SWIM's messages.
-pub const PROBE: MessageStyle = ("probe", Shape::Diamond, 4.0, Style::fill(Token::Cyan));
-/// Raft's messages.
-pub const RAFT: MessageStyle = ("raft", Shape::Square, 3.5, Style::fill(Token::Blue));
-
-/// Returns the appearance of a message.
-pub fn message_style(msg: &Msg) -> MessageStyle {
-    match msg {
-        Msg::Detector(monitor::Msg::Swim(_)) => PROBE,
-        Msg::Detector(_) => HEARTBEAT,
-        Msg::Raft(_) => RAFT,
     }
 }

@@ -1,18 +1,21 @@
 //! Draws the table of suspicions: the true state of each node, and a row for each node's beliefs.
 
-use super::{CRASHED, Picture, WRONG};
+use super::{CRASHED, Picture, WRONG, draw_node};
 use crate::cause::{Diagnosis, Origin};
 use crate::ground_truth::DetectionOutcome;
 use crate::heartbeats::Loss;
 use crate::target::DetectorTarget;
 use crate::{text, topic};
-use diagram_kit::parts::replica;
+use diagram_kit::cast::{Node, Side, node_radius};
 use diagram_kit::parts::text::list;
 use figure::ServerPair;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Rect, Scene, Style, TextStyle, Token};
+
+/// The height of a node's name, with its distance from the node.
+const NAME_HEIGHT: f32 = 16.0;
 
 /// Draws the table into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
@@ -21,24 +24,29 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         if area.is_narrow() { (60.0, 4.0, 13.0) } else { (110.0, 6.0, 15.0) };
     let area = area.inset(2.0 * gap, 8.0);
     let column_width = (area.w - names_width) / count as f32;
-    let radius = replica::radius(scene, (column_width / 2.0 - 5.0).min(area.h / 8.0));
+    let radius = node_radius(scene, (column_width / 2.0 - 5.0).min(area.h / 16.0));
     let text = TextStyle::new(size);
     let heading_height = text.font.line_height() * if area.is_narrow() { 2.0 } else { 1.0 };
     let classification = topic::classification(&picture.report_input());
     let headings = if classification.is_some() { 2.3 } else { 1.0 };
-    let rows = [Fixed(heading_height * headings), Fixed(2.0 * radius), Share(1.0)];
+    let rows = [Fixed(heading_height * headings), Fixed(NAME_HEIGHT + 2.0 * radius), Share(1.0)];
     let [heading, truth, beliefs] = area.rows(rows, 6.0 + gap);
     let split = |row: Rect| row.columns([Fixed(names_width), Share(1.0)], 0.0);
-    let [name, nodes] = split(truth);
+    let [name, nodes] = split(truth.split_top(NAME_HEIGHT).1);
     scene.fit_text(name, &[tr!("In fact")], text.bold());
     let (down, suspects) =
         (picture.truth.down(picture.now()), picture.suspects(picture.params.method()));
     let mut outcomes = Vec::new();
     for by in NodeSet::first(count).iter() {
-        picture.draw_node(by, (nodes.column(by.index(), count, gap).center(), radius), scene);
+        let (node, at) = (text::id(by), nodes.column(by.index(), count, gap).center());
+        draw_node(
+            &Node { was_down: false, ..picture.node(by, &node) },
+            (at, radius),
+            Side::Above,
+            scene,
+        );
         let [name, cells] = split(beliefs.row(by.index(), count, gap));
         scene.rect(cells, 5.0, Style::fill(Token::Gray).alpha(14));
-        let node = text::id(by);
         scene.fit_text(name, &[&tr!("{node} believes"), &node], text.bold());
         if down.contains(by) {
             let note = tr!("nothing, because {node} has crashed");

@@ -12,6 +12,7 @@ use crate::record::SuspicionChange;
 use crate::report::ReportInput;
 use crate::target::DetectorTarget;
 use crate::text;
+use diagram_kit::cast::cross;
 use diagram_kit::lanes::draw_axis;
 use diagram_kit::parts::label::try_fit;
 use figure::{RunTarget, ServerPair};
@@ -54,7 +55,8 @@ pub fn draw(picture: &Picture<'_>, canvas: Rect, zoom: f32, scene: &mut Scene) {
     let (margin, names_width, size) =
         if is_narrow { (8.0, 62.0, 13.0) } else { (16.0, 106.0, 14.0) };
     let (gap, bar_height) = (canvas.h / 15.0 - 12.0, (canvas.h * 0.08).max(30.0));
-    let wire_height = (canvas.h * 0.2).max(64.0) + wire::others_height(picture, canvas);
+    let wire_height = (canvas.h * if is_narrow { 0.2 } else { 0.26 }).clamp(76.0, 130.0)
+        + wire::others_height(picture, canvas);
     let has_cards = params.nodes() > 2 || params.kind != FaultPreset::Custom;
     let rows = [Fixed(if has_cards { 28.0 } else { 0.0 }), Fixed(wire_height), Share(1.0)];
     let [cards, wire, timeline] = canvas.inset(margin, 6.0).rows(rows, gap.clamp(4.0, 20.0));
@@ -97,6 +99,7 @@ pub fn draw(picture: &Picture<'_>, canvas: Rect, zoom: f32, scene: &mut Scene) {
     let timeline = Timeline { picture, scale, text };
     timeline.draw_truth(truth, scene);
     timeline.draw_level(level, belief.y, scene);
+    timeline.draw_losses(level.bottom(), scene);
     timeline.draw_belief(belief, scene);
     if !mistakes.is_empty() {
         timeline.draw_other_mistakes(&mistakes, others.split_top(3.0).1, scene);
@@ -261,6 +264,27 @@ impl Timeline<'_> {
         scene.line(ends[0], ends[1], Style::stroke(Token::Muted, 1.25).dashed());
         let target = DetectorTarget::Detector(method as usize);
         scene.add_hit(Hit::pointer_only(target, tr!("Suspicion level"), row));
+    }
+
+    /// Marks the lost messages at the height `y`. A loss has no mark if it changes nothing, because
+    /// the monitoring node is down or already suspects the sender.
+    fn draw_losses(&self, y: f32, scene: &mut Scene) {
+        let (params, record) = (self.picture.params, self.picture.truth.record);
+        let (pair, method) = (params.pair(), params.method());
+        let period = (Time::us(self.scale.from_us), self.picture.now());
+        let is_trusted = |at| {
+            !record.down(at).contains(pair.0)
+                && record.last_change(pair, method, at).is_none_or(|it| !it.note.suspects)
+        };
+        let lost = record
+            .heartbeats
+            .transits(pair, method, period)
+            .filter(|it| it.is_lost && is_trusted(it.ended));
+        let mut xs: Vec<f32> = lost.map(|it| self.scale.x(it.ended.as_us())).collect();
+        xs.dedup_by(|next, kept| *next - *kept < CROSS_WIDTH / 2.0);
+        for x in xs {
+            cross(scene, Point::new(x, y));
+        }
     }
 
     /// Marks the heartbeats that arrived at the height `y`, and names them in `line` if the `curve`

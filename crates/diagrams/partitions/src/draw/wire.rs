@@ -1,30 +1,38 @@
 //! The live part of the main picture: the selected pair of nodes, the messages between them, and
 //! the other nodes of the cluster.
 
-use super::Picture;
-use crate::cluster::Msg;
+use super::{Picture, draw_node, messages, status_symbol};
+use crate::cause::has_heartbeats;
 use crate::ground_truth::LinkState;
 use crate::params::HeartbeatChoice;
 use crate::report::ReportInput;
 use crate::target::DetectorTarget;
 use crate::text;
-use diagram_kit::cast::progress;
-use diagram_kit::parts::replica::{self, Look, Replica};
+use diagram_kit::cast::{Line, Side, Value, node_body, node_radius, timer, zigzag};
 use diagram_kit::parts::text::list;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;
-use machine::{NodeId, NodeSet, Time};
+use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::detector::estimate::Method;
-use protocols::detector::monitor;
+use scene::label::try_fit;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The distance of each direction of the link from the line between the nodes.
-const DIRECTION_OFFSET: f32 = 6.0;
+const DIRECTION_OFFSET: f32 = 12.0;
+/// The space around a node for its timer.
+const TIMER_ROOM: f32 = 7.0;
+/// The smallest height that has room for the names above the nodes.
+const NAMES_ABOVE_MIN: f32 = 90.0;
+/// The width of one of the other nodes with its name, and the largest width of all of them.
+const OTHER_WIDTH: f32 = 40.0;
+const OTHERS_WIDTH_MAX: f32 = 150.0;
 /// The height of a line of text.
 const LINE: f32 = 16.0;
 /// The height of the row that the other nodes have in a narrow picture.
 const OTHERS_HEIGHT: f32 = 26.0;
+/// The distance of a label from the line between the nodes, which leaves room for the messages.
+const LABEL_OFFSET: f32 = 2.0 * DIRECTION_OFFSET + LINE / 2.0 + 1.0;
 const TEXT: TextStyle = TextStyle::new(13.0).middle();
 
 /// Returns the height of the row for the other nodes, or zero if the picture needs no such row.
@@ -43,42 +51,87 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (by, of) = if has_others { (by, of) } else { (by.min(of), by.max(of)) };
     let others_width = if has_others { others_width } else { 0.0 };
     let columns = [Fixed(others_width), Fixed(slot), Share(1.0), Fixed(slot)];
-    let [others, left, _, right] = area.columns(columns, 0.0);
+    let [others, left, between, right] = area.columns(columns, 0.0);
     let suspects = picture.suspects(picture.params.method());
-    let radius = replica::radius(scene, (area.h - LINE - 2.0) / 2.0);
+    let (name_height, sides) = match area.h >= NAMES_ABOVE_MIN {
+        true => (LINE, [Side::Above; 2]),
+        false => (0.0, [Side::Left, Side::Right]),
+    };
+    let rows = |slot: Rect| slot.rows([Fixed(name_height), Share(1.0), Fixed(LINE)], 1.0);
+    let radius = node_radius(scene, rows(area)[1].h / 2.0 - TIMER_ROOM);
     let [left, right] = [((by, of), left), ((of, by), right)].map(|((node, other), slot)| {
-        let [body, status] = slot.rows([Share(1.0), Fixed(LINE)], 2.0);
-        picture.draw_node(node, (body.center(), radius), scene);
+        let [_, body, status] = rows(slot);
         draw_opinion(picture, (node, other), suspects[node.index()], status, scene);
         body.center()
     });
-    let link = Rect::around(
-        left.lerp(right, 0.5),
-        (right.x - left.x) / 2.0 - radius - 3.0,
-        DIRECTION_OFFSET,
-    );
+    let reach = radius + TIMER_ROOM;
+    let link =
+        Rect::around(left.lerp(right, 0.5), (right.x - left.x) / 2.0 - reach, DIRECTION_OFFSET);
     let target = RunTarget::Link(ServerPair(by.min(of), by.max(of)));
     let label = link_label((by, of));
     scene.add_hit(Hit::pointer_only(target, label, link.inset(0.0, -LINE)));
     let (start, end) = (Point::new(link.x, link.y), Point::new(link.right(), link.y));
-    for (nodes, ends, label_y) in [
-        ((by, of), (start, end), link.y - LINE - 4.0),
-        ((of, by), (end.offset(0.0, link.h), start.offset(0.0, link.h)), link.bottom() + 4.0),
-    ] {
-        draw_direction(picture, nodes, ends, Rect { y: label_y, h: LINE, ..link }, scene);
-        draw_messages(picture, nodes, ends, scene);
+    let back = (end.offset(0.0, link.h), start.offset(0.0, link.h));
+    let directions = [((by, of), (start, end)), ((of, by), back)];
+    for ((nodes, ends), outward) in directions.into_iter().zip([-1.0, 1.0]) {
+        let y = left.y + outward * LABEL_OFFSET - LINE / 2.0;
+        draw_direction(picture, nodes, ends, Rect { y, h: LINE, ..between }, scene);
     }
-    if !has_others {
-        return;
+    draw_cut(picture, &directions, scene);
+    if has_others {
+        let [body, status] = if area.is_narrow() {
+            let width = ((picture.params.nodes() - 2) as f32 * OTHER_WIDTH).min(0.68 * below.w);
+            below.inset(0.0, 1.0).columns([Fixed(width), Share(1.0)], 6.0)
+        } else {
+            let [_, body, status] = rows(others);
+            [Rect { w: OTHERS_WIDTH_MAX, ..body }, status]
+        };
+        name_other_suspects(picture, &suspects, status, scene);
+        draw_others(picture, body, (!area.is_narrow()).then(|| left.offset(-reach, 0.0)), scene);
     }
-    let [body, status] = if area.is_narrow() {
-        let width = (picture.params.nodes() - 2) as f32 * OTHERS_HEIGHT;
-        below.inset(0.0, 1.0).columns([Fixed(width), Share(1.0)], 6.0)
-    } else {
-        others.rows([Share(1.0), Fixed(LINE)], 2.0)
+    for (pair, at, side) in [((by, of), left, sides[0]), ((of, by), right, sides[1])] {
+        draw_node(&picture.node(pair.0, &text::id(pair.0)), (at, radius), side, scene);
+        draw_timer(picture, pair, (at, radius), scene);
+    }
+    for (nodes, ends) in directions {
+        messages::draw_direction(picture, nodes, ends, scene);
+    }
+}
+
+/// Draws the time that remains until `by` suspects `of`, as a ring that each heartbeat refills.
+fn draw_timer(
+    picture: &Picture<'_>,
+    (by, of): (NodeId, NodeId),
+    (at, radius): (Point, f32),
+    scene: &mut Scene,
+) {
+    let params = picture.params;
+    let state = picture.run.playhead().state(by).filter(|_| has_heartbeats(params, (by, of)));
+    let Some(state) = state else { return };
+    let level = state.detectors.level_milli(&params.detectors(), params.method(), of);
+    let remaining = 1.0 - level as f32 / 1e3;
+    if remaining > 0.0 {
+        timer(scene, (at, radius), remaining, Token::Green);
+    }
+    if (by, of) == params.pair() && !scene.is_narrow() {
+        let label = if remaining > 0.0 { tr!("time left") } else { tr!("timed out") };
+        let start = at.offset(radius * 0.7 + TIMER_ROOM, -(radius + TIMER_ROOM).max(LABEL_OFFSET));
+        try_fit(scene, scene.bounds(), start, &[label], TextStyle::new(13.0).muted());
+    }
+}
+
+/// Draws one zigzag across the failed directions of a link, which are listed from the top.
+fn draw_cut(picture: &Picture<'_>, directions: &[((NodeId, NodeId), Line)], scene: &mut Scene) {
+    let mut failed =
+        directions.iter().filter(|(nodes, _)| link_state(picture, *nodes) == LinkState::Dead);
+    let Some(&(nodes, top)) = failed.next() else { return };
+    let bottom = failed.next_back().map_or(top, |(_, ends)| *ends);
+    let is_new = |(since_us, _): &(u64, f32)| {
+        picture.truth.link_state(nodes, Time::us(since_us.saturating_sub(1))) != LinkState::Dead
     };
-    draw_others(picture, body, (!area.is_narrow()).then(|| left.offset(-radius - 3.0, 0.0)), scene);
-    name_other_suspects(picture, &suspects, status, scene);
+    let share = scene.beat.growth.filter(is_new).map_or(1.0, |(_, share)| share);
+    let middle = |(from, to): Line, dy| from.lerp(to, 0.5).offset(0.0, dy);
+    zigzag(scene, (middle(top, -DIRECTION_OFFSET), middle(bottom, DIRECTION_OFFSET)), share, &[]);
 }
 
 /// Returns the state of a link. A change at the very end of the run is not on the timeline, and
@@ -108,7 +161,8 @@ fn draw_opinion(
         true => tr!("{by} suspects {of}"),
         false => tr!("{by} trusts {of}"),
     };
-    let rect = scene.fit_text(room, &[&text], TEXT);
+    let is_wrong = suspects.minus(picture.truth.down(picture.now())).contains(other);
+    let rect = scene.fit_text(room, &[&text], if is_wrong { TEXT.token(Token::Red) } else { TEXT });
     scene.add_hit(Hit::pointer_only(
         DetectorTarget::Suspicion(ServerPair(node, other)),
         text,
@@ -123,31 +177,32 @@ fn draw_others(picture: &Picture<'_>, body: Rect, edge: Option<Point>, scene: &m
     let others =
         NodeSet::first(picture.params.nodes() as usize).minus([by, of].into_iter().collect());
     let count = others.iter().count();
-    // More than four nodes take two rows.
-    let columns = if count > 4 && edge.is_some() { count.div_ceil(2) } else { count };
-    let grid =
-        Rect { x: body.x, ..body.centered(body.w.min(columns as f32 * 34.0), body.h.min(48.0)) };
+    let grid = Rect { w: body.w.min(count as f32 * OTHER_WIDTH), ..body };
     let is_cut = |node| link_state(picture, (node, by)) == LinkState::Dead;
     let unheard = others.minus(down).iter().next().filter(|_| others.iter().all(is_cut));
     if let Some((node, edge)) = unheard.zip(edge) {
         let from = Point::new(grid.right() + 4.0, edge.y);
-        let room = Rect::around(from.lerp(edge, 0.5).offset(0.0, -LINE), 24.0, LINE / 2.0);
+        let room = Rect::around(from.lerp(edge, 0.5).offset(0.0, -LINE - 6.0), 24.0, LINE / 2.0);
         draw_direction(picture, (node, by), (from, edge), room, scene);
+        draw_cut(picture, &[((node, by), (from, edge))], scene);
         let (target, label) = (ServerPair(by.min(node), by.max(node)), link_label((by, node)));
         scene.add_hit(Hit::pointer_only(RunTarget::Link(target), label, room).along(from, edge));
     }
     for (index, node) in others.iter().enumerate() {
-        let row = grid.row(index / columns, count.div_ceil(columns), 2.0);
-        let cell = row.column(index % columns, columns, 3.0);
-        let (look, symbol) = match down.contains(node) {
-            true => (Look::Crashed, "crashed"),
-            false => (Look::Hollow, "process"),
+        let (cell, name) = (grid.column(index, count, 2.0), text::id(node));
+        let (at, radius, side) = match edge {
+            Some(_) => (cell.center(), (cell.w / 2.0).min(12.0), Side::Above),
+            None => (cell.center().offset(6.0, 0.0), (cell.w / 2.0 - 9.0).max(4.0), Side::Left),
         };
-        let (name, radius) = (node.to_string(), (cell.w.min(cell.h) / 2.0).min(15.0));
-        let rect = Replica { name: &name, details: &[], look }.draw(scene, cell.center(), radius);
-        let label = tr!("Node {node}", node = text::id(node));
-        let hit = Hit::pointer_only(RunTarget::Process(&name), label, rect);
-        scene.add_hit(hit.symbol(symbol));
+        let (actor, rect) = (picture.node(node, &name), Rect::around(at, radius, radius));
+        node_body(scene, rect, &Value::default(), actor.status);
+        actor.draw_name(scene, rect, &[side], &|text| text.w <= cell.w);
+        let hit = Hit::pointer_only(
+            actor.target,
+            tr!("Node {node}", node = name),
+            cell.centered(cell.w, 24.0),
+        );
+        scene.add_hit(hit.symbol(status_symbol(actor.status)));
     }
 }
 
@@ -173,7 +228,7 @@ fn name_other_suspects(picture: &Picture<'_>, suspects: &[NodeSet], room: Rect, 
     scene.fit_text(room, &[&long, &tr!("{count} suspected")], TextStyle::new(13.0));
 }
 
-/// Draws and labels one direction of the link. A broken one ends halfway, where its messages are
+/// Draws and labels one direction of the link. A broken one fades halfway, where its messages are
 /// lost.
 fn draw_direction(
     picture: &Picture<'_>,
@@ -183,7 +238,7 @@ fn draw_direction(
     scene: &mut Scene,
 ) {
     let ((sender, receiver), params, now) = (nodes, picture.params, picture.now());
-    let (state, line) = (link_state(picture, nodes), Style::stroke(Token::Ink, 1.5));
+    let (state, line) = (link_state(picture, nodes), Style::stroke(Token::Gray, 1.25));
     // SWIM sends probes, and a ring sends heartbeats over only some of the links.
     let has_heartbeats = params.method() != Method::Swim && params.topology == HeartbeatChoice::All;
     let down = picture.truth.down(now);
@@ -199,14 +254,16 @@ fn draw_direction(
         _ if !has_heartbeats || down.contains(receiver) => {
             ([tr!("the link works"), tr!("link" => "works")], Token::Muted)
         }
+        _ if params.background_loss > Ratio::ZERO => {
+            ([tr!("some heartbeats are lost"), tr!("heartbeats")], Token::Ink)
+        }
         _ => ([tr!("heartbeats arrive"), tr!("heartbeats")], Token::Muted),
     };
     let style = if token == Token::Red { TEXT.bold() } else { TEXT };
     scene.fit_text(room, &wordings, style.token(token));
     if state == LinkState::Dead {
-        let middle = from.lerp(to, 0.5);
-        scene.line(from, middle.toward(from, 8.0), line);
-        scene.mark(middle, Shape::Cross, 5.5, Style::stroke(Token::Red, 3.0));
+        scene.line(from, messages::path_to_loss((from, to)).1, line);
+        scene.line(from.lerp(to, 0.5), to, line.dotted());
     } else {
         let line = if is_silent { line.alpha(60) } else { line };
         scene.line(
@@ -214,36 +271,6 @@ fn draw_direction(
             to.toward(from, 4.0),
             if state == LinkState::Poor { line.dashed() } else { line },
         );
-        scene.arrow_head(from, to, 5.0, Style::fill(Token::Ink).alpha(line.alpha));
-    }
-}
-
-/// Draws the selected detector's messages that travel in one direction.
-fn draw_messages(
-    picture: &Picture<'_>,
-    nodes: (NodeId, NodeId),
-    (from, to): (Point, Point),
-    scene: &mut Scene,
-) {
-    let is_swim = picture.params.method() == Method::Swim;
-    let flights = picture.run.playhead().in_flight_messages();
-    for flight in flights.filter(|flight| (flight.from, flight.to) == nodes) {
-        let Msg::Detector(msg) = &flight.msg else { continue };
-        if matches!(msg, monitor::Msg::Swim(_)) != is_swim {
-            continue;
-        }
-        let (end, token) = match flight.loss {
-            Some(_) => (from.lerp(to, 0.5), Token::Red),
-            None => (to, Token::Ink),
-        };
-        let at = from.lerp(
-            end.toward(from, 12.0),
-            progress(flight.sent, flight.apparent_due(picture.now()), picture.now()),
-        );
-        scene.circle(at, 4.0, Style::fill(token));
-        let (from, to) = text::ids(nodes);
-        let label = tr!("Message from {from} to {to}");
-        let rect = Rect::around(at, 6.0, 6.0);
-        scene.add_hit(Hit::pointer_only(RunTarget::Message(flight.id.0), label, rect));
+        scene.arrow_head(from, to, 5.0, Style::fill(Token::Gray).alpha(line.alpha));
     }
 }
