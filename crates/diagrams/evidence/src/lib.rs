@@ -11,7 +11,7 @@
 //! - `diagram` configures the run and computes the verdicts and metrics.
 //! - `finding` decides what the run has shown, and `outcome` puts that into words.
 //! - `lifetime` finds the state of a lease at any time.
-//! - `narration` narrates the leases.
+//! - `narration` narrates the leases, and `beats` finds the messages that its cues show.
 //! - `params` declares the parameters.
 //! - `pause` adds the scheduled pause to the run.
 //! - `draw` draws the main picture and the other views.
@@ -19,6 +19,7 @@
 //! - `values` finds the value of each action, and its colour in the caption.
 //! - `target` lists the objects that a user can point at.
 
+mod beats;
 mod cause;
 mod delay;
 mod diagram;

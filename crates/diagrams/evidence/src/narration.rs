@@ -7,17 +7,18 @@
 use super::diagram::Store;
 use super::finding::lease_in_use;
 use super::params::{Params, Validator};
-use super::{cause, values};
+use super::{beats, cause, pause, values};
 use consistency::analysis::evidence::{
     ActionKind, ActionRecord, Evidence, EvidenceKind, Ledger, State,
 };
 use figure::names::node::marked;
 use figure::{Cue, CueKind, FactKind};
 use i18n::tr;
-use machine::{Ratio, Time};
-use protocols::store::client::Op;
+use machine::{NodeSet, Ratio, Time};
+use protocols::store::client::{Op, Outcome};
 use protocols::store::reason::{self, Obstacle};
 use scene::number::duration;
+use store_kit::cluster::param_groups::Pace;
 use store_kit::cluster::{ClientOperation, ClusterReport, Narrator, Run};
 use store_kit::request_cues;
 
@@ -25,26 +26,11 @@ use store_kit::request_cues;
 pub fn narrate(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) -> Vec<Cue> {
     let narrator = Narrator::new(run, report);
     let ledger = report.evidence();
-    let introduction = match params.is_raft() {
-        true => tr!("Only the elected leader may serve clients."),
-        false => tr!("Only the holder of a lease may write."),
-    };
-    let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, introduction)];
-    cues.extend(narrator.faults().into_iter().filter(|cue| !cue.is_outcome));
-    // The pause of a lease holder gets a more specific sentence than the shared one. The cues and
-    // the outages list the pauses in the same order.
-    let pauses = report.record.outages(report.now).into_iter().filter(|outage| !outage.is_crash);
-    for (cue, pause) in cues.iter_mut().filter(|cue| cue.kind == CueKind::Pause).zip(pauses) {
-        if let Some((lease, _)) = lease_in_use(&ledger, pause.node, pause.from) {
-            let holder = marked(pause.node);
-            cue.text = tr!("{holder} pauses, so it cannot renew its lease.");
-            cue.basis.causes.push(cause::paused(lease));
-        }
-    }
+    let mut cues = fault_cues(params, run, report, &ledger);
     let mut grants = ledger
         .evidence
         .iter()
-        .flat_map(|evidence| grant_and_end_cues(params, evidence))
+        .flat_map(|evidence| grant_and_end_cues(params, report, evidence))
         .collect::<Vec<_>>();
     // Leases after the last late or rejected action do not explain it, so their cues are optional.
     let last_late = ledger.late_actions().last().map(|action| action.at);
@@ -53,23 +39,97 @@ pub fn narrate(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) ->
         (cue.is_optional, cue.name) = (true, String::new());
     }
     cues.extend(grants);
-    cues.extend(action_cues(params, report, &ledger));
-    for operation in request_cues::requested(&narrator, report) {
-        cues.extend(check_cue(params, report, &ledger, operation));
+    let actions = action_cues(params, report, &ledger);
+    let arrivals: Vec<Time> = actions.iter().map(|cue| cue.at).collect();
+    cues.extend(actions);
+    let requests = request_cues::requested(&narrator, report);
+    for operation in &requests {
+        let check = check_cue(params, report, &ledger, operation);
+        // A prepared write still reaches the storage after its client has given up.
+        let is_still_pending = check.is_some() && operation.outcome == Some(Outcome::Unknown);
+        cues.extend(check);
         // A correct read adds nothing to the story, and the storage's rejection has its own cue.
         let is_fenced =
             |cue: &Cue| cue.basis.causes.iter().any(|cause| cause.kind == FactKind::Fenced);
         let response = narrator
             .response(operation)
-            .filter(|cue| cue.kind != CueKind::ReadResult && !is_fenced(cue));
-        cues.extend(response.map(|cue| Cue { name: String::new(), ..cue.optional() }));
+            .filter(|cue| cue.kind != CueKind::ReadResult && !is_fenced(cue) && !is_still_pending);
+        // The timeline shows a client's request in the lane of its replica.
+        let actors = vec![report.actor(report.receiver(operation))];
+        cues.extend(response.map(|cue| Cue { name: String::new(), actors, ..cue.optional() }));
     }
+    if params.is_raft() {
+        cues.extend(beats::raft_cues(report, &ledger, &requests));
+    } else {
+        beats::show_requests(params, report, &arrivals, &mut cues);
+    }
+    cues.insert(0, introduction(params, report, &cues));
     // The picture's bars keep growing between events, so each cue lasts half a lease or a lease.
     let extend = |cue: Cue| {
         let until = cue.at + if cue.is_outcome { params.lease / 2 } else { params.lease };
         cue.until(until.min(params.length))
     };
     cues.into_iter().map(extend).collect()
+}
+
+/// Returns the cues for the faults. The pause of a holder gets more specific sentences than the
+/// shared ones.
+fn fault_cues(
+    params: &Params,
+    run: &Run<Store>,
+    report: &ClusterReport<'_>,
+    ledger: &Ledger,
+) -> Vec<Cue> {
+    // The timeline does not draw the messages that the shared cues show.
+    let faults = Narrator::new(run, report).faults().into_iter().filter(|cue| !cue.is_outcome);
+    let mut cues: Vec<_> = faults.map(|cue| Cue { key_messages: Vec::new(), ..cue }).collect();
+    // The cues and the outages list the pauses in the same order.
+    let pauses = report.record.outages(report.now).into_iter().filter(|outage| !outage.is_crash);
+    for (cue, pause) in cues.iter_mut().filter(|cue| cue.kind == CueKind::Pause).zip(pauses) {
+        if let Some((lease, _)) = lease_in_use(ledger, pause.node, pause.from) {
+            let holder = marked(pause.node);
+            cue.text = tr!("{holder} pauses, so it cannot renew its lease.");
+            cue.basis.causes.push(cause::paused(lease));
+        }
+    }
+    for cue in cues.iter_mut().filter(|cue| cue.kind == CueKind::Resume && params.is_raft()) {
+        let given_up = ledger.reliances.iter().filter(|it| it.until == cue.at);
+        let deposed = given_up.map(|it| &ledger.evidence[it.evidence]).find(|old| {
+            cue.actors == [report.actor(old.holder)]
+                && ledger
+                    .evidence
+                    .iter()
+                    .any(|new| new.epoch > old.epoch && new.granted_at < cue.at)
+        });
+        if let Some(holder) = deposed.map(|it| marked(it.holder)) {
+            cue.text = tr!("{holder} resumes, and stops acting as the leader.");
+        }
+    }
+    // A replica that never holds the lock has no part in the story, unless the reader crashes it.
+    let replicas = NodeSet::first(params.replicas as usize).without(pause::REPLICA);
+    let bystanders = replicas.minus(ledger.evidence.iter().map(|it| it.holder).collect());
+    cues.retain(|cue| {
+        params.is_raft()
+            || !matches!(cue.kind, CueKind::Crash | CueKind::Restart)
+            || bystanders.iter().all(|node| cue.actors != [report.actor(node)])
+            || run.setup().inputs.iter().any(|input| input.at == cue.at)
+    });
+    cues
+}
+
+/// Returns the first cue. The story of the scheduled pause skips the empty timeline before the
+/// first grant or election.
+fn introduction(params: &Params, report: &ClusterReport<'_>, cues: &[Cue]) -> Cue {
+    let text = match params.is_raft() {
+        true => tr!("Only the elected leader may serve clients."),
+        false => tr!("Only the holder of a lease may write."),
+    };
+    let cue = |at| Cue::new(CueKind::Introduction, at, text).about([report.actor(pause::REPLICA)]);
+    let first = cues.iter().min_by_key(|cue| cue.at).filter(|_| params.pause > Time::ZERO);
+    match first.map(|cue| (cue.kind, cue.at)) {
+        Some((CueKind::LeaseGranted | CueKind::Candidacy, at)) => cue(at).starting_story(),
+        _ => cue(Time::ZERO),
+    }
 }
 
 /// Returns the cue for the lease check of a write that enters the buffer, where a pause can delay
@@ -103,19 +163,25 @@ fn check_cue(
             is_refused |= !is_fenced;
         }
     }
-    // With message loss, only the storage shows that the client's first attempt arrived.
+    // With message loss, only the storage or a script's log shows that the first attempt arrived.
     has_reached_storage |= stored
         .any(|it| it.act.operation == Some((write.id.client, write.id.number)) && it.at < retry);
-    let has_arrived = has_reached_storage || params.network.loss == Ratio::ZERO;
+    let mut attempts = report.record.messages.sent_during(write.invoked, write.invoked).iter();
+    let is_logged = attempts.any(|it| it.operation == Some(write.id) && it.loss.is_none());
+    let has_arrived = has_reached_storage || is_logged || params.network.loss == Ratio::ZERO;
     (has_arrived && !is_stopped && !is_refused).then(|| {
         let (holder, value) = (marked(home), values::value(write));
         let text = tr!("{holder} checks its lease, and prepares to write {value}.");
-        Cue::new(CueKind::LeaseCheck, write.invoked, text)
+        Cue::new(CueKind::LeaseCheck, write.invoked, text).about([report.actor(home)])
     })
 }
 
 /// Returns the cues for the start and the end of a lease or a term.
-fn grant_and_end_cues(params: &Params, evidence: &Evidence) -> Vec<Cue> {
+fn grant_and_end_cues(
+    params: &Params,
+    report: &ClusterReport<'_>,
+    evidence: &Evidence,
+) -> Vec<Cue> {
     let (holder, epoch) = (marked(evidence.holder), evidence.epoch);
     let lease = duration(params.lease.as_us());
     let text = match evidence.kind {
@@ -145,7 +211,7 @@ fn grant_and_end_cues(params: &Params, evidence: &Evidence) -> Vec<Cue> {
         )),
         _ => None,
     };
-    [grant].into_iter().chain(end).collect()
+    [grant].into_iter().chain(end).map(|cue| cue.about([report.actor(evidence.holder)])).collect()
 }
 
 /// Returns the cues for each lease's first stored write, first late action and first rejection.
@@ -158,7 +224,11 @@ fn action_cues(params: &Params, report: &ClusterReport<'_>, ledger: &Ledger) -> 
         let is_stored = action.act.kind == ActionKind::Write && action.act.shared;
         if (is_late || is_stored) && !seen.contains(&(action.evidence, is_late)) {
             seen.push((action.evidence, is_late));
-            cues.push(action_cue(params, report, ledger, action).outcome());
+            let holder = report.actor(ledger.evidence[action.evidence].holder);
+            let storage = action.act.shared.then(|| report.actor(params.storage()));
+            cues.push(
+                action_cue(params, report, ledger, action).about([holder]).about(storage).outcome(),
+            );
         }
     }
     for rejections in ledger.refused.chunk_by(|(_, token), (_, next)| token == next) {
@@ -168,7 +238,11 @@ fn action_cues(params: &Params, report: &ClusterReport<'_>, ledger: &Ledger) -> 
         );
         let cue =
             Cue::new(CueKind::TokenRejected, at, text).stating(cause::rejected(rejections[0]));
-        cues.push(cue.named(tr!("request" => "rejected")).outcome());
+        cues.push(
+            cue.about([report.actor(params.storage())])
+                .named(tr!("request" => "rejected"))
+                .outcome(),
+        );
     }
     cues
 }
@@ -186,9 +260,13 @@ pub fn action_cue(
     let accepted = cause::accepted(lease, at, params.checks == Validator::Storage);
     match action.act.kind {
         _ if action.late.is_none() => {
-            let text = tr!(
-                "The storage accepts {value} from {holder}, as the first write with this lease."
-            );
+            // Under steady traffic, later writes replace the value while the sentence is shown.
+            let text = match params.clients.pace {
+                Pace::Manual => tr!("The storage accepts {value} from {holder}."),
+                _ => tr!(
+                    "The storage accepts {value} from {holder}, as the first write with this lease."
+                ),
+            };
             Cue::new(CueKind::FirstWrite, at, text)
         }
         ActionKind::Write => {

@@ -101,6 +101,11 @@ params! {
 }
 
 impl Params {
+    /// Returns the id of the storage, which follows the replicas and the lock service.
+    pub fn storage(&self) -> NodeId {
+        NodeId(self.replicas as u8 + 1)
+    }
+
     /// Returns the number of servers: the replicas and, under a lock, its service and the storage.
     pub fn servers(&self) -> u64 {
         self.replicas + if self.is_raft() { 0 } else { 2 }

@@ -21,6 +21,8 @@ targets! {
         Check = "check",
         /// A fault of a clock or of the network, by the index of its intervention.
         Fault(usize) = "fault",
+        /// The majority of the replicas, which takes the place of the storage in Raft.
+        Majority = "majority",
         /// A state of a lease, by the id of its legend symbol.
         Stage(&'a str) = "stage",
         /// A transition between two states.

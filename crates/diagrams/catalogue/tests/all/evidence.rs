@@ -279,3 +279,43 @@ fn the_majority_holds_a_write_that_was_committed_after_its_client_gave_up() {
     assert_eq!(stored(&mut figure), ["x = 1"]);
     assert!(figure.reason().is_none_or(|why| !why.text.contains("took effect at")));
 }
+
+#[test]
+fn a_prepared_write_waits_through_the_pause_and_changes_the_storage_only_on_arrival() {
+    let mut figure = run(&example_link("late-write"));
+    for (ms, expected) in [
+        (500, (false, false, "")),
+        (1_500, (true, false, "")),
+        (2_500, (true, false, "2")),
+        (2_810, (false, true, "2")),
+        (2_830, (false, false, "1")),
+    ] {
+        figure.seek(Time::ms(ms));
+        let waits = picture(&mut figure, "lifecycle").contains("not sent yet");
+        let scene = draw(&mut figure, 0, SIZES[0]);
+        let travels = scene.hits.iter().any(|hit| hit.target.as_str().starts_with("m:"));
+        let storage =
+            scene.hits.iter().find(|hit| hit.target.as_str() == "n:E").expect("a storage");
+        let stored = scene.items.iter().find_map(|item| match item {
+            scene::Item::Text { at, text, .. } if storage.rect.contains(*at) => Some(&**text),
+            _ => None,
+        });
+        assert_eq!((waits, travels, stored.unwrap_or_default()), expected, "{ms} ms");
+    }
+}
+
+#[test]
+fn a_crash_erases_a_prepared_write_and_stays_marked() {
+    let mut figure = run(&format!("{},xA@1,rA@1.1", example_link("late-write")));
+    figure.seek(Time::ms(1_500));
+    let shown = picture(&mut figure, "lifecycle");
+    assert!(shown.contains("was down") && !shown.contains("not sent yet"), "{shown}");
+}
+
+#[test]
+fn a_lost_renewal_that_shortened_a_lease_stays_marked() {
+    let is_marked = |loss| {
+        picture(&mut after_change("evidence", "loss", loss), "lifecycle").contains("lost renewal")
+    };
+    assert_eq!(["0%", "25%"].map(is_marked), [false, true]);
+}

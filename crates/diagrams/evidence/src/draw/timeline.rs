@@ -6,7 +6,9 @@
 //! outcome.
 
 mod actions;
+mod heads;
 mod leases;
+mod messages;
 mod notes;
 
 use super::Picture;
@@ -15,8 +17,6 @@ use crate::target::EvidenceTarget;
 use diagram_kit::bars::{self, AXIS_HEIGHT};
 use diagram_kit::cast::progress;
 use diagram_kit::lanes::HAIRLINE;
-use diagram_kit::parts::replica::{Look, Replica, radius};
-use diagram_kit::parts::text::replica as replica_label;
 use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;
@@ -101,10 +101,13 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
         timeline.draw_fault(scene, index, input);
     }
     notes::draw(scene, &timeline.notes, &mut timeline.taken);
-    timeline.draw_handover(scene);
+    let handover = timeline.draw_handover(scene);
+    timeline.draw_messages(scene, &report);
     for lease in 0..picture.ledger.evidence.len() {
         timeline.draw_renewals(scene, lease);
     }
+    timeline.taken.extend(handover);
+    timeline.draw_losses(scene, &report);
 }
 
 /// Returns the replicas that have a lane, in the order of their first leases, and the share of a
@@ -181,13 +184,8 @@ impl Timeline<'_> {
     /// Draws a replica with its leases, pauses and crashes.
     fn draw_replica(&mut self, scene: &mut Scene, replica: NodeId, head_width: f32) {
         let Some(row) = self.replica_row(replica) else { return };
-        let (picture, name) = (self.picture, replica.to_string());
-        let look = Look::of(picture.context.run.playhead().state(replica).is_none(), false);
-        let at = Point::new(row.x - head_width / 2.0 - 2.0, row.center().y);
-        let radius = radius(scene, (row.h / 2.0 + 3.0).min(head_width / 2.0 - 4.0));
-        let rect = Replica { name: &name, details: &[], look }.draw(scene, at, radius);
-        scene.add_hit(Hit::new(RunTarget::Process(&name), replica_label(replica), rect));
-        self.taken.push(rect);
+        let picture = self.picture;
+        self.draw_replica_head(scene, replica, row, head_width);
         self.draw_lane(scene, row);
         for (lease, evidence) in picture.ledger.evidence.iter().enumerate() {
             if evidence.holder == replica {

@@ -13,7 +13,7 @@ use crate::text;
 use crate::values::{find_operation, operation_of, value};
 use consistency::analysis::evidence::{ActionKind, ActionRecord};
 use diagram_kit::bars;
-use diagram_kit::parts::replica::Look;
+use diagram_kit::cast::{Fill, Value};
 use diagram_kit::parts::text::value as value_text;
 use diagram_kit::state_diagram::draw_arrow;
 use figure::RunTarget;
@@ -25,7 +25,7 @@ use protocols::store::lock::PeerMessage;
 use protocols::store::reason::Reason;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, Token, number};
 use store_kit::cluster::param_groups::Pace;
-use store_kit::cluster::{ClientOperation, ClusterReport, Outage, newest_value};
+use store_kit::cluster::{ClientOperation, ClusterReport, Outage, SHOWN_KEY, newest_value};
 
 /// The largest number of writes that get an arrow. With more in view, only the last one does.
 const ARROWS_MAX: usize = 4;
@@ -91,30 +91,40 @@ impl Timeline<'_> {
         head_width: f32,
     ) {
         let (picture, row) = (self.picture, self.storage_row());
-        let head = Rect { x: row.x - head_width, w: head_width - 4.0, ..row };
-        let name = if picture.is_raft() { tr!("Majority") } else { tr!("Storage") };
-        scene.fit_text(head, &[name], self.text.bold().middle());
-        if !picture.is_raft() {
-            // The ids after the replicas belong to the lock service and the storage, in that order.
-            let storage = NodeId(picture.context.params.replicas as u8 + 1).to_string();
-            scene.add_hit(Hit::new(RunTarget::Process(&storage), name, head));
-        }
         self.draw_lane(scene, row);
         let (newest, mut until) = (newest_value(report.operations(), picture.now), picture.now);
+        let mut stored = None;
         for &(index, operation) in writes {
             let (action, Op::Write(_, written)) = (&picture.ledger.actions[index], operation.op)
             else {
                 continue;
             };
+            let is_late = action.late.is_some();
+            let (fill, ink, outline) = if is_late {
+                (Fill::Pale, Token::Red, Token::Red)
+            } else if Some(written) == newest {
+                (Fill::Solid, scene::tokens::text_on(Token::Blue), Token::Blue)
+            } else {
+                // Many dark outlines would dominate the picture.
+                (
+                    Fill::Hollow,
+                    Token::Ink,
+                    if writes.len() > ARROWS_MAX { Token::Line } else { Token::Ink },
+                )
+            };
+            if operation.op.key() == SHOWN_KEY && stored.is_none() {
+                stored = Some(Value {
+                    text: value_text(written),
+                    fill,
+                    tint: is_late.then_some(Token::Red),
+                });
+            }
             if let Some(bar) = bars::span(&self.lanes, row, action.at, until) {
-                let is_late = action.late.is_some();
-                let look =
-                    if is_late { Look::Faulty } else { Look::of(false, Some(written) == newest) };
-                let (mut style, ink) = look.styles();
-                if look == Look::Hollow && writes.len() > ARROWS_MAX {
-                    // Many dark outlines would dominate the picture.
-                    style = style.outlined(Token::Line, 1.25);
-                }
+                let style = Style::stroke(outline, 1.5).filled(if fill == Fill::Solid {
+                    outline
+                } else {
+                    Token::Surface
+                });
                 scene.rect(bar, bars::corner_radius(bar), style);
                 if is_late {
                     scene.rect(bar, bars::corner_radius(bar), bars::tint(Token::Red));
@@ -128,6 +138,7 @@ impl Timeline<'_> {
             }
             until = until.min(action.at);
         }
+        self.draw_storage_head(scene, stored.unwrap_or_default(), head_width);
     }
 
     /// Returns the position of an action on the lane of its holder, if it is in view.
@@ -136,7 +147,7 @@ impl Timeline<'_> {
     }
 
     /// Returns the ends of a line from the bar at `from` to the storage's bar.
-    fn way_to_storage(&self, from: Point) -> [Point; 2] {
+    pub(super) fn way_to_storage(&self, from: Point) -> [Point; 2] {
         let edge = self.outward(from.y, self.first_row.h / 2.0);
         [from.offset(0.0, -edge), Point::new(from.x, self.storage_row().center().y + edge)]
     }

@@ -170,8 +170,9 @@ impl Timeline<'_> {
         }
     }
 
-    /// Draws an arrow from the latest expired lease to its successor, if that way is clear.
-    pub(super) fn draw_handover(&self, scene: &mut Scene) -> Option<()> {
+    /// Draws an arrow from the latest expired lease to its successor, if that way is clear. Returns
+    /// its area.
+    pub(super) fn draw_handover(&self, scene: &mut Scene) -> Option<Rect> {
         let [.., old, new] = &self.picture.ledger.evidence[..] else { return None };
         let (ended, _) = old.ends.filter(|(_, state)| *state == State::Expired)?;
         let (from, to) = (self.point(old.holder, ended)?, self.point(new.holder, new.granted_at)?);
@@ -181,7 +182,7 @@ impl Timeline<'_> {
         let is_clear = is_free(scene, way) && !scene.hits.iter().any(|it| it.rect.overlaps(way));
         (is_clear && old.holder != new.holder && !self.picture.is_raft()).then_some(())?;
         draw_arrow(scene, &[tail, tip], Token::Green);
-        Some(())
+        Some(way)
     }
 
     /// Draws the period in which a holder relied on a lease that had ended.
