@@ -931,6 +931,14 @@ note?: string,
  */
 earlier_outcome?: number,
 /**
+ * The label of the result before the reader's last change, if that result was different.
+ */
+earlier_result?: string,
+/**
+ * A sentence about the random faults before the finding, if none of them touched the story.
+ */
+harmless_faults?: string,
+/**
  * The status of the link's scenario, once the figure has performed it again.
  */
 scenario?: ScenarioStatus,

@@ -62,6 +62,13 @@ export class HeadlineBox {
     this.offerReason(this.#hasReason);
   }
 
+  /** @param {(string | undefined)[]} remarks the effects of the reader's change, which share the line of the result's sentence */
+  showAside(...remarks) {
+    const aside = remarks.filter(Boolean).join(" · ");
+    if (aside) this.summary.dataset.aside = aside;
+    else delete this.summary.dataset.aside;
+  }
+
   /** @param {boolean} hasReason true if the result has a plain explanation, even without a verdict */
   offerReason(hasReason) {
     this.#hasReason = hasReason;

@@ -51,6 +51,7 @@ export class Results {
       panel.show(report);
       this.#report = report;
       this.#explain(report);
+      panel.headline.showAside(report.earlier_result, report.harmless_faults);
       notes?.colors.show(report.values ?? []);
       notes?.tasks?.follow(report);
       transport.moments.showPartitions(report.marks);

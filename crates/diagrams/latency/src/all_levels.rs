@@ -106,7 +106,8 @@ pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Sc
         [&*median, tr!("Without faults")]
     };
     draw_header(header, [(texts, &[tr!("The request waits for")]), (tracks, &wordings)], scene);
-    let scale = Scale::new(tracks, &rows.each_ref().map(|bars| bars[0]), params);
+    let scale =
+        Scale::new("all-levels", tracks, &rows.each_ref().map(|bars| bars[0]), params, scene);
     let lists = rows.each_ref().map(|bars| match narrow {
         true => Vec::new(),
         false => list(bars, texts.w, (!scene.print).then_some(params)),

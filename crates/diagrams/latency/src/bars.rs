@@ -13,6 +13,7 @@ use diagram_kit::parts::text::attributes;
 use figure::LegendSymbol;
 use i18n::tr;
 use machine::Time;
+use scene::label::{is_free, try_fit};
 use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
 
@@ -50,6 +51,8 @@ const TARGET: Style = Style::stroke(Token::Ink, 2.0);
 const BAR_ALPHA: u8 = 105;
 /// The distance between a value and the edge of a bar, or a line.
 const GAP: f32 = 6.0;
+/// The share by which a bar must change to have a ghost. A smaller change is hardly visible.
+const GHOST_DIFFERENCE_MIN: f32 = 0.05;
 
 fn draw_sample(scene: &mut Scene, style: Style) {
     scene.line(MIDDLE.offset(0.0, -7.0), MIDDLE.offset(0.0, 7.0), style);
@@ -156,13 +159,21 @@ pub struct Scale {
 }
 
 impl Scale {
-    /// Returns a scale across `area` that has room for `bars` and for the target.
-    pub fn new(area: Rect, bars: &[Bar], params: &Params) -> Self {
+    /// Returns a scale across `area` that has room for `bars` and for the target. It keeps its
+    /// length after a reader's change, under the name `id`.
+    pub fn new(
+        id: &'static str,
+        area: Rect,
+        bars: &[Bar],
+        params: &Params,
+        scene: &mut Scene,
+    ) -> Self {
         let target = params.values.latency_target();
         let least = target.unwrap_or(Time::us(1));
+        let longest = bars.iter().fold(least, |end, bar| end.max(bar.latency));
         Self {
             area,
-            end: bars.iter().fold(least, |end, bar| end.max(bar.latency)),
+            end: Time::us(scene.ghosts.scale(id, longest.as_us())),
             target,
             timeout: params.values.clients.timeout,
         }
@@ -198,8 +209,7 @@ impl Scale {
         }
         let is_fast_enough = self.target.is_some_and(|target| bar.latency <= target);
         let token = if is_fast_enough { Token::Green } else { Token::Gray };
-        let (width, height) = ((self.x(bar.latency) - start.x).max(2.0), (cell.h * 0.82).min(22.0));
-        let rect = Rect::new(start.x, start.y - height / 2.0, width, height);
+        let rect @ Rect { w: width, .. } = self.bar_rect(bar.latency, cell);
         let filled = bar.elapsed.map_or(width, |elapsed| (self.x(elapsed) - start.x).min(width));
         if filled < width {
             scene.rect(rect, 0.0, Style::stroke(token, 1.0));
@@ -227,6 +237,40 @@ impl Scale {
         }
         let x = x.min(self.area.right() - reach) + GAP;
         scene.text_middle(Point { x, ..start }, value, text);
+    }
+
+    /// Draws the latency that a bar had before the reader's last change, if it was different.
+    pub fn draw_ghost(&self, bar: &Bar, cell: Rect, scene: &mut Scene) {
+        let has_latency = !matches!(bar.source, Source::Failed | Source::Pending);
+        let present = has_latency.then_some(bar.latency.as_us());
+        let Some(earlier) = scene.ghosts.value(bar.strategy.id(), present) else { return };
+        let (ghost, time) = (self.bar_rect(Time::us(earlier), cell), number::duration(earlier));
+        let bar = self.bar_rect(bar.latency, cell);
+        if has_latency && (ghost.w - bar.w).abs() < GHOST_DIFFERENCE_MIN * bar.w.max(50.0) {
+            return;
+        }
+        // The outline must not cross the bar's own value.
+        let is_clear = is_free(scene, Rect { x: ghost.right(), w: 1.0, ..ghost });
+        scene.ghost_bar(if is_clear {
+            ghost
+        } else {
+            Rect { y: ghost.bottom() - 2.0, h: 2.0, ..ghost }
+        });
+        let (text, style) = (tr!("before: {time}"), TextStyle::new(13.0).muted());
+        let reach = text_width(&text, style.font) + 2.0 * GAP;
+        let line = self.target.map_or(self.area.x, |target| self.x(target));
+        let edges = [ghost.right(), bar.right(), line, self.area.right()];
+        let starts = edges.into_iter().flat_map(|x| [x, x - reach]);
+        let is_uncrossed =
+            |x: &f32| !edges.iter().any(|it| (x + 1.0..x + reach - 1.0).contains(it));
+        starts.filter(is_uncrossed).find_map(|x| {
+            try_fit(scene, self.area, Point::new(x + GAP, cell.center().y), &[&text], style)
+        });
+    }
+
+    fn bar_rect(&self, latency: Time, cell: Rect) -> Rect {
+        let (width, height) = ((self.x(latency) - self.area.x).max(2.0), (cell.h * 0.82).min(22.0));
+        Rect::new(self.area.x, cell.center().y - height / 2.0, width, height)
     }
 
     /// Labels the target's line below the last row.

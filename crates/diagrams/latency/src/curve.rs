@@ -87,7 +87,7 @@ impl Curve<'_> {
         let bars: Vec<Bar> = levels.iter().map(|level| self.bar(*level)).collect();
         scene.is_provisional |= bars.iter().any(|bar| bar.awaits(self.costs));
         self.draw_header(&bars, header, tracks, scene);
-        let scale = Scale::new(tracks, &bars, self.params);
+        let scale = Scale::new("trade-off", tracks, &bars, self.params, scene);
         let light = self.params.texts.sites().light_round_trip();
         let light = light.filter(|it| *it > Time::ZERO && settings.latency_target().is_none());
         for (index, (level, bar)) in levels.into_iter().zip(&bars).enumerate() {
@@ -97,6 +97,7 @@ impl Curve<'_> {
             // Faults can move the leader to another region.
             let may_have_moved = settings.has_random_faults();
             scale.draw(bar, cell, light.filter(|_| asks_leader && !may_have_moved), scene);
+            scale.draw_ghost(bar, cell, scene);
             scene.add_hit(bar.hit(self.params, cell));
         }
         scale.label_target(body, scene);

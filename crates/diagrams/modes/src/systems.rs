@@ -67,6 +67,10 @@ impl Run for SystemRun {
         either!(self, run => Run::computed_until(&**run))
     }
 
+    fn faults(&self) -> Option<&[(Time, figure::run::FaultEvent)]> {
+        either!(self, run => Run::faults(&**run))
+    }
+
     fn event_count(&self) -> u64 {
         either!(self, run => Run::event_count(&**run))
     }

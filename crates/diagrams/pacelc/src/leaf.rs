@@ -166,6 +166,7 @@ impl Card {
             true => meters.inset(0.0, meters.h * 0.06).rows([Share(1.0); 2], 0.0),
             false => meters.rows([Share(1.0), Fixed(20.0)], 2.0),
         };
+        let earlier = scene.ghosts.value(leaf.id, tally.median_read.map(Time::as_us)).map(Time::us);
         if tally.requests == 0 {
             let note = match source {
                 Source::Outdated => tr!("Measuring"),
@@ -175,7 +176,7 @@ impl Card {
             scene.fit_text(meters[0].union(meters[1]), &[note], TextStyle::new(13.0).muted());
         } else {
             for (quantity, area) in quantities.into_iter().zip(meters) {
-                quantity.draw(area, tally, source == Source::Outdated, scene);
+                quantity.draw(area, tally, earlier, source == Source::Outdated, scene);
             }
         }
         if is_full {

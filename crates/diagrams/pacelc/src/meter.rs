@@ -4,6 +4,7 @@ use super::requests::{self, Tally};
 use super::target::PacelcTarget;
 use i18n::tr;
 use machine::Time;
+use scene::label::try_fit;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
@@ -74,8 +75,16 @@ impl Quantity {
         text.unwrap_or_else(|| "\u{2013}".to_owned())
     }
 
-    /// Draws the meter into `area`. The numbers of an `outdated` tally are pale.
-    pub fn draw(self, area: Rect, tally: Tally, outdated: bool, scene: &mut Scene) {
+    /// Draws the meter into `area`. The numbers of an `outdated` tally are pale. `earlier` is the
+    /// median latency before the reader's last change.
+    pub fn draw(
+        self,
+        area: Rect,
+        tally: Tally,
+        earlier: Option<Time>,
+        outdated: bool,
+        scene: &mut Scene,
+    ) {
         let share = match self {
             Self::Failed => tally.failure_rate,
             Self::Latency(full) => {
@@ -111,9 +120,16 @@ impl Quantity {
         if is_empty || area.h < ROW_ROOM_MIN {
             return;
         }
-        if let Self::Latency(_) = self {
+        if let Self::Latency(full) = self {
             let bar = Rect { w: (row.w * share).max(2.0), ..row };
-            return scene.rect(bar, 1.0, Style::fill(Token::Orange));
+            scene.rect(bar, 1.0, Style::fill(Token::Orange));
+            let before = earlier
+                .and_then(|it| Some((it, Tally { median_read: earlier, ..tally }.median_text()?)));
+            if let Some((earlier, text)) = before.filter(|(_, text)| *text != self.text(tally)) {
+                let share = earlier.as_s_f64() / full.max(Time::us(1)).as_s_f64();
+                draw_ghost(row, bar, (share as f32, &text), scene);
+            }
+            return;
         }
         self.draw_marks(row, share, scene);
     }
@@ -140,5 +156,23 @@ impl Quantity {
             tr!("A slow request also stands for those that its client could not send meanwhile."),
         );
         scene.add_hit(Hit::pointer_only(PacelcTarget::Request, label, row).symbol("tree-request"));
+    }
+}
+
+/// Draws the earlier length of a `bar`, as a share of its `row`, and its earlier latency if that fits.
+fn draw_ghost(row: Rect, bar: Rect, (share, time): (f32, &str), scene: &mut Scene) {
+    let ghost = Rect { w: (row.w * share.min(1.0)).max(2.0), ..row };
+    scene.ghost_bar(ghost);
+    let (text, style) = (tr!("before: {time}"), TextStyle::new(13.0).muted());
+    let after = Point::new(bar.union(ghost).right() + 5.0, row.center().y);
+    let room = row.inset(0.0, -3.0);
+    if try_fit(scene, room, after, &[&text], style).is_none() && row.h >= style.font.size {
+        // The label then goes into the part of the ghost that the bar has left, or onto the bar.
+        let rest = try_fit(scene, room, Point { x: bar.right() + 5.0, ..after }, &[&text], style);
+        let on_bar = style.end().token(scene::tokens::text_on(Token::Orange));
+        if rest.is_none() {
+            let (at, room) = (after.offset(-9.0, 0.0), bar.inset(0.0, -3.0).split_left(ghost.w).1);
+            try_fit(scene, room, at, &[&text], on_bar);
+        }
     }
 }

@@ -129,12 +129,14 @@ impl Tree<'_> {
             self.draw_edge(index, branch, text, scene);
             draw_question(index, branch.decision, text, scene);
             let slowest = cards.iter().filter_map(|card| card.tally.median_read).max();
+            let slowest = slowest.unwrap_or_default().as_us();
+            let full = Time::us(scene.ghosts.scale(cards[0].leaf.id, slowest));
             for (card, rect) in cards.iter().zip(branch.cards) {
                 let is_chosen = card.source == Source::MainRun;
                 let line =
                     [branch.decision.bottom(), rect.y].map(|y| Point::new(rect.center().x, y));
                 draw_arrow(&line, is_chosen, scene);
-                let meter = card.draw(rect, slowest.unwrap_or_default(), self.settings, scene);
+                let meter = card.draw(rect, full, self.settings, scene);
                 if is_chosen {
                     self.draw_followed(index, branch, meter, scene);
                 }

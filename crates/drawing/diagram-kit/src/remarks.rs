@@ -10,7 +10,7 @@ const CHARACTERS_MAX: usize = 140;
 pub fn append(cue: Cue, remark: Option<String>) -> Cue {
     let text = remark.map(|remark| sentences(&cue.text, &remark));
     match text.filter(|text| text.chars().count() <= CHARACTERS_MAX) {
-        Some(text) => Cue { text, ..cue },
+        Some(text) => Cue { text, has_fault_remark: true, ..cue },
         None => cue,
     }
 }

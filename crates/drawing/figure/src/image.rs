@@ -45,7 +45,7 @@ pub fn run_for_view(figure: &mut Figure, view: Option<usize>) -> Option<Warning>
 pub fn render_svg(figure: &mut Figure, frame: Frame, theme: Coloring) -> String {
     let mut scene = Scene::default();
     complete_view(figure, frame.view);
-    figure.draw(frame, &mut scene);
+    figure.draw_for_export(frame, &mut scene);
     scene_to_svg(figure, (&scene, frame.view), theme, "")
 }
 

@@ -10,8 +10,10 @@
 mod adjust;
 mod any_params;
 mod chosen_metric;
+mod comparison;
 mod experiment;
 mod fault_test;
+mod harmless_faults;
 mod instance;
 mod pair;
 mod pending_seek;
@@ -30,6 +32,7 @@ pub use self::pair::second_link;
 pub use self::reaction::{Change, PlaybackCommand, PlaybackState, Reaction};
 
 use self::any_params::{Params, TypedParams};
+use self::comparison::Comparison;
 use self::instance::Instance;
 use self::script::Plan;
 use self::sliders::Sliders;
@@ -48,7 +51,7 @@ use i18n::tr;
 use machine::Time;
 use params::{Detail, Link, ShortHash, Warning};
 use scene::{Point, Target};
-use std::cell::OnceCell;
+use std::cell::{OnceCell, RefCell};
 
 /// The number of events in one slice of computation.
 const SLICE: u32 = 4_096;
@@ -117,6 +120,9 @@ pub struct Figure {
     /// True if the reader has chosen the run in the view "Many runs".
     is_sampled: bool,
     sliders: Sliders,
+    comparison: Comparison,
+    /// The last time for which the random faults were tested, with the sentence about them.
+    fault_note: RefCell<Option<(Time, Option<String>)>>,
     /// True once the reader has changed a setting, so that the report explains its effects.
     is_adjusted: bool,
     /// True if the last picture was the view "Many runs".
@@ -179,6 +185,8 @@ impl Figure {
             plan: None,
             is_sampled: false,
             sliders: Sliders::default(),
+            comparison: Comparison::default(),
+            fault_note: RefCell::new(None),
             is_adjusted: false,
             shows_curve: false,
             shows_sketch: false,
@@ -224,6 +232,8 @@ impl Figure {
     fn reset_run_status(&mut self) {
         self.warnings.truncate(self.link_warning_count);
         self.link_time = None;
+        self.comparison = Comparison::default();
+        self.fault_note.take();
         self.sheet.take();
         self.is_end_checked = false;
         self.is_complete = false;
@@ -391,6 +401,7 @@ impl Figure {
         let was_checked = std::mem::replace(&mut self.is_checked, self.is_complete && !more);
         if self.is_checked && !was_checked {
             self.beats.take();
+            self.fault_note.take();
             self.check_chosen_metric();
         }
         more

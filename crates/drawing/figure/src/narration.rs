@@ -89,6 +89,9 @@ pub struct Cue {
     /// True if the time before the cue is preparation.
     #[serde(skip)]
     pub starts_story: bool,
+    /// True if the text reports the effect of random faults, so that the figure need not do so.
+    #[serde(skip)]
+    pub has_fault_remark: bool,
 }
 
 impl Cue {
@@ -110,6 +113,7 @@ impl Cue {
             actors: Vec::new(),
             key_messages: Vec::new(),
             starts_story: false,
+            has_fault_remark: false,
         }
     }
 
@@ -192,6 +196,7 @@ impl Cue {
         self.actors.append(&mut later.actors);
         self.key_messages.append(&mut later.key_messages);
         self.starts_story |= later.starts_story;
+        self.has_fault_remark |= later.has_fault_remark;
         self.is_outcome |= later.is_outcome;
         self.is_optional &= later.is_optional;
     }

@@ -120,6 +120,14 @@ pub struct Report {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional, type = "number"))]
     pub earlier_outcome: Option<Time>,
+    /// The label of the result before the reader's last change, if that result was different.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub earlier_result: Option<String>,
+    /// A sentence about the random faults before the finding, if none of them touched the story.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub harmless_faults: Option<String>,
     /// The status of the link's scenario, once the figure has performed it again.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]

@@ -9,8 +9,8 @@ use i18n::tr;
 use machine::{Machine, Time};
 use params::Warning;
 use sim::{
-    CodeError, INPUTS_MAX, Input, Intervention, NodeNames, Observer, Recorder, Setup, SimEvent,
-    Timeline, World,
+    CodeError, INPUTS_MAX, Input, Intervention, LossReason, NodeNames, Observer, Recorder, Setup,
+    SimEvent, Timeline, World,
 };
 use std::ops::Deref;
 
@@ -60,6 +60,21 @@ pub trait Run {
     fn ineffective_inputs(&self) -> &[InputOf<Self>] {
         &[]
     }
+    /// Returns the faults in time order, if the run records them.
+    fn faults(&self) -> Option<&[(Time, FaultEvent)]> {
+        None
+    }
+}
+
+/// An event that a failure slider can cause.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FaultEvent {
+    /// The network lost the message with this id at random.
+    RandomLoss(u32),
+    /// The message with this id was lost because its receiver was down.
+    ReceiverDown(u32),
+    /// A process crashed.
+    Crash,
 }
 
 /// A timed intervention in a run of type `R`.
@@ -154,7 +169,12 @@ impl<M: Machine, R: Recorder<M>> SimRun<M, R> {
     /// Creates a run of `setup` that ends at `end`. `trail` is the length of the recent history
     /// that is kept behind the playhead.
     pub fn new(setup: Setup<M>, end: Time, trail: Time, record: R) -> Self {
-        let log = RunLog { record, ineffective: Vec::new(), messages: Fingerprint::default() };
+        let log = RunLog {
+            record,
+            ineffective: Vec::new(),
+            faults: Vec::new(),
+            messages: Fingerprint::default(),
+        };
         Self { timeline: Timeline::new(setup, end, trail, log), step_filter: None, end_rule: None }
     }
 
@@ -289,12 +309,17 @@ impl<M: Machine, R: Recorder<M>> Run for SimRun<M, R> {
     fn ineffective_inputs(&self) -> &[Input] {
         &self.timeline.record().ineffective
     }
+
+    fn faults(&self) -> Option<&[(Time, FaultEvent)]> {
+        Some(&self.timeline.record().faults)
+    }
 }
 
-/// A diagram's record, the interventions that had no effect, and the fingerprint of the messages.
+/// A diagram's record, the interventions that had no effect, the faults and the messages' fingerprint.
 pub struct RunLog<R> {
     record: R,
     ineffective: Vec<Input>,
+    faults: Vec<(Time, FaultEvent)>,
     messages: Fingerprint,
 }
 
@@ -303,6 +328,13 @@ impl<M: Machine, R: Recorder<M>> Observer<M> for RunLog<R> {
         if let SimEvent::Ineffective(intervention) = event {
             self.ineffective.push(Input { at, intervention: Intervention::clone(intervention) });
         }
+        let fault = match event {
+            SimEvent::Lost(it, LossReason::Random) => Some(FaultEvent::RandomLoss(it.id.0)),
+            SimEvent::Lost(it, LossReason::Down) => Some(FaultEvent::ReceiverDown(it.id.0)),
+            SimEvent::Crashed(_) => Some(FaultEvent::Crash),
+            _ => None,
+        };
+        self.faults.extend(fault.map(|fault| (at, fault)));
         self.messages.add_message(at, event);
         self.record.on_event(at, event);
     }
@@ -313,16 +345,20 @@ impl<M: Machine, R: Recorder<M>> Observer<M> for RunLog<R> {
 }
 
 impl<M: Machine, R: Recorder<M>> Recorder<M> for RunLog<R> {
-    /// The record's position, the number of ineffective interventions, and the fingerprint.
-    type Position = (R::Position, usize, Fingerprint);
+    /// The record's position, the numbers of ineffective interventions and faults, and the fingerprint.
+    type Position = (R::Position, usize, usize, Fingerprint);
 
     fn position(&self) -> Self::Position {
-        (self.record.position(), self.ineffective.len(), self.messages)
+        (self.record.position(), self.ineffective.len(), self.faults.len(), self.messages)
     }
 
-    fn rewind_to(&mut self, (record_position, ineffective_count, messages): &Self::Position) {
+    fn rewind_to(
+        &mut self,
+        (record_position, ineffective_count, fault_count, messages): &Self::Position,
+    ) {
         self.record.rewind_to(record_position);
         self.ineffective.truncate(*ineffective_count);
+        self.faults.truncate(*fault_count);
         self.messages = *messages;
     }
 

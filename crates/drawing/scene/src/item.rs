@@ -292,6 +292,8 @@ pub struct Scene {
     pub is_playing: bool,
     /// The emphasis of the narration's present sentence.
     pub beat: crate::Beat,
+    /// The values and the scales from before the reader's last change, while a diagram draws.
+    pub ghosts: crate::Ghosts,
     /// The start and end of the time axis drawn last, in microseconds, if the scene has one.
     pub time_axis: Option<(u64, u64)>,
     /// The area of each event time in microseconds, in order, if the picture is not to scale.

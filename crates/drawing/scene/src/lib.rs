@@ -12,6 +12,7 @@ mod damage;
 mod emphasis;
 mod fitting;
 mod geometry;
+mod ghosts;
 mod hit;
 pub mod id_marks;
 mod item;
@@ -31,6 +32,7 @@ pub use builder::{HAIRLINE, PathBuilder, TEXT, TextStyle};
 pub use callout::Callout;
 pub use fitting::Unfitted;
 pub use geometry::sin_cos;
+pub use ghosts::Ghosts;
 pub use hit::{REACH_MOUSE, REACH_TOUCH};
 pub use item::{
     Anchor, Dash, Font, Glide, Hit, Item, Path, Point, Rect, Scene, Segment, SeriesId, Shape,

@@ -140,7 +140,10 @@ pub fn print_scene(figure: &mut Figure, options: &PrintOptions) -> Scene {
     let has_title =
         options.has_title && options.view == Some(0) && height - TITLE_HEIGHT >= TITLED_HEIGHT_MIN;
     let height = if has_title { height - TITLE_HEIGHT } else { height };
-    figure.draw(Frame { width, height, view: options.view, zoom: options.zoom }, &mut scene);
+    figure.draw_for_export(
+        Frame { width, height, view: options.view, zoom: options.zoom },
+        &mut scene,
+    );
     if has_title {
         scene = titled(scene, &figure.report().headline.title);
     }

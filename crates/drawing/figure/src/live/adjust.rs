@@ -59,6 +59,7 @@ impl Figure {
         (self.is_adjusted, self.is_sampled) = (true, false);
         let before = self.requested_time();
         let ids: Vec<_> = pairs.iter().map(|(id, _)| id.clone()).collect();
+        let comparison = self.comparison_before(&ids);
         let origin =
             self.timing.origin().filter(|it| it.ids == ids).cloned().unwrap_or_else(|| {
                 let (params, ev) = self.reader_scenario();
@@ -76,6 +77,7 @@ impl Figure {
             self.adjust_unscripted(params, &origin);
             Timing::Plain { origin: Some(origin) }
         };
+        self.show_comparison(comparison);
         let removal = removal_warning(count.saturating_sub(self.instance.input_count()));
         let after = self.requested_time();
         Adjustment { warning: warning.or(removal), moment: (after != before).then_some(after) }

@@ -7,7 +7,7 @@
 use super::any_params::{AnyParams, TypedParams};
 use crate::diagram::{Diagram, RunAt, RunPlan};
 use crate::link_inputs::valid_inputs;
-use crate::run::{InputOf, Notation, Run};
+use crate::run::{FaultEvent, InputOf, Notation, Run};
 use crate::{Account, Fingerprint, Frame, InterventionRecord, Objects, Outcome};
 use crate::{Mark, Milestone, WorkItems};
 use i18n::tr;
@@ -24,6 +24,7 @@ pub trait Instance: Any {
     fn known_end(&self) -> Option<Time>;
     fn computed_until(&self) -> Time;
     fn event_count(&self) -> u64;
+    fn faults(&self) -> Option<&[(Time, FaultEvent)]>;
     fn hit_limit(&self) -> bool;
     fn warns_of_late_inputs(&self) -> bool;
     fn seek(&mut self, to: Time);
@@ -104,6 +105,10 @@ impl<D: Diagram> Instance for TypedInstance<D> {
 
     fn event_count(&self) -> u64 {
         self.run.event_count()
+    }
+
+    fn faults(&self) -> Option<&[(Time, FaultEvent)]> {
+        self.run.faults()
     }
 
     fn hit_limit(&self) -> bool {

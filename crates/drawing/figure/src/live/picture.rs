@@ -35,7 +35,9 @@ impl Figure {
             }
         } else {
             into.beat = self.beat(into.is_playing);
+            into.ghosts = std::mem::take(&mut self.comparison.ghosts);
             self.instance.draw(frame, into);
+            self.comparison.ghosts = std::mem::take(&mut into.ghosts);
             self.names.apply_to_scene(into);
         }
         let targets: Vec<Target> = self.highlights.iter().map(|it| self.resolved(it)).collect();

@@ -87,6 +87,8 @@ impl Figure {
         let metrics = account.metrics();
         let headline = self.with_chosen_metric(headline, &metrics);
         self.names.in_report(Report {
+            earlier_result: self.earlier_result(&headline),
+            harmless_faults: caption.as_ref().and_then(|_| self.harmless_faults()),
             headline: if is_over { headline.at_end() } else { headline },
             caption,
             explanation,

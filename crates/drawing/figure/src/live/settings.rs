@@ -40,6 +40,8 @@ impl Figure {
         self.link_fingerprint = None;
         self.sliders.invalidate();
         self.sheet.take();
+        self.comparison = super::Comparison::default();
+        self.fault_note.take();
         let preserved = self.params.preserved_since(&*before);
         if preserved == Preserved::Run && ev.is_none() {
             self.instance.sync_to_playhead();

@@ -1,0 +1,106 @@
+//! Reports random faults that did not touch the story, so that their slider does not seem broken.
+//!
+//! The *control run* has the same settings and interventions, but no random faults. The faults up
+//! to the result are *harmless* if they destroyed no key message, and if the control run has the same
+//! events and the same result at about the same times.
+
+use super::Figure;
+use super::experiment::resting_time;
+use super::instance::Instance;
+use super::script::without_faults;
+use crate::run::FaultEvent;
+use crate::{Cue, CueKind, RunTarget, Tone};
+use i18n::tr;
+use machine::Time;
+
+/// The share by which a measured result may differ from that of the control run.
+const MAGNITUDE_TOLERANCE: f64 = 0.1;
+
+/// Returns the cues up to the time `at`, in order, except those that only announce a fault.
+fn story(run: &dyn Instance, at: Time) -> Vec<Cue> {
+    let mut cues = run.account(run.computed_until()).narrate();
+    cues.retain(|cue| cue.at <= at && !matches!(cue.kind, CueKind::Crash | CueKind::Restart));
+    machine::sort_by_key(&mut cues, |cue| cue.at);
+    cues
+}
+
+/// Returns the faults of a run up to the time `at`.
+fn faults(run: &dyn Instance, at: Time) -> impl Iterator<Item = FaultEvent> {
+    let all = run.faults().unwrap_or_default().iter();
+    all.take_while(move |(time, _)| *time <= at).map(|(_, fault)| *fault)
+}
+
+/// Returns the sentence about harmless faults.
+fn sentence(losses: usize, crashes: usize) -> String {
+    match (losses, crashes) {
+        (0, 0) => tr!("By chance, no random fault has occurred so far.").to_owned(),
+        (_, 0) => tr!("{count} message was lost, but it did not matter."
+            | "{count} messages were lost, but none mattered." % losses),
+        (0, _) => tr!("{count} crash occurred, but it did not matter."
+            | "{count} crashes occurred, but none mattered." % crashes),
+        _ => tr!("Message loss and {count} crash occurred, but neither mattered."
+            | "Message loss and {count} crashes occurred, but none mattered." % crashes),
+    }
+}
+
+impl Figure {
+    /// Returns the sentence about the random faults, if they were harmless. The playhead must be at
+    /// the moment of a finding.
+    pub(super) fn harmless_faults(&self) -> Option<String> {
+        let (now, mut cached) = (self.now(), self.fault_note.borrow_mut());
+        cached.take_if(|(at, _)| *at != now);
+        cached.get_or_insert_with(|| (now, self.test_faults(now))).1.clone()
+    }
+
+    fn test_faults(&self, at: Time) -> Option<String> {
+        let (run, calm) = (&*self.instance, without_faults(&self.params, self.entry.specs));
+        if *calm == *self.params || run.faults().is_none() {
+            return None;
+        }
+        let cues = story(run, at);
+        let keys = cues.iter().flat_map(|cue| &cue.key_messages);
+        let keys: Vec<RunTarget<'_>> = keys.filter_map(|it| it.target.decode()).collect();
+        let is_key = |id| keys.contains(&RunTarget::Message(id));
+        if cues.iter().any(|cue| cue.has_fault_remark)
+            || faults(run, at).any(|it| matches!(it, FaultEvent::RandomLoss(id) if is_key(id)))
+        {
+            return None;
+        }
+        let control = calm.complete(&run.ev())?;
+        let count = |run| faults(run, at).filter(|it| *it == FaultEvent::Crash).count();
+        // The control run has the crashes of the script.
+        let crashes = count(run).saturating_sub(count(&*control));
+        let losses = faults(run, at).filter(|it| matches!(it, FaultEvent::RandomLoss(_))).count();
+        let is_touched = crashes > 0
+            && faults(run, at).any(|it| matches!(it, FaultEvent::ReceiverDown(id) if is_key(id)));
+        (!is_touched && self.matches_control(&*control, &cues, at))
+            .then(|| sentence(losses, crashes))
+    }
+
+    /// Returns true if the control run has the story `cues`, and this run's result at the time `at`.
+    fn matches_control(&self, control: &dyn Instance, cues: &[Cue], at: Time) -> bool {
+        // A fault changes the random delays of later messages. A retry costs more than that.
+        let delays = cues.iter().flat_map(|cue| &cue.key_messages).map(|it| it.ended - it.sent);
+        let tolerance = delays.min().unwrap_or_default();
+        let is_near = |a: Time, b: Time| a.max(b) - a.min(b) <= tolerance;
+        let moment = resting_time(control, control.computed_until().min(at + tolerance));
+        let Some(moment) = moment.filter(|moment| is_near(*moment, at)) else { return false };
+        let (own, other) = (self.instance.outcome(at), control.outcome(moment));
+        let (headline, other_headline) = (own.headline(), other.headline());
+        // Under steady traffic, the numbers in the result's sentence are the story.
+        let has_same_result = own.kind() == other.kind()
+            && headline.tone != Tone::Waiting
+            && headline.title == other_headline.title
+            && (self.params.is_scripted() || headline == other_headline);
+        let magnitudes = own.magnitude().zip(other.magnitude());
+        let is_same = |(a, b): (&Cue, &Cue)| {
+            a.kind == b.kind && is_near(a.at, b.at) && is_near(a.until.min(at), b.until.min(at))
+        };
+        has_same_result
+            && magnitudes.is_none_or(|(a, b)| (a - b).abs() <= MAGNITUDE_TOLERANCE * b)
+            && {
+                let others = story(control, moment);
+                cues.len() == others.len() && cues.iter().zip(&others).all(is_same)
+            }
+    }
+}

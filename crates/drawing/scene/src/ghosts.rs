@@ -1,0 +1,64 @@
+//! The values and the scales that a picture keeps from before a reader's change.
+//!
+//! A *ghost* is the earlier value of a bar. A picture reports each value and each scale under an id
+//! while it draws, and receives the ghost and the scale to use.
+
+use crate::{Rect, Scene, Style, Token};
+
+/// A new comparison drops a scale that is more than this many times as long as its values need.
+const EXCESS_MAX: u64 = 8;
+
+/// The length of a scale, and the part of it that the last picture needed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Scale {
+    id: &'static str,
+    end: u64,
+    needed: u64,
+}
+
+/// The memory of a picture's bars. A figure lends it to each scene that its diagram draws.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Ghosts {
+    earlier: Vec<(&'static str, u64)>,
+    drawn: Vec<(&'static str, u64)>,
+    scales: Vec<Scale>,
+    is_comparing: bool,
+}
+
+impl Ghosts {
+    /// Turns the values that were drawn last into ghosts, and keeps their scales from now on.
+    pub fn start_comparison(&mut self) {
+        self.earlier = std::mem::take(&mut self.drawn);
+        for scale in self.scales.iter_mut().filter(|it| it.end / EXCESS_MAX > it.needed) {
+            scale.end = scale.needed;
+        }
+        self.is_comparing = true;
+    }
+
+    /// Records the present value of the bar `id`, if it has one. Returns its earlier value.
+    pub fn value(&mut self, id: &'static str, value: Option<u64>) -> Option<u64> {
+        self.drawn.retain(|(other, _)| *other != id);
+        self.drawn.extend(value.map(|value| (id, value)));
+        self.earlier.iter().find(|(other, _)| *other == id).map(|(_, value)| *value)
+    }
+
+    /// Returns the end of the scale `id`, whose largest value is `needed`. During a comparison, the
+    /// scale doubles when a value leaves it, because an exact fit would hide that value's growth.
+    pub fn scale(&mut self, id: &'static str, needed: u64) -> u64 {
+        let kept = self.scales.iter().find(|it| self.is_comparing && it.id == id && it.end > 0);
+        let mut end = kept.map_or(needed, |scale| scale.end);
+        while end < needed {
+            end = end.saturating_mul(2);
+        }
+        self.scales.retain(|scale| scale.id != id);
+        self.scales.push(Scale { id, end, needed });
+        end
+    }
+}
+
+impl Scene {
+    /// Adds the ghost of a bar. It is an outline, so that it is also visible on a longer bar.
+    pub fn ghost_bar(&mut self, rect: Rect) {
+        self.rect(rect, 0.0, Style::stroke(Token::Muted, 1.25).dashed());
+    }
+}
