@@ -73,6 +73,8 @@ pub enum Source {
     Failed,
     /// The level has no result under the faults of the run on screen.
     Pending,
+    /// A script's first read has not returned yet. Its bar grows, and its latency is not shown.
+    Underway,
 }
 
 /// The latency of one strategy.
@@ -119,7 +121,7 @@ impl Bar {
             Source::Auxiliary => ("measured", tr!("measured in a run without faults")),
             Source::Shown => ("measured", tr!("measured in this run")),
             Source::Control => ("measured", tr!("measured with the same requests and faults")),
-            Source::Pending => {
+            Source::Pending | Source::Underway => {
                 return Hit::new(
                     target,
                     tr!("{label}: {value}", label = name, value = tr!("No result yet")),
@@ -207,11 +209,13 @@ impl Scale {
             scene.fit_text(Rect { y: cell.y, h: cell.h, ..self.area }, &[label], text.token(token));
             return;
         }
-        let is_fast_enough = self.target.is_some_and(|target| bar.latency <= target);
+        let is_underway = bar.source == Source::Underway;
+        let is_fast_enough =
+            !is_underway && self.target.is_some_and(|target| bar.latency <= target);
         let token = if is_fast_enough { Token::Green } else { Token::Gray };
         let rect @ Rect { w: width, .. } = self.bar_rect(bar.latency, cell);
         let filled = bar.elapsed.map_or(width, |elapsed| (self.x(elapsed) - start.x).min(width));
-        if filled < width {
+        if filled < width && !is_underway {
             scene.rect(rect, 0.0, Style::stroke(token, 1.0));
         }
         let alpha = if width > GAP { BAR_ALPHA } else { u8::MAX };
@@ -219,6 +223,8 @@ impl Scale {
         let duration = number::duration(bar.latency.as_us());
         let retries = bar.latency.as_us().saturating_sub(1) / self.timeout.as_us();
         let value = match bar.source {
+            Source::Underway if filled > 0.0 => tr!("waiting").to_owned(),
+            Source::Underway => tr!("not started").to_owned(),
             Source::Formula => format!("~{duration}"),
             Source::Shown | Source::Control if retries > 0 => {
                 tr!("{duration}, {count} retry" | "{duration}, {count} retries" % retries)
@@ -227,7 +233,7 @@ impl Scale {
         };
         // A value is inside its bar if there is room, and after a line that would cross it.
         let reach = text_width(&value, text.font) + GAP;
-        let mut x = if reach <= width { rect.x } else { rect.right() };
+        let mut x = if reach <= width || is_underway { rect.x } else { rect.right() };
         if let Some((time, style)) =
             self.target.map(|it| (it, TARGET)).or(light.map(|it| (it, LIGHT)))
         {
@@ -236,6 +242,7 @@ impl Scale {
             x = if (x..x + reach).contains(&line_x) { line_x } else { x };
         }
         let x = x.min(self.area.right() - reach) + GAP;
+        let text = if is_underway { TextStyle::new(13.0) } else { text };
         scene.text_middle(Point { x, ..start }, value, text);
     }
 
@@ -243,19 +250,17 @@ impl Scale {
     pub fn draw_ghost(&self, bar: &Bar, cell: Rect, scene: &mut Scene) {
         let has_latency = !matches!(bar.source, Source::Failed | Source::Pending);
         let present = has_latency.then_some(bar.latency.as_us());
-        let Some(earlier) = scene.ghosts.value(bar.strategy.id(), present) else { return };
+        let earlier = scene.ghosts.value(bar.strategy.id(), present);
+        let Some(earlier) = earlier.filter(|_| bar.source != Source::Pending) else { return };
         let (ghost, time) = (self.bar_rect(Time::us(earlier), cell), number::duration(earlier));
         let bar = self.bar_rect(bar.latency, cell);
         if has_latency && (ghost.w - bar.w).abs() < GHOST_DIFFERENCE_MIN * bar.w.max(50.0) {
             return;
         }
         // The outline must not cross the bar's own value.
-        let is_clear = is_free(scene, Rect { x: ghost.right(), w: 1.0, ..ghost });
-        scene.ghost_bar(if is_clear {
-            ghost
-        } else {
-            Rect { y: ghost.bottom() - 2.0, h: 2.0, ..ghost }
-        });
+        if has_latency && is_free(scene, Rect { x: ghost.right(), w: 1.0, ..ghost }) {
+            scene.ghost_bar(ghost);
+        }
         let (text, style) = (tr!("before: {time}"), TextStyle::new(13.0).muted());
         let reach = text_width(&text, style.font) + 2.0 * GAP;
         let line = self.target.map_or(self.area.x, |target| self.x(target));
@@ -264,6 +269,8 @@ impl Scale {
         let is_uncrossed =
             |x: &f32| !edges.iter().any(|it| (x + 1.0..x + reach - 1.0).contains(it));
         starts.filter(is_uncrossed).find_map(|x| {
+            // Grey text has too little contrast on a bar.
+            let style = if x < bar.right() { style.token(Token::Ink) } else { style };
             try_fit(scene, self.area, Point::new(x + GAP, cell.center().y), &[&text], style)
         });
     }

@@ -6,7 +6,8 @@
 
 use super::bars::{Bar, FOOTER_HEIGHT, Scale, Source};
 use super::costs::{Costs, Strategy};
-use super::journey::Trace;
+use super::diagram::is_scripted;
+use super::journey::{Journey, Trace};
 use super::measure::Median;
 use super::names;
 use super::params::{ConsistencyLevel, Params};
@@ -52,6 +53,8 @@ pub struct Curve<'a> {
     pub costs: &'a Costs,
     /// The median latency of the reader's reads in the main run.
     pub median: Option<Median>,
+    /// The reader's reads in the whole main run.
+    pub reads: &'a [Journey],
     /// The latest race that has started.
     pub race: Option<&'a Race>,
     /// The time of the playhead.
@@ -159,10 +162,18 @@ impl Curve<'_> {
     fn bar(&self, level: ConsistencyLevel) -> Bar {
         let (strategy, settings) = (Strategy::Read(level), &self.params.values);
         let measured = |latency, source| Bar { strategy, latency, source, elapsed: None };
-        let (median, source) = match self.rows.iter().find(|(own, _)| *own == level) {
-            Some((_, trace)) => (Median::of_trace(trace, self.now), Source::Control),
-            None => (self.median.filter(|_| level == settings.level), Source::Shown),
+        let (reads, median, source) = match self.rows.iter().find(|(own, _)| *own == level) {
+            Some((_, trace)) => {
+                (&trace.reads[..], Median::of_trace(trace, self.now), Source::Control)
+            }
+            None if level == settings.level => (self.reads, self.median, Source::Shown),
+            None => (&[][..], None, Source::Shown),
         };
+        let first = reads.first().filter(|read| is_scripted(self.params) && read.value.is_some());
+        if let Some(read) = first.filter(|read| self.now < read.ended) {
+            let elapsed = Some(self.now.saturating_sub(read.invoked));
+            return Bar { elapsed, ..measured(read.latency(), Source::Underway) };
+        }
         let bar = match median {
             Some(Median::Answered(median)) => measured(median, source),
             Some(Median::Failed) => measured(Time::ZERO, Source::Failed),

@@ -270,6 +270,7 @@ impl ClusterDiagram for Latency {
                     median,
                     race,
                     now,
+                    reads: &traced.reads,
                     rows: &traced.rows,
                     has_faults: traced.has_faults,
                 };

@@ -17,6 +17,8 @@ pub const EVENTS_MAX: u64 = 40_000;
 /// One message of a journey.
 #[derive(Clone)]
 pub struct Hop {
+    /// The message's id in its run.
+    pub id: u32,
     /// The sender.
     pub from: NodeId,
     /// The receiver.
@@ -29,8 +31,8 @@ pub struct Hop {
     pub found_down: bool,
     /// True if the message is lost.
     pub is_lost: bool,
-    /// True if the message answers a read with a written value, which `label` then shows.
-    pub reports_value: bool,
+    /// The written value with which the message answers a read.
+    pub value: Option<Value>,
     /// True if the message requests, serves or answers the read.
     pub carries_read: bool,
     /// The kind of a message between replicas.
@@ -172,25 +174,23 @@ impl Trace {
     }
 }
 
-/// Returns true if a message answers a read with a value that has been written.
-fn reports_value(message: &<Cluster<Store> as Machine>::Msg) -> bool {
+/// Returns the value with which a message answers a read, if that value has been written.
+fn reported_value(message: &<Cluster<Store> as Machine>::Msg) -> Option<Value> {
     const NEVER_WRITTEN: Value = 0;
-    match message {
-        WireMessage::Response(_, outcome, _)
+    let value = match message {
+        WireMessage::Response(_, Outcome::Read(value, _), _)
         | WireMessage::Peer(StoreMsg::Levels(
-            levels::PeerMessage::Outcome(_, outcome, _)
-            | levels::PeerMessage::Raft(raft::Message::Relay(_, outcome)),
-        )) => matches!(outcome, Outcome::Read(value, _) if *value != NEVER_WRITTEN),
-        WireMessage::Peer(StoreMsg::Abd(register::PeerMessage::Answer { copy, .. })) => {
-            copy.value != NEVER_WRITTEN
-        }
-        _ => false,
-    }
+            levels::PeerMessage::Outcome(_, Outcome::Read(value, _), _)
+            | levels::PeerMessage::Raft(raft::Message::Relay(_, Outcome::Read(value, _))),
+        )) => *value,
+        WireMessage::Peer(StoreMsg::Abd(register::PeerMessage::Answer { copy, .. })) => copy.value,
+        _ => return None,
+    };
+    (value != NEVER_WRITTEN).then_some(value)
 }
 
 /// A message that was sent while the client waited for a read.
 struct SentMessage {
-    id: u32,
     hop: Hop,
     /// The index of the message whose arrival caused this one.
     cause: Option<usize>,
@@ -307,13 +307,14 @@ impl Observer<Cluster<Store>> for Tracer {
             SimEvent::Noted(_, Note::Client(note)) => self.on_note(at, *note),
             SimEvent::Sent(flight) if pending.is_some() => {
                 let hop = Hop {
+                    id: flight.id.0,
                     from: flight.from,
                     to: flight.to,
                     sent: at,
                     ended: flight.due,
                     is_lost: flight.loss.is_some(),
                     found_down: false,
-                    reports_value: reports_value(&flight.msg),
+                    value: reported_value(&flight.msg),
                     carries_read: text::operation::<Store>(&flight.msg) == pending,
                     kind: match &flight.msg {
                         WireMessage::Peer(message) => Some(Store::message_kind(message)),
@@ -328,23 +329,26 @@ impl Observer<Cluster<Store>> for Tracer {
                 };
                 let cause = self.arrival.filter(is_cause);
 
-                self.messages.push(SentMessage { id: flight.id.0, hop, cause });
+                self.messages.push(SentMessage { hop, cause });
             }
             SimEvent::Arrived(flight) if pending.is_some() => {
-                self.arrival = self.messages.iter().rposition(|message| message.id == flight.id.0);
+                self.arrival =
+                    self.messages.iter().rposition(|message| message.hop.id == flight.id.0);
                 if matches!(flight.msg, WireMessage::Response(id, ..) if Some(id) == pending) {
                     self.response = self.arrival;
                 }
             }
             // A crash or a partition can destroy a message that is already in flight.
             SimEvent::Lost(flight, reason) => {
-                if let Some(message) = self.messages.iter_mut().rfind(|it| it.id == flight.id.0) {
+                if let Some(message) = self.messages.iter_mut().rfind(|it| it.hop.id == flight.id.0)
+                {
                     (message.hop.is_lost, message.hop.ended) = (true, at);
                     message.hop.found_down = *reason == sim::LossReason::Down;
                 }
             }
             SimEvent::Held(flight) | SimEvent::Released(flight) => {
-                if let Some(message) = self.messages.iter_mut().rfind(|it| it.id == flight.id.0) {
+                if let Some(message) = self.messages.iter_mut().rfind(|it| it.hop.id == flight.id.0)
+                {
                     message.hop.ended = flight.due;
                 }
             }

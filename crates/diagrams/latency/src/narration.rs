@@ -3,14 +3,15 @@
 //! A *race* is a pair of reads that start together, at a weak and at a strong consistency level. A
 //! *cue* is one sentence with the time that it describes. A *hop* is a message that a read needs.
 
-use super::diagram::Store;
+use super::diagram::{Store, is_scripted};
 use super::journey::Hop;
 use super::params::{AckPolicy, ConsistencyLevel, Params};
 use super::race::{Race, RacingRead};
 use super::reason::fact;
-use figure::{Cause, Cue, CueKind, Fact, FactKind, sentences};
+use figure::run::Run as _;
+use figure::{Cause, Cue, CueKind, Fact, FactKind, KeyMessage, sentences};
 use i18n::tr;
-use machine::Time;
+use machine::{NodeSet, Time};
 use protocols::store::client::Op;
 use scene::number::duration;
 use store_kit::cluster::text::assignment;
@@ -32,7 +33,11 @@ pub fn narrate(
             | "{count} replicas store the data. You are in {region}." % sites.servers.len(),
         region = sites.own_region_name()
     );
-    let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, text)];
+    let start = story_start(params, run, report);
+    let actors = NodeSet::first(report.servers()).iter().chain([sites.own_client()]);
+    let opening =
+        Cue::new(CueKind::Introduction, start, text).about(actors.map(|it| report.actor(it)));
+    let mut cues = vec![if start > Time::ZERO { opening.starting_story() } else { opening }];
     cues.extend(narrator.faults());
     // The first election is part of the configuration.
     cues.extend(narrator.elections().into_iter().skip(1));
@@ -55,9 +60,11 @@ pub fn narrate(
                 // The first write is brief.
                 let cue = match has_written {
                     true => write_cue(params, &narrator, operation, &text),
-                    false => Cue::new(CueKind::Write, operation.invoked, text)
-                        .named(tr!("request" => "write")),
+                    false => Cue::new(CueKind::Write, operation.invoked, text),
                 };
+                let is_first = !has_written || operation.invoked == start;
+                let cue = if is_first { cue.named(tr!("request" => "write")) } else { cue };
+                let cue = cue.about([report.actor(client)]).showing(report.key_messages(operation));
                 cues.push(cue.until(operation.ended.unwrap_or_default()).outcome());
                 has_written = true;
             }
@@ -69,7 +76,30 @@ pub fn narrate(
     for race in races {
         cues.extend(narrate_race(race, params, report));
     }
+    // Random crashes go on after a script has ended, but they are no part of its story.
+    if is_scripted(params) && params.values.has_random_faults() {
+        let last_input = run.inputs().last().map(|input| input.at);
+        let answers = report.operations().iter().map(|it| it.ended.unwrap_or(run.end()));
+        let end = answers.chain(races.iter().map(|race| race.by_arrival()[1].read.ended)).max();
+        if let Some(end) = end.filter(|_| end >= last_input) {
+            cues.iter_mut().for_each(|cue| cue.is_optional |= cue.at > end);
+        }
+    }
     cues
+}
+
+/// Returns the time at which the story starts. If a script opens with two writes of another client,
+/// the first is preparation: it only stores the value that the second replaces.
+pub fn story_start(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) -> Time {
+    let ([first, second, ..], [a, b, ..]) = (report.operations(), run.inputs()) else {
+        return Time::ZERO;
+    };
+    let is_preparation = matches!((first.op, second.op), (Op::Write(key, _), Op::Write(other, _)) if key == other)
+        && (first.invoked, second.invoked) == (a.at, b.at)
+        && first.id.client == second.id.client
+        && first.id.client != params.texts.sites().own_client()
+        && first.answered_by(second.invoked);
+    if is_preparation { second.invoked } else { Time::ZERO }
 }
 
 /// Returns the cue for a successful write, which adds its wait to the sentence `text`.
@@ -105,6 +135,7 @@ fn narrate_race(race: &Race, params: &Params, report: &ClusterReport<'_>) -> Vec
     };
     let start =
         Cue::new(CueKind::Race, race.start(), text).until(first_end).named(tr!("reads start"));
+    let start = start.about([report.actor(sites.own_client())]);
     let mut cues = vec![start, result_cue(faster, params, report).until(last_end)];
     for (index, hop) in slower.read.hops.iter().enumerate() {
         if hop.ended > first_end
@@ -114,7 +145,15 @@ fn narrate_race(race: &Race, params: &Params, report: &ClusterReport<'_>) -> Vec
             let fact = fact(kind, report, (slower.level, &slower.read), std::slice::from_ref(hop));
             let at = if hop.is_lost { hop.ended } else { hop.sent.max(first_end) };
             let cue = Cue::new(CueKind::ReadMessage, at, text).stating(fact).until(last_end);
+            let cue = cue.about([hop.from, hop.to].map(|it| report.actor(it)));
             cues.extend((at < last_end).then_some(cue));
+        }
+    }
+    // Each message belongs to the sentence during which it sets off.
+    for (target, hop) in race.reads.iter().flat_map(RacingRead::messages) {
+        let cue = cues.iter_mut().filter(|cue| cue.at <= hop.sent).max_by_key(|cue| cue.at);
+        if let Some(cue) = cue.filter(|_| hop.from != hop.to && hop.ended <= last_end) {
+            *cue = cue.clone().showing([KeyMessage { target, sent: hop.sent, ended: hop.ended }]);
         }
     }
     let name = if slower.read.value.is_some() { tr!("last answer") } else { tr!("read failed") };
@@ -192,7 +231,7 @@ fn describe_hop(
 pub fn result_cue(racer: &RacingRead, params: &Params, report: &ClusterReport<'_>) -> Cue {
     let read = &racer.read;
     let (name, time) = (racer.name(), duration(read.latency().as_us()));
-    let cue = |kind, text| Cue::new(kind, read.ended, text);
+    let cue = |kind, text| Cue::new(kind, read.ended, text).about([report.actor(read.id.client)]);
     let cause = || {
         let operation = report.operations().iter().find(|it| it.id == read.id);
         report.cause(operation.filter(|_| racer.level == params.values.level)?)

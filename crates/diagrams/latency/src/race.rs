@@ -6,11 +6,14 @@
 
 use super::curve::ROWS;
 use super::diagram::{Latency, Store};
-use super::journey::{EVENTS_MAX, Journey, Trace};
+use super::journey::{EVENTS_MAX, Hop, Journey, Trace};
 use super::params::{ConsistencyLevel, Params, WritePath};
+use super::target::LatencyTarget;
+use figure::RunTarget;
 use figure::run::Run as _;
 use i18n::tr;
 use machine::Time;
+use scene::Target;
 use sim::{Input, Intervention};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -31,9 +34,19 @@ pub struct RacingRead {
     pub read: Journey,
     /// True if the read really began at the start of the race, so that its value is comparable.
     pub is_simultaneous: bool,
+    /// True if the read belongs to the control run.
+    pub is_control: bool,
 }
 
 impl RacingRead {
+    /// Returns the read's messages with their targets, including the lost ones of earlier attempts.
+    pub fn messages(&self) -> impl Iterator<Item = (Target, &Hop)> {
+        self.read.lost.iter().chain(&self.read.hops).map(|hop| match self.is_control {
+            true => (LatencyTarget::RivalMessage(hop.id).into(), hop),
+            false => (RunTarget::Message(hop.id).into(), hop),
+        })
+    }
+
     /// Returns the name of the read as a sentence takes it.
     pub fn name(&self) -> &'static str {
         names(self.level)[0]
@@ -180,14 +193,19 @@ fn races(params: &Params, run: &Run<Store>, main: &Trace, control: &Trace) -> Ve
         let Some(control_read) = comparable.min_by_key(distance) else { continue };
         let control_read = RacingRead {
             level: rival(settings.level),
+            is_control: true,
             is_simultaneous: control_read.invoked == read.invoked,
             read: control_read.starting_at(read.invoked),
         };
         seen_kinds.push(kind);
         let pause = Time::us(settings.length.as_us() / PAUSE_DIVISOR);
         next_start = read.ended.max(control_read.read.ended) + pause;
-        let shown_read =
-            RacingRead { level: settings.level, read: read.clone(), is_simultaneous: true };
+        let shown_read = RacingRead {
+            level: settings.level,
+            read: read.clone(),
+            is_simultaneous: true,
+            is_control: false,
+        };
         let reads =
             if is_control_weak { [control_read, shown_read] } else { [shown_read, control_read] };
         races.push(Race { reads });

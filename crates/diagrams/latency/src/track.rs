@@ -4,30 +4,55 @@
 //! Each *racer* has a stopwatch next to the map. On the map, it leaves a trail along its *hops*,
 //! which are the messages that it waits for.
 
-use super::diagram::Store;
-use super::journey::Hop;
+mod messages;
+
+use super::diagram::{Store, is_scripted};
 use super::params::{ConsistencyLevel, Params};
 use super::race::{self, Race, RacingRead};
 use super::target::LatencyTarget;
-use diagram_kit::parts::label::{is_free, try_fit};
-use diagram_kit::parts::replica::{self, Look};
+use diagram_kit::cast;
+use diagram_kit::parts::label::try_fit;
+use figure::run::Run as _;
 use i18n::tr;
-use store_kit::cluster::param_groups::Pace;
-use store_kit::cluster::{ClusterMonitor, MessageKind, Run, SHOWN_KEY};
-use store_kit::geography::{Map, Pins, Projection, ROUTE};
-
-use diagram_kit::cast::progress;
-use diagram_kit::parts::traveller::traveller;
 use machine::{NodeId, Time};
 use protocols::store::client::Value;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+use sim::Intervention;
+use store_kit::cluster::client_box::ClientBox;
+use store_kit::cluster::param_groups::Pace;
+use store_kit::cluster::{ClusterMonitor, Run, SHOWN_KEY, text};
+use store_kit::geography::{Map, Pins, Projection, ROUTE};
 
 /// Regions that are all within this distance of the first are too close together for a map.
 const MAP_SPREAD_MIN: f32 = 50.0;
-/// The distance between a link and the lane for each of its directions.
-const LANE_OFFSET: f32 = 3.5;
+/// The largest number of regions for which the map keeps its sides free for the clients.
+const SPACIOUS_REGIONS_MAX: usize = 3;
+
+/// The look of the outcome below a stopwatch.
+#[derive(Clone, Copy)]
+enum Badge {
+    Pending,
+    Bad,
+    Newest,
+    Plain,
+}
+
+impl Badge {
+    /// Returns the style of the badge, and the colour of its text.
+    fn styles(self) -> (Style, Token) {
+        let hollow = |token| Style::stroke(token, 1.5).filled(Token::Surface);
+        match self {
+            Self::Pending => (hollow(Token::Gray).dashed(), Token::Gray),
+            Self::Bad => (hollow(Token::Red), Token::Red),
+            Self::Newest => {
+                (hollow(Token::Blue).filled(Token::Blue), scene::tokens::text_on(Token::Blue))
+            }
+            Self::Plain => (hollow(Token::Ink), Token::Ink),
+        }
+    }
+}
 
 /// The data for the map and the stopwatches.
 pub struct Track<'a> {
@@ -67,11 +92,13 @@ impl Track<'_> {
         scene.add_hit(Hit::pointer_only(LatencyTarget::Route, label, map_area).symbol("waited"));
         let pins = self.draw_map(map_area, scene);
         self.racers().for_each(|racer| self.draw_trail(racer, &pins, scene));
-        pins.draw(self.run, self.monitor, scene);
+        pins.draw(self.run, self.monitor, self.rival_outcome().as_ref(), scene);
         pins.draw_names(self.monitor, &[], &|server| self.late_value(server), scene);
+        self.draw_faults(&pins, scene);
+        self.draw_reads(&pins, scene);
+        self.draw_other_messages(&pins, scene);
         let mut labelled = Vec::new();
         for racer in self.racers() {
-            self.draw_read(racer, &pins, scene);
             for (ends, count, time) in racer.read.round_trips(self.now()) {
                 // The stopwatch of a local read already has the time within the region.
                 if self.leaves_region(ends) && !labelled.contains(&ends) {
@@ -80,7 +107,6 @@ impl Track<'_> {
                 }
             }
         }
-        self.draw_writes(&pins, scene);
     }
 
     fn now(&self) -> Time {
@@ -97,23 +123,23 @@ impl Track<'_> {
     }
 
     /// Returns the outcome of a read so far, with the look of its badge.
-    fn outcome(&self, racer: Option<&RacingRead>) -> (String, Look) {
+    fn outcome(&self, racer: Option<&RacingRead>) -> (String, Badge) {
         let Some(racer @ RacingRead { read, .. }) = racer else {
-            return (tr!("not started").to_owned(), Look::Crashed);
+            return (tr!("not started").to_owned(), Badge::Pending);
         };
         let (text, look) = match racer.value() {
-            _ if self.now() < read.ended => (tr!("waiting"), Look::Crashed),
-            _ if read.is_refused => (tr!("refused"), Look::Faulty),
-            _ if read.is_timed_out => (tr!("timed out"), Look::Faulty),
-            _ if read.value.is_none() => (tr!("failed"), Look::Faulty),
-            Some(value) if read.is_stale => return (tr!("stale: {value}"), Look::Faulty),
+            _ if self.now() < read.ended => (tr!("waiting"), Badge::Pending),
+            _ if read.is_refused => (tr!("refused"), Badge::Bad),
+            _ if read.is_timed_out => (tr!("timed out"), Badge::Bad),
+            _ if read.value.is_none() => (tr!("failed"), Badge::Bad),
+            Some(value) if read.is_stale => return (tr!("stale: {value}"), Badge::Bad),
             Some(value) if read.key == SHOWN_KEY && read.value == self.newest => {
-                return (tr!("newest: {value}"), Look::Solid(Token::Blue));
+                return (tr!("newest: {value}"), Badge::Newest);
             }
             // A read that is not stale can still miss a write that has not finished.
-            Some(value) => return (value, Look::Hollow),
+            Some(value) => return (value, Badge::Plain),
             // The read really ran at another time than its rival, so its value is left out.
-            None => (tr!("answered"), Look::Hollow),
+            None => (tr!("answered"), Badge::Plain),
         };
         (text.to_owned(), look)
     }
@@ -164,11 +190,19 @@ impl Track<'_> {
         if !regions.contains(&own_region) {
             regions.push(own_region);
         }
-        let radius =
-            if area.h < 180.0 || scene.is_narrow() { 12.0 } else { replica::radius(scene, 22.0) };
-        // The margin on the right is for the client, and the one below is for a name.
-        let inner = Rect { w: area.w - radius - 38.0, h: area.h - 38.0, ..area };
-        let inner = inner.inset(17.0, radius);
+        let is_crowded = regions.len() > SPACIOUS_REGIONS_MAX;
+        let radius = match (cast::fills_page(scene), is_crowded) {
+            _ if area.h < 180.0 || scene.is_narrow() => 12.0,
+            (true, false) => 22.0,
+            (false, true) => 12.0,
+            _ => 17.0,
+        };
+        // The margins at the sides are for the clients, and those above and below are for names.
+        let (margin, top) = match is_crowded {
+            true => (radius + 20.0, 20.0),
+            false => (Pins::client_margin(radius).min(area.w / 4.0), 6.0),
+        };
+        let inner = Rect { y: area.y + top, h: area.h - 44.0, ..area }.inset(margin, radius);
         let location = |region: &usize| sites.matrix.regions()[*region].coordinates;
         let locations: Vec<_> = regions.iter().filter_map(location).collect();
         let projection = Projection::of(&locations, inner);
@@ -186,88 +220,49 @@ impl Track<'_> {
             points = (0..regions.len()).map(point).collect();
         }
         let index = |region| regions.iter().position(|other| *other == region).unwrap_or_default();
-        Pins::new(sites, area, radius, &|region| points[index(region)])
-    }
-
-    /// Returns the point that a message has reached. A lost message stops on its way.
-    fn position(&self, hop: &Hop, pins: &Pins<'_>) -> Point {
-        let end =
-            if hop.is_lost { pins.stop(self.monitor, (hop.from, hop.to)) } else { pins.of(hop.to) };
-        pins.of(hop.from).lerp(end, progress(hop.sent, hop.ended, self.now()))
-    }
-
-    /// Draws the path of a read so far. Each direction of a link has a lane of its own.
-    fn draw_trail(&self, racer: &RacingRead, pins: &Pins<'_>, scene: &mut Scene) {
-        for hop in
-            racer.read.lost.iter().chain(&racer.read.hops).filter(|hop| hop.sent < self.now())
-        {
-            let (from, to) = (pins.of(hop.from), pins.of(hop.to));
-            let scale = LANE_OFFSET / from.distance(to).max(1.0);
-            let in_lane = |at: Point| at.offset((from.y - to.y) * scale, (to.x - from.x) * scale);
-            let (reached, has_ended) = (in_lane(self.position(hop, pins)), hop.ended <= self.now());
-            if self.leaves_region([hop.from, hop.to]) {
-                scene.line(in_lane(from), reached, Style::stroke(ROUTE, 2.0));
-                if has_ended && !hop.is_lost {
-                    let tip = in_lane(from.lerp(to, 0.8));
-                    scene.arrow_head(in_lane(from), tip, 6.0, Style::fill(ROUTE));
-                }
-            }
-            if has_ended && hop.is_lost {
-                scene.mark(reached, Shape::Cross, 6.0, Style::stroke(Token::Red, 2.5));
+        let mut pins = Pins::new(sites, area, radius, &|region| points[index(region)]);
+        for input in self.run.inputs() {
+            if let Intervention::Command { node, .. } = input.intervention
+                && node.index() >= sites.servers.len()
+            {
+                pins.add_client(node, pins.of(node));
             }
         }
+        pins
+    }
+
+    /// Returns the outcome of the control run's read, while the read on screen is still waiting.
+    fn rival_outcome(&self) -> Option<ClientBox> {
+        let [faster, slower] = self.race.filter(|_| is_scripted(self.params))?.by_arrival();
+        let is_shown = faster.is_control
+            && faster.is_simultaneous
+            && faster.read.key == SHOWN_KEY
+            && (faster.read.ended..slower.read.ended).contains(&self.now());
+        let value =
+            text::value_or(faster.read.value.filter(|_| is_shown)?, tr!("value" => "nothing"));
+        Some(match faster.read.is_stale {
+            true => ClientBox {
+                activity: [tr!("got {value}: stale"), tr!("stale").to_owned()],
+                token: Token::Red,
+            },
+            false => ClientBox { activity: [tr!("got {value}"), value], token: Token::Ink },
+        })
     }
 
     /// Explains why a replica has another value than the stale one that it returned in the race.
     fn late_value(&self, server: usize) -> Option<String> {
-        let value = self.monitor.snapshot().nodes[server].server.value;
+        let node = &self.monitor.snapshot().nodes[server];
+        // The picture also shows a value that is not committed yet.
+        let has_pending =
+            node.log.iter().any(|log| log.entries.iter().any(|it| it.index > log.commit));
         let was_too_early = |RacingRead { read, .. }: &&RacingRead| {
             self.params.values.clients.pace == Pace::Manual
                 && read.ended <= self.now()
                 && (read.key, read.is_stale) == (SHOWN_KEY, true)
-                && read.value != Some(value)
+                && (has_pending || read.value != Some(node.server.value))
                 && read.hops.last().is_some_and(|response| response.from.index() == server)
         };
         let value = self.racers().find(was_too_early)?.value()?;
         Some(tr!("had {value} when read"))
-    }
-
-    /// Draws the message that a read is waiting for.
-    fn draw_read(&self, racer: &RacingRead, pins: &Pins<'_>, scene: &mut Scene) {
-        let now = self.now();
-        if let Some(hop) = racer.read.hops.iter().rfind(|hop| hop.sent <= now && now < hop.ended) {
-            let label = match racer.level {
-                // The value of a read from another time cannot be compared with its rival's.
-                _ if hop.reports_value && !racer.is_simultaneous => tr!("message" => "value"),
-                // The leader's check is a round of heartbeats.
-                ConsistencyLevel::ReadIndex if hop.kind == Some(MessageKind::Heartbeat) => {
-                    tr!("Am I still the leader?")
-                }
-                ConsistencyLevel::ReadIndex if hop.kind == Some(MessageKind::Ack) => tr!("Yes"),
-                _ => &hop.label,
-            };
-            traveller(scene, self.position(hop, pins), &[label], ROUTE, true);
-        }
-    }
-
-    /// Draws the writes of a scripted run on their way between replicas.
-    fn draw_writes(&self, pins: &Pins<'_>, scene: &mut Scene) {
-        let snapshot = self.monitor.snapshot();
-        if self.params.values.clients.pace != Pace::Manual {
-            return;
-        }
-        for flight in &snapshot.in_flight {
-            let (from, to) = flight.ends;
-            let is_between_replicas = from.max(to).index() < snapshot.servers;
-            if is_between_replicas
-                && matches!(flight.kind, MessageKind::Append | MessageKind::Write)
-            {
-                let at = pins.of(from).lerp(pins.of(to), flight.progress(self.now()));
-                let label = ClusterMonitor::message_label(self.run, flight.id);
-                if is_free(scene, Rect::around(at, 6.0, 6.0)) {
-                    traveller(scene, at, &[&label], Token::Blue, false);
-                }
-            }
-        }
     }
 }

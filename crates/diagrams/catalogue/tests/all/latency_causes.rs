@@ -166,9 +166,8 @@ fn the_answer_to_why_follows_the_messages_of_the_read() {
 fn the_first_race_has_this_narration() {
     let cues = bounded_run(&ENTRY, &format!("latency?{SCRIPT}")).narration().cues;
     let expected = [
-        "3 replicas store the data. You are in Singapore.",
-        "A client in Virginia writes x = 1.",
-        "A client in Virginia writes x = 2. The write waits for a majority.",
+        "3 replicas store the data. You are in Singapore. A client in Virginia writes x = 2. The \
+         write waits for a majority.",
         "Your local read races a linearizable read.",
         "The local read takes 1 ms, but returns the stale x = 1. The other must ask the leader.",
         "The leader checks with Dublin that it still leads.",

@@ -5,9 +5,8 @@ use super::pins::move_apart;
 use super::trip::{BADGE_RADIUS, LEGS_MAX, Leg, Term, Trip, draw_badge, draw_terms};
 use super::{Map, Pins, Projection, ROUTE, Sites};
 use crate::cluster::{ClusterMonitor, MessageKind, ObservableStore, Role, Run, message_style};
+use diagram_kit::cast::{self, Fill, Message, Value};
 use diagram_kit::parts::label::{extent, is_free, try_fit};
-use diagram_kit::parts::pill::pill;
-use diagram_kit::parts::replica::Look;
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use diagram_kit::plot::Plot;
 use diagram_kit::target::MapTarget;
@@ -16,7 +15,7 @@ use geo::Coordinates;
 use i18n::tr;
 use machine::NodeId;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The legend symbols that the map adds to those of the cluster views.
 pub const LEGEND: &[LegendSymbol] = &[
@@ -82,7 +81,7 @@ impl<S: ObservableStore> MapView<'_, S> {
         marks.extend(self.better_leader.map(|region| points[region]));
         let mut terms = trip.terms(self.shows_latency);
         terms.extend(self.draw_better_route(&points, &pins, scene));
-        pins.draw(self.run, self.monitor, scene);
+        pins.draw(self.run, self.monitor, None, scene);
         let is_unused = |region: &usize| !scene.print && !sites.servers.contains(region);
         let unused: Vec<usize> = (0..regions.len()).filter(is_unused).collect();
         marks.extend(unused.iter().map(|region| points[*region]));
@@ -223,7 +222,7 @@ impl<S: ObservableStore> MapView<'_, S> {
             let (cross, red) = (stop.toward(from, 16.0), Style::stroke(Token::Red, 2.5));
             scene.line(from, cross.toward(from, 18.0), red);
             scene.arrow_head(from, cross.toward(from, 11.0), 6.5, Style::fill(Token::Red));
-            scene.mark(cross, Shape::Cross, 6.0, red);
+            cast::cross(scene, cross);
             let label = tr!("The request cannot reach the leader.");
             scene.add_hit(link_hit(MapTarget::AwaitedRoute, label, from, cross));
             marks.extend((1..=8_u8).map(|step| from.lerp(cross, f32::from(step) / 8.0)));
@@ -289,14 +288,16 @@ impl<S: ObservableStore> MapView<'_, S> {
                 at.x = rect.right() + if area.is_narrow() { 14.0 } else { 28.0 };
             }
         };
-        for (text, is_newest) in [(tr!("new value"), true), (tr!("old value"), false)] {
-            item(text, &|at, scene| scene.circle(at, 5.5, Look::of(false, is_newest).styles().0));
+        for (text, fill) in [(tr!("new value"), Fill::Solid), (tr!("old value"), Fill::Hollow)] {
+            item(text, &|at, scene| {
+                _ = cast::disc(scene, Rect::around(at, 5.5, 5.5), &Value::new("", fill))
+            });
         }
         if has_unused_regions {
             item(tr!("add a replica"), &draw_plus);
         }
         if !self.is_scripted {
-            item(tr!("message"), &draw_dot);
+            item(tr!("message"), &|at, scene| _ = cast::faint_dot(scene, at));
         }
     }
 
@@ -307,7 +308,8 @@ impl<S: ObservableStore> MapView<'_, S> {
         let mut flights: Vec<_> = snapshot.in_flight.iter().collect();
         flights.retain(|it| {
             self.sites.is_between_regions(it.ends)
-                && !snapshot.is_routine(it.kind, it.ends, it.sent)
+                && (!snapshot.is_routine(it.kind, it.ends, it.sent)
+                    || scene.beat.key_messages.contains(&RunTarget::Message(it.id).into()))
         });
         // Acknowledgements have no label, and go beneath the other messages.
         machine::sort_by_key(&mut flights, |it| {
@@ -315,23 +317,18 @@ impl<S: ObservableStore> MapView<'_, S> {
         });
         let mut labels = 0;
         for flight in flights {
-            let (from, share) = (pins.of(flight.ends.0), flight.progress(snapshot.at));
-            let at = match flight.will_be_lost {
-                true => from.lerp(pins.stop(self.monitor, flight.ends), 2.0 * share),
-                false => from.lerp(pins.of(flight.ends.1), share),
-            };
-            let mut rect = None;
-            if self.is_scripted && labels < LABELS_MAX && flight.kind != MessageKind::Ack {
-                let label = ClusterMonitor::message_label(self.run, flight.id);
-                rect = pill(scene, at, &label, Token::Ink, false);
+            let path = pins.path(self.monitor, flight.ends, flight.will_be_lost);
+            let share = cast::progress(flight.sent, flight.due, snapshot.at);
+            let target = RunTarget::Message(flight.id).into();
+            let has_token = scene.beat.key_messages.contains(&target)
+                || self.is_scripted && labels < LABELS_MAX && flight.kind != MessageKind::Ack;
+            let rect = if has_token {
                 labels += 1;
-            }
-            let rect = rect.unwrap_or_else(|| {
-                if is_free(scene, Rect::around(at, 6.0, 6.0)) {
-                    draw_dot(at, scene);
-                }
-                Rect::around(at, 7.0, 7.0)
-            });
+                let value = self.monitor.message_token(self.run, flight.id);
+                Message { target, value }.draw(scene, path, share)
+            } else {
+                cast::faint_dot(scene, path.0.lerp(path.1, share))
+            };
             let hit = Hit::pointer_only(RunTarget::Message(flight.id), tr!("message"), rect);
             scene.add_hit(hit.symbol(message_style(flight.kind).symbol));
         }
@@ -389,8 +386,4 @@ fn draw_plus(at: Point, scene: &mut Scene) {
     for (dx, dy) in [(4.0, 0.0), (0.0, 4.0)] {
         scene.line(at.offset(-dx, -dy), at.offset(dx, dy), Style::stroke(Token::Gray, 1.5));
     }
-}
-
-fn draw_dot(at: Point, scene: &mut Scene) {
-    scene.circle(at, 2.5, Style::fill(Token::Gray));
 }

@@ -1,16 +1,17 @@
-//! The replicas and the reader's client on a map, with their names and the labels of their links.
+//! The replicas and the clients on a map, with their names and the labels of their links.
 //!
-//! A *pin* is the position of a replica or of that client. Links are straight lines between pins,
+//! A *pin* is the position of a replica or of a client. Links are straight lines between pins,
 //! not the routes of real cables.
 
+mod clients;
+
 use super::Sites;
-use crate::cluster::{
-    ClusterMonitor, ObservableStore, Role, Run, draw_partition_mark, process_name,
-};
+use crate::cluster::client_box::ClientBox;
+use crate::cluster::{ClusterMonitor, ObservableStore, Role, Run, draw_partition_mark};
+use diagram_kit::cast::{self, Client, Line};
 use diagram_kit::parts::pill::pill;
 use diagram_kit::plot::Plot;
 use diagram_kit::target::ClusterTarget;
-use figure::RunTarget;
 use figure::names::node;
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -22,16 +23,15 @@ pub const ROUTE: Token = Token::Cyan;
 const TEXT: TextStyle = TextStyle::new(13.0).bold().middle();
 /// The room around a replica for the ring of a leader.
 const RING: f32 = 5.0;
-/// Half the width and half the height of the client's box.
-const CLIENT_REACH: (f32, f32) = (20.0, 12.0);
 
-/// The positions of the replicas and of the reader's client.
+/// The positions of the replicas and of the clients that are drawn.
 pub struct Pins<'a> {
     sites: &'a Sites,
     area: Rect,
     radius: f32,
     servers: Vec<Point>,
-    client: Point,
+    /// The room of each client, starting with the reader's.
+    clients: Vec<(NodeId, Rect)>,
 }
 
 impl<'a> Pins<'a> {
@@ -44,28 +44,35 @@ impl<'a> Pins<'a> {
     ) -> Self {
         let mut servers: Vec<Point> = sites.servers.iter().map(|it| position(*it)).collect();
         move_apart(&mut servers, 2.0 * (radius + RING));
-        let (home, clearance) = (position(sites.region_of(sites.own_client())), radius + 26.0);
-        let is_free = |at: &Point| {
-            area.inset(CLIENT_REACH.0 + 2.0, CLIENT_REACH.1).contains(*at)
-                && servers.iter().all(|server| server.distance(*at) > clearance)
-                && (*at == home
-                    || servers.iter().all(|it| at.distance_to_line(home, *it) > radius + 8.0))
-        };
-        // The client takes the first free position at or near its region.
-        let offsets = [(0.0, 0.0), (1.4, 0.0), (1.1, 0.0), (-1.4, 0.0), (0.0, -1.2), (0.0, 1.2)];
-        let candidates = offsets.map(|(x, y)| home.offset(x * clearance, y * clearance));
-        let client = candidates.into_iter().find(is_free);
-        let client = client.unwrap_or(area.inset(24.0, 14.0).nearest(home.offset(0.0, clearance)));
-        Self { sites, area, radius, servers, client }
+        let mut pins = Self { sites, area, radius, servers, clients: Vec::new() };
+        pins.add_client(sites.own_client(), position(sites.region_of(sites.own_client())));
+        pins
     }
 
-    /// Returns a node's position. Another client has the position of its nearest replica.
+    /// Returns a node's position. A client without a pin has the position of its nearest replica.
     pub fn of(&self, node: NodeId) -> Point {
-        match node.index().checked_sub(self.servers.len()) {
-            None => self.servers[node.index()],
-            Some(client) if client == self.sites.own_client_index => self.client,
-            Some(client) => self.servers[self.sites.home(client).index()],
+        match (node.index().checked_sub(self.servers.len()), self.room(node)) {
+            (None, _) => self.servers[node.index()],
+            (_, Some(room)) => room.center(),
+            (Some(client), None) => self.servers[self.sites.home(client).index()],
         }
+    }
+
+    /// Returns the area of a replica's circle, or of a client's symbol.
+    pub fn body(&self, node: NodeId) -> Rect {
+        self.room(node).map_or(Rect::around(self.of(node), self.radius, self.radius), Client::body)
+    }
+
+    /// Returns the path of a message between the outlines of two nodes. A message that `stops` on its
+    /// way has a shorter path.
+    pub fn path(&self, monitor: &ClusterMonitor, ends: (NodeId, NodeId), stops: bool) -> Line {
+        let (from, to) = (self.of(ends.0), self.of(ends.1));
+        // A steep path ends before the texts above and below a client.
+        let is_steep = (to.y - from.y).abs() > (to.x - from.x).abs();
+        let outline = |node| self.room(node).filter(|_| is_steep).unwrap_or(self.body(node));
+        let reach = |node| (outline(node).h / 2.0).min(from.distance(to) * 0.45);
+        let end = if stops { self.stop(monitor, ends) } else { to.toward(from, reach(ends.1)) };
+        (from.toward(to, reach(ends.0)), end)
     }
 
     /// Returns the room of the line that separates the sides of a partition, if one side lies to
@@ -94,12 +101,14 @@ impl<'a> Pins<'a> {
         from.lerp(to, share.filter(|share| (0.0..1.0).contains(share)).unwrap_or(0.5))
     }
 
-    /// Draws the boundary of a partition, or else a mark on each blocked link.
-    fn draw_partition(&self, monitor: &ClusterMonitor, scene: &mut Scene) {
+    /// Draws the boundary of a partition, or else a mark on each blocked link. A new boundary
+    /// has only the `share` of its length.
+    fn draw_partition(&self, monitor: &ClusterMonitor, share: f32, scene: &mut Scene) {
         let label = tr!("Messages between these regions are lost.");
         let hit = |rect| Hit::pointer_only(ClusterTarget::Partition, label, rect).symbol("cut");
         if let Some(line) = self.boundary(monitor) {
-            draw_zigzag(line, scene);
+            let ends = [line.y, line.bottom()].map(|y| Point { y, ..line.center() });
+            cast::zigzag(scene, ends.into(), share, &[]);
             scene.add_hit(hit(line));
             return;
         }
@@ -115,24 +124,26 @@ impl<'a> Pins<'a> {
         }
     }
 
-    /// Draws the partition, the replicas and the client.
+    /// Draws the partition, the replicas and the clients. `own_outcome` replaces the last outcome of
+    /// the reader's client.
     pub fn draw<S: ObservableStore>(
         &self,
         run: &Run<S>,
         monitor: &ClusterMonitor,
+        own_outcome: Option<&ClientBox>,
         scene: &mut Scene,
     ) {
-        self.draw_partition(monitor, scene);
-        let home = self.of(self.sites.home(self.sites.own_client_index));
-        scene.line(self.client, home, Style::stroke(ROUTE, 2.0));
+        let report = monitor.report(run, monitor.snapshot().at);
+        let change = report.record.connectivity_changes.iter().rfind(|it| it.at <= report.now);
+        let share = change.map_or(1.0, |it| scene.beat.grown_share(it.at.as_us()));
+        self.draw_partition(monitor, share, scene);
+        for (client, _) in &self.clients {
+            let home = self.sites.home(client.index() - self.servers.len());
+            let (from, to) = self.path(monitor, (*client, home), false);
+            scene.line(from, to, scene::HAIRLINE);
+        }
         monitor.draw_servers(run, &self.servers, self.radius, scene);
-        let rect = Rect::around(self.client, CLIENT_REACH.0, CLIENT_REACH.1);
-        scene.rect(rect, 5.0, Style::stroke(Token::Ink, 1.5).filled(Token::Surface));
-        scene.fit_text(rect, &[tr!("You")], TEXT);
-        let name = process_name(run, self.sites.own_client());
-        let (client, region) = (node::marked(&name), self.sites.own_region_name());
-        let label = tr!("You: client {client}, in {region}");
-        scene.add_hit(Hit::new(RunTarget::Process(&name), label, rect).symbol("client"));
+        self.draw_clients(&report, own_outcome, scene);
     }
 
     /// Names each replica's region, clear of the `dots` and of the links that requests may take, so
@@ -148,7 +159,7 @@ impl<'a> Pins<'a> {
         let reach = self.radius + RING;
         let mut room = Plot::over(self.area);
         room.occupied.extend(self.servers.iter().map(|at| Rect::around(*at, reach, reach)));
-        room.occupied.push(Rect::around(self.client, CLIENT_REACH.0, CLIENT_REACH.1));
+        room.occupied.extend(self.clients.iter().map(|(_, room)| *room));
         let pin_count = room.occupied.len();
         room.occupied.extend(dots.iter().map(|at| Rect::around(*at, 5.0, 5.0)));
         let is_leader = |index: usize| monitor.snapshot().nodes[index].server.role == Role::Leader;
@@ -156,6 +167,10 @@ impl<'a> Pins<'a> {
         let hub =
             self.servers[leader.unwrap_or(self.sites.home(self.sites.own_client_index).index())];
         self.servers.iter().for_each(|at| room.keep_clear(hub, *at));
+        for (client, rect) in &self.clients {
+            let home = self.of(self.sites.home(client.index() - self.servers.len()));
+            room.keep_clear(home, rect.center());
+        }
         let boundary = self.boundary(monitor);
         room.occupied.extend(boundary);
         if let Some(line) = boundary {
@@ -165,12 +180,13 @@ impl<'a> Pins<'a> {
         }
         let links = pin_count..room.occupied.len();
         for (index, at) in self.servers.iter().enumerate() {
-            let region = self.sites.region_name(index);
+            let (place, id) = (self.sites.region_name(index), node::marked(NodeId(index as u8)));
+            let region = &*tr!("{place} ({id})");
             let name = if is_leader(index) { tr!("{region}\nleader") } else { region.to_owned() };
             let full = note(index).map_or_else(|| name.clone(), |note| format!("{name}\n{note}"));
             let is_highest = self.servers.iter().all(|other| other.y >= at.y - self.radius);
             let toward = Point::new(0.0, if is_highest { -reach } else { reach });
-            let mut draw = |room: &mut Plot, text: &str| {
+            let draw = |room: &mut Plot, text: &str, scene: &mut Scene| {
                 let rect = room.draw_label(scene, (text, Token::Ink), &[*at], toward);
                 // A name that is far from its replica gets a pointer.
                 if let Some(end) =
@@ -180,12 +196,12 @@ impl<'a> Pins<'a> {
                 }
                 rect.is_some()
             };
-            if ![&full, &name, region].into_iter().any(|text| draw(&mut room, text)) {
+            if ![&full, &name, region, place].into_iter().any(|text| draw(&mut room, text, scene)) {
                 // On a crowded map, a name may cross a link or need a pointer, but is not left out.
                 room.occupied[links.clone()].fill(Rect::new(0.0, 0.0, 0.0, 0.0));
                 let count = room.occupied.len();
-                room.draw_callout(scene, (region, Token::Ink), *at, toward);
-                if room.occupied.len() == count {
+                room.draw_callout(scene, (place, Token::Ink), *at, toward);
+                if room.occupied.len() == count && !draw(&mut room, &id, scene) {
                     scene.report_dropped(&[region]);
                 }
             }
@@ -208,7 +224,8 @@ impl<'a> Pins<'a> {
         let fitting = wordings.iter().find(|text| text_width(text, TEXT.font) <= room);
         // The label of a short link goes beside it. A crowded map can do without that label.
         let beside = self.radius + 10.0;
-        let places = [(0.5, 0.0), (0.62, 0.0), (0.38, 0.0), (0.5, -beside), (0.5, beside)];
+        let places =
+            [(0.5, 0.0), (0.62, 0.0), (0.38, 0.0), (0.5, -beside), (0.5, beside), (0.25, -beside)];
         places[if fitting.is_some() { 0 } else { 3 }..].iter().find_map(|(share, dy)| {
             let at = from.lerp(to, *share).offset(0.0, *dy);
             pill(scene, at, fitting.unwrap_or(&wordings[1]), ROUTE, false)
@@ -218,16 +235,6 @@ impl<'a> Pins<'a> {
     fn links(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         (0..self.servers.len() as u8).flat_map(|b| (0..b).map(move |a| (NodeId(a), NodeId(b))))
     }
-}
-
-/// Draws the zigzag of a partition from the top of `rect` to its bottom.
-pub fn draw_zigzag(rect: Rect, scene: &mut Scene) {
-    let steps = ((rect.h / 9.0) as u16).max(4);
-    let corner = |step: u16| {
-        let (across, down) = (f32::from(step % 2), f32::from(step) / f32::from(steps));
-        Point::new(rect.x + rect.w * across, rect.y + rect.h * down)
-    };
-    scene.path().polyline((0..=steps).map(corner)).draw(Style::stroke(Token::Red, 2.5));
 }
 
 /// Separates points that are closer than `min_distance`.

@@ -18,7 +18,7 @@ use sim::LossReason;
 
 /// The largest number of legs that have a number and a description.
 pub const LEGS_MAX: usize = 3;
-/// The radius of the circle around a leg's number.
+/// Half the size of the room for a leg's number.
 pub const BADGE_RADIUS: f32 = 9.0;
 
 /// The messages of a critical path on one link.
@@ -238,9 +238,9 @@ impl<'a> Trip<'a> {
     }
 }
 
-/// Draws the number of a leg in a circle.
+/// Draws the number of a leg in a square, because a number in a circle is a value.
 pub fn draw_badge(number: usize, at: Point, scene: &mut Scene) {
-    scene.circle(at, BADGE_RADIUS, Style::fill(ROUTE));
+    scene.rect(Rect::around(at, BADGE_RADIUS - 1.0, BADGE_RADIUS - 1.0), 2.0, Style::fill(ROUTE));
     let style = TextStyle::new(13.0).bold().middle().token(Token::Surface);
     scene.text_middle(at, number.to_string(), style);
 }

@@ -22,7 +22,7 @@ const HIT_REACH_MIN: f32 = 9.0;
 
 /// Draws a small replica, as on the world map, with marks for its role and status.
 pub fn draw_server(input: &ViewInput<'_>, scene: &mut Scene, circle: (Point, f32), id: NodeId) {
-    draw_body(input, scene, circle, id, true);
+    draw_body(input, scene, circle, id, false);
     draw_state_mark(scene, circle, &input.snapshot.nodes[id.index()]);
 }
 
