@@ -382,14 +382,16 @@ impl Player {
 
     /// Draws the run at the playhead.
     pub fn paint(&mut self, context: &CanvasRenderingContext2d, dark: bool) {
+        self.scene.is_playing = false;
         self.figure.draw(self.frame, &mut self.scene);
         crate::paint(context, &self.scene, theme(dark), self.device_pixel_ratio);
         self.on_canvas = None;
     }
 
-    /// Draws the run at the playhead, but paints only the areas that have changed since the last
+    /// Draws a frame of a playback, and paints only the areas that have changed since the last
     /// call. After a call of `frame` or `paint`, it paints the whole picture.
     pub fn paint_changes(&mut self, context: &CanvasRenderingContext2d, dark: bool) {
+        self.scene.is_playing = true;
         self.figure.draw(self.frame, &mut self.scene);
         let (scene, theme, ratio) = (&self.scene, theme(dark), self.device_pixel_ratio);
         let earlier = self.on_canvas.take().filter(|(_, earlier_theme)| *earlier_theme == theme);

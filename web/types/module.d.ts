@@ -337,7 +337,7 @@ export class Player {
      */
     paint(context: CanvasRenderingContext2D, dark: boolean): void;
     /**
-     * Draws the run at the playhead, but paints only the areas that have changed since the last
+     * Draws a frame of a playback, and paints only the areas that have changed since the last
      * call. After a call of `frame` or `paint`, it paints the whole picture.
      */
     paint_changes(context: CanvasRenderingContext2D, dark: boolean): void;
@@ -384,6 +384,10 @@ export class Player {
      * Returns the plain answer to "Why?" about the result at the playhead, if there is one.
      */
     reason(): wire.Reason | undefined;
+    /**
+     * Returns the time from which a replay of the computed run leads to the time `result`.
+     */
+    replay_start(result: number): number;
     /**
      * Returns the report at the playhead, or `undefined` if it has not changed.
      */
@@ -459,6 +463,10 @@ export class Player {
      * Moves the playhead by one event.
      */
     step(forward: boolean): void;
+    /**
+     * Returns the time at which playback from the beginning starts, after any preparation.
+     */
+    story_start(): number;
     /**
      * Takes up to `count` of the runs that the curves still need.
      */

@@ -597,7 +597,15 @@ has_task: boolean,
 /**
  * True if the reader prefers reduced motion.
  */
-reduces_motion: boolean, };
+reduces_motion: boolean,
+/**
+ * True unless an author directs the playhead, for example with a story.
+ */
+allows_replay: boolean,
+/**
+ * True if the change belongs to the same gesture as the previous one, such as a slider's drag.
+ */
+continues_gesture: boolean, };
 
 /**
  * The playhead and the playback after a change.
@@ -631,7 +639,7 @@ command: PlaybackCommand, };
 /**
  * An instruction to a page's playback. With reduced motion, no command starts to play.
  */
-export type PlaybackCommand = { "kind": "keep" } | { "kind": "show", "time": number } | { "kind": "seek", "time": number } | { "kind": "play" } | { "kind": "replay", "time": number } | { "kind": "play-to-consequence" } | { "kind": "play-to-representative-time" } | { "kind": "continue-cycle" } | { "kind": "restart-cycle" };
+export type PlaybackCommand = { "kind": "keep" } | { "kind": "show", "time": number } | { "kind": "seek", "time": number } | { "kind": "play" } | { "kind": "replay", "time": number } | { "kind": "play-to-consequence" } | { "kind": "play-to-representative-time" } | { "kind": "continue-cycle" } | { "kind": "restart-cycle" } | { "kind": "offer-replay" } | { "kind": "replay-to-result" };
 
 /**
  * The comparison of a scenario's run under a reader's settings with its author's outcome.

@@ -6,7 +6,7 @@ use content::lessons;
 use suite::browser::{BrowserConfig, Screen, Theme};
 
 /// The button that replays the figure.
-const BUTTON: &str = ".front p > button";
+const BUTTON: &str = ".front p > button:first-child";
 
 /// Counts the words and numbers on the screen, without the texts for screen readers and the keyboard.
 const COUNT_WORDS: &str = r"const count = el => el.innerText.match(/\S*[\p{L}\d]\S*/gu)?.length ?? 0;

@@ -114,7 +114,7 @@ fn a_touch_screen_is_asked_for_a_tap() {
     let hint = "const { Player } = await imported(arguments[0], 'cap.js'); \
                 return new Player('cap').schema().hint";
     let hint = reader.run_async(hint, &[json!(site::url())]);
-    assert!(hint.as_str().is_some_and(|hint| hint.starts_with("Tap a client")), "{hint}");
+    assert!(hint.as_str().is_some_and(|hint| hint.starts_with("Tap a replica")), "{hint}");
 }
 
 #[test]

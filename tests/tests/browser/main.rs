@@ -68,6 +68,7 @@ mod reading_aids;
 mod reference;
 mod release;
 mod released_pages;
+mod replays;
 mod scenario_editor;
 mod scenario_sliders;
 mod sequences;

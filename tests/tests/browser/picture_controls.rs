@@ -24,7 +24,9 @@ fn open(reader: &Reader, id: &str, control: &str) -> String {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_key_and_a_tap_in_the_picture_do_the_same_as_the_folded_copy() {
     for screen in [Screen::DESKTOP, Screen::PHONE] {
-        let reader = Reader::blank(&BrowserConfig::new(screen, Theme::Light));
+        // Without a replay, the playhead stays on the result that the test compares.
+        let config = BrowserConfig::new(screen, Theme::Light);
+        let reader = Reader::blank(&BrowserConfig { reduced_motion: true, ..config });
         for (id, control) in CONTROLS {
             let button = open(&reader, id, control);
             let copy = format!(

@@ -203,6 +203,8 @@ class BivalentFigure extends HTMLElement {
   async #lead() {
     const figure = await this.start();
     if (!figure?.player) return null;
+    // The host page knows only the result of a change, and not its replay.
+    figure.replay.skipAutomatic();
     takeLead(figure);
     return figure;
   }

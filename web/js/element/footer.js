@@ -33,6 +33,8 @@ export function makeFooter(figure, reset, toggleControls) {
   const controls = make("button", { type: "button", onclick: toggleControls }, tr("Controls"));
   // css/reset.css explains how Reset and the link share this space.
   const corner = make("span", { className: "foot-end" }, reset.status, reset.button);
+  // Among the actions, Undo would change the figure's height after every first move of a control.
+  figure.texts?.then(() => figure.notes && figure.replay.isAllowed && corner.prepend(figure.notes.edits.button)).catch(() => {});
   if (isStandalone) return make("div", props, controls, figure.voice.el, corner);
   const share = make("button", { type: "button", onclick: () => figure.share() }, tr("Share", {}, "button"));
   const label = (corner.dataset.label = tr("Open the full page"));

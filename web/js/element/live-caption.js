@@ -41,7 +41,7 @@ export const captionOf = (owner) => owner.querySelector(":scope>[slot=caption]")
 
 /** @param {Figure} figure */
 function conclusionOf(figure) {
-  const time = figure.cycle?.outcome ?? (figure.playing ? figure.call("end") : figure.moment);
+  const time = figure.cycle?.outcome ?? figure.replay.result ?? (figure.playing ? figure.call("end") : figure.moment);
   const titles = figure.host.getAttribute("titles")?.split(/(?<!\\)\|/) ?? [];
   return ofRuns(
     figure.call("conclusions", time) ?? [],

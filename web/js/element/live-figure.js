@@ -3,6 +3,7 @@
 import { isBare, isObserved, isOn, isSmall, keyOf, sourceOf, viewOf, withKey, wordsOf } from "./attributes.js";
 import { makeBare } from "./bare.js";
 import { exposeParts } from "./footer.js";
+import { NAME } from "./loading.js";
 import { followSketch, pairedPlayer } from "./sketch.js";
 import { hasStory } from "./story-source.js";
 import { site } from "../site/addresses.js";
@@ -24,6 +25,7 @@ import { site } from "../site/addresses.js";
  */
 export function stateOf(figure, before) {
   if (!figure?.player) return null;
+  figure.replay.skipAutomatic();
   const isChanged = figure.isChanged || Boolean(before?.isChanged);
   const link = figure.link(!figure.playback.awaitsCycle);
   return { link, second: figure.secondRun, playing: figure.playing, isChanged };
@@ -38,6 +40,16 @@ export function stateOf(figure, before) {
 export function stateAfter(host, name, state) {
   if (state && name === "names") return { ...state, link: withKey(state.link, "names", keyOf(sourceOf(host), "names")) };
   return state && name === "repeat" ? { ...state, playing: isOn(host, name) } : state;
+}
+
+/**
+ * Returns true if the author or another figure directs the playhead, so that a control must not replay the run.
+ * @param {HTMLElement} host
+ */
+function isDirected(host) {
+  const isHalfOfPair = /** @type {ShadowRoot} */ (host.getRootNode()).host?.localName === NAME;
+  const lacksPlayback = wordsOf(host, "transport")?.length === 0;
+  return isHalfOfPair || lacksPlayback || hasStory(host) || ["steps", "clock", "against"].some((name) => host.hasAttribute(name));
 }
 
 /**
@@ -71,6 +83,7 @@ export function openFigure(host, { Figure, Player, module, language }, { box, ro
     deferTexts,
     cycle,
     second,
+    allowsReplay: () => !isDirected(host),
     hasChart: !isBare(host) && !isOn(host, "no-chart"),
   });
   if (!figure.player) return figure;

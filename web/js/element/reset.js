@@ -84,7 +84,7 @@ export class Reset {
     const figure = this.#figure;
     if (!figure.player) return;
     const isChanged = this.#isChanged;
-    if (!isChanged) this.#place = { moment: figure.moment, view: figure.stage.view };
+    if (!isChanged) this.#place = { moment: figure.replay.result ?? figure.moment, view: figure.stage.view };
     // Hiding the button would lose the focus, so it stays until the reader leaves it.
     const hasFocus = figure.host.shadowRoot?.activeElement === this.button;
     this.button.toggleAttribute("hidden", !isChanged && !hasFocus);

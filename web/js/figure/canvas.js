@@ -1,5 +1,5 @@
 // The picture: a canvas the figure paints, real buttons over what can be pointed at, and a loop
-// drawn round replicas. It never takes the page's scroll: a finger draws only in "part" mode, and drags
+// or a line that partitions the nodes. It never takes the page's scroll: a finger draws only in "part" mode, and drags
 // or moves only what it is put on.
 
 import { AltText } from "./alt-text.js";
@@ -58,7 +58,7 @@ export class Stage {
     this.part = button(tr("Draw a partition"), () => this.setDrawing(!this.drawing));
     this.part.setAttribute("aria-pressed", "false");
     this.part.hidden = figure.entry.gesture !== "loop";
-    this.part.title = tr("Draw a loop around some nodes to partition them from the others");
+    this.part.title = tr("Draw a line between nodes, or a loop around some of them, to partition the network");
     this.acts = h("div.acts");
     /** The actions that have no room in `acts`. They are under "More settings". */
     this.moreActs = h("div.acts");
@@ -144,6 +144,7 @@ export class Stage {
   /** @param {number} view the index of the view whose tab the reader has selected */
   openTab(view) {
     this.look(view);
+    if (this.isTimeless) this.figure.replay.skip();
     if (this.isTimeless) this.figure.pause();
     this.figure.guide.describeView();
   }
@@ -443,12 +444,13 @@ export class Stage {
     this.loop.removeAttribute("points");
   }
 
-  /** Does what the trail means: parts what a loop encloses, puts what was dragged. */
+  /** Does what the trail means: partitions along a loop or a line, puts what was dragged. */
   enclose(trail) {
     if (this.drawing) this.setDrawing(false);
     const action = this.means(trail);
     if (action) this.figure.act(action);
-    else if (this.gesture === "loop") this.figure.status(tr("The loop must enclose some of the nodes, but not all of them."));
+    else if (this.gesture === "loop")
+      this.figure.status(tr("A line must pass between nodes. A loop must enclose some of the nodes, but not all of them."));
   }
 
   /** What is at a place of the scene, with its rectangle in the window. */

@@ -7,6 +7,9 @@ import { tr } from "../i18n.js";
 /** @import { Choice, Issue, PlaybackState, Reaction } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
+/** @type {WeakMap<Figure, object>} the gesture of each figure's last change of a control */
+const gestures = new WeakMap();
+
 /**
  * Sets a parameter. The playhead stays where it is, unless a scenario is performed again, or a run that counts steps
  * was at its end.
@@ -16,6 +19,7 @@ import { tr } from "../i18n.js";
  * @returns {Issue | undefined} the problem with the value, if there is one
  */
 export function setParameter(figure, id, value) {
+  figure.replay.skipAutomatic();
   return showReaction(figure, figure.call("react_to_setting", id, value, playbackState(figure)));
 }
 
@@ -25,17 +29,46 @@ export function setParameter(figure, id, value) {
  * @param {Figure} figure
  * @param {string} id
  * @param {string} value
- * @returns {Issue | null | undefined} the problem with the value, if there is one
+ * @param {object} gesture any object that all changes of one gesture share, such as those of a slider's drag
+ * @returns {Issue | undefined} the problem with the value, if there is one
  */
-export function adjustParameter(figure, id, value) {
-  const { entry, guide } = figure;
-  figure.notes?.tasks?.recordSetting(id);
+export function adjustParameter(figure, id, value, gesture) {
+  const { entry, guide, notes, replay } = figure;
+  const continues = gestures.get(figure) === gesture;
+  gestures.set(figure, gesture);
+  // A cure may set a choice and then a number.
+  const wasDue = continues && replay.isDue;
+  replay.skip();
+  const before = { link: figure.plain, moment: figure.moment, gesture };
+  notes?.tasks?.recordSetting(id);
   // A task is about the times of its own run, and so is the prose around a bare figure.
-  if (figure.notes?.tasks?.isActive || figure.cycle?.isBare) return setParameter(figure, id, value);
-  if (id === entry.subject && !guide.isScripted && !figure.cycle && figure.notes?.openSubject(value)) return null;
-  const issue = showReaction(figure, figure.call("react_to_control", id, value, playbackState(figure)));
-  guide.resumeOpening();
+  const keepsTimes = notes?.tasks?.isActive || figure.cycle?.isBare;
+  const isSubject = id === entry.subject && !keepsTimes && !guide.isScripted && !figure.cycle && notes?.openSubject(value);
+  let issue;
+  if (keepsTimes) issue = setParameter(figure, id, value);
+  else if (isSubject) replayExample(figure);
+  else {
+    const reaction = figure.call("react_to_control", id, value, playbackState(figure, continues));
+    issue = showReaction(figure, reaction);
+    const isDue = wasDue || replay.isDue;
+    // The opening has its own moment, which then is the result.
+    guide.resumeOpening();
+    if (isDue) replay.playToResult();
+    else if (reaction?.command.kind === "offer-replay") replay.offer();
+  }
+  if (replay.isAllowed) notes?.edits.record({ ...before, isSubject });
   return issue;
+}
+
+/**
+ * Replays the example that a choice has opened. Its run has no earlier one, so the replay shows the whole story.
+ * @param {Figure} figure
+ */
+function replayExample({ replay, stage, still, playback }) {
+  if (!replay.isAllowed || stage.isTimeless) return;
+  playback.seek(playback.linkedMoment ?? playback.moment);
+  if (still) replay.offer();
+  else replay.playToResult();
 }
 
 /**
@@ -45,6 +78,7 @@ export function adjustParameter(figure, id, value) {
  * @returns {Issue | undefined} the problem with a value, if there is one
  */
 export function setPhrase(figure, query) {
+  figure.replay.skipAutomatic();
   return showReaction(figure, figure.call("react_to_phrase", query, playbackState(figure)));
 }
 
@@ -59,6 +93,8 @@ export function perform(figure, { kind, code }) {
     if (isStandalone) return figure.status(tr("This offline file holds only one diagram."));
     return void open(figure.address(code), figure.page ? "_self" : "_blank");
   }
+  if (kind === "set") figure.replay.skip();
+  if (kind === "seek") figure.replay.cancel();
   const [before, second, playhead] = [figure.plain, figure.secondRun, figure.call("now")];
   const reaction = figure.call("react_to_action", kind, code, playbackState(figure));
   if (!reaction) return;
@@ -78,9 +114,10 @@ export function perform(figure, { kind, code }) {
 
 /**
  * @param {Figure} figure
+ * @param {boolean} [continuesGesture]
  * @returns {PlaybackState}
  */
-function playbackState(figure) {
+function playbackState(figure, continuesGesture = false) {
   const { playback } = figure;
   return {
     moment: playback.moment,
@@ -91,6 +128,8 @@ function playbackState(figure) {
     has_cycle: Boolean(figure.cycle),
     has_task: Boolean(figure.notes?.tasks?.isActive),
     reduces_motion: figure.still,
+    allows_replay: figure.replay.isAllowed,
+    continues_gesture: continuesGesture,
   };
 }
 
@@ -134,6 +173,10 @@ function continuePlayback(figure, { moment, glides, shows_at_once, command }) {
       return figure.cycle?.repeats ? undefined : autoplay(figure);
     case "restart-cycle":
       return playback.awaitCycle("opening");
+    case "offer-replay":
+      return figure.replay.offer();
+    case "replay-to-result":
+      return figure.replay.playToResult();
   }
 }
 

@@ -26,7 +26,7 @@ function groups(rows) {
 /** @import { Figure } from "./figure.js" */
 
 export class Controls {
-  /** @type {[any, string] | null} a row and its value, to be set in the next frame */
+  /** @type {[any, string, object] | null} a row, its value and its drag, to be set in the next frame */
   pending = null;
 
   /** @type {unknown} the row whose slider is setting its value */
@@ -130,7 +130,10 @@ export class Controls {
     let home = { position: "", text: "" };
     let shown = "";
     const chosen = () => (range.value === home.position ? home.text : (WRITE[spec.kind] ?? String)(raw()));
-    range.addEventListener("input", () => this.soon(row, chosen()));
+    // All values of one drag share this object. A drag that returns to its first value ends without `change`.
+    let drag = {};
+    for (const type of ["change", "pointerdown"]) range.addEventListener(type, () => (drag = {}));
+    range.addEventListener("input", () => this.soon(row, chosen(), drag));
     range.addEventListener("dblclick", () => this.resetRow(row));
     field.addEventListener("change", () => this.typed(row, field));
     field.addEventListener("focus", () => field.select());
@@ -237,26 +240,26 @@ export class Controls {
   }
 
   /** Sets at most once a frame while a range is dragged. */
-  soon(row, value) {
+  soon(row, value, drag = {}) {
     if (!this.pending) requestAnimationFrame((time) => this.flush(time));
-    this.pending = [row, value];
+    this.pending = [row, value, drag];
   }
 
   /** @param {number} time the time of the current frame, which then shows the new run */
   flush(time) {
     if (!this.pending) return;
-    const [row, value] = this.pending;
+    const [row, value, drag] = this.pending;
     this.pending = null;
     this.#sliding = row;
-    this.set(row, value);
+    this.set(row, value, drag);
     this.#sliding = null;
     this.figure.loop.frame(time);
   }
 
   /** Sets one parameter; what is wrong with the value is said beside it, and the run at hand stays. */
-  set(row, value) {
+  set(row, value, gesture = {}) {
     this.lastChanged = row.spec.id;
-    this.showIssue(row, adjustParameter(this.figure, row.spec.id, value));
+    this.showIssue(row, adjustParameter(this.figure, row.spec.id, value, gesture));
   }
 
   /** @param {any} row @param {import("../../types/page.d.ts").Issue | null | undefined} issue */

@@ -1,15 +1,25 @@
-// Changes made in the picture: each can be undone, and one that is refused says why where the hand is.
+// Changes made in the picture or with a control: each can be undone, and one that is refused says why where the hand is.
 
 import { button, h, show, text } from "./shell.js";
 import { tr } from "../i18n.js";
 
 /** @import { SecondRun } from "./figure.js" */
 
+/**
+ * The state before a change.
+ * @typedef {object} Edit
+ * @property {string} link
+ * @property {SecondRun} [second] the second run of a pair
+ * @property {number} [moment] the playhead, if the change may have moved it to another result
+ * @property {object} [gesture] the gesture with which the reader has changed a control
+ * @property {boolean} [isSubject] true if the change has opened the example of another subject
+ */
+
 /** How long a refusal stands, in milliseconds. */
 const REFUSED = 6000;
 
 export class Edits {
-  /** @type {{ link: string, second?: SecondRun }[]} the runs before each change, the latest last */
+  /** @type {Edit[]} the runs before each change, the latest last */
   before = [];
   /** @type {string | undefined} the link after the latest */
   after;
@@ -18,7 +28,7 @@ export class Edits {
   /** @param {import("./figure.js").Figure} figure */
   constructor(figure) {
     this.figure = figure;
-    this.button = button(tr("Undo"), () => this.undo());
+    this.button = button(tr("Undo"), () => this.undo(), null, "button.undo-change");
     this.button.hidden = true;
     // A screen reader has it from the figure's status.
     this.refusal = h("div.refused", { hidden: true, "aria-hidden": "true" });
@@ -35,34 +45,64 @@ export class Edits {
   made(link, warned, second) {
     show(this.refusal, warned);
     if (link === this.figure.plain) return;
-    // What a control has changed meanwhile is not undone with it.
-    if (link !== this.after) this.before = [];
-    this.before.push({ link, second });
-    this.after = this.figure.plain;
+    this.record({ link, second });
     this.keepFocus();
+  }
+
+  /** @param {Edit} edit a change that has just been made. All changes of one gesture are undone together. */
+  record(edit) {
+    const { plain } = this.figure;
+    if (edit.link === plain) return;
+    // Undo does not lead back beyond another change, such as the opening of an example.
+    if (edit.link !== this.after) this.before = [];
+    const last = this.before.at(-1);
+    if (!edit.gesture || edit.gesture !== last?.gesture) this.before.push(edit);
+    else if (last.link === plain) this.before.pop();
+    this.after = plain;
     this.show();
   }
 
+  get #canUndo() {
+    return this.before.length > 0 && this.after === this.figure.plain;
+  }
+
   show() {
-    show(this.button, this.before.length > 0 && this.after === this.figure.plain);
+    // A button that appears could move a slider that the reader is dragging.
+    this.figure.controls.free(() => show(this.button, this.#canUndo));
   }
 
   undo() {
     const { figure } = this;
-    const { moment } = figure;
-    const before = !this.button.hidden && this.before.pop();
-    if (!before || !figure.load((this.after = before.link), before.second)) return;
-    figure.call("check_scenario");
-    figure.stage.frame();
-    figure.rerun(moment);
+    const edit = this.#canUndo && this.before.pop();
+    if (!edit) return;
+    figure.replay.skip();
+    const { link, second, gesture, isSubject, moment = figure.moment } = edit;
+    this.after = link;
+    if (isSubject) figure.open(`${link}${link.includes("?") ? "" : "?v=1"}&t=${moment / 1e6}${figure.stage.viewKeys()}`);
+    else if (figure.load(link, second)) {
+      figure.call("check_scenario");
+      figure.stage.frame();
+      figure.rerun(moment);
+    }
+    if (!figure.player) return;
     figure.status(tr("The last change was undone."));
+    if (gesture) this.#finishControl();
     this.keepFocus();
+  }
+
+  /** Leaves the figure as if the reader had moved the control back. */
+  #finishControl() {
+    const { controls, guide, notes, replay } = this.figure;
+    for (const row of controls.rows) controls.showIssue(row, null);
+    if (notes?.tasks?.isActive) return;
+    guide.resumeOpening();
+    replay.offer();
   }
 
   /** In a page of somebody else's, keys reach a figure only while the focus is in it. */
   keepFocus() {
     const { root, stage } = this.figure;
-    if (root.matches(":focus-within") && !this.button.matches("[hidden]:focus")) return;
+    if (this.button.matches(":focus") ? this.#canUndo : root.matches(":focus-within")) return;
     stage.hits.tabIndex = -1;
     stage.hits.focus({ preventScroll: true });
   }

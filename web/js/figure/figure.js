@@ -18,6 +18,7 @@ import { openPlayback } from "./opening-playback.js";
 import { Panel } from "./panel.js";
 import { pinOnPhone } from "./pin.js";
 import { Playback } from "./playback.js";
+import { Replay } from "./replay.js";
 import { Results } from "./results.js";
 import { followHeight, stepThroughSketch } from "./sketch-views.js";
 import { follow, stillness } from "./surroundings.js";
@@ -57,6 +58,7 @@ export class Figure extends EventTarget {
   until = new AbortController();
   playback = new Playback({
     now: () => this.call("now"),
+    start: () => this.call("story_start"),
     end: () => this.call("end"),
     computed: () => this.call("computed"),
     isComputing: () => this.loop.isRunPending,
@@ -90,7 +92,7 @@ export class Figure extends EventTarget {
    * With a `language`, `Player` must be in that language too.
    * @param {HTMLElement} root
    * @param {string} link
-   * @param {{ Player: new (link: string, second?: SecondRun) => Player, second?: SecondRun, module?: string, base: URL, page?: boolean, host?: HTMLElement, themed?: HTMLElement, caption?: string, deferTexts?: boolean, hasChart?: boolean, language?: Language, cycle?: import("./cycle.js").CycleOptions }} options
+   * @param {{ Player: new (link: string, second?: SecondRun) => Player, second?: SecondRun, module?: string, base: URL, page?: boolean, host?: HTMLElement, themed?: HTMLElement, caption?: string, deferTexts?: boolean, hasChart?: boolean, allowsReplay?: () => boolean, language?: Language, cycle?: import("./cycle.js").CycleOptions }} options
    */
   constructor(root, link, { Player, module = link.split("?")[0], base, page = false, host = root, themed, ...options }) {
     const { caption = "", deferTexts = false, hasChart = true, language, cycle, second } = options;
@@ -107,6 +109,7 @@ export class Figure extends EventTarget {
     this.themed = themed;
     this.caption = caption;
     this.cycle = cycle && new Cycle(this, cycle);
+    this.replay = new Replay(this, options.allowsReplay);
     this.uid = `f${++figures}`;
     root.classList.add("figure");
     if (!this.load(link, second)) return;
@@ -129,6 +132,8 @@ export class Figure extends EventTarget {
     /** The row under the caption, with the playback bar and the button that starts the guide. */
     this.playbackRow = h("div.playback", {}, this.transport.el, this.guide.starter);
     root.replaceChildren(this.notice.el, h("div.plate", {}, this.stage.el, this.playbackRow, this.side), this.voice.el);
+    // Nothing in a picture suggests that the reader can draw in it.
+    if (page && this.entry.gesture === "loop") this.voice.showHint();
     if (page) pinOnPhone(this);
     if (page) followHeight(this, root);
     this.#start(link);
@@ -272,6 +277,7 @@ export class Figure extends EventTarget {
       this.fail(error, link);
       return false;
     }
+    this.replay.cancel();
     this.#player?.free();
     this.#player = player;
     return true;
@@ -338,6 +344,7 @@ export class Figure extends EventTarget {
     const before = this.plain;
     this.#plain = this.call("link", false);
     const other = this.plain !== before;
+    if (other) this.replay.cancel();
     if (other && before) this.emit("change", { link: this.plain });
     if (other) requestPrecomputed(this);
     return other;
@@ -409,6 +416,7 @@ export class Figure extends EventTarget {
   toggle() {
     this.#takeOver();
     this.playback.toggle();
+    this.replay.followPlayback();
     this.loop.followPlayback();
   }
 
@@ -416,6 +424,7 @@ export class Figure extends EventTarget {
     forgetLoop(this);
     this.narrator.release();
     this.playback.pause();
+    this.replay.followPlayback();
     this.loop.reportSoon();
   }
 
@@ -427,6 +436,7 @@ export class Figure extends EventTarget {
   }
 
   seek(time) {
+    this.replay.cancel();
     this.#takeOver();
     this.playback.seek(clamp(time, 0, this.call("end")));
     this.loop.followPlayback();
@@ -435,6 +445,7 @@ export class Figure extends EventTarget {
   /** @param {boolean} forward the direction of the next event. A sketch and a sequence skip the events that they hide. */
   step(forward) {
     if (stepThroughSketch(this, forward)) return;
+    this.replay.cancel();
     this.#takeOver();
     this.playback.beginStep();
     this.loop.reportSoon();

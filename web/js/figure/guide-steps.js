@@ -124,6 +124,7 @@ export class GuideSteps {
    */
   showMoment(link, at) {
     const { figure } = this;
+    figure.replay.cancel();
     figure.pause();
     figure.asked?.close();
     if (link !== figure.plain) {

@@ -134,6 +134,12 @@ export class Guide {
     this.commentary.setSubject("playhead");
   }
 
+  /** Makes the caption describe the whole run again, after a replay. */
+  stopNarrating() {
+    this.commentary.setSubject("run");
+    this.render();
+  }
+
   /** Makes the caption describe the view whose tab the reader has opened. */
   describeView() {
     this.commentary.setSubject("view");

@@ -30,11 +30,12 @@ export function pressed(figure, event) {
   const elsewhere = target !== document.body && !figure.root.contains(target);
   if (!figure.shortcutsEnabled && key.length === 1 && key !== " ") return;
   if (!figure.player || elsewhere || !key || event.defaultPrevented) return;
-  if (target.closest("[popover],dialog,select,textarea,input:not([type=range],[type=checkbox])")) return;
+  if (target.closest("[popover],dialog,textarea,input:not([type=range],[type=checkbox],[type=radio])")) return;
   if (key === "Ctrl+z") {
     event.preventDefault();
     return figure.notes.edits.undo();
   }
+  if (target.closest("select,[type=radio]")) return;
   if (key === " " && target.closest("button,summary,a,input")) return;
   if (/^(Arrow|Home|End)/.test(key) && target.closest("input,[role=tablist],.scroll")) return;
   const does = towards(target, key) ?? deed(figure, key, event.shiftKey);
@@ -93,7 +94,7 @@ function deed(figure, key, shift) {
     " ": () => figure.transport.playOrNext(),
     ArrowLeft: by(-1),
     ArrowRight: by(1),
-    Home: () => figure.seek(0),
+    Home: () => figure.transport.rewind(),
     End: () => figure.seek(figure.call("end")),
     "[": () => changeSpeed(figure, -1),
     "]": () => changeSpeed(figure, 1),

@@ -71,8 +71,8 @@ export class Loop {
 
   /** True unless the picture waits for the time that it is to show. A run that counts steps draws its own progress. */
   get canPaint() {
-    const { playback, entry } = this.#figure;
-    return !playback.awaitsCycle && (!playback.isSeeking || Boolean(entry.clock));
+    const { playback, entry, replay } = this.#figure;
+    return !playback.awaitsCycle && !replay.isDue && (!playback.isSeeking || Boolean(entry.clock));
   }
 
   /** True if a part of the figure is in the window. Otherwise, the figure has no frames. */
@@ -170,7 +170,7 @@ export class Loop {
     const begun = performance.now();
     // Of those that go on, one a frame.
     const due = time - this.#reported >= (figure.cycle?.isBare ? TELL_BARE : TELL) && shared.told !== time;
-    const waits = playback.isSeeking || playback.awaitsCycle;
+    const waits = playback.isSeeking || playback.awaitsCycle || figure.replay.isDue;
     // Telling, and painting a run that stands, take the place of computing, unless frames are so few that they always would.
     const busy = (due || (this.#dirty && !playback.isPlaying && elapsed > 0)) && elapsed < TELL / 4 && !waits;
     // Where painting is slow and frames are few, a share of each frame's time.
@@ -283,10 +283,12 @@ export class Loop {
   #report(time) {
     this.#reported = time;
     this.#figure.results.update(time);
+    this.#figure.replay.update();
   }
 
   /** Computes and shows the run at once, for print. A figure that has never been in view has not computed anything. */
   finish() {
+    this.#figure.replay.skipAutomatic();
     const until = performance.now() + PRINT_DELAY;
     while (this.#computing && performance.now() < until) this.#work(performance.now(), 8);
     if (this.#figure.player) this.catchUp();

@@ -145,7 +145,9 @@ export class Notes {
     const step = openings.find(({ link }) => (new URLSearchParams(link.split("?")[1]).get(subject) ?? usual) === value);
     if (!step) return false;
     const view = figure.stage.showsManyRuns ? figure.stage.viewKeys() : "";
-    figure.openLink(`${step.link}${step.link.includes("?") ? "" : "?v=1"}&t=${step.at / 1e6}${view}`, false);
+    // A change of a control adds no entry to the browser's history.
+    figure.markTouched();
+    figure.open(`${step.link}${step.link.includes("?") ? "" : "?v=1"}&t=${step.at / 1e6}${view}`);
     return true;
   }
 

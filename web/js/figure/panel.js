@@ -26,6 +26,10 @@ export class Panel {
   measures = {};
   /** @type {((row: HTMLElement) => void) | null} called with each new row of the metrics */
   onRow = null;
+  /** @type {Verdict[]} */
+  #shown = [];
+  /** @type {Verdict[]} the verdicts as the host page knows them from events */
+  #announced = [];
 
   /** @param {Figure} figure */
   constructor(figure) {
@@ -34,7 +38,7 @@ export class Panel {
     this.metrics = h("tbody");
     this.headline = new HeadlineBox(
       (id) => figure.later("reason", id),
-      ({ settings }) => settings.forEach(([id, value]) => adjustParameter(figure, id, value)),
+      ({ settings }) => settings.forEach(([id, value]) => adjustParameter(figure, id, value, settings)),
     );
     this.el = section(tr("All checks"), this.chips, h("table", {}, h("caption.hide", {}, tr("Metrics")), this.metrics));
     /** @type {(() => void) | null} called before a verdict is opened */
@@ -62,7 +66,8 @@ export class Panel {
     const isUntranslated = language?.choice.translation && !language.find("All checks");
     this.headline.show(isUntranslated ? { ...headline, verdict: undefined } : headline);
     const { only } = this;
-    list(this.chips, only ? verdicts.filter(({ id }) => only.includes(id)) : verdicts, {
+    this.#shown = only ? verdicts.filter(({ id }) => only.includes(id)) : verdicts;
+    list(this.chips, this.#shown, {
       key: ({ id }) => id,
       make: () => this.chip(),
       update: (el, verdict) => this.fill(el, verdict),
@@ -70,6 +75,16 @@ export class Panel {
     // What has not been measured yet takes no room from the controls.
     const measured = readout.filter(({ value }) => Number.isFinite(value));
     this.showRows(this.metrics, measured);
+    this.announce();
+  }
+
+  /** Dispatches `verdict` for each changed verdict. A replay only leads to a result that was already announced. */
+  announce() {
+    const earlier = this.#announced;
+    if (this.figure.replay.isRunning || earlier === this.#shown) return;
+    this.#announced = this.#shown;
+    for (const verdict of this.#shown)
+      if (earlier.find(({ id }) => id === verdict.id)?.standing !== verdict.standing) this.figure.emit("verdict", verdict);
   }
 
   showRows(body, readings) {
@@ -122,10 +137,7 @@ export class Panel {
     el.verdict = verdict;
     attribute(el, "data-see", `verdict:${verdict.id}`);
     text(el.what, this.measures[verdict.id] ?? "");
-    if (el.dataset.standing !== verdict.standing) {
-      el.dataset.standing = verdict.standing;
-      this.figure.emit("verdict", verdict);
-    }
+    attribute(el, "data-standing", verdict.standing);
     // What was not asked for is no fault.
     const given = !verdict.asked && verdict.standing !== "holds";
     text(el.sign, given ? "–" : verdict.waiting ? "…" : SIGNS[verdict.standing]);

@@ -14,6 +14,7 @@ const REST = 2000;
  * A read-only view of the run.
  * @typedef {object} Run
  * @property {() => number} now the time that the run is set to
+ * @property {() => number} [start] the time at which its story starts, if that can be later than zero
  * @property {() => number} end the time of its end, which may change while it is computed
  * @property {() => number} computed the time up to which it is computed
  * @property {() => boolean} isComputing
@@ -38,7 +39,7 @@ const REST = 2000;
  * - `preview`: the moment is a preview that stays, such as an example's opening.
  * - `chosen`: the reader, the link or an author chose the moment.
  *
- * Playback from either kind of preview starts at the beginning of the run.
+ * Playback from either kind of preview starts at the beginning of the run's story.
  * @typedef {"default" | "defaultPreview" | "preview" | "chosen"} Origin
  */
 
@@ -208,14 +209,14 @@ export class Playback {
     this.#position = this.#run.now();
   }
 
-  /** Plays or pauses at the reader's request. From a preview or from the end, playback starts at the beginning. */
+  /** Plays or pauses at the reader's request. From a preview or from the end, playback starts with the story. */
   toggle() {
     if (this.isPlaying) {
       this.#origin = this.isPreview ? "preview" : "chosen";
       return this.pause();
     }
     const isAtEnd = !this.awaitsCycle && this.moment >= (this.#cycle?.outcome ?? this.#run.end());
-    if (this.isPreview || isAtEnd) this.seek(this.#cycle?.start ?? 0);
+    if (this.isPreview || isAtEnd) this.seek(this.#cycle?.start ?? this.#run.start?.() ?? 0);
     this.play();
   }
 

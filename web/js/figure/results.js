@@ -58,6 +58,8 @@ export class Results {
       transport.moments.showEarlierOutcome(report.earlier_outcome);
       figure.changed();
     }
+    // A replay may have ended since the last new report.
+    panel.announce();
     transport.moments.showComputed(figure.call("computed"));
     const hits = !figure.cycle?.isBare && figure.call("hits");
     if (hits) stage.showHits(hits);

@@ -47,11 +47,10 @@ export class Transport {
   }
 
   makeSteps() {
-    const { figure } = this;
     return h(
       "div.buttons",
       {},
-      button(tr("Go to the start"), () => figure.seek(0), "M2 2h2.5v12H2zM14 2v12L5.5 8z"),
+      button(tr("Go to the start"), () => this.rewind(), "M2 2h2.5v12H2zM14 2v12L5.5 8z"),
       button(tr("Go to the previous moment"), () => this.jump(-1), "M8 3L3 8l5 5M13 3L8 8l5 5", "button.line.jump"),
       ...this.makeStepButtons(),
       button(tr("Go to the next moment"), () => this.jump(1), "M3 3l5 5-5 5M8 3l5 5-5 5", "button.line.jump"),
@@ -82,8 +81,15 @@ export class Transport {
   playOrNext() {
     const { figure } = this;
     if (figure.guide.waits) return void figure.guide.steps?.next();
-    figure.toggle();
+    if (!figure.replay.accept()) figure.toggle();
     if (figure.cycle?.repeats) switchLoops(figure);
+  }
+
+  /** Goes to the start of the story, or from there to the start of its preparation. */
+  rewind() {
+    const { figure } = this;
+    const start = figure.cycle ? 0 : figure.call("story_start");
+    figure.seek(figure.moment > start ? start : 0);
   }
 
   /** @param {number} direction 1 to move forward by a fiftieth of the run, or -1 to move back */

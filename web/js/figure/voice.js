@@ -18,6 +18,11 @@ export class Voice {
     this.el = h("p.say", { role: "status" });
   }
 
+  /** Shows the diagram's usage hint whenever the status line is empty. */
+  showHint() {
+    this.el.dataset.hint = this.figure.entry.hint;
+  }
+
   /** Adds the lines since the last call to the log, and returns them. */
   hear() {
     const lines = this.figure.call("say") ?? [];

@@ -20,6 +20,7 @@ export function showAsFront(figure) {
   frame.hidden = true;
   // The picture leaves `stage.pin`, which keeps the caption and any answer to "Show the causes".
   frame.before(h("div.front", {}, stage.area, h("div", {}, stage.pin, settings, h("p", {}, replayButton(figure), link))));
+  figure.texts?.then(() => figure.notes && link.before(figure.notes.edits.button)).catch(() => {});
   // The diagram's page continues with the run that the reader sees here.
   figure.addEventListener("report", () => (link.href = figure.touched ? figure.address(figure.link(true)) : page));
   stage.measure();
@@ -30,35 +31,16 @@ export function showAsFront(figure) {
  * @param {Figure} figure
  */
 function replayButton(figure) {
-  const { guide, playback } = figure;
-  /** @type {{ run: string, end: number } | null} the replay that has begun and not yet ended */
-  let replay = null;
-  const toggle = () => {
-    if (figure.playing) return figure.pause();
-    if (!replay) {
-      replay = { run: figure.plain, end: figure.moment };
-      figure.seek(0);
-    }
-    figure.toggle();
-    playback.pauseAt(replay.end);
-  };
+  const { guide, playback, replay } = figure;
+  const toggle = () => (figure.playing || replay.isRunning ? figure.toggle() : replay.playToResult(Infinity));
   const el = button(tr("Replay"), toggle);
-  figure.addEventListener("report", () => {
-    if (replay?.run !== figure.plain) replay = null;
-    if (replay && figure.moment >= replay.end) {
-      replay = null;
-      // The narration gives way to the sentence about the whole run.
-      if (guide.active) guide.steps?.goTo(guide.index, true);
-      else guide.suspend();
-    }
-    text(el, figure.playing ? tr("Pause") : replay ? tr("Play") : tr("Replay"));
-  });
+  figure.addEventListener("report", () => text(el, figure.playing ? tr("Pause") : replay.isRunning ? tr("Play") : tr("Replay")));
   const started = new AbortController();
   const startOnce = () => {
     // The guide has a step once the figure has reached the example's opening.
     if (!guide.step || playback.isSeeking || figure.working) return;
     started.abort();
-    if (!figure.still && !figure.touched && !replay) toggle();
+    if (!figure.still && !figure.touched && !replay.isRunning) toggle();
   };
   figure.addEventListener("report", startOnce, started);
   return el;

@@ -25,7 +25,7 @@ const keys = (figure) => [
   [tr("Shift ← →", {}, "keyboard"), tr("Move back or forward by 2% of the run")],
   [tr("Home End", {}, "keyboard"), tr("Go to the start or the end of the run")],
   ["[ ]", tr("Play slower or faster")],
-  [tr("Ctrl Z", {}, "keyboard"), tr("Undo a change made in the picture")],
+  [tr("Ctrl Z", {}, "keyboard"), tr("Undo the last change")],
   [", .", tr("Go to the previous or next named moment")],
   ...(figure.entry.clock
     ? []

@@ -1,6 +1,6 @@
 //! The player's methods for a reader's changes. Each also decides the playback that follows.
 
-use super::{Player, from_micros};
+use super::{Player, from_micros, to_micros};
 use crate::js::{to_js, to_js_or_undefined};
 use figure::{Action, Change, PlaybackState};
 use js_sys::Reflect;
@@ -23,11 +23,25 @@ fn playback_state(state: &JsValue) -> PlaybackState {
         has_cycle: flag("has_cycle"),
         has_task: flag("has_task"),
         reduces_motion: flag("reduces_motion"),
+        allows_replay: flag("allows_replay"),
+        continues_gesture: flag("continues_gesture"),
     }
 }
 
 #[wasm_bindgen]
 impl Player {
+    /// Returns the time at which playback from the beginning starts, after any preparation.
+    #[must_use]
+    pub fn story_start(&self) -> f64 {
+        to_micros(self.figure.story_start())
+    }
+
+    /// Returns the time from which a replay of the computed run leads to the time `result`.
+    #[must_use]
+    pub fn replay_start(&self, result: f64) -> f64 {
+        to_micros(self.figure.replay_start(from_micros(result)))
+    }
+
     /// Sets a parameter. The interventions keep their times, unless the run has a scenario.
     #[wasm_bindgen(unchecked_return_type = "wire.Reaction")]
     pub fn react_to_setting(

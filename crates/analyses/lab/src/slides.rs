@@ -73,6 +73,8 @@ struct Slide {
     shot: Shot,
     page: Page,
     ms: u32,
+    /// False if the picture rests, so that all its objects have their full size.
+    is_playing: bool,
 }
 
 /// An animation, whose frames are drawn on demand.
@@ -118,15 +120,16 @@ impl Slides {
 
     /// Draws a frame. Returns `None` after the last one.
     pub fn draw(&mut self, index: usize) -> Option<Scene> {
-        let Slide { shot, page, .. } = self.frames.get(index)?;
+        let Slide { shot, page, is_playing, .. } = self.frames.get(index)?;
         let figure = &mut self.runs[shot.run];
         figure.seek(shot.at);
         // The result and the controls are not in the picture, so they match no object.
         let focus = |item: &String| FocusTarget::Focus(Target::parse(item)).into();
         figure.set_highlights(shot.highlight.iter().map(focus).collect());
         let (view, zoom, size) = (shot.view, shot.zoom, self.layout.picture_size);
-        let picture =
-            image::print_scene(figure, &PrintOptions { view, zoom, size, ..Default::default() });
+        let options =
+            PrintOptions { view, zoom, size, is_playing: *is_playing, ..Default::default() };
+        let picture = image::print_scene(figure, &options);
         let texts = Texts {
             title: &self.title,
             time: &clock_text(figure, shot),
@@ -144,7 +147,7 @@ impl Slides {
         let count = pages.len();
         for (number, page) in (1..).zip(pages) {
             let ms = page.reading_ms() + if number == count { pause_ms } else { 0 };
-            self.frames.push(Slide { shot: shot.clone(), page, ms });
+            self.frames.push(Slide { shot: shot.clone(), page, ms, is_playing: false });
         }
     }
 
@@ -162,6 +165,7 @@ impl Slides {
                 shot: Shot { at, highlight: Vec::new(), ..shot.clone() },
                 page: pages[(frame * pages.len() as u64 / frame_count) as usize].clone(),
                 ms: self.frame_ms,
+                is_playing: true,
             });
         }
     }

@@ -25,9 +25,12 @@ pub static ENTRY: Entry = Entry {
         const "During a partition, a store can answer every request or stay linearizable. It \
                cannot guarantee both."
     )),
-    hint: tr!(const "Click a client to read or write, a replica to crash it, or a link to cut it."),
+    hint: tr!(
+        const "Draw a line between replicas to cut the network. Click the zigzag to heal it, or a \
+               client to read or write."
+    ),
     touch_hint: Some(
-        tr!(const "Tap a client to read or write, a replica to crash it, or a link to cut it."),
+        tr!(const "Tap a replica to cut it off, the zigzag to heal, or a client to read or write."),
     ),
     charted: Some("lat"),
     controls: &["mode", "lat", "loss", "crash"],

@@ -161,7 +161,7 @@ pub struct Tally {
     /// The fraction of reads that were stale, corrected for waiting clients.
     pub stale_rate: f64,
     /// True if the requests are manual, so that they are only counted.
-    is_scripted: bool,
+    pub is_scripted: bool,
 }
 
 /// The share of failed requests up to which other numbers do not mention them. Even on a healthy

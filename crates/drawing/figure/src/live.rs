@@ -19,6 +19,7 @@ mod pair;
 mod pending_seek;
 mod picture;
 mod reaction;
+mod replay;
 mod results;
 mod scenario;
 mod script;
@@ -38,7 +39,7 @@ use self::script::Plan;
 use self::sliders::Sliders;
 use self::timing::Timing;
 use crate::Fingerprint;
-use crate::action::{Action, Adjustment, InterventionRecord, MenuItem};
+use crate::action::{Action, ActionId, Adjustment, InterventionRecord, MenuItem};
 use crate::curves::Curves;
 use crate::diagram::{Diagram, TimeJump};
 use crate::entry::Entry;
@@ -133,6 +134,8 @@ pub struct Figure {
     sheet: OnceCell<Result<Sheet, String>>,
     /// The narration that gives the pictures their emphasis, from its first use until a run changes.
     beats: OnceCell<crate::Narration>,
+    /// The outcomes before the reader's last change of settings, with which a replay compares the run.
+    earlier_outcomes: Option<Vec<crate::CueKind>>,
 }
 
 impl Figure {
@@ -192,6 +195,7 @@ impl Figure {
             shows_sketch: false,
             sheet: OnceCell::new(),
             beats: OnceCell::new(),
+            earlier_outcomes: None,
         };
         live.sliders.enlarged.clone_from(&link.curve);
         live.instance.sync_to_playhead();
@@ -547,6 +551,8 @@ impl Figure {
         };
         let mut items: Vec<_> = jumps.filter(|(to, _)| *to <= computed).map(to_item).collect();
         items.extend(self.instance.objects().menu(target));
+        // A sketch has no gestures, so a click on its zigzag does not heal the partition.
+        items.retain(|it| !(self.shows_sketch && it.direct && it.id == Some(ActionId::Heal)));
         crate::action::limit_first_level(&mut items);
         items.iter_mut().for_each(|item| self.names.apply(&mut item.label));
         items
@@ -554,9 +560,9 @@ impl Figure {
 
     /// Returns the action for a pointer trail over the most recently drawn scene, if any.
     ///
-    /// The trail is a loop around replicas, the path of a drag, or the latest move of a pan
-    /// ([`crate::Gesture::Pan`]). If a trail of a single point gives an action, a touch at that point
-    /// grabs the object under it.
+    /// The trail is a loop around replicas, a line between them, the path of a drag, or the latest
+    /// move of a pan ([`crate::Gesture::Pan`]). If a trail of a single point gives an action, a touch
+    /// at that point grabs the object under it.
     pub fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
         let has_gestures = !self.shows_curve && !self.shows_sketch;
         has_gestures.then(|| self.instance.objects().gesture_action(trail))?

@@ -61,7 +61,12 @@ impl Slides {
             slides.play(&shot, part, &pages, ms);
             // `play` stops just before the end, so add the picture for the final pause.
             if let Some(page) = pages.pop().filter(|_| next_start.is_none()) {
-                slides.frames.push(Slide { shot: Shot { at: to, ..shot.clone() }, page, ms: 0 });
+                slides.frames.push(Slide {
+                    shot: Shot { at: to, ..shot.clone() },
+                    page,
+                    ms: 0,
+                    is_playing: false,
+                });
             }
         }
         slides

@@ -25,7 +25,8 @@ impl Slides {
         };
         let shot =
             Shot { run: 0, view, zoom, at: to, highlight: Vec::new(), number: String::new() };
-        let outcome = |ms| Slide { shot: shot.clone(), page: Page::default(), ms };
+        let outcome =
+            |ms| Slide { shot: shot.clone(), page: Page::default(), ms, is_playing: false };
         // A preview shows only the first frame.
         slides.frames.push(outcome(FINAL_PAUSE_MS / 4));
         slides.play(&shot, part, &[Page::default()], part.duration_ms());

@@ -35,6 +35,8 @@ pub struct PrintOptions {
     pub legend: bool,
     /// The link to print below the picture, if any.
     pub link: Option<String>,
+    /// True for a moving frame of an animation. See [`Scene::is_playing`].
+    pub is_playing: bool,
 }
 
 impl Default for PrintOptions {
@@ -49,6 +51,7 @@ impl Default for PrintOptions {
             has_title: false,
             legend: false,
             link: None,
+            is_playing: false,
         }
     }
 }
@@ -135,7 +138,7 @@ pub fn print_scene(figure: &mut Figure, options: &PrintOptions) -> Scene {
     let link =
         options.link.as_deref().map(|it| PrintedLink::new(it, options.size, options.is_size_exact));
     let height = height - link.as_ref().map_or(0.0, PrintedLink::reserved_height);
-    let mut scene = Scene { print: true, ..Scene::default() };
+    let mut scene = Scene { print: true, is_playing: options.is_playing, ..Scene::default() };
     super::complete_view(figure, options.view);
     let has_title =
         options.has_title && options.view == Some(0) && height - TITLE_HEIGHT >= TITLED_HEIGHT_MIN;

@@ -5,12 +5,18 @@
 //!
 //! A *cycle* is the part of the run that a bare, paired or repeating figure plays
 //! ([`Figure::cycle`]). The page moves such a figure to its outcome once the run is computed.
+//!
+//! Other figures can *replay* a change of settings, from [`Figure::replay_start`] to the new result.
+//! A choice replays by itself. A slider stays on the result, so that dragging compares outcomes.
 
 use super::Figure;
+use super::any_params::Params;
+use super::experiment::resting_time;
 use super::settings::replaces_inputs;
+use crate::diagram::Preserved;
 use crate::{Action, Adjustment, Clock};
 use machine::Time;
-use params::{Link, Warning};
+use params::{Kind, Link, Warning};
 use serde::Serialize;
 
 /// A reader's change to a figure. Ids and values are in link syntax.
@@ -49,6 +55,10 @@ pub struct PlaybackState {
     pub has_task: bool,
     /// True if the reader prefers reduced motion.
     pub reduces_motion: bool,
+    /// True unless an author directs the playhead, for example with a story.
+    pub allows_replay: bool,
+    /// True if the change belongs to the same gesture as the previous one, such as a slider's drag.
+    pub continues_gesture: bool,
 }
 
 /// The playhead and the playback after a change.
@@ -96,6 +106,10 @@ pub enum PlaybackCommand {
     ContinueCycle,
     /// Plays the new cycle from its start.
     RestartCycle,
+    /// Stays on the reaction's moment. Play then starts at [`Figure::replay_start`].
+    OfferReplay,
+    /// Plays from [`Figure::replay_start`] to the reaction's moment, once the run is computed.
+    ReplayToResult,
 }
 
 /// The facts from before a change, on which the reaction depends.
@@ -112,9 +126,76 @@ fn replay_time(action: &Action) -> Option<Time> {
     Link::parse(query).0.moment.map(Time::us)
 }
 
+/// Returns the ids of the parameters that a change sets, if it is the change of a control. The
+/// control may be a button or a part of the picture.
+fn controlled_ids(change: Change<'_>) -> Option<Vec<String>> {
+    match change {
+        Change::Control(id, _) => Some(vec![id.to_owned()]),
+        Change::Action(Action::Set(query)) if !replaces_inputs(query) => {
+            let (Link { pairs, moment, .. }, _) = Link::parse(query);
+            moment.is_none().then(|| pairs.into_iter().map(|(id, _)| id).collect())
+        }
+        _ => None,
+    }
+}
+
 impl Figure {
     /// Applies a reader's change, and decides the playhead and the playback that follow it.
     pub fn react(&mut self, change: Change<'_>, playback: PlaybackState) -> Reaction {
+        let PlaybackState { allows_replay, has_cycle, has_task, is_timeless, .. } = playback;
+        let can_replay = allows_replay && !has_cycle && !has_task && !is_timeless;
+        if let Some(ids) = controlled_ids(change).filter(|_| can_replay) {
+            return self.react_with_replay(change, &ids, playback);
+        }
+        if !matches!(change, Change::Action(Action::ChangeView(_) | Action::Seek(_))) {
+            self.earlier_outcomes = None;
+        }
+        self.react_at_playhead(change, playback)
+    }
+
+    /// Applies the change of a control that sets the parameters `ids`, and starts or offers its replay.
+    fn react_with_replay(
+        &mut self,
+        change: Change<'_>,
+        ids: &[String],
+        playback: PlaybackState,
+    ) -> Reaction {
+        let is_choice = self.entry.specs.iter().any(|spec| {
+            matches!(spec.kind, Kind::Choice(_) | Kind::Switch)
+                && ids.iter().any(|id| id == spec.id)
+        });
+        // A drag is compared with the run before it, and not with its previous position.
+        if !playback.continues_gesture {
+            self.earlier_outcomes = self.outcome_kinds();
+        }
+        let earlier: Params = self.params.clone();
+        let reaction = self.react_at_playhead(change, playback);
+        let result = match reaction.command {
+            _ if *self.params == *earlier => return reaction,
+            PlaybackCommand::Keep if playback.is_playing => self.requested_time(),
+            PlaybackCommand::Keep => reaction.moment,
+            PlaybackCommand::Show(time) => time,
+            // A run that counts steps and has no result already plays.
+            _ => return reaction,
+        };
+        let is_new_run = self.params.preserved_since(&*earlier) != Preserved::Run;
+        // A main choice can give the same run another story, as a failure detector does.
+        let is_main = ids.iter().any(|id| self.entry.controls.contains(&id.as_str()));
+        if is_choice && (is_new_run || is_main) && !playback.reduces_motion {
+            // A playhead in the middle of a playback may not have reached the result yet.
+            let finding = playback.is_playing.then(|| resting_time(&*self.instance, result));
+            let Some(moment) = finding.unwrap_or(Some(result)) else { return reaction };
+            let command = PlaybackCommand::ReplayToResult;
+            Reaction { moment, command, shows_at_once: false, ..reaction }
+        } else if playback.is_playing {
+            reaction
+        } else {
+            Reaction { moment: result, command: PlaybackCommand::OfferReplay, ..reaction }
+        }
+    }
+
+    /// Applies a change, and continues at the playhead or at the new result.
+    fn react_at_playhead(&mut self, change: Change<'_>, playback: PlaybackState) -> Reaction {
         let before = Before {
             playback,
             was_at_end: playback.moment >= self.end(),
@@ -216,14 +297,14 @@ impl Figure {
             // With reduced motion, nothing would play from the start of a replay.
             Change::Control(..) if reduces_motion => PlaybackCommand::Keep,
             Change::Setting(..) | Change::Control(..) => {
-                self.replay_start(before).map_or(PlaybackCommand::Keep, PlaybackCommand::Replay)
+                self.restart_of_steps(before).map_or(PlaybackCommand::Keep, PlaybackCommand::Replay)
             }
         }
     }
 
     /// Returns the time from which a new value of a parameter replays the run, if it does. A reader
     /// who has seen the end of a run that counts steps sees the next run from its beginning.
-    fn replay_start(&self, before: &Before) -> Option<Time> {
+    fn restart_of_steps(&self, before: &Before) -> Option<Time> {
         let Before { playback, was_at_end, had_scenario, event_count } = *before;
         let saw_end = was_at_end && !playback.is_preview && !playback.has_cycle;
         let is_new_run = self.event_count() != event_count;

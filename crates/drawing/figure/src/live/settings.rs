@@ -40,6 +40,7 @@ impl Figure {
         self.link_fingerprint = None;
         self.sliders.invalidate();
         self.sheet.take();
+        self.beats.take();
         self.comparison = super::Comparison::default();
         self.fault_note.take();
         let preserved = self.params.preserved_since(&*before);

@@ -1,0 +1,138 @@
+//! The replay after a change of a control, and the gestures that cut and heal the network.
+
+use crate::helpers::{finish, intervene, open, selected, visible_controls};
+use figure::PlaybackCommand::{Keep, OfferReplay, ReplayToResult};
+use figure::{Change, Clock, CueKind, Figure, Frame, PlaybackState, Reaction};
+use machine::Time;
+use params::Kind;
+use scene::{Point, Scene, Target};
+
+/// A write, and then a read that is stale because B is cut off. With `r=2`, the read fails.
+const STALE: &str = "cap?nodes=2&r=1&w=1&pace=manual&part=none&jitter=0&values=ordered&sync=0\
+                     &homes=A.B&len=6s&ev=pB@0.05,ic1-1@0.1,ic2-0@1&t=5";
+
+const CHOICE: Change<'_> = Change::Control("mode", "cp");
+const SLIDER: Change<'_> = Change::Control("r", "2");
+
+/// Changes the state of a paused page.
+type Page = fn(&mut PlaybackState);
+
+fn computed(link: &str) -> Figure {
+    let mut figure = open(link);
+    while figure.work(10_000) {}
+    figure
+}
+
+fn react(figure: &mut Figure, change: Change<'_>, page: Page) -> Reaction {
+    let moment = figure.now();
+    let mut state = PlaybackState { moment, intended_moment: moment, ..PlaybackState::default() };
+    state.allows_replay = true;
+    page(&mut state);
+    let reaction = figure.react(change, state);
+    while figure.work(10_000) {}
+    reaction
+}
+
+#[test]
+fn a_choice_replays_and_a_slider_offers_the_replay() {
+    let commands =
+        |page: Page| [CHOICE, SLIDER].map(|it| react(&mut computed(STALE), it, page).command);
+    assert_eq!(commands(|_| {}), [ReplayToResult, OfferReplay]);
+    assert_eq!(commands(|it| it.reduces_motion = true), [OfferReplay; 2]);
+    assert_eq!(commands(|it| it.is_playing = true), [ReplayToResult, Keep]);
+    assert_eq!(commands(|it| it.allows_replay = false), [Keep; 2]);
+    assert_eq!(commands(|it| it.has_cycle = true), [Keep; 2]);
+    assert_eq!(commands(|it| it.has_task = true), [Keep; 2]);
+    assert_eq!(commands(|it| it.is_timeless = true), [Keep; 2]);
+    for change in
+        [Change::Phrase("mode=cp"), Change::Setting("mode", "cp"), Change::Control("mode", "?")]
+    {
+        assert_eq!(react(&mut computed(STALE), change, |_| {}).command, Keep, "{change:?}");
+    }
+}
+
+#[test]
+fn a_replay_starts_with_the_request_whose_outcome_differs_from_before_the_drag() {
+    let mut figure = computed(STALE);
+    let mut first_cue = |change, page: Page| {
+        let result = react(&mut figure, change, page).moment;
+        let start = Some(figure.replay_start(result)).filter(|at| *at != figure.story_start())?;
+        figure.narration().cue_at(start).map(|cue| cue.kind)
+    };
+    assert_eq!(first_cue(SLIDER, |_| {}), Some(CueKind::Read));
+    let latency = |value| Change::Control("lat", value);
+    assert_eq!(first_cue(latency("21ms"), |it| it.continues_gesture = true), Some(CueKind::Read));
+    assert_eq!(first_cue(latency("22ms"), |_| {}), None);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn every_main_choice_replays_a_part_of_its_run() {
+    for entry in selected().into_iter().filter(|entry| entry.clock != Clock::Static) {
+        let link = content::lessons::page_link(entry.id).to_string();
+        for spec in visible_controls(&open(&link)) {
+            let values = match spec.kind {
+                // The subject's menu opens an example instead.
+                _ if entry.subject == Some(spec.id) => continue,
+                Kind::Choice(options) => options.iter().map(|it| it.id).collect(),
+                Kind::Switch => vec!["off", "on"],
+                _ => continue,
+            };
+            for value in values {
+                let mut figure = computed(&link);
+                let Reaction { moment, command, .. } =
+                    react(&mut figure, Change::Control(spec.id, value), |_| {});
+                let start = figure.replay_start(moment);
+                let case =
+                    format!("{} {}={value}: {command:?} {start}..{moment}", entry.id, spec.id);
+                assert_ne!(command, OfferReplay, "{case}");
+                assert!(
+                    command != ReplayToResult || start < moment || moment == Time::ZERO,
+                    "{case}"
+                );
+            }
+        }
+    }
+}
+
+fn draw(figure: &mut Figure, view: Option<usize>) -> Scene {
+    let mut scene = Scene::default();
+    figure.draw(Frame { width: 902.0, height: 460.0, view, zoom: 1.0 }, &mut scene);
+    scene
+}
+
+/// Returns a line that crosses the link between A and B at a right angle.
+fn line_between_a_and_b(figure: &mut Figure) -> [Point; 2] {
+    let scene = draw(figure, Some(0));
+    let hit = |target| scene.hits.iter().find(|hit| hit.target.as_str() == target).expect(target);
+    let [a, b] = ["n:A", "n:B"].map(|target| hit(target).rect.center());
+    [-1.0, 1.0].map(|sign| a.lerp(b, 0.5).offset(sign * (a.y - b.y), sign * (b.x - a.x)))
+}
+
+#[test]
+fn a_line_partitions_wherever_a_loop_does() {
+    for (link, code) in [
+        (STALE, Some("pB")),
+        ("quorums", Some("pA")),
+        ("guardian", Some("pA")),
+        ("quorums?system=own", None),
+    ] {
+        let mut figure = open(link);
+        finish(&mut figure);
+        let line = line_between_a_and_b(&mut figure);
+        assert_eq!(figure.gesture_action(&line), code.map(intervene), "{link}");
+    }
+}
+
+#[test]
+fn a_click_on_the_zigzag_heals_except_in_a_sketch() {
+    let (mut figure, zigzag) = (computed(STALE), Target::parse("cut"));
+    let sketch = figure.entry().sketch_view();
+    draw(&mut figure, sketch);
+    assert!(figure.menu(&zigzag).is_empty());
+    assert!(draw(&mut figure, Some(0)).hits.iter().any(|hit| hit.target == zigzag));
+    let heal = figure.menu(&zigzag).into_iter().find(|item| item.direct).expect("an action");
+    figure.apply_action(&heal.action).expect("a partition");
+    finish(&mut figure);
+    assert!(figure.menu(&zigzag).is_empty());
+}
