@@ -17,13 +17,12 @@ use super::report::ReportInput;
 use super::run::{self, Run};
 use super::stabilization::Stabilization;
 use super::{ViewId, competition, text};
-use diagram_kit::agreement::{Lanes, ObservableConsensus as _, Record};
+use diagram_kit::agreement::{EventKind, Lanes, ObservableConsensus as _, Record};
 use diagram_kit::lanes::{self, MessageStyle};
 use diagram_kit::lanes_view::Message;
 use figure::Frame;
 use i18n::tr;
 use machine::{NodeId, Time};
-use protocols::consensus::ben_or::Payload;
 use scene::layout::Span::Share;
 use scene::{Point, Rect, Scene, Shape, Style, Token};
 
@@ -103,31 +102,27 @@ impl Picture<'_> {
 
     /// Returns true if the adversary has delayed a message that takes this long.
     fn is_held(&self, delay: Time) -> bool {
-        self.params.has_adversary() && delay > self.params.latency
+        self.report().is_held(delay)
     }
 
-    /// Returns the *victim* of a kind of message: the receiver for which the adversary's delay
-    /// matters most. The pictures emphasize the messages to it. B misses a vote that would change
-    /// its result, and the last process misses the proposal of the value that has a majority.
+    /// Returns the adversary's [victim](ReportInput::victim) for a kind of message, while it is up.
     fn victim(&self, msg: &Msg) -> Option<NodeId> {
-        let is_proposal =
-            matches!(msg, Msg::BenOr(it) if matches!(it.payload, Payload::Proposal(_)));
-        let victim = NodeId(if is_proposal { self.params.processes as u8 - 1 } else { 1 });
+        let victim = self.report().victim(msg);
         let is_up = self.run.playhead().state(victim).is_some();
         (self.params.has_adversary() && is_up).then_some(victim)
     }
 
-    /// Returns true if the adversary runs Ben-Or's protocol. The triangle then shows only the
-    /// messages to its victims.
-    fn follows_victims(&self) -> bool {
-        Witness::of(self.params).is_tied()
+    /// Returns true if a process has crashed at some time up to the playhead.
+    fn has_crashed(&self, node: NodeId) -> bool {
+        let mut events = self.record().events_until(self.now()).iter();
+        events.any(|it| it.node == node && it.kind == EventKind::Crashed)
     }
 
     /// Draws the space-time diagram. Unless the reader zooms, a round that repeats is drawn once.
     fn draw_run(&self, area: Rect, scene: &mut Scene) {
         let (params, witness, report) = (self.params, Witness::of(self.params), self.report());
         let is_plain = params.processes as usize == round::PROCESSES && report.is_undisturbed();
-        if self.follows_victims() && is_plain && (self.zoom - 1.0).abs() < 1e-4 {
+        if witness.is_tied() && is_plain && (self.zoom - 1.0).abs() < 1e-4 {
             return round::draw(self, area, scene);
         }
         let window = run::window(params, (self.run, self.zoom));

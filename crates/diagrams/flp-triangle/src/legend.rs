@@ -2,11 +2,11 @@
 
 use super::draw::{self, glyph};
 use diagram_kit::agreement;
-use diagram_kit::parts::replica::Look;
+use diagram_kit::cast::{self, Fill, Status};
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use figure::{LegendSymbol, concat_legends};
 use i18n::tr;
-use scene::{Rect, Scene, Token};
+use scene::{Rect, Scene, Style, Token};
 
 /// The symbols, in legend order.
 pub static LEGEND: [LegendSymbol; OWN.len() + agreement::LEGEND.len()] =
@@ -32,18 +32,22 @@ const OWN: &[LegendSymbol] = &[
     symbol("possible", tr!(const "a protocol guarantees all three corners"), |scene| {
         inside(scene, false);
     }),
-    symbol("message", tr!(const "message"), |scene| draw::MESSAGE.sample(scene)),
+    symbol("message", tr!(const "message"), |scene| {
+        draw::MESSAGE.sample(scene);
+        scene.circle(MIDDLE, 5.0, Style::stroke(Token::Ink, 1.5).filled(Token::Surface));
+    }),
     symbol("late", tr!(const "message that the adversary delays"), |scene| {
         draw::LATE.sample(scene);
+        scene.circle(MIDDLE, 5.0, draw::LATE.line.filled(Token::Surface));
     }),
     symbol("value", tr!(const "undecided process, with its value"), |scene| {
-        process(scene, Look::Hollow);
+        process(scene, Fill::Hollow, Status::Running);
     }),
     symbol(
         "decision",
         tr!(const "process that has decided (green for 0, orange for 1)"),
         |scene| {
-            process(scene, agreement::glyph::decided(1));
+            process(scene, Fill::Solid, Status::Running);
         },
     ),
     symbol("more", tr!(const "value from 2 to 5"), |scene| {
@@ -52,7 +56,9 @@ const OWN: &[LegendSymbol] = &[
     symbol("band", tr!(const "round"), |scene| {
         scene.rect(Rect::around(MIDDLE, 13.0, 7.0), 0.0, agreement::glyph::BAND);
     }),
-    symbol("crash", tr!(const "process that has crashed"), |scene| process(scene, Look::Crashed)),
+    symbol("crash", tr!(const "process that has crashed"), |scene| {
+        process(scene, Fill::Hollow, Status::Crashed)
+    }),
     symbol("majority", tr!(const "majority in Paxos"), |scene| {
         glyph::bracket(scene, &[MIDDLE.x - 11.0, MIDDLE.x + 11.0], MIDDLE.y - 3.0, Token::Ink);
     }),
@@ -62,7 +68,11 @@ fn inside(scene: &mut Scene, impossible: bool) {
     glyph::knob(scene, MIDDLE, (8.0, impossible));
 }
 
-fn process(scene: &mut Scene, look: Look) {
-    let (body, _) = look.styles();
-    scene.circle(MIDDLE, 7.0, body);
+fn process(scene: &mut Scene, fill: Fill, status: Status) {
+    cast::node_body(
+        scene,
+        Rect::around(MIDDLE, 7.0, 7.0),
+        &agreement::notation::circle(1, fill),
+        status,
+    );
 }

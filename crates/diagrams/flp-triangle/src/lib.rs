@@ -19,7 +19,8 @@
 //! - `finding` decides the result of the run, and puts it into words.
 //! - `report` produces verdicts, metrics, task results and timeline marks from the record that
 //!   `diagram_kit::agreement` keeps of the run.
-//! - `narration` narrates the run.
+//! - `narration` narrates the run, and `traffic` selects the messages that the reader follows.
+//! - `tally` lists the messages that each process has counted.
 //! - `draw` draws the triangle and the run, and `legend` lists the symbols.
 //! - `target` provides tooltips. `text` and `text_alternative` describe the run as text.
 //! - `params` declares the parameters, and `diagram` implements the `Diagram` trait.
@@ -40,11 +41,13 @@ mod report;
 mod run;
 mod sketch;
 mod stabilization;
+mod traffic;
 mod voting;
 
 mod diagram;
 mod draw;
 mod legend;
+mod tally;
 mod target;
 mod text;
 mod text_alternative;

@@ -1,22 +1,25 @@
 //! Narrates a run of the triangle.
 
 use super::claim::Witness;
+use super::finding::stalled_since;
 use super::params::Timing;
 use super::protocol::{Msg, Protocol};
 use super::report::ReportInput;
 use super::{competition, text};
+use diagram_kit::agreement::notation::bit;
 use diagram_kit::agreement::{
-    EventKind, FirstMessage, ObservableConsensus as _, SketchedConsensus as _,
+    EventKind, FirstMessage, ObservableConsensus as _, SketchedConsensus as _, actor,
 };
 use diagram_kit::parts::text::paragraph;
 use figure::names::node::marked;
 use figure::run::Run as _;
 use figure::{Cue, CueKind, Fact, FactKind};
 use i18n::tr;
-use machine::{NodeId, Ratio, Time};
+use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::consensus::Note;
-use protocols::consensus::ben_or::Payload;
+use protocols::consensus::ben_or::{self, Payload};
 use protocols::consensus::paxos::Message;
+use sim::LossReason;
 
 /// The sender and the receiver of the vote whose delay the narration follows.
 pub const HELD_VOTE: [NodeId; 2] = [NodeId(0), NodeId(1)];
@@ -26,7 +29,7 @@ impl ReportInput<'_> {
     pub fn narrate(&self) -> Vec<Cue> {
         let (params, witness) = (self.params, Witness::of(self.params));
         let (narrator, latency) = (text::narrator(params, self.run), params.latency);
-        let mut cues = vec![self.opening().until(latency / 2)];
+        let mut cues = vec![self.opening().until(latency / 2).showing(self.exchange(Time::ZERO))];
         let mut events = narrator.event_cues(self.now);
         if witness.is_tied() {
             // The endless run has a fixed script, which is true only until a fault disturbs the
@@ -37,18 +40,18 @@ impl ReportInput<'_> {
                 cues.extend(script.filter(|cue| cue.at < undisturbed_until));
             }
             events.retain(|cue| cue.at >= undisturbed_until);
+            cues.extend(self.message_cues(undisturbed_until));
         } else if witness.is_leaderless() {
             for loss in self.record().disk_losses(self.now) {
                 let (at, name) = (loss.at, marked(loss.node));
                 let text = tr!("{name} restarts with an empty disk, and has forgotten everything.");
                 events.retain(|cue| (cue.kind, cue.at) != (CueKind::Restart, at));
-                cues.push(Cue::new(CueKind::Restart, at, text));
+                cues.push(Cue::new(CueKind::Restart, at, text).about([actor(loss.node)]));
             }
             cues.extend(competition::cues(self));
             events.retain(|cue| cue.kind != CueKind::NewRound);
         } else {
-            let later = narrator.first_messages(self.now).filter(|(it, _)| it.sent > Time::ZERO);
-            cues.extend(later.map(|(first, msg)| message_cue(first, msg)));
+            cues.extend(self.message_cues(Time::ZERO));
         }
         let has_gst = witness == Witness::AfterGst && params.timing == Timing::Partial;
         if has_gst && params.gst > Time::ZERO {
@@ -61,9 +64,40 @@ impl ReportInput<'_> {
                 Cue::new(CueKind::DelaysBounded, params.gst, text).named(tr!("delays bounded")),
             );
         }
-        cues.extend(events);
+        cues.extend(events.into_iter().map(|cue| match (cue.kind, cue.at) {
+            (CueKind::NewRound, at) => cue.showing(self.exchange(at)),
+            _ => cue,
+        }));
         if witness.is_manual() {
             cues.extend(narrator.undelivered_cues(self.now, Protocol::brief_contents));
+        }
+        // A sentence that names no process is about all of them.
+        for cue in cues.iter_mut().filter(|cue| cue.actors.is_empty()) {
+            cue.actors.extend(NodeSet::first(params.processes as usize).iter().map(actor));
+        }
+        if !witness.is_leaderless() {
+            self.show_causes(&mut cues);
+        }
+        cues
+    }
+
+    /// Narrates the first message of each kind after `since`, and the first random loss. If the run
+    /// stalls, its last loss is narrated too.
+    fn message_cues(&self, since: Time) -> Vec<Cue> {
+        let end = self.record().last_decision_time(self.now).unwrap_or(self.now);
+        let later = text::narrator(self.params, self.run)
+            .first_messages(end)
+            .filter(|(it, _)| it.sent > since);
+        let mut cues: Vec<_> =
+            later.map(|(first, msg)| self.sent_by(message_cue(first, msg), first.sender)).collect();
+        let mut losses =
+            self.run.record().lost.iter().filter(|it| it.1 == LossReason::Random && it.0 <= end);
+        let (first, last) = (losses.next(), stalled_since(self, self.now).and(losses.next_back()));
+        for (at, _, flight) in first.into_iter().chain(last) {
+            let ends = [flight.from, flight.to];
+            let ([name, names], message) = (ends.map(marked), Protocol::message_label(&flight.msg));
+            let text = tr!("The network loses {name}'s “{message}” to {names}.");
+            cues.push(Cue::new(CueKind::PacketLost, *at, text).about(ends.map(actor)));
         }
         cues
     }
@@ -103,48 +137,59 @@ impl ReportInput<'_> {
         let [sender, receiver] = HELD_VOTE.map(marked);
         let held = match self.params.processes {
             3 => tr!(
-                "An adversary holds back {sender}'s vote, so {receiver} counts {other}'s instead, \
-                 and sees no majority.",
+                "An adversary holds back {sender}'s vote, so {receiver} counts {other}'s instead.",
                 other = marked(NodeId(2))
             ),
-            _ => {
-                tr!("An adversary holds back {sender}'s vote, so {receiver} counts only the other \
-                 votes, and sees no majority.")
-            }
+            _ => tr!(
+                "An adversary holds back {sender}'s vote, so {receiver} counts only the others."
+            ),
         };
-        let alone = tr!(
-            "Only {sender} saw a majority. It must not decide alone, because the others might \
-             never hear of its value."
-        );
         let held =
             Cue::new(CueKind::VoteHeld, latency / 2, held).until(latency).stating(held_vote());
+        let alone = tr!("Only {sender} saw a majority, and reports it. The others report “?”.");
+        let last = NodeId(self.params.processes as u8 - 1);
+        let hidden = tr!(
+            "A decision needs two reports of a majority. The adversary delays {sender}'s report to {name}.",
+            name = marked(last)
+        );
         let mut cues = vec![
-            held.rests_on(latency).named(tr!("vote held back")),
+            held.rests_on(latency).named(tr!("vote held back")).about(HELD_VOTE.map(actor)),
             Cue::new(CueKind::LoneMajority, latency, alone)
+                .stating(Fact::new(FactKind::LoneMajority).with("node", HELD_VOTE[0]))
+                .about([actor(HELD_VOTE[0])])
+                .showing(self.exchange(latency)),
+            Cue::new(CueKind::MessageDelayed, latency + latency / 2, hidden)
                 .until(latency * 2)
-                .stating(Fact::new(FactKind::LoneMajority).with("node", HELD_VOTE[0])),
+                .about([HELD_VOTE[0], last].map(actor)),
         ];
         let Some(recurrence) = record.recurrence else { return cues };
         let (at, (_, round)) = (recurrence.at, recurrence.rounds);
-        let later = at + latency * 2;
         cues.extend(record.events_until(at).iter().rev().find_map(|event| {
             let (EventKind::Noted(Note::Flipped(value)), name) = (&event.kind, marked(event.node))
             else {
                 return None;
             };
-            let text = tr!(
-                "{name} hears of no majority in time, and falls back to {value}. Round {round} \
-                 starts with the same votes."
-            );
-            let cue =
-                Cue::new(CueKind::RoundRepeats, at, text).until(later).named(tr!("same votes"));
+            let text = tr!("{name} hears of no majority in time, and falls back to {value}.");
+            let cue = Cue::new(CueKind::RoundRepeats, at, text).named(tr!("same votes"));
+            let cue = cue
+                .about([actor(event.node)])
+                .showing(self.released(at))
+                .showing(self.exchange(at));
             Some(cue.stating(Fact::new(FactKind::NoProposalHeard).with("node", event.node)))
         }));
+        let again = tr!("Round {round} starts with the same votes.");
+        let later = at + latency;
+        cues.push(Cue::new(CueKind::NewRound, at + latency / 2, again).until(later));
         let forever = tr!(
             "The held messages arrive too late to count. The adversary can repeat this forever."
         );
-        let cue = Cue::new(CueKind::EndlessRun, later, forever).until(later + latency * 6);
-        cues.push(cue.named(tr!("no decision")));
+        let phases = [later, later + latency].into_iter();
+        let messages = phases.flat_map(|at| [self.released(at), self.exchange(at)]).flatten();
+        cues.push(
+            Cue::new(CueKind::EndlessRun, later, forever)
+                .showing(messages)
+                .named(tr!("no decision")),
+        );
         cues
     }
 }
@@ -162,11 +207,11 @@ fn message_cue(first: &FirstMessage, msg: &Msg) -> Cue {
     let of_ballot = |kind, ballot: &u32| Some(fact(kind).with("ballot", ballot));
     let (text, cause) = match msg {
         Msg::BenOr(msg) if msg.payload == Payload::Proposal(None) => (
-            tr!("{name} sends “{label}” because the votes that it heard were split."),
+            tr!("{name} reports “?”, because it counted no majority."),
             Some(fact(FactKind::VotesSplit).with("round", msg.round)),
         ),
-        Msg::BenOr(msg) if matches!(msg.payload, Payload::Proposal(_)) => (
-            tr!("{name} sends “{label}” because more than half of the votes were equal."),
+        Msg::BenOr(msg @ ben_or::Msg { payload: Payload::Proposal(Some(value)), .. }) => (
+            tr!("{name} reports {value}, because it counted a majority.", value = bit(*value)),
             Some(fact(FactKind::VotesEqual).with("round", msg.round)),
         ),
         Msg::Paxos(Message::Promise(..)) => {

@@ -44,6 +44,7 @@ pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Run {
     let writer = RecordWriter::new(proposals, NodeSet::default());
     let mut writer = if witness.is_leaderless() { writer.with_steps() } else { writer };
     writer.record.deliveries = params.shows_stabilization.then(Vec::new);
+    writer.traffic = Some(Vec::new());
     // Keep the whole run, because the space-time diagram may show all of it.
     let run = SimRun::new(setup, params.length, params.length, writer);
     if witness.is_manual() {

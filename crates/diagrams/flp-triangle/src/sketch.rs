@@ -108,7 +108,8 @@ fn hide_ballots_of_nodes(sketch: &mut Sketch) {
     }
 }
 
-fn digits(values: Values) -> &'static str {
+/// Returns the text in the circle of a set of values.
+pub fn digits(values: Values) -> &'static str {
     match (values.contains(0), values.contains(1)) {
         (true, true) => "0,1",
         (true, false) => "0",

@@ -26,12 +26,13 @@ use protocols::consensus::{Consensus, Note};
 use std::fmt::Display;
 
 pub use super::parts::symbols::horizontal_line;
+pub use cues::actor;
 pub use lanes::Lanes;
 pub use legend::LEGEND;
 pub use narrator::Narrator;
 pub use record::{
-    ConsensusRun, DECIDED, EventKind, FirstMessage, Record, RecordWriter, RecordedEvent,
-    Recurrence, Step, VALID,
+    ConsensusRun, DECIDED, EventKind, FirstMessage, MessageEvent, MessageEventKind, Record,
+    RecordWriter, RecordedEvent, Recurrence, Step, VALID,
 };
 pub use sketch::{NodeAt, SketchStyle, SketchedConsensus, erase_others};
 pub use terms::{DecisionTerm, RoundTerm};

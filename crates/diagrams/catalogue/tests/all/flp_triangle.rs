@@ -1,5 +1,7 @@
 //! The verdicts and metrics of the FLP triangle for known links.
 
+mod tallies;
+
 use crate::agreeing_texts::{after_change, explanation};
 use crate::first_screen::{SIZES, draw, main_texts};
 use crate::helpers::{intervene, metric_text, status};
@@ -363,7 +365,7 @@ fn the_corners_give_the_verdicts_of_the_run() {
             ["no two decisions differ", "every survivor decided", "Asynchrony: given up"],
         ),
         ("crash=off", ["no two decisions differ", "every process decided", "no process crashes"]),
-        ("loss=50%", ["chose 1", "stalled before all decided", "votes 1"]),
+        ("loss=50%", ["chose 1", "stalled before all decided", "lost"]),
         ("down=2", ["no two decisions differ", "stalled without a decision", "crashed"]),
     ] {
         let texts = main_texts(&mut run(&format!("flp-triangle?{query}")));

@@ -4,8 +4,8 @@ use super::{Chosen, chosen, conflicting_choices, label, paxos_state, steps_until
 use crate::params::MissingRule;
 use crate::protocol::{Msg, Protocol};
 use crate::report::ReportInput;
-use diagram_kit::agreement::Step;
 use diagram_kit::agreement::notation::bit;
+use diagram_kit::agreement::{Step, actor};
 use diagram_kit::parts::text::series;
 use figure::names::node::marked;
 use figure::{Cue, CueKind, Fact, FactKind, sentences};
@@ -38,7 +38,10 @@ pub fn cues(report: &ReportInput<'_>) -> Vec<Cue> {
             if touches_middle(flight.from, flight.to) {
                 let (message, name) = (label(&flight.msg), marked(flight.from));
                 let text = tr!("An adversary delays {name}'s “{message}”.");
-                cues.push(Cue::new(CueKind::MessageDelayed, flight.sent + latency * 3 / 4, text));
+                cues.push(
+                    Cue::new(CueKind::MessageDelayed, flight.sent + latency * 3 / 4, text)
+                        .about([actor(flight.from)]),
+                );
             } else if !step.sent.iter().any(|flight| is_proposal(&flight.msg)) {
                 continue;
             }
@@ -47,6 +50,7 @@ pub fn cues(report: &ReportInput<'_>) -> Vec<Cue> {
             cue.kind == CueKind::Accepted && choices.iter().flatten().any(|it| it.at == cue.at)
         };
         let Some(cue) = step_cue(step, report.params.missing_rule) else { continue };
+        let cue = report.sent_by(cue, step.node);
         // Several processes give the same answer to one broadcast.
         let answer = (step.at, step.sent.first().map(|flight| &flight.msg));
         let is_echo = previous.replace(answer) == Some(answer) && is_manual;
@@ -56,7 +60,8 @@ pub fn cues(report: &ReportInput<'_>) -> Vec<Cue> {
     }
     for choice in choices.into_iter().flatten() {
         let (text, fact) = choice_cause(choice);
-        cues.push(Cue::new(CueKind::Chosen, choice.at, text).stating(fact).named(tr!("chosen")));
+        let cue = Cue::new(CueKind::Chosen, choice.at, text).stating(fact).named(tr!("chosen"));
+        cues.push(cue.about(choice.acceptors.iter().map(actor)));
     }
     if let Some(recurrence) = report.endless_recurrence() {
         let ((earlier, later), at) = (recurrence.rounds, recurrence.at);

@@ -11,10 +11,11 @@ use super::{Picture, glyph};
 use crate::competition::{self, Chosen, MIDDLE};
 use crate::target::TriangleTarget;
 use crate::{manual, text};
-use diagram_kit::agreement::glyph::decided;
-use diagram_kit::agreement::notation::bit;
+use diagram_kit::agreement::actor;
+use diagram_kit::agreement::glyph::styles;
+use diagram_kit::agreement::notation::{bit, circle};
+use diagram_kit::cast::{self, Fill, Node, Side, Status, Value};
 use diagram_kit::parts::label::labelled_box;
-use diagram_kit::parts::replica::{self, Look, Replica};
 use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;
@@ -22,7 +23,7 @@ use machine::{NodeId, NodeSet};
 use protocols::consensus::Consensus as _;
 use protocols::consensus::paxos::{Ballot, Paxos, State};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, TextStyle, Token};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The largest width of the picture, and of a box with a promise or a value.
 const WIDTH_MAX: f32 = 840.0;
@@ -66,7 +67,7 @@ impl Layout {
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let is_narrow = area.is_narrow();
     let area = area.centered(area.w.min(WIDTH_MAX), area.h).inset(4.0, 4.0);
-    let radius = replica::radius(scene, if is_narrow { 24.0 } else { 36.0 });
+    let radius = cast::node_radius(scene, if is_narrow { 18.0 } else { 36.0 });
     let (arrows, size, box_height) = if is_narrow { (64.0, 13.0, 38.0) } else { (0.0, 14.0, 46.0) };
     let (count, is_manual) =
         (picture.params.processes as usize, picture.report().witness().is_manual());
@@ -79,7 +80,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
             Fixed(outer_link),
             Fixed(arrows),
             Fixed(2.0 * radius),
-            Fixed(if is_narrow { 20.0 } else { 28.0 }),
+            Fixed(if is_narrow { 34.0 } else { 44.0 }),
             gap,
             boxes,
             gap,
@@ -88,6 +89,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         ],
         0.0,
     );
+    // The names of the processes are above their roles.
+    let (_, roles) = roles.split_top(roles.h - if is_narrow { 16.0 } else { 22.0 });
     let boxes = [promises, values].map(|row| Rect { h: box_height, ..row });
     let text = TextStyle::new(size).middle();
     let layout = Layout { count, outer_link, arrows, circles, roles, boxes, radius, text };
@@ -106,7 +109,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         let value = bit(value);
         let long = tr!("a majority accepted {value} in ballot {ballot}, so {value} is chosen");
         let labels = [&*long, &tr!("majority: {value} is chosen")];
-        draw_majority(&layout, (1, Token::Blue), acceptors, &labels, scene);
+        draw_majority(&layout, (1, Token::Ink), acceptors, &labels, scene);
     }
     (if is_manual { exchanges::draw } else { links::draw })(picture, &layout, scene);
 }
@@ -139,17 +142,6 @@ fn draw_process(
     let (record, id) = (picture.record(), node.to_string());
     let is_down = picture.run.playhead().state(node).is_none();
     let decision = state(picture, node).and_then(Paxos::decision);
-    let (look, symbol, [long, short]) = match decision {
-        _ if is_down => (Look::Crashed, "crash", [tr!("crashed"), tr!("down")].map(str::to_owned)),
-        Some(value) => {
-            (decided(value), "decision", [tr!("chose {value}", value = bit(value)), bit(value)])
-        }
-        None => (Look::Hollow, "value", Default::default()),
-    };
-    let replica = Replica { name: &marked(node), details: &[&long, &short], look };
-    let circle = replica.draw(scene, layout.centre(node), layout.radius);
-    let description = text::narrator(picture.params, picture.run).describe_process(node);
-    scene.add_hit(Hit::new(RunTarget::Process(&id), &description, circle).symbol(symbol));
     let input = record.proposals[node.index()];
     let wanted = input.or_else(|| manual::proposal(picture.run, node, picture.now()));
     let roles = match wanted.map(bit) {
@@ -161,6 +153,24 @@ fn draw_process(
         None => Default::default(),
     };
     scene.fit_text(layout.column(layout.roles, node), &[&roles[0], &roles[1]], layout.text.muted());
+
+    let (value, status, symbol) = match decision {
+        _ if is_down => (Value::default(), Status::Crashed, "crash"),
+        Some(value) => (circle(value, Fill::Solid), Status::Running, "decision"),
+        None => {
+            let vote = state(picture, node).and_then(State::vote);
+            (
+                vote.map(|(_, value)| circle(value, Fill::Pale)).unwrap_or_default(),
+                Status::Running,
+                "value",
+            )
+        }
+    };
+    let (name, was_down) = (&marked(node), picture.has_crashed(node));
+    let process = Node { target: actor(node), name, value, status, was_down };
+    let body = process.draw(scene, layout.centre(node), layout.radius, Side::Below);
+    let description = text::narrator(picture.params, picture.run).describe_process(node);
+    scene.add_hit(Hit::new(process.target, &description, body).symbol(symbol));
 
     let Some(state) = state(picture, node) else { return };
     let number = state.promised();
@@ -177,8 +187,14 @@ fn draw_process(
         (tr!("Paxos state" => "accepted"), vote, has_chosen),
     ];
     for (row, (name, content, is_solid)) in rows.into_iter().enumerate() {
-        let (body, ink) = Look::of(is_down, is_solid).styles();
-        let plain = layout.text.token(if ink == Token::Ink { Token::Muted } else { ink });
+        let (body, ink) = match is_down {
+            true => (Style::stroke(Token::Gray, 1.5).filled(Token::Surface).dashed(), Token::Gray),
+            false => {
+                styles(choice.filter(|_| is_solid).map(|it| circle(it.value, Fill::Solid).token()))
+            }
+        };
+        let plain =
+            layout.text.token(if ink == Token::Ink && !is_solid { Token::Muted } else { ink });
         let (content, style) = match &content {
             Some([long, short]) => ([long.as_str(), short], layout.text.token(ink).bold()),
             None => ([tr!("nothing"); 2], plain),

@@ -1,5 +1,7 @@
-//! The symbols that the triangle and its legend share.
+//! The symbols that the pictures and their legend share.
 
+use diagram_kit::cast::{self, Fill, MESSAGE_RADIUS, Value};
+use scene::label::is_free;
 use scene::{Point, Rect, Scene, Shape, Style, Token};
 
 /// The corner radius of a property's box.
@@ -37,4 +39,25 @@ pub fn bracket(scene: &mut Scene, ticks: &[f32], top: f32, token: Token) {
 /// Draws a position that the knob can take.
 pub fn position(scene: &mut Scene, at: Point) {
     scene.circle(at, 5.0, Style::fill(Token::Surface).outlined(Token::Muted, 1.5));
+}
+
+/// Returns the token of a message that is a word. It is red if the adversary delays the message.
+pub fn word(text: &str, is_held: bool) -> Value {
+    Value {
+        tint: Some(Token::Red),
+        ..Value::new(text, if is_held { Fill::Solid } else { Fill::Hollow })
+    }
+}
+
+/// Draws a message's token at a given place, or a dot if the token would cover a text. Returns the
+/// rectangle for its hit region.
+pub fn token(scene: &mut Scene, at: Point, value: &Value) -> Rect {
+    let half = cast::half_width(value);
+    let x = at.x.min(scene.width - half - 1.0).max(half + 1.0);
+    let body = Rect::around(Point::new(x, at.y), half, MESSAGE_RADIUS - 1.0);
+    if !scene.bounds().covers(body) || !is_free(scene, body) {
+        return cast::faint_dot(scene, at);
+    }
+    cast::token(scene, body, value);
+    body
 }

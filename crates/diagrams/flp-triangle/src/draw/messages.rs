@@ -1,210 +1,188 @@
 //! The messages between the processes inside the triangle.
 //!
-//! Only a few messages have a label: those to the adversary's victim, or else one of each
-//! broadcast. The others are faint dots, or omitted. The adversary stops a message at a barrier.
+//! Each direction of a link has its own side, so that two messages can pass each other. The
+//! adversary stops a message at a barrier, and releases it when it is too late to count.
 
 use super::processes::Ring;
-use super::{LATE, MESSAGE, Picture};
-use crate::protocol::{Msg, Protocol};
-use diagram_kit::agreement::ObservableConsensus as _;
-use diagram_kit::cast::progress;
+use super::{LATE, MESSAGE, Picture, glyph};
+use crate::finding::{Finding, Progress};
+use crate::protocol::{Msg, Protocol, State};
+use crate::traffic::{Flight, HELD_PERCENT};
+use diagram_kit::agreement::{ObservableConsensus as _, SketchedConsensus as _};
+use diagram_kit::cast::{self, Fill, Line, MESSAGE_RADIUS, Message, Value, aside, progress};
 use diagram_kit::lanes::LOST;
-use diagram_kit::parts::label::first_fit;
-use diagram_kit::parts::{pill::pill, symbols};
 use figure::RunTarget;
 use i18n::tr;
-use machine::NodeId;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
-use sim::InFlightMessage;
+use protocols::consensus::ben_or::round_and_phase;
+use scene::label::{extent, try_fit};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use sim::LossReason;
 
 /// The share of a link at which a message is held back, and at which it is lost.
-const HELD_SHARE: f32 = 0.3;
-const LOST_SHARE: f32 = 0.5;
-/// Half the height of a label, which is also the radius of its round ends.
-const LABEL_RADIUS: f32 = 10.5;
-/// Half the length of the adversary's barrier.
-const BARRIER_REACH: f32 = 13.0;
-/// The largest number of messages that have a label.
-const LABELS_MAX: usize = 3;
-const TEXT: TextStyle = TextStyle::new(13.0).bold();
+const HELD_SHARE: f32 = HELD_PERCENT as f32 / 100.0;
+const LOST_SHARE: f32 = 0.45;
+const NOTE: TextStyle = TextStyle::new(13.0).bold().middle().token(Token::Red);
+
+/// A word, and the place of the object that it names.
+type Note = (&'static str, Point);
 
 impl Ring {
-    /// Returns the points at which a link leaves its sender and reaches its receiver.
-    fn link(&self, from: NodeId, to: NodeId) -> (Point, Point) {
-        let (from, to) = (self.centres[from.index()], self.centres[to.index()]);
-        (from.toward(to, self.radius + 2.0), to.toward(from, self.radius + 2.0))
+    /// Returns the path of a message. A crashed receiver loses a message only on arrival.
+    fn path(&self, flight: &Flight, loss: Option<LossReason>) -> Line {
+        let link @ (from, to) =
+            (self.centres[flight.from.index()], self.centres[flight.to.index()]);
+        // The messages of A, which the adversary holds, take the inner sides.
+        let side = match (self.centres.len(), flight.from.0, flight.to.0) {
+            (3, 0, 2) | (3, 2, 0) => MESSAGE_RADIUS + 1.0,
+            (3, ..) => -MESSAGE_RADIUS - 1.0,
+            _ => 0.0,
+        };
+        let [start, end] = [from.toward(to, self.radius), to.toward(from, self.radius)]
+            .map(|at| aside(at, link, side));
+        (
+            start,
+            if loss.is_some_and(|it| it != LossReason::Down) {
+                start.lerp(end, LOST_SHARE)
+            } else {
+                end
+            },
+        )
     }
-}
 
-/// Draws the links, and marks the messages that were lost during the last half latency.
-pub fn draw_links(picture: &Picture<'_>, ring: &Ring, scene: &mut Scene) {
-    for (index, &from) in ring.centres.iter().enumerate().filter(|_| !picture.follows_victims()) {
-        for &to in &ring.centres[..index] {
-            scene.line(from, to, Style::stroke(Token::Line, 1.0));
+    /// Writes a note beside a point, preferably towards the middle, where it covers no object.
+    fn draw_note(&self, (text, at): Note, objects: &[Rect], scene: &mut Scene) {
+        let reach = (extent(at, text, NOTE).w / 2.0 + 17.0).copysign(self.centres[0].x - at.x);
+        let offsets =
+            [(reach, 9.0), (reach, 0.0), (0.0, -23.0), (0.0, 23.0), (reach, 23.0), (-reach, 0.0)];
+        for at in offsets.map(|(dx, dy)| at.offset(dx, dy)) {
+            let rect = extent(at, text, NOTE);
+            let is_clear =
+                self.is_clear(rect.inset(0.0, -8.0)) && !objects.iter().any(|it| it.overlaps(rect));
+            if is_clear && try_fit(scene, scene.bounds(), at, &[text], NOTE).is_some() {
+                return;
+            }
         }
     }
-    let since = picture.now().saturating_sub(picture.params.latency / 2);
-    for message in picture.run.trail().messages().filter(|it| it.ended > since) {
-        let Some(reason) = message.lost.filter(|_| !Protocol::is_heartbeat(&message.msg)) else {
-            continue;
-        };
-        // A crashed receiver loses the message on arrival.
-        let (from, to) = ring.link(message.from, message.to);
-        let is_down = reason == sim::LossReason::Down;
-        let at = if is_down { to.toward(from, 6.0) } else { from.lerp(to, LOST_SHARE) };
-        symbols::lost_at(at, scene);
-        let rect = Rect::around(at, 6.0, 6.0);
-        scene.add_hit(
-            Hit::pointer_only(RunTarget::Message(message.id.0), tr!("lost message"), rect)
-                .symbol(LOST),
-        );
+
+    fn message(&self, flight: &Flight) -> Message {
+        let (mut value, _) = Protocol::message_look(&flight.msg);
+        if matches!(flight.msg, Msg::Paxos(_)) {
+            value.text = Protocol::message_label(&flight.msg);
+        } else if self.is_small {
+            value = Value { tint: value.tint.or(Some(Token::Gray)), ..Value::new("", Fill::Solid) };
+        }
+        Message { target: RunTarget::Message(flight.id.0).into(), value }
     }
 }
 
-/// Draws the messages in flight.
+/// Draws the messages in flight, the marked losses, and then their notes.
 pub fn draw(picture: &Picture<'_>, ring: &Ring, scene: &mut Scene) {
+    let report = picture.report();
+    let decided = picture.record().decided(picture.now());
     let flights = picture.run.playhead().in_flight_messages();
     let mut flights: Vec<_> = flights.filter(|it| !Protocol::is_heartbeat(&it.msg)).collect();
-    // Held messages are labelled first. Then come the messages to each sender's next neighbour, so
-    // that the labels of different senders use different links.
-    let count = ring.centres.len();
-    machine::sort_by_key(&mut flights, |it| {
-        let is_held = picture.is_held(it.due - it.sent);
-        (!is_held, (it.to.index() + count - it.from.index()) % count, it.id.0)
-    });
-    let mut labelled: Vec<Arrow<'_>> = Vec::new();
+    // The first tokens keep their places, and later ones avoid them.
+    machine::sort_by_key(&mut flights, |it| (!picture.is_held(it.due - it.sent), it.id.0));
+    let is_key = |it: &Flight, scene: &Scene| {
+        scene.beat.key_messages.contains(&RunTarget::Message(it.id.0).into())
+    };
+    // Between two key messages, the other messages distract from nothing.
+    if !flights.iter().any(|it| is_key(it, scene)) {
+        scene.beat.key_messages.clear();
+    }
+    let (mut objects, mut notes) = (Vec::new(), Vec::new());
     for flight in flights {
-        let arrow = Arrow::new(picture, flight, ring);
-        let is_released = arrow.is_held && picture.now() >= flight.sent + picture.params.latency;
-        let is_wanted = match picture.victim(&flight.msg) {
-            Some(victim) if flight.to != victim && picture.follows_victims() => continue,
-            Some(victim) => flight.to == victim && (arrow.is_held || count == 3),
-            None => labelled.len() < LABELS_MAX && arrow.is_clear_of(ring),
+        let (path, message) = (ring.path(flight, flight.loss), ring.message(flight));
+        let (is_held, share) = (picture.is_held(flight.due - flight.sent), share(picture, flight));
+        let receiver = picture.run.playhead().state(flight.to);
+        let is_followed =
+            receiver.is_some() && (is_key(flight, scene) || report.is_followed(flight));
+        let is_ignored = match (&flight.msg, receiver) {
+            (Msg::BenOr(msg), Some(State::BenOr(it))) if it.decided.is_none() => {
+                round_and_phase(msg) < (it.round, it.phase)
+            }
+            (Msg::Paxos(_), _) if is_key(flight, scene) => false,
+            _ => decided.contains(flight.to),
         };
-        if is_wanted && !is_released && !labelled.iter().any(|other| arrow.competes_with(other)) {
-            labelled.push(arrow);
+        let rect = if is_followed && is_held && flight.loss.is_none() {
+            let (rect, barrier) = draw_held(&message.value, path, share, scene);
+            let late = is_ignored.then(|| (tr!("too late"), rect.center()));
+            notes.extend(barrier.map(|at| (tr!("delayed"), at)).or(late));
+            rect
+        } else if is_followed && !is_ignored {
+            message.draw(scene, path, share)
         } else {
-            let rect = arrow.draw_dot(Style::fill(Token::Gray).alpha(80), scene);
-            arrow.add_hit(rect, scene);
-        }
+            cast::faint_dot(scene, path.0.lerp(path.1, share))
+        };
+        objects.extend(is_followed.then_some(rect));
+        let hit = Hit::pointer_only(message.target, Protocol::message_label(&flight.msg), rect);
+        scene.add_hit(hit.symbol(if is_held { LATE.symbol } else { MESSAGE.symbol }));
     }
-    labelled.iter().for_each(|arrow| arrow.draw_line(scene));
-    labelled.iter().for_each(|arrow| arrow.draw_label(ring, scene));
+    notes.extend(draw_losses(picture, ring, scene));
+    objects.extend(scene.hits.iter().filter(|it| it.symbol == LOST).map(|it| it.rect));
+    for note in notes {
+        ring.draw_note(note, &objects, scene);
+    }
 }
 
-/// The geometry of a message in flight.
-struct Arrow<'a> {
-    flight: &'a InFlightMessage<Msg>,
-    label: String,
-    is_held: bool,
-    /// The ends of the link.
-    from: Point,
-    to: Point,
-    /// The share of the link that the message has covered.
+/// Marks the losses, and returns the note for the latest random one. Earlier losses return only
+/// with the run's result, because they would look like obstacles to the travelling messages.
+fn draw_losses(picture: &Picture<'_>, ring: &Ring, scene: &mut Scene) -> Option<Note> {
+    let (report, mut note) = (picture.report(), None);
+    let mut losses = report.marked_losses();
+    if !losses.is_empty() && Finding::of(&report).progress == Progress::Running {
+        losses.retain(|(at, ..)| picture.now() < *at + picture.params.latency / 4);
+    }
+    for (_, reason, flight) in losses {
+        let (path, message) = (ring.path(flight, Some(*reason)), ring.message(flight));
+        let rect = if *reason == LossReason::Random {
+            note.get_or_insert((tr!("message" => "lost"), path.1));
+            message.draw_lost(scene, path)
+        } else {
+            cast::cross(scene, path.1)
+        };
+        scene.add_hit(Hit::pointer_only(message.target, tr!("lost message"), rect).symbol(LOST));
+    }
+    note
+}
+
+/// Returns the share of its path that a message has covered. A held message waits at the barrier
+/// until the other messages of its phase have arrived.
+fn share(picture: &Picture<'_>, flight: &Flight) -> f32 {
+    let (now, on_time) = (picture.now(), flight.sent + picture.params.latency);
+    if !picture.is_held(flight.due - flight.sent) {
+        progress(flight.sent, flight.due, now)
+    } else if now < on_time {
+        progress(flight.sent, on_time, now).min(HELD_SHARE)
+    } else {
+        HELD_SHARE + progress(on_time, flight.due, now) * (1.0 - HELD_SHARE)
+    }
+}
+
+/// Draws a message that the adversary delays, in a red ring. Returns its rectangle, and the place
+/// of its barrier until it is released.
+fn draw_held(
+    value: &Value,
+    path @ (from, to): Line,
     share: f32,
-    /// Half the width of the label, and half its length along the link.
-    half_width: f32,
-    reach: f32,
-}
-
-impl<'a> Arrow<'a> {
-    fn new(picture: &Picture<'_>, flight: &'a InFlightMessage<Msg>, ring: &Ring) -> Self {
-        let (now, on_time) = (picture.now(), flight.sent + picture.params.latency);
-        let is_held = picture.is_held(flight.due - flight.sent);
-        // A held message waits at the barrier until its receiver has gone on without it.
-        let share = if !is_held {
-            progress(flight.sent, flight.due, now) * flight.loss.map_or(1.0, |_| LOST_SHARE)
-        } else if now < on_time {
-            progress(flight.sent, on_time, now).min(HELD_SHARE)
-        } else {
-            HELD_SHARE + progress(on_time, flight.due, now) * (1.0 - HELD_SHARE)
-        };
-        let (from, to) = ring.link(flight.from, flight.to);
-        let label = Protocol::message_label(&flight.msg);
-        let half_width = metrics::text_width(&label, TEXT.font) / 2.0 + 8.0;
-        let length = from.distance(to).max(1.0);
-        let reach = LABEL_RADIUS + (half_width - LABEL_RADIUS) * (to.x - from.x).abs() / length;
-        Self { flight, label, is_held, from, to, share, half_width, reach: reach.min(length / 2.0) }
+    scene: &mut Scene,
+) -> (Rect, Option<Point>) {
+    let radius = if value.text.is_empty() { MESSAGE_RADIUS / 2.0 } else { MESSAGE_RADIUS };
+    let margin = radius.min(from.distance(to) / 5.0);
+    let place = |share| from.toward(to, margin).lerp(to.toward(from, margin), share);
+    let at = place(share);
+    scene.line(at, to, Style::stroke(Token::Red, 1.25).dotted());
+    let mut rect = Rect::around(at, radius, radius);
+    if value.text.is_empty() {
+        cast::token(scene, rect, value);
+    } else {
+        rect = glyph::token(scene, at, value).inset(-1.0, -1.0);
     }
-
-    /// Returns the middle of the label when it has covered `share` of the link. The label stops short
-    /// of the arrowhead.
-    fn label_at(&self, share: f32) -> Point {
-        let end = self.to.toward(self.from, self.reach + 12.0);
-        self.from.toward(self.to, self.reach).lerp(end, share)
+    scene.rect(rect, rect.h / 2.0, Style::stroke(Token::Red, 3.5));
+    let barrier = (share <= HELD_SHARE).then(|| place(HELD_SHARE).toward(to, radius * 1.6));
+    if let Some(barrier) = barrier {
+        let [left, right] = [-radius, radius].map(|by| aside(barrier, path, by));
+        scene.line(left, right, Style::stroke(Token::Red, 4.5));
     }
-
-    fn barrier(&self) -> Point {
-        self.label_at(HELD_SHARE).toward(self.to, self.reach + 10.0)
-    }
-
-    fn label_rect(&self) -> Rect {
-        Rect::around(self.label_at(self.share), self.half_width, LABEL_RADIUS)
-    }
-
-    /// Returns true if the label covers no process.
-    fn is_clear_of(&self, ring: &Ring) -> bool {
-        let axis = self.label_rect().inset(LABEL_RADIUS, LABEL_RADIUS);
-        ring.centres.iter().all(|&centre| axis.distance(centre) > ring.radius + LABEL_RADIUS / 2.0)
-    }
-
-    /// Returns true if two messages share a link or a broadcast, or if their labels would overlap.
-    fn competes_with(&self, other: &Self) -> bool {
-        let (a, b) = (self.flight, other.flight);
-        [(b.from, b.to), (b.to, b.from)].contains(&(a.from, a.to))
-            || (a.from, a.sent) == (b.from, b.sent)
-            || self.label_rect().overlaps(other.label_rect())
-    }
-
-    /// Draws the message without a label, and returns its area.
-    fn draw_dot(&self, style: Style, scene: &mut Scene) -> Rect {
-        let at = self.from.lerp(self.to, self.share);
-        scene.circle(at, 2.5, style);
-        Rect::around(at, 6.0, 6.0)
-    }
-
-    /// Draws the arrow up to the receiver, or up to the adversary's barrier.
-    fn draw_line(&self, scene: &mut Scene) {
-        if !self.is_held {
-            scene.line(self.from, self.to.toward(self.from, 4.0), Style::stroke(Token::Ink, 1.5));
-            return scene.arrow_head(self.from, self.to, 5.0, Style::fill(Token::Ink));
-        }
-        let at = self.barrier();
-        let along = at.toward(self.to, BARRIER_REACH);
-        let (dx, dy) = (along.y - at.y, at.x - along.x);
-        scene.line(at, self.to, Style::stroke(Token::Red, 1.25).dotted());
-        scene.line(self.from, at, LATE.line);
-        scene.line(at.offset(dx, dy), at.offset(-dx, -dy), Style::stroke(Token::Red, 4.5));
-    }
-
-    /// Draws the label, or a dot if the label has no room.
-    fn draw_label(&self, ring: &Ring, scene: &mut Scene) {
-        let token = if self.is_held { Token::Red } else { Token::Ink };
-        let at = self.label_at(self.share);
-        let fits = self.is_clear_of(ring);
-        let drawn = fits.then(|| pill(scene, at, &self.label, token, self.is_held)).flatten();
-        let rect = drawn.unwrap_or_else(|| self.draw_dot(Style::fill(token), scene));
-        self.add_hit(rect, scene);
-        if self.is_held && ring.centres.len() == 3 {
-            self.draw_barrier_note(ring.centres[0].x, scene);
-        }
-    }
-
-    /// Names the barrier, on its side that faces the `middle` of the ring.
-    fn draw_barrier_note(&self, middle: f32, scene: &mut Scene) {
-        let at = self.barrier();
-        let (at, style) = if (self.from.y - self.to.y).abs() < 1.0 {
-            (at.offset(0.0, -BARRIER_REACH - 10.0), TEXT.middle())
-        } else if at.x < middle {
-            (at.offset(BARRIER_REACH + 4.0, 6.0), TEXT)
-        } else {
-            (at.offset(-BARRIER_REACH - 4.0, 6.0), TEXT.end())
-        };
-        first_fit(scene, scene.bounds(), at, &[tr!("delayed")], style.token(Token::Red));
-    }
-
-    fn add_hit(&self, rect: Rect, scene: &mut Scene) {
-        let hit = Hit::pointer_only(RunTarget::Message(self.flight.id.0), &self.label, rect);
-        scene.add_hit(hit.symbol(if self.is_held { LATE.symbol } else { MESSAGE.symbol }));
-    }
+    (rect, barrier)
 }

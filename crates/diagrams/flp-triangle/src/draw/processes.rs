@@ -1,17 +1,26 @@
-//! The processes inside the triangle.
+//! The processes inside the triangle, each with the tally of the messages that it has counted.
 
 use super::{Picture, messages};
-use crate::protocol::State;
-use crate::text;
-use diagram_kit::agreement::glyph;
-use diagram_kit::parts::replica::{self, Look, Replica};
-use figure::RunTarget;
+use crate::protocol::{Protocol, State, Timer};
+use crate::tally::Tally;
+use crate::voting::Voting;
+use crate::{sketch, text};
+use diagram_kit::agreement::actor;
+use diagram_kit::agreement::notation::circle;
+use diagram_kit::cast::{self, Fill, Node, Side, Status, Value};
 use figure::names::node::marked;
 use i18n::tr;
-use machine::NodeSet;
-use protocols::consensus::ben_or;
-use scene::{Hit, Point, Rect, Scene, sin_cos};
+use machine::{NodeId, NodeSet};
+use scene::label::{extent, is_free};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, sin_cos};
 use std::f32::consts::TAU;
+
+/// The height of a tally, with the gap to its process.
+const TALLY_HEIGHT: f32 = 26.0;
+/// The room that a tally keeps for its result.
+const RESULT_WIDTH: f32 = 83.0;
+/// The distance between the dots that replace the slots in a crowded picture.
+const DOT_STEP: f32 = 8.0;
 
 /// The positions and the size of the processes.
 pub struct Ring {
@@ -19,18 +28,24 @@ pub struct Ring {
     pub centres: Vec<Point>,
     /// The radius of a process.
     pub radius: f32,
+    /// The places of the knob on the edges.
+    knobs: [Rect; 3],
+    /// True if the processes are too small to be told from tokens. Dots then replace tokens and slots.
+    pub is_small: bool,
 }
 
 impl Ring {
     /// Places the processes anticlockwise from the top. `field` is as wide as the triangle's base.
-    fn new(count: usize, field: Rect, scene: &Scene) -> Self {
-        let radii = (count as f32 * 0.8 + 3.2).max(if scene.is_narrow() { 7.6 } else { 0.0 });
+    fn new(count: usize, field: Rect, knobs: [Rect; 3], scene: &Scene) -> Self {
+        let radii = count as f32 + 7.0;
         let radius_max = (field.h / radii).min(field.w / 12.0);
-        let radius = replica::radius(scene, radius_max);
-        let room = field.inset(0.0, (radius + 6.0).min(field.h / 2.0));
+        let radius = cast::node_radius(scene, radius_max);
+        let is_small = count > 3 && !cast::fills_page(scene);
+        let margin = if is_small { DOT_STEP + 2.0 } else { TALLY_HEIGHT };
+        let room = field.inset(0.0, (radius + margin).min(field.h / 2.0));
         let centres = if count == 3 {
             let bottom = Point::new(room.center().x, room.bottom());
-            let spread = (field.w * 0.32).min(room.h * 1.2);
+            let spread = (field.w * 0.29).min(room.h * 1.4);
             vec![
                 bottom.offset(0.0, -room.h),
                 bottom.offset(-spread, 0.0),
@@ -44,38 +59,137 @@ impl Ring {
             };
             (0..count).map(on_ellipse).collect()
         };
-        Self { centres, radius }
+        Self { centres, radius, knobs, is_small }
+    }
+
+    /// Returns true if a rectangle covers no process, and no place of the knob.
+    pub fn is_clear(&self, rect: Rect) -> bool {
+        self.centres.iter().all(|&centre| rect.distance(centre) >= self.radius)
+            && !self.knobs.iter().any(|knob| knob.overlaps(rect))
+    }
+
+    /// Draws a tally above the first process, or below any other.
+    fn draw_tally(&self, node: NodeId, tally: &Tally, scene: &mut Scene) {
+        let (centre, is_crowded) = (self.centres[node.index()], self.centres.len() > 3);
+        let away = |gap: f32| {
+            centre.offset(0.0, (self.radius + gap) * if node.0 == 0 { -1.0 } else { 1.0 })
+        };
+        let (mut at, half) = (away(TALLY_HEIGHT - 10.0), cast::slots_width(tally.needed) / 2.0);
+        at.x = at.x.min(scene.width - half - RESULT_WIDTH);
+        let row = Rect::around(at, half, 9.0);
+        if self.is_small || !is_free(scene, row) || !self.is_clear(row) {
+            return draw_dots(away(7.0), tally, scene);
+        }
+        let style = TextStyle::new(if cast::fills_page(scene) { 15.0 } else { 13.0 });
+        let result = match tally.needed {
+            0 => (at, style.middle()),
+            _ => (at.offset(half + 4.0, 0.0), style),
+        };
+        let mut texts = vec![
+            (at.offset(-half - 4.0, 0.0), tally.label, style.muted().end()),
+            (result.0, &tally.result, result.1.bold()),
+        ];
+        texts.retain(|&(at, text, style)| {
+            let rect = extent(at, text, style);
+            !text.is_empty()
+                && !is_crowded
+                && scene.bounds().covers(rect)
+                && is_free(scene, rect.inset(-6.0, 0.0))
+        });
+        // The plate hides the edges and the links behind the tally.
+        let plate =
+            texts.iter().fold(row, |all, &(at, text, style)| all.union(extent(at, text, style)));
+        if plate.w > 0.0 {
+            scene.rect(
+                plate.inset(-4.0, -3.0),
+                6.0,
+                Style::fill(Token::Surface).outlined(Token::Line, 1.0),
+            );
+        }
+        cast::slots(
+            scene,
+            at,
+            tally.needed,
+            &tally.counted.iter().map(without_name).collect::<Vec<_>>(),
+        );
+        for (at, text, style) in texts {
+            scene.text_middle(at, text, style);
+        }
     }
 }
 
-/// Draws the processes and their messages into `field`.
-pub fn draw(picture: &Picture<'_>, field: Rect, scene: &mut Scene) {
-    let ring = Ring::new(picture.params.processes as usize, field, scene);
-    messages::draw_links(picture, &ring, scene);
-    let (record, now) = (picture.record(), picture.now());
-    let narrator = text::narrator(picture.params, picture.run);
-    for (node, &at) in NodeSet::first(ring.centres.len()).iter().zip(&ring.centres) {
-        let decision = record.decisions(now).find(|(_, decider, _)| *decider == node);
-        let input = record.proposals[node.index()].unwrap_or_default();
-        let described = |text: String, value: u8| [text, value.to_string()];
-        let (look, symbol, [long, short]) = match (decision, picture.run.playhead().state(node)) {
-            (_, None) => (Look::Crashed, "crash", [tr!("crashed"), tr!("down")].map(str::to_owned)),
-            (Some((.., value)), _) => {
-                (glyph::decided(value), "decision", described(tr!("chose {value}"), value))
-            }
-            (_, Some(State::BenOr(ben_or::State { value, .. }))) => {
-                (Look::Hollow, "value", described(tr!("votes {value}"), *value))
-            }
-            (_, Some(State::Naive(_))) => {
-                (Look::Hollow, "value", described(tr!("votes {value}", value = input), input))
-            }
-            _ => (Look::Hollow, "value", described(tr!("input {input}"), input)),
-        };
-        let name = node.to_string();
-        let details: &[&str] = if scene.is_narrow() { &[&short] } else { &[&long, &short] };
-        let rect = Replica { name: &marked(node), details, look }.draw(scene, at, ring.radius);
-        let hit = Hit::new(RunTarget::Process(&name), narrator.describe_process(node), rect);
-        scene.add_hit(hit.symbol(symbol));
+/// Replaces an author's name of a value, for which a slot has no room, with the value's colour.
+fn without_name(value: &Value) -> Value {
+    if cast::half_width(value) <= cast::MESSAGE_RADIUS {
+        return value.clone();
     }
+    Value { tint: value.tint, ..Value::new("", Fill::Pale) }
+}
+
+/// Draws a tally as a row of dots, which fill with the colours of the counted values.
+fn draw_dots(centre: Point, tally: &Tally, scene: &mut Scene) {
+    for index in 0..tally.needed {
+        let at = centre.offset(DOT_STEP * (index as f32 + 0.5 - tally.needed as f32 / 2.0), 0.0);
+        let fill =
+            tally.counted.get(index).map_or(Token::Surface, |it| it.tint.unwrap_or(Token::Gray));
+        scene.circle(at, 3.25, Style::stroke(Token::Gray, 1.0).filled(fill));
+    }
+}
+
+/// Draws the processes and their messages into `field`. Their labels avoid `knobs`.
+pub fn draw(picture: &Picture<'_>, field: Rect, knobs: [Rect; 3], scene: &mut Scene) {
+    let ring = Ring::new(picture.params.processes as usize, field, knobs, scene);
+    for (index, &from) in ring.centres.iter().enumerate() {
+        for &to in &ring.centres[..index] {
+            scene.line(from, to, Style::stroke(Token::Line, 1.0));
+        }
+    }
+    let all = NodeSet::first(ring.centres.len());
+    for node in all.iter() {
+        let tally = match picture.run.playhead().state(node) {
+            Some(state) => picture.report().tally(node, state),
+            None => Tally { result: tr!("crashed").to_owned(), ..Tally::default() },
+        };
+        ring.draw_tally(node, &tally, scene);
+    }
+    all.iter().for_each(|node| draw_process(picture, &ring, node, scene));
     messages::draw(picture, &ring, scene);
+}
+
+fn draw_process(picture: &Picture<'_>, ring: &Ring, node: NodeId, scene: &mut Scene) {
+    let (record, world, now) = (picture.record(), picture.run.playhead(), picture.now());
+    let (at, state) = (ring.centres[node.index()], world.state(node));
+    let decision = record.decisions(now).find(|(_, decider, _)| *decider == node);
+    let input = circle(record.proposals[node.index()].unwrap_or_default(), Fill::Hollow);
+    let (value, symbol) = match (decision, state) {
+        (_, None) => (input, "crash"),
+        (Some((.., value)), _) => (circle(value, Fill::Solid), "decision"),
+        (_, Some(State::BenOr(it))) => (circle(it.value, Fill::Hollow), "value"),
+        (_, Some(State::Paxos(it))) => {
+            (it.vote().map_or(input, |(_, value)| circle(value, Fill::Pale)), "value")
+        }
+        (_, Some(State::FloodSet(it))) => {
+            (Value::new(sketch::digits(*it.inner()), Fill::Hollow), "value")
+        }
+        (_, Some(State::Naive(_))) => (input, "value"),
+    };
+    if let Protocol::BenOr(Voting { timeout: Some(timeout), .. }) = picture.run.setup().machine
+        && let Some(due) = world.timer(node, Timer::BenOr(())).filter(|_| decision.is_none())
+    {
+        let remaining = 1.0 - cast::progress(due.saturating_sub(timeout), due, now);
+        cast::timer(scene, (at, ring.radius), remaining, Token::Gray);
+    }
+    let status = if state.is_some() { Status::Running } else { Status::Crashed };
+    let (name, was_down) = (&marked(node), picture.has_crashed(node));
+    let process = Node { target: actor(node), name, value, status, was_down };
+    let body = Rect::around(at, ring.radius, ring.radius);
+    cast::node_body(scene, body, &process.value, status);
+    let outside = if at.x > ring.centres[0].x + 1.0 { Side::Right } else { Side::Left };
+    let outside = if node.0 == 0 && ring.centres.len() > 5 { Side::Below } else { outside };
+    let sides = [outside, Side::Above, Side::Right, Side::Left, Side::Below];
+    if !process.draw_name(scene, body, &sides, &|rect| ring.is_clear(rect.inset(1.0, 1.0))) {
+        scene.report_dropped(&[name]);
+    }
+    let description = text::narrator(picture.params, picture.run).describe_process(node);
+    scene.add_hit(Hit::new(process.target, description, body).symbol(symbol));
 }

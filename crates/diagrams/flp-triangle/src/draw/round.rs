@@ -1,14 +1,13 @@
 //! The round that the adversary repeats among three processes, with the four messages that decide
 //! its outcome. It grows with the playhead at first, and then shows the latest complete round.
 
-use super::{LATE, MESSAGE, Picture};
+use super::{LATE, MESSAGE, Picture, glyph};
 use crate::protocol::Msg;
 use crate::text;
-use diagram_kit::agreement::EventKind;
-use diagram_kit::cast::progress;
+use diagram_kit::agreement::notation::circle;
+use diagram_kit::agreement::{EventKind, actor};
+use diagram_kit::cast::{self, Fill, Node, Side, Status, progress};
 use diagram_kit::lanes::HAIRLINE;
-use diagram_kit::parts::pill::pill;
-use diagram_kit::parts::replica::{self, Look, Replica};
 use diagram_kit::target::AgreementTarget;
 use figure::RunTarget;
 use figure::names::node::marked;
@@ -43,7 +42,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (start, end) = (length * index, length * (index + 1));
     let (margin, size, radius) = match area.is_narrow() {
         true => (8.0, 13.0, 19.0),
-        false => (20.0, 14.0, replica::radius(scene, area.h / 12.0)),
+        false => (20.0, 14.0, cast::node_radius(scene, area.h / 12.0)),
     };
     let text = TextStyle::new(size);
     let rows = [Fixed(area.h / 10.0), Share(1.0), Fixed(area.h / 9.0)];
@@ -111,11 +110,14 @@ impl Round<'_> {
     fn draw_votes(&self, at: Time, x: f32, scene: &mut Scene) {
         let narrator = text::narrator(self.picture.params, self.picture.run);
         for node in NodeSet::first(PROCESSES).iter() {
-            let (name, vote) = (node.to_string(), self.vote(node, at));
-            let details = [&*tr!("votes {value}", value = vote), &vote.to_string()];
-            let replica = Replica { name: &marked(node), details: &details, look: Look::Hollow };
-            let rect = replica.draw(scene, Point::new(x, self.lanes.y(node.index())), self.radius);
-            let hit = Hit::new(RunTarget::Process(&name), narrator.describe_process(node), rect);
+            let (name, value) = (&marked(node), circle(self.vote(node, at), Fill::Hollow));
+            let process =
+                Node { target: actor(node), name, value, status: Status::Running, was_down: false };
+            // The round's name is above the column, and the returning arrow is below it.
+            let side = if node.index() + 1 < PROCESSES { Side::Below } else { Side::Above };
+            let rect =
+                process.draw(scene, Point::new(x, self.lanes.y(node.index())), self.radius, side);
+            let hit = Hit::new(process.target, narrator.describe_process(node), rect);
             scene.add_hit(hit.symbol("value"));
         }
     }
@@ -194,7 +196,8 @@ impl Round<'_> {
         let (lane_share, shift) = if is_first_phase { (0.36, 3.0) } else { (0.53, -14.0) };
         let label_share = lane_share * self.lanes.height() / (to.y - from.y).abs();
         let at = from.lerp(to, label_share);
-        let rect = (share > label_share).then(|| pill(scene, at, label, token, is_held)).flatten();
+        let rect =
+            (share > label_share).then(|| glyph::token(scene, at, &glyph::word(label, is_held)));
         let rect = rect.unwrap_or(Rect::around(tip, 4.0, 4.0));
         let hit = Hit::pointer_only(RunTarget::Message(id), label, rect);
         scene.add_hit(hit.symbol(symbol).along(from, tip));

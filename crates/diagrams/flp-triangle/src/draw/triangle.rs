@@ -115,9 +115,11 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLay
     }
     let (top, bottom) = (drawing.boxes[TOP].bottom(), drawing.boxes[LEFT].y);
     let field = Rect::new(left.x, top, right.x - left.x, (bottom - top).max(0.0));
-    processes::draw(picture, field.inset(0.0, field.h * 0.03), scene);
     drawing.draw_run_label(picture, scene);
     drawing.draw_round_trips(picture.now(), scene);
+    let field = field.inset(0.0, if drawing.is_narrow() { 4.0 } else { field.h * 0.03 });
+    let knobs = spots.map(|at| Rect::around(at, KNOB_RADIUS + 1.0, KNOB_RADIUS + 1.0));
+    processes::draw(picture, field, knobs, scene);
     let at = picture.dragged_knob.unwrap_or(knob);
     let is_impossible = Witness::of(picture.params) == Witness::Impossible;
     if !is_impossible && picture.report().voids_guarantees() {

@@ -5,10 +5,11 @@ use super::{EventKind, FirstMessage, Narrator, ObservableConsensus};
 use crate::parts::text::list;
 use figure::names::node::marked;
 use figure::sentences;
-use figure::{Cue, CueKind};
+use figure::{Cue, CueKind, RunTarget};
 use i18n::tr;
-use machine::{NodeSet, Time};
+use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Note;
+use scene::Target;
 use sim::NodeNames;
 
 /// The number of new rounds that are narrated.
@@ -17,6 +18,11 @@ const ROUNDS_MAX: usize = 3;
 const FAULTS_MAX: usize = 6;
 /// The size of the largest side of a partition whose members are named.
 const LISTED_MAX: usize = 6;
+
+/// Returns the target by which a cue names a process as its actor.
+pub fn actor(node: NodeId) -> Target {
+    RunTarget::Process(&node.to_string()).into()
+}
 
 impl<'a, P: ObservableConsensus> Narrator<'a, P> {
     /// Returns the first message with each purpose up to `now`, and its content.
@@ -37,9 +43,9 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
                     Cue::new(CueKind::Heal, *at, tr!("The network heals.")).named(tr!("healed"))
                 }
                 Some(&side) if groups.len() > 1 && side.len() <= LISTED_MAX => {
-                    let side = list(names, side);
+                    let (actors, side) = (side.iter().map(actor), list(names, side));
                     let text = tr!("A partition separates {side} from the others.");
-                    Cue::new(CueKind::Partition, *at, text).named(tr!("partition"))
+                    Cue::new(CueKind::Partition, *at, text).named(tr!("partition")).about(actors)
                 }
                 _ => Cue::new(
                     CueKind::LinksCut,
@@ -51,11 +57,12 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
         });
         let pauses = record.pauses.iter().map(|&(at, node, is_paused)| {
             let name = marked(node);
-            match is_paused {
+            let cue = match is_paused {
                 true => Cue::new(CueKind::Pause, at, tr!("{name} is paused, and falls silent."))
                     .named(tr!("pause")),
                 false => Cue::new(CueKind::Resume, at, tr!("{name} resumes.")),
-            }
+            };
+            cue.about([actor(node)])
         });
         let cues = links.take(FAULTS_MAX).chain(pauses.take(FAULTS_MAX));
         let holds = crate::holds::cues(names, &self.run.setup().inputs, now);
@@ -78,14 +85,19 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
                         true => tr!("{name} crashes."),
                         false => tr!("{name} crashes, and sends nothing more."),
                     };
-                    faults.push(Cue::new(CueKind::Crash, at, text).named(tr!("crash")));
+                    faults.push(
+                        Cue::new(CueKind::Crash, at, text).named(tr!("crash")).about([actor(node)]),
+                    );
                 }
                 EventKind::Restarted if faults.len() < FAULTS_MAX => {
-                    faults.push(Cue::new(
-                        CueKind::Restart,
-                        at,
-                        tr!("{name} restarts.", name = marked(node)),
-                    ));
+                    faults.push(
+                        Cue::new(
+                            CueKind::Restart,
+                            at,
+                            tr!("{name} restarts.", name = marked(node)),
+                        )
+                        .about([actor(node)]),
+                    );
                 }
                 EventKind::Noted(Note::EnteredRound(round)) if round > highest_round => {
                     highest_round = round;
@@ -93,7 +105,12 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
                     if at > Time::ZERO && rounds.len() < ROUNDS_MAX && is_undecided {
                         let (name, round) = (marked(node), self.round_name(round));
                         let text = tr!("No process has finished, and {name} begins {round}.");
-                        rounds.push(Cue::new(CueKind::NewRound, at, text).named(round).optional());
+                        rounds.push(
+                            Cue::new(CueKind::NewRound, at, text)
+                                .named(round)
+                                .about([actor(node)])
+                                .optional(),
+                        );
                     }
                 }
                 _ => {}
@@ -107,14 +124,21 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
         let record = self.record();
         let Some((at, first, value)) = record.decisions(now).next() else { return Vec::new() };
         let text = self.decision_sentence(first, value);
-        let mut cues = vec![Cue::new(CueKind::FirstDecision, at, text).named(tr!("first done"))];
+        let mut cues = vec![
+            Cue::new(CueKind::FirstDecision, at, text)
+                .named(tr!("first done"))
+                .about([actor(first)]),
+        ];
         let other = record.decisions(now).find(|(.., other)| self.shows_values && *other != value);
         let value = bit(value);
         if let Some((at, node, other)) = other {
             let contrast = tr!("That differs from {name}'s {value}.", name = marked(first));
             let text = sentences(&self.decision_sentence(node, other), &contrast);
             cues.push(
-                Cue::new(CueKind::Disagreement, at, text).named(tr!("different values")).outcome(),
+                Cue::new(CueKind::Disagreement, at, text)
+                    .named(tr!("different values"))
+                    .about([actor(node)])
+                    .outcome(),
             );
         } else if let Some(last) = record.last_decision_time(now) {
             // A process that never decides may keep running until a later crash.
@@ -131,7 +155,8 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
                 }
                 (false, false) => tr!("Every running honest process has now finished.").to_owned(),
             };
-            cues.push(Cue::new(CueKind::AllDecided, at, text).named(tr!("all done")).outcome());
+            let cue = Cue::new(CueKind::AllDecided, at, text).named(tr!("all done")).outcome();
+            cues.push(cue.about(record.running(at).iter().map(actor)));
         }
         cues
     }

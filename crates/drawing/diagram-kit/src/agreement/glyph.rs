@@ -1,7 +1,6 @@
 //! The symbols for values, decisions and rounds, used in the views and in their legends.
 
 use super::notation;
-use crate::parts::replica::Look;
 use protocols::consensus::Bit;
 use scene::{Point, Scene, Shape, Style, TextStyle, Token};
 
@@ -42,34 +41,37 @@ pub fn held_value(scene: &mut Scene, at: Point, bit: Bit) {
 
 /// Draws the hollow symbol of a value, with its digit if the symbol is large enough.
 pub fn value(scene: &mut Scene, at: Point, (value, size): (Bit, f32)) {
-    draw_value(scene, at, (value, size), Look::Hollow);
+    draw_value(scene, at, (value, size), None);
 }
 
-/// Returns the look of a process that has decided a value.
-pub fn decided(value: Bit) -> Look {
-    Look::Solid(notation::tint(value).unwrap_or(Token::Blue))
+/// Returns the style of a symbol, which is hollow without a `fill`, and the colour of its text.
+pub fn styles(fill: Option<Token>) -> (Style, Token) {
+    match fill {
+        Some(token) => (Style::stroke(token, 1.5).filled(token), scene::tokens::text_on(token)),
+        None => (Style::stroke(Token::Ink, 1.5).filled(Token::Surface), Token::Ink),
+    }
 }
 
 /// Draws the decision to abort, as a grey disc with a bar.
 pub fn abort(scene: &mut Scene, at: Point, size: f32) {
-    let (body, ink) = Look::Solid(Token::Gray).styles();
+    let (body, ink) = styles(Some(Token::Gray));
     scene.circle(at, size * DECISION_SCALE, body);
     scene.line(at.offset(-size * 0.7, 0.0), at.offset(size * 0.7, 0.0), Style::stroke(ink, 2.5));
 }
 
 /// Draws a decision as a solid symbol, with the decided value if `bit` is given.
 pub fn decision(scene: &mut Scene, at: Point, (bit, size): (Option<Bit>, f32)) {
-    let (look, size) = (bit.map_or(Look::Solid(Token::Blue), decided), size * DECISION_SCALE);
+    let (fill, size) = (bit.and_then(notation::tint).or(Some(Token::Blue)), size * DECISION_SCALE);
     if let Some(bit) = bit {
-        return draw_value(scene, at, (bit, size), look);
+        return draw_value(scene, at, (bit, size), fill);
     }
-    let (body, ink) = look.styles();
+    let (body, ink) = styles(fill);
     scene.circle(at, size, body);
     scene.mark(at, Shape::Check, size * 0.45, Style::stroke(ink, 2.0));
 }
 
-fn draw_value(scene: &mut Scene, at: Point, (value, size): (Bit, f32), look: Look) {
-    let (body, ink) = look.styles();
+fn draw_value(scene: &mut Scene, at: Point, (value, size): (Bit, f32), fill: Option<Token>) {
+    let (body, ink) = styles(fill);
     scene.mark(at, shape(value), size, body);
     if size >= LABELLED_SIZE {
         scene.text_middle(

@@ -83,6 +83,27 @@ pub struct Step<P: Machine> {
     pub state: P::State,
 }
 
+/// The sending, the arrival or the loss of a message.
+pub struct MessageEvent<Msg> {
+    /// The time of the event.
+    pub at: Time,
+    /// The kind of event.
+    pub kind: MessageEventKind,
+    /// The message. When it is sent, its due time does not yet include any intervention.
+    pub flight: InFlightMessage<Msg>,
+}
+
+/// The kinds of [`MessageEvent`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MessageEventKind {
+    /// The message left its sender.
+    Sent,
+    /// The message reached its receiver.
+    Arrived,
+    /// The message was lost.
+    Lost(LossReason),
+}
+
 /// The return of a run to an earlier state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Recurrence {
@@ -311,8 +332,10 @@ pub struct RecordWriter<P: Machine> {
     pub first_contents: Vec<P::Msg>,
     /// The steps of all processes. See [`RecordWriter::with_steps`].
     pub steps: Vec<Step<P>>,
+    /// The events of all messages except heartbeats. The writer fills this list only if it exists.
+    pub traffic: Option<Vec<MessageEvent<P::Msg>>>,
     /// The lost messages, except heartbeats, each with the time and the reason of its loss.
-    pub(super) lost: Vec<(Time, LossReason, InFlightMessage<P::Msg>)>,
+    pub lost: Vec<(Time, LossReason, InFlightMessage<P::Msg>)>,
     /// The messages of the step in progress, if steps are recorded.
     open_step: Option<OpenStep<P::Msg>>,
     state: WriterState,
@@ -339,6 +362,7 @@ impl<P: ObservableConsensus> RecordWriter<P> {
             record,
             first_contents: Vec::new(),
             steps: Vec::new(),
+            traffic: None,
             lost: Vec::new(),
             open_step: None,
             state: WriterState::default(),
@@ -378,6 +402,19 @@ impl<P: ObservableConsensus> RecordWriter<P> {
         }
     }
 
+    fn record_traffic(&mut self, at: Time, event: &SimEvent<'_, P>) {
+        let Some(traffic) = &mut self.traffic else { return };
+        let (kind, flight) = match event {
+            SimEvent::Sent(flight) => (MessageEventKind::Sent, *flight),
+            SimEvent::Arrived(flight) => (MessageEventKind::Arrived, *flight),
+            SimEvent::Lost(flight, reason) => (MessageEventKind::Lost(*reason), *flight),
+            _ => return,
+        };
+        if !P::is_heartbeat(&flight.msg) {
+            traffic.push(MessageEvent { at, kind, flight: flight.clone() });
+        }
+    }
+
     fn record_event(&mut self, at: Time, node: NodeId, kind: EventKind) {
         self.record.events.push(RecordedEvent { at, node, kind });
     }
@@ -385,6 +422,7 @@ impl<P: ObservableConsensus> RecordWriter<P> {
 
 impl<P: ObservableConsensus> Observer<P> for RecordWriter<P> {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, P>) {
+        self.record_traffic(at, event);
         if matches!(event, SimEvent::Arrived(_) | SimEvent::Lost(..)) {
             self.record.in_flight = self.record.in_flight.saturating_sub(1);
             self.record.last_message_end = at;
@@ -459,6 +497,7 @@ pub struct RecordPosition {
     deliveries_len: usize,
     losses_len: usize,
     lost_len: usize,
+    traffic_len: usize,
     in_flight: usize,
     last_message_end: Time,
     steps_len: usize,
@@ -481,6 +520,7 @@ impl<P: ObservableConsensus> Recorder<P> for RecordWriter<P> {
             deliveries_len: record.deliveries.as_ref().map_or(0, Vec::len),
             losses_len: record.losses.len(),
             lost_len: self.lost.len(),
+            traffic_len: self.traffic.as_ref().map_or(0, Vec::len),
             in_flight: record.in_flight,
             last_message_end: record.last_message_end,
             steps_len: self.steps.len(),
@@ -501,6 +541,9 @@ impl<P: ObservableConsensus> Recorder<P> for RecordWriter<P> {
         self.lost.truncate(position.lost_len);
         if let Some(deliveries) = &mut self.record.deliveries {
             deliveries.truncate(position.deliveries_len);
+        }
+        if let Some(traffic) = &mut self.traffic {
+            traffic.truncate(position.traffic_len);
         }
         self.steps.truncate(position.steps_len);
         self.first_contents.truncate(position.first_messages_len);

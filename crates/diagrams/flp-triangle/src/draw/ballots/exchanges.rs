@@ -6,11 +6,10 @@
 use super::Layout;
 use super::links::add_hit;
 use crate::competition;
-use crate::draw::Picture;
+use crate::draw::{Picture, glyph};
 use crate::protocol::Msg;
-use diagram_kit::cast::progress;
+use diagram_kit::cast::{self, progress};
 use diagram_kit::lanes::{HAIRLINE, LOST};
-use diagram_kit::parts::{pill::pill, symbols};
 use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;
@@ -24,7 +23,7 @@ const TRACKS: usize = 3;
 const PITCH: f32 = 23.0;
 pub const HEIGHT: f32 = TRACKS as f32 * PITCH + 7.0;
 
-/// Draws the messages in flight, the messages that were just lost, and the note about cut links.
+/// Draws the messages in flight, the marked losses, and the note about cut links.
 pub fn draw(picture: &Picture<'_>, layout: &Layout, scene: &mut Scene) {
     let (world, now, top) = (picture.run.playhead(), picture.now(), layout.arrows.y);
     let point = |node: NodeId, y: f32| Point::new(layout.centre(node).x, y);
@@ -63,15 +62,12 @@ pub fn draw(picture: &Picture<'_>, layout: &Layout, scene: &mut Scene) {
         }
     }
     for ((_, label), at) in exchanges.iter().take(TRACKS) {
-        pill(scene, *at, label, Token::Ink, false);
+        glyph::token(scene, *at, &glyph::word(label, false));
     }
-    let since = now.saturating_sub(picture.params.latency / 2);
-    for message in picture.run.trail().messages().filter(|it| it.ended > since) {
-        let Some(reason) = message.lost else { continue };
+    for (_, reason, message) in picture.report().marked_losses() {
         let (from, to) = (point(message.from, top), point(message.to, top));
-        let at = if reason == LossReason::Down { to } else { to.toward(from, 14.0) };
-        symbols::lost_at(at, scene);
-        let (target, rect) = (RunTarget::Message(message.id.0), Rect::around(at, 6.0, 6.0));
+        let at = if *reason == LossReason::Down { to } else { to.toward(from, 14.0) };
+        let (target, rect) = (RunTarget::Message(message.id.0), cast::cross(scene, at));
         scene.add_hit(Hit::pointer_only(target, tr!("lost message"), rect).symbol(LOST));
     }
     draw_cuts(picture, layout, scene);

@@ -4,11 +4,11 @@
 
 use super::Layout;
 use crate::competition::{self, MIDDLE, PROCESSES};
-use crate::draw::{LATE, MESSAGE, Picture};
+use crate::draw::{LATE, MESSAGE, Picture, glyph};
 use crate::protocol::Msg;
-use diagram_kit::cast::progress;
+use crate::traffic::HELD_PERCENT;
+use diagram_kit::cast::{self, progress};
 use diagram_kit::lanes::{HAIRLINE, LOST};
-use diagram_kit::parts::{pill::pill, symbols};
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
@@ -17,7 +17,7 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 use sim::{InFlightMessage, LossReason};
 
 /// The share of a track at which a message is held back, and at which it is lost.
-const HELD_SHARE: f32 = 0.3;
+const HELD_SHARE: f32 = HELD_PERCENT as f32 / 100.0;
 const LOST_SHARE: f32 = 0.5;
 /// The distance between a track and the note that belongs to its message.
 const NOTE_DISTANCE: f32 = 19.0;
@@ -39,7 +39,7 @@ impl Layout {
     }
 }
 
-/// Draws the links, the messages in flight and the messages that were just lost.
+/// Draws the links, the messages in flight and the marked losses.
 pub fn draw(picture: &Picture<'_>, layout: &Layout, scene: &mut Scene) {
     let (left, right) = layout.track(NodeId(0), NodeId(PROCESSES as u8 - 1));
     for node in NodeSet::first(PROCESSES).iter() {
@@ -59,8 +59,7 @@ pub fn draw(picture: &Picture<'_>, layout: &Layout, scene: &mut Scene) {
         if is_outer && is_held || labelled.iter().any(|(other, _)| *other == track) {
             let (from, to) = layout.track(flight.from, flight.to);
             let at = from.lerp(to, share(picture, flight, false));
-            scene.circle(at, 2.5, Style::fill(Token::Gray).alpha(110));
-            add_hit(flight, is_held, Rect::around(at, 6.0, 6.0), scene);
+            add_hit(flight, is_held, cast::faint_dot(scene, at), scene);
         } else {
             labelled.push((track, flight));
         }
@@ -72,13 +71,10 @@ pub fn draw(picture: &Picture<'_>, layout: &Layout, scene: &mut Scene) {
         scene.fit_text(room, &[label], TEXT.muted());
     }
     labelled.iter().for_each(|(_, flight)| draw_message(picture, layout, flight, scene));
-    let since = picture.now().saturating_sub(picture.params.latency / 2);
-    for message in picture.run.trail().messages().filter(|it| it.ended > since) {
-        let Some(reason) = message.lost else { continue };
+    for (_, reason, message) in picture.report().marked_losses() {
         let (from, to) = layout.track(message.from, message.to);
-        let at = if reason == LossReason::Down { to } else { from.lerp(to, LOST_SHARE) };
-        symbols::lost_at(at, scene);
-        let (target, rect) = (RunTarget::Message(message.id.0), Rect::around(at, 6.0, 6.0));
+        let at = if *reason == LossReason::Down { to } else { from.lerp(to, LOST_SHARE) };
+        let (target, rect) = (RunTarget::Message(message.id.0), cast::cross(scene, at));
         scene.add_hit(Hit::pointer_only(target, tr!("lost message"), rect).symbol(LOST));
     }
 }
@@ -107,10 +103,11 @@ fn draw_message(
         (layout.track(flight.from, flight.to), share(picture, flight, is_held));
     scene.line(from, to.toward(from, 4.0), Style::stroke(token, 1.5));
     scene.arrow_head(from, to, 5.0, Style::fill(token));
-    let (label, length) = (competition::label(&flight.msg), from.distance(to));
-    let reach = metrics::text_width(&label, TEXT.bold().font) / 2.0 + 8.0;
+    let (value, length) =
+        (glyph::word(&competition::label(&flight.msg), is_held), from.distance(to));
+    let reach = cast::half_width(&value);
     let at = from.toward(to, reach + (length - 2.0 * reach - 12.0).max(0.0) * share);
-    let rect = pill(scene, at, &label, token, is_held).unwrap_or(Rect::around(at, 6.0, 6.0));
+    let rect = glyph::token(scene, at, &value);
     add_hit(flight, is_held, rect, scene);
     if is_held && share <= HELD_SHARE {
         let barrier = at.toward(to, reach + 5.0);

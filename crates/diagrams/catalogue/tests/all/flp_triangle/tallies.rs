@@ -1,0 +1,66 @@
+//! The votes that each process of the FLP triangle has counted, and the marks of its faults.
+
+use crate::first_screen::{SIZES, draw, main_texts};
+use crate::helpers::run;
+use machine::Time;
+use scene::Item;
+
+/// Returns the texts of the three tallies at a time, each from left to right.
+fn tallies(query: &str, ms: u64) -> [String; 3] {
+    let mut figure = run(&format!("flp-triangle?len=500ms&{query}"));
+    figure.seek(Time::ms(ms));
+    let scene = draw(&mut figure, 0, (902.0, 460.0));
+    [("n:A", -1.0), ("n:B", 1.0), ("n:C", 1.0)].map(|(node, side)| {
+        let body = scene.hits.iter().find(|it| it.target.as_str() == node).expect(node).rect;
+        let row =
+            scene::Rect::around(body.center().offset(0.0, side * (body.h / 2.0 + 16.0)), 60.0, 9.0);
+        let texts = scene.items.iter().filter_map(|item| match item {
+            Item::Text { at, text, .. } if row.contains(*at) => Some((at.x, text.as_str())),
+            _ => None,
+        });
+        let mut texts: Vec<_> = texts.collect();
+        texts.sort_by(|a, b| a.0.total_cmp(&b.0));
+        texts.iter().map(|it| it.1).collect::<Vec<_>>().join(" ")
+    })
+}
+
+#[test]
+fn a_slot_fills_only_when_its_message_arrives() {
+    for (ms, expected) in [
+        (19, ["votes 1", "votes 1", "votes 0"]),
+        (21, ["votes 1 1 majority", "votes 1 0 no majority", "votes 0 1 no majority"]),
+        (39, ["reports 1", "reports ?", "reports ?"]),
+        (41, ["reports 1 ? adopts 1", "reports ? 1 adopts 1", "reports ? ? back to 0"]),
+    ] {
+        assert_eq!(tallies("n=3", ms), expected, "{ms} ms");
+        assert_eq!(tallies("n=3", ms + 80), expected, "two rounds after {ms} ms");
+    }
+}
+
+#[test]
+fn a_late_vote_counts_only_if_its_receiver_still_waits() {
+    assert_eq!(tallies("same=on&give=safe", 35)[1], "votes 1 1 chose 1");
+    assert_eq!(tallies("same=on&give=async", 35)[1], "votes 1 0 1");
+    for (give, is_late) in [("none", true), ("async", false)] {
+        let mut figure = run(&format!("flp-triangle?len=200ms&same=on&give={give}"));
+        figure.seek(Time::ms(23));
+        assert_eq!(main_texts(&mut figure).iter().any(|it| it == "too late"), is_late, "{give}");
+    }
+}
+
+#[test]
+fn a_decision_keeps_the_messages_that_caused_it() {
+    assert_eq!(tallies("det=off&who=none", 100), ["reports 1 1 chose 1"; 3]);
+    assert_eq!(tallies("async=off&who=none", 430), ["votes 1 1 chose 1", "chose 1", "chose 1"]);
+}
+
+#[test]
+fn losses_and_crashes_stay_marked_at_the_result() {
+    let mut figure = run("flp-triangle?len=800ms&loss=25%");
+    for size in SIZES {
+        let hits = draw(&mut figure, 0, size).hits;
+        assert_eq!(hits.iter().filter(|it| it.label == "lost message").count(), 4);
+    }
+    let texts = main_texts(&mut run("flp-triangle?async=off&who=none&ev=xC@0.01,rC@0.05"));
+    assert!(texts.iter().any(|it| it == "was down"), "{texts:?}");
+}

@@ -1,0 +1,190 @@
+//! The *tally* of a process: the messages that it has counted in one phase, and their result.
+//!
+//! A process resets its counters at the instant when a phase is complete. The tally is therefore
+//! rebuilt from the recorded messages, and stays for half a latency after its phase.
+
+use crate::claim::Witness;
+use crate::protocol::{Msg, State};
+use crate::report::ReportInput;
+use crate::traffic::Flight;
+use diagram_kit::agreement::notation::{self, bit, circle};
+use diagram_kit::agreement::{EventKind, MessageEvent, MessageEventKind};
+use diagram_kit::cast::{Fill, Value};
+use i18n::tr;
+use machine::{NodeId, NodeSet, Time};
+use protocols::consensus::Note;
+use protocols::consensus::ben_or::{self, Payload, Phase, round_and_phase};
+use protocols::consensus::paxos::{self, Message};
+use scene::Token;
+
+/// The messages that a process has counted.
+#[derive(Default)]
+pub struct Tally {
+    /// The name of the messages, such as "votes".
+    pub label: &'static str,
+    /// The number of messages that the process waits for, including its own.
+    pub needed: usize,
+    /// The counted messages, beginning with the process's own.
+    pub counted: Vec<Value>,
+    /// The conclusion that the process has drawn, if it has finished counting.
+    pub result: String,
+}
+
+fn arrivals(events: &[MessageEvent<Msg>], node: NodeId) -> impl Iterator<Item = &Flight> {
+    let arrived = events.iter().filter(|it| it.kind == MessageEventKind::Arrived);
+    arrived.map(|it| &it.flight).filter(move |it| it.to == node)
+}
+
+fn ben_or_message(flight: &Flight) -> Option<ben_or::Msg> {
+    if let Msg::BenOr(msg) = flight.msg { Some(msg) } else { None }
+}
+
+impl ReportInput<'_> {
+    /// Returns the tally of a running process. After a decision, it is the one that led to it.
+    pub fn tally(&self, node: NodeId, state: &State) -> Tally {
+        let decision = self.record().decisions(self.now).find(|(_, decider, _)| *decider == node);
+        let tally = match state {
+            State::BenOr(state) if state.phase != Phase::Stop || decision.is_some() => {
+                self.phase_tally(node)
+            }
+            State::Naive(state) => self.input_tally(node, state.heard()),
+            State::Paxos(state) => self.ballot_tally(node, state, decision.is_some()),
+            _ => None,
+        };
+        let mut tally = tally.unwrap_or_default();
+        if let Some((.., value)) = decision {
+            tally.result = tr!("chose {value}", value = bit(value));
+        }
+        tally
+    }
+
+    fn input_tally(&self, node: NodeId, heard: NodeSet) -> Option<Tally> {
+        let needed = match self.witness() {
+            Witness::WaitAll => self.params.processes as usize,
+            Witness::WaitOne => 2,
+            _ => return None,
+        };
+        let senders = arrivals(self.traffic(Time::ZERO), node).map(|it| it.from);
+        let voters = std::iter::once(node).chain(senders).filter(|it| heard.contains(*it));
+        let votes = voters.filter_map(|it| self.record().proposals[it.index()]);
+        let counted = votes.map(|value| circle(value, Fill::Hollow)).collect();
+        Some(Tally { label: tr!("votes"), needed, counted, result: String::new() })
+    }
+
+    /// Counts the answers to a proposer of Paxos, which answers itself without a message.
+    fn ballot_tally(&self, node: NodeId, state: &paxos::State, has_decided: bool) -> Option<Tally> {
+        let sends =
+            self.traffic(Time::ZERO).iter().rev().filter(|it| it.kind == MessageEventKind::Sent);
+        let (ballot, value, has_promises) =
+            sends.filter(|it| it.flight.from == node).find_map(|it| match it.flight.msg {
+                Msg::Paxos(Message::Prepare(ballot)) => Some((ballot, None, false)),
+                Msg::Paxos(Message::Accept(ballot, value)) => {
+                    let is_new = self.now < it.at + self.params.latency / 2 && !has_decided;
+                    Some((ballot, (!is_new).then_some(value), is_new))
+                }
+                _ => None,
+            })?;
+        let answers =
+            arrivals(self.traffic(Time::ZERO), node).filter(|it| match (&it.msg, value) {
+                (Msg::Paxos(Message::Promise(number, _)), None)
+                | (Msg::Paxos(Message::Accepted(number, _)), Some(_)) => *number == ballot,
+                _ => false,
+            });
+        let has_own = value.is_none() || state.vote().is_some_and(|(voted, _)| voted >= ballot);
+        let (label, answer) = match value {
+            Some(value) => (tr!("votes"), circle(value, Fill::Pale)),
+            None => {
+                (tr!("promises"), Value { tint: Some(Token::Gray), ..Value::new("", Fill::Solid) })
+            }
+        };
+        let counted = vec![answer; answers.count() + usize::from(has_own)];
+        let needed = self.params.processes as usize / 2 + 1;
+        let is_current = if has_decided {
+            value.is_some() && counted.len() >= needed
+        } else {
+            state.attempt().is_some()
+        };
+        let result = if has_promises { tr!("majority") } else { "" }.to_owned();
+        is_current.then_some(Tally { label, needed, counted, result })
+    }
+
+    /// Returns the round in which a process has decided, if it has.
+    fn deciding_round(&self, node: NodeId) -> Option<u32> {
+        let mut round = None;
+        for event in self.record().events_until(self.now).iter().filter(|it| it.node == node) {
+            match event.kind {
+                EventKind::Noted(Note::EnteredRound(number)) => round = Some(number),
+                EventKind::Noted(Note::Decided(_)) => return round,
+                _ => {}
+            }
+        }
+        None
+    }
+
+    /// Counts a phase of Ben-Or's protocol. Each phase begins with the process's own broadcast.
+    fn phase_tally(&self, node: NodeId) -> Option<Tally> {
+        let events = self.traffic(Time::ZERO);
+        let own = events
+            .iter()
+            .enumerate()
+            .rev()
+            .filter(|(_, it)| it.kind == MessageEventKind::Sent && it.flight.from == node);
+        let mut own = own.filter_map(|(index, it)| Some((index, ben_or_message(&it.flight)?)));
+        let current @ (begun, next) = own.next()?;
+        let completed = match self.deciding_round(node) {
+            Some(round) => own.find(|(_, it)| it.round == round),
+            None if self.now < events[begun].at + self.params.latency / 2 => {
+                own.find(|(_, it)| *it != next)
+            }
+            None => None,
+        };
+        let (start, first) = completed.unwrap_or(current);
+        let entered = EventKind::Noted(Note::EnteredRound(first.round));
+        let round_start = self.record().events.iter().find(|it| it.kind == entered)?.at;
+        let of_phase = |events| {
+            arrivals(events, node)
+                .filter_map(ben_or_message)
+                .filter(|it| round_and_phase(it) == round_and_phase(&first))
+        };
+        // The protocol sorts the messages that arrive before their phase.
+        let mut early: Vec<_> =
+            of_phase(&events[events.partition_point(|it| it.at < round_start)..start]).collect();
+        machine::sort_by_key(&mut early, |it| *it);
+        let needed =
+            self.params.processes as usize - usize::from(self.witness() != Witness::Timeouts);
+        let all = std::iter::once(first).chain(early).chain(of_phase(&events[start..]));
+        let counted: Vec<_> = all.take(needed).collect();
+        Some(Tally {
+            label: if matches!(first.payload, Payload::Report(_)) {
+                tr!("votes")
+            } else {
+                tr!("reports")
+            },
+            needed,
+            result: completed
+                .map(|_| self.phase_result(&counted, next.payload))
+                .unwrap_or_default(),
+            counted: counted
+                .into_iter()
+                .filter_map(notation::ben_or)
+                .map(|(value, _)| value)
+                .collect(),
+        })
+    }
+
+    /// Describes the result of a phase, from the message that the process has sent `next`.
+    fn phase_result(&self, counted: &[ben_or::Msg], next: Payload) -> String {
+        let value = match next {
+            Payload::Report(value) => bit(value),
+            Payload::Proposal(Some(_)) => return tr!("majority").to_owned(),
+            _ => return tr!("no majority").to_owned(),
+        };
+        if counted.iter().any(|it| it.payload != Payload::Proposal(None)) {
+            tr!("adopts {value}")
+        } else if self.witness() == Witness::Coin {
+            tr!("coin: {value}")
+        } else {
+            tr!("back to {value}")
+        }
+    }
+}
