@@ -9,7 +9,7 @@
 //! - `curves` defines the measure on the sliders.
 //! - `report` produces verdicts, metrics, task results and timeline marks.
 //! - `finding` decides the result, and `narration` narrates the run.
-//! - `awaited` finds the packet for which a frame waits.
+//! - `awaited` finds the packet for which a frame waits, and `release` the end of that wait.
 //! - `bars` finds the intervals in which a stream's data was missing or blocked.
 //! - `draw` draws the lanes and the charts, and `legend` lists the symbols.
 //! - `target` provides tooltips. `text` and `trace` describe the run as text.
@@ -27,6 +27,7 @@ mod flows;
 mod measure;
 mod narration;
 mod paired_run;
+mod release;
 mod report;
 #[cfg(feature = "files")]
 mod trace;

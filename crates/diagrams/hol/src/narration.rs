@@ -4,13 +4,16 @@
 use super::awaited::{awaited_number, has_arrived, own_missing_packet};
 use super::measure::Measurements;
 use super::paired_run::PairedRun;
+use super::release::releases;
 use super::report::TRANSPORTS;
 use super::run::{Lane, PacketRecord, QUIC, TCP};
+use super::target::{HolTarget, lane_target};
 use super::text;
 use diagram_kit::parts::text::paragraph;
-use figure::{Cause, Cue, CueKind, Fact, FactKind};
+use figure::{Cause, Cue, CueKind, Fact, FactKind, KeyMessage};
 use i18n::tr;
 use machine::Time;
+use scene::Target;
 use sim::LossReason;
 
 /// The number of gaps that are narrated. Gaps that the reader caused are narrated in addition.
@@ -37,7 +40,7 @@ pub fn narrate(run: &PairedRun, measured: &[Measurements; 2]) -> Vec<Cue> {
     let (gaps, end) = (gaps(run), run.end());
     let introduction = match run.workload.streams {
         1 => tr!("One stream sends its packets over TCP and over QUIC.").to_owned(),
-        count => tr!("{count} streams share one connection, and take turns to send data."),
+        count => tr!("{count} streams share one connection, and take turns."),
     };
     let first_gap_at = gaps.first().map_or(end, |gap| gap.from);
     let mut cues =
@@ -45,7 +48,12 @@ pub fn narrate(run: &PairedRun, measured: &[Measurements; 2]) -> Vec<Cue> {
     let mut is_summarized = false;
     for (index, gap) in gaps.iter().enumerate() {
         if index < GAPS_MAX || gap.is_manual() {
-            cues.extend(gap_cues(run, gap));
+            // A long narration explains the stalls only at the gaps that the reader caused.
+            let is_minor = !gap.is_manual() && gaps.iter().any(Gap::is_manual);
+            cues.extend(gap_cues(run, gap).into_iter().map(|cue| match cue.kind {
+                CueKind::TcpStall | CueKind::QuicStall if is_minor => cue.optional(),
+                _ => cue,
+            }));
             is_summarized = false;
         } else if !is_summarized {
             // One cue covers all consecutive gaps that are not narrated.
@@ -70,7 +78,35 @@ pub fn narrate(run: &PairedRun, measured: &[Measurements; 2]) -> Vec<Cue> {
                 .outcome(),
         );
     }
+    // A sentence that names no stream is about all of them. Frame n belongs to stream n.
+    for cue in cues.iter_mut().filter(|cue| cue.actors.is_empty()) {
+        cue.actors =
+            [TCP, QUIC].map(|it| stream_targets(run, it, 0..run.workload.streams)).concat();
+    }
     cues
+}
+
+/// Returns the targets of the streams to which some frames belong.
+fn stream_targets(
+    run: &PairedRun,
+    transport: usize,
+    frames: impl IntoIterator<Item = u32>,
+) -> Vec<Target> {
+    let stream = |frame| lane_target(HolTarget::Stream, transport, run.workload.stream(frame));
+    frames.into_iter().map(stream).collect()
+}
+
+/// Adds the held packets that TCP delivers at the time of a cue, and their streams.
+fn showing_releases(run: &PairedRun, mut cue: Cue) -> Cue {
+    let times @ (at, _) = (cue.at, run.end());
+    for stream in 0..run.workload.streams {
+        let all = releases(&run.workload, &run.lanes[TCP], stream, run.packet_time, times);
+        if let Some(it) = all.into_iter().find(|it| it.at == at) {
+            let message = KeyMessage { target: it.target, sent: at, ended: it.until };
+            cue = cue.about([lane_target(HolTarget::Stream, TCP, stream)]).showing([message]);
+        }
+    }
+    cue
 }
 
 /// Returns the gaps of the TCP receiver in order. Overlapping losses form one gap.
@@ -111,14 +147,17 @@ fn gap_cues(run: &PairedRun, gap: &Gap<'_>) -> Vec<Cue> {
     for (transport, kind, thirds) in [(TCP, CueKind::TcpStall, 1), (QUIC, CueKind::QuicStall, 2)] {
         let at = from + third * thirds;
         if let Some(Cause { sentence, basis }) = stall_cause(run, transport, at) {
-            cues.push(Cue { basis, ..Cue::new(kind, at, sentence).until(at + third) });
+            let stalled = text::stalled_frames(&run.workload, &run.lanes[transport], at);
+            let cue = Cue::new(kind, at, sentence).about(stream_targets(run, transport, stalled));
+            cues.push(Cue { basis, ..cue.until(at + third) });
         }
     }
     if let Some(stall) = cues.last_mut() {
         stall.is_outcome = true;
     }
     if let Some(to) = gap.to {
-        cues.push(repair_cue(run, gap, to).until(to + third).named(tr!("resent")));
+        let cue = repair_cue(run, gap, to).until(to + third).named(tr!("resent"));
+        cues.push(showing_releases(run, cue));
     }
     cues
 }
@@ -154,6 +193,7 @@ fn loss_cue(run: &PairedRun, gap: &Gap<'_>) -> Cue {
     Cue::new(CueKind::PacketLost, gap.from, text)
         .stating(fact.with("reason", reason))
         .rests_on(first.ended)
+        .about(stream_targets(run, TCP, first.frames(&run.workload)))
 }
 
 /// Returns the cue for the retransmission that closes a gap at `at`.

@@ -21,7 +21,7 @@ pub struct PairedRun {
     pub flows: Option<Flows>,
     link_config: LinkConfig,
     /// The packet-time: the time that the link takes to transmit one packet.
-    packet_time: Time,
+    pub packet_time: Time,
     /// The user's interventions, each of which drops one packet.
     drops: Vec<Input>,
     now: Time,

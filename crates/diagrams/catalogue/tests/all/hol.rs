@@ -99,3 +99,22 @@ fn a_change_rests_on_the_whole_stall_and_only_the_caption_counts_its_streams() {
         assert!(!items.contains(" streams"), "{id}");
     }
 }
+
+#[test]
+fn held_packets_leave_when_the_gap_is_filled() {
+    let mut figure = run("hol?loss=0%&ev=d20@0");
+    for size in SIZES {
+        let mut places = |ms, prefix: &str, symbol: &str| -> Vec<f32> {
+            figure.seek(Time::ms(ms));
+            let hits = draw(&mut figure, 0, size).hits.into_iter();
+            hits.filter(|it| it.symbol == symbol && it.target.as_str().starts_with(prefix))
+                .map(|it| it.rect.x)
+                .collect()
+        };
+        // TCP holds eleven packets of four streams, and QUIC two of one stream.
+        assert_eq!([754, 756].map(|ms| places(ms, "p:", "waits").len()), [13, 0]);
+        let leaving = [754, 770, 820, 836].map(|ms| places(ms, "d:", "given"));
+        assert_eq!(leaving.each_ref().map(Vec::len), [0, 5, 5, 0]);
+        assert!(leaving[1].iter().zip(&leaving[2]).all(|(early, late)| early + 20.0 < *late));
+    }
+}

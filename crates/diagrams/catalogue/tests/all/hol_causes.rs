@@ -184,7 +184,7 @@ fn the_first_example_has_its_narration() {
     let cues = run(&lessons::of("hol").first_example().link).narration().cues;
     let texts: Vec<_> = cues.iter().map(|cue| cue.text.as_str()).collect();
     let expected = [
-        "4 streams share one connection, and take turns to send data.",
+        "4 streams share one connection, and take turns.",
         "Packet 21 (stream 1) is dropped on purpose. Its data is missing.",
         "TCP delivers all data in one order, so it holds back the later packets of other streams.",
         "QUIC orders each stream separately, so it stalls only the streams whose own data is \

@@ -5,6 +5,8 @@
 //! flowed, and *bands* when it was blocked or missing. Numbered boxes on top are its packets, at
 //! their arrival times. A `Lane` is the recorded run of one transport.
 
+mod leaving;
+
 use super::{HITS_MAX, Picture};
 use crate::awaited::{awaited_number, own_missing_packet};
 use crate::bars::bars;
@@ -40,9 +42,20 @@ const PACKET_GAP: f32 = 2.0;
 enum Outcome {
     Lost,
     Resent,
-    /// The packet arrived, but its frame had to wait in the buffer.
+    /// The packet arrived, but its frame waits in the buffer.
     Held,
+    /// The packet was held, and has been delivered since. Its outline stays at its arrival time.
+    Released,
+    /// A released packet on its way out of the row.
+    Leaving,
     Delivered,
+}
+
+impl Outcome {
+    /// Returns true if the packet waits or has waited in the buffer.
+    fn was_held(self) -> bool {
+        matches!(self, Self::Held | Self::Released | Self::Leaving)
+    }
 }
 
 /// A packet in the row of one of its streams.
@@ -52,6 +65,8 @@ struct Arrival<'a> {
     packet: &'a PacketRecord,
     /// The time at which the packet arrived, or would have arrived.
     at: Time,
+    /// The time at which the packet's frame was delivered, if that has happened.
+    delivered: Option<Time>,
     outcome: Outcome,
     /// True if the packet was lost and its data is still missing, so that it stalls the stream.
     is_awaited: bool,
@@ -257,13 +272,15 @@ impl Panel<'_> {
             }
             has_old_loss |= is_too_old;
             let is_held = has_arrived && lane.delivered[frame] != lane.arrived[frame];
+            let delivered = lane.delivered[frame].filter(|at| at <= now);
             let outcome = match packet.lost {
                 Some(_) => Outcome::Lost,
+                None if is_held && delivered.is_some() => Outcome::Released,
                 None if is_held => Outcome::Held,
                 None if packet.is_retransmission => Outcome::Resent,
                 None => Outcome::Delivered,
             };
-            arrivals.push(Arrival { index, packet, at, outcome, is_awaited });
+            arrivals.push(Arrival { index, packet, at, delivered, outcome, is_awaited });
         }
         // At equal times, a retransmission comes first.
         machine::sort_by_key(&mut arrivals, |arrival| {
@@ -320,27 +337,25 @@ impl Panel<'_> {
         let mut arrivals = self.arrivals(stream);
         let crowded = pitch < CROWDED_PITCH || arrivals.len() > HITS_MAX;
         arrivals.retain(|arrival| !crowded || arrival.outcome == Outcome::Lost);
-        for (Arrival { index, packet, outcome, is_awaited, .. }, x) in
-            self.place(arrivals, row, width)
-        {
-            let rect = Rect {
-                x,
-                w: width,
-                ..row.inset(0.0, ((row.h - NUMBERED_HEIGHT) / 2.0).max(0.0).min(row.h * 0.13))
-            };
-            self.draw_packet(rect, outcome, packet.shown_number(), scene);
+        let margin = ((row.h - NUMBERED_HEIGHT) / 2.0).max(0.0).min(row.h * 0.13);
+        let shape = Rect { w: width, ..row.inset(0.0, margin) };
+        let placed = self.place(arrivals, row, width);
+        let trains = self.trains(stream, &placed, row, shape);
+        for (Arrival { index, packet, outcome, is_awaited, .. }, x) in placed {
+            let rect = Rect { x, ..shape };
+            let is_covered = trains.iter().any(|it| it.covers(rect));
+            self.draw_packet(rect, outcome, (!is_covered).then(|| packet.shown_number()), scene);
             let symbol = match outcome {
                 Outcome::Lost => "lost",
                 Outcome::Held => "waits",
                 Outcome::Resent => "again",
-                Outcome::Delivered => "packet",
+                Outcome::Released | Outcome::Leaving | Outcome::Delivered => "packet",
             };
             let target = lane_target(HolTarget::Packet, self.transport, index);
             let label = text::packet(workload, packet);
             scene.add_hit(Hit::pointer_only(target, label, rect).symbol(symbol));
             // A held packet is named below the last row, and the others above the first.
-            let is_at_edge =
-                if outcome == Outcome::Held { self.is_last(stream) } else { stream == 0 };
+            let is_at_edge = if outcome.was_held() { self.is_last(stream) } else { stream == 0 };
             if is_at_edge || outcome == Outcome::Lost {
                 drawn.push(DrawnPacket {
                     outcome,
@@ -350,10 +365,11 @@ impl Panel<'_> {
                 });
             }
         }
+        self.draw_trains(&trains, scene);
     }
 
     /// Draws a packet's box. Its number, and a cross for a loss, appear if they fit.
-    fn draw_packet(&self, rect: Rect, outcome: Outcome, number: u32, scene: &mut Scene) {
+    fn draw_packet(&self, rect: Rect, outcome: Outcome, number: Option<u32>, scene: &mut Scene) {
         let text = self.text.middle();
         let hollow = |token, width| Style::stroke(token, width).filled(Token::Surface);
         let (body, style) = match outcome {
@@ -361,11 +377,19 @@ impl Panel<'_> {
             Outcome::Held => {
                 (Style::fill(Token::Yellow).outlined(Token::Ink, 1.25), text.token(Token::Night))
             }
+            Outcome::Released => (hollow(Token::Green, 1.25).dashed(), text),
+            Outcome::Leaving => (
+                Style::fill(Token::Green).outlined(Token::Ink, 1.25),
+                text.token(scene::tokens::text_on(Token::Green)),
+            ),
             Outcome::Resent => (hollow(Token::Ink, 2.0), text.bold()),
             Outcome::Delivered => (hollow(Token::Green, 1.25), text),
         };
         scene.rect(rect, CORNER_RADIUS, body);
-        let label = number.to_string();
+        if outcome == Outcome::Released {
+            scene.rect(rect, CORNER_RADIUS, Style::fill(Token::Yellow).alpha(80));
+        }
+        let Some(label) = number.map(|it| it.to_string()) else { return };
         let spare_width = rect.w - text_width(&label, style.font);
         let cross = Style::stroke(Token::Surface, 2.0);
         let is_too_small = rect.h < NUMBERED_HEIGHT - 0.5 || spare_width < 3.0;
@@ -412,6 +436,8 @@ impl Panel<'_> {
         } else if is_stalled {
             let packet = awaited_number(workload, lane, next_frame, *now);
             (tr!("stalled behind {packet}"), tr!("behind {packet}"))
+        } else if !is_done && !self.releases(stream).is_empty() {
+            (tr!("delivering held data").to_owned(), tr!("flowing").to_owned())
         } else if is_done && stall > Time::ZERO {
             (
                 tr!("done, stalled for {stall}", stall = duration(stall.as_us())),
@@ -449,13 +475,14 @@ impl Panel<'_> {
         let (wordings, style): (&[&str], _) = match packet.outcome {
             Outcome::Lost => (&[&lost, &short_lost], self.text.bold().token(Token::Red)),
             Outcome::Held => (&[tr!("arrived, but held back"), tr!("held back")], self.text),
+            Outcome::Released | Outcome::Leaving => (&[tr!("delivered late")], self.text),
             Outcome::Resent => (&[tr!("retransmitted"), tr!("resent")], self.text),
             Outcome::Delivered => (&[tr!("delivered")], self.text),
         };
         let (rows, x) = (self.rows.rect, rect.x + rect.w.min(self.packet_width) / 2.0);
-        let (y, tip, end) = match packet.outcome {
-            Outcome::Held => (rows.bottom() + 14.0, rect.bottom(), rows.bottom() + 5.0),
-            _ => (rows.y - 14.0, rect.y, rows.y - 5.0),
+        let (y, tip, end) = match packet.outcome.was_held() {
+            true => (rows.bottom() + 14.0, rect.bottom(), rows.bottom() + 5.0),
+            false => (rows.y - 14.0, rect.y, rows.y - 5.0),
         };
         // A narrow picture has no room to centre the names of two neighbours.
         let places = [(x, style.middle()), (x - 12.0, style), (x + 12.0, style.end())];
