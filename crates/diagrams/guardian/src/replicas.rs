@@ -1,17 +1,15 @@
 //! The cluster in a panel of the main picture: a row of replicas above their clients.
 //!
 //! The *tag* above a replica has its role, and the one fact about it that the mechanism concerns,
-//! such as its term, its token or the error of its clock. If all replicas on one side of a partition
-//! have the same value, that side names the value once.
+//! such as its term, its token or the error of its clock.
 
 use super::comparison::Panel;
 use super::config::{StoreState, byzantine};
 use super::evidence::Act;
 use super::params::Guard;
 use super::violation;
+use diagram_kit::cast::{self, Fill, Node, Side, node_radius};
 use diagram_kit::parts::label::try_fit;
-use diagram_kit::parts::replica::{Look, Replica, radius};
-use diagram_kit::parts::symbols::lost_at;
 use diagram_kit::parts::text::{attributes, replica};
 use diagram_kit::target::ClusterTarget;
 use figure::names::node::marked;
@@ -21,7 +19,6 @@ use machine::{NodeId, NodeSet};
 use protocols::store::client::{Op, Outcome, Value};
 use protocols::store::register::FORGED;
 use scene::layout::Span::{Fixed, Share};
-use scene::metrics::text_width;
 use scene::number::duration;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 use store_kit::cluster::client_box::latest_operation;
@@ -30,21 +27,17 @@ use store_kit::cluster::text::{self, assignment};
 use store_kit::cluster::{
     self, ClientOperation, ClusterReport, NEVER_WRITTEN, Role, SHOWN_KEY, process_name,
 };
-use store_kit::replica_row::ReplicaRow;
+use store_kit::replica_row::{ReplicaRow, status};
 use store_kit::row_traffic::RowTraffic;
 
 const TEXT: TextStyle = TextStyle::new(13.0).middle();
 const TAG_HEIGHT: f32 = 15.0;
 /// The height of the gap below the replicas from which messages get labels.
 const LABELLED_GAP: f32 = 31.0;
-/// The largest number of messages in flight that are legible with labels.
-const LABELLED_MAX: usize = 4;
-/// The radius from which a replica has room for `x = 1` instead of `1`.
-const ASSIGNMENT_RADIUS: f32 = 21.0;
+/// The radius from which a replica has room for a word or a forged value.
+const WORD_RADIUS: f32 = 25.0;
 /// The width from which a tag calls one of two leaders a rival.
 const RIVAL_WIDTH: f32 = 90.0;
-/// The room that the common value of a side leaves for the line of a partition.
-const ZIGZAG_WIDTH: f32 = 10.0;
 /// The largest width of a client's box.
 const CLIENT_WIDTH: f32 = 196.0;
 /// The same in a narrow picture.
@@ -80,7 +73,8 @@ impl ClusterView<'_> {
         let spans = [Fixed(TAG_HEIGHT), Share(1.0), Fixed(gap), Fixed(clients_height)];
         let [tags, circles, gap, strip] = area.rows(spans, 0.0);
         let count = snapshot.servers;
-        let radius = radius(scene, (circles.h / 2.0).min(circles.w / count as f32 * 0.33).max(1.0));
+        let radius =
+            node_radius(scene, (circles.h / 2.0).min(circles.w / count as f32 * 0.26).max(1.0));
         let row = ReplicaRow { area: circles, count, radius };
         let width_max = match (scene.is_narrow(), gap.h < TAG_HEIGHT) {
             (true, true) => PHONE_CLIENT_WIDTH,
@@ -98,30 +92,27 @@ impl ClusterView<'_> {
         // Each partition adds one hit region, which gives its position.
         let first_hit = scene.hits.len();
         let sides = tags.union(circles);
-        let span = Rect { h: sides.h + gap.h - 2.0, ..sides };
-        let failed_links = ReplicaRow { area: span, ..row }.draw_partitions(monitor, scene);
+        // A zigzag keeps clear of the name to its right.
+        let span = Rect { x: sides.x - radius / 3.0, h: sides.h + gap.h - 2.0, ..sides };
+        let failed_links =
+            ReplicaRow { area: span, ..row }.draw_partitions(monitor, self.report.record, scene);
         let partitions: Vec<_> =
             scene.hits[first_hit..].iter().map(|hit| hit.rect.center().x).collect();
         shade_sides(Rect { h: sides.h + 3.0, ..sides }, &partitions, scene);
-        let traffic = RowTraffic { monitor, row, clients: &clients, lane };
+        let traffic = RowTraffic { monitor, row, clients: &clients, lane, name_height: 0.0 };
         traffic.draw_client_links(scene);
         let failed_links: Vec<_> =
             failed_links.iter().map(|link| draw_failed_link(&row, *link, lane, scene)).collect();
-        let ids: Vec<_> = snapshot.all_servers().iter().collect();
-        let side_of =
-            |id: &NodeId| partitions.partition_point(|x| *x < row.column(id.index()).center().x);
-        for side in ids.chunk_by(|a, b| side_of(a) == side_of(b)) {
-            self.draw_side(&row, side, scene);
-        }
         self.draw_clients(&clients, scene);
+        self.draw_replicas(&row, scene);
         // The threat's card also names the fault, so a crowded picture can do without these labels.
         let red = TEXT.token(Token::Red);
         for at in failed_links.into_iter().flatten() {
             try_fit(scene, circles, at, &[tr!("link down")], red);
         }
-        let flights = if self.panel.is_still { Vec::new() } else { traffic.draw_paths(scene) };
-        if gap.h >= LABELLED_GAP && flights.len() <= LABELLED_MAX {
-            traffic.draw_labels(run, &flights, scene);
+        if !self.panel.is_still {
+            traffic.draw_recent_losses(&|_| true, scene);
+            traffic.draw_messages(run, &|_| true, &|_| gap.h >= LABELLED_GAP, scene);
         }
         row
     }
@@ -228,39 +219,18 @@ impl ClusterView<'_> {
         (tag, symbol)
     }
 
-    /// Returns the value of several replicas that a partition has cut off, if it is the same in all.
-    fn common_value(&self, side: &[NodeId]) -> Option<Value> {
-        let Panel { monitor, run, .. } = *self.panel;
-        let value_of = |id: &NodeId| {
-            let server = &monitor.snapshot().nodes[id.index()].server;
-            (server.has_value && run.playhead().state(*id).is_some()).then_some(server.value)
-        };
-        let value =
-            value_of(side.first()?).filter(|it| ![NEVER_WRITTEN, FORGED.value].contains(it));
-        let is_group = (2..self.report.servers()).contains(&side.len());
-        value.filter(|_| is_group && side.iter().all(|id| value_of(id) == value))
-    }
-
-    /// Draws the replicas on one side of the partitions. Their common value takes a free tag's place.
-    fn draw_side(&self, row: &ReplicaRow, side: &[NodeId], scene: &mut Scene) {
+    /// Draws the replicas. The tags come first, so that the names avoid them.
+    fn draw_replicas(&self, row: &ReplicaRow, scene: &mut Scene) {
         let room = |id: NodeId| {
             let column = row.column(id.index()).inset(0.5, 0.0);
             Rect { y: column.center().y - row.radius - TAG_HEIGHT, h: TAG_HEIGHT, ..column }
         };
-        let tags: Vec<_> =
-            side.iter().map(|&id| (id, self.draw_tag(id, room(id), scene))).collect();
-        let free = tags.iter().rfind(|(_, (tag, _))| tag.is_empty()).map(|(id, _)| room(*id));
-        let label = self.common_value(side).zip(free).and_then(|(value, room)| {
-            let token =
-                if self.panel.newest.contains(&Some(value)) { Token::Blue } else { Token::Ink };
-            let (value, style) = (assignment(SHOWN_KEY, value), TEXT.bold().token(token));
-            let both = (side.len() == 2).then(|| tr!("both: {value}"));
-            let mut wordings = both.into_iter().chain([tr!("all: {value}")]);
-            let text = wordings.find(|it| text_width(it, style.font) + ZIGZAG_WIDTH <= room.w)?;
-            Some(scene.fit_text(room, &[&text], style))
-        });
+        let tags: Vec<_> = NodeSet::first(row.count)
+            .iter()
+            .map(|id| (id, self.draw_tag(id, room(id), scene)))
+            .collect();
         for (id, (tag, symbol)) in &tags {
-            self.draw_replica(row, *id, (tag, symbol), label.is_none(), scene);
+            self.draw_replica(row, *id, (tag, symbol), scene);
         }
     }
 
@@ -269,32 +239,30 @@ impl ClusterView<'_> {
         row: &ReplicaRow,
         id: NodeId,
         (tag, symbol): (&str, &'static str),
-        shows_value: bool,
         scene: &mut Scene,
     ) {
         let Panel { params, monitor, run, .. } = *self.panel;
-        let (server, column) =
-            (&monitor.snapshot().nodes[id.index()].server, row.column(id.index()));
+        let server = &monitor.snapshot().nodes[id.index()].server;
         let value =
             if server.has_value { assignment(SHOWN_KEY, server.value) } else { String::new() };
-        let [word, short] =
-            [tr!("value" => "empty"), "–"].map(|initial| text::value_or(server.value, initial));
-        let details: &[&str] = match server.value {
-            _ if !shows_value || !server.has_value || self.report.operations().is_empty() => &[],
+        let is_small = row.radius < WORD_RADIUS;
+        let shown = match server.value {
+            _ if !server.has_value || self.report.operations().is_empty() => String::new(),
             // A replica applies only committed entries, so "empty" would seem to deny its log.
-            NEVER_WRITTEN if params.guard == Guard::OwnTerm => &[&short],
-            forged if forged == FORGED.value => &[&short, tr!("fake")],
-            _ if row.radius < ASSIGNMENT_RADIUS => &[&short],
-            NEVER_WRITTEN => &[&word, &short],
-            _ => &[&value, &short],
+            NEVER_WRITTEN if is_small || params.guard == Guard::OwnTerm => "–".to_owned(),
+            forged if is_small && forged == FORGED.value => tr!("fake").to_owned(),
+            stored => text::value_or(stored, tr!("value" => "empty")),
         };
         let is_newest = server.has_value && self.panel.newest.contains(&Some(server.value));
-        let look = match Look::of(run.playhead().state(id).is_none(), is_newest) {
-            look if look == Look::Crashed || !byzantine(params).contains(id) => look,
-            _ => Look::Faulty,
-        };
         let name = id.to_string();
-        let rect = Replica { name: &name, details, look }.draw(scene, column.center(), row.radius);
+        let node = Node {
+            target: self.report.actor(id),
+            name: &name,
+            value: cast::Value::new(shown, if is_newest { Fill::Solid } else { Fill::Hollow }),
+            status: status(run, id, byzantine(params)),
+            was_down: false,
+        };
+        let rect = row.draw_node(scene, id, &node, Side::Left);
         let label = attributes(&[&replica(id), tag, &value, &monitor.situation(run, id)]);
         scene.add_hit(Hit::new(RunTarget::Process(&name), label, rect).symbol(symbol));
     }
@@ -432,7 +400,7 @@ fn draw_failed_link(
     let line = [from.center(), bends[0], bends[1], to.center()];
     scene.path().polyline(line).draw(Style::stroke(Token::Red, 1.25).dashed());
     let cross = Point::new(from.right(), y);
-    lost_at(cross, scene);
+    cast::cross(scene, cross);
     let label = tr!("Failed link {from}–{to}", from = marked(a), to = marked(b));
     let rect = Rect::around(cross, 8.0, 8.0);
     scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, rect));

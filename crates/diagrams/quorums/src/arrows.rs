@@ -1,78 +1,141 @@
-//! The arrows between a client and the members of the quorum that its latest request used.
-//!
-//! They show where the value went or came from, and leave out the replica that relayed it.
+//! The marks that a scripted request leaves in the main picture: the arrows along which its value
+//! travelled, the contents of its reply slots, and its lost messages.
 
-use machine::NodeSet;
-use scene::{Point, Rect, Scene, Style, Token};
-use store_kit::replica_row::ReplicaRow;
+use super::gathering::{Gathering, Reply, is_write};
+use diagram_kit::cast::{self, Fill, progress};
+use protocols::store::client::{Op, Outcome, Value};
+use scene::{Scene, TextStyle, Token, metrics};
+use store_kit::cluster::{ClusterMonitor, ClusterReport, Purpose, SHOWN_KEY, newest_value, text};
+use store_kit::row_traffic::RowTraffic;
 
-/// The smallest horizontal distance from a client's box at which an arrow uses the box's side.
-const SIDE_DISTANCE_MIN: f32 = 24.0;
-const HEAD_SIZE: f32 = 5.5;
+/// The width of the widest text that fits into a slot.
+const SLOT_TEXT_WIDTH: f32 = 11.0;
+/// The largest number of lost messages that keep their tokens beside their crosses.
+const LOST_TOKENS_MAX: usize = 2;
 
-/// The arrows of one request.
-pub struct Arrows {
-    pub row: ReplicaRow,
-    pub members: NodeSet,
-    /// The members from which a read got the newest value. Their arrows are bold.
-    pub sources: NodeSet,
-    pub is_write: bool,
-    /// The client's box, and true if no other box is beside it.
-    pub client: (Rect, bool),
-    /// The vertical position of the region's edge that faces the client.
-    pub edge: f32,
-}
-
-impl Arrows {
-    /// Returns the horizontal positions of the members.
-    pub fn positions(&self) -> Vec<f32> {
-        self.members.iter().map(|id| self.row.column(id.index()).center().x).collect()
+impl Gathering<'_> {
+    /// Draws an arrow behind each message that carries the value: from the writer through the
+    /// coordinator to the replicas, or from the replicas through the coordinator to the reader.
+    pub fn draw_arrows(
+        &self,
+        report: &ClusterReport<'_>,
+        traffic: &RowTraffic<'_>,
+        scene: &mut Scene,
+    ) {
+        let bold = (traffic.row.radius / 11.0).clamp(1.25, 2.5);
+        let (is_write, mut drawn) = (is_write(self.request), Vec::new());
+        for it in self.messages.iter().filter(|it| it.loss.is_none()) {
+            let Some(ended) = it.ended else { continue };
+            let has_arrow = match it.purpose {
+                Purpose::Write(_) | Purpose::Copy(_) => is_write,
+                Purpose::Found(_) if !is_write => {
+                    let is_awaited =
+                        report.now < ended && self.request.ended_by(report.now).is_none();
+                    is_awaited || self.replies.iter().any(|reply| reply.message == Some(it))
+                }
+                purpose => matches!(purpose, Purpose::Response(Outcome::Read(..))),
+            };
+            let ends = (it.from, it.to);
+            if has_arrow
+                && !drawn.contains(&ends)
+                && let Some(route) = traffic.route(ends)
+            {
+                drawn.push(ends);
+                let is_newest = report.token(it).fill == Fill::Solid;
+                let (token, width) =
+                    if is_newest { (Token::Blue, bold) } else { (Token::Gray, 1.25) };
+                route.draw_arrow(scene, progress(it.sent, ended, report.now), token, width);
+            }
+        }
     }
 
-    /// Draws the arrows: from the client for a write, and to the client for a read.
-    pub fn draw(&self, scene: &mut Scene) {
-        let ((client, is_alone), all) = (self.client, self.positions());
-        let (near, outward) = if self.is_write { (client.bottom(), -1.0) } else { (client.y, 1.0) };
-        let is_beside =
-            |x: f32| is_alone && (x - client.center().x).abs() > client.w / 2.0 + SIDE_DISTANCE_MIN;
-        for (index, (id, &x)) in self.members.iter().zip(&all).enumerate() {
-            let start = Point::new(x, self.edge);
-            // The curve's end at the client, and its two control points.
-            let (end, controls) = if is_beside(x) {
-                // Farther replicas get the outer curves, so that no two cross.
-                let side = (x - client.center().x).signum();
-                let peers = || {
-                    all.iter()
-                        .filter(|it| is_beside(**it) && (**it - client.center().x) * side > 0.0)
-                };
-                let rank = peers().filter(|it| (x - **it) * side >= 0.0).count() as f32;
-                let y = near + outward * client.h * rank / (peers().count() + 1) as f32;
-                let end = Point::new(client.center().x + side * client.w / 2.0, y);
-                (end, [Point::new(x, y); 2])
-            } else {
-                let after = (all.len() - 1 - index) as f32;
-                let step = (client.w / (all.len() + 1) as f32).min(14.0);
-                let inner = x
-                    .max(client.x + step * (index + 1) as f32)
-                    .min(client.right() - step * (after + 1.0));
-                let middle = f32::midpoint(near, self.edge);
-                (Point::new(inner, near), [Point::new(x, middle), Point::new(inner, middle)])
-            };
-            let is_source = self.sources.contains(id);
-            let token = if self.is_write || is_source { Token::Blue } else { Token::Gray };
-            let line = Style::stroke(token, if is_source { 3.5 } else { 1.5 });
-            let (from, tip) = if self.is_write { (controls[0], start) } else { (controls[1], end) };
-            let neck = tip.toward(from, HEAD_SIZE);
-            let (first, last) = if self.is_write { (neck, end) } else { (start, neck) };
-            scene.path().move_to(first).cubic_to(controls[0], controls[1], last).draw(line);
-            scene.arrow_head(
-                from,
-                tip,
-                HEAD_SIZE + if is_source { 2.0 } else { 0.0 },
-                Style::fill(token),
+    /// Draws the first lost message on each link. Only the crosses stay after the request succeeds.
+    pub fn draw_losses(
+        &self,
+        report: &ClusterReport<'_>,
+        traffic: &RowTraffic<'_>,
+        scene: &mut Scene,
+    ) {
+        let (mut lost, mut links) = (self.messages.clone(), Vec::new());
+        lost.retain(|it| {
+            let link = (it.from.min(it.to), it.from.max(it.to));
+            let is_first =
+                it.loss.is_some() && it.ended <= Some(report.now) && !links.contains(&link);
+            links.extend(is_first.then_some(link));
+            is_first
+        });
+        let has_tokens = lost.len() <= LOST_TOKENS_MAX
+            && !scene.is_narrow()
+            && !self.request.answered_by(report.now);
+        for it in lost {
+            let is_repeated = self
+                .messages
+                .iter()
+                .any(|later| later.id > it.id && (later.from, later.to) == (it.from, it.to));
+            traffic.draw_lost(
+                report.record,
+                it,
+                (has_tokens && !is_repeated).then(|| report.token(it)),
+                scene,
             );
-            if is_source {
-                scene.line(Point::new(x, self.row.area.center().y + self.row.radius), start, line);
+        }
+    }
+
+    /// Returns the contents of the filled slots: the value that each member has confirmed or
+    /// reported. A slot is only shaded if its value is too long, or is no longer known.
+    pub fn slots(&self, report: &ClusterReport<'_>, monitor: &ClusterMonitor) -> Vec<cast::Value> {
+        let newest = newest_value(report.operations(), report.now);
+        let slot = |reply: &Reply<'_>| {
+            let value = self.value_of(reply, report, monitor);
+            let fits = |text: &String| {
+                metrics::text_width(text, TextStyle::new(13.0).font) <= SLOT_TEXT_WIDTH
+            };
+            match (
+                value.map(|it| text::value_or(it, "–")).filter(fits),
+                value.is_some() && value == newest,
+            ) {
+                (text, true) => cast::Value::new(text.unwrap_or_default(), Fill::Solid),
+                (Some(text), false) => cast::Value::new(text, Fill::Hollow),
+                (None, false) => {
+                    cast::Value { tint: Some(Token::Gray), ..cast::Value::new("", Fill::Pale) }
+                }
+            }
+        };
+        self.replies.iter().map(slot).collect()
+    }
+
+    fn value_of(
+        &self,
+        reply: &Reply<'_>,
+        report: &ClusterReport<'_>,
+        monitor: &ClusterMonitor,
+    ) -> Option<Value> {
+        match (self.request.op, reply.message.map(|it| it.purpose)) {
+            (Op::Write(_, value), _) | (_, Some(Purpose::Found(value))) => Some(value),
+            // The coordinator's own reply is not a message. Its present value is the one that it
+            // counted, unless it has handled a write or has crashed since.
+            (Op::Read(key), _) => {
+                let may_differ = report
+                    .record
+                    .messages
+                    .sent_during(machine::Time::ZERO, report.now)
+                    .iter()
+                    .any(|it| {
+                        let handled = if it.from == reply.from {
+                            Some(it.sent)
+                        } else {
+                            it.ended.filter(|_| it.to == reply.from && it.loss.is_none())
+                        };
+                        matches!(it.purpose, Purpose::Copy(_) | Purpose::Response(Outcome::Written))
+                            && handled.is_some_and(|at| (reply.at..=report.now).contains(&at))
+                    });
+                let has_crashed = report
+                    .record
+                    .outages(report.now)
+                    .iter()
+                    .any(|it| it.node == reply.from && it.from >= reply.at);
+                let present = monitor.snapshot().nodes[reply.from.index()].server.value;
+                (key == SHOWN_KEY && !may_differ && !has_crashed).then_some(present)
             }
         }
     }

@@ -147,14 +147,15 @@ impl ClusterDiagram for Register {
         Box::new(QuorumOutcome::of(at))
     }
 
-    /// A loop around replicas adds a custom quorum, or else partitions them from the rest.
+    /// A loop around replicas adds a custom quorum. With other quorums, a loop or a line partitions.
     fn drag_action(&self, params: &Params, trail: &[Point]) -> Option<Action> {
         let row = self.row?;
-        let inside = Some(row.inside(trail)).filter(|inside| !inside.is_empty())?;
-        self.loop_action(params, inside).or_else(|| {
-            let code = cluster_config(params).names().write(&Intervention::Partition(vec![inside]));
-            (inside.len() < row.count).then_some(Action::Intervene(code))
-        })
+        let inside = row.inside(trail);
+        if let Some(action) = self.loop_action(params, inside) {
+            return (!inside.is_empty()).then_some(action);
+        }
+        let partition = Intervention::Partition(vec![row.cut_off(trail)?]);
+        Some(Action::Intervene(cluster_config(params).names().write(&partition)))
     }
 
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {

@@ -19,7 +19,7 @@ const STRESS_SETTINGS: &str = "wb=never&net=even&part=none&loss=0%&liars=0&singl
 
 /// Settings for a scripted run: manual requests, no random faults, and a fixed message delay.
 const SCRIPTED_SETTINGS: &str = "wb=never&net=even&part=none&loss=0%&liars=0&single=off&shape=fixed&lat=20ms&\
-                     clients=3&pace=manual&len=1s&thrifty=off";
+                     clients=3&pace=manual&len=1s&thrifty=off&stored=off";
 
 /// The number of runs in a search.
 const RUNS: u64 = 100;
@@ -99,6 +99,8 @@ fn counterexample_query(params: &Params) -> Option<String> {
         .iter()
         .map(|outsider| format!("k{first_reader}{outsider}@0.37,"))
         .collect();
+    // The setting `stored` implies ordered values, which the counterexample keeps.
+    let values = if params.values.is_stored { "&values=ordered" } else { "" };
     // Client 1 writes twice, and a partition interrupts its second write. Client 2 reads from
     // `first_quorum`. The writer is then isolated again, and client 3 reads.
     //
@@ -106,7 +108,7 @@ fn counterexample_query(params: &Params) -> Option<String> {
     // the link between A and B, and `h` heals the network. The time in seconds follows `@`.
     // Playback starts at `t`, between the two reads, and pauses at the result of the second one.
     Some(format!(
-        "{SCRIPTED_SETTINGS}&ev=ic1-1@0.05,ic1-1@0.3,p{writer}@0.345,h@0.37,{link_failures}ic2-0@0.4,h@0.5,p{writer}@0.5,ic3-0@0.55,h@0.7&t=0.45"
+        "{SCRIPTED_SETTINGS}{values}&ev=ic1-1@0.05,ic1-1@0.3,p{writer}@0.345,h@0.37,{link_failures}ic2-0@0.4,h@0.5,p{writer}@0.5,ic3-0@0.55,h@0.7&t=0.45"
     ))
 }
 

@@ -7,25 +7,27 @@
 //! - This file holds the diagram's entry.
 //! - `diagram` configures the register and computes the verdicts and metrics.
 //! - `finding` decides the result, and `narration` narrates the run. `replies` finds the quorums
-//!   that requests really used.
+//!   that requests really used, `gathering` follows their growth, and `phases` narrates it.
 //! - `params` declares the parameters.
 //! - `system` builds the quorums and computes their overlap, resilience, availability and load.
 //! - `inversions` counts new-old inversions, and searches for them in runs without write-back.
 //! - `staleness` estimates how soon a read sees a write when quorums need not overlap, and
 //!   `staleness_chart` draws that estimate.
-//! - `selection` picks the two quorums to show, `region` draws one, `arrows` joins it to its
-//!   client, and `overlap` draws the main picture.
+//! - `selection` picks the two quorums to show, `region` draws one, `arrows` draws the
+//!   routes of its messages, and `overlap` draws the main picture.
 //! - `draw` draws the other views, and `target` lists the objects that a user can point at.
 
 mod arrows;
 mod diagram;
 mod draw;
 mod finding;
+mod gathering;
 mod inversions;
 mod measure;
 mod narration;
 mod overlap;
 mod params;
+mod phases;
 mod region;
 mod replies;
 mod selection;

@@ -51,6 +51,8 @@ pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
     settings.clients.tries = settings.clients.tries.max(2);
     // The partitions keep a write on W replicas even if it is retried.
     (settings.clients.count, settings.thrifty) = (2, false);
+    // An initial write would overlap the first trial, and count as one more correct request.
+    settings.is_stored = false;
     let (replicas, stores) = (settings.replicas as u8, settings.write_quorum as usize);
     // The first client is at replica 0, and the second one at the middle replica.
     let (writer, reader, reader_home) = (NodeId(replicas), NodeId(replicas + 1), replicas / 2);

@@ -1,13 +1,16 @@
 //! Narrates the requests in terms of quorums.
 
 use super::diagram::cluster_config;
+use super::gathering::{Gathering, is_write};
 use super::params::{Params, QuorumKind};
+use super::phases;
 use super::replies::{self, UsedQuorums};
 use diagram_kit::remarks;
+use figure::run::Run as _;
 use figure::{Cue, CueKind, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
-use protocols::store::client::{Op, Outcome};
+use protocols::store::client::{Op, Outcome, Pace};
 use protocols::store::register::Abd;
 use store_kit::cluster::text::{self, assignment, list, no_value};
 use store_kit::cluster::{ClientOperation, ClusterReport, NEVER_WRITTEN, Narrator, Run, ids};
@@ -21,18 +24,23 @@ pub fn narrate(params: &Params, run: &Run<Abd>, report: &ClusterReport<'_>) -> V
         QuorumKind::Counts => tr!("Writes need {w} of the {n} replicas, and reads need {r}."),
         _ => tr!("Each request needs a quorum of the {n} replicas."),
     };
-    let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, introduction)];
+    let replicas = NodeSet::first(report.servers()).iter().map(|it| report.actor(it));
+    let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, introduction).about(replicas)];
+    cues.extend(story_start(params, &narrator, report));
     // These replicas never catch up on their own, so a heal has no outcome.
-    cues.extend(narrator.faults().into_iter().filter(|cue| !cue.is_outcome));
+    let faults = narrator.faults().into_iter().filter(|cue| !cue.is_outcome);
+    cues.extend(
+        faults.map(|cue| if is_incidental(run, report, &cue) { cue.optional() } else { cue }),
+    );
     let requested = request_cues::requested(&narrator, report);
     let round_trips = cluster_config(params).round_trips();
     cues.extend(request_cues::steady_traffic(&narrator, &requested));
-    // Each request by the user has up to three cues: it is sent, it needs a quorum, and the
-    // response arrives.
     for operation in requested {
         let request = request_cues::request(report, operation);
         let (home_round_trip, _) = round_trips[operation.id.client.index() - n as usize];
-        let arrival = request.at + home_round_trip / 2;
+        // Only a script logs its messages.
+        let first = report.request_messages(operation).first().copied();
+        let arrival = first.and_then(|it| it.ended).unwrap_or(request.at + home_round_trip / 2);
         let response =
             read_result(params, report, operation).or_else(|| narrator.response(operation));
         let name = match operation.op {
@@ -43,16 +51,53 @@ pub fn narrate(params: &Params, run: &Run<Abd>, report: &ClusterReport<'_>) -> V
         };
         let gathering = gathering(params, report, operation, arrival);
         let gathering = gathering.filter(|_| arrival < request.until);
-        let gathering = gathering.map(|cue| cue.until(request.until));
-        cues.push(request.named(name));
-        cues.extend(gathering);
+        // The phases of a script replace a sentence that only states what the request needs.
+        let gathering = gathering.filter(|cue| first.is_none() || !cue.basis.causes.is_empty());
+        let request =
+            Cue { key_messages: Vec::new(), ..request }.about([report.actor(operation.id.client)]);
+        let mut own = vec![request.named(name)];
+        own.extend(gathering);
+        let analysis = params.texts.analysis();
+        let quorums = if is_write(operation) { &analysis.writes } else { &analysis.reads };
+        phases::narrate(report, &Gathering::of(report, operation, quorums), &mut own);
+        cues.extend(own);
         if let Some(cue) = response {
             cues.push(remarks::append(cue, crash_remark(params, report, operation)));
         } else if let Some(last) = cues.last_mut() {
-            last.is_outcome = true;
+            last.is_outcome = operation.ended.is_some();
         }
     }
     cues
+}
+
+/// Returns the first cue after the initial write. If that write has contacted only one quorum, the
+/// cue names its members, because the other replicas may be empty.
+fn story_start(
+    params: &Params,
+    narrator: &Narrator<'_>,
+    report: &ClusterReport<'_>,
+) -> Option<Cue> {
+    let (mut cue, write) = (narrator.story_start()?, report.operations().first()?);
+    if params.values.thrifty
+        && let Op::Write(key, value) = write.op
+        && let Some((_, members)) = replies::quorum(report, write)
+    {
+        cue.text = tr!(
+            "An earlier write put {value} on {names}.",
+            value = assignment(key, value),
+            names = report.group(members)
+        );
+    }
+    Some(cue)
+}
+
+/// Returns true if a cue is about a random crash or restart that no scripted request has met.
+fn is_incidental(run: &Run<Abd>, report: &ClusterReport<'_>, cue: &Cue) -> bool {
+    let mut replicas = NodeSet::first(report.servers()).iter();
+    matches!(cue.kind, CueKind::Crash | CueKind::Restart)
+        && run.setup().machine.workload.pace == Pace::Manual
+        && run.inputs().iter().all(|input| input.at != cue.at)
+        && !replicas.any(|it| cue.actors.contains(&report.actor(it)) && report.was_down(it))
 }
 
 /// Returns a sentence about the random crashes before a successful request.
@@ -117,7 +162,7 @@ fn gathering(
             | "Only {names} can answer: too few for a write quorum." % count),
     };
     let fact = Fact::new(FactKind::Reachable).with("node", home).with("peers", ids(reachable));
-    Some(cue(&text).stating(fact))
+    Some(cue(&text).about(reachable.iter().map(|it| report.actor(it))).stating(fact))
 }
 
 /// Returns the cue for a read that contradicts an earlier read, or that its quorum explains.
@@ -138,7 +183,9 @@ pub fn read_result(
         } else {
             tr!("{client} gets the old value {value} after {reader} has read {newer}.")
         };
-        let cue = Cue::new(CueKind::StaleRead, read.ended?, text).because(report.cause(read));
+        let cue = Cue::new(CueKind::StaleRead, read.ended?, text)
+            .about([read.id.client, id.client].map(|it| report.actor(it)))
+            .because(report.cause(read));
         return Some(cue.named(tr!("stale read")).outcome());
     }
     let used = UsedQuorums::of(report, read)?;
@@ -178,7 +225,9 @@ pub fn read_result(
         (CueKind::LuckyRead, text, "")
     };
     let [written, answered] = used.times;
-    let cue = Cue::new(kind, read.ended?, text).stating(used.fact);
+    let named = if count == 0 { used.read.union(used.write) } else { used.shared() };
+    let actors = named.iter().chain([read.id.client]).map(|it| report.actor(it));
+    let cue = Cue::new(kind, read.ended?, text).about(actors).stating(used.fact);
     Some(cue.rests_on(written).rests_on(answered).named(name).outcome())
 }
 

@@ -2,40 +2,41 @@
 //! quorum that extends downwards. Writers are above the row and readers are below it, and a formula
 //! compares the sizes of the quorums.
 
-use super::arrows::Arrows;
 use super::diagram::Register;
+use super::gathering::{Gathering, is_write, is_write_id};
 use super::params::{Params, QuorumKind};
 use super::region::{READ_MARGIN, Region, neighbours, widest_between};
 use super::selection::{self, ShownQuorum};
 use super::target::QuorumTarget;
 use super::timing;
+use diagram_kit::cast::{Client, fills_page, node_radius};
 use diagram_kit::parts::label::{extent, is_free, try_fit};
-use diagram_kit::parts::replica;
+use figure::RunTarget;
 use figure::run::Run as _;
 use i18n::tr;
 use machine::command::Request;
-use machine::{NodeId, NodeSet, Time};
-use protocols::store::client::{Op, Outcome, Pace};
+use machine::{NodeId, NodeSet};
+use protocols::store::client::{Op, Pace, WireMessage};
+use protocols::store::register::{Abd, PeerMessage};
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, TextStyle, Token, number};
 use sim::Intervention;
 use std::cmp::Ordering;
-use store_kit::cluster::client_box::latest_operation;
-use store_kit::cluster::{DrawContext, newest_value, text};
+use store_kit::cluster::{ClusterReport, DrawContext, newest_value, text};
 use store_kit::replica_row::{ReplicaRow, draw_client, failed_link_labels};
 use store_kit::row_traffic::RowTraffic;
 
 /// The largest widths of a replica's column and of a client's box.
 const COLUMN_WIDTH_MAX: f32 = 160.0;
-const CLIENT_WIDTH_MAX: f32 = 146.0;
-const NARROW_CLIENT_WIDTH_MAX: f32 = 122.0;
+const CLIENT_WIDTH_MAX: f32 = 124.0;
+const NARROW_CLIENT_WIDTH_MAX: f32 = 92.0;
 /// The space above and below the replicas, and the height of a line of text in it.
-const ROW_PADDING: f32 = 32.0;
+const ROW_PADDING: f32 = 27.0;
 const NOTE_HEIGHT: f32 = 18.0;
 /// The smallest width of the note beside a client.
 const NOTE_WIDTH_MIN: f32 = 100.0;
-/// The distance from the top of the replicas to the lane in which messages travel.
-const MESSAGE_LANE_GAP: f32 = 19.0;
+/// The distance from the outer edge of a region to the lane in which its messages travel.
+const MESSAGE_LANE_GAP: f32 = 11.0;
 
 /// The indices of the two halves of the picture.
 const BELOW: usize = 0;
@@ -44,7 +45,10 @@ const ABOVE: usize = 1;
 /// The run to draw, and the layout of the picture. Each pair is indexed by [`BELOW`] and [`ABOVE`].
 struct Overlap<'a> {
     context: &'a DrawContext<'a, Register>,
+    report: &'a ClusterReport<'a>,
     row: ReplicaRow,
+    /// The bands that hold the labels of the quorums.
+    bands: [Rect; 2],
     /// The rows of the clients.
     client_rows: [Rect; 2],
     /// The clients with their boxes.
@@ -62,20 +66,23 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) -> ReplicaRo
     // forged value does.
     let gap = if context.params.values.byzantine > 0 { 0.0 } else { 12.0 };
     let radius_max = (pitch * 0.36).min((pitch / 2.0 - gap).max(20.0));
-    let radius = replica::radius(scene, radius_max.min(content.h * 0.085));
-    let client = Fixed((content.h * 0.11).clamp(20.0, 48.0));
-    let band = Fixed((content.h * 0.075).clamp(16.0, 32.0));
-    let replicas = Fixed(2.0 * (radius + ROW_PADDING.min(content.h * 0.075)));
-    let (gap, rule) = (Share(1.0), Fixed(NOTE_HEIGHT + 2.0));
-    let [heading, _, top, _, write_band, middle, read_band, _, bottom] =
-        content.rows([rule, Share(0.45), client, gap, band, replicas, band, gap, client], 0.0);
+    let radius = node_radius(scene, radius_max.min(content.h * 0.068));
+    let client = Fixed((content.h * 0.17).max(60.0).min(content.h * 0.205).min(Client::HEIGHT));
+    let band = Fixed((content.h * 0.068).clamp(20.0, 32.0));
+    let replicas = Fixed(2.0 * (radius + ROW_PADDING.min(content.h * 0.066)));
+    let (above, below, rule) = (Share(0.7), Share(1.0), Fixed(NOTE_HEIGHT));
+    let [heading, top, write_band, _, middle, _, read_band, bottom] =
+        content.rows([rule, client, band, above, replicas, below, band, client], 0.0);
     let row = ReplicaRow { area: middle.centered(width, middle.h), count, radius };
     let client_rows = [bottom, top];
     let width_max = if scene.is_narrow() { NARROW_CLIENT_WIDTH_MAX } else { CLIENT_WIDTH_MAX };
     let clients = [BELOW, ABOVE].map(|half| {
         row.place_clients(context.monitor, clients_in(context, half), client_rows[half], width_max)
     });
-    Overlap { context, row, client_rows, clients }.draw(scene, heading, [read_band, write_band]);
+    let report = &context.monitor.report(context.run, context.monitor.snapshot().at);
+    draw_rule(scene, context.params, heading);
+    Overlap { context, report, row, bands: [read_band, write_band], client_rows, clients }
+        .draw(scene);
     row
 }
 
@@ -100,105 +107,143 @@ fn clients_in(context: &DrawContext<'_, Register>, half: usize) -> NodeSet {
 }
 
 impl Overlap<'_> {
-    /// Draws the picture, with the rule in `heading` and each quorum's label in its band.
-    fn draw(&self, scene: &mut Scene, heading: Rect, [read_band, write_band]: [Rect; 2]) {
-        let Self { context, row, .. } = *self;
-        let ReplicaRow { count, radius, .. } = row;
-        let report = context.monitor.report(context.run, context.monitor.snapshot().at);
-        let [read, write] = selection::shown(context, report.operations());
-        let span = Rect { y: write_band.y, h: read_band.bottom() - write_band.y, ..row.area };
-        let failed_links = ReplicaRow { area: span, ..row }.draw_partitions(context.monitor, scene);
-        // `draw_partitions` has added a hit region for each line, which gives its position.
-        let cuts: Vec<Hit> = std::mem::take(&mut scene.hits);
-        draw_rule(scene, context.params, heading);
-        let arrows = [(BELOW, read_band.bottom()), (ABOVE, write_band.y)]
-            .map(|(half, edge)| self.arrows([read, write], half, edge));
-        let linked = [BELOW, ABOVE].map(|half| self.linked_clients(half, arrows[half].as_ref()));
-        let lines = [BELOW, ABOVE].map(|half| {
-            let sources = arrows[half].as_ref().map_or_else(NodeSet::default, |it| it.sources);
-            let replicas = sources.iter().chain(
-                linked[half]
-                    .iter()
-                    .map(|it| context.monitor.snapshot().nodes[it.0.index()].receiver),
-            );
-            let links = replicas.map(|id| row.column(id.index()).center().x);
-            links.chain(cuts.iter().map(|hit| hit.rect.center().x)).collect::<Vec<_>>()
-        });
-        for (quorum, half, band) in [(write, ABOVE, write_band), (read, BELOW, read_band)] {
-            let Some(quorum) = quorum else { continue };
-            let labels = region_labels(context, quorum, half == ABOVE);
-            let region = Region { quorum, is_write: half == ABOVE, row, band };
-            region.draw(scene, &labels.each_ref().map(String::as_str), &lines[half]);
+    fn draw(&self, scene: &mut Scene) {
+        let Self { context, report, row, bands, .. } = *self;
+        let (monitor, clients) = (&*context.monitor, self.clients.concat());
+        let gatherings = selection::gatherings(context, report);
+        let quorums = selection::shown(context, report.operations(), &gatherings);
+        let span = Rect {
+            y: bands[ABOVE].bottom(),
+            h: bands[BELOW].y - bands[ABOVE].bottom(),
+            ..row.area
+        };
+        let name_height = row.area.h / 2.0 - row.radius - 1.0;
+        let traffic = [span.bottom() - MESSAGE_LANE_GAP, span.y + MESSAGE_LANE_GAP]
+            .map(|lane| RowTraffic { monitor, row, clients: &clients, lane, name_height });
+        let mut labels = Vec::new();
+        for half in [ABOVE, BELOW] {
+            let Some(quorum) = quorums[half] else { continue };
+            // A narrow band has room to avoid only the line of the request's own client.
+            let only = gatherings[half]
+                .as_ref()
+                .filter(|_| scene.is_narrow())
+                .map(|it| it.request.id.client);
+            let lines = self.link_positions(&traffic[half], half, only);
+            labels.push(self.draw_quorum(scene, (quorum, gatherings[half].as_ref()), half, &lines));
         }
         let above_regions = scene.hits.len();
-        self.label_faults(scene, cuts.first().map(|hit| hit.rect), &failed_links);
-        scene.hits.extend(cuts);
-        for it in arrows.iter().flatten() {
-            it.draw(scene);
-            let operation = [read, write][usize::from(it.is_write)].and_then(|it| it.operation);
-            self.explain_request(
-                scene,
-                it,
-                operation.map(|it| timing::duration(it, report.now)),
-                arrows.iter().all(|it| it.as_ref().is_some_and(|it| it.client.1)),
-            );
+        let failed_links =
+            ReplicaRow { area: span, ..row }.draw_partitions(monitor, report.record, scene);
+        // `draw_partitions` has added a hit region for each line, which gives its position.
+        let cuts: Vec<Rect> = scene.hits[above_regions..].iter().map(|hit| hit.rect).collect();
+        row.draw(monitor, context.run, context.run.setup().machine.server.byzantine, scene);
+        for &client in &clients {
+            draw_client(monitor, context.run, client, scene);
         }
-        let clients = self.clients.concat();
-        let lane = row.area.center().y - radius - MESSAGE_LANE_GAP;
-        let traffic = RowTraffic { monitor: context.monitor, row, clients: &clients, lane };
-        let flights = traffic.draw_paths(scene);
-        let honest = NodeSet::first(count.saturating_sub(context.params.values.byzantine as usize));
-        row.draw(context.monitor, context.run, NodeSet::first(count).minus(honest), scene);
-        if let (Some(read), Some(write)) = (read, write) {
-            let shared = neighbours(row, read.members.intersection(write.members));
-            for columns in shared {
-                let hit = self.label_intersection(scene, columns, &lines);
+        self.label_faults(scene, cuts.first().copied(), &failed_links, &labels);
+        if let [Some(read), Some(write)] = quorums
+            && read
+                .operation
+                .zip(write.operation)
+                .is_none_or(|(read, write)| write.answered_by(read.invoked))
+        {
+            let is_covered = |id: &NodeId| {
+                gatherings[BELOW].as_ref().is_none_or(|it| it.grown_share(*id, report.now) >= 1.0)
+            };
+            let shared = read.members.intersection(write.members).iter().filter(is_covered);
+            for columns in neighbours(row, shared.collect()) {
+                let hit = self.label_intersection(scene, columns);
                 scene.hits.insert(above_regions, hit);
             }
-            self.label_missed(scene, [read, write], &lines[BELOW]);
+            self.label_missed(
+                scene,
+                [read, write],
+                &cuts.iter().map(|it| it.center().x).collect::<Vec<_>>(),
+            );
         }
-        RowTraffic { clients: &linked.concat(), ..traffic }.draw_client_links(scene);
-        for &client in &clients {
-            draw_client(context.monitor, context.run, client, scene);
-            timing::draw_duration(&report, client, scene);
+        traffic[BELOW].draw_client_links(scene);
+        for (gathering, traffic) in gatherings.iter().zip(&traffic) {
+            let Some(gathering) = gathering else { continue };
+            self.explain_request(scene, gathering);
+            gathering.draw_arrows(report, traffic, scene);
+            gathering.draw_losses(report, traffic, scene);
         }
-        traffic.draw_labels(context.run, &flights, scene);
+        self.draw_messages(scene, &traffic);
     }
 
-    /// Returns the arrows of the quorum in one half of the picture, if it belongs to the latest
-    /// request of a scripted client in that half.
-    fn arrows(
+    /// Returns the horizontal positions at which the lines of the clients cross a band.
+    fn link_positions(
         &self,
-        quorums: [Option<ShownQuorum<'_>>; 2],
+        traffic: &RowTraffic<'_>,
         half: usize,
-        edge: f32,
-    ) -> Option<Arrows> {
-        let (monitor, quorum) = (&*self.context.monitor, quorums[half]?);
-        let (now, operation) = (monitor.snapshot().at, quorum.operation?);
-        let report = monitor.report(self.context.run, now);
-        let (client, rect) =
-            *self.clients[half].iter().find(|(id, _)| *id == operation.id.client)?;
-        let is_latest = latest_operation(report.operations(), client, now) == Some(operation);
-        let newest = newest_value(report.operations(), now);
-        let source = quorums[ABOVE].filter(|write| {
-            matches!(operation.outcome, Some(Outcome::Read(value, _)) if Some(value) == newest)
-                && matches!(write.operation.map(|it| it.op), Some(Op::Write(_, value)) if Some(value) == newest)
-        });
-        (is_latest && is_scripted(self.context)).then(|| Arrows {
-            row: self.row,
-            members: quorum.members,
-            sources: source
-                .map_or_else(NodeSet::default, |it| it.members.intersection(quorum.members)),
-            is_write: half == ABOVE,
-            client: (rect, self.clients[half].len() == 1),
-            edge,
-        })
+        only: Option<NodeId>,
+    ) -> Vec<f32> {
+        let position = |&(client, _): &(NodeId, Rect)| {
+            let receiver = traffic.monitor.snapshot().nodes[client.index()].receiver;
+            let (from, to) = traffic.route((client, receiver))?.ends;
+            Some(from.lerp(to, self.bands[half].h / 2.0 / (to.y - from.y).abs().max(1.0)).x)
+        };
+        self.clients[half]
+            .iter()
+            .filter(|it| only.is_none_or(|id| id == it.0))
+            .filter_map(position)
+            .collect()
     }
 
-    /// Returns the clients in one half that have a link to their replica instead of `arrows`.
-    fn linked_clients(&self, half: usize, arrows: Option<&Arrows>) -> Vec<(NodeId, Rect)> {
-        let has_link = |(_, rect): &(NodeId, Rect)| arrows.is_none_or(|it| it.client.0 != *rect);
-        self.clients[half].iter().copied().filter(has_link).collect()
+    /// Draws a quorum with a slot for each reply that it needs, and returns the area of its label.
+    fn draw_quorum(
+        &self,
+        scene: &mut Scene,
+        (quorum, gathering): (ShownQuorum<'_>, Option<&Gathering<'_>>),
+        half: usize,
+        lines: &[f32],
+    ) -> Rect {
+        let Self { context, report, row, .. } = *self;
+        let (settings, analysis) = (&context.params.values, context.params.texts.analysis());
+        let is_complete = [&analysis.reads, &analysis.writes][half].is_quorum(quorum.members);
+        let needed = match settings.system {
+            QuorumKind::Counts => [settings.read_quorum, settings.write_quorum][half] as usize,
+            // The size depends on which replicas reply, so one empty slot stands for the rest.
+            _ => quorum.members.len() + usize::from(!is_complete),
+        };
+        let slots =
+            gathering.map(|it| (needed, it.slots(report, context.monitor))).unwrap_or_default();
+        let (is_write, band) = (half == ABOVE, self.bands[half]);
+        let labels = region_labels(context, quorum, is_write, needed);
+        let region = Region { quorum, is_write, row, band, gathering, now: report.now, slots };
+        region.draw(scene, &labels.each_ref().map(String::as_str), lines)
+    }
+
+    /// Draws the messages of writes above the replicas, and those of reads below them.
+    fn draw_messages(&self, scene: &mut Scene, traffic: &[RowTraffic<'_>; 2]) {
+        let (run, is_scripted) = (self.context.run, is_scripted(self.context));
+        let contents = |id: u32| {
+            let travelling =
+                run.playhead().in_flight_messages().find(|it| it.id.0 == id).map(|it| &it.msg);
+            travelling.or_else(|| run.trail().messages().find(|it| it.id.0 == id).map(|it| &it.msg))
+        };
+        let serves_write = |id| {
+            contents(id)
+                .and_then(text::operation::<Abd>)
+                .is_some_and(|it| is_write_id(self.report, it))
+        };
+        let keys = scene.beat.key_messages.clone();
+        // A write's search for the latest version is routine. In steady traffic, so is every message
+        // between replicas that carries no value.
+        let has_token = |id| match contents(id) {
+            _ if keys.contains(&RunTarget::Message(id).into()) => true,
+            Some(WireMessage::Peer(PeerMessage::Query { .. })) => is_scripted && !serves_write(id),
+            Some(WireMessage::Peer(PeerMessage::Answer { .. })) => !serves_write(id),
+            Some(WireMessage::Peer(PeerMessage::Stored { .. })) => is_scripted,
+            _ => true,
+        };
+        for half in [ABOVE, BELOW] {
+            let is_selected = |id| serves_write(id) == (half == ABOVE);
+            if !is_scripted {
+                traffic[half].draw_recent_losses(&is_selected, scene);
+            }
+            traffic[half].draw_messages(run, &is_selected, &has_token, scene);
+        }
     }
 
     /// Labels the members of a read quorum that lack a script's newest write, if there is room.
@@ -206,43 +251,37 @@ impl Overlap<'_> {
         let (snapshot, style) =
             (self.context.monitor.snapshot(), TextStyle::new(13.0).muted().middle());
         let Some(Op::Write(_, value)) = write.operation.map(|it| it.op) else { return };
-        let report = self.context.monitor.report(self.context.run, snapshot.at);
         let is_settled = is_scripted(self.context)
+            && read.operation.is_some_and(|it| it.answered_by(snapshot.at))
             && snapshot.in_flight.iter().all(|message| message.is_held)
             && self.context.params.values.byzantine == 0;
-        if !is_settled || newest_value(report.operations(), snapshot.at) != Some(value) {
+        if !is_settled || newest_value(self.report.operations(), snapshot.at) != Some(value) {
             return;
         }
-        let behind =
-            read.members.iter().filter(|id| snapshot.nodes[id.index()].server.value != value);
+        let behind = read
+            .members
+            .minus(write.members)
+            .iter()
+            .filter(|id| snapshot.nodes[id.index()].server.value != value);
         for columns in neighbours(self.row, behind.collect()) {
-            let room = widest_between(self.note_room(columns, 1.0), lines);
+            let room = widest_between(self.note_room(columns), lines);
             try_fit(scene, room, room.center(), &[tr!("missed the write")], style);
         }
     }
 
-    /// Returns the line below some columns of replicas, or above them if `direction` is negative.
-    fn note_room(&self, columns: Rect, direction: f32) -> Rect {
-        let at = columns
-            .center()
-            .offset(0.0, direction * f32::midpoint(self.row.radius, columns.h / 2.0));
+    /// Returns the line above some columns of replicas.
+    fn note_room(&self, columns: Rect) -> Rect {
+        let at = columns.center().offset(0.0, -f32::midpoint(self.row.radius, columns.h / 2.0));
         Rect::around(at, columns.w / 2.0 - self.row.column(0).w * READ_MARGIN, NOTE_HEIGHT / 2.0)
     }
 
-    /// Labels neighbouring replicas that both quorums contain, on a side of the row that `lines`
-    /// leave free. Returns their hit region.
-    fn label_intersection(&self, scene: &mut Scene, columns: Rect, lines: &[Vec<f32>; 2]) -> Hit {
-        let (radius, pitch) = (self.row.radius, self.row.column(0).w);
-        let [below, above] = [1.0, -1.0].map(|direction| self.note_room(columns, direction));
-        // A link leaves a gap for a label that has no other room. In a row of many replicas, the
-        // overlap of the regions has to do without a label.
-        let free = [widest_between(below, &lines[BELOW]), widest_between(above, &lines[ABOVE])];
-        let widest = free[usize::from(free[ABOVE].w > free[BELOW].w)];
-        let rooms = [widest.inset(-2.0, 0.0), above.inset(3.0, 0.0), below.inset(3.0, 0.0)];
-        let (texts, style) =
-            ([tr!("in both quorums"), tr!("in both")], TextStyle::new(13.0).bold().middle());
-        let label =
-            rooms.into_iter().find_map(|room| try_fit(scene, room, room.center(), &texts, style));
+    /// Labels neighbouring replicas that both quorums contain, and returns their hit region. In a
+    /// row of many replicas, the overlap of the regions has to do without a label.
+    fn label_intersection(&self, scene: &mut Scene, columns: Rect) -> Hit {
+        let (radius, pitch, room) =
+            (self.row.radius, self.row.column(0).w, self.note_room(columns));
+        let style = TextStyle::new(if fills_page(scene) { 15.0 } else { 13.0 }).bold().middle();
+        let label = try_fit(scene, room, room.center(), &[tr!("in both")], style);
         let replicas = columns.centered(columns.w - pitch + 2.0 * radius, 2.0 * radius);
         let bounds = label.map_or(replicas, |label| label.union(replicas));
         Hit::pointer_only(QuorumTarget::Caption("shared"), tr!("In both quorums"), bounds)
@@ -250,12 +289,25 @@ impl Overlap<'_> {
     }
 
     /// Labels a partition at an end of its line, and the failed links at an end of a row of clients.
-    fn label_faults(&self, scene: &mut Scene, cut: Option<Rect>, failed_links: &[[NodeId; 2]]) {
+    fn label_faults(
+        &self,
+        scene: &mut Scene,
+        cut: Option<Rect>,
+        failed_links: &[[NodeId; 2]],
+        occupied: &[Rect],
+    ) {
         let style = TextStyle::new(13.0).bold().token(Token::Red);
         if let Some(line) = cut {
-            let ends = [line.y - 10.0, line.bottom() + 10.0];
+            let ends = [
+                line.y - 10.0,
+                line.bottom() + 10.0,
+                self.bands[ABOVE].y - 9.0,
+                self.bands[BELOW].bottom() + 9.0,
+                line.y + 9.0,
+                line.bottom() - 9.0,
+            ];
             let positions = ends.map(|y| (Point::new(line.center().x, y), style.middle()));
-            if !self.label(scene, &[tr!("partition")], &positions) {
+            if !self.label(scene, &[tr!("partition")], &positions, occupied) {
                 scene.report_dropped(&[tr!("partition")]);
             }
         }
@@ -265,63 +317,69 @@ impl Overlap<'_> {
         };
         let [bottom, top] = self.client_rows.map(ends);
         let [long, short] = failed_link_labels(failed_links);
-        if !failed_links.is_empty() && !self.label(scene, &[&long, &short], &[top, bottom].concat())
+        if !failed_links.is_empty()
+            && !self.label(scene, &[&long, &short], &[top, bottom].concat(), occupied)
         {
             scene.report_dropped(&[&long]);
         }
     }
 
-    /// Writes beside a client how its request used its quorum and how long it `took`, if there is
-    /// room. The notes of a write and the read after it are numbered.
-    fn explain_request(
-        &self,
-        scene: &mut Scene,
-        arrows: &Arrows,
-        took: Option<Time>,
-        is_numbered: bool,
-    ) {
-        let (count, half) = (arrows.members.len(), usize::from(arrows.is_write));
-        let text = match arrows.is_write {
-            _ if count < 2 => return,
-            true => tr!("Write to {count} replica" | "Write to {count} replicas" % count),
-            false => tr!("Read {count} replica" | "Read {count} replicas" % count),
-        };
-        let text = if is_numbered {
-            tr!("numbered step" => "{number}. {text}", number = 2 - half)
-        } else {
-            text
-        };
-        let boxes = self.clients[half].iter().flat_map(|(_, rect)| [rect.x, rect.right()]);
-        let used = || boxes.clone().chain(arrows.positions());
-        let strip = self.client_rows[half].inset(0.0, -5.0);
-        let before = Rect { w: used().fold(strip.right(), f32::min) - 10.0 - strip.x, ..strip };
-        let (_, after) = strip.split_left(used().fold(strip.x, f32::max) + 10.0 - strip.x);
-        let style = TextStyle::new(if replica::fills_page(scene) {
-            15.0
-        } else if scene.is_narrow() {
-            13.0
-        } else {
-            14.0
-        });
+    /// Writes beside a client how long its request took and how many messages it lost, if there is
+    /// room.
+    fn explain_request(&self, scene: &mut Scene, gathering: &Gathering<'_>) {
+        let (request, now) = (gathering.request, self.report.now);
+        let half = usize::from(is_write(request));
+        let [(client, rect)] = self.clients[half][..] else { return };
+        if client != request.id.client {
+            return;
+        }
+        let took = timing::duration(request, now);
+        let time = number::duration(took.as_us()).replace(' ', "\u{a0}");
+        let text =
+            if half == ABOVE { tr!("The write took {time}") } else { tr!("The read took {time}") };
+        let strip = self.client_rows[half].centered(self.client_rows[half].w, NOTE_HEIGHT);
+        let (before, after) =
+            (strip.split_left(rect.x - strip.x).0, strip.split_left(rect.right() - strip.x).1);
+        let style = TextStyle::new(13.0).muted();
         let (room, style) = if before.w > after.w { (before, style.end()) } else { (after, style) };
-        let unbroken = |time: Time| number::duration(time.as_us()).replace(' ', "\u{a0}");
-        let timed = took.map(|it| tr!("{name} ({time})", name = text, time = unbroken(it)));
-        let mut wordings = timed.iter().chain([&text]);
-        if room.w >= NOTE_WIDTH_MIN
-            && let Some(text) = wordings.find(|it| style.font.wrapped_height(it, room.w) <= room.h)
-            && is_free(scene, room)
-        {
-            scene.fit_text(room, &[text], style);
+        if room.w < NOTE_WIDTH_MIN {
+            return;
+        }
+        let count = gathering
+            .messages
+            .iter()
+            .filter(|it| it.loss.is_some() && it.ended <= Some(now))
+            .count();
+        let above = Rect { y: room.y - NOTE_HEIGHT, ..room };
+        if count > 0 && is_free(scene, above) {
+            let lost = tr!("{count} message lost" | "{count} messages lost" % count);
+            let at = Point::new(
+                if before.w > after.w { room.right() } else { room.x },
+                above.center().y,
+            );
+            try_fit(scene, above.inset(-1.0, 0.0), at, &[&lost], style.token(Token::Red));
+        }
+        if request.answered_by(now) && is_free(scene, room) {
+            let note = scene.fit_text(room, &[&text, &time], style);
+            timing::draw_duration(took, note, scene);
         }
     }
 
-    /// Draws the longest of `texts` that covers no client at one of `positions`, if there is one.
-    fn label(&self, scene: &mut Scene, texts: &[&str], positions: &[(Point, TextStyle)]) -> bool {
+    /// Draws the longest of `texts` that covers no client and no `occupied` area at one of
+    /// `positions`, if there is one.
+    fn label(
+        &self,
+        scene: &mut Scene,
+        texts: &[&str],
+        positions: &[(Point, TextStyle)],
+        occupied: &[Rect],
+    ) -> bool {
         let mut choices =
             texts.iter().flat_map(|text| positions.iter().map(move |it| (*text, *it)));
         choices.any(|(text, (at, style))| {
             let rect = extent(at, text, style).inset(-4.0, 0.0);
-            self.clients.iter().flatten().all(|(_, client)| !client.overlaps(rect))
+            self.clients.iter().flatten().all(|(_, client)| !Client::body(*client).overlaps(rect))
+                && occupied.iter().all(|it| !it.overlaps(rect))
                 && try_fit(scene, scene.bounds(), at, &[text], style).is_some()
         })
     }
@@ -337,6 +395,7 @@ fn region_labels(
     context: &DrawContext<'_, Register>,
     quorum: ShownQuorum<'_>,
     is_write: bool,
+    needed: usize,
 ) -> [String; 5] {
     let now = context.monitor.snapshot().at;
     let (name, example, kind, letter) = if is_write {
@@ -345,7 +404,7 @@ fn region_labels(
         (tr!("Read quorum"), tr!("A possible read quorum"), tr!("kind of quorum" => "Read"), "R")
     };
     let size = match context.params.values.system {
-        QuorumKind::Counts => format!("{letter} = {}", quorum.members.len()),
+        QuorumKind::Counts => format!("{letter} = {needed}"),
         _ => tr!(
             "{part} of {total}",
             part = quorum.members.len(),
@@ -356,8 +415,11 @@ fn region_labels(
     let with_size = |label| tr!("{label}: {value}", value = size);
     let [full, medium, short] = match quorum.operation.map(|operation| operation.op) {
         None => [example, name, kind].map(with_size),
-        // Another write has begun since, so the members need not store this value any more.
-        Some(Op::Write(key, value)) if Some(value) != newest => {
+        // Another write has been stored since, so the members need not store this value any more.
+        Some(Op::Write(key, value))
+            if newest.is_some_and(|it| it != value)
+                && quorum.operation.is_some_and(|it| it.answered_by(now)) =>
+        {
             let value = text::assignment(key, value);
             [tr!("Write quorum of {value}"), tr!("Write of {value}"), value]
         }

@@ -2,7 +2,7 @@
 
 use figure::{Fact, FactKind};
 use machine::{NodeSet, Time};
-use protocols::store::client::{Op, Outcome};
+use protocols::store::client::{Op, OpId, Outcome};
 use protocols::store::reason::{Reason, Source};
 use store_kit::cluster::{ClientOperation, ClusterReport, EventKind, ids};
 
@@ -26,6 +26,8 @@ pub fn quorum(report: &ClusterReport<'_>, request: &ClientOperation) -> Option<(
 pub struct UsedQuorums {
     pub read: NodeSet,
     pub write: NodeSet,
+    /// The id of the write.
+    pub write_id: OpId,
     /// The times at which the write and the read had their quorums.
     pub times: [Time; 2],
     /// The fact that the quorums overlap, or that they are disjoint.
@@ -63,7 +65,13 @@ impl UsedQuorums {
                 && shared.contains(event.node)
                 && (earlier.invoked..=at).contains(&event.at)
         });
-        (!has_lost_disk).then_some(Self { read, write, times: [written, at], fact })
+        (!has_lost_disk).then_some(Self {
+            read,
+            write,
+            write_id: earlier.id,
+            times: [written, at],
+            fact,
+        })
     }
 
     /// Returns the replicas in both quorums.

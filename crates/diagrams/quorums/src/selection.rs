@@ -1,14 +1,15 @@
 //! Selects the read quorum and the write quorum that the pictures show.
 
 use super::diagram::Register;
+use super::gathering::{Gathering, is_write};
 use super::overlap::is_scripted;
 use super::params::QuorumKind;
-use super::replies;
+use super::replies::{self, UsedQuorums};
 use machine::NodeSet;
 use protocols::quorum::QuorumPair;
 use protocols::store::client::{Op, WireMessage};
 use protocols::store::register::PeerMessage;
-use store_kit::cluster::{ClientOperation, DrawContext};
+use store_kit::cluster::{ClientOperation, ClusterReport, DrawContext};
 
 /// A quorum in a picture.
 #[derive(Clone, Copy)]
@@ -19,13 +20,42 @@ pub struct ShownQuorum<'a> {
     pub operation: Option<&'a ClientOperation>,
 }
 
+/// Returns the progress of a script's latest read and latest write. A new write replaces a finished
+/// read, and a finished read is paired with the write that it had to see.
+pub fn gatherings<'a>(
+    context: &DrawContext<'_, Register>,
+    report: &'a ClusterReport<'a>,
+) -> [Option<Gathering<'a>>; 2] {
+    if !is_scripted(context) {
+        return [None, None];
+    }
+    let begun = || report.operations().iter().rev().filter(|it| it.invoked <= report.now);
+    let write = begun().find(|it| is_write(it));
+    let read = begun()
+        .find(|it| !is_write(it))
+        .filter(|read| write.is_none_or(|it| read.ended_by(it.invoked).is_none()));
+    let used =
+        read.filter(|it| it.answered_by(report.now)).and_then(|it| UsedQuorums::of(report, it));
+    let write = used.and_then(|used| begun().find(|it| it.id == used.write_id)).or(write);
+    let analysis = context.params.texts.analysis();
+    [(read, &analysis.reads), (write, &analysis.writes)]
+        .map(|(request, quorums)| Some(Gathering::of(report, request?, quorums)))
+}
+
 /// Returns the read quorum and the write quorum of recent requests, or examples if there is no
 /// recent write.
 pub fn shown<'a>(
     context: &DrawContext<'_, Register>,
     operations: &'a [ClientOperation],
+    gatherings: &[Option<Gathering<'a>>; 2],
 ) -> [Option<ShownQuorum<'a>>; 2] {
-    match used(context, operations) {
+    let gathered =
+        |it: &Gathering<'a>| ShownQuorum { members: it.members(), operation: Some(it.request) };
+    let quorums = match gatherings {
+        [None, None] => used(context, operations),
+        _ => gatherings.each_ref().map(|it| it.as_ref().map(gathered)),
+    };
+    match quorums {
         [read, None] => {
             let [example_read, example_write] = example(context);
             [read.or(example_read), example_write]
@@ -42,9 +72,7 @@ fn used<'a>(
     operations: &'a [ClientOperation],
 ) -> [Option<ShownQuorum<'a>>; 2] {
     let now = context.run.playhead().now();
-    // A script has few requests, and they stay on show however slow they were.
-    let is_recent =
-        |operation: &&ClientOperation| is_scripted(context) || is_in_trail(context, operation);
+    let is_recent = |operation: &&ClientOperation| is_in_trail(context, operation);
     let answered = || {
         operations.iter().rev().take_while(is_recent).filter(|operation| operation.answered_by(now))
     };

@@ -1,12 +1,11 @@
 //! Draws what takes time in the main picture: each client's latest request, and the crashes.
 
 use super::diagram::Register;
-use machine::{NodeId, Time};
+use machine::Time;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Rect, Scene, Style, Token};
-use store_kit::cluster::client_box::latest_operation;
-use store_kit::cluster::{ClientOperation, ClusterReport, DrawContext};
+use store_kit::cluster::{ClientOperation, DrawContext};
 use store_kit::crash_lane;
 
 /// The duration that fills half of a client's bar. Longer ones approach its full width, so the bar
@@ -23,18 +22,12 @@ pub fn duration(request: &ClientOperation, now: Time) -> Time {
     request.ended.map_or(now, |ended| ended.min(now)).saturating_sub(request.invoked)
 }
 
-/// Draws the duration of a client's latest request as a bar along the lower edge of its box.
-pub fn draw_duration(
-    report: &ClusterReport<'_>,
-    (client, rect): (NodeId, Rect),
-    scene: &mut Scene,
-) {
-    let Some(request) = latest_operation(report.operations(), client, report.now) else { return };
-    let took = duration(request, report.now);
+/// Draws the duration of a request as a bar below its `note`.
+pub fn draw_duration(took: Time, note: Rect, scene: &mut Scene) {
     let share = (took.as_s_f64() / (took + HALF_BAR).as_s_f64()) as f32;
-    let track = rect.inset(5.0, 1.5);
-    let bar = Rect::new(track.x, track.bottom() - BAR_HEIGHT, track.w * share, BAR_HEIGHT);
-    scene.rect(bar, 1.0, Style::fill(Token::Orange));
+    let track = Rect { y: note.bottom() + 2.0, h: BAR_HEIGHT, ..note };
+    scene.rect(track, 1.0, Style::fill(Token::Line).alpha(110));
+    scene.rect(Rect { w: track.w * share, ..track }, 1.0, Style::fill(Token::Orange));
 }
 
 /// Draws the lane of random crashes at the bottom of `area`, if they are switched on. Returns the

@@ -1,25 +1,25 @@
 //! Replicas in one row, in the order of their names, for pictures that have no room for a ring or
 //! that draw regions around the replicas.
 //!
-//! A replica is a circle with its name and value. A *tag* is a boxed word above it, such as
-//! "leader". A list of texts has alternatives, of which the first that fits is drawn.
+//! A *tag* is a boxed word above a replica, such as "Byzantine".
 
 use crate::cluster::client_box::ClientBox;
 use crate::cluster::text::{self, assignment};
 use crate::cluster::{
-    ClusterMonitor, NEVER_WRITTEN, ObservableStore, Role, Run, SHOWN_KEY, newest_value,
-    process_name,
+    ClusterMonitor, ObservableStore, Record, Run, SHOWN_KEY, newest_value, process_name,
 };
+use diagram_kit::cast::{Fill, Node, Side, Status, Value, node_body, zigzag};
 use diagram_kit::parts::label::{is_free, labelled_box};
-use diagram_kit::parts::replica::{Look, Replica};
-use diagram_kit::parts::symbols::jagged_line;
 use diagram_kit::parts::text::{attributes, replica};
 use diagram_kit::target::ClusterTarget;
 use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;
-use machine::{NodeId, NodeSet};
+use machine::{NodeId, NodeSet, Time};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
+
+/// The smallest radius that has room for the word "empty".
+const WORD_RADIUS_MIN: f32 = 21.0;
 
 /// The layout of a row of replicas. Each replica is in the middle of its own column.
 #[derive(Clone, Copy)]
@@ -40,15 +40,16 @@ impl ReplicaRow {
 
     /// Returns the replicas inside the loop `lasso`, by the even-odd rule.
     pub fn inside(&self, lasso: &[Point]) -> NodeSet {
-        let is_inside = |node: &NodeId| {
-            let at = self.column(node.index()).center();
-            // True if a ray from `at` to the right crosses the edge from `a` to `b`.
-            let crosses = |(a, b): &(&Point, &Point)| {
-                (a.y > at.y) != (b.y > at.y) && at.x < a.lerp(**b, (at.y - a.y) / (b.y - a.y)).x
-            };
-            lasso.iter().zip(lasso.iter().cycle().skip(1)).filter(crosses).count() % 2 == 1
-        };
-        NodeSet::first(self.count).iter().filter(is_inside).collect()
+        crate::cutting::enclosed(&self.centers(), lasso)
+    }
+
+    /// Returns the replicas that a loop or a line cuts off from the others.
+    pub fn cut_off(&self, trail: &[Point]) -> Option<NodeSet> {
+        crate::cutting::cut_off(&self.centers(), trail)
+    }
+
+    fn centers(&self) -> Vec<Point> {
+        (0..self.count).map(|index| self.column(index).center()).collect()
     }
 
     /// Draws the replicas with their values and tags. Those in `byzantine` are tagged as such.
@@ -59,45 +60,52 @@ impl ReplicaRow {
         byzantine: NodeSet,
         scene: &mut Scene,
     ) {
-        let (snapshot, radius) = (monitor.snapshot(), self.radius);
+        let snapshot = monitor.snapshot();
         let report = monitor.report(run, snapshot.at);
         let newest = newest_value(report.operations(), snapshot.at);
         for id in snapshot.all_servers().iter() {
-            let (server, column) = (&snapshot.nodes[id.index()].server, self.column(id.index()));
-            let crashed = run.playhead().state(id).is_none();
-            let (tag, tag_token, symbol) = match server.role {
-                _ if crashed => (tr!("crashed"), Token::Ink, "crashed"),
-                _ if run.playhead().paused(id) => (tr!("paused"), Token::Ink, "paused"),
-                _ if byzantine.contains(id) => (tr!("Byzantine"), Token::Red, "replica"),
-                _ if !server.special_role.is_empty() => {
-                    (server.special_role, Token::Ink, "replica")
-                }
-                Role::Leader => (tr!("leader"), Token::Ink, "leader"),
-                _ => ("", Token::Ink, "replica"),
+            let stored = snapshot.nodes[id.index()].server.value;
+            let status = status(run, id, byzantine);
+            let (tag, symbol) = match status {
+                Status::Crashed => (tr!("crashed"), "crashed"),
+                Status::Paused => (tr!("paused"), "paused"),
+                Status::Byzantine => (tr!("Byzantine"), "replica"),
+                Status::Running => ("", "replica"),
             };
-            // A replica without a register shows its state instead, such as "decided 1".
-            let shows_state = !server.has_value && server.special_role.is_empty();
-            let state = if shows_state { &*server.version } else { "" };
-            let (name, value) = (id.to_string(), assignment(SHOWN_KEY, server.value));
-            let [word, short] =
-                [tr!("empty"), "–"].map(|initial| text::value_or(server.value, initial));
-            let details: &[&str] = match server.value {
-                _ if shows_state => &[state, &server.short_version],
-                _ if !server.has_value => &[],
-                NEVER_WRITTEN => &[&word, &short],
-                _ => &[&value, &short],
+            let fill = if Some(stored) == newest { Fill::Solid } else { Fill::Hollow };
+            let empty = if self.radius >= WORD_RADIUS_MIN { tr!("empty") } else { "–" };
+            let (name, value) = (id.to_string(), Value::new(text::value_or(stored, empty), fill));
+            let node = Node {
+                target: report.actor(id),
+                name: &name,
+                value,
+                status,
+                was_down: report.was_down(id),
             };
-            let look = if byzantine.contains(id) && !crashed {
-                Look::Faulty
+            let rect = self.draw_node(scene, id, &node, Side::Below);
+            self.draw_tag(scene, self.column(id.index()), tag, Token::Red);
+            let content = if status == Status::Crashed {
+                String::new()
             } else {
-                Look::of(crashed, server.has_value && Some(server.value) == newest)
+                assignment(SHOWN_KEY, stored)
             };
-            let rect = Replica { name: &name, details, look }.draw(scene, column.center(), radius);
-            self.draw_tag(scene, column, tag, tag_token);
-            let content = if server.has_value { &value } else { state };
-            let label = attributes(&[&replica(id), tag, content, &monitor.situation(run, id)]);
-            scene.add_hit(Hit::new(RunTarget::Process(&name), label, rect).symbol(symbol));
+            let label = attributes(&[&replica(id), tag, &content, &monitor.situation(run, id)]);
+            scene.add_hit(Hit::new(node.target, label, rect).symbol(symbol));
         }
+    }
+
+    /// Draws one replica, with its name on `side` if the other replicas leave room there. Returns
+    /// the rectangle for its hit region.
+    pub fn draw_node(&self, scene: &mut Scene, id: NodeId, node: &Node<'_>, side: Side) -> Rect {
+        let body = |index| Rect::around(self.column(index).center(), self.radius, self.radius);
+        let has_room = |rect: Rect| (0..self.count).all(|index| !body(index).overlaps(rect));
+        let (own, sides) =
+            (body(id.index()), [side, Side::Below, Side::Left, Side::Right, Side::Above]);
+        node_body(scene, own, &node.value, node.status);
+        if !node.draw_name(scene, own, &sides, &has_room) {
+            scene.report_dropped(&[node.name]);
+        }
+        own
     }
 
     /// Places a box for each of `clients` in `strip`, as near to its home replica as the others
@@ -124,7 +132,7 @@ impl ReplicaRow {
 
     fn draw_tag(&self, scene: &mut Scene, column: Rect, tag: &str, token: Token) {
         let style = TextStyle::new(13.0).token(token);
-        let at = column.center().offset(0.0, -self.radius - 4.0);
+        let at = column.center().offset(0.0, -1.15 * self.radius - 9.0);
         let rect = Rect::around(at, metrics::text_width(tag, style.font) / 2.0 + 5.0, 8.5);
         if !tag.is_empty() && scene.bounds().covers(rect) && is_free(scene, rect.inset(0.0, 2.0)) {
             let outline = Style::stroke(style.token, 1.0).filled(Token::Surface);
@@ -132,9 +140,16 @@ impl ReplicaRow {
         }
     }
 
-    /// Draws a jagged line between neighbouring replicas wherever no link crosses from left to
+    /// Draws a zigzag between neighbouring replicas wherever no link crosses from left to
     /// right. Returns the failed links that these lines do not show.
-    pub fn draw_partitions(&self, monitor: &ClusterMonitor, scene: &mut Scene) -> Vec<[NodeId; 2]> {
+    pub fn draw_partitions(
+        &self,
+        monitor: &ClusterMonitor,
+        record: &Record,
+        scene: &mut Scene,
+    ) -> Vec<[NodeId; 2]> {
+        let change = record.connectivity_changes.iter().rfind(|it| it.at <= monitor.snapshot().at);
+        let share = scene.beat.grown_share(change.map_or(Time::ZERO, |it| it.at).as_us());
         let (blocked, all) = (&monitor.snapshot().blocked_links, NodeSet::first(self.count));
         let links = || all.iter().flat_map(|a| all.iter().map(move |b| [a, b]));
         let has_failed =
@@ -147,7 +162,7 @@ impl ReplicaRow {
             }
             failed.retain(|link| !crosses(link));
             let Rect { x, y, h, .. } = self.column(index);
-            jagged_line(scene, Rect::new(x - 4.0, y, 8.0, h));
+            zigzag(scene, (Point::new(x, y), Point::new(x, y + h)), share, &[]);
             let (label, rect) = (tr!("Network partition"), Rect::new(x - 6.0, y, 12.0, h));
             scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, rect).symbol("cut"));
         }
@@ -155,7 +170,17 @@ impl ReplicaRow {
     }
 }
 
-/// Draws a box with a client's name and latest operation, on one line if the box is low.
+/// Returns the condition of a replica at the playhead.
+pub fn status<S: ObservableStore>(run: &Run<S>, id: NodeId, byzantine: NodeSet) -> Status {
+    match run.playhead().state(id) {
+        None => Status::Crashed,
+        _ if run.playhead().paused(id) => Status::Paused,
+        _ if byzantine.contains(id) => Status::Byzantine,
+        _ => Status::Running,
+    }
+}
+
+/// Draws a client with its name and its latest outcome.
 pub fn draw_client<S: ObservableStore>(
     monitor: &ClusterMonitor,
     run: &Run<S>,

@@ -222,7 +222,7 @@ fn a_crash_that_prevents_or_ends_the_pause_is_explained() {
 #[test]
 fn a_caption_before_the_first_crash_names_that_crash() {
     let text = caption(&after_change("quorums", "crash", "30"));
-    assert!(text.ends_with("The first crash comes after this answer: A is still up."), "{text}");
+    assert!(text.ends_with("The first crash comes after this answer: B is still up."), "{text}");
 }
 
 #[test]

@@ -276,8 +276,10 @@ fn a_replica_catches_up_on_updates_that_depend_on_each_other() {
 fn the_opening_repeats_no_label_that_one_copy_explains() {
     let mut figure = crate::helpers::opening("guardian");
     let texts = crate::first_screen::main_texts(&mut figure);
-    assert!(texts.len() <= 44, "{}: {texts:?}", texts.len());
-    for once in ["Evidence", "Action", "2 of 5", "both: x = 2"] {
+    // Each of the ten replicas also shows its value.
+    let values = texts.iter().filter(|it| ["1", "2"].contains(&it.as_str())).count();
+    assert!(values == 10 && texts.len() - values <= 40, "{}: {texts:?}", texts.len());
+    for once in ["Evidence", "Action", "2 of 5"] {
         let copies = texts.iter().filter(|it| it.replace('\u{a0}', " ").starts_with(once));
         assert_eq!(copies.count(), 1, "{once}: {texts:?}");
     }

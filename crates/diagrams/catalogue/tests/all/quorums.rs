@@ -6,7 +6,7 @@ use content::lessons;
 use figure::Entry;
 use figure::{Action, Figure, Frame, VerdictStatus};
 use params::Link;
-use scene::{Point, Scene, Target};
+use scene::{Item, Point, Scene, Target};
 
 fn entry() -> &'static Entry {
     ENTRIES.iter().find(|entry| entry.id == "quorums").expect("the diagram")
@@ -216,16 +216,79 @@ fn main_picture(figure: &mut Figure) -> Scene {
     scene
 }
 
+/// Returns the names of the replicas that the region with this symbol encloses.
+fn enclosed(scene: &Scene, symbol: &str) -> String {
+    let is_inside = |rect| scene.hits.iter().any(|it| it.symbol == symbol && it.rect.covers(rect));
+    let replicas = scene.hits.iter().filter(|it| it.symbol == "replica" && is_inside(it.rect));
+    replicas.map(|it| it.target.as_str().trim_start_matches("n:")).collect()
+}
+
+fn has_text(scene: &Scene, wanted: &str) -> bool {
+    scene
+        .items
+        .iter()
+        .any(|it| matches!(it, Item::Text { text, .. } if text.replace('\u{a0}', " ") == wanted))
+}
+
+/// Plays the opening, and returns the successive values of one feature of its picture.
+fn played<T: PartialEq>(feature: impl Fn(&Scene) -> T) -> Vec<T> {
+    let mut figure = opening("quorums");
+    let (narration, mut values) = (figure.narration(), Vec::new());
+    for ms in (1..narration.duration_ms()).step_by(40) {
+        figure.seek(narration.time_after(ms));
+        values.push(feature(&main_picture(&mut figure)));
+    }
+    values.dedup();
+    values
+}
+
 #[test]
-fn each_quorum_of_the_opening_is_one_region_around_exactly_its_members() {
-    let mut figure = measured(example_query("overlap"));
-    for ms in (0..=1_600).step_by(50) {
-        figure.seek(machine::Time::ms(ms));
+fn the_quorums_of_the_opening_grow_by_one_replica_with_each_reply() {
+    let quorums =
+        played(|it| [enclosed(it, "write-quorum"), enclosed(it, "read-quorum")].join("/"));
+    assert_eq!(quorums, ["/", "E/", "DE/", "CDE/", "CDE/A", "CDE/AB", "CDE/ABC"]);
+}
+
+#[test]
+fn the_slots_fill_before_each_client_has_its_answer() {
+    let mut sample = Scene::default();
+    diagram_kit::cast::slots(&mut sample, Point::new(0.0, 0.0), 1, &[]);
+    let Item::Circle { style: empty, .. } = sample.items[0] else { panic!("an empty slot") };
+    let states = played(|scene| {
+        let slots = scene
+            .items
+            .iter()
+            .filter(|it| matches!(it, Item::Circle { style, .. } if *style == empty));
+        (slots.count(), ["wrote 2", "got 2"].iter().filter(|it| has_text(scene, it)).count())
+    });
+    assert_eq!(
+        states,
+        [(3, 0), (2, 0), (1, 0), (0, 0), (0, 1), (3, 1), (2, 1), (1, 1), (0, 1), (0, 2)]
+    );
+}
+
+#[test]
+fn a_write_without_enough_confirmations_has_a_partial_quorum_and_no_overlap() {
+    let mut figure = run(&format!("quorums?{}", example_query("inversion")));
+    figure.seek(machine::Time::ms(450));
+    let scene = main_picture(&mut figure);
+    assert_eq!([enclosed(&scene, "write-quorum"), enclosed(&scene, "read-quorum")], ["A", "AB"]);
+    assert!(!has_text(&scene, "in both") && has_text(&scene, "2 messages lost"));
+}
+
+#[test]
+fn the_faults_that_delayed_a_request_stay_marked_at_the_result() {
+    for (key, value, marks) in [
+        ("lat", "90ms", (false, false)),
+        ("loss", "25%", (true, false)),
+        ("crash", "44", (true, true)),
+    ] {
+        let mut figure = opening("quorums");
+        figure.adjust(key, value);
+        while figure.work(10_000) {}
         let scene = main_picture(&mut figure);
-        for quorum in scene.hits.iter().filter(|hit| hit.symbol.ends_with("-quorum")) {
-            let replicas = scene.hits.iter().filter(|hit| hit.symbol == "replica");
-            assert_eq!(replicas.filter(|hit| quorum.rect.covers(hit.rect)).count(), 3, "{ms} ms");
-        }
+        let has_loss = scene.hits.iter().any(|it| it.symbol == "lost");
+        assert_eq!((has_loss, has_text(&scene, "was down")), marks, "{key}");
     }
 }
 
@@ -236,9 +299,7 @@ fn all_replicas_show_their_named_values_in_one_form() {
     let is_in_replica =
         |at| scene.hits.iter().any(|hit| hit.symbol == "replica" && hit.rect.contains(at));
     let texts = scene.items.iter().filter_map(|item| match item {
-        scene::Item::Text { at, text, font, .. } if is_in_replica(*at) && !font.bold => {
-            Some(&**text)
-        }
+        Item::Text { at, text, .. } if is_in_replica(*at) => Some(&**text),
         _ => None,
     });
     assert_eq!(texts.collect::<Vec<_>>(), ["1.200 Euro", "1.200 Euro", "9", "9", "9"]);
@@ -262,7 +323,7 @@ fn the_read_of_the_opening_misses_the_write_exactly_if_the_quorums_need_not_over
             let [is_read, is_written] = ["read-quorum", "write-quorum"]
                 .map(|quorum| hits(quorum).any(|it| it.rect.contains(replica.rect.center())));
             let has_write = scene.items.iter().any(|item| {
-                matches!(item, scene::Item::Text { at, text, .. }
+                matches!(item, Item::Text { at, text, .. }
                     if replica.rect.contains(*at) && text.ends_with('2'))
             });
             assert_eq!(has_write, index >= n - w, "{link}");

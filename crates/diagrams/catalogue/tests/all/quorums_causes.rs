@@ -115,7 +115,7 @@ fn the_trace_confirms_every_cause() {
 
 #[test]
 fn a_crash_that_delays_a_read_is_named_with_the_delay() {
-    let link = format!("{}&crash=44", lessons::of(ENTRY.id).first_example().link);
+    let link = format!("{}&crash=44", lessons::of(ENTRY.id).opening_example().link);
     let text =
         cues(&link).into_iter().rfind(|cue| cue.text.contains(" gets ")).expect("a read").text;
     let remark = "A was down during an earlier attempt, and the request took 2.24 s.";
@@ -153,13 +153,17 @@ fn the_opening_has_this_narration() {
     let expected = [
         "Writes need 3 of the 5 replicas, and reads need 3.",
         "Client 1 writes x = 1.",
-        "The write must first find the latest version.",
+        "A stores 1, and sends it to B, C, D and E.",
+        "Each confirmation adds a replica to the write quorum.",
         "A partition separates A and B from C, D and E.",
         "Client 2 writes x = 2.",
         "Only C, D and E can answer: enough for a write quorum.",
+        "C stores 2, and sends it to A, B, D and E.",
+        "Each confirmation adds a replica to the write quorum.",
         "The partition heals.",
         "Client 1 asks A for x.",
-        "The read must reach a read quorum.",
+        "Each reply adds a replica to the read quorum.",
+        "A returns the newest value in its quorum.",
         "Client 1 gets x = 2, because C is in both quorums.",
     ];
     assert_eq!(texts, expected);
