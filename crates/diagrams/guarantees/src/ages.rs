@@ -3,13 +3,13 @@
 //! Each store and cache has a row, in which a bar is a value for as long as the service holds it.
 //! Every replica has its own caches, so the rows and the reads are those of one replica.
 
+use super::boxes::box_styles;
 use super::boxes::draw_lines;
 use super::canvas::Canvas;
 use super::holdings::{Holding, Holdings};
 use super::target::ChainTarget;
 use super::trips::{Source, Trip};
 use diagram_kit::parts::label::try_fit;
-use diagram_kit::parts::replica::Look;
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome};
@@ -141,7 +141,7 @@ impl Timeline<'_> {
         let is_shown = x < right && (is_cache || holding.value != NEVER_WRITTEN);
         let Some(track) = self.track(service).filter(|_| is_shown) else { return };
         let bar = Rect { x, w: right - x, ..track };
-        let (body, ink) = Look::of(false, is_last).styles();
+        let (body, ink) = box_styles(is_last);
         scene.rect(bar, 0.0, body);
         let value = text::assignment(self.canvas.key(service), holding.value);
         let age = duration((until - holding.from).as_us());

@@ -7,9 +7,7 @@ use super::lanes::{Lanes, Layout, TRACK_HEIGHT};
 use super::stages::Stage;
 use super::target::ChainTarget;
 use super::trips::Trip;
-use diagram_kit::cast::progress;
-use diagram_kit::parts::replica::Look;
-use diagram_kit::parts::traveller::traveller;
+use diagram_kit::cast::{self, Fill, Message, progress};
 use figure::RunTarget;
 use i18n::tr;
 use machine::NodeId;
@@ -21,6 +19,13 @@ use store_kit::cluster::{ClientOperation, text as cluster_text};
 /// The vertical gap between the boxes of parallel services.
 const BOX_GAP: f32 = 4.0;
 const BUTTON_TEXT: TextStyle = TextStyle::new(13.0).middle();
+
+/// Returns the style of a box that holds a value, and the colour of the text in it.
+pub fn box_styles(is_newest: bool) -> (Style, Token) {
+    let (outline, fill) =
+        if is_newest { (Token::Blue, Token::Blue) } else { (Token::Ink, Token::Surface) };
+    (Style::stroke(outline, 1.5).filled(fill), scene::tokens::text_on(fill))
+}
 
 /// Draws lines of text in a box. A low box omits the last lines, which its tooltip still has.
 pub fn draw_lines(scene: &mut Scene, rect: Rect, lines: &[(&[&str], TextStyle)]) {
@@ -79,16 +84,18 @@ impl Lanes<'_> {
     }
 
     /// Draws the followed request on its way to the service that answers it, and then the reply.
-    pub(super) fn draw_traveller(&self, layout: &Layout, scene: &mut Scene) {
+    pub(super) fn draw_trip(&self, layout: &Layout, scene: &mut Scene) {
         let now = self.report.now;
         let Some(trip) = self.trip.filter(|trip| now < trip.ended) else { return };
         let ([start, turn], (label, token)) = (Self::trip_ends(trip, layout), trip.label(now));
-        let at = if now < trip.answered {
-            start.lerp(turn, progress(trip.request.invoked, trip.answered, now))
+        let (path, share) = if now < trip.answered {
+            ((start, turn), progress(trip.request.invoked, trip.answered, now))
         } else {
-            turn.lerp(start, progress(trip.answered, trip.ended, now))
+            ((turn, start), progress(trip.answered, trip.ended, now))
         };
-        traveller(scene, at, &[&label], token, now < trip.answered);
+        let fill = if token == Token::Red { Fill::Pale } else { Fill::Hollow };
+        let value = cast::Value { text: label, fill, tint: Some(token) };
+        Message { target: ChainTarget::Trip.into(), value }.draw(scene, path, share);
     }
 
     /// Returns the colour of the reply, if it has passed through this service.
@@ -194,8 +201,7 @@ impl Lanes<'_> {
         if merged > 0 {
             (settings, contents) = ([tr!("in series"); 3].map(str::to_owned), Contents::default());
         }
-        let (body, ink) =
-            Look::of(false, contents.held.is_some_and(|it| self.is_newest(it))).styles();
+        let (body, ink) = box_styles(contents.held.is_some_and(|it| self.is_newest(it)));
         let style = layout.text.token(ink);
         let mut lines: [(&[&str], TextStyle); 3] = [
             (&[&title, graph.role_label(service)], style.bold()),

@@ -126,7 +126,7 @@ impl Lanes<'_> {
             self.draw_lane(&layout, axis, Rect { y, h, ..room }, scene);
             y += h;
         }
-        self.draw_traveller(&layout, scene);
+        self.draw_trip(&layout, scene);
     }
 
     /// Returns the guarantees that get wide lanes, and the others. A lane is wide if the chain

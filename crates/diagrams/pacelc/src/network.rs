@@ -4,23 +4,28 @@
 //! red zigzag separates them if their link is blocked.
 
 use super::tree::draw_decision;
-use diagram_kit::parts::replica::{self, Look, Replica};
+use diagram_kit::cast::{self, Fill, Node, Side, node_radius, zigzag};
 use diagram_kit::parts::text::{attributes, replica as replica_name};
 use diagram_kit::target::ClusterTarget;
 use figure::RunTarget;
 use i18n::tr;
-use machine::NodeId;
+use machine::{NodeId, NodeSet};
 use protocols::store::client::{Op, Value};
 use scene::layout::Span::{Fixed, Share};
 use scene::{Anchor, Hit, Point, Rect, Scene, Style, TextStyle, Token};
 use store_kit::cluster::{
     ClientOperation, ClusterMonitor, NEVER_WRITTEN, Run, SHOWN_KEY, process_name, text,
 };
-use store_kit::geography::{Sites, draw_zigzag};
+use store_kit::geography::Sites;
+use store_kit::replica_row::status;
 use store_kit::setups::ProductStore;
 
 /// The space between two groups, as a share of the distance between two replicas of one group.
 const GROUP_GAP: f32 = 0.35;
+/// The height of a replica's name.
+const NAME_HEIGHT: f32 = 17.0;
+/// The smallest radius that has room for the word "new" or "old".
+const WORD_RADIUS_MIN: f32 = 14.0;
 
 /// The replicas at the playhead.
 pub struct Network<'a> {
@@ -44,10 +49,9 @@ impl Network<'_> {
             false => area.inset(10.0, 6.0).rows([Fixed(text.font.size + 6.0), Share(1.0)], 3.0),
         };
         scene.fit_text(question, &wordings, text.bold().middle());
-        let [row, names] =
-            row.rows([Share(1.0), Fixed(if scene.is_narrow() { 31.0 } else { 16.0 })], 1.0);
+        let [row, _, names] = row.rows([Share(1.0), Fixed(NAME_HEIGHT), Fixed(16.0)], 1.0);
         let (order, positions, pitch) = self.arrange(row);
-        let radius = replica::radius(scene, (pitch / 2.0 - 3.0).min(row.h / 2.0 - 1.0).max(2.0));
+        let radius = node_radius(scene, (pitch / 2.0 - 3.0).min(row.h / 2.0 - 1.0).max(2.0));
         for pair in order.windows(2) {
             self.draw_link([pair[0], pair[1]], &positions, row.h, scene);
         }
@@ -77,7 +81,8 @@ impl Network<'_> {
             return scene.line(from, to, Style::stroke(Token::Ink, 1.5));
         }
         let rect = Rect::around(from.lerp(to, 0.5), 3.5, height / 2.0);
-        draw_zigzag(rect, scene);
+        let [top, bottom] = [rect.y, rect.bottom()].map(|y| Point::new(rect.center().x, y));
+        zigzag(scene, (top, bottom), 1.0, &[]);
         let label = match links.is_blocked(a, b) && links.is_blocked(b, a) {
             true => tr!("Messages between these replicas are lost."),
             false => tr!("Messages between these replicas are lost in one direction."),
@@ -101,14 +106,21 @@ impl Network<'_> {
             false => (value.map(|it| text::assignment(SHOWN_KEY, it)), "replica"),
         };
         let state = state.unwrap_or_default();
-        let look = Look::of(is_crashed, newest.is_some() && value == newest);
-        let age = match look {
-            _ if symbol != "replica" || value.is_none() => &state,
-            _ if value == Some(NEVER_WRITTEN) => "\u{2013}",
-            Look::Solid(_) => tr!("value" => "new"),
+        let is_newest = newest.is_some() && value == newest;
+        let age = match value {
+            Some(NEVER_WRITTEN) => "\u{2013}",
+            _ if value.is_none() || radius < WORD_RADIUS_MIN => "",
+            _ if is_newest => tr!("value" => "new"),
             _ => tr!("value" => "old"),
         };
-        let rect = Replica { name: &name, details: &[age], look }.draw(scene, at, radius);
+        let replica = Node {
+            target: RunTarget::Process(&name).into(),
+            name: &name,
+            value: cast::Value::new(age, if is_newest { Fill::Solid } else { Fill::Hollow }),
+            status: status(self.run, id, NodeSet::default()),
+            was_down: false,
+        };
+        let rect = replica.draw(scene, at, radius, Side::Below);
         let situation = self.monitor.situation(self.run, id);
         let label = match node.server.special_role {
             "" => attributes(&[&replica_name(id), &state, &situation]),

@@ -8,7 +8,7 @@ use super::params::Settings;
 use super::target::PacelcTarget;
 use super::text_alternative::percent;
 use database_models::Product;
-use diagram_kit::parts::replica::fills_page;
+use diagram_kit::cast::fills_page;
 use i18n::{tr, translate};
 use scene::layout::Span::Share;
 use scene::metrics::text_width;

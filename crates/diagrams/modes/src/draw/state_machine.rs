@@ -12,8 +12,8 @@ use crate::params::Policy;
 use crate::periods::{self, DEGRADED, FLOOR, Floor, MODE_IDS, ModePeriod, NORMAL, RECOVERY};
 use crate::target::ModesTarget;
 use diagram_kit::bars;
+use diagram_kit::cast::{Fill, Node, Side, Value, node_body, node_radius};
 use diagram_kit::parts::label::is_free;
-use diagram_kit::parts::replica::{Look, Replica, radius};
 use diagram_kit::parts::text::{attributes, replica};
 use diagram_kit::state_diagram::{draw_arrow, draw_transition, glide, label_state};
 use diagram_kit::target::ClusterTarget;
@@ -24,15 +24,18 @@ use protocols::store::modes::Mode;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
-use store_kit::cluster::text::{self, assignment};
-use store_kit::cluster::{NEVER_WRITTEN, SHOWN_KEY, newest_value};
+use store_kit::cluster::newest_value;
+use store_kit::cluster::text;
+use store_kit::replica_row::status;
 
 /// The height of a row for an arrow that passes above the boxes.
 const DETOUR_HEIGHT: f32 = 36.0;
 /// The side of a replica's square, in radii. It leaves room for a ring.
-const SLOT_RADII: f32 = 2.65;
+const SLOT_RADII: f32 = 2.4;
+/// The additional room in that square for the replica's name.
+const NAME_ROOM: f32 = 15.0;
 /// The smallest radius that has room for a value.
-const VALUE_RADIUS_MIN: f32 = 21.0;
+const VALUE_RADIUS_MIN: f32 = 11.0;
 /// The smallest width of a box, as a share of the widest.
 const WIDTH_SHARE_MIN: f32 = 0.64;
 
@@ -216,49 +219,61 @@ impl StateMachine<'_> {
     fn draw_replicas(&self, scene: &mut Scene, rooms: &[Rect; 3], capacities: [usize; 3]) {
         let Picture { report, monitor, run, .. } = self.picture;
         let sizes = rooms.iter().zip(capacities).map(|(room, count)| slot_size(*room, count));
-        let radius = radius(scene, sizes.fold(f32::MAX, f32::min) / SLOT_RADII);
+        let size = sizes.fold(f32::MAX, f32::min);
+        let name_room = NAME_ROOM.min(size / 2.0);
+        let radius = node_radius(scene, (size - name_room) / SLOT_RADII);
         let place = |server: NodeId, at: Time| {
             let mode = self.picture.mode_at(server, at);
             let all = NodeSet::first(report.servers()).iter();
             let peers: NodeSet = all.filter(|it| self.picture.mode_at(*it, at) == mode).collect();
             let index = peers.iter().filter(|other| *other < server).count();
-            slot(rooms[mode as usize], SLOT_RADII * radius, index, peers.len())
+            slot(rooms[mode as usize], SLOT_RADII * radius + name_room, index, peers.len())
+                .offset(0.0, -name_room / 2.0)
         };
         let newest = newest_value(report.operations(), report.now);
         for period in &self.current {
             let (id, name) = (period.server, period.server.to_string());
             let at = glide(report.now, self.picture.params.glide_time(), &|at| place(id, at));
             let value = monitor.snapshot().nodes[id.index()].server.value;
-            let (long, short) = (assignment(SHOWN_KEY, value), text::value_or(value, ""));
             let mode = periods::mode_name(period.mode as usize);
-            let shows_value = value != NEVER_WRITTEN && radius >= VALUE_RADIUS_MIN;
-            let stored: &[&str] = if shows_value { &[&long, &short] } else { &[] };
-            let (details, state, symbol): (&[&str], _, _) = match period.majority {
-                None => (&[tr!("crashed"), tr!("down")], tr!("crashed").to_owned(), "crashed"),
-                _ if run.playhead().paused(id) => {
-                    (&[tr!("paused")], tr!("paused").to_owned(), "paused")
-                }
-                _ if period.is_wrong() => {
-                    (stored, tr!("{mode}, despite its connectivity"), "wrong")
-                }
-                _ => (stored, mode.to_owned(), "replica"),
+            let (state, symbol) = match period.majority {
+                None => (tr!("crashed").to_owned(), "crashed"),
+                _ if run.playhead().paused(id) => (tr!("paused").to_owned(), "paused"),
+                _ if period.is_wrong() => (tr!("{mode}, despite its connectivity"), "wrong"),
+                _ => (mode.to_owned(), "replica"),
             };
             if period.is_cut_off() || period.is_wrong() {
                 let ring = Style::stroke(Token::Red, 2.0);
                 scene.circle(
                     at,
-                    1.14 * radius,
+                    radius + 3.0,
                     if period.is_wrong() { ring.dashed() } else { ring },
                 );
             }
-            let look = Look::of(!period.is_up(), Some(value) == newest);
+            let fill = if Some(value) == newest { Fill::Solid } else { Fill::Hollow };
+            let rect = Rect::around(at, radius, radius);
             // On its way to another box, a replica omits the texts that would cover others.
-            let is_clear = |lines: f32| is_free(scene, Rect::around(at, 0.8 * radius, 9.0 * lines));
-            let details = if is_clear(2.0) { details } else { &[] };
-            let shown_name = if is_clear(0.7) { report.name(id) } else { String::new() };
-            let rect = Replica { name: &shown_name, details, look }.draw(scene, at, radius);
+            let shows_value =
+                radius >= VALUE_RADIUS_MIN && is_free(scene, rect.inset(0.0, radius / 3.0));
+            let shown = if shows_value { text::value_or(value, "–") } else { String::new() };
+            let node = Node {
+                target: report.actor(id),
+                name: &report.name(id),
+                value: Value::new(shown, fill),
+                status: status(run, id, NodeSet::default()),
+                was_down: false,
+            };
+            node_body(scene, rect, &node.value, node.status);
+            node.draw_name(scene, rect.inset(-1.5, -1.5), &[Side::Below, Side::Left], &|_| true);
             let label = attributes(&[&replica(id), &state, &monitor.situation(run, id)]);
-            scene.add_hit(Hit::new(RunTarget::Process(&name), label, rect).symbol(symbol));
+            scene.add_hit(
+                Hit::new(
+                    RunTarget::Process(&name),
+                    label,
+                    Rect { h: rect.h + name_room, ..rect }.inset(-name_room / 2.0, 0.0),
+                )
+                .symbol(symbol),
+            );
         }
     }
 

@@ -10,7 +10,6 @@ use super::sample::{self, Sample, Total, per_second};
 use crate::target::ModesTarget;
 use diagram_kit::bars::{self, AXIS_HEIGHT};
 use diagram_kit::parts::label::{labelled_box, try_fit};
-use diagram_kit::parts::replica::Look;
 use diagram_kit::state_diagram::draw_arrow;
 use figure::RunTarget;
 use figure::names::node::marked;
@@ -154,7 +153,10 @@ fn draw_system(run: &LoadRun, samples: &[Sample], area: Rect, scene: &mut Scene)
         (clients, "c1", [senders, tr!("Clients")], false),
         (server, "A", [state, tr!("Server")], last.conditions.down),
     ] {
-        let (rect, (body, ink)) = (rect.centered(rect.w, 48.0), Look::of(is_down, false).styles());
+        let (rect, ink) =
+            (rect.centered(rect.w, 48.0), if is_down { Token::Gray } else { Token::Ink });
+        let outline = Style::stroke(ink, 1.5).filled(Token::Surface);
+        let body = if is_down { outline.dashed() } else { outline };
         let shown = marked(name);
         labelled_box(
             scene,

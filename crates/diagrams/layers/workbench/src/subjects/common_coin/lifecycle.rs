@@ -6,8 +6,8 @@
 use crate::Workbench;
 use crate::protocol::{Disk, Protocol, State};
 use diagram_kit::agreement::EventKind;
+use diagram_kit::cast::{Fill, Value, disc};
 use diagram_kit::lanes_view::TEXT;
-use diagram_kit::parts::replica::Look;
 use diagram_kit::state_diagram::{draw_transition, label_state};
 use diagram_kit::target::AgreementTarget;
 use figure::{Headline, Tone};
@@ -113,17 +113,16 @@ impl Workbench<'_> {
             (tr!("Revealed"), [tr!("the value is the same for all"), tr!("same for all")]),
             (tr!("Superseded"), [tr!("a known coin is never reused"), tr!("never reused")]),
         ];
-        let looks = [Look::Hollow, Look::Hollow, Look::Solid(Token::Blue), Look::Hollow];
+        let fills = [Fill::Hollow, Fill::Hollow, Fill::Solid, Fill::Hollow];
         let slots = (area.w / 2.0 / TOKEN_WIDTH).floor().max(1.0);
         for (index, tokens) in self.coin_tokens(needed).iter().enumerate() {
             let (rect, (name, descriptions)) = (boxes[index], states[index]);
-            let ((body, ink), (label, row)) =
-                (looks[index].styles(), rect.split_left(rect.w - slots * TOKEN_WIDTH));
+            let (label, row) = rect.split_left(rect.w - slots * TOKEN_WIDTH);
             scene.rect(rect, 8.0, Style::stroke(Token::Gray, 1.25));
             label_state(scene, label.centered(label.w, 46.0), (name, &descriptions), TEXT);
             for (slot, (round, text)) in tokens.iter().take(slots as usize).enumerate() {
                 let cell = row.column(slot, slots as usize, 0.0).centered(TOKEN_WIDTH - 6.0, 44.0);
-                scene.rect(cell, 22.0, body);
+                let ink = disc(scene, cell, &Value::new("", fills[index]));
                 label_state(scene, cell, (&tr!("Coin {round}"), &[text]), TEXT.token(ink));
                 let label = tr!("Coin of round {round}: {state}, {text}", state = name);
                 scene.add_hit(Hit::new(AgreementTarget::Round(*round), label, cell));
