@@ -191,12 +191,10 @@ impl ClusterDiagram for Guardian {
         Box::new(MainFinding::new(at, &self.pair))
     }
 
-    /// A loop around some, but not all, of the replicas partitions them from the rest.
+    /// A loop around some of the replicas, or a line between them, partitions the network.
     fn drag_action(&self, params: &Params, trail: &[Point]) -> Option<Action> {
-        let row = self.row?;
-        let inside = row.inside(trail);
-        let code = || cluster_config(params).names().write(&Intervention::Partition(vec![inside]));
-        (1..row.count).contains(&inside.len()).then(|| Action::Intervene(code()))
+        let partition = Intervention::Partition(vec![self.row?.cut_off(trail)?]);
+        Some(Action::Intervene(cluster_config(params).names().write(&partition)))
     }
 
     fn describe(
