@@ -3,7 +3,5 @@
 pub mod label;
 pub mod menu;
 pub mod pill;
-pub mod replica;
 pub mod symbols;
 pub mod text;
-pub mod traveller;

@@ -109,7 +109,7 @@ pub struct Look {
     pub other_values: Vec<Value>,
     /// The node's condition.
     pub status: Status,
-    /// The last outcome in at most three words, such as "read 1: stale", with its colour.
+    /// The last outcome in at most three words, such as "got 1: stale", with its colour.
     pub remark: Option<(String, Token)>,
     /// The state on which a node's protocol depends, such as "term 2". It may be empty.
     pub state: String,

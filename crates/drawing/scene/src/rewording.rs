@@ -15,6 +15,9 @@ const MARGIN: f32 = 2.0;
 /// The growth in pixels above which a pill prefers a shorter wording.
 const PILL_GROWTH: f32 = 24.0;
 
+/// The largest height of a pill. A higher shape is a node, which keeps its size.
+const PILL_HEIGHT_MAX: f32 = 26.0;
+
 impl Scene {
     /// Replaces each text with the first of its `wordings` that fits, if necessary in a smaller
     /// font. If none fits, the text stays as it is. A text has the room up to the edge of the
@@ -22,8 +25,8 @@ impl Scene {
     /// line. A pill grows with its text, up to the next text. The best wording of a text's
     /// [abbreviation](Scene::abbreviations) is its second choice.
     ///
-    /// The second lines of all circles, such as the values of replicas, are read together. They
-    /// therefore get the same form: the same choice among their wordings, and the same size.
+    /// The values of all nodes are read together. They therefore get the same form:
+    /// the same choice among their wordings, and the same size.
     pub fn reword(&mut self, wordings: &dyn Fn(&str) -> Vec<String>) {
         let wordings_at = |scene: &Self, index: usize| match &scene.items[index] {
             Item::Text { text, .. } => {
@@ -38,7 +41,7 @@ impl Scene {
         };
         let all: Vec<Vec<String>> = (0..self.items.len()).map(|it| wordings_at(self, it)).collect();
         let reworded = || (0..all.len()).filter(|index| !all[*index].is_empty());
-        let peers: Vec<usize> = reworded().filter(|index| self.is_second_line(*index)).collect();
+        let peers: Vec<usize> = reworded().filter(|index| self.is_in_node(*index)).collect();
         let choices = |first| peers.iter().map(move |index| (*index, first));
         let choose = |(index, first): (usize, usize)| self.choose(index, &all[index], first);
         let common = choices(0).filter_map(choose).map(|(choice, _)| choice).max().unwrap_or(0);
@@ -52,12 +55,12 @@ impl Scene {
         }
     }
 
-    /// Returns true if the text at `index` follows a circle and its first line, and lies in it.
-    fn is_second_line(&self, index: usize) -> bool {
+    /// Returns true if the text at `index` follows the round body of a node, and lies in it.
+    fn is_in_node(&self, index: usize) -> bool {
         matches!(
-            self.items[index.saturating_sub(2)..=index],
-            [Item::Circle { center, radius, .. }, Item::Text { .. }, Item::Text { at, .. }]
-                if center.distance(at) < radius
+            self.items[index.saturating_sub(1)..=index],
+            [Item::Rect { rect, radius, .. }, Item::Text { at, .. }]
+                if rect.h > PILL_HEIGHT_MAX && 2.0 * radius >= rect.w && rect.contains(at)
         )
     }
 
@@ -107,7 +110,7 @@ impl Scene {
             return None;
         };
         let is_centred = (rect.center().x - text_rect.center().x).abs() < 0.5;
-        let is_tight = rect.w - text_rect.w <= rect.h;
+        let is_tight = rect.w - text_rect.w <= rect.h && rect.h <= PILL_HEIGHT_MAX;
         (2.0 * radius >= rect.h && is_centred && is_tight && rect.covers(text_rect)).then_some(rect)
     }
 

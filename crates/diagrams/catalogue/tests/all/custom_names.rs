@@ -26,7 +26,7 @@ fn names_appear_in_the_picture_the_log_and_the_result_but_not_in_the_run() {
     let mut scene = Scene::default();
     named.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
     let drawn = format!("{:?}", scene.items);
-    for text in ["\"Oslo\"", "\"Singapore\"", "\"Alice\"", "\"balance = 2\""] {
+    for text in ["\"Oslo\"", "\"Singapore\"", "\"Alice\"", "\"write balance = 2\""] {
         assert!(drawn.contains(text), "{text}");
     }
     assert!(scene.hits.iter().any(|hit| hit.target.as_str() == "n:A"));
@@ -156,7 +156,18 @@ fn shortened_names_stay_distinct() {
     ] {
         let mut figure = run(&format!("{RAFT}&names={names}"));
         let texts = texts_in(&picture(&mut figure, 0, size));
-        assert!(expected.iter().all(|name| texts.iter().any(|shown| shown == name)), "{texts:?}");
+        let mut whole = names.split([':', ',']).skip(1).step_by(2);
+        assert!(whole.all(|name| texts.iter().any(|shown| shown == name)), "{texts:?}");
+        // A box is too narrow for them.
+        let mut scene = Scene::default();
+        scene.clear(300.0, 20.0);
+        let (width, font) = if size == DESKTOP { (62.0, 15.0) } else { (36.0, 13.0) };
+        for (id, x) in [("A", 0.0), ("B", 100.0), ("C", 200.0)] {
+            let style = scene::TextStyle::new(font).bold().middle();
+            scene.fit_text(scene::Rect::new(x + 10.0, 0.0, width, 20.0), &[id], style);
+        }
+        figure::names::Names::parse(names, &mut Vec::new()).apply_to_scene(&mut scene);
+        assert_eq!(texts_in(&scene), expected);
     }
 }
 

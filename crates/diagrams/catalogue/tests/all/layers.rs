@@ -362,11 +362,11 @@ fn two_messages_that_cross_each_keep_their_own_label() {
 fn the_main_picture_sketches_a_run_of_the_chosen_protocol() {
     for (query, protocol, outcome) in [
         ("async=off", "Raft", "refused"),
-        ("async=off&loss=off", "Raft", "read 2"),
-        ("async=on", "Dynamo", "read 1: stale"),
-        ("async=off&at=answer", "Dynamo", "read 1: stale"),
+        ("async=off&loss=off", "Raft", "got 2"),
+        ("async=on", "Dynamo", "got 1: stale"),
+        ("async=off&at=answer", "Dynamo", "got 1: stale"),
         ("async=off&lie=on", "PBFT", "decides"),
-        ("at=dynamo&loss=off", "Dynamo", "read 2"),
+        ("at=dynamo&loss=off", "Dynamo", "got 2"),
         ("at=paxos", "Paxos", "decides 1"),
         ("at=ben-or", "Ben-Or", "decides"),
         ("at=flood-set", "FloodSet", "decides"),

@@ -70,7 +70,7 @@ fn observe(first: &str, second: &str, node: &str) -> Result<Observation, Incompa
 fn one_server_replaces_the_stored_value() {
     let figure = scene("nodes=1&ev=ic1-1@1,ic2-0@1.1");
     assert_eq!(picture(sketch(&figure), sketch(&figure).start), "1||");
-    assert_eq!(outcome(&figure), "[2]|wrote 2|read 2");
+    assert_eq!(outcome(&figure), "[2]|wrote 2|got 2");
     assert_eq!(messages(&figure), "[2] ok read [2]");
     // An immediate answer shows neither a pale value nor a waiting client.
     assert_eq!(picture(sketch(&figure), Time::ms(1_003)), "[2]||");
@@ -79,7 +79,7 @@ fn one_server_replaces_the_stored_value() {
 #[test]
 fn latency_makes_the_read_stale() {
     let keys = "nodes=2&r=1&w=1&sloppy=off&ev=ic1-1@1,ic2-0@1.1";
-    let (fresh, stale) = ("[2]|[2]|wrote 2|read 2", "[2]|1|wrote 2|read 1: stale");
+    let (fresh, stale) = ("[2]|[2]|wrote 2|got 2", "[2]|1|wrote 2|got 1: stale");
     let mut slow = scene(&format!("{keys}&lat=200ms"));
     assert_eq!(outcome(&slow), stale);
     adjust(&mut slow, "lat", "20ms");
@@ -98,11 +98,11 @@ fn latency_makes_the_read_stale() {
 #[test]
 fn the_write_quorum_switches_between_waiting_and_a_stale_read() {
     let mut figure = scene("nodes=2&r=1&sloppy=off&timeout=9s&ev=pB@0.9,ic1-1@1,ic2-0@1.1");
-    let waiting = "(2) not confirmed|1|still waiting…|read 1";
+    let waiting = "(2) not confirmed|1|still waiting…|got 1";
     assert_eq!(outcome(&figure), waiting);
     assert_eq!(messages(&figure), "[2] [2]! read 1");
     adjust(&mut figure, "w", "1");
-    assert_eq!(outcome(&figure), "[2]|1|wrote 2|read 1: stale");
+    assert_eq!(outcome(&figure), "[2]|1|wrote 2|got 1: stale");
     let mut figure = run(&figure.link(false).to_string());
     adjust(&mut figure, "w", "2");
     assert_eq!(outcome(&figure), waiting);
@@ -112,7 +112,7 @@ fn the_write_quorum_switches_between_waiting_and_a_stale_read() {
 fn faults_decide_which_clients_get_answers() {
     for (keys, expected) in [
         ("nodes=1&ev=ic1-1@1,xA@1.1", "down|wrote 2|still waiting…"),
-        ("n=3&repair=off&ev=kAC@0.9,ic1-1@1", "[2]|[2]|1|wrote 2|read 2"),
+        ("n=3&repair=off&ev=kAC@0.9,ic1-1@1", "[2]|[2]|1|wrote 2|got 2"),
         ("n=3&ev=pC@0.9,ic1-1@1", "[2]|[2]|1|wrote 2|still waiting…"),
         (
             "copies=5&r=3&w=3&ev=pAB.C@0.9,ic1-1@1",
@@ -155,7 +155,7 @@ fn background_repair_is_visible_only_when_it_brings_news() {
     for repair in ["sloppy=on", "sloppy=off&sync=200ms"] {
         let figure = scene(&format!("{repair}&{WRITE_AND_READ},h@2"));
         assert_eq!(messages(&figure), "[2] [2]! ok read 1 [2]", "{repair}");
-        assert_eq!(outcome(&figure), "[2]|[2]|wrote 2|read 1: stale", "{repair}");
+        assert_eq!(outcome(&figure), "[2]|[2]|wrote 2|got 1: stale", "{repair}");
     }
 }
 
@@ -169,7 +169,7 @@ fn the_mode_switches_between_a_refusal_and_a_stale_read() {
     let mut figure = scene("mode=cp&n=3&homes=ends&r=1&w=1&ev=pC@0.9,ic1-1@1,ic2-0@1.5");
     assert_eq!(outcome(&figure), "[2]|[2] leader|1 candidate|wrote 2|refused");
     adjust(&mut figure, "mode", "ap");
-    assert_eq!(outcome(&figure), "[2]|[2]|1|wrote 2|read 1: stale");
+    assert_eq!(outcome(&figure), "[2]|[2]|1|wrote 2|got 1: stale");
 }
 
 #[test]
@@ -177,7 +177,7 @@ fn the_register_has_a_sketch_and_observers() {
     let link = "quorums?n=3&r=2&w=2&stored=on&clients=2&pace=manual&jitter=0&ev=pC@0.9";
     let [idle, busy] = [link, &format!("{link},ic1-1@1,ic2-0@1.2")].map(run);
     assert_eq!(picture(sketch(&busy), sketch(&busy).start), "1|1|1||");
-    assert_eq!(outcome(&busy), "[2]|[2]|1|wrote 2|read 2");
+    assert_eq!(outcome(&busy), "[2]|[2]|1|wrote 2|got 2");
     let differs = |other, node| idle.observe(other, node, None).expect(node).difference.is_some();
     assert!(!differs(&busy, "C") && differs(&busy, "B"));
     let byzantine = run(&format!("{link}&liars=1"));
@@ -191,8 +191,8 @@ fn a_replica_learns_of_a_write_beyond_the_partition_only_after_the_heal() {
     for latency in ["500ms", "20ms"] {
         adjust(&mut figure, "lat", latency);
         let sheet = figure.sheet().expect("a pair");
-        assert_eq!(outcome(&figure), "1|1||read 1");
-        assert_eq!(picture(&sheet.runs[1].1, sheet.outcome_time()), "[2]|1|wrote 2|read 1: stale");
+        assert_eq!(outcome(&figure), "1|1||got 1");
+        assert_eq!(picture(&sheet.runs[1].1, sheet.outcome_time()), "[2]|1|wrote 2|got 1: stale");
         assert_eq!(sheet.observations[0].difference, None);
         for record in &sheet.observations[0].records {
             let listed = record.inputs.iter().filter(|it| it.is_listed).map(|it| &it.text);

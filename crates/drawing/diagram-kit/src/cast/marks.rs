@@ -67,7 +67,7 @@ pub fn slots(scene: &mut Scene, center: Point, needed: usize, replies: &[Value])
         if let Some(reply) = replies.get(index) {
             token(scene, Rect::around(at, SLOT_RADIUS, SLOT_RADIUS), reply);
         } else {
-            scene.circle(at, SLOT_RADIUS, Style::stroke(Token::Gray, 1.25).dotted());
+            scene.circle(at, SLOT_RADIUS, Style::stroke(Token::Gray, 1.25).dashed());
         }
     }
     row

@@ -42,7 +42,10 @@ impl Message {
     /// Draws the message where it was lost, before a cross at the end of its path. Returns the
     /// rectangle of both.
     pub fn draw_lost(&self, scene: &mut Scene, path: Line) -> Rect {
-        self.draw_token(scene, path, 1.0).union(cross(scene, path.1))
+        let ((start, end), body) = (path, self.draw_token(scene, path, 1.0));
+        // On a short path, the token reaches the end, so the cross moves ahead.
+        let mut ahead = (0..12_u8).map(|step| end.toward(start, -2.0 * f32::from(step)));
+        body.union(cross(scene, ahead.find(|at| body.distance(*at) >= 3.0).unwrap_or(end)))
     }
 
     fn draw_token(&self, scene: &mut Scene, path @ (start, end): Line, progress: f32) -> Rect {

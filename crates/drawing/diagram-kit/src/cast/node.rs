@@ -143,7 +143,9 @@ pub fn node_body(
     let body = Rect::around(center, (width / 2.0 + 2.5).min(36.0).max(radius), radius);
     let ink = disc(scene, body, value);
     let height = (body.h - 4.0).max(style.font.line_height());
-    let room = Rect::around(center, (width + 0.5).min(body.w - 4.0) / 2.0, height / 2.0);
+    // A single line keeps the whole width, for an author's name of the value.
+    let width = if lines.len() > 1 { width + 0.5 } else { body.w };
+    let room = Rect::around(center, width.min(body.w - 4.0) / 2.0, height / 2.0);
     let text = scene.fit_text(room, &[text], style.token(ink));
     if status == Status::Byzantine {
         scene.rect(body, radius, Style::stroke(Token::Red, 3.0));

@@ -1,4 +1,4 @@
-//! The label of a travelling message: a short text in a rounded outline.
+//! A label on an arrow or a bar: a short text in a rounded outline.
 
 use super::label::is_free;
 use scene::{Point, Rect, Scene, Style, TextStyle, Token, metrics};
@@ -7,8 +7,8 @@ const TEXT_SIZE: f32 = 13.0;
 const HEIGHT: f32 = 21.0;
 const PADDING: f32 = 8.0;
 
-/// Draws `text` in a pill around `at`, moved inside the scene if necessary. A request is filled
-/// with `token`, and an answer is outlined. Returns the pill's rectangle, or `None` without drawing
+/// Draws `text` in a pill around `at`, moved inside the scene if necessary. The pill is filled
+/// or outlined with `token`. Returns the pill's rectangle, or `None` without drawing
 /// anything if the pill would cover other text.
 pub fn pill(scene: &mut Scene, at: Point, text: &str, token: Token, filled: bool) -> Option<Rect> {
     let style = TextStyle::new(TEXT_SIZE).bold().middle();

@@ -1,6 +1,6 @@
 //! The legend symbols that several diagrams share.
 
-use crate::lanes;
+use crate::{cast, lanes};
 use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol, page_text};
 use i18n::tr;
 use scene::{Point, Rect, Scene, Shape, Style, Token};
@@ -41,16 +41,6 @@ pub fn newest(scene: &mut Scene) {
     scene.circle(MIDDLE, 7.0, Style::fill(Token::Blue));
 }
 
-/// Draws the jagged line of a partition, which fills `rect` from top to bottom.
-pub fn jagged_line(scene: &mut Scene, rect: Rect) {
-    let teeth = (rect.h / (1.7 * rect.w).max(4.0)).max(2.0) as u16;
-    let corner = |index: u16| {
-        let x = if index.is_multiple_of(2) { rect.x } else { rect.right() };
-        Point::new(x, rect.y + rect.h * f32::from(index) / f32::from(teeth))
-    };
-    scene.path().polyline((0..=teeth).map(corner)).draw(Style::stroke(Token::Red, 2.5));
-}
-
 /// Draws a leader.
 pub fn leader(scene: &mut Scene) {
     scene.circle(MIDDLE, 4.5, Style::stroke(Token::Ink, 1.5).filled(Token::Surface));
@@ -65,8 +55,8 @@ pub fn candidate(scene: &mut Scene) {
 
 /// Draws a crashed process.
 pub fn crashed(scene: &mut Scene) {
-    scene.circle(MIDDLE, 6.5, Style::stroke(Token::Gray, 1.5).dashed().filled(Token::Surface));
-    scene.mark(MIDDLE, Shape::Cross, 4.0, Style::stroke(Token::Gray, 2.0));
+    let body = Rect::around(MIDDLE, 7.5, 7.5);
+    cast::node_body(scene, body, &cast::Value::default(), cast::Status::Crashed);
 }
 
 /// Draws a paused process.

@@ -147,17 +147,6 @@ fn glyph(kind: MessageKind) -> (Shape, f32, Style) {
     }
 }
 
-/// Returns the colour of a message's label, and true if it is solid because it carries a write.
-pub fn pill_style(kind: MessageKind) -> (Token, bool) {
-    match kind {
-        MessageKind::Write | MessageKind::Append => (Token::Blue, true),
-        MessageKind::Ack => (Token::Blue, false),
-        MessageKind::Read | MessageKind::Response => (Token::Cyan, false),
-        MessageKind::Query | MessageKind::Vote => (Token::Ink, false),
-        MessageKind::Heartbeat | MessageKind::Gossip => (Token::Muted, false),
-    }
-}
-
 /// Returns the style of a kind of message in the space-time diagram.
 ///
 /// Reads and responses are cyan, writes are blue, and heartbeats and gossip are pale. Requests are

@@ -33,7 +33,7 @@ pub struct Wording<'a> {
 pub struct Ended {
     /// The label of its bar, such as "reads 1: stale".
     label: String,
-    /// The remark of its client, such as "read 1: stale".
+    /// The remark of its client, such as "got 1: stale".
     pub remark: String,
     pub token: Token,
 }
@@ -139,17 +139,17 @@ impl Wording<'_> {
             (_, key) => text::register(key, result),
         };
         if self.values.is_forged(result) {
-            ([tr!("reads {value}: forged"), tr!("read {value}: forged")], Token::Red)
+            ([tr!("reads {value}: forged"), tr!("got {value}: forged")], Token::Red)
         } else if let Some(lost) = self.lost_value(operation) {
-            ([tr!("reads {value}: {lost} is lost"), tr!("read {value}: stale")], Token::Red)
+            ([tr!("reads {value}: {lost} is lost"), tr!("got {value}: stale")], Token::Red)
         } else if operation.stale.is_some() {
-            ([tr!("reads {value}: stale"), tr!("read {value}: stale")], Token::Red)
+            ([tr!("reads {value}: stale"), tr!("got {value}: stale")], Token::Red)
         } else if operation.inversion.is_some() {
-            ([tr!("reads {value}: older"), tr!("read {value}: older")], Token::Red)
+            ([tr!("reads {value}: older"), tr!("got {value}: older")], Token::Red)
         } else if let Some(time) = self.duration(operation) {
-            ([tr!("reads {value} in {time}"), tr!("read {value} in {time}")], self.token(result))
+            ([tr!("reads {value} in {time}"), tr!("got {value} in {time}")], self.token(result))
         } else {
-            ([tr!("reads {value}"), tr!("result" => "read {value}")], self.token(result))
+            ([tr!("reads {value}"), tr!("got {value}")], self.token(result))
         }
     }
 
