@@ -39,7 +39,7 @@ fn the_attribute_opening_shows_the_run_that_the_command_draws() {
     let opening = |link| lessons::with_opening(link).expect("a link that is not complete");
     wait_for_link(&opening("cap"));
     // The opening keeps the link that the first example had in 0.5.0, and so has that link's image.
-    let image = format!("stills/{}-0.5.0.svg", lessons::of("cap").first_example().id);
+    let image = format!("stills/{}-0.5.0.svg", lessons::of("cap").opening_example().id);
     let shown_image = eval_on_figure(&browser, "inside('.stand img').src");
     assert!(shown_image.as_str().is_some_and(|it| it.contains(&image)), "{shown_image}");
     eval_on_figure(&browser, "figure.src = 'cap?mode=cp&t=1'");

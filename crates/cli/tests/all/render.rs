@@ -67,8 +67,8 @@ fn a_picture_contains_the_link_that_replays_it() {
 }
 
 #[test]
-fn the_opening_is_the_first_example_with_the_settings_of_the_link() {
-    let link = lessons::of("cap").first_example().link.replace("&et=auto", "");
+fn the_opening_is_its_example_with_the_settings_of_the_link() {
+    let link = lessons::of("cap").opening_example().link.replace("&et=auto", "");
     let draw = |args: &str| {
         let output = bivalent(&format!("render {args}"));
         assert_eq!(output.status, 0, "{args}: {}", output.err);

@@ -65,7 +65,9 @@ mod tests {
     fn an_opening_keeps_the_fixed_election_timeout_that_its_page_has_given_up() {
         for id in ["cap", "guardian"] {
             assert_eq!(
-                page_link(id).to_string().replace("&et=auto", ""),
+                link_to(crate::lessons::of(id).opening_example())
+                    .to_string()
+                    .replace("&et=auto", ""),
                 opening_link(id).to_string()
             );
             assert_ne!(page_link(id), opening_link(id));

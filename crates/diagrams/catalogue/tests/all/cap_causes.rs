@@ -94,7 +94,7 @@ fn one_write_through_raft_has_this_narration() {
         "The partition heals.",
         "B and C refuse to vote for E, because the log of E is less up to date.",
         "B wins a majority of the votes, and leads term 3.",
-        "The running replicas have caught up on what they missed in the partition.",
+        "The running replicas have caught up.",
         "Client 2 asks E for x.",
         "Client 2 gets x = 1.",
     ];

@@ -58,7 +58,7 @@ fn the_comparison_follows_interventions() {
     let scene = draw(&mut cap, "compare", (902.0, 460.0));
     assert!(shows(&scene, "Not available"));
     assert!(shows(&scene, "Not linearizable"));
-    assert!(shows(&scene, "expected x = 2"));
+    assert!(shows(&scene, "expected 2"));
     cap.seek(Time::ms(900));
     cap.apply_action(&Action::Intervene("h".to_owned())).expect("healing");
     finish(&mut cap);
@@ -136,16 +136,17 @@ fn processes_and_the_axis_keep_their_positions_through_a_partition() {
 #[test]
 fn replication_is_labelled_and_lost_messages_end_at_the_partition() {
     let scene = draw(&mut consistent_example(Time::ms(1_010)), "cluster", PAGE);
-    for fragment in ["append x = 2", "x = 2 needs 3 copies", "1 confirmed"] {
+    for fragment in ["leader", "1 of 3 copies"] {
         assert!(shows(&scene, fragment), "{fragment}");
     }
-    assert!(!shows(&scene, "stored"), "the replies to heartbeats have no label");
+    assert!(!shows(&scene, "ok"), "the replies to heartbeats have no label");
     for mut cap in [opening(), consistent_example(Time::ms(1_420))] {
         let scene = draw(&mut cap, "cluster", PAGE);
         let boundary = hits(&scene, "cut").into_iter().find(|rect| rect.h > 200.0).expect("a line");
-        let [lost] = hits(&scene, "lost")[..] else { panic!("one mark stands for all losses") };
-        assert!(lost.overlaps(boundary) && lost.right() < boundary.center().x);
-        assert!(shows(&scene, "message lost"));
+        let lost = hits(&scene, "lost");
+        assert_eq!(lost.len(), 2, "the copies for D and E");
+        assert!(lost.iter().all(|it| it.overlaps(boundary) && it.right() < boundary.center().x));
+        assert!(shows(&scene, "lost"));
         assert_eq!((hits(&scene, "newest").len(), hits(&scene, "behind").len()), (3, 2));
     }
 }
@@ -167,7 +168,7 @@ fn protocol_state_appears_only_when_it_matters() {
         draw(&mut cap, "cluster", PAGE)
     });
     let scenes: Vec<Scene> = scenes.collect();
-    for fragment in ["timer", "candidate, term 2", "needs 3 votes"] {
+    for fragment in ["timer", "candidate, term 2", "1 of 3 votes"] {
         assert!(scenes.iter().any(|scene| shows(scene, fragment)), "{fragment}");
     }
 }
@@ -214,8 +215,7 @@ fn the_logs_show_an_entry_until_a_new_leader_truncates_it() {
     let after = draw(&mut open_at(link, Time::s(4)), "logs", PAGE);
     assert!(!shows(&after, "x = 2") && shows(&after, "truncated at"));
     assert_eq!(red_entries(&after), 0);
-    let is_filled =
-        |it: &Item| matches!(it, Item::Circle { style, .. } if style.fill == Some(Token::Blue));
+    let is_filled = |it: &Item| matches!(it, Item::Rect { style, rect, .. } if style.fill == Some(Token::Blue) && rect.w > 30.0 && rect.w <= rect.h);
     assert!(!during.items.iter().chain(&after.items).any(is_filled));
 }
 
@@ -257,7 +257,7 @@ fn rival_candidates_share_one_note() {
         let items = draw(&mut cap, "cluster", PAGE).items;
         items
             .iter()
-            .filter(|it| matches!(it, Item::Text { text, .. } if text.contains("needs")))
+            .filter(|it| matches!(it, Item::Text { text, .. } if text.contains("votes")))
             .count()
     });
     assert_eq!(notes.max(), Some(1));
@@ -278,4 +278,36 @@ fn only_a_read_after_the_write_has_no_instant() {
         assert!(!shows(&scene, "No instant"), "Raft is linearizable: {link}");
         assert_eq!(scene.illegible_texts(13.0), [""; 0], "{link}");
     }
+}
+
+#[test]
+fn the_older_value_fades_when_the_first_replica_stores_the_new_one() {
+    let link = &lessons::of("cap").opening_example().link;
+    let solid = |ms| hits(&draw(&mut open_at(link, Time::ms(ms)), "cluster", PAGE), "newest").len();
+    // The second write leaves its client at 950 ms, and reaches A at 954 ms.
+    assert_eq!([940, 952, 956].map(solid), [5, 5, 1]);
+}
+
+#[test]
+fn the_page_starts_with_a_stored_value_and_suspects_only_the_other_side() {
+    let mut cap = opening();
+    assert_eq!(cap.narration().story_start(), Time::ms(850));
+    let lines = cap.take_log_lines();
+    let suspicions: Vec<_> =
+        lines.iter().filter_map(|it| it.text.split_once(" suspects ")).collect();
+    assert!(!suspicions.is_empty());
+    for (node, peer) in suspicions {
+        assert_ne!(node.starts_with(['D', 'E']), peer.starts_with(['D', 'E']), "{node}, {peer}");
+    }
+}
+
+#[test]
+fn a_crash_that_stopped_a_copy_stays_marked_after_the_restart() {
+    let marks = |faults: &str| {
+        let link =
+            format!("cap?copies=5&w=1&pace=manual&part=none&lat=40ms&len=3s&ev={faults},ic1-1@1");
+        let scene = draw(&mut open_at(&link, Time::ms(2_900)), "cluster", PAGE);
+        (shows(&scene, "was down"), hits(&scene, "lost").len())
+    };
+    assert_eq!([marks("xB@0.9,rB@1.1"), marks("xB@0.5,rB@0.6")], [(true, 1), (false, 0)]);
 }

@@ -49,6 +49,11 @@ pub fn opening(id: &str) -> Figure {
     open_example(lessons::of(id).first_example())
 }
 
+/// Opens the example that the option `opening` selects.
+pub fn released_opening(id: &str) -> Figure {
+    open_example(lessons::of(id).opening_example())
+}
+
 /// Opens the first example in which the diagram's subject menu has this entry.
 pub fn subject_example(entry: &Entry, value: &str) -> Option<Figure> {
     let subject = entry.subject?;

@@ -43,8 +43,11 @@ impl<'a> Narrator<'a> {
         // Without leaders, the notes are only the failure detector's suspicions.
         let notes = if self.report.has_leaders { self.notes() } else { Vec::new() };
         let votes = if self.is_scripted { self.refused_votes() } else { Vec::new() };
+        let start = self.story_start();
+        // A story does without the events that do not lead to its point.
+        let keeps_optional_cues = start.is_none();
         let parts = [
-            Vec::from_iter(self.story_start()),
+            Vec::from_iter(start),
             self.faults(),
             self.elections(),
             votes,
@@ -52,7 +55,8 @@ impl<'a> Narrator<'a> {
             self.request_cues(true),
             self.read_repairs(),
         ];
-        [self.introduction()].into_iter().chain(parts.into_iter().flatten()).collect()
+        let cues = [self.introduction()].into_iter().chain(parts.into_iter().flatten());
+        cues.filter(|cue| keeps_optional_cues || !cue.is_optional).collect()
     }
 
     /// Returns the cue for the start of the run.

@@ -34,7 +34,15 @@ impl Record {
         let chain =
             std::iter::successors(answer, |it| log.cause_of(it).filter(|_| it.from != client));
         let chain: Vec<_> = chain.take_while(|it| it.sent >= request.invoked).collect();
-        let answered = answer.map_or(request.ended.unwrap_or(Time::MAX), |it| it.sent);
+        // If an answer is lost, the retry only repeats the work that led to it.
+        let is_success = |it: &&LoggedMessage| {
+            is_own(it) && matches!(it.purpose, Kind::Response(Outcome::Written | Outcome::Read(..)))
+        };
+        let answered = period
+            .iter()
+            .find(is_success)
+            .or(answer)
+            .map_or(request.ended.unwrap_or(Time::MAX), |it| it.sent);
         let mut messages: Vec<&LoggedMessage> = Vec::new();
         for it in period {
             let is_same =
@@ -50,7 +58,10 @@ impl Record {
                         && it.ended.is_some_and(|at| at <= next.map_or(answered, |it| it.sent))
                 }
                 // A server that answers at once does not wait for the messages that it sends then.
-                _ => is_own(it) && it.sent < answered && is_first(),
+                (purpose, _) => {
+                    let is_answer = matches!(purpose, Kind::Response(_));
+                    is_own(it) && (it.sent < answered || is_answer) && is_first()
+                }
             };
             if is_needed {
                 messages.push(it);

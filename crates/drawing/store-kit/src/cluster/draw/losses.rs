@@ -21,7 +21,7 @@ use sim::LossReason;
 
 /// The largest numbers of losses that are drawn, and of those that keep their tokens.
 const LOSSES_MAX: usize = 12;
-const TOKENS_MAX: usize = 4;
+const TOKENS_MAX: usize = 6;
 
 /// The distance from a cross to its boundary, and the smallest distance between two crosses.
 const BOUNDARY_GAP: f32 = 14.0;

@@ -39,7 +39,7 @@ pub struct Flight {
 }
 
 impl LargeCluster<'_> {
-    /// Returns the path of a message. A lost message ends at a boundary, or else halfway.
+    /// Returns the path of a message. A lost message ends at a boundary, or else short of its receiver.
     pub fn path(&self, (from, to): (NodeId, NodeId), is_lost: bool) -> Line {
         let snapshot = self.input.snapshot;
         // The point of `node`'s outline that faces `other`. Clients follow the servers' ids.
@@ -51,7 +51,7 @@ impl LargeCluster<'_> {
             return (edge(from, end), end);
         }
         let (start, end) = (edge(from, self.position(to)), edge(to, self.position(from)));
-        (start, if is_lost { start.lerp(end, 0.5) } else { end })
+        (start, if is_lost { start.lerp(end, 0.7) } else { end })
     }
 
     /// Returns true if a message is routine, or belongs to an election that is not shown.
@@ -91,7 +91,11 @@ impl LargeCluster<'_> {
             let is_repetition = is_blocked
                 && kind == MessageKind::Append
                 && losses.iter().any(|loss| loss.sender == from && loss.is_blocked_value);
-            if is_repetition && !is_key || is_routine && (is_blocked || self.layout.is_compact) {
+            let is_aftermath = self.is_aftermath(message.id);
+            let is_story = self.input.record.initial_write.is_some();
+            if (is_repetition || is_aftermath && is_story) && !is_key
+                || is_routine && (is_blocked || self.layout.is_compact)
+            {
                 return None;
             }
             let is_election = matches!(kind, MessageKind::Query | MessageKind::Vote);
@@ -112,7 +116,7 @@ impl LargeCluster<'_> {
                 path: self.path((from, to), will_be_lost),
                 // A lost message's progress stops at 0.5, which is the end of its shortened path.
                 progress: message.progress(snapshot.at) * if will_be_lost { 2.0 } else { 1.0 },
-                is_labelled: is_key || !is_routine && is_subject && !self.is_aftermath(message.id),
+                is_labelled: is_key || !is_routine && is_subject && !is_aftermath,
             })
         };
         let mut flights: Vec<Flight> =
@@ -138,7 +142,8 @@ impl LargeCluster<'_> {
             let bounds = if is_labelled && has_tokens {
                 let mut value = token(id);
                 count += 1;
-                if count > TEXTS_MAX && !is_scripted {
+                let is_cramped = self.layout.is_compact && from.max(to).0 < names.servers;
+                if (count > TEXTS_MAX || is_cramped) && !is_scripted {
                     value.text.clear();
                 }
                 Message { target: target.into(), value }.draw(scene, path, progress)

@@ -343,22 +343,24 @@ impl LargeCluster<'_> {
     /// its links as possible.
     fn note_position(&self, scene: &Scene, id: NodeId, half_width: f32) -> Option<Point> {
         let at = self.position(id);
-        // The note goes left or right of the replica, at three heights, or else beyond its log.
+        // The note goes left or right of the replica, at several heights, or else beyond its log.
         let across = self.layout.radius + NOTE_GAP + half_width;
         let down = self.layout.radius + LOG_HEIGHT + (NOTE_LINE_HEIGHT + 2.0);
         let outward = if at.y < self.area.center().y { ABOVE } else { BELOW };
-        let offsets = [1.0, 0.0, -1.0].into_iter().flat_map(|rise| {
+        let offsets = [1.0, 0.0, -1.0, 2.4, -2.4].into_iter().flat_map(|rise| {
             [across, -across].map(|x| (x, rise * outward * self.layout.radius * 0.7))
         });
         let offsets = offsets.chain([(0.0, down), (0.0, -down)]);
         let candidates =
             offsets.map(|(x, y)| Rect::around(at.offset(x, y), half_width, NOTE_LINE_HEIGHT));
         let mut zones = self.layout.zones.iter();
-        let (zone, members) = zones.find(|(_, members)| members.contains(id))?;
+        let (zone, _) = zones.find(|(_, members)| members.contains(id))?;
         let snapshot = self.input.snapshot;
         let clients = (snapshot.servers..snapshot.nodes.len()).map(|client| NodeId(client as u8));
-        let linked =
-            members.iter().chain(clients.filter(|client| self.node(*client).receiver == id));
+        let linked = snapshot
+            .all_servers()
+            .iter()
+            .chain(clients.filter(|client| self.node(*client).receiver == id));
         let link_ends: Vec<Point> =
             linked.filter(|other| *other != id).map(|other| self.position(other)).collect();
         let crossings = |rect: &Rect| {

@@ -11,11 +11,13 @@ use scene::{Point, Rect};
 type Positions = [&'static [(f32, f32)]; 2];
 
 const WIDE: Positions = [
-    &[(0.5, 0.5), (0.68, 0.0), (0.68, 1.0), (0.0, 0.5)],
+    &[(0.45, 0.5), (0.72, 0.0), (0.72, 1.0), (0.0, 0.5)],
     &[(0.16, 0.14), (0.16, 0.86), (1.0, 0.86)],
 ];
-const NARROW: Positions =
-    [&[(0.86, 0.5), (0.4, 0.0), (0.4, 1.0), (0.0, 0.5)], &[(0.0, 0.0), (0.0, 1.0), (1.0, 0.6)]];
+const NARROW: Positions = [
+    &[(0.72, 0.5), (0.36, 0.0), (0.36, 1.0), (0.0, 0.5)],
+    &[(0.14, 0.0), (0.14, 1.0), (1.0, 0.55)],
+];
 
 /// The width and the height of a client with its texts.
 const WIDE_CLIENT: (f32, f32) = (116.0, Client::HEIGHT);

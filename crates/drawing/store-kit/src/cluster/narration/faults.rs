@@ -19,8 +19,7 @@ impl Narrator<'_> {
             if (before.is_partitioned, &before.components, before.one_way)
                 != (after.is_partitioned, &after.components, after.one_way)
             {
-                let cue = self.network_change(after).about(self.all_servers());
-                cues.push(cue.showing(self.missed_values(after.at)));
+                cues.push(self.network_change(after).about(self.all_servers()));
             }
             before = after;
         }
@@ -69,7 +68,13 @@ impl Narrator<'_> {
         let (partition, link_down) = (tr!("partition"), tr!("link down"));
         match (network.one_way, &network.components[..]) {
             _ if !network.is_partitioned => {
-                cue(CueKind::Heal, tr!("The partition heals."), tr!("healed"))
+                let missed = self.missed_values(network.at);
+                let text = if missed.is_empty() || self.report.record.initial_write.is_none() {
+                    tr!("The partition heals.")
+                } else {
+                    tr!("The partition heals, and the missing copies are sent again.")
+                };
+                cue(CueKind::Heal, text, tr!("healed")).showing(missed)
             }
             (Some(OneWay::Only(from, to)), _) => {
                 let text = tr!(
