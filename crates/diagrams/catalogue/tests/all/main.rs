@@ -1,5 +1,6 @@
 //! The diagrams, through their public interface.
 
+mod actors;
 mod agreeing_texts;
 mod agreement_causes;
 mod all_diagrams;
@@ -50,6 +51,7 @@ mod follow_ups;
 mod forgery;
 mod frontier;
 mod frontier_causes;
+mod ghosts;
 mod guarantees;
 mod guarantees_causes;
 mod guarantees_levels;
@@ -104,6 +106,7 @@ mod quorums;
 mod quorums_causes;
 mod random_runs;
 mod random_use;
+mod replays;
 mod resting;
 mod scene_stays;
 mod scripted_controls;
