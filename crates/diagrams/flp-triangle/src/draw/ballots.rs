@@ -168,7 +168,12 @@ fn draw_process(
     };
     let (name, was_down) = (&marked(node), picture.has_crashed(node));
     let process = Node { target: actor(node), name, value, status, was_down };
-    let body = process.draw(scene, layout.centre(node), layout.radius, Side::Below);
+    let body = Rect::around(layout.centre(node), layout.radius, layout.radius);
+    cast::node_body(scene, body, &process.value, status);
+    // The other sides belong to the messages.
+    if !process.draw_name(scene, body, &[Side::Below], &|rect| rect.center().y < layout.roles.y) {
+        scene.report_dropped(&[name]);
+    }
     let description = text::narrator(picture.params, picture.run).describe_process(node);
     scene.add_hit(Hit::new(process.target, &description, body).symbol(symbol));
 

@@ -8,7 +8,7 @@ use super::{LATE, MESSAGE, Picture, glyph};
 use crate::finding::{Finding, Progress};
 use crate::protocol::{Msg, Protocol, State};
 use crate::traffic::{Flight, HELD_PERCENT};
-use diagram_kit::agreement::{ObservableConsensus as _, SketchedConsensus as _};
+use diagram_kit::agreement::{ObservableConsensus as _, SketchedConsensus as _, actor};
 use diagram_kit::cast::{self, Fill, Line, MESSAGE_RADIUS, Message, Value, aside, progress};
 use diagram_kit::lanes::LOST;
 use figure::RunTarget;
@@ -131,7 +131,10 @@ fn draw_losses(picture: &Picture<'_>, ring: &Ring, scene: &mut Scene) -> Option<
     let (report, mut note) = (picture.report(), None);
     let mut losses = report.marked_losses();
     if !losses.is_empty() && Finding::of(&report).progress == Progress::Running {
-        losses.retain(|(at, ..)| picture.now() < *at + picture.params.latency / 4);
+        losses.retain(|(at, _, flight)| {
+            let is_narrated = scene.beat.actors == [flight.from, flight.to].map(actor);
+            is_narrated || picture.now() < *at + picture.params.latency / 4
+        });
     }
     for (_, reason, flight) in losses {
         let (path, message) = (ring.path(flight, Some(*reason)), ring.message(flight));

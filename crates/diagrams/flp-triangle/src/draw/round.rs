@@ -148,7 +148,7 @@ impl Round<'_> {
                         tr!("{sender} sees a majority"),
                     ];
                     self.draw_note(from.offset(0.0, -LINE), Anchor::Middle, &notes, scene);
-                    tr!("“majority”").to_owned()
+                    tr!("report {value}")
                 }
                 Payload::Proposal(None) => {
                     let notes = [tr!("{sender} has 1 and 0: a tie"), tr!("{sender} sees a tie")];
@@ -160,7 +160,7 @@ impl Round<'_> {
                         ];
                         self.draw_note(to.offset(-6.0, LINE * 0.8), Anchor::End, &notes, scene);
                     }
-                    tr!("“tie”").to_owned()
+                    tr!("report {value}", value = "?")
                 }
                 _ => tr!("vote {value}", value = vote),
             };

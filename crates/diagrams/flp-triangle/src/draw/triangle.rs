@@ -119,13 +119,20 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLay
     drawing.draw_round_trips(picture.now(), scene);
     let field = field.inset(0.0, if drawing.is_narrow() { 4.0 } else { field.h * 0.03 });
     let knobs = spots.map(|at| Rect::around(at, KNOB_RADIUS + 1.0, KNOB_RADIUS + 1.0));
-    processes::draw(picture, field, knobs, scene);
     let at = picture.dragged_knob.unwrap_or(knob);
     let is_impossible = Witness::of(picture.params) == Witness::Impossible;
-    if !is_impossible && picture.report().voids_guarantees() {
-        glyph::plain_knob(scene, at, KNOB_RADIUS);
-    } else {
-        glyph::knob(scene, at, (KNOB_RADIUS, is_impossible));
+    let draw_knob = |scene: &mut Scene| {
+        if !is_impossible && picture.report().voids_guarantees() {
+            glyph::plain_knob(scene, at, KNOB_RADIUS);
+        } else {
+            glyph::knob(scene, at, (KNOB_RADIUS, is_impossible));
+        }
+    };
+    // The messages pass in front of the knob, unless the reader holds it.
+    draw_knob(scene);
+    processes::draw(picture, field, knobs, scene);
+    if picture.dragged_knob.is_some() {
+        draw_knob(scene);
     }
     let label = tr!("Your choice: drag it to an edge, or back to “All three”");
     scene.add_hit(
