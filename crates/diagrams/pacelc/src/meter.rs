@@ -104,7 +104,7 @@ impl Quantity {
             _ if is_large => 14.0,
             _ => 10.0,
         };
-        let area = area.centered(area.w, if is_large { 42.0 } else { 32.0 });
+        let (room, area) = (area, area.centered(area.w, if is_large { 42.0 } else { 32.0 }));
         let [line, row] = area.rows([Share(1.0), Fixed(height)], 1.0);
         let style = TextStyle::new(if is_large { 21.0 } else { 15.0 }).bold().token(token);
         let number = self.text(tally);
@@ -127,7 +127,7 @@ impl Quantity {
                 .and_then(|it| Some((it, Tally { median_read: earlier, ..tally }.median_text()?)));
             if let Some((earlier, text)) = before.filter(|(_, text)| *text != self.text(tally)) {
                 let share = earlier.as_s_f64() / full.max(Time::us(1)).as_s_f64();
-                draw_ghost(row, bar, (share as f32, &text), scene);
+                draw_ghost(row, room, (share as f32, &text), scene);
             }
             return;
         }
@@ -159,20 +159,18 @@ impl Quantity {
     }
 }
 
-/// Draws the earlier length of a `bar`, as a share of its `row`, and its earlier latency if that fits.
-fn draw_ghost(row: Rect, bar: Rect, (share, time): (f32, &str), scene: &mut Scene) {
-    let ghost = Rect { w: (row.w * share.min(1.0)).max(2.0), ..row };
-    scene.ghost_bar(ghost);
-    let (text, style) = (tr!("before: {time}"), TextStyle::new(13.0).muted());
-    let after = Point::new(bar.union(ghost).right() + 5.0, row.center().y);
-    let room = row.inset(0.0, -3.0);
-    if try_fit(scene, room, after, &[&text], style).is_none() && row.h >= style.font.size {
-        // The label then goes into the part of the ghost that the bar has left, or onto the bar.
-        let rest = try_fit(scene, room, Point { x: bar.right() + 5.0, ..after }, &[&text], style);
-        let on_bar = style.end().token(scene::tokens::text_on(Token::Orange));
-        if rest.is_none() {
-            let (at, room) = (after.offset(-9.0, 0.0), bar.inset(0.0, -3.0).split_left(ghost.w).1);
-            try_fit(scene, room, at, &[&text], on_bar);
-        }
-    }
+/// Draws the earlier length of a bar below it, as a share of its `row`. The earlier latency follows
+/// if it fits into the meter's `room`.
+fn draw_ghost(row: Rect, room: Rect, (share, time): (f32, &str), scene: &mut Scene) {
+    let ghost = Rect::new(row.x, row.bottom() + 1.0, (row.w * share.min(1.0)).max(2.0), 3.0);
+    scene.rect(ghost, 1.0, Style::fill(Token::Gray));
+    let (at, style) = (Point::new(row.x, ghost.bottom() + 8.0), TextStyle::new(13.0).muted());
+    // The next meter has the same margin above its number as this one has below its bar.
+    try_fit(
+        scene,
+        room.inset(-1.0, row.bottom() - room.bottom()),
+        at,
+        &[&tr!("before: {time}")],
+        style,
+    );
 }

@@ -333,8 +333,8 @@ fn the_labels_of_a_race_agree_with_each_other() {
     let mut unread = crate::helpers::run("latency?level=index&pace=manual&len=3s&ev=ic1-1@0.6");
     let texts = crate::first_screen::main_texts(&mut unread);
     assert_eq!(texts.iter().filter(|text| text.contains("~ marks a prediction")).count(), 1);
-    assert_eq!(count("level=epaxos", "2 round trips of 166"), 1, "the read takes 332 ms");
-    assert_eq!(count("level=bounded&refuse=on", "refused"), 1);
+    assert_eq!(count("level=epaxos", "2 × 166"), 1, "the read takes 332 ms");
+    assert_eq!(count("level=bounded&refuse=on", "refused"), 2, "the stopwatch and the client");
 }
 
 #[test]

@@ -79,9 +79,9 @@ impl Figure {
 
     /// Returns true if the control run has the story `cues`, and this run's result at the time `at`.
     fn matches_control(&self, control: &dyn Instance, cues: &[Cue], at: Time) -> bool {
-        // A fault changes the random delays of later messages. A retry costs more than that.
+        // A fault changes the random delays of later messages. A retry costs more than one delay.
         let delays = cues.iter().flat_map(|cue| &cue.key_messages).map(|it| it.ended - it.sent);
-        let tolerance = delays.min().unwrap_or_default();
+        let tolerance = delays.max().unwrap_or_default();
         let is_near = |a: Time, b: Time| a.max(b) - a.min(b) <= tolerance;
         let moment = resting_time(control, control.computed_until().min(at + tolerance));
         let Some(moment) = moment.filter(|moment| is_near(*moment, at)) else { return false };

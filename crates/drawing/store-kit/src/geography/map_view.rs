@@ -4,6 +4,7 @@
 use super::pins::move_apart;
 use super::trip::{BADGE_RADIUS, LEGS_MAX, Leg, Term, Trip, draw_badge, draw_terms};
 use super::{Map, Pins, Projection, ROUTE, Sites};
+use crate::cluster::client_box::ClientBox;
 use crate::cluster::{ClusterMonitor, MessageKind, ObservableStore, Role, Run, message_style};
 use diagram_kit::cast::{self, Fill, Message, Value};
 use diagram_kit::parts::label::{extent, is_free, try_fit};
@@ -77,11 +78,13 @@ impl<S: ObservableStore> MapView<'_, S> {
             TextStyle::new(13.0).bold(),
         );
         self.draw_links(&trip, &pins, scene);
-        let mut marks = self.draw_route(&trip, &pins, radius, scene);
+        let mut marks = self.draw_route(&trip, &pins, scene);
         marks.extend(self.better_leader.map(|region| points[region]));
         let mut terms = trip.terms(self.shows_latency);
         terms.extend(self.draw_better_route(&points, &pins, scene));
-        pins.draw(self.run, self.monitor, None, scene);
+        // Under steady traffic, the client is already busy with a later request than the heading's.
+        let blank = ClientBox { activity: Default::default(), token: Token::Muted };
+        pins.draw(self.run, self.monitor, (!self.is_scripted).then_some(&blank), scene);
         let is_unused = |region: &usize| !scene.print && !sites.servers.contains(region);
         let unused: Vec<usize> = (0..regions.len()).filter(is_unused).collect();
         marks.extend(unused.iter().map(|region| points[*region]));
@@ -188,13 +191,7 @@ impl<S: ObservableStore> MapView<'_, S> {
     }
 
     /// Draws the arrows of the request, and returns the points that names must keep clear of.
-    fn draw_route(
-        &self,
-        trip: &Trip<'_>,
-        pins: &Pins<'_>,
-        radius: f32,
-        scene: &mut Scene,
-    ) -> Vec<Point> {
+    fn draw_route(&self, trip: &Trip<'_>, pins: &Pins<'_>, scene: &mut Scene) -> Vec<Point> {
         let home = self.sites.home(self.sites.own_client_index);
         let add_hit = |from: NodeId, to: NodeId, scene: &mut Scene| {
             let label = tr!("Your last request waited for this message");
@@ -204,8 +201,8 @@ impl<S: ObservableStore> MapView<'_, S> {
         let mut marks = Vec::new();
         for leg in &trip.legs {
             let (sender, receiver) = leg.first.ends;
-            let (from, to) = (pins.of(sender), pins.of(receiver));
-            let [start, end] = [from.toward(to, radius + 5.0), to.toward(from, radius + 5.0)];
+            let (from, to) = pins.path(self.monitor, leg.first.ends, false);
+            let [start, end] = [from.toward(to, 5.0), to.toward(from, 5.0)];
             for (from, to) in [(start, end), (end, start)].into_iter().take(leg.messages as usize) {
                 let (dx, dy) = sideways(from, to, LANE_OFFSET);
                 draw_arrow(from.offset(dx, dy), to.offset(dx, dy), scene);
