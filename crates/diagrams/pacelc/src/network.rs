@@ -22,8 +22,6 @@ use store_kit::setups::ProductStore;
 
 /// The space between two groups, as a share of the distance between two replicas of one group.
 const GROUP_GAP: f32 = 0.35;
-/// The height of a replica's name.
-const NAME_HEIGHT: f32 = 17.0;
 /// The smallest radius that has room for the word "new" or "old".
 const WORD_RADIUS_MIN: f32 = 14.0;
 
@@ -49,7 +47,8 @@ impl Network<'_> {
             false => area.inset(10.0, 6.0).rows([Fixed(text.font.size + 6.0), Share(1.0)], 3.0),
         };
         scene.fit_text(question, &wordings, text.bold().middle());
-        let [row, _, names] = row.rows([Share(1.0), Fixed(NAME_HEIGHT), Fixed(16.0)], 1.0);
+        let name_height = if cast::fills_page(scene) { 22.0 } else { 18.0 };
+        let [row, _, names] = row.rows([Share(1.0), Fixed(name_height), Fixed(16.0)], 0.0);
         let (order, positions, pitch) = self.arrange(row);
         let radius = node_radius(scene, (pitch / 2.0 - 3.0).min(row.h / 2.0 - 1.0).max(2.0));
         for pair in order.windows(2) {
@@ -107,7 +106,10 @@ impl Network<'_> {
         };
         let state = state.unwrap_or_default();
         let is_newest = newest.is_some() && value == newest;
-        let age = match value {
+        // A narrow picture needs the room below the replicas for the note that invites a click.
+        let is_name_inside = scene.is_narrow() && !is_crashed;
+        let content = match value {
+            _ if is_name_inside => &name,
             Some(NEVER_WRITTEN) => "\u{2013}",
             _ if value.is_none() || radius < WORD_RADIUS_MIN => "",
             _ if is_newest => tr!("value" => "new"),
@@ -115,8 +117,8 @@ impl Network<'_> {
         };
         let replica = Node {
             target: RunTarget::Process(&name).into(),
-            name: &name,
-            value: cast::Value::new(age, if is_newest { Fill::Solid } else { Fill::Hollow }),
+            name: if is_name_inside { "" } else { &name },
+            value: cast::Value::new(content, if is_newest { Fill::Solid } else { Fill::Hollow }),
             status: status(self.run, id, NodeSet::default()),
             was_down: false,
         };
