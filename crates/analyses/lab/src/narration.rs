@@ -37,7 +37,8 @@ impl Transcript {
     #[must_use]
     pub fn of(figure: &Figure) -> Self {
         let now = figure.now();
-        let (mut cues, reason) = (figure.narration().cues, figure.reason());
+        let (narration, reason) = (figure.narration(), figure.reason());
+        let mut cues = [narration.preparation, narration.cues].concat();
         cues.retain(|cue| cue.at <= now);
         cues.iter_mut().for_each(|cue| cue.basis.events.push(cue.at));
 

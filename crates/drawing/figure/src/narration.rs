@@ -208,6 +208,9 @@ impl Cue {
 pub struct Narration {
     /// The cues, in strictly increasing order of time.
     pub cues: Vec<Cue>,
+    /// The cues before the [start of the story](Self::story_start), which playback skips.
+    #[serde(skip)]
+    pub preparation: Vec<Cue>,
     /// Times in the run, each with the milliseconds after which automatic playback reaches it.
     /// Both increase strictly, and the speed is constant between two entries.
     #[cfg_attr(feature = "types", ts(type = "[number, number][]"))]
@@ -218,9 +221,15 @@ impl Narration {
     /// Orders a diagram's cues, and derives the pace of a run that ends at `end`.
     #[must_use]
     pub fn new(mut cues: Vec<Cue>, end: Time) -> Self {
-        let start = cues.iter().find(|cue| cue.starts_story && cue.at <= end).map(|cue| cue.at);
-        cues.retain(|cue| (start.unwrap_or(Time::ZERO)..=end).contains(&cue.at));
+        cues.retain(|cue| cue.at <= end);
         machine::sort_by_key(&mut cues, |cue| cue.at);
+        let start = cues.iter().find(|cue| cue.starts_story).map_or(Time::ZERO, |cue| cue.at);
+        let story = cues.split_off(cues.partition_point(|cue| cue.at < start));
+        Self { preparation: Self::paced(cues, end).cues, ..Self::shortened(story, end) }
+    }
+
+    /// Paces a sorted list of cues, without those that would make playback too long.
+    fn shortened(mut cues: Vec<Cue>, end: Time) -> Self {
         // Remove optional cues one at a time, from the last. If a few removals are not enough,
         // remove all of them.
         for _ in 0..OPTIONAL_TRIES {
@@ -246,7 +255,7 @@ impl Narration {
             is_simultaneous
         });
         let pace = pace::of(&cues, end);
-        Self { cues, pace }
+        Self { cues, preparation: Vec::new(), pace }
     }
 
     /// Makes playback skip the time before `start`, in which the narration must have no cue.
@@ -289,7 +298,7 @@ impl Narration {
     /// Returns the cue that describes the time `now`.
     #[must_use]
     pub fn cue_at(&self, now: Time) -> Option<&Cue> {
-        self.cues.iter().rfind(|cue| cue.at <= now)
+        self.preparation.iter().chain(&self.cues).rfind(|cue| cue.at <= now)
     }
 
     /// Returns the time at which playback pauses to show the effect of an action at `from`. That is

@@ -269,8 +269,10 @@ fn an_available_store_is_not_likened_to_etcd_and_names_no_key() {
 }
 
 #[test]
-fn no_tag_covers_the_cross_of_a_refusal() {
-    let mut cap = after_change("cap", "mode", "cp");
+fn no_tag_covers_the_client_of_a_refusal() {
+    let mut cap = crate::helpers::released_opening("cap");
+    cap.adjust("mode", "cp");
+    while cap.work(10_000) {}
     let moment = cap.adjust("lat", "500ms").moment.expect("a moment");
     finish(&mut cap);
     cap.seek(moment);

@@ -311,3 +311,22 @@ fn a_crash_that_stopped_a_copy_stays_marked_after_the_restart() {
     };
     assert_eq!([marks("xB@0.9,rB@1.1"), marks("xB@0.5,rB@0.6")], [(true, 1), (false, 0)]);
 }
+
+#[test]
+fn a_lost_request_is_narrated_with_its_retry() {
+    let mut cap = opening();
+    cap.adjust("loss", "25%");
+    finish(&mut cap);
+    let cues = cap.narration().cues;
+    assert!(cues.iter().any(|cue| cue.text == "The request is lost. Client 1 waits, and retries."));
+}
+
+#[test]
+fn a_commit_shows_its_full_quorum_and_a_pre_vote_is_no_rival_of_the_leader() {
+    let link = lessons::of("cap").first_example().link.replace("mode=ap", "mode=cp");
+    let mut cap = open_at(&link, Time::ms(1_601));
+    assert!(!shows(&draw(&mut cap, "cluster", PAGE), "candidate"));
+    let cues = cap.narration().cues;
+    cap.seek(cues.iter().find(|cue| cue.kind == figure::CueKind::Commit).expect("a commit").at);
+    assert!(shows(&draw(&mut cap, "cluster", PAGE), "3 of 3 copies"));
+}

@@ -24,7 +24,10 @@ fn means(figure: &mut Figure) -> Vec<f64> {
 }
 
 fn adjusted(id: &str, changes: &[(&str, &str)]) -> Figure {
-    let mut figure = opening(id);
+    changed(opening(id), changes)
+}
+
+fn changed(mut figure: Figure, changes: &[(&str, &str)]) -> Figure {
     for (key, value) in changes {
         assert_eq!(figure.adjust(key, value).warning, None);
     }
@@ -122,7 +125,8 @@ fn slow_votes_are_explained_and_a_longer_election_timeout_fixes_them() {
 
 #[test]
 fn an_available_store_that_fails_at_high_latency_explains_the_cause() {
-    let report = adjusted("cap", &[("r", "2"), ("w", "2"), ("lat", "500ms")]).report();
+    let changes = [("r", "2"), ("w", "2"), ("lat", "500ms")];
+    let report = changed(crate::helpers::released_opening("cap"), &changes).report();
     let explanation = report.explanation.expect("a cause");
     assert!(explanation.cause.contains("1 s, but a client waits only 200 ms"), "{explanation:?}");
     assert_eq!(report.headline.title, "Not available");

@@ -131,7 +131,7 @@ impl Figure {
         if let Some(drawing) = self.drawing(view)
             && let Ok(sheet) = self.sheet()
         {
-            return Narration { cues: Vec::new(), pace: (drawing.pace)(sheet, chosen) };
+            return Narration { pace: (drawing.pace)(sheet, chosen), ..Narration::default() };
         }
         let outcome = chosen.or_else(|| self.instance.outcome(self.computed_until()).moment());
         let end = outcome.filter(|at| *at > Time::ZERO).unwrap_or_else(|| self.end());

@@ -89,6 +89,7 @@ mod tests {
         let reached = [100, 102, 300, 302].map(|ms| narration.ms_until(Time::ms(ms)));
         assert_eq!(reached, [0, 1, 2, 3].map(|count| 1 + count * KEY_MESSAGE_MS));
         assert_eq!((narration.story_start(), narration.cues.len()), (Time::ms(100), 2));
+        assert_eq!(narration.cue_at(Time::ms(50)).map(|cue| &*cue.text), Some("Elect."));
     }
 
     #[test]

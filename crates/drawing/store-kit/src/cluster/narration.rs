@@ -20,7 +20,7 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Outcome, Pace};
 use protocols::store::reason::Reason;
 use scene::Target;
-use sim::{Input, Intervention};
+use sim::{Input, Intervention, LossReason};
 
 /// The narrator of a store's run. A diagram uses [`Narrator::all`], or combines some of the parts
 /// with cues of its own.
@@ -140,8 +140,8 @@ impl<'a> Narrator<'a> {
         self.request_cues(false)
     }
 
-    /// Returns the cues of [`Self::requests`]. `with_commits` adds those of scripted commits.
-    fn request_cues(&self, with_commits: bool) -> Vec<Cue> {
+    /// Returns the cues of [`Self::requests`]. `is_detailed` adds those of scripted commits and retries.
+    fn request_cues(&self, is_detailed: bool) -> Vec<Cue> {
         let violation = self.report.linearizability_violation();
         let pair = violation.and_then(|found| found.ordered_pair(self.report.operations()));
         let (mut cues, mut reported) = (Vec::new(), Vec::new());
@@ -149,7 +149,7 @@ impl<'a> Narrator<'a> {
             let completes_violation = pair.is_some_and(|(_, later)| later == index);
             if self.is_requested(operation) {
                 cues.extend(self.request(operation));
-                if with_commits
+                if is_detailed
                     && self.is_scripted
                     && let Some(commit) = self.commit(operation)
                     && let Some(invocation) = cues.last_mut()
@@ -157,6 +157,7 @@ impl<'a> Narrator<'a> {
                     invocation.is_outcome = false;
                     cues.push(commit);
                 }
+                cues.extend(self.retries(operation).into_iter().filter(|_| is_detailed));
             } else if completes_violation || operation.stale.is_some() || has_failed(operation) {
                 let last_network_change = connectivity_at(self.report.record, operation.invoked).at;
                 let kind = (last_network_change, has_failed(operation));
@@ -221,6 +222,28 @@ impl<'a> Narrator<'a> {
             Some(response) => vec![invocation, response],
             None => vec![invocation.outcome()],
         }
+    }
+
+    /// Returns a cue for the retry that follows each random loss of a scripted request or its answer.
+    pub fn retries(&self, request: &ClientOperation) -> Vec<Cue> {
+        let (client, messages) = (request.id.client, self.report.request_messages(request));
+        let retry = |lost: &&LoggedMessage| {
+            let name = self.name(client);
+            let text = match lost.loss? {
+                LossReason::Random if lost.from == client => {
+                    tr!("The request is lost. {name} waits, and retries.")
+                }
+                LossReason::Random if lost.to == client => {
+                    tr!("The answer is lost. {name} waits, and retries.")
+                }
+                _ => return None,
+            };
+            let at = lost.ended?;
+            let is_retried = messages.iter().any(|it| it.from == client && it.sent >= at);
+            is_retried
+                .then(|| Cue::new(CueKind::ClientsRetrying, at, text).about(self.actors([client])))
+        };
+        messages.iter().filter_map(retry).collect()
     }
 
     /// Returns the time, the leader and the holders of a write's commit, if a majority stored the

@@ -287,7 +287,7 @@ impl<S: ObservableStore> MapView<'_, S> {
         };
         for (text, fill) in [(tr!("new value"), Fill::Solid), (tr!("old value"), Fill::Hollow)] {
             item(text, &|at, scene| {
-                _ = cast::disc(scene, Rect::around(at, 5.5, 5.5), &Value::new("", fill))
+                _ = cast::disc(scene, Rect::around(at, 5.5, 5.5), &Value::new("", fill));
             });
         }
         if has_unused_regions {

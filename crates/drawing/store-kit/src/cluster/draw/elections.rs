@@ -29,8 +29,19 @@ pub fn candidates(input: &ViewInput<'_>) -> NodeSet {
         let first = since.find(|event| matches!(event.kind, EventKind::StartedElection(_)));
         first.is_some_and(|it| it.node == id && snapshot.at < it.at + input.message_window / 5)
     };
+    // A replica that asks for pre-votes keeps its term, and is no rival of a leader that it can hear.
+    let term = |id: NodeId| snapshot.nodes[id.index()].log.as_ref().map(|log| log.term);
+    let has_leader = |id: NodeId| {
+        snapshot.all_servers().iter().any(|other| {
+            let node = &snapshot.nodes[other.index()];
+            (node.status, node.server.role) == (ProcessStatus::Running, Role::Leader)
+                && term(id).is_some_and(|own| term(other) >= Some(own))
+                && !snapshot.blocked_links.is_blocked(other, id)
+        })
+    };
     let is_shown = |id: &NodeId| {
         snapshot.nodes[id.index()].server.role == Role::Candidate
+            && !has_leader(*id)
             && (can_win(snapshot, *id) || is_first(*id))
     };
     snapshot.all_servers().iter().filter(is_shown).collect()

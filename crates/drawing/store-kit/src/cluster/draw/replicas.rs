@@ -18,6 +18,7 @@ use diagram_kit::parts::text::attributes;
 use diagram_kit::target::ClusterTarget;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
+use protocols::store::reason::Reason;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
 const SMALL: TextStyle = TextStyle::new(13.0);
@@ -305,7 +306,9 @@ impl LargeCluster<'_> {
     fn draw_quorum(&self, scene: &mut Scene, id: NodeId) {
         let node = self.node(id);
         let Some(log) = &node.log else { return };
-        let Some((received, needed)) = log.quorum else { return };
+        let Some((received, needed)) = log.quorum.or_else(|| self.completed_quorum(id)) else {
+            return;
+        };
         let is_writing = self.input.is_scripted
             && node.server.role == Role::Leader
             && log.entries.last().is_some_and(|it| matches!(it.content, EntryContent::Write(..)));
@@ -327,6 +330,25 @@ impl LargeCluster<'_> {
         scene.text_middle(at.offset(0.0, -10.0), title, SMALL.middle());
         let reply = Value { tint: Some(token), ..Value::new("", Fill::Solid) };
         cast::slots(scene, at.offset(0.0, 8.0), needed, &vec![reply; received]);
+    }
+
+    /// Returns the full quorum of a scripted write that a leader has committed, until the client
+    /// has the answer.
+    fn completed_quorum(&self, leader: NodeId) -> Option<(usize, usize)> {
+        let now = self.input.snapshot.at;
+        let requests = self
+            .input
+            .analysis
+            .operations()
+            .iter()
+            .take_while(|it| self.input.is_scripted && it.invoked <= now);
+        let write = requests.filter(|it| it.ended_by(now).is_none()).last()?;
+        self.input.record.reasons_during(write.invoked, now).iter().find_map(|it| match *it {
+            (_, node, Reason::Committed(id, holders)) if (node, id) == (leader, write.id) => {
+                Some((holders.len(), holders.len()))
+            }
+            _ => None,
+        })
     }
 
     fn label_timer(&self, scene: &mut Scene, id: NodeId) {

@@ -101,7 +101,7 @@ pub fn draw_state_mark(scene: &mut Scene, (at, radius): (Point, f32), node: &Pro
     match (node.status, node.server.role) {
         (ProcessStatus::Running, Role::Leader) => scene.circle(at, radius + ROLE_GAP, ring),
         (ProcessStatus::Running, Role::Candidate) => {
-            scene.circle(at, radius + ROLE_GAP, ring.dashed())
+            scene.circle(at, radius + ROLE_GAP, ring.dashed());
         }
         _ => {}
     }
