@@ -186,9 +186,11 @@ fn a_line_cuts_the_network_and_a_click_on_the_zigzag_heals_it() {
     reader.wait_for_targets();
     let ((ax, ay), (bx, by)) = (reader.centre_of("Replica A"), reader.centre_of("Replica B"));
     let (x, y) = (ax.midpoint(bx), ay.midpoint(by));
-    reader.drag(&[(x - 10.0, y - 80.0), (x, y + 5.0), (x + 10.0, y + 80.0)]);
+    // The line crosses the link between A and B at a right angle.
+    let (dx, dy) = ((ay - by) / 4.0, (bx - ax) / 4.0);
+    reader.drag(&[(x - dx, y - dy), (x, y), (x + dx, y + dy)]);
     assert_eq!(reader.interventions(), ["partition B from the others"]);
     reader.seek(1.0);
-    reader.drag(&[(x, y - 80.0)]);
+    reader.drag(&[reader.hover_over("Messages between the sides").expect("the zigzag")]);
     reader.wait_for_text(".say", "heal the partition");
 }
