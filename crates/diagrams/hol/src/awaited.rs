@@ -43,6 +43,14 @@ pub fn own_missing_packet<'a>(
     missing_packet(lane, workload.frame(missing), at)
 }
 
+/// Returns the displayed number of the packet that first carried a packet's part of `bytes`.
+pub fn original_number(lane: &Lane, packet: &PacketRecord, bytes: Range<u32>) -> u32 {
+    let part = packet.data.iter().find(|it| it.start < bytes.end && bytes.start < it.end);
+    let byte = part.filter(|_| packet.is_retransmission).map(|it| it.start.max(bytes.start));
+    let first = byte.and_then(|byte| lane.transmissions.iter().find(|it| it.data.contains(byte)));
+    first.unwrap_or(packet).shown_number()
+}
+
 /// Returns true if all bytes of a frame have arrived by `at`.
 pub fn has_arrived(lane: &Lane, frame: u32, at: Time) -> bool {
     lane.arrived[frame as usize].is_some_and(|arrived| arrived <= at)

@@ -1,7 +1,7 @@
 //! A *release*: the delivery of a stream's held frames, when the gap before them is filled.
 //!
 //! A delivery takes no time in the run. The main picture stretches it over a few packet-times, in
-//! which the held packets leave their row.
+//! which the held packets turn green in their order.
 
 use crate::run::Lane;
 use crate::target::{HolTarget, lane_target};
@@ -9,8 +9,8 @@ use machine::Time;
 use protocols::transport::TransportConfig;
 use scene::Target;
 
-/// The number of packet-times in which the held packets leave.
-const PACKET_TIMES: u64 = 4;
+/// The number of packet-times in which the held packets turn green.
+pub const PACKET_TIMES: u64 = 4;
 
 /// The held frames of one stream that are delivered together.
 pub struct Release {
@@ -20,7 +20,7 @@ pub struct Release {
     pub arrived: Time,
     /// The time of the delivery.
     pub at: Time,
-    /// The time at which the last packet has left the picture.
+    /// The time at which the picture has finished showing the delivery.
     pub until: Time,
 }
 

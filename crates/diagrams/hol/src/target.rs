@@ -4,7 +4,7 @@
 //! missing, or was waiting in the receive buffer. Indices count from 0, and texts count from 1.
 
 use self::HolTarget::{Delivered, Missing, Packet, Stream, Waiting};
-use super::awaited::{awaited_number, awaited_packet};
+use super::awaited::{awaited_number, awaited_packet, original_number};
 use super::bars::{Bar, bars};
 use super::measure::Measurements;
 use super::report::TRANSPORTS;
@@ -191,6 +191,10 @@ impl<'a> ResolvedTarget<'a> {
             Some(_) => tr!("Sent at {sent} s, lost at {ended} s, by chance."),
         };
         let mut out = paragraph(&[&identity, &content, &outcome]);
+        let original = original_number(lane, record, 0..u32::MAX);
+        if original != number {
+            out = sentences(&out, &tr!("It resends the data of packet {original}."));
+        }
         let retransmission = lane.transmissions[self.index as usize + 1..]
             .iter()
             .filter(|other| other.is_retransmission && other.sent <= now)

@@ -6,7 +6,7 @@ use crate::slider_helpers::{means, sampled_run};
 use content::lessons;
 use figure::{Frame, Tone};
 use machine::Time;
-use scene::Scene;
+use scene::{Item, Point, Scene};
 
 #[test]
 fn the_curves_show_the_mean_delays_of_the_figure() {
@@ -101,7 +101,7 @@ fn a_change_rests_on_the_whole_stall_and_only_the_caption_counts_its_streams() {
 }
 
 #[test]
-fn held_packets_leave_when_the_gap_is_filled() {
+fn held_packets_are_delivered_when_the_gap_is_filled() {
     let mut figure = run("hol?loss=0%&ev=d20@0");
     for size in SIZES {
         let mut places = |ms, prefix: &str, symbol: &str| -> Vec<f32> {
@@ -117,4 +117,32 @@ fn held_packets_leave_when_the_gap_is_filled() {
         assert_eq!(leaving.each_ref().map(Vec::len), [0, 5, 5, 0]);
         assert!(leaving[1].iter().zip(&leaving[2]).all(|(early, late)| early + 20.0 < *late));
     }
+}
+
+/// Returns the places of a text in the main picture at a time, with those of TCP first.
+fn places_of(query: &str, ms: u64, wanted: &str) -> Vec<Point> {
+    let mut figure = run(&format!("hol?loss=0%&{query}"));
+    figure.seek(Time::ms(ms));
+    let place = |item: &Item| match item {
+        Item::Text { at, text, .. } if text == wanted => Some(*at),
+        _ => None,
+    };
+    draw(&mut figure, 0, (902.0, 460.0)).items.iter().filter_map(place).collect()
+}
+
+#[test]
+fn a_loss_its_held_packets_and_its_retransmission_stay_in_order_under_one_number() {
+    for (query, ms) in [("ev=d20@0", 790), ("ev=d20@0", 820), ("ev=d20@0&mode=window", 1_230)] {
+        let [lost, next, later] = ["21", "25", "29"].map(|it| places_of(query, ms, it));
+        let row = [lost[0], next[0], later[0], lost[1]];
+        assert!(row.is_sorted_by(|a, b| a.x < b.x && (a.y - b.y).abs() < 1.0), "{query}: {row:?}");
+    }
+}
+
+#[test]
+fn a_loss_is_named_beside_its_own_row_or_with_its_stream() {
+    let [name, packet] = ["packet 4 is lost", "4"].map(|it| places_of("ev=d3@0", 300, it)[0]);
+    assert!(name.y > packet.y && name.distance(packet) < 45.0, "{name:?} {packet:?}");
+    assert_eq!(places_of("ev=d2@0", 300, "stream 3: packet 3 is lost").len(), 1);
+    assert_eq!(places_of("ev=d3@0,d4@0", 300, "packet 4 is lost").len(), 1);
 }

@@ -5,16 +5,17 @@
 //! flowed, and *bands* when it was blocked or missing. Numbered boxes on top are its packets, at
 //! their arrival times. A `Lane` is the recorded run of one transport.
 
-mod leaving;
+mod annotations;
+mod delivery;
 
 use super::{HITS_MAX, Picture};
-use crate::awaited::{awaited_number, own_missing_packet};
+use crate::awaited::{awaited_number, original_number, own_missing_packet};
 use crate::bars::bars;
+use crate::release::PACKET_TIMES;
 use crate::run::{BYTES, PacketRecord, QUIC, TCP};
 use crate::target::{HolTarget, TargetConstructor, lane_target};
 use crate::text;
 use diagram_kit::lanes::draw_axis;
-use diagram_kit::parts::label::try_fit;
 use i18n::tr;
 use machine::Time;
 use scene::layout::Lanes;
@@ -30,6 +31,8 @@ const CORNER_RADIUS: f32 = 4.0;
 const LABEL_HEIGHT: f32 = 16.0;
 /// The smallest height of a packet that shows its number.
 const NUMBERED_HEIGHT: f32 = 14.0;
+/// The largest number of numbered packets in a wide row.
+const NUMBERED_PACKETS_MAX: u64 = 14;
 /// The gap between a row and its status.
 const STATUS_GAP: f32 = 8.0;
 /// The distance between a stream's packets below which only lost packets are drawn.
@@ -46,15 +49,15 @@ enum Outcome {
     Held,
     /// The packet was held, and has been delivered since. Its outline stays at its arrival time.
     Released,
-    /// A released packet on its way out of the row.
-    Leaving,
+    /// A released packet that the arrow of its delivery has reached.
+    Delivering,
     Delivered,
 }
 
 impl Outcome {
     /// Returns true if the packet waits or has waited in the buffer.
     fn was_held(self) -> bool {
-        matches!(self, Self::Held | Self::Released | Self::Leaving)
+        matches!(self, Self::Held | Self::Released | Self::Delivering)
     }
 }
 
@@ -63,6 +66,8 @@ struct Arrival<'a> {
     /// The packet's index in the order of sending.
     index: u32,
     packet: &'a PacketRecord,
+    /// The number of the packet that first carried the data.
+    number: u32,
     /// The time at which the packet arrived, or would have arrived.
     at: Time,
     /// The time at which the packet's frame was delivered, if that has happened.
@@ -141,11 +146,23 @@ fn window(picture: &Picture<'_>, is_narrow: bool) -> (Time, Time) {
     }
     // `picture.span` is the period of the packet views. This view shows only a part of it.
     let span = (picture.span * if is_narrow { 8 } else { 12 } / 21).max(Time::us(1));
+    let span = if is_narrow { span } else { span.max(stall_span(picture)) };
     (now.saturating_sub(span), now.max(span))
+}
+
+/// Returns the period that shows a loss together with its repair, as far as the packets' numbers
+/// still fit.
+fn stall_span(picture: &Picture<'_>) -> Time {
+    let frames = picture.lanes.iter().flat_map(|lane| lane.due.iter().zip(&lane.arrived));
+    let delays = frames.filter_map(|(due, arrived)| Some((*arrived)?.saturating_sub((*due)?)));
+    let wanted = delays.max().unwrap_or(Time::ZERO) + picture.packet_time * PACKET_TIMES;
+    let turn = picture.packet_time * u64::from(picture.workload.streams);
+    wanted.min(turn * NUMBERED_PACKETS_MAX).min(picture.span)
 }
 
 /// A drawn packet that an annotation may name.
 struct DrawnPacket {
+    stream: u32,
     outcome: Outcome,
     number: u32,
     is_awaited: bool,
@@ -176,8 +193,13 @@ impl Panel<'_> {
             let blocked = self.draw_bands(stream, row, scene);
             self.draw_packets(stream, row, &mut packets, scene);
             // A band stands in for its packets if they are too crowded to be drawn.
-            let held =
-                |rect| DrawnPacket { outcome: Outcome::Held, number: 0, is_awaited: false, rect };
+            let held = |rect| DrawnPacket {
+                stream,
+                outcome: Outcome::Held,
+                number: 0,
+                is_awaited: false,
+                rect,
+            };
             if self.is_last(stream) && packets.iter().all(|packet| packet.outcome == Outcome::Lost)
             {
                 packets.extend(blocked.into_iter().map(held));
@@ -280,7 +302,8 @@ impl Panel<'_> {
                 None if packet.is_retransmission => Outcome::Resent,
                 None => Outcome::Delivered,
             };
-            arrivals.push(Arrival { index, packet, at, delivered, outcome, is_awaited });
+            let number = original_number(lane, packet, workload.frame(frame as u32));
+            arrivals.push(Arrival { index, packet, number, at, delivered, outcome, is_awaited });
         }
         // At equal times, a retransmission comes first.
         machine::sort_by_key(&mut arrivals, |arrival| {
@@ -340,16 +363,20 @@ impl Panel<'_> {
         let margin = ((row.h - NUMBERED_HEIGHT) / 2.0).max(0.0).min(row.h * 0.13);
         let shape = Rect { w: width, ..row.inset(0.0, margin) };
         let placed = self.place(arrivals, row, width);
-        let trains = self.trains(stream, &placed, row, shape);
-        for (Arrival { index, packet, outcome, is_awaited, .. }, x) in placed {
+        let arrows = self.draw_deliveries(stream, row, scene);
+        for (Arrival { index, packet, number, delivered, outcome, is_awaited, .. }, x) in placed {
             let rect = Rect { x, ..shape };
-            let is_covered = trains.iter().any(|it| it.covers(rect));
-            self.draw_packet(rect, outcome, (!is_covered).then(|| packet.shown_number()), scene);
+            let look = match arrows.iter().find(|(at, _)| Some(*at) == delivered) {
+                Some((_, tip)) if outcome == Outcome::Released && x <= *tip => Outcome::Delivering,
+                Some(_) if outcome == Outcome::Released => Outcome::Held,
+                _ => outcome,
+            };
+            self.draw_packet(rect, look, number, scene);
             let symbol = match outcome {
                 Outcome::Lost => "lost",
                 Outcome::Held => "waits",
                 Outcome::Resent => "again",
-                Outcome::Released | Outcome::Leaving | Outcome::Delivered => "packet",
+                Outcome::Released | Outcome::Delivering | Outcome::Delivered => "packet",
             };
             let target = lane_target(HolTarget::Packet, self.transport, index);
             let label = text::packet(workload, packet);
@@ -357,19 +384,13 @@ impl Panel<'_> {
             // A held packet is named below the last row, and the others above the first.
             let is_at_edge = if outcome.was_held() { self.is_last(stream) } else { stream == 0 };
             if is_at_edge || outcome == Outcome::Lost {
-                drawn.push(DrawnPacket {
-                    outcome,
-                    number: packet.shown_number(),
-                    is_awaited,
-                    rect,
-                });
+                drawn.push(DrawnPacket { stream, outcome, number, is_awaited, rect });
             }
         }
-        self.draw_trains(&trains, scene);
     }
 
     /// Draws a packet's box. Its number, and a cross for a loss, appear if they fit.
-    fn draw_packet(&self, rect: Rect, outcome: Outcome, number: Option<u32>, scene: &mut Scene) {
+    fn draw_packet(&self, rect: Rect, outcome: Outcome, number: u32, scene: &mut Scene) {
         let text = self.text.middle();
         let hollow = |token, width| Style::stroke(token, width).filled(Token::Surface);
         let (body, style) = match outcome {
@@ -378,7 +399,7 @@ impl Panel<'_> {
                 (Style::fill(Token::Yellow).outlined(Token::Ink, 1.25), text.token(Token::Night))
             }
             Outcome::Released => (hollow(Token::Green, 1.25).dashed(), text),
-            Outcome::Leaving => (
+            Outcome::Delivering => (
                 Style::fill(Token::Green).outlined(Token::Ink, 1.25),
                 text.token(scene::tokens::text_on(Token::Green)),
             ),
@@ -389,7 +410,7 @@ impl Panel<'_> {
         if outcome == Outcome::Released {
             scene.rect(rect, CORNER_RADIUS, Style::fill(Token::Yellow).alpha(80));
         }
-        let Some(label) = number.map(|it| it.to_string()) else { return };
+        let label = number.to_string();
         let spare_width = rect.w - text_width(&label, style.font);
         let cross = Style::stroke(Token::Surface, 2.0);
         let is_too_small = rect.h < NUMBERED_HEIGHT - 0.5 || spare_width < 3.0;
@@ -454,45 +475,5 @@ impl Panel<'_> {
         } else {
             scene.fit_text(status, &[&long, &short], self.text);
         }
-    }
-
-    /// Names one packet of each outcome beside the rows. The loss that stalls a stream comes first,
-    /// and the other names are left out where they have no room.
-    fn annotate(&self, mut packets: Vec<DrawnPacket>, scene: &mut Scene) {
-        machine::sort_by_key(&mut packets, |packet| (packet.outcome as u8, !packet.is_awaited));
-        let mut named = None;
-        for packet in &packets {
-            if named != Some(packet.outcome) && self.name_packet(packet, scene) {
-                named = Some(packet.outcome);
-            }
-        }
-    }
-
-    /// Writes a packet's outcome beside the rows. Returns false if there is no room for it.
-    fn name_packet(&self, packet: &DrawnPacket, scene: &mut Scene) -> bool {
-        let (number, rect) = (packet.number, packet.rect);
-        let (lost, short_lost) = (tr!("packet {number} is lost"), tr!("{number} lost"));
-        let (wordings, style): (&[&str], _) = match packet.outcome {
-            Outcome::Lost => (&[&lost, &short_lost], self.text.bold().token(Token::Red)),
-            Outcome::Held => (&[tr!("arrived, but held back"), tr!("held back")], self.text),
-            Outcome::Released | Outcome::Leaving => (&[tr!("delivered late")], self.text),
-            Outcome::Resent => (&[tr!("retransmitted"), tr!("resent")], self.text),
-            Outcome::Delivered => (&[tr!("delivered")], self.text),
-        };
-        let (rows, x) = (self.rows.rect, rect.x + rect.w.min(self.packet_width) / 2.0);
-        let (y, tip, end) = match packet.outcome.was_held() {
-            true => (rows.bottom() + 14.0, rect.bottom(), rows.bottom() + 5.0),
-            false => (rows.y - 14.0, rect.y, rows.y - 5.0),
-        };
-        // A narrow picture has no room to centre the names of two neighbours.
-        let places = [(x, style.middle()), (x - 12.0, style), (x + 12.0, style.end())];
-        let is_named = places.into_iter().skip(scene.is_narrow().into()).any(|(x, style)| {
-            try_fit(scene, scene.bounds(), Point::new(x, y), wordings, style).is_some()
-        });
-        // A line to an inner row would cross other packets.
-        if is_named && (tip - end).abs() < self.rows.height() {
-            scene.line(Point::new(x, end), Point::new(x, tip), Style::stroke(style.token, 1.25));
-        }
-        is_named
     }
 }
