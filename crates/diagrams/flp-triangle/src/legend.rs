@@ -57,7 +57,7 @@ const OWN: &[LegendSymbol] = &[
         scene.rect(Rect::around(MIDDLE, 13.0, 7.0), 0.0, agreement::glyph::BAND);
     }),
     symbol("crash", tr!(const "process that has crashed"), |scene| {
-        process(scene, Fill::Hollow, Status::Crashed)
+        process(scene, Fill::Hollow, Status::Crashed);
     }),
     symbol("majority", tr!(const "majority in Paxos"), |scene| {
         glyph::bracket(scene, &[MIDDLE.x - 11.0, MIDDLE.x + 11.0], MIDDLE.y - 3.0, Token::Ink);

@@ -5,15 +5,17 @@ use super::finding::stalled_since;
 use super::params::Timing;
 use super::protocol::{Msg, Protocol};
 use super::report::ReportInput;
+use super::traffic::Flight;
 use super::{competition, text};
 use diagram_kit::agreement::notation::bit;
 use diagram_kit::agreement::{
-    EventKind, FirstMessage, ObservableConsensus as _, SketchedConsensus as _, actor,
+    EventKind, FirstMessage, MessageEvent, MessageEventKind, ObservableConsensus as _,
+    SketchedConsensus as _, actor,
 };
 use diagram_kit::parts::text::paragraph;
 use figure::names::node::marked;
 use figure::run::Run as _;
-use figure::{Cue, CueKind, Fact, FactKind};
+use figure::{Cue, CueKind, Fact, FactKind, KeyMessage, RunTarget};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::consensus::Note;
@@ -81,19 +83,77 @@ impl ReportInput<'_> {
         cues
     }
 
-    /// Narrates the first message of each kind after `since`, and the first random loss. If the run
-    /// stalls, its last loss is narrated too.
+    /// Narrates the first message of each kind after `since`, and the losses.
     fn message_cues(&self, since: Time) -> Vec<Cue> {
         let end = self.record().last_decision_time(self.now).unwrap_or(self.now);
         let later = text::narrator(self.params, self.run)
             .first_messages(end)
             .filter(|(it, _)| it.sent > since);
-        let mut cues: Vec<_> =
-            later.map(|(first, msg)| self.sent_by(message_cue(first, msg), first.sender)).collect();
+        let narrate =
+            |first: &FirstMessage, msg: &Msg| self.sent_by(message_cue(first, msg), first.sender);
+        let cues = later.map(|(first, msg)| match (msg, self.deciding_vote()) {
+            // The first vote can belong to a ballot that its proposer has abandoned.
+            (Msg::Paxos(Message::Accepted(..)), Some(&Flight { sent, due, from, ref msg, .. })) => {
+                narrate(&FirstMessage { sent, due, sender: from, ..*first }, msg)
+            }
+            // A process asks because it has heard of no decision, and a delay is the better story.
+            (Msg::Paxos(Message::Query), _) => {
+                self.delay_cue(end).unwrap_or_else(|| narrate(first, msg))
+            }
+            _ => narrate(first, msg),
+        });
+        cues.chain(self.loss_cues(end)).collect()
+    }
+
+    /// Narrates the first promise that takes more than a round trip, and arrives before `end`.
+    fn delay_cue(&self, end: Time) -> Option<Cue> {
+        let latency = self.params.latency;
+        let late = self.traffic(Time::ZERO).iter().take_while(|it| it.at <= end).filter(|it| {
+            it.kind == MessageEventKind::Arrived
+                && matches!(it.flight.msg, Msg::Paxos(Message::Promise(..)))
+                && it.at > it.flight.sent + latency * 2
+        });
+        let MessageEvent { at: ended, flight, .. } = late.min_by_key(|it| it.flight.sent)?;
+        let (ends, at) = ([flight.from, flight.to], flight.sent + latency);
+        let ([name, names], message) = (ends.map(marked), Protocol::message_label(&flight.msg));
+        let text = tr!("The network delays {name}'s “{message}” to {names}.");
+        let key =
+            KeyMessage { target: RunTarget::Message(flight.id.0).into(), sent: at, ended: *ended };
+        Some(Cue::new(CueKind::MessageDelayed, at, text).about(ends.map(actor)).showing([key]))
+    }
+
+    /// Narrates the fallback of a process that has missed the report of a majority, lost at `lost`.
+    fn fallback_cue(&self, lost: Time, flight: &Flight) -> Option<Cue> {
+        let Msg::BenOr(ben_or::Msg { round, payload: Payload::Proposal(Some(_)) }) = flight.msg
+        else {
+            return None;
+        };
+        let events = self.record().events_until(self.now).iter();
+        let mut own = events.filter(|it| it.node == flight.to && it.at > lost);
+        let next_round = EventKind::Noted(Note::EnteredRound(round + 1));
+        let at = own.clone().find(|it| it.kind == next_round)?.at;
+        let value = own.find_map(|it| match it.kind {
+            EventKind::Noted(Note::Flipped(value)) if it.at == at => Some(value),
+            _ => None,
+        })?;
+        let name = marked(flight.to);
+        let text = tr!("{name} hears of no majority in time, and falls back to {value}.");
+        Some(Cue::new(CueKind::NewRound, at, text).about([actor(flight.to)]))
+    }
+
+    /// Narrates the first random loss, and the first that a fallback follows. If the run stalls, its
+    /// last loss is narrated too.
+    fn loss_cues(&self, end: Time) -> Vec<Cue> {
         let mut losses =
             self.run.record().lost.iter().filter(|it| it.1 == LossReason::Random && it.0 <= end);
+        let mut tied = losses.clone().filter(|_| self.witness().is_tied());
+        let (missed, fallback) =
+            tied.find_map(|it| Some((it, self.fallback_cue(it.0, &it.2)?))).unzip();
         let (first, last) = (losses.next(), stalled_since(self, self.now).and(losses.next_back()));
-        for (at, _, flight) in first.into_iter().chain(last) {
+        let mut narrated: Vec<_> = [first, missed, last].into_iter().flatten().collect();
+        narrated.dedup_by_key(|it| it.2.id);
+        let mut cues = Vec::from_iter(fallback);
+        for (at, _, flight) in narrated {
             let ends = [flight.from, flight.to];
             let ([name, names], message) = (ends.map(marked), Protocol::message_label(&flight.msg));
             let text = tr!("The network loses {name}'s “{message}” to {names}.");

@@ -88,7 +88,7 @@ impl<'a> TriangleOutcome<'a> {
     fn rule(&self) -> &'static str {
         match (&self.finding.safety, self.finding.progress) {
             (Safety::Holds, Progress::Stalled) if self.loss_count() > 0 => {
-                tr!("The network has lost a message, and this protocol never resends one.")
+                tr!("This protocol never resends the messages that the network has lost.")
             }
             (Safety::Holds, Progress::Stalled) if self.crash_count() > 0 => {
                 tr!("No message is in flight, and a crashed process sends no more.")

@@ -4,9 +4,10 @@ use crate::competition::touches_middle;
 use crate::protocol::Msg;
 use crate::report::ReportInput;
 use diagram_kit::agreement::{MessageEvent, MessageEventKind, actor};
-use figure::{Cue, KeyMessage, RunTarget};
-use machine::{NodeId, Time};
+use figure::{Cue, CueKind, KeyMessage, RunTarget};
+use machine::{NodeId, Ratio, Time};
 use protocols::consensus::ben_or::Payload;
+use protocols::consensus::paxos::Message;
 use sim::{InFlightMessage, LossReason};
 
 /// The part of its way, in percent, after which a held message reaches the adversary's barrier.
@@ -101,6 +102,15 @@ impl<'a> ReportInput<'a> {
         late.map(|it| self.arrival(it)).collect()
     }
 
+    /// Returns the vote of Paxos whose arrival brings about the first decision.
+    pub fn deciding_vote(&self) -> Option<&'a Flight> {
+        let (at, decider, _) = self.record().decisions(self.now).next()?;
+        let events = self.traffic(at).iter().take_while(|it| it.at == at);
+        let mut arrived =
+            events.filter(|it| it.kind == MessageEventKind::Arrived).map(|it| &it.flight);
+        arrived.find(|it| it.to == decider && matches!(it.msg, Msg::Paxos(Message::Accepted(..))))
+    }
+
     /// Shows each message whose arrival or loss begins a cue, from the moment of its sending.
     pub fn show_causes(&self, cues: &mut [Cue]) {
         let causes = |cue: &Cue| -> Vec<KeyMessage> {
@@ -110,9 +120,12 @@ impl<'a> ReportInput<'a> {
             });
             let followed =
                 ends.filter(|it| self.params.processes == 3 || self.is_followed(&it.flight));
-            // The arrival of a held message matters only if it brings about an outcome.
-            let counted = followed
-                .filter(|it| cue.is_outcome || !self.is_held(it.flight.due - it.flight.sent));
+            // The arrival of a held message matters only if it brings about an outcome, or takes
+            // the place of a lost message.
+            let needs_held =
+                cue.is_outcome || cue.kind == CueKind::NewRound && self.params.loss != Ratio::ZERO;
+            let counted =
+                followed.filter(|it| needs_held || !self.is_held(it.flight.due - it.flight.sent));
             counted.take(KEYS_MAX).map(|it| self.arrival(it)).collect()
         };
         let messages: Vec<_> =

@@ -44,7 +44,7 @@ fn a_result_names_the_quantity_that_decides_it() {
 #[test]
 fn the_answer_to_why_names_the_fault() {
     for (link, expected) in [
-        ("flp-triangle?len=800ms&loss=8%25", "The network has lost a message"),
+        ("flp-triangle?len=800ms&loss=8%25", "the messages that the network has lost"),
         ("flp-triangle?len=800ms&down=2&crashes=2", "a crashed process sends no more"),
         ("flp-triangle?async=off&seed=3&give=async&crashes=1", "unbounded for the first 300 ms"),
         ("flp-triangle?async=off&seed=3&give=async&crashes=1&loss=50%25", "The network has lost"),

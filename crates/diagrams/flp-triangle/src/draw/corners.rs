@@ -137,8 +137,8 @@ fn asynchrony(picture: &Picture<'_>) -> Status {
     } else {
         (
             Unknown,
-            tr!("no delay limit until {time}", time = duration(params.gst.as_us())),
-            tr!("no limit yet"),
+            tr!("delay limit starts at {time}", time = duration(params.gst.as_us())),
+            tr!("limit starts later"),
         )
     }
 }

@@ -5,6 +5,7 @@
 
 use super::processes::Ring;
 use super::{LATE, MESSAGE, Picture, glyph};
+use crate::claim::Witness;
 use crate::finding::{Finding, Progress};
 use crate::protocol::{Msg, Protocol, State};
 use crate::traffic::{Flight, HELD_PERCENT};
@@ -86,8 +87,10 @@ pub fn draw(picture: &Picture<'_>, ring: &Ring, scene: &mut Scene) {
     let is_key = |it: &Flight, scene: &Scene| {
         scene.beat.key_messages.contains(&RunTarget::Message(it.id.0).into())
     };
-    // Between two key messages, the other messages distract from nothing.
-    if !flights.iter().any(|it| is_key(it, scene)) {
+    // Between two key messages, the other messages distract from nothing, except for the
+    // retries of Paxos, which would fill the triangle.
+    let has_gst = report.witness() == Witness::AfterGst;
+    if !has_gst && !flights.iter().any(|it| is_key(it, scene)) {
         scene.beat.key_messages.clear();
     }
     let (mut objects, mut notes) = (Vec::new(), Vec::new());
@@ -110,7 +113,12 @@ pub fn draw(picture: &Picture<'_>, ring: &Ring, scene: &mut Scene) {
             notes.extend(barrier.map(|at| (tr!("delayed"), at)).or(late));
             rect
         } else if is_followed && !is_ignored {
-            message.draw(scene, path, share)
+            let rect = message.draw(scene, path, share);
+            let is_overdue = has_gst && picture.now() > flight.sent + picture.params.latency;
+            if is_overdue && notes.is_empty() && !scene.beat.is_faint(&message.target) {
+                notes.push((tr!("delayed"), rect.center()));
+            }
+            rect
         } else {
             cast::faint_dot(scene, path.0.lerp(path.1, share))
         };
@@ -118,29 +126,40 @@ pub fn draw(picture: &Picture<'_>, ring: &Ring, scene: &mut Scene) {
         let hit = Hit::pointer_only(message.target, Protocol::message_label(&flight.msg), rect);
         scene.add_hit(hit.symbol(if is_held { LATE.symbol } else { MESSAGE.symbol }));
     }
-    notes.extend(draw_losses(picture, ring, scene));
+    notes.extend(draw_losses(picture, ring, &objects, scene));
     objects.extend(scene.hits.iter().filter(|it| it.symbol == LOST).map(|it| it.rect));
     for note in notes {
         ring.draw_note(note, &objects, scene);
     }
 }
 
-/// Marks the losses, and returns the note for the latest random one. Earlier losses return only
-/// with the run's result, because they would look like obstacles to the travelling messages.
-fn draw_losses(picture: &Picture<'_>, ring: &Ring, scene: &mut Scene) -> Option<Note> {
+/// Marks the losses, and returns the note for the latest random one. An earlier loss keeps only its
+/// cross, because its token would look like an obstacle to the next message on the link.
+fn draw_losses(
+    picture: &Picture<'_>,
+    ring: &Ring,
+    tokens: &[Rect],
+    scene: &mut Scene,
+) -> Option<Note> {
     let (report, mut note) = (picture.report(), None);
-    let mut losses = report.marked_losses();
-    if !losses.is_empty() && Finding::of(&report).progress == Progress::Running {
-        losses.retain(|(at, _, flight)| {
-            let is_narrated = scene.beat.actors == [flight.from, flight.to].map(actor);
-            is_narrated || picture.now() < *at + picture.params.latency / 4
-        });
-    }
-    for (_, reason, flight) in losses {
+    let (losses, latency) = (report.marked_losses(), picture.params.latency);
+    let is_over = !losses.is_empty() && Finding::of(&report).progress != Progress::Running;
+    for (at, reason, flight) in losses {
         let (path, message) = (ring.path(flight, Some(*reason)), ring.message(flight));
-        let rect = if *reason == LossReason::Random {
-            note.get_or_insert((tr!("message" => "lost"), path.1));
+        let is_link_busy = picture.run.playhead().in_flight_messages().any(|it| {
+            (it.from, it.to) == (flight.from, flight.to) && !Protocol::is_heartbeat(&it.msg)
+        });
+        let is_recent = picture.now() < *at + if is_link_busy { latency / 4 } else { latency };
+        let rect = if *reason == LossReason::Random && (is_recent || is_over && note.is_none()) {
+            if note.is_none() || scene.beat.actors == [flight.from, flight.to].map(actor) {
+                note = Some((tr!("message" => "lost"), path.1));
+            }
             message.draw_lost(scene, path)
+        } else if *reason == LossReason::Random
+            && tokens.iter().any(|it| it.distance(path.1) < MESSAGE_RADIUS)
+        {
+            // The cross would make the passing message look lost.
+            continue;
         } else {
             cast::cross(scene, path.1)
         };

@@ -64,3 +64,38 @@ fn losses_and_crashes_stay_marked_at_the_result() {
     let texts = main_texts(&mut run("flp-triangle?async=off&who=none&ev=xC@0.01,rC@0.05"));
     assert!(texts.iter().any(|it| it == "was down"), "{texts:?}");
 }
+
+/// Returns the caption and the texts of the main picture at a time.
+fn frame(query: &str, ms: u64) -> (String, Vec<String>) {
+    let mut figure = run(&format!("flp-triangle?len=800ms&{query}"));
+    let caption = figure.narration().cue_at(Time::ms(ms)).expect("a cue").text.clone();
+    figure.seek(Time::ms(ms));
+    (caption, main_texts(&mut figure))
+}
+
+#[test]
+fn paxos_shows_a_delay_before_the_bound_and_then_the_deciding_vote() {
+    for (ms, start, is_delayed) in [
+        (10, "3 processes", false),
+        (90, "The network delays B's “promised” to A.", true),
+        (375, "B sends “accepted 1”", false),
+    ] {
+        let (caption, texts) = frame("async=off&who=none", ms);
+        assert!(caption.starts_with(start), "{caption}");
+        assert_eq!(texts.iter().any(|it| it == "delayed"), is_delayed, "{ms} ms");
+    }
+}
+
+#[test]
+fn a_lost_report_explains_the_fallback_and_keeps_its_cross() {
+    let [loss, fallback] = [31, 51].map(|ms| frame("loss=25%", ms).0);
+    assert!(loss.starts_with("The network loses A's") && loss.ends_with("to B."), "{loss}");
+    assert_eq!(fallback, "B hears of no majority in time, and falls back to 0.");
+    let mut figure = run("flp-triangle?len=800ms&loss=25%");
+    let crosses = [14, 16, 105, 130].map(|ms| {
+        figure.seek(Time::ms(ms));
+        let hits = draw(&mut figure, 0, (902.0, 460.0)).hits;
+        hits.iter().filter(|it| it.label == "lost message").count()
+    });
+    assert_eq!(crosses, [0, 1, 4, 4]);
+}
