@@ -5,13 +5,19 @@ use super::gathering::{Gathering, Reply, is_write};
 use diagram_kit::cast::{self, Fill, progress};
 use protocols::store::client::{Op, Outcome, Value};
 use scene::{Scene, TextStyle, Token, metrics};
-use store_kit::cluster::{ClusterMonitor, ClusterReport, Purpose, SHOWN_KEY, newest_value, text};
+use store_kit::cluster::{
+    ClusterMonitor, ClusterReport, LoggedMessage, Purpose, SHOWN_KEY, newest_value, text,
+};
 use store_kit::row_traffic::RowTraffic;
 
 /// The width of the widest text that fits into a slot.
 const SLOT_TEXT_WIDTH: f32 = 11.0;
 /// The largest number of lost messages that keep their tokens beside their crosses.
 const LOST_TOKENS_MAX: usize = 2;
+
+fn link(message: &LoggedMessage) -> [machine::NodeId; 2] {
+    [message.from.min(message.to), message.from.max(message.to)]
+}
 
 impl Gathering<'_> {
     /// Draws an arrow behind each message that carries the value: from the writer through the
@@ -49,6 +55,17 @@ impl Gathering<'_> {
         }
     }
 
+    /// Returns the first message that each link has lost by `now`.
+    pub fn first_losses(&self, now: machine::Time) -> Vec<&LoggedMessage> {
+        let mut lost: Vec<&LoggedMessage> = Vec::new();
+        for it in self.messages.iter().filter(|it| it.loss.is_some() && it.ended <= Some(now)) {
+            if lost.iter().all(|earlier| link(earlier) != link(it)) {
+                lost.push(it);
+            }
+        }
+        lost
+    }
+
     /// Draws the first lost message on each link. Only the crosses stay after the request succeeds.
     pub fn draw_losses(
         &self,
@@ -56,28 +73,16 @@ impl Gathering<'_> {
         traffic: &RowTraffic<'_>,
         scene: &mut Scene,
     ) {
-        let (mut lost, mut links) = (self.messages.clone(), Vec::new());
-        lost.retain(|it| {
-            let link = (it.from.min(it.to), it.from.max(it.to));
-            let is_first =
-                it.loss.is_some() && it.ended <= Some(report.now) && !links.contains(&link);
-            links.extend(is_first.then_some(link));
-            is_first
-        });
+        let lost = self.first_losses(report.now);
         let has_tokens = lost.len() <= LOST_TOKENS_MAX
             && !scene.is_narrow()
             && !self.request.answered_by(report.now);
         for it in lost {
-            let is_repeated = self
-                .messages
-                .iter()
-                .any(|later| later.id > it.id && (later.from, later.to) == (it.from, it.to));
-            traffic.draw_lost(
-                report.record,
-                it,
-                (has_tokens && !is_repeated).then(|| report.token(it)),
-                scene,
-            );
+            let mut later =
+                self.messages.iter().filter(|other| other.id > it.id && link(other) == link(it));
+            let token = (has_tokens && later.clone().next().is_none()).then(|| report.token(it));
+            let is_reused = later.any(|other| other.loss.is_none());
+            traffic.draw_lost(report.record, it, token, is_reused, scene);
         }
     }
 

@@ -13,7 +13,9 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Outcome, Pace};
 use protocols::store::register::Abd;
 use store_kit::cluster::text::{self, assignment, list, no_value};
-use store_kit::cluster::{ClientOperation, ClusterReport, NEVER_WRITTEN, Narrator, Run, ids};
+use store_kit::cluster::{
+    ClientOperation, ClusterReport, NEVER_WRITTEN, Narrator, Purpose, Run, ids,
+};
 use store_kit::{crash_remarks, request_cues};
 
 /// Returns the sentences that narrate a run.
@@ -57,9 +59,10 @@ pub fn narrate(params: &Params, run: &Run<Abd>, report: &ClusterReport<'_>) -> V
             Cue { key_messages: Vec::new(), ..request }.about([report.actor(operation.id.client)]);
         let mut own = vec![request.named(name)];
         own.extend(gathering);
+        own.extend(narrator.retries(operation));
         let analysis = params.texts.analysis();
         let quorums = if is_write(operation) { &analysis.writes } else { &analysis.reads };
-        phases::narrate(report, &Gathering::of(report, operation, quorums), &mut own);
+        phases::narrate(settings, report, &Gathering::of(report, operation, quorums), &mut own);
         cues.extend(own);
         if let Some(cue) = response {
             cues.push(remarks::append(cue, crash_remark(params, report, operation)));
@@ -71,7 +74,7 @@ pub fn narrate(params: &Params, run: &Run<Abd>, report: &ClusterReport<'_>) -> V
 }
 
 /// Returns the first cue after the initial write. If that write has contacted only one quorum, the
-/// cue names its members, because the other replicas may be empty.
+/// cue names the replicas that it has reached, because the others may be empty.
 fn story_start(
     params: &Params,
     narrator: &Narrator<'_>,
@@ -82,10 +85,15 @@ fn story_start(
         && let Op::Write(key, value) = write.op
         && let Some((_, members)) = replies::quorum(report, write)
     {
+        // A replica whose confirmation was lost or late has the value too.
+        let sent = report.record.messages.sent_during(write.invoked, cue.at).iter();
+        let copies = sent.filter(|it| it.purpose == Purpose::Copy(value) && it.loss.is_none());
+        let arrived = copies.filter(|it| it.ended.is_some_and(|at| at <= cue.at));
+        let holders = members.union(arrived.map(|it| it.to).collect());
         cue.text = tr!(
             "An earlier write put {value} on {names}.",
             value = assignment(key, value),
-            names = report.group(members)
+            names = report.group(holders)
         );
     }
     Some(cue)

@@ -228,13 +228,14 @@ impl Overlap<'_> {
                 .is_some_and(|it| is_write_id(self.report, it))
         };
         let keys = scene.beat.key_messages.clone();
-        // A write's search for the latest version is routine. In steady traffic, so is every message
-        // between replicas that carries no value.
+        // In steady traffic, a write's search for the latest version is routine, and so is every
+        // message between replicas that carries no value.
         let has_token = |id| match contents(id) {
             _ if keys.contains(&RunTarget::Message(id).into()) => true,
-            Some(WireMessage::Peer(PeerMessage::Query { .. })) => is_scripted && !serves_write(id),
-            Some(WireMessage::Peer(PeerMessage::Answer { .. })) => !serves_write(id),
-            Some(WireMessage::Peer(PeerMessage::Stored { .. })) => is_scripted,
+            Some(WireMessage::Peer(PeerMessage::Query { .. } | PeerMessage::Stored { .. })) => {
+                is_scripted
+            }
+            Some(WireMessage::Peer(PeerMessage::Answer { .. })) => is_scripted || !serves_write(id),
             _ => true,
         };
         for half in [ABOVE, BELOW] {
@@ -324,8 +325,8 @@ impl Overlap<'_> {
         }
     }
 
-    /// Writes beside a client how long its request took and how many messages it lost, if there is
-    /// room.
+    /// Writes beside a client how long its request took and how many links lost its messages, if
+    /// there is room.
     fn explain_request(&self, scene: &mut Scene, gathering: &Gathering<'_>) {
         let (request, now) = (gathering.request, self.report.now);
         let half = usize::from(is_write(request));
@@ -345,14 +346,10 @@ impl Overlap<'_> {
         if room.w < NOTE_WIDTH_MIN {
             return;
         }
-        let count = gathering
-            .messages
-            .iter()
-            .filter(|it| it.loss.is_some() && it.ended <= Some(now))
-            .count();
+        let count = gathering.first_losses(now).len();
         let above = Rect { y: room.y - NOTE_HEIGHT, ..room };
         if count > 0 && is_free(scene, above) {
-            let lost = tr!("{count} message lost" | "{count} messages lost" % count);
+            let lost = tr!("Loss on {count} link" | "Loss on {count} links" % count);
             let at = Point::new(
                 if before.w > after.w { room.right() } else { room.x },
                 above.center().y,

@@ -2,6 +2,7 @@
 //! phase begins when the first of its messages is sent.
 
 use super::gathering::{Gathering, is_write};
+use super::params::Settings;
 use super::replies;
 use figure::{Cue, CueKind};
 use i18n::tr;
@@ -19,19 +20,6 @@ fn key_messages<'a>(
     messages.extend(gathering.replies.iter().filter_map(|it| it.message));
     machine::sort_by_key(&mut messages, |it| it.id);
     messages.dedup();
-    // A write's search for the latest version is routine, except for the losses that delay it.
-    let is_after_search =
-        |it: &&&LoggedMessage| matches!(it.purpose, Purpose::Copy(_) | Purpose::Response(_));
-    if is_write(request)
-        && let Some(next) = gathering.messages.iter().find(is_after_search)
-    {
-        let is_delayed =
-            gathering.messages.iter().any(|it| is_retry(request, it) && it.sent <= next.sent);
-        messages.retain(|it| {
-            !matches!(it.purpose, Purpose::Query | Purpose::Found(_))
-                || (is_delayed && it.loss.is_some())
-        });
-    }
     // The first retry explains why the request goes on after a loss.
     let retry = gathering.messages.iter().find(|it| is_retry(request, it));
     if let Some(retry) = retry
@@ -43,12 +31,22 @@ fn key_messages<'a>(
 }
 
 /// Adds the phases of a request to its `cues`, and gives each cue its key messages.
-pub fn narrate<'a>(report: &ClusterReport<'a>, gathering: &Gathering<'a>, cues: &mut Vec<Cue>) {
+pub fn narrate<'a>(
+    settings: &Settings,
+    report: &ClusterReport<'a>,
+    gathering: &Gathering<'a>,
+    cues: &mut Vec<Cue>,
+) {
     let (request, mut messages) = (gathering.request, key_messages(report, gathering));
     for message in &messages {
         let is_free = cues.iter().all(|cue| cue.at != message.sent);
-        if let Some(text) = sentence(report, request, message, &gathering.messages)
+        let previous = cues.iter().filter(|cue| cue.at < message.sent).max_by_key(|cue| cue.at);
+        let is_announced = is_retry(request, message)
+            && previous.is_some_and(|cue| cue.kind == CueKind::ClientsRetrying)
+            && queried_after(message, &gathering.messages).is_empty();
+        if let Some(text) = sentence(settings, report, request, message, &gathering.messages)
             && is_free
+            && !is_announced
             && cues.iter().rev().take(2).all(|cue| cue.text != text)
         {
             cues.push(Cue::new(CueKind::Gathering, message.sent, text));
@@ -72,8 +70,15 @@ fn is_retry(request: &ClientOperation, message: &LoggedMessage) -> bool {
     message.from == request.id.client && message.sent > request.invoked
 }
 
+/// Returns the replicas that the coordinator queries when a client's message arrives.
+fn queried_after(message: &LoggedMessage, all: &[&LoggedMessage]) -> NodeSet {
+    let effects = all.iter().filter(|it| it.cause == Some(message.id));
+    effects.filter(|it| it.purpose == Purpose::Query).map(|it| it.to).collect()
+}
+
 /// Returns the sentence of the phase to which one of a request's messages belongs.
 fn sentence(
+    settings: &Settings,
     report: &ClusterReport<'_>,
     request: &ClientOperation,
     message: &LoggedMessage,
@@ -82,15 +87,28 @@ fn sentence(
     let name = report.name(message.from);
     let together = all.iter().filter(|it| (it.from, it.sent) == (message.from, message.sent));
     let receivers: NodeSet = together.map(|it| it.to).collect();
+    let queried = queried_after(message, all);
     Some(match (message.purpose, is_write(request)) {
+        _ if is_retry(request, message) && !queried.is_empty() => tr!(
+            "{name} retries, so {replica} asks {names}.",
+            replica = report.name(message.to),
+            names = report.group(queried)
+        ),
         _ if is_retry(request, message) => tr!("{name} has no answer yet, and retries."),
-        (Purpose::Query | Purpose::Found(_), true) => {
-            tr!("The write must first find the latest version.").to_owned()
-        }
+        (Purpose::Query, true) => tr!("{name} first asks a read quorum for the latest version."),
         (Purpose::Copy(value), true)
             if all.iter().any(|it| it.purpose == message.purpose && it.sent < message.sent) =>
         {
             tr!("After a retry, {name} sends {value} again.", value = text::value(value))
+        }
+        (Purpose::Copy(value), true)
+            if !settings.single_writer && all.iter().all(|it| it.purpose != Purpose::Query) =>
+        {
+            tr!(
+                "{name} alone is a read quorum, so it skips the version query and sends {value} to {names}.",
+                value = text::value(value),
+                names = report.group(receivers)
+            )
         }
         (Purpose::Copy(value), true) => tr!(
             "{name} stores {value}, and sends it to {names}.",

@@ -18,6 +18,8 @@ const TOKENS_MAX: usize = 8;
 const SEGMENTS: u8 = 24;
 /// The length of the chord that replaces an arc behind a token.
 const CHORD: f32 = 44.0;
+/// The distance by which a cross makes way for a later message on its route.
+const CROSS_SHIFT: f32 = 16.0;
 
 /// The layout of the messages on one side of a row of replicas.
 #[derive(Clone, Copy)]
@@ -57,6 +59,17 @@ impl Route {
         length / (self.ends.0.distance(self.ends.1) + self.depth.abs()).max(1.0)
     }
 
+    /// Returns a route that has left this one by the time it reaches `share`.
+    fn diverted(self, share: f32) -> Self {
+        if self.depth == 0.0 {
+            return Self {
+                ends: (self.ends.0, self.ends.1.offset(-CROSS_SHIFT / share, 0.0)),
+                ..self
+            };
+        }
+        Self { depth: self.depth * 0.8, ..self }
+    }
+
     /// Returns a short straight line along the route that ends at `share`.
     fn chord(self, share: f32) -> Line {
         (self.point((share - self.share_of(CHORD)).max(0.0)), self.point(share))
@@ -88,6 +101,8 @@ impl Route {
         }
         let margin = self.share_of(half_width(&message.value)).min(0.25);
         let (behind, at) = self.chord(margin + (1.0 - 2.0 * margin) * share);
+        // A token avoids texts at right angles to its path, which on a short arc could set it back.
+        let behind = if self.share_of(CHORD) > 0.5 { Point::new(behind.x, at.y) } else { behind };
         message.draw(scene, (behind, behind.lerp(at, 2.0)), 0.5)
     }
 }
@@ -159,11 +174,13 @@ impl RowTraffic<'_> {
     }
 
     /// Draws a lost message at its cross. Without a `token` or room for it, it has only the cross.
+    /// If the link `is_reused`, the cross is beside it, so that the later message does not seem lost.
     pub fn draw_lost(
         &self,
         record: &Record,
         message: &LoggedMessage,
         token: Option<Value>,
+        is_reused: bool,
         scene: &mut Scene,
     ) {
         let ends = (message.from, message.to);
@@ -176,6 +193,7 @@ impl RowTraffic<'_> {
                 .and_then(|it| it.blocked.as_ref())
                 .map_or(0.5, |it| self.loss_share(ends, it)),
         };
+        let route = if is_reused { route.diverted(share) } else { route };
         draw_loss(scene, message.id, (route, share), token);
     }
 

@@ -1,5 +1,6 @@
 //! The verdicts and metrics of the `quorums` diagram for known links.
 
+use crate::agreeing_texts::after_change;
 use crate::helpers::{metric_text, opening, run, status};
 use catalogue::ENTRIES;
 use content::lessons;
@@ -273,7 +274,7 @@ fn a_write_without_enough_confirmations_has_a_partial_quorum_and_no_overlap() {
     figure.seek(machine::Time::ms(450));
     let scene = main_picture(&mut figure);
     assert_eq!([enclosed(&scene, "write-quorum"), enclosed(&scene, "read-quorum")], ["A", "AB"]);
-    assert!(!has_text(&scene, "in both") && has_text(&scene, "2 messages lost"));
+    assert!(!has_text(&scene, "in both") && has_text(&scene, "Loss on 2 links"));
 }
 
 #[test]
@@ -337,4 +338,29 @@ fn a_retry_replaces_a_crashed_member_of_the_nearest_quorum() {
     let link = "quorums?thrifty=on&clients=2&pace=manual&ev=xC@0,ic2-1@0.1,ic1-0@2";
     assert_eq!(run(link).report().headline.title, "Reads see completed writes");
     assert_eq!(run(&format!("{link}&tries=1")).report().headline.title, "Not available");
+}
+
+#[test]
+fn the_captions_explain_the_version_query_and_each_retry() {
+    for (key, value, sentence) in [
+        ("r", "2", "E first asks a read quorum for the latest version."),
+        ("r", "1", "it skips the version query"),
+        ("loss", "25%", "on A, B, C and D."),
+        ("loss", "25%", "retries, so A asks"),
+        ("loss", "25%", "The answer is lost."),
+    ] {
+        let cues = after_change("quorums", key, value).narration().cues;
+        assert!(cues.iter().any(|cue| cue.text.contains(sentence)), "{sentence}: {cues:?}");
+    }
+}
+
+#[test]
+fn each_counted_loss_has_a_cross_beside_the_successful_answer() {
+    let scene = main_picture(&mut after_change("quorums", "loss", "25%"));
+    let centres = |symbol| {
+        scene.hits.iter().filter(move |it| it.symbol == symbol).map(|it| it.rect.center().x)
+    };
+    assert!(has_text(&scene, "Loss on 2 links") && centres("lost").count() == 2);
+    let answer = centres("replica").next().expect("replica A");
+    assert!(centres("lost").all(|x| (x - answer).abs() > 10.0));
 }
