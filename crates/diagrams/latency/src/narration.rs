@@ -14,9 +14,10 @@ use i18n::tr;
 use machine::{NodeSet, Time};
 use protocols::store::client::Op;
 use scene::number::duration;
+use sim::LossReason;
 use store_kit::cluster::text::assignment;
 use store_kit::cluster::{
-    ClientOperation, ClusterReport, MessageKind, NEVER_WRITTEN, Narrator, Run, ids,
+    ClientOperation, ClusterReport, LoggedMessage, MessageKind, NEVER_WRITTEN, Narrator, Run, ids,
 };
 use store_kit::geography::Sites;
 
@@ -66,6 +67,10 @@ pub fn narrate(
                 let cue = if is_first { cue.named(tr!("request" => "write")) } else { cue };
                 let cue = cue.about([report.actor(client)]).showing(report.key_messages(operation));
                 cues.push(cue.until(operation.ended.unwrap_or_default()).outcome());
+                let retries = narrator.retries(operation);
+                cues.extend(resent_request(report, operation).filter(|_| retries.is_empty()));
+                cues.extend(retries);
+                cues.extend(replication_loss(sites, report, operation));
                 has_written = true;
             }
             // The loop below narrates the reads that take part in a race.
@@ -122,42 +127,96 @@ fn write_cue(params: &Params, narrator: &Narrator<'_>, write: &ClientOperation, 
     }
 }
 
+/// Returns a cue for the retry of a write whose first request is randomly lost. If a heartbeat
+/// completes the write, that retry is not among the causes of the answer.
+fn resent_request(report: &ClusterReport<'_>, write: &ClientOperation) -> Option<Cue> {
+    let (client, sent) =
+        (write.id.client, report.record.messages.sent_during(write.invoked, write.ended?));
+    let mut attempts = sent.iter().filter(|it| (it.from, it.operation) == (client, Some(write.id)));
+    let lost = attempts.next().filter(|it| it.loss == Some(LossReason::Random))?;
+    let retry = attempts.find(|it| it.loss.is_none())?;
+    let text = tr!("The request is lost. {name} waits, and retries.", name = report.name(client));
+    let cue = Cue::new(CueKind::ClientsRetrying, lost.ended?, text);
+    Some(cue.about([report.actor(client)]).showing(retry.key_message()))
+}
+
+/// Returns a cue for the first message of a write that is randomly lost between two replicas.
+fn replication_loss(
+    sites: &Sites,
+    report: &ClusterReport<'_>,
+    write: &ClientOperation,
+) -> Option<Cue> {
+    let lost = report.request_messages(write).into_iter().find(|it| {
+        it.loss == Some(LossReason::Random) && it.from.max(it.to).index() < report.servers()
+    })?;
+    let [from, to] = [lost.from, lost.to].map(|it| sites.region_name_of(it));
+    let cue =
+        Cue::new(CueKind::Write, lost.ended?, tr!("The message from {from} to {to} is lost."));
+    Some(cue.about([lost.from, lost.to].map(|it| report.actor(it))))
+}
+
 /// Returns the cues for the start of a race, for both results, and for each message between regions
-/// that the slower read still needs after the faster read has ended.
+/// that the slower read still needs after the faster read has ended. A control read is not on the
+/// map, so only the last of its messages has a cue.
 fn narrate_race(race: &Race, params: &Params, report: &ClusterReport<'_>) -> Vec<Cue> {
-    let (sites, [weak, strong]) = (params.texts.sites(), &race.reads);
+    let (sites, own) = (params.texts.sites(), race.own());
     let [faster, slower] = race.by_arrival();
     let (first_end, last_end) = (faster.read.ended, slower.read.ended);
-    let (weak, strong) = (weak.name(), strong.name());
-    let text = match params.values.lazy_level() {
-        Some(_) => tr!("Your {weak} races a {strong} in a separate Raft store."),
-        None => tr!("Your {weak} races a {strong}."),
-    };
+    let text = tr!("You start a {name}.", name = own.name());
     let start =
         Cue::new(CueKind::Race, race.start(), text).until(first_end).named(tr!("reads start"));
     let start = start.about([report.actor(sites.own_client())]);
     let mut cues = vec![start, result_cue(faster, params, report).until(last_end)];
+    let mut waits = Vec::new();
     for (index, hop) in slower.read.hops.iter().enumerate() {
         if hop.ended > first_end
             && sites.is_between_regions((hop.from, hop.to))
             && let Some((kind, text)) = describe_hop(slower, index, sites, hop.sent <= first_end)
         {
+            let failed =
+                slower.failed_check(hop, report.record).filter(|_| kind == FactKind::LeaderCheck);
+            let text = failed.map_or(text, |[check, _]| {
+                tr!(
+                    "The leader checks that it still leads. Its check with {other} is lost, and it \
+                     waits for {to}.",
+                    other = sites.region_name_of(check.to),
+                    to = sites.region_name_of(hop.to)
+                )
+            });
+            let mut lost: Vec<_> =
+                failed.into_iter().flatten().filter_map(LoggedMessage::key_message).collect();
+            lost.dedup();
             let fact = fact(kind, report, (slower.level, &slower.read), std::slice::from_ref(hop));
             let at = if hop.is_lost { hop.ended } else { hop.sent.max(first_end) };
             let cue = Cue::new(CueKind::ReadMessage, at, text).stating(fact).until(last_end);
             let cue = cue.about([hop.from, hop.to].map(|it| report.actor(it)));
-            cues.extend((at < last_end).then_some(cue));
+            waits.extend((at < last_end).then_some(cue.showing(lost)));
         }
     }
+    let skipped = if slower.is_control { waits.len().saturating_sub(1) } else { 0 };
+    cues.extend(waits.into_iter().skip(skipped));
+    if let Some(lost) = own.read.lost.first().filter(|_| own.read.timeouts.is_some()) {
+        let text = tr!("A message of your read is lost. You wait, and retry.");
+        cues.push(
+            Cue::new(CueKind::ClientsRetrying, lost.ended, text)
+                .about([report.actor(own.read.id.client)]),
+        );
+    }
     // Each message belongs to the sentence during which it sets off.
-    for (target, hop) in race.reads.iter().flat_map(RacingRead::messages) {
+    for (target, hop) in own.messages() {
         let cue = cues.iter_mut().filter(|cue| cue.at <= hop.sent).max_by_key(|cue| cue.at);
         if let Some(cue) = cue.filter(|_| hop.from != hop.to && hop.ended <= last_end) {
             *cue = cue.clone().showing([KeyMessage { target, sent: hop.sent, ended: hop.ended }]);
         }
     }
     let name = if slower.read.value.is_some() { tr!("last answer") } else { tr!("read failed") };
-    cues.push(result_cue(slower, params, report).named(name).outcome());
+    let mut last = result_cue(slower, params, report);
+    // The result is about the reader's own read, so the story ends with it.
+    if slower.is_control && own.read.value.is_some() {
+        let time = duration(own.read.latency().as_us());
+        last.text = sentences(&last.text, &tr!("Your read took {time}."));
+    }
+    cues.push(last.named(name).outcome());
     cues
 }
 
@@ -199,14 +258,21 @@ fn describe_hop(
             || index == 0 && hop.from == read.id.client);
     let is_forwarded = hop.carries_read && hop.kind == Some(MessageKind::Read);
     Some(match (racer.level, hop.kind) {
+        _ if racer.is_control && hop.is_lost => (
+            FactKind::MessageLost,
+            tr!("A {name} would lose a message to {to}.", name = racer.name()),
+        ),
+        _ if racer.is_control => {
+            (FactKind::WaitedFor, tr!("A {name} would still be waiting.", name = racer.name()))
+        }
         _ if hop.is_lost => {
             (FactKind::MessageLost, tr!("The message from {from} to {to} is lost."))
         }
         _ if is_in_flight && is_forwarded && racer.level.has_leader() && read.value.is_some() => {
-            (FactKind::AskedLeader, tr!("The other must ask the leader.").to_owned())
+            (FactKind::AskedLeader, tr!("Your read must ask the leader.").to_owned())
         }
         _ if is_in_flight && is_question => {
-            (FactKind::AskedReplica, tr!("The other must ask {to}."))
+            (FactKind::AskedReplica, tr!("Your read must ask {to}."))
         }
         (ConsistencyLevel::Log, Some(MessageKind::Append)) if is_first_round => {
             (FactKind::ReadLogged, tr!("The leader logs the read, and waits for {to}."))
@@ -236,7 +302,9 @@ pub fn result_cue(racer: &RacingRead, params: &Params, report: &ClusterReport<'_
         let operation = report.operations().iter().find(|it| it.id == read.id);
         report.cause(operation.filter(|_| racer.level == params.values.level)?)
     };
-    match racer.value() {
+    // Faults shift the requests in time, and so can seem to cure a weak read.
+    let is_lucky = params.values.has_random_faults() && !racer.level.is_linearizable();
+    let result = match racer.value() {
         _ if read.is_refused => {
             cue(CueKind::RequestRefused, tr!("The {name} is refused after {time}."))
                 .because(cause())
@@ -252,8 +320,6 @@ pub fn result_cue(racer: &RacingRead, params: &Params, report: &ClusterReport<'_
             cue(CueKind::StaleRead, tr!("The {name} takes {time}, but returns the stale {value}."))
         }
         Some(value) => {
-            // Faults shift the requests in time, and so can seem to cure a weak read.
-            let is_lucky = params.values.has_random_faults() && !racer.level.is_linearizable();
             let text = match read.last_write.filter(|_| is_lucky) {
                 Some(write) if read.value == Some(write.value) => tr!(
                     "The {name} is fresh: {value} had {age} to arrive.",
@@ -269,5 +335,31 @@ pub fn result_cue(racer: &RacingRead, params: &Params, report: &ClusterReport<'_
         }
         // The read succeeded, but at another time than its rival, so its value is left out.
         None => cue(CueKind::ReadResult, tr!("The {name} takes {time}.")),
+    };
+    if racer.is_control { Cue { text: comparison(racer, is_lucky), ..result } } else { result }
+}
+
+/// Words the result of a control read, which the reader did not request, as a comparison.
+fn comparison(racer: &RacingRead, is_lucky: bool) -> String {
+    let (read, name) = (&racer.read, racer.name());
+    let time = duration(read.latency().as_us());
+    match (racer.value(), read.last_write.filter(|_| is_lucky)) {
+        _ if read.value.is_none() => tr!("A {name} would fail after {time}."),
+        (Some(_), _) if read.value == Some(NEVER_WRITTEN) => {
+            tr!("A {name} would find no value after {time}.")
+        }
+        (Some(value), _) if read.is_stale => {
+            tr!("A {name} would return the stale {value} after {time}.")
+        }
+        (Some(value), Some(write)) if read.value == Some(write.value) => tr!(
+            "A {name} would be fresh: {value} had {age} to arrive.",
+            age = duration(write.age.as_us())
+        ),
+        (Some(value), Some(write)) if !write.is_finished => tr!(
+            "A {name} would return {value}; {newer} was unconfirmed.",
+            newer = assignment(read.key, write.value)
+        ),
+        (Some(value), _) => tr!("A {name} would return {value} after {time}."),
+        (None, _) => tr!("A {name} would take {time}."),
     }
 }

@@ -8,7 +8,6 @@ use super::curve::ROWS;
 use super::diagram::{Latency, Store};
 use super::journey::{EVENTS_MAX, Hop, Journey, Trace};
 use super::params::{ConsistencyLevel, Params, WritePath};
-use super::target::LatencyTarget;
 use figure::RunTarget;
 use figure::run::Run as _;
 use i18n::tr;
@@ -19,7 +18,9 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use store_kit::cluster::param_groups::{Pace, Partition};
 use store_kit::cluster::text::assignment;
-use store_kit::cluster::{ClusterDiagram, ControlRun, Run};
+use store_kit::cluster::{
+    ClusterDiagram, ControlRun, LoggedMessage, MessageKind, Purpose, Record, Run,
+};
 
 /// The largest number of races that steady traffic contributes.
 const STEADY_RACES_MAX: usize = 6;
@@ -40,10 +41,34 @@ pub struct RacingRead {
 
 impl RacingRead {
     /// Returns the read's messages with their targets, including the lost ones of earlier attempts.
+    /// A control read has none, because the map shows only the run on screen.
     pub fn messages(&self) -> impl Iterator<Item = (Target, &Hop)> {
-        self.read.lost.iter().chain(&self.read.hops).map(|hop| match self.is_control {
-            true => (LatencyTarget::RivalMessage(hop.id).into(), hop),
-            false => (RunTarget::Message(hop.id).into(), hop),
+        let hops = self.read.lost.iter().chain(&self.read.hops).filter(|_| !self.is_control);
+        hops.map(|hop| (RunTarget::Message(hop.id).into(), hop))
+    }
+
+    /// Returns a leader's check that was sent together with `hop` but failed, and the lost message,
+    /// which is that check or its reply.
+    pub fn failed_check<'a>(
+        &self,
+        hop: &Hop,
+        record: &'a Record,
+    ) -> Option<[&'a LoggedMessage; 2]> {
+        if self.is_control
+            || (self.level, hop.kind) != (ConsistencyLevel::ReadIndex, Some(MessageKind::Heartbeat))
+        {
+            return None;
+        }
+        let reply = self.read.hops.iter().find(|it| it.id > hop.id)?;
+        let sent = record.messages.sent_during(hop.sent, reply.ended);
+        let mut checks = sent.iter().filter(|it| {
+            (it.from, it.sent, it.purpose) == (hop.from, hop.sent, Purpose::Heartbeat)
+                && it.to != hop.to
+        });
+        checks.find_map(|check| {
+            let mut lost =
+                sent.iter().filter(|it| it.loss.is_some() && it.ended <= Some(reply.ended));
+            Some([check, lost.find(|it| it.id == check.id || it.cause == Some(check.id))?])
         })
     }
 
@@ -92,6 +117,11 @@ impl Race {
     /// Returns the time at which both reads start.
     pub fn start(&self) -> Time {
         self.reads[0].read.invoked
+    }
+
+    /// Returns the read of the run on screen.
+    pub fn own(&self) -> &RacingRead {
+        &self.reads[usize::from(self.reads[0].is_control)]
     }
 
     /// Returns the two reads in the order in which they end.

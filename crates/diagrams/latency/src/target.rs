@@ -14,8 +14,6 @@ targets! {
         Target = "sla",
         /// The map on which two reads race.
         Route = "path",
-        /// A message of the read that races the one on screen, by its id in the control run.
-        RivalMessage(u32) = "rival",
         /// A latency of real servers, by its index.
         Real(usize) = "real",
     }

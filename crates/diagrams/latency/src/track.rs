@@ -1,12 +1,12 @@
-//! Draws the upper part of the main picture: two reads that race across the map.
+//! Draws the upper part of the main picture: a read on the map, and the stopwatches of its race.
 //!
 //! In a *race*, a read at a weak consistency level and a read at a strong level start together.
-//! Each *racer* has a stopwatch next to the map. On the map, it leaves a trail along its *hops*,
-//! which are the messages that it waits for.
+//! Each *racer* has a stopwatch next to the map. Only the read at the selected level is on the map.
+//! It leaves a trail along its *hops*, which are the messages that it waits for.
 
 mod messages;
 
-use super::diagram::{Store, is_scripted};
+use super::diagram::Store;
 use super::params::{ConsistencyLevel, Params};
 use super::race::{self, Race, RacingRead};
 use super::target::LatencyTarget;
@@ -20,9 +20,8 @@ use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
 use sim::Intervention;
-use store_kit::cluster::client_box::ClientBox;
 use store_kit::cluster::param_groups::Pace;
-use store_kit::cluster::{ClusterMonitor, Run, SHOWN_KEY, text};
+use store_kit::cluster::{ClusterMonitor, Run, SHOWN_KEY};
 use store_kit::geography::{Map, Pins, Projection, ROUTE};
 
 /// Regions that are all within this distance of the first are too close together for a map.
@@ -88,21 +87,19 @@ impl Track<'_> {
             self.draw_stopwatch(level, racer, stopwatches.row(index, 2, 2.0), scene);
         }
         // This target covers the whole map, so it goes beneath all others.
-        let label = tr!("The messages that your two reads wait for");
+        let label = tr!("The messages that your read waits for");
         scene.add_hit(Hit::pointer_only(LatencyTarget::Route, label, map_area).symbol("waited"));
         let pins = self.draw_map(map_area, scene);
         self.racers().for_each(|racer| self.draw_trail(racer, &pins, scene));
-        pins.draw(self.run, self.monitor, self.rival_outcome().as_ref(), scene);
+        pins.draw(self.run, self.monitor, None, scene);
         pins.draw_names(self.monitor, &[], &|server| self.late_value(server), scene);
         self.draw_faults(&pins, scene);
         self.draw_reads(&pins, scene);
         self.draw_other_messages(&pins, scene);
-        let mut labelled = Vec::new();
-        for racer in self.racers() {
+        if let Some(racer) = self.race.map(Race::own) {
             for (ends, count, time) in racer.read.round_trips(self.now()) {
                 // The stopwatch of a local read already has the time within the region.
-                if self.leaves_region(ends) && !labelled.contains(&ends) {
-                    labelled.push(ends);
+                if self.leaves_region(ends) {
                     pins.label_round_trips(ends, count, time, scene);
                 }
             }
@@ -168,9 +165,17 @@ impl Track<'_> {
                 TextStyle::new(size),
             )
         };
-        scene.fit_text(name_area, &[race::names(level)[1]], name_style.bold());
+        let ([name, title], is_own) = (race::names(level), level == self.params.values.level);
+        if is_own {
+            scene.fit_text(name_area, &[&tr!("Your {name}"), tr!("Your read")], name_style.bold());
+        } else {
+            scene.fit_text(name_area, &[title], name_style.muted());
+        }
+        let time_style = if is_own { time_style } else { time_style.muted() };
         let drawn = scene.fit_text(time_area, &[&time], time_style.bold());
-        if let Some(sum) = racer.and_then(|racer| racer.read.sum_of_round_trips(self.now())) {
+        if let Some(sum) =
+            racer.filter(|_| is_own).and_then(|racer| racer.read.sum_of_round_trips(self.now()))
+        {
             let at = Point::new(drawn.right() + 6.0, drawn.center().y + 4.0);
             try_fit(scene, time_area, at, &[&sum], TextStyle::new(13.0).token(ROUTE));
         }
@@ -229,24 +234,6 @@ impl Track<'_> {
             }
         }
         pins
-    }
-
-    /// Returns the outcome of the control run's read, while the read on screen is still waiting.
-    fn rival_outcome(&self) -> Option<ClientBox> {
-        let [faster, slower] = self.race.filter(|_| is_scripted(self.params))?.by_arrival();
-        let is_shown = faster.is_control
-            && faster.is_simultaneous
-            && faster.read.key == SHOWN_KEY
-            && (faster.read.ended..slower.read.ended).contains(&self.now());
-        let value =
-            text::value_or(faster.read.value.filter(|_| is_shown)?, tr!("value" => "nothing"));
-        Some(match faster.read.is_stale {
-            true => ClientBox {
-                activity: [tr!("got {value}: stale"), tr!("stale").to_owned()],
-                token: Token::Red,
-            },
-            false => ClientBox { activity: [tr!("got {value}"), value], token: Token::Ink },
-        })
     }
 
     /// Explains why a replica has another value than the stale one that it returned in the race.

@@ -60,7 +60,7 @@ fn a_card_names_both_choices_and_claims_no_more_than_its_numbers() {
 fn latency_explains_the_lucky_and_the_unlucky_reads_under_loss() {
     let mut figure = after_change("latency", "loss", "30%");
     let caption = figure.report().caption.expect("a caption");
-    assert!(caption.contains("is fresh") && caption.contains("to arrive"), "{caption}");
+    assert!(caption.contains("would be fresh") && caption.contains("to arrive"), "{caption}");
     let bars = picture(&mut figure, "curve");
     assert!(bars.contains("2.54 s, 4 retries") && bars.contains("its own losses"), "{bars}");
 }

@@ -1,5 +1,6 @@
 //! The causes that `latency` states. The checker finds each read's messages in the trace.
 
+use crate::agreeing_texts::{after_change, picture};
 use crate::cause_claims::{Claim, check_causes};
 use crate::cluster_causes::confirms;
 use crate::cluster_replay::{Past, ends, fact, is_at, says};
@@ -168,8 +169,8 @@ fn the_first_race_has_this_narration() {
     let expected = [
         "3 replicas store the data. You are in Singapore. A client in Virginia writes x = 2. The \
          write waits for a majority.",
-        "Your local read races a linearizable read.",
-        "The local read takes 1 ms, but returns the stale x = 1. The other must ask the leader.",
+        "You start a linearizable read.",
+        "A local read would return the stale x = 1 after 1 ms. Your read must ask the leader.",
         "The leader checks with Dublin that it still leads.",
         "The reply travels back to Singapore.",
         "The linearizable read returns x = 2 after 295 ms.",
@@ -183,4 +184,33 @@ fn the_answer_to_why_starts_with_the_timeout_that_took_most_of_the_time() {
     let reason = bounded_run(&ENTRY, link).reason().expect("a reason").text.replace('\u{a0}', " ");
     let expected = "took 769 ms. Its client timed out, and sent the read again after 600 ms. A message within Singapore had been lost. For the last 169 ms,";
     assert!(reason.contains(expected), "{reason}");
+}
+
+#[test]
+fn the_map_shows_only_the_read_at_the_selected_level() {
+    let mut strong = crate::helpers::opening("latency");
+    strong.seek(machine::Time::ms(1_200));
+    let texts = picture(&mut strong, "curve");
+    assert!(texts.contains("reading…") && !texts.contains("got 1"), "{texts}");
+    let texts = picture(&mut after_change("latency", "level", "eventual"), "curve");
+    assert!(texts.contains("Your local read") && !texts.contains("round trip"), "{texts}");
+}
+
+#[test]
+fn a_slower_control_read_is_narrated_as_a_comparison() {
+    let cues = bounded_run(&ENTRY, &format!("latency?level=eventual&{SCRIPT}")).narration().cues;
+    assert_eq!(cues.iter().filter(|cue| cue.kind.id() == "read-message").count(), 1);
+    assert_eq!(
+        cues[cues.len() - 1].text.replace('\u{a0}', " "),
+        "A linearizable read would return x = 2 after 295 ms. Your read took 1 ms."
+    );
+}
+
+#[test]
+fn the_captions_name_the_losses_that_delay_the_opening() {
+    let cues = after_change("latency", "loss", "25%").narration().cues;
+    for part in ["The request is lost.", "Dublin to Virginia is lost.", "check with Dublin is lost"]
+    {
+        assert!(cues.iter().any(|cue| cue.text.contains(part)), "{part}: {cues:?}");
+    }
 }

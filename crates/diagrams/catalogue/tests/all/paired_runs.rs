@@ -80,7 +80,7 @@ fn a_dropped_request_is_dropped_in_both_runs() {
 #[test]
 fn a_dropped_message_spares_an_unrelated_one_with_its_id() {
     let cues = run(&format!("{RACE},d118@1.1006")).narration().cues;
-    for start in ["The local read takes 1", "The linearizable read fails"] {
+    for start in ["A local read would return", "The linearizable read fails"] {
         assert!(cues.iter().any(|cue| cue.text.starts_with(start)), "{start}: {cues:?}");
     }
 }
@@ -89,7 +89,10 @@ fn a_dropped_message_spares_an_unrelated_one_with_its_id() {
 fn no_read_passes_through_a_paused_replica() {
     let cues = run("latency?level=eventual&ev=zC@4,aC@5.5").narration().cues;
     let mut paused = cues.iter().filter(|cue| (Time::ms(4_010)..Time::ms(5_500)).contains(&cue.at));
-    assert!(paused.all(|cue| !cue.text.contains("read takes")), "{cues:?}");
+    assert!(
+        paused.all(|cue| ["read takes", "read would take"].iter().all(|it| !cue.text.contains(it))),
+        "{cues:?}"
+    );
 }
 
 #[test]

@@ -5,7 +5,7 @@ use crate::diagram::is_scripted;
 use crate::journey::Hop;
 use crate::narration::story_start;
 use crate::params::ConsistencyLevel;
-use crate::race::RacingRead;
+use crate::race::{Race, RacingRead};
 use diagram_kit::cast::{self, Fill, Line, Message, Node, Side, Status, Value, aside, progress};
 use figure::RunTarget;
 use i18n::tr;
@@ -13,7 +13,7 @@ use machine::{NodeId, NodeSet};
 use scene::label::try_fit;
 use scene::{Hit, Scene, Style, TextStyle, Token};
 use sim::LossReason;
-use store_kit::cluster::{MessageKind, Purpose, SHOWN_KEY, message_style, text};
+use store_kit::cluster::{LoggedMessage, MessageKind, Purpose, SHOWN_KEY, message_style, text};
 use store_kit::geography::{Pins, ROUTE};
 
 /// The distance between a link and the lane for each of its directions.
@@ -53,8 +53,6 @@ impl Track<'_> {
     fn token(&self, racer: &RacingRead, hop: &Hop) -> Value {
         let checks_leader = racer.level == ConsistencyLevel::ReadIndex;
         let word = match (hop.value, hop.kind) {
-            // The value of a read from another time cannot be compared with its rival's.
-            (Some(_), _) if !racer.is_simultaneous => tr!("message" => "value"),
             (Some(value), _) if racer.read.key == SHOWN_KEY => {
                 let fill = if hop.value == self.newest { Fill::Solid } else { Fill::Hollow };
                 return Value::new(text::value(value), fill);
@@ -71,22 +69,16 @@ impl Track<'_> {
         Value::new(word, Fill::Hollow)
     }
 
-    /// Draws the messages that the racing reads are waiting for. Two that travel together share a token.
+    /// Draws the messages that the read is waiting for.
     pub(super) fn draw_reads(&self, pins: &Pins<'_>, scene: &mut Scene) {
-        let mut drawn = Vec::new();
         for racer in self.racers() {
             for (target, hop) in racer.messages() {
                 if hop.from == hop.to || !(hop.sent..hop.ended).contains(&self.now()) {
                     continue;
                 }
                 let message = Message { target, value: self.token(racer, hop) };
-                let flight = (hop.from, hop.to, hop.sent, hop.ended, message.value.text.clone());
-                let shared =
-                    drawn.iter().find(|(other, _)| *other == flight).map(|(_, rect)| *rect);
                 let share = progress(hop.sent, hop.ended, self.now());
-                let rect =
-                    shared.unwrap_or_else(|| message.draw(scene, self.lane(hop, pins), share));
-                drawn.push((flight, rect));
+                let rect = message.draw(scene, self.lane(hop, pins), share);
                 scene.add_hit(Hit::pointer_only(message.target, &hop.label, rect).symbol("waited"));
             }
         }
@@ -96,7 +88,11 @@ impl Track<'_> {
     pub(super) fn draw_other_messages(&self, pins: &Pins<'_>, scene: &mut Scene) {
         for flight in &self.monitor.snapshot().in_flight {
             let target = RunTarget::Message(flight.id).into();
+            // A repeated copy of a value that its receiver has explains nothing.
+            let [sender, receiver] = [flight.ends.0, flight.ends.1]
+                .map(|it| self.monitor.snapshot().nodes[it.index()].server.value);
             let is_write = is_scripted(self.params)
+                && (self.params.values.lazy_level().is_none() || sender != receiver)
                 && matches!(flight.kind, MessageKind::Append | MessageKind::Write);
             let is_racing =
                 || self.racers().flat_map(RacingRead::messages).any(|it| it.0 == target);
@@ -108,12 +104,22 @@ impl Track<'_> {
                 continue;
             }
             let path = pins.path(self.monitor, flight.ends, flight.will_be_lost);
-            let message =
-                Message { target, value: self.monitor.message_token(self.run, flight.id) };
+            let value = match self.failed_checks().iter().any(|[check, _]| check.id == flight.id) {
+                true => Value::new(tr!("still leader?"), Fill::Hollow),
+                false => self.monitor.message_token(self.run, flight.id),
+            };
+            let message = Message { target, value };
             let rect = message.draw(scene, path, progress(flight.sent, flight.due, self.now()));
             let hit = Hit::pointer_only(message.target, tr!("message"), rect);
             scene.add_hit(hit.symbol(message_style(flight.kind).symbol));
         }
+    }
+
+    /// Returns the [failed checks](RacingRead::failed_check) of the race.
+    fn failed_checks(&self) -> Vec<[&LoggedMessage; 2]> {
+        let Some(own) = self.race.map(Race::own) else { return Vec::new() };
+        let record = self.monitor.report(self.run, self.now()).record;
+        own.read.hops.iter().filter_map(|hop| own.failed_check(hop, record)).collect()
     }
 
     /// Returns the lost messages of the race so far, and then those of the script's other requests.
@@ -129,22 +135,19 @@ impl Track<'_> {
         }
         let start = story_start(self.params, self.run, &report);
         let logged = report.record.story_losses(report.operations(), report.now).into_iter();
+        let checks = self.failed_checks().into_iter().map(|[_, lost]| lost);
+        let logged = checks
+            .filter(|it| it.ended <= Some(report.now))
+            .chain(logged.filter(|it| it.purpose != Purpose::Heartbeat));
         // The losses of a partition explain nothing once it has healed.
         let blocked = &self.monitor.snapshot().blocked_links;
         let logged = logged
             .filter(|it| it.loss != Some(LossReason::Cut) || blocked.is_blocked(it.from, it.to));
-        losses.extend(
-            logged.filter(|it| it.sent >= start && it.purpose != Purpose::Heartbeat).map(|it| {
-                Loss {
-                    message: Message {
-                        target: RunTarget::Message(it.id).into(),
-                        value: report.token(it),
-                    },
-                    ends: (it.from, it.to),
-                    found_down: it.loss == Some(LossReason::Down),
-                }
-            }),
-        );
+        losses.extend(logged.filter(|it| it.sent >= start).map(|it| Loss {
+            message: Message { target: RunTarget::Message(it.id).into(), value: report.token(it) },
+            ends: (it.from, it.to),
+            found_down: it.loss == Some(LossReason::Down),
+        }));
         losses
     }
 
