@@ -212,8 +212,8 @@ fn describe_loss(loss: Loss, count: u32) -> (&'static str, String) {
     match loss {
         Loss::FailedLink => (
             "failed-link",
-            tr!("The broken link lost a heartbeat."
-                | "The broken link lost {count} heartbeats." % count),
+            tr!("The link had lost a heartbeat by then."
+                | "The link had lost {count} heartbeats by then." % count),
         ),
         Loss::DegradedLink => (
             "degraded-link",

@@ -14,7 +14,7 @@ use super::text;
 use diagram_kit::parts::text::list;
 use figure::{Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
-use machine::{Ratio, Time};
+use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::detector::estimate::Method;
 use scene::number::duration;
 use sim::{Input, Intervention};
@@ -102,6 +102,9 @@ impl ReportInput<'_> {
                 [params.duty.of(params.period), params.period].map(|time| duration(time.as_us()));
             let fails = params.loss == Ratio::ONE;
             let text = match self.link_change(fault.start) {
+                Some(_) if params.flap && self.is_unreachable(params.pair().0, fault.start) => tr!(
+                    "The links to {by} start to flap: they fail for {faulty} in every {period}."
+                ),
                 Some(_) if params.flap && fails => tr!(
                     "The link between {by} and {of} starts to flap: it fails for {faulty} in every \
                      {period}."
@@ -156,11 +159,19 @@ impl ReportInput<'_> {
         })
     }
 
+    /// Returns true if a node has several incoming links, and all of them have failed.
+    fn is_unreachable(&self, node: NodeId, at: Time) -> bool {
+        let peers = NodeSet::first(self.params.nodes() as usize).without(node);
+        peers.len() > 1
+            && peers.iter().all(|peer| self.truth.link_state((peer, node), at) == LinkState::Dead)
+    }
+
     /// Describes the link between the selected nodes, if its state changes at `at`.
     fn link_change(&self, at: Time) -> Option<String> {
         let (by, of) = self.params.pair();
         let states = |at| [(of, by), (by, of)].map(|link| self.truth.link_state(link, at));
         let before = if at == Time::ZERO { [LinkState::Good; 2] } else { states(at - Time::us(1)) };
+        let is_unreachable = self.is_unreachable(by, at);
         let (by, of) = text::ids((by, of));
         let one_way = |from: &str, to: &str| {
             tr!("The link fails in one direction: every message from {from} to {to} is lost.")
@@ -171,6 +182,9 @@ impl ReportInput<'_> {
                 "The link between {by} and {of} fails in both directions: every message on it is \
                  lost."
             ),
+            [LinkState::Dead, _] if is_unreachable => {
+                tr!("The network fails in one direction: every node's messages to {by} are lost.")
+            }
             [LinkState::Dead, _] => one_way(&of, &by),
             [_, LinkState::Dead] => one_way(&by, &of),
             [LinkState::Poor, _] | [_, LinkState::Poor] => tr!(
@@ -215,16 +229,28 @@ impl ReportInput<'_> {
         let all_changes = all_changes
             .filter(|change| change.note.method == self.params.method() && !change.reset_by_crash);
         let selected = all_changes.clone().find(|change| pair(change) == self.params.pair());
-        let Some(first) = selected.or_else(|| all_changes.clone().next()) else {
+        // Random losses between other nodes would only delay the story of the selected pair.
+        let is_distraction = from == Time::ZERO
+            && self.params.background_loss > Ratio::ZERO
+            && self
+                .record
+                .last_change(self.params.pair(), self.params.method(), self.now)
+                .is_some();
+        let other = all_changes.clone().next().filter(|_| !is_distraction);
+        let Some(first) = selected.or(other) else {
             return Vec::new();
         };
         let changes: Vec<_> = all_changes.filter(|change| pair(change) == pair(first)).collect();
         // The first two changes get a cue each, and one more cue covers all the others.
         let mut cues: Vec<_> = changes.iter().take(2).map(|change| self.reaction(change)).collect();
-        if let [suspicion, trust, ..] = changes[..]
-            && trust.at <= suspicion.at + self.params.heartbeat * BEATS_SHOWN
-        {
-            cues[0] = cues[0].clone().showing(self.reassuring_message(trust));
+        if let [suspicion, trust, ..] = changes[..] {
+            let message = self.reassuring_message(trust);
+            if let Some(recovery) = self.recovery(suspicion).filter(|cue| cue.at < trust.at) {
+                cues[0].until = cues[0].until.min(recovery.at);
+                cues.insert(1, recovery.showing(message));
+            } else if trust.at <= suspicion.at + self.params.heartbeat * BEATS_SHOWN {
+                cues[0] = cues[0].clone().showing(message);
+            }
         }
         match changes[..] {
             [only] => cues.extend(self.disagreement(only).filter(|cue| cue.until <= to)),
@@ -237,6 +263,17 @@ impl ReportInput<'_> {
             _ => {}
         }
         cues
+    }
+
+    /// Returns the cue for the end of the flap during which the selected pair's suspicion began.
+    fn recovery(&self, suspicion: &SuspicionChange) -> Option<Cue> {
+        let (params, start) = (self.params, self.params.fault_span().start);
+        let flaps =
+            suspicion.at.saturating_sub(start).as_us().checked_div(params.period.as_us())?;
+        let at = start + params.period * flaps + params.duty.of(params.period);
+        let applies = params.flap && suspicion.pair() == params.pair() && suspicion.at < at;
+        let text = self.link_change(at).filter(|_| applies)?;
+        Some(Cue::new(CueKind::LinksChange, at, text).about(actors(params.pair().into())))
     }
 
     fn reaction(&self, change: &SuspicionChange) -> Cue {

@@ -13,7 +13,7 @@ use figure::{
     ServerPair, Tone, sentences,
 };
 use i18n::tr;
-use machine::{NodeId, Time};
+use machine::{NodeId, Ratio, Time};
 use scene::Target;
 use scene::number::duration;
 
@@ -74,8 +74,12 @@ impl DetectorOutcome<'_> {
                 | "It also suspects {count} other live nodes in the cluster." % others);
             sentence = sentences(&sentence, &more);
         }
+        // Under random loss, the pair changes too often during playback for a title to name it.
+        let is_fleeting =
+            self.input.params.background_loss > Ratio::ZERO && self.input.now < self.end;
         let title = match is_selected {
             true => tr!("A live node is suspected").to_owned(),
+            false if is_fleeting => tr!("False suspicions elsewhere").to_owned(),
             false => tr!("Node {by} wrongly suspects {of}"),
         };
         Headline::of(&self.input.accuracy_verdict(), title, sentence)

@@ -1,10 +1,12 @@
 //! The sliders of the `partitions` diagram.
 
+use crate::agreeing_texts::{after_change, picture};
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{amount, finish, open, opening, run};
 use crate::slider_helpers::{adjusted, apply_cure, means, sampled_run};
 use content::lessons;
 use figure::{Action, CueKind, FactKind, Tone};
+use machine::Time;
 use scene::{Item, Style, Token};
 
 const HEALTHY: &str = "partitions?kind=healthy&det=fixed&hb=250ms&len=10s";
@@ -212,6 +214,33 @@ fn the_timer_runs_out_after_the_lost_heartbeats_which_stay_marked() {
             crosses,
             "{at} s"
         );
-        assert!(crate::agreeing_texts::picture(&mut figure, "faults").contains(timer), "{at} s");
+        assert!(picture(&mut figure, "faults").contains(timer), "{at} s");
     }
+}
+
+#[test]
+fn random_loss_keeps_the_story_on_the_drawn_pair() {
+    let story = [CueKind::Introduction, CueKind::FaultBegins, CueKind::FalseSuspicion];
+    for (loss, title) in [("2%", "No false suspicions"), ("25%", "False suspicions elsewhere")] {
+        let mut figure = after_change("partitions", "base", loss);
+        let kinds: Vec<_> = figure.narration().cues.iter().map(|cue| cue.kind).collect();
+        assert!(kinds.starts_with(&story), "{loss}: {kinds:?}");
+        figure.seek(Time::ms(950));
+        assert_eq!(figure.report().headline.title, title);
+    }
+}
+
+#[test]
+fn the_caption_follows_a_flapping_link_when_it_recovers() {
+    let narration = after_change("partitions", "kind", "flapping").narration();
+    let [before, after] = [4_999, 5_000].map(|ms| narration.cue_at(Time::ms(ms)).expect("a cue"));
+    assert_eq!(before.kind, CueKind::FalseSuspicion);
+    assert_eq!(after.text, "The link between A and B works again.");
+    assert_eq!(after.key_messages.len(), 1);
+}
+
+#[test]
+fn the_failure_of_a_single_link_names_only_that_link() {
+    let narration = run(&format!("{HEALTHY}&ev=oBA@1")).narration();
+    assert!(narration.cue_at(Time::s(1)).expect("a cue").text.contains("from B to A"));
 }
