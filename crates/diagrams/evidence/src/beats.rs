@@ -9,7 +9,7 @@ use super::target::EvidenceTarget;
 use super::values::value;
 use consistency::analysis::evidence::{Evidence, Ledger};
 use figure::names::node::marked;
-use figure::{Cue, CueKind};
+use figure::{Cue, CueKind, Narration};
 use i18n::tr;
 use machine::Time;
 use protocols::store::client::Op;
@@ -55,6 +55,17 @@ pub fn raft_cues(
     cues.dedup();
     cues.extend(requests.iter().filter_map(|it| replication(report, it)));
     cues
+}
+
+/// Removes the cues of [`raft_cues`], one kind at a time, while the playback is too long for all
+/// cues. It would otherwise leave out the latest ones, which report the results of the requests.
+pub fn make_room_for_results(cues: &mut Vec<Cue>, end: Time) {
+    for kind in [CueKind::Write, CueKind::Candidacy] {
+        let played = Narration::new(cues.clone(), end).cues;
+        if cues.iter().any(|cue| played.iter().all(|it| it.at != cue.at)) {
+            cues.retain(|cue| cue.kind != kind);
+        }
+    }
 }
 
 /// Returns the cue for the request and the last vote that preceded a leader's evidence.

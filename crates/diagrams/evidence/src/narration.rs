@@ -47,7 +47,9 @@ pub fn narrate(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) ->
         let check = check_cue(params, report, &ledger, operation);
         // A prepared write still reaches the storage after its client has given up.
         let is_still_pending = check.is_some() && operation.outcome == Some(Outcome::Unknown);
-        cues.extend(check);
+        // Every holder checks its lease in the same way, so one sentence is enough.
+        let is_first_check = cues.iter().all(|cue| cue.kind != CueKind::LeaseCheck);
+        cues.extend(check.filter(|_| is_first_check));
         // A correct read adds nothing to the story, and the storage's rejection has its own cue.
         let is_fenced =
             |cue: &Cue| cue.basis.causes.iter().any(|cause| cause.kind == FactKind::Fenced);
@@ -63,13 +65,17 @@ pub fn narrate(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) ->
     } else {
         beats::show_requests(params, report, &arrivals, &mut cues);
     }
-    cues.insert(0, introduction(params, report, &cues));
+    introduce(params, report, &mut cues);
     // The picture's bars keep growing between events, so each cue lasts half a lease or a lease.
     let extend = |cue: Cue| {
         let until = cue.at + if cue.is_outcome { params.lease / 2 } else { params.lease };
         cue.until(until.min(params.length))
     };
-    cues.into_iter().map(extend).collect()
+    let mut cues = cues.into_iter().map(extend).collect();
+    if params.is_raft() && params.pause == Time::ZERO {
+        beats::make_room_for_results(&mut cues, params.length);
+    }
+    cues
 }
 
 /// Returns the cues for the faults. The pause of a holder gets more specific sentences than the
@@ -114,22 +120,32 @@ fn fault_cues(
             || bystanders.iter().all(|node| cue.actors != [report.actor(node)])
             || run.setup().inputs.iter().any(|input| input.at == cue.at)
     });
+    // Of the many servers that a network fault concerns, only the holders have a lane.
+    let holders = NodeSet::first(params.replicas as usize).minus(bystanders);
+    for cue in cues.iter_mut().filter(|cue| cue.actors.len() > 1) {
+        cue.actors.retain(|actor| holders.iter().any(|node| *actor == report.actor(node)));
+    }
     cues
 }
 
-/// Returns the first cue. The story of the scheduled pause skips the empty timeline before the
+/// Adds the first cue. The story of the scheduled pause skips the empty timeline before the
 /// first grant or election.
-fn introduction(params: &Params, report: &ClusterReport<'_>, cues: &[Cue]) -> Cue {
+fn introduce(params: &Params, report: &ClusterReport<'_>, cues: &mut Vec<Cue>) {
     let text = match params.is_raft() {
         true => tr!("Only the elected leader may serve clients."),
         false => tr!("Only the holder of a lease may write."),
     };
     let cue = |at| Cue::new(CueKind::Introduction, at, text).about([report.actor(pause::REPLICA)]);
-    let first = cues.iter().min_by_key(|cue| cue.at).filter(|_| params.pause > Time::ZERO);
-    match first.map(|cue| (cue.kind, cue.at)) {
-        Some((CueKind::LeaseGranted | CueKind::Candidacy, at)) => cue(at).starting_story(),
+    let first = cues.iter_mut().min_by_key(|cue| cue.at).filter(|_| params.pause > Time::ZERO);
+    let introduction = match first {
+        Some(first) if first.kind == CueKind::Candidacy => cue(first.at).starting_story(),
+        Some(first) if first.kind == CueKind::LeaseGranted => {
+            first.starts_story = true;
+            cue(Time::ZERO)
+        }
         _ => cue(Time::ZERO),
-    }
+    };
+    cues.insert(0, introduction);
 }
 
 /// Returns the cue for the lease check of a write that enters the buffer, where a pause can delay
@@ -185,6 +201,10 @@ fn grant_and_end_cues(
     let (holder, epoch) = (marked(evidence.holder), evidence.epoch);
     let lease = duration(params.lease.as_us());
     let text = match evidence.kind {
+        // The story of the scheduled pause starts here, so this sentence also states the rule.
+        EvidenceKind::Lock if epoch == 1 && params.pause > Time::ZERO => {
+            tr!("{holder} gets a lease of {lease}. Only {holder} may write.")
+        }
         EvidenceKind::Lock => {
             tr!("{holder} is granted a lease of {lease} (token {epoch}).")
         }

@@ -15,7 +15,7 @@ use machine::Time;
 use scene::number::duration;
 use store_kit::cluster::elections::Elections;
 use store_kit::cluster::explanation::{cure, do_elections_fail, explain_failure, raise_duration};
-use store_kit::cluster::{ClusterAt, ClusterReport};
+use store_kit::cluster::{ClusterAt, ClusterReport, Purpose};
 
 /// The number of round trips for which a lease must last to be useful: one to obtain it, one to
 /// load the data, and two for requests and a renewal.
@@ -64,6 +64,25 @@ impl<'a> LeaseOutcome<'a> {
             }
         };
         Headline::new(Tone::Violated, title, sentence)
+    }
+
+    /// Describes a scripted write that is still travelling to the storage after its lease has ended.
+    fn pending_headline(&self) -> Option<Headline> {
+        let (params, report) = (self.at.params, &self.at.report);
+        if params.is_raft() || report.now >= params.length {
+            return None;
+        }
+        let write =
+            report.record.messages.sent_during(Time::ZERO, report.now).iter().rfind(|it| {
+                matches!(it.purpose, Purpose::Copy(_))
+                    && it.to == params.storage()
+                    && it.ended.is_none_or(|at| report.now < at)
+            })?;
+        self.ledger.evidence.iter().rfind(|it| it.holder == write.from)?.end_time()?;
+        let holder = marked(write.from);
+        let sentence =
+            tr!("{holder}'s lease has ended, but its write is on the way to the storage.");
+        Some(Headline::new(Tone::Waiting, tr!("The lease has ended"), sentence))
     }
 
     /// Returns the reason why the late action with this index took effect.
@@ -273,7 +292,8 @@ impl Outcome for LeaseOutcome<'_> {
                 // A paused holder has overlapped with its successor, and may only have lacked a request.
                 let tone =
                     if self.ledger.first_overlap.is_some() { Tone::Measured } else { Tone::Holds };
-                Headline::new(tone, tr!("No late action so far"), sentence)
+                self.pending_headline()
+                    .unwrap_or_else(|| Headline::new(tone, tr!("No late action so far"), sentence))
             }
         };
         headline.explained_by(IN_TIME.0)

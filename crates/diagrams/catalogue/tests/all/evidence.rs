@@ -186,7 +186,7 @@ fn the_timeline_shows_the_schedule_in_advance_but_no_outcome() {
         let mut figure = run(&example_link(example));
         figure.seek(Time::ms(100));
         let start = picture(&mut figure, "lifecycle");
-        assert!(start.contains("A will be paused") && start.contains("will request"), "{start}");
+        assert!(start.contains("A will be paused") && !start.contains("x = "), "{start}");
         figure.seek(Time::ms(2_700));
         let hits = draw(&mut figure, 0, SIZES[0]).hits;
         assert!(hits.iter().all(|hit| !["late", "fenced"].contains(&hit.symbol)), "{example}");
@@ -318,4 +318,47 @@ fn a_lost_renewal_that_shortened_a_lease_stays_marked() {
         picture(&mut after_change("evidence", "loss", loss), "lifecycle").contains("lost renewal")
     };
     assert_eq!(["0%", "25%"].map(is_marked), [false, true]);
+}
+
+#[test]
+fn the_cross_of_a_lost_renewal_outlasts_later_renewals() {
+    let mut figure = after_change("evidence", "loss", "25%");
+    let mut earlier = Vec::new();
+    for ms in (500..3_500).step_by(100) {
+        figure.seek(Time::ms(ms));
+        let scene = draw(&mut figure, 0, SIZES[0]);
+        let crosses = scene.items.iter().filter_map(|item| match item {
+            scene::Item::Mark { shape: scene::Shape::Cross, at, .. } => Some(*at),
+            _ => None,
+        });
+        let crosses: Vec<_> = crosses.collect();
+        assert!(earlier.iter().all(|at| crosses.contains(at)), "{ms} ms");
+        earlier = crosses;
+    }
+    assert!(earlier.len() > 2, "{earlier:?}");
+}
+
+#[test]
+fn the_result_does_not_reassure_while_a_late_write_travels() {
+    for example in ["late-write", "fenced-write"] {
+        let mut figure = run(&example_link(example));
+        for ms in [2_799, 2_800, 2_819] {
+            figure.seek(Time::ms(ms));
+            assert_eq!(figure.report().headline.title, "The lease has ended", "{example}, {ms} ms");
+        }
+    }
+}
+
+#[test]
+fn the_late_write_arrives_within_eleven_seconds_of_playback() {
+    let narration = run(&example_link("late-write")).narration();
+    assert!(narration.ms_until(Time::ms(2_820)) < 11_000, "{:?}", narration.pace);
+    let first = [&narration.preparation[0], &narration.cues[0]].map(|cue| cue.kind.id());
+    assert_eq!(first, ["introduction", "lease-granted"]);
+}
+
+#[test]
+fn the_round_trips_of_raft_do_not_displace_the_stale_read() {
+    let cues = run(&example_link("leader")).narration().cues;
+    assert!(cues.iter().any(|cue| cue.kind.id() == "stale-read"), "{cues:?}");
 }

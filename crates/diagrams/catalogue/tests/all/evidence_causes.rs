@@ -259,11 +259,10 @@ fn a_fault_is_not_explained_by_an_unrelated_setting() {
 fn a_late_write_has_this_narration() {
     let texts: Vec<_> = cues(LATE_WRITE).into_iter().map(|cue| cue.text).collect();
     let expected = [
-        "Only the holder of a lease may write. A is granted a lease of 1 s (token 1).",
+        "A gets a lease of 1 s. Only A may write.",
         "A checks its lease, and prepares to write x = 1.",
         "A pauses, so it cannot renew its lease.",
         "A's lease expires. C is granted a lease of 1 s (token 2).",
-        "C checks its lease, and prepares to write x = 2.",
         "The storage accepts x = 2 from C.",
         "A resumes, and sends its prepared write.",
         "The storage cannot know that A's lease has ended, so it accepts x = 1, and overwrites \

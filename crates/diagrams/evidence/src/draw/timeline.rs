@@ -101,12 +101,10 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
         timeline.draw_fault(scene, index, input);
     }
     notes::draw(scene, &timeline.notes, &mut timeline.taken);
-    let handover = timeline.draw_handover(scene);
     timeline.draw_messages(scene, &report);
     for lease in 0..picture.ledger.evidence.len() {
         timeline.draw_renewals(scene, lease);
     }
-    timeline.taken.extend(handover);
     timeline.draw_losses(scene, &report);
 }
 

@@ -50,7 +50,6 @@ impl Timeline<'_> {
         self.draw_writes(scene, &writes);
         if context.params.clients.pace == Pace::Manual {
             self.draw_read(scene, &report);
-            self.draw_scheduled_writes(scene, &report);
         }
     }
 
@@ -389,22 +388,5 @@ impl Timeline<'_> {
         let hit = Hit::pointer_only(RunTarget::Operation(index), &*long, pin);
         self.notes.push(Note::new(head, [long, short.to_owned()], self.text, Some(hit)));
         Some(())
-    }
-
-    /// Marks the writes that clients will request, on the storage's lane.
-    fn draw_scheduled_writes(&mut self, scene: &mut Scene, report: &ClusterReport<'_>) {
-        let (row, now) = (self.storage_row(), self.picture.now);
-        for operation in report.operations().iter().filter(|it| matches!(it.op, Op::Write(..))) {
-            if operation.invoked > now && operation.invoked.as_us() < self.lanes.to_us {
-                let at = Point::new(self.lanes.x(operation.invoked.as_us()), row.center().y);
-                scene.circle(at, 4.0, Style::stroke(Token::Muted, 1.25).filled(Token::Surface));
-                let (value, start) = (value(operation), at.offset(-4.0, -15.0));
-                let text = match scene.is_narrow() {
-                    true => tr!("request: {value}"),
-                    false => tr!("a client will request {value}"),
-                };
-                self.notes.push(Note::starting_at(start, [text, value], self.text.muted()));
-            }
-        }
     }
 }

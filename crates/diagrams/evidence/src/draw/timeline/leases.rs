@@ -7,11 +7,10 @@ use crate::target::EvidenceTarget;
 use crate::{lifetime, text};
 use consistency::analysis::evidence::{EvidenceKind, State};
 use diagram_kit::bars;
-use diagram_kit::state_diagram::draw_arrow;
 use figure::names::node::marked;
 use i18n::tr;
 use machine::Time;
-use scene::label::{extent, is_free, try_fit};
+use scene::label::{extent, try_fit};
 use scene::{Hit, Point, Rect, Scene, Style, Token};
 
 /// The width below which a part of a lease's bar is merged with its neighbour.
@@ -168,21 +167,6 @@ impl Timeline<'_> {
                 self.text.muted(),
             );
         }
-    }
-
-    /// Draws an arrow from the latest expired lease to its successor, if that way is clear. Returns
-    /// its area.
-    pub(super) fn draw_handover(&self, scene: &mut Scene) -> Option<Rect> {
-        let [.., old, new] = &self.picture.ledger.evidence[..] else { return None };
-        let (ended, _) = old.ends.filter(|(_, state)| *state == State::Expired)?;
-        let (from, to) = (self.point(old.holder, ended)?, self.point(new.holder, new.granted_at)?);
-        let edge = (self.first_row.h / 2.0 + 2.0).copysign(to.y - from.y);
-        let (tail, tip) = (from.offset(0.0, edge), to.offset(0.0, -edge));
-        let way = Rect::around(tail, 3.0, 0.0).union(Rect::around(tip, 3.0, 0.0));
-        let is_clear = is_free(scene, way) && !scene.hits.iter().any(|it| it.rect.overlaps(way));
-        (is_clear && old.holder != new.holder && !self.picture.is_raft()).then_some(())?;
-        draw_arrow(scene, &[tail, tip], Token::Green);
-        Some(way)
     }
 
     /// Draws the period in which a holder relied on a lease that had ended.

@@ -25,8 +25,8 @@ use store_kit::cluster::{ClientOperation, ClusterReport, LoggedMessage, Purpose}
 
 /// The number of recent requests among which prepared writes are sought.
 const RECENT_REQUESTS: usize = 4;
-/// The largest number of lost messages that are marked.
-const LOSSES_MAX: usize = 8;
+/// The smallest distance between two crosses.
+const CROSS_SPACING: f32 = 8.0;
 /// The share of the way to the storage after which a lost write ends.
 const LOSS_SHARE: f32 = 0.6;
 /// The distance between a mark's outline or centre and its label.
@@ -130,8 +130,7 @@ impl Timeline<'_> {
     }
 
     /// Returns the replica that a lost message concerns, the position of its cross as a share of the
-    /// way to the storage, and its label. A renewal counts only until the next one succeeds, and a
-    /// request only if no earlier attempt has arrived.
+    /// way to the storage, and its label. A request counts only if no earlier attempt has arrived.
     fn loss(
         &self,
         earlier: &[LoggedMessage],
@@ -143,8 +142,7 @@ impl Timeline<'_> {
         let is_renewal = || {
             !params.is_raft()
                 && u64::from(message.to.0) == params.replicas
-                && lease_in_use(self.picture.ledger, message.from, message.sent)
-                    .is_some_and(|(lease, _)| Some(lease.renewed) <= message.ended)
+                && lease_in_use(self.picture.ledger, message.from, message.sent).is_some()
         };
         let has_arrived = |it: &LoggedMessage| {
             (it.purpose, it.to, it.loss) == (message.purpose, message.to, None)
@@ -157,11 +155,11 @@ impl Timeline<'_> {
         }
     }
 
-    /// Marks the latest lost writes, requests and renewals in view, and labels one of each kind.
+    /// Marks the lost writes, requests and renewals in view, and labels one of each kind.
     pub(super) fn draw_losses(&self, scene: &mut Scene, report: &ClusterReport<'_>) {
         let (now, style) = (self.picture.now, TextStyle::new(13.0).token(Token::Red));
         let sent = report.record.messages.sent_during(Time::us(self.lanes.from_us), now);
-        let losses = sent.iter().enumerate().rev().filter_map(|(index, message)| {
+        let losses = sent.iter().enumerate().filter_map(|(index, message)| {
             let (replica, share, label) = self.loss(&sent[..index], message)?;
             let (from, to) =
                 self.way(replica, message.ended.filter(|at| *at <= now)?, 0.0, scene)?;
@@ -169,10 +167,11 @@ impl Timeline<'_> {
             let anchor = if share > 0.0 { at } else { at.toward(to, RENEWAL_LABEL_DISTANCE) };
             is_free(scene, Rect::around(at, 3.0, 3.0)).then_some((at, anchor, label))
         });
-        let losses: Vec<_> = losses.take(LOSSES_MAX).collect();
+        let mut losses: Vec<_> = losses.collect();
+        losses.dedup_by(|(next, ..), (kept, ..)| next.distance(*kept) < CROSS_SPACING);
         let crosses: Vec<Rect> = losses.iter().map(|(at, ..)| cross(scene, *at)).collect();
         let mut labelled = Vec::new();
-        for (mark, anchor, label) in losses.into_iter().rev() {
+        for (mark, anchor, label) in losses {
             for (dx, style) in
                 [(0.0, style.middle()), (-LABEL_GAP, style.end()), (LABEL_GAP, style)]
             {
