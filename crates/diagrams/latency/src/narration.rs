@@ -212,7 +212,7 @@ fn narrate_race(race: &Race, params: &Params, report: &ClusterReport<'_>) -> Vec
     let name = if slower.read.value.is_some() { tr!("last answer") } else { tr!("read failed") };
     let mut last = result_cue(slower, params, report);
     // The result is about the reader's own read, so the story ends with it.
-    if slower.is_control && own.read.value.is_some() {
+    if slower.is_control && own.read.value.is_some() && first_end < last_end {
         let time = duration(own.read.latency().as_us());
         last.text = sentences(&last.text, &tr!("Your read took {time}."));
     }

@@ -90,7 +90,7 @@ fn sentence(
     let queried = queried_after(message, all);
     Some(match (message.purpose, is_write(request)) {
         _ if is_retry(request, message) && !queried.is_empty() => tr!(
-            "{name} retries, so {replica} asks {names}.",
+            "{name} retries, and {replica} asks {names}.",
             replica = report.name(message.to),
             names = report.group(queried)
         ),
@@ -105,7 +105,7 @@ fn sentence(
             if !settings.single_writer && all.iter().all(|it| it.purpose != Purpose::Query) =>
         {
             tr!(
-                "{name} alone is a read quorum, so it skips the version query and sends {value} to {names}.",
+                "{name} alone is a read quorum. It skips the version query and sends {value} to {names}.",
                 value = text::value(value),
                 names = report.group(receivers)
             )
