@@ -9,6 +9,7 @@ const FRAME = 20;
 /** Makes a figure that rests on its result. Its whole run takes a minute at the automatic speed. */
 function resting() {
   let now = RESULT;
+  const run = { isPending: false };
   const playback = new Playback({ now: () => now, start: () => STORY, end: () => END, computed: () => END, isComputing: () => false });
   playback.setPace([
     [0, 0],
@@ -22,7 +23,14 @@ function resting() {
   const figure = {
     playback,
     guide: { stopNarrating() {} },
-    loop: { isRunPending: false, reportSoon() {}, followPlayback() {}, catchUp: frame },
+    loop: {
+      get isRunPending() {
+        return run.isPending;
+      },
+      reportSoon() {},
+      followPlayback() {},
+      catchUp: frame,
+    },
     get moment() {
       return playback.moment;
     },
@@ -40,16 +48,16 @@ function resting() {
     for (; playback.isPlaying; elapsed += FRAME) frame();
     return elapsed;
   };
-  return { figure, replay, frame, finish };
+  return { run, figure, replay, frame, finish };
 }
 
 test("a choice waits for its run, and then plays from the cause to the result within eight seconds", () => {
-  const { figure, replay, frame, finish } = resting();
-  Object.assign(figure.loop, { isRunPending: true });
+  const { run, figure, replay, frame, finish } = resting();
+  run.isPending = true;
   replay.playToResult();
   frame();
   assert.deepEqual([figure.moment, figure.playing], [RESULT, false]);
-  Object.assign(figure.loop, { isRunPending: false });
+  run.isPending = false;
   frame();
   assert.equal(figure.moment, CAUSE);
   const elapsed = finish();
