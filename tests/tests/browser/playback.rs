@@ -25,7 +25,7 @@ fn the_caption_narrates_the_playhead_and_the_bar_names_its_moments() {
         "return document.querySelector('.marks').textContent.includes('stale read')",
     );
     reader.press_named("Play");
-    reader.wait_for_text(".caption .serif", "Client 1 writes x = 1");
+    reader.wait_for_text(".caption .serif", "Client 1 writes x = 2");
     reader.seek(0.9);
     reader.wait_for_text(".caption .serif", "A partition separates D and E");
     reader.press_named("Go to the next moment");
@@ -74,8 +74,9 @@ fn a_view_has_its_own_caption_and_a_static_view_hides_the_playback_controls() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_guided_step_shows_its_sentence_before_it_plays() {
-    let reader = open_first_example(false, "cap/");
-    let first = &lessons::of("cap").first_example().steps()[0];
+    let (reader, example) = (Reader::on_desktop("hol/"), lessons::of("hol").first_example());
+    reader.wait_for_text(".caption .serif", &example.caption);
+    let first = &example.steps()[0];
     let start = "document.querySelector('.guide-me').click(); \
                  for (const frame of [1, 2]) await new Promise(requestAnimationFrame); \
                  return [document.querySelector('.caption .serif').textContent, \

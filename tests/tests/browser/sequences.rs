@@ -100,9 +100,9 @@ fn a_reader_steps_and_drags_in_both_directions() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_finger_drags_the_time_sideways_and_scrolls_the_page_vertically() {
     let browser = open(Screen::NARROW, true, &format!("{SCRIPT}' bare repeat params=lat"));
-    wait_until_true(&browser, "live() && alt().includes('read 2')");
+    wait_until_true(&browser, "live() && alt().includes('got 2')");
     browser.swipe(&movement(&browser, ".pin", (-80.0, 0.0)));
-    wait_until_true(&browser, "!alt().includes('read 2')");
+    wait_until_true(&browser, "!alt().includes('got 2')");
     let moment = eval_on_figure(&browser, "live().moment");
     browser.swipe(&movement(&browser, ".progress input", (0.0, -80.0)));
     wait_until_true(&browser, &format!("scrollY > 0 && live().moment === {moment}"));
@@ -114,7 +114,7 @@ fn the_author_chooses_the_time_controls_and_the_default_adds_no_height() {
     let browser =
         open(Screen::NARROW, true, &format!("{SCRIPT}' bare repeat params=lat transport=none"));
     let count = "shown('.stepper :is(button,input)').length";
-    wait_until_true(&browser, &format!("live() && alt().includes('read 2') && !{count}"));
+    wait_until_true(&browser, &format!("live() && alt().includes('got 2') && !{count}"));
     let height = number(&browser, "figure.offsetHeight");
     step(&browser, "figure.transport = 'play'", &format!("{count} === 1"));
     for action in ["figure.transport = null", "figure.params = null"] {

@@ -38,7 +38,7 @@ pub fn step(browser: &Browser, action: &str, condition: &str) {
 fn a_sketch_repeats_while_it_is_in_view_and_not_paused() {
     let browser =
         open(Screen::DESKTOP, false, "&ev=ic1-1@1,ic2-0@1.1&t=1.2' bare repeat params=lat");
-    wait_until_true(&browser, "live() && seconds(figure) < 1.1 && alt().includes('read 2')");
+    wait_until_true(&browser, "live() && seconds(figure) < 1.1 && alt().includes('got 2')");
     wait_until_true(
         &browser,
         "shown('button,a,input').length === 7 && !shown('.chart-slot,.subtitle,.headline').length",
@@ -58,7 +58,7 @@ fn a_sketch_repeats_while_it_is_in_view_and_not_paused() {
     step(
         &browser,
         "inside('.play').click(), enter('5ms')",
-        "alt().includes('read 2') && !live().playing && seconds(figure) > 1.1",
+        "alt().includes('got 2') && !live().playing && seconds(figure) > 1.1",
     );
     step(
         &browser,
@@ -71,7 +71,7 @@ fn a_sketch_repeats_while_it_is_in_view_and_not_paused() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn with_reduced_motion_a_sketch_shows_each_outcome_in_its_reserved_height() {
     let browser = open(Screen::NARROW, true, "&ev=ic1-1@1,ic2-0@1.1' bare repeat params=lat");
-    wait_until_true(&browser, "alt().includes('read 2') && !live().playing");
+    wait_until_true(&browser, "alt().includes('got 2') && !live().playing");
     step(&browser, "enter('200ms')", "alt().includes('stale') && !live().playing");
     wait_until_true(
         &browser,
