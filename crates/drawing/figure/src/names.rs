@@ -104,6 +104,11 @@ impl Names {
         found.map(|(_, name)| name.as_str())
     }
 
+    /// Returns each id that has a name, with that name.
+    pub(crate) fn pairs(&self) -> &[(String, String)] {
+        &self.0
+    }
+
     /// Returns the id that has this name. Any other text, and a text that is an id, stays as it is.
     pub(crate) fn id_of<'a>(&'a self, name: &'a str) -> &'a str {
         let named = self.0.iter().find(|(_, known)| known == name && kind_of(name).is_none());

@@ -29,6 +29,8 @@ impl Scene {
         self.beat = crate::Beat::default();
         self.time_axis = None;
         self.time_bands.clear();
+        self.names.clear();
+        self.reserved.clear();
         self.unfitted.clear();
         self.text_rooms.clear();
         self.abbreviations.clear();

@@ -292,6 +292,10 @@ pub struct Scene {
     pub is_playing: bool,
     /// The emphasis of the narration's present sentence.
     pub beat: crate::Beat,
+    /// Each id that has an author's name, with that name. It replaces the id in the finished scene.
+    pub names: Vec<(String, String)>,
+    /// The areas that those names will take. Later labels and tokens avoid them.
+    pub reserved: Vec<Rect>,
     /// The values and the scales from before the reader's last change, while a diagram draws.
     pub ghosts: crate::Ghosts,
     /// The start and end of the time axis drawn last, in microseconds, if the scene has one.

@@ -21,8 +21,11 @@ pub fn extent(at: Point, text: &str, style: TextStyle) -> Rect {
     Rect::new(at.x - before, at.y - ASCENT * size, width, HEIGHT * size)
 }
 
-/// Returns true if `rect` overlaps none of the text in the scene.
+/// Returns true if `rect` overlaps none of the text in the scene, and no reserved area.
 pub fn is_free(scene: &Scene, rect: Rect) -> bool {
+    if scene.reserved.iter().any(|area| area.overlaps(rect)) {
+        return false;
+    }
     !scene.items.iter().any(|item| match item {
         Item::Text { at, text, font, anchor, token } if (at.y - rect.y).abs() < OVERLAP_RANGE => {
             let style = TextStyle { font: *font, anchor: *anchor, token: *token };

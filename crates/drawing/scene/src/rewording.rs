@@ -131,7 +131,9 @@ impl Scene {
             let rect = match *item {
                 Item::Text { at, ref text, font, anchor, .. } if other != index => {
                     let rect = text_box(at, text, font, anchor);
-                    self.pill_around(rect, other).unwrap_or(rect).inset(-MARGIN, -MARGIN)
+                    // The margin above and below includes the descenders.
+                    let text = rect.inset(-MARGIN, -MARGIN.max(0.2 * font.size));
+                    self.pill_around(rect, other).map_or(text, |pill| pill.inset(-MARGIN, -MARGIN))
                 }
                 Item::Circle { center, radius, .. } if !is_pill => {
                     // Half of the circle's chord at the text's farther edge.

@@ -82,17 +82,28 @@ impl Node<'_> {
         sides: &[Side],
         has_room: &dyn Fn(Rect) -> bool,
     ) -> bool {
-        let write = |scene: &mut Scene, text: &str, style: TextStyle, lines: u8| {
+        let place = |scene: &Scene, text: &str, style: TextStyle, lines: u8| {
             let rows = (0..lines).flat_map(|row| sides.iter().map(move |side| (row, *side)));
-            let mut places = rows.map(|(row, side)| beside(body, side, row, style));
-            let place = places.find(|(at, style)| {
+            rows.map(|(row, side)| beside(body, side, row, style)).find(|(at, style)| {
                 let rect = extent(*at, text, *style);
                 scene.bounds().covers(rect) && has_room(rect) && is_free(scene, rect)
-            });
-            place.map(|(at, style)| scene.text_middle(at, text, style)).is_some()
+            })
+        };
+        let write = |scene: &mut Scene, text: &str, style: TextStyle, lines: u8| {
+            let found = place(scene, text, style, lines);
+            found.map(|(at, style)| scene.text_middle(at, text, style)).is_some()
         };
         let style = name_style(scene, &self.target);
-        let is_named = self.name.is_empty() || write(scene, self.name, style, 1);
+        // An author's name replaces the id later. It gets its room now, so that no token shortens it.
+        let renamed = scene.names.iter().find(|(id, _)| id == self.name).and_then(|(_, name)| {
+            place(scene, name, style, 1).map(|(at, style)| (at, style, extent(at, name, style)))
+        });
+        if let Some((at, style, area)) = renamed {
+            scene.text_middle(at, self.name, style);
+            scene.reserved.push(area.inset(-4.0, -2.0));
+        }
+        let is_named =
+            renamed.is_some() || self.name.is_empty() || write(scene, self.name, style, 1);
         if self.was_down && self.status != Status::Crashed {
             let corner = body.center().offset(0.36 * body.w, -0.36 * body.h);
             scene.circle(corner, 0.14 * body.w, CRASHED);

@@ -34,6 +34,7 @@ impl Figure {
                 }
             }
         } else {
+            into.names.extend_from_slice(self.names.pairs());
             into.beat = self.beat(into.is_playing);
             into.ghosts = std::mem::take(&mut self.comparison.ghosts);
             self.instance.draw(frame, into);
