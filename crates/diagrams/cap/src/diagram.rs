@@ -6,6 +6,7 @@ use super::finding::CapOutcome;
 use super::params::{Conflict, Mode, Params, Size};
 use super::replication::{self, ReplicationOutcome};
 use super::{ENTRY, ViewId, instants, vectors};
+use figure::curves::{Measure, Sample, Series};
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::sketch::{Detail, Sketch};
 use figure::{Entry, Frame, MenuItem, Metric, Outcome};
@@ -15,14 +16,18 @@ use params::Warning;
 use protocols::store::dynamo::{self, Dynamo};
 use protocols::store::raft::{ADMINISTERED_MAX, Raft};
 use scene::{Scene, Style, Target, Token, number};
-use sim::{Intervention, NodeNames};
+use sim::{Input, Intervention, NodeNames};
 use store_kit::cluster::homes;
 use store_kit::cluster::param_groups::{Elections, Partition};
 use store_kit::cluster::{
-    ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, NetworkModel, Run, raft_admin,
+    ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, NetworkModel, Run, raft_admin, sample,
     shared_view,
 };
 use store_kit::raft_or_dynamo::{Store, StoreState};
+
+/// The index of the series of all correct requests, and the id of those without a retry.
+const CORRECT: usize = 2;
+const FIRST_ATTEMPT: &str = "first-attempt";
 
 /// The CAP diagram.
 #[derive(Default)]
@@ -70,6 +75,29 @@ impl ClusterDiagram for Cap {
             vectors::annotate(&mut sketch, at.run.setup());
         }
         Some(sketch)
+    }
+
+    /// A client that waits for a retry writes less, so message loss would look like a cure for stale
+    /// reads. The chart therefore splits the series `correct`, which keeps its released meaning.
+    fn measure(_: &Params) -> Measure {
+        let mut measure = sample::measure_with_retries();
+        let total = sample::request_measure().series.swap_remove(CORRECT);
+        let first_attempt = std::mem::replace(&mut measure.series[CORRECT], total);
+        measure.series.push(Series { id: FIRST_ATTEMPT, ..first_attempt });
+        if let Some((id, _)) = measure.plots[0].parts.last_mut() {
+            *id = FIRST_ATTEMPT;
+        }
+        measure
+    }
+
+    fn sample(params: &Params, inputs: Vec<Input>, events: u64) -> Sample {
+        let Some(history) = sample::history(&Self::config(params), inputs, events) else {
+            return Sample::new();
+        };
+        let mut shares = sample::shares_with_retries(&history, params.clients.timeout);
+        shares.push(shares[CORRECT]);
+        shares[CORRECT] = sample::request_shares(&history)[CORRECT];
+        shares
     }
 
     fn teaches_latency(params: &Params) -> bool {

@@ -324,7 +324,7 @@ fn a_lost_request_is_narrated_with_its_retry() {
 #[test]
 fn a_commit_shows_its_full_quorum_and_a_pre_vote_is_no_rival_of_the_leader() {
     let link = lessons::of("cap").first_example().link.replace("mode=ap", "mode=cp");
-    let mut cap = open_at(&link, Time::ms(1_601));
+    let mut cap = open_at(&link, Time::ms(2_201));
     assert!(!shows(&draw(&mut cap, "cluster", PAGE), "candidate"));
     let cues = cap.narration().cues;
     cap.seek(cues.iter().find(|cue| cue.kind == figure::CueKind::Commit).expect("a commit").at);

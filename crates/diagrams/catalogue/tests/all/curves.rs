@@ -111,7 +111,8 @@ fn runs_that_are_too_long_are_not_sampled() {
 
 #[test]
 fn slow_votes_are_explained_and_a_longer_election_timeout_fixes_them() {
-    let mut figure = adjusted("cap", &[("et", "150ms"), ("mode", "cp"), ("lat", "200ms")]);
+    let changes = [("et", "150ms"), ("mode", "cp"), ("lat", "200ms")];
+    let mut figure = changed(crate::helpers::released_opening("cap"), &changes);
     let explanation = figure.report().explanation.expect("a cause");
     assert!(explanation.cause.starts_with("A vote takes 400 ms to come back"), "{explanation:?}");
     assert!(means(&mut figure)[0] > 99.0);

@@ -115,7 +115,7 @@ fn draw_strip<'a>(input: &'a ViewInput<'a>, area: Rect, scene: &mut Scene) -> St
     let is_full = input.analysis.operations().len() > capacity;
     let top_height = if is_full { NOTE_HEIGHT } else { MARGIN_HEIGHT };
     let [_, rect, _] = right.rows([Fixed(top_height), Share(1.0), Fixed(AXIS_HEIGHT)], 0.0);
-    let (from, to) = window(input, capacity);
+    let (from, to) = window(input, capacity, area.is_narrow());
     let lanes = Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
     let mut strip = Strip { input, area, lanes, is_full, bars: Vec::new(), obstacles: Vec::new() };
     let band = strip.draw_partitions(scene);
@@ -159,7 +159,7 @@ fn draw_strip<'a>(input: &'a ViewInput<'a>, area: Rect, scene: &mut Scene) -> St
 /// If the run has at most `capacity` operations, the period holds them all and never moves.
 /// Otherwise it holds about `capacity` operations and follows the playhead, but stops before it
 /// would lose the violation. A span that the reader has chosen takes precedence.
-fn window(input: &ViewInput<'_>, capacity: usize) -> (Time, Time) {
+fn window(input: &ViewInput<'_>, capacity: usize, is_narrow: bool) -> (Time, Time) {
     if input.zoomed {
         return input.span();
     }
@@ -182,6 +182,10 @@ fn window(input: &ViewInput<'_>, capacity: usize) -> (Time, Time) {
             changes.chain(input.record.heals.iter().filter_map(|(_, converged)| *converged));
         from = times.clone().fold(from, Time::min);
         span = (times.fold(end, Time::max) - from).max(span_min);
+        if is_narrow {
+            // The requests need half of the width for their labels.
+            span = span.min((end - from) * 2).max(span_min);
+        }
     } else if operations.len() > capacity {
         // A violation after the playhead counts too, so that the span never changes.
         let witness_period = input.analysis.violation_at(Time::MAX).and_then(|violation| {
