@@ -74,7 +74,7 @@ fn a_picture_shows_the_translations_of_a_released_po_file() {
         let messages = recorded_translation(name).messages;
         let is_shown = |text: &String| match text.split_once('{') {
             Some((words, _)) => words.chars().count() > 8 && svg.contains(&format!(">{words}")),
-            None => svg.contains(&format!(">{text}<")),
+            None => ['<', ':'].iter().any(|end| svg.contains(&format!(">{text}{end}"))),
         };
         assert!(messages.values().any(is_shown), "{svg}");
     }

@@ -159,7 +159,8 @@ fn an_explicit_size_is_exact_however_long_the_link_is() {
         let render = format!("render cap?len=2s&ev={} --size 480x360", script.join(","));
         let svg = bivalent(&render).out;
         assert!(svg.contains("0 0 480 360") && svg.contains("&amp;fp="), "{svg}");
-        assert_eq!(svg.contains("…</text>"), !is_whole, "{svg}");
+        let last_line = svg.rsplit("<text").next().expect("the link");
+        assert_eq!(last_line.contains("…</text>"), !is_whole, "{svg}");
         let [png, gif] = ["x.png", "x.gif"].map(|name| folder.join(name));
         assert_eq!(bivalent(&format!("{render} -o {}", png.display())).status, 0);
         assert_eq!(pixels(&png).height(), 360);

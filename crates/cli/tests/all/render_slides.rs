@@ -228,7 +228,7 @@ fn no_label_of_a_message_lies_across_a_partition() {
         let x = boundary.rect.center().x;
         for item in &scene.items {
             let Item::Text { at, text, font, .. } = item else { continue };
-            if text.starts_with("hand off") {
+            if text.starts_with('$') && font.size <= 13.0 {
                 labels += 1;
                 let half = scene::metrics::text_width(text, *font) / 2.0;
                 assert!((at.x - x).abs() > half, "{text} at {ms} ms");

@@ -274,11 +274,11 @@ fn a_missing_font_is_named_for_the_language() {
 fn the_plural_formula_and_the_tag_of_a_gettext_file_reach_every_output() {
     let po = "msgid \"\"\nmsgstr \"Language: sr@latin\\n\"\n\
               \"Plural-Forms: nplurals=2; plural=n==1;\\n\"\n\
-              msgid \"Write to {count} replica\"\nmsgid_plural \"Write to {count} replicas\"\n\
+              msgid \"Loss on {count} link\"\nmsgid_plural \"Loss on {count} links\"\n\
               msgstr[0] \"SEVERAL {count}\"\nmsgstr[1] \"ONE {count}\"\n";
     let project = Project::new("formula", &STORY.replace("\"de\"", "\"sr_RS@latin\""), po);
     assert_has(
-        &project.call("render quorums --opening --lang src/preis.de.po").out,
+        &project.call("render quorums?ev=pAB@0.01,ic1-1@0.05&thrifty=off&t=0.5 --opening --lang src/preis.de.po").out,
         &["SEVERAL 3"],
     );
     let story = story_in(&project.story("link"));

@@ -166,7 +166,9 @@ impl Track<'_> {
             )
         };
         let ([name, title], is_own) = (race::names(level), level == self.params.values.level);
-        if is_own {
+        if is_own && scene.print {
+            scene.fit_text(name_area, &[title], name_style.bold());
+        } else if is_own {
             scene.fit_text(name_area, &[&tr!("Your {name}"), tr!("Your read")], name_style.bold());
         } else {
             scene.fit_text(name_area, &[title], name_style.muted());

@@ -67,7 +67,7 @@ fn a_pair_is_one_picture_of_its_outcome_with_a_narrow_version_in_html() {
 fn the_image_can_show_an_earlier_moment_than_the_outcome() {
     for (option, has_answer) in [("", true), ("image-at = 1.05s", false)] {
         let page = expand(&block(&format!("repeat\n{option}")), HTML).expect(option);
-        assert_eq!(images(&page)[0].contains(">read 1<"), has_answer);
+        assert_eq!(images(&page)[0].contains(">got 1<"), has_answer);
         assert!(!page.contains("image-at"));
     }
     for time in ["soon", "99s"] {

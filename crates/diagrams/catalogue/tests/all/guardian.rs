@@ -162,7 +162,7 @@ fn a_value_has_the_same_look_in_both_runs() {
     for (ms, expected) in [(790, 10), (2050, 2)] {
         figure.seek(Time::ms(ms));
         let items = crate::first_screen::draw(&mut figure, 0, (902.0, 460.0)).items;
-        let is_solid = |it: &&Item| matches!(it, Item::Circle { style, .. } if *style == solid);
+        let is_solid = |it: &&Item| matches!(it, Item::Rect { style, rect, .. } if *style == solid && rect.h > 26.0);
         assert_eq!(items.iter().filter(is_solid).count(), expected, "{ms} ms");
     }
 }

@@ -225,7 +225,7 @@ fn an_example_quorum_is_not_labelled_as_an_operation() {
         scene.hits.into_iter().find(|hit| hit.symbol == "write-quorum").expect("a quorum").label
     };
     assert_eq!(label(10), "A possible write quorum: W = 2");
-    assert_eq!(label(450), "Write quorum of x = 1");
+    assert_eq!(label(450), "Write quorum: W = 2");
 }
 
 #[test]

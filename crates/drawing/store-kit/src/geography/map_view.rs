@@ -294,7 +294,14 @@ impl<S: ObservableStore> MapView<'_, S> {
             item(tr!("add a replica"), &draw_plus);
         }
         if !self.is_scripted {
-            item(tr!("message"), &|at, scene| _ = cast::faint_dot(scene, at));
+            item(tr!("message"), &|at, scene| {
+                let dot = cast::faint_dot(scene, at);
+                scene.add_hit(Hit::pointer_only(
+                    scene::LegendTarget::Symbol("append"),
+                    tr!("message"),
+                    dot,
+                ));
+            });
         }
     }
 

@@ -42,10 +42,8 @@ impl ClusterLabels {
     fn remark(&self, outcome: Outcome) -> (String, Token) {
         match outcome {
             Outcome::Written => (tr!("wrote {value}", value = self.newest), Token::Blue),
-            Outcome::Read(value, _) if value == self.newest => {
-                (tr!("result" => "read {value}"), Token::Blue)
-            }
-            Outcome::Read(value, _) => (tr!("read {value}: stale"), Token::Red),
+            Outcome::Read(value, _) if value == self.newest => (tr!("got {value}"), Token::Blue),
+            Outcome::Read(value, _) => (tr!("got {value}: stale"), Token::Red),
             Outcome::Refused => (tr!("refused").to_owned(), Token::Red),
             Outcome::Unknown => (tr!("timed out").to_owned(), Token::Red),
         }
