@@ -18,6 +18,7 @@ import { openPlayback } from "./opening-playback.js";
 import { Panel } from "./panel.js";
 import { pinOnPhone } from "./pin.js";
 import { Playback } from "./playback.js";
+import { runOf } from "./playback-run.js";
 import { Replay } from "./replay.js";
 import { Results } from "./results.js";
 import { followHeight, stepThroughSketch } from "./sketch-views.js";
@@ -56,13 +57,7 @@ export class Figure extends EventTarget {
   /** @type {HTMLDetailsElement} the section "More settings" */
   more;
   until = new AbortController();
-  playback = new Playback({
-    now: () => this.call("now"),
-    start: () => this.call("story_start"),
-    end: () => this.call("end"),
-    computed: () => this.call("computed"),
-    isComputing: () => this.loop.isRunPending,
-  });
+  playback = new Playback(runOf(this));
   voice = new Voice(this);
   narrator = new Narrator(this);
   loop = new Loop(this);
@@ -497,15 +492,12 @@ export class Figure extends EventTarget {
     return deeds;
   }
 
-  /**
-   * @param {string} link a link that the reader follows
-   * @param {boolean} [scroll] false to leave the page where it is
-   */
-  openLink(link, scroll = true) {
+  /** @param {string} link a link that the reader follows */
+  openLink(link) {
     this.addressBar?.push(link);
     this.markTouched();
     this.open(link);
-    if (scroll) this.root.scrollIntoView({ block: "start", behavior: this.still ? "auto" : "smooth" });
+    this.root.scrollIntoView({ block: "start", behavior: this.still ? "auto" : "smooth" });
   }
 
   /** Opens the dialog of links and files. */
