@@ -492,12 +492,12 @@ export class Figure extends EventTarget {
     return deeds;
   }
 
-  /** @param {string} link a link that the reader follows */
-  openLink(link) {
+  /** @param {string} link a link that the reader follows @param {boolean} [scroll] false to leave the page where it is */
+  openLink(link, scroll = true) {
     this.addressBar?.push(link);
     this.markTouched();
     this.open(link);
-    this.root.scrollIntoView({ block: "start", behavior: this.still ? "auto" : "smooth" });
+    if (scroll) this.root.scrollIntoView({ block: "start", behavior: this.still ? "auto" : "smooth" });
   }
 
   /** Opens the dialog of links and files. */
