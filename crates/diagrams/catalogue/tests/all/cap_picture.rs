@@ -315,6 +315,7 @@ fn a_crash_that_stopped_a_copy_stays_marked_after_the_restart() {
 #[test]
 fn a_lost_request_is_narrated_with_its_retry() {
     let mut cap = opening();
+    cap.adjust("seed", "1561");
     cap.adjust("loss", "25%");
     finish(&mut cap);
     let cues = cap.narration().cues;
