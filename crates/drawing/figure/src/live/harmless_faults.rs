@@ -34,8 +34,8 @@ fn faults(run: &dyn Instance, at: Time) -> impl Iterator<Item = FaultEvent> {
 fn sentence(losses: usize, crashes: usize) -> String {
     match (losses, crashes) {
         (0, 0) => tr!("By chance, no random fault has occurred so far.").to_owned(),
-        (_, 0) => tr!("{count} message was lost, but it did not matter."
-            | "{count} messages were lost, but none mattered." % losses),
+        (_, 0) => tr!("{count} message was lost at random, but it did not matter."
+            | "{count} messages were lost at random, but none mattered." % losses),
         (0, _) => tr!("{count} crash occurred, but it did not matter."
             | "{count} crashes occurred, but none mattered." % crashes),
         _ => tr!("Message loss and {count} crash occurred, but neither mattered."
