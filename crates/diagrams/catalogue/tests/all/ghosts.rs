@@ -92,7 +92,10 @@ fn faults_are_harmless_only_if_the_result_is_as_without_them() {
             assert!(report.harmless_faults.is_none() || has_same_title, "{id}, {loss}");
             harmless.push(report.harmless_faults);
         }
-        assert!(harmless.iter().flatten().any(|it| it.contains("lost, but")), "{id}: {harmless:?}");
+        assert!(
+            harmless.iter().flatten().any(|it| it.contains("lost at random, but")),
+            "{id}: {harmless:?}"
+        );
         assert_eq!(harmless[4], None, "{id}");
     }
 }
