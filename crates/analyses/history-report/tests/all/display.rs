@@ -43,7 +43,7 @@ fn the_counterexample_shows_the_witness_and_its_fault_without_the_operations_bet
 
     let all = TimelineWindow { is_counterexample: true, ..window(0.0, outline.events as f64) };
     let picture = display.draw(all);
-    assert!(picture.svg.contains(">got 1<") && picture.svg.contains(">partition<"));
+    assert!(picture.svg.contains(">read 1<") && picture.svg.contains(">partition<"));
     let [fault, .., read] = &picture.items[..] else { panic!("too few items") };
     assert!(fault.description.starts_with("Fault: partition (lines 2001 to "), "{fault:?}");
     assert_eq!(read.description, "Process 1: read 1 (lines 2003 to 2004). Outcome: succeeded.");
