@@ -23,7 +23,10 @@ fn a_curve_is_an_array_of_points_that_the_page_also_has() {
     }
     let csv = bivalent("sweep cap?mode=cp&len=2s --curve loss --csv").out;
     assert!(csv.starts_with("loss,runs,failed_mean,failed_low,failed_high,stale_mean,"), "{csv}");
-    assert!(csv.contains(",stale_high,correct_mean,correct_low,correct_high\n"), "{csv}");
+    assert!(
+        csv.contains(",stale_high,correct_mean,correct_low,correct_high,retried_mean,"),
+        "{csv}"
+    );
     assert_eq!(csv.lines().count(), 14);
 }
 
