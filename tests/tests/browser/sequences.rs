@@ -76,13 +76,13 @@ fn a_page_and_an_iframe_open_the_sequence_of_their_link() {
 fn a_reader_steps_and_drags_in_both_directions() {
     for attributes in ["params=lat", "view=sequence"] {
         let browser = open(Screen::DESKTOP, true, &format!("{SCRIPT}' bare repeat {attributes}"));
-        wait_until_true(&browser, "live() && /reads? 2/.test(alt())");
+        wait_until_true(&browser, "live() && /(reads|got) 2/.test(alt())");
         let is_at_end = "live().moment === live().cycle.outcome";
         let press = |child| {
             browser.drag(&movement(&browser, &format!(".stepper>:{child}-child"), (0.0, 0.0)));
         };
         press("first");
-        wait_until_true(&browser, "!/reads? 2/.test(alt())");
+        wait_until_true(&browser, "!/(reads|got) 2/.test(alt())");
         press("last");
         press("last");
         wait_until_true(&browser, is_at_end);

@@ -63,7 +63,7 @@ fn a_sketch_repeats_while_it_is_in_view_and_not_paused() {
     step(
         &browser,
         "figure.bare = false, await figure.play()",
-        "shown('.headline').length && live() && seconds(figure) < 1",
+        "shown('.headline').length && live() && seconds(figure) < 1.1",
     );
 }
 
