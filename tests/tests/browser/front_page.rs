@@ -49,10 +49,11 @@ fn the_page_is_short_and_offers_the_chapter_on_its_first_screen() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_row_of_the_grid_is_full_at_every_width() {
     let reader = open(Screen::DESKTOP, true);
+    assert_eq!(reader.count("#diagrams h3 + .gallery"), 5);
     assert_eq!(reader.count("#diagrams .gallery a"), catalogue::ENTRIES.len());
     let difference = "const tops = [...document.querySelectorAll('.gallery li')].map(el => el.offsetTop); \
                       const count = top => tops.filter(other => other === top).length; \
-                      return count(tops[0]) - count(tops.at(-1))";
+                      return Math.max(...tops.map(count)) - Math.min(...tops.map(count))";
     for width in [320, 640, 700, 1000, 1280, 1920, 3840] {
         reader.set_screen(Screen { width, ..Screen::DESKTOP });
         assert_eq!(reader.run(difference, &[]), 0, "at {width} px");
@@ -81,8 +82,8 @@ fn with_reduced_motion_the_figure_rests_and_its_sentence_follows_the_controls() 
         ["consistent (CP)", "available (AP)", "latency", "Replay", "Open this diagram"]
     );
     for (choice, sentences) in [
-        ("Consistent (CP)", ["read is refused", "A round trip now takes 1"]),
-        ("Available (AP)", ["gets the old value", "finds no value"]),
+        ("Consistent (CP)", ["read is refused", "read times out"]),
+        ("Available (AP)", ["gets the old value", "would also have come too late"]),
     ] {
         reader.press_named(choice);
         for (end, sentence) in ["min", "max"].into_iter().zip(sentences) {

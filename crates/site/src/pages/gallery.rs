@@ -16,6 +16,15 @@ const PAGE: Page<'_> = Page {
                   ways around those limits. Each diagram runs real protocols in your browser."),
 };
 
+/// The chapter's subjects, in its order. The diagrams of each subject fill one row of the grid.
+const SUBJECTS: [(&str, [&str; 3]); 5] = [
+    (tr!(const "CAP: the choice during a partition"), ["cap", "partitions", "modes"]),
+    (tr!(const "Getting machines to agree"), ["quorums", "flp-triangle", "bivalence"]),
+    (tr!(const "PACELC: the price of distance"), ["pacelc", "latency", "hol"]),
+    (tr!(const "Acting on old information"), ["evidence", "evidence-cost", "guardian"]),
+    (tr!(const "Designing within the limits"), ["guarantees", "layers", "frontier"]),
+];
+
 /// Returns the diagram that runs in the page. It is the one that needs the least background.
 pub fn featured() -> &'static Entry {
     &catalogue::cap::ENTRY
@@ -27,11 +36,16 @@ pub fn render(site: &Site<'_>) -> Result<String> {
         page_id => "",
         messages => featured().id,
         live => variables::live_figure(site, featured()),
-        cards => list(ENTRIES.iter().copied(), card),
+        subjects => list(SUBJECTS, subject),
     };
     site.render(&PAGE, content)
 }
 
-fn card(&Entry { id, number, title, .. }: &Entry) -> Value {
-    context! { id, number, title => translate(title) }
+fn subject((title, ids): (&'static str, [&str; 3])) -> Value {
+    let entries = ids.into_iter().filter_map(|id| ENTRIES.iter().copied().find(|it| it.id == id));
+    context! { title => translate(title), cards => list(entries, card) }
+}
+
+fn card(&Entry { id, title, .. }: &Entry) -> Value {
+    context! { id, title => translate(title) }
 }
