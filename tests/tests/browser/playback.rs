@@ -74,7 +74,9 @@ fn a_view_has_its_own_caption_and_a_static_view_hides_the_playback_controls() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_guided_step_shows_its_sentence_before_it_plays() {
-    let (reader, example) = (Reader::on_desktop("hol/"), lessons::of("hol").first_example());
+    let reader = Reader::blank(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
+    reader.open_page("hol/");
+    let example = lessons::of("hol").first_example();
     reader.wait_for_text(".caption .serif", &example.caption);
     let first = &example.steps()[0];
     let start = "document.querySelector('.guide-me').click(); \

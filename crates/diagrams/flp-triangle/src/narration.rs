@@ -102,7 +102,24 @@ impl ReportInput<'_> {
             }
             _ => narrate(first, msg),
         });
-        cues.chain(self.loss_cues(end)).collect()
+        cues.chain(self.loss_cues(end)).chain(self.last_ballot_cue()).collect()
+    }
+
+    /// Narrates the start of the ballot that decides, if earlier ballots have not.
+    fn last_ballot_cue(&self) -> Option<Cue> {
+        let Msg::Paxos(Message::Accepted(deciding, _)) = self.deciding_vote()?.msg else {
+            return None;
+        };
+        let mut starts = self.traffic(Time::ZERO).iter().filter_map(|it| match it.flight.msg {
+            Msg::Paxos(Message::Prepare(ballot)) => Some((ballot, &it.flight)),
+            _ => None,
+        });
+        let (_, first) = starts.next().filter(|(ballot, _)| *ballot < deciding)?;
+        let (_, last) = starts.find(|(ballot, _)| *ballot == deciding)?;
+        let text =
+            tr!("Nothing is decided yet. {name} starts a higher ballot.", name = marked(last.from));
+        (first.sent < last.sent)
+            .then(|| self.sent_by(Cue::new(CueKind::NewRound, last.sent, text), last.from))
     }
 
     /// Narrates the first promise that takes more than a round trip, and arrives before `end`.

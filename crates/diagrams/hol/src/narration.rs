@@ -205,7 +205,7 @@ fn repair_cue(run: &PairedRun, gap: &Gap<'_>, at: Time) -> Cue {
     }
     let text = match gap.lost.len() {
         1 => tr!("The retransmission arrives, and TCP delivers the data that waited."),
-        _ => tr!("The last retransmission arrives, and TCP delivers the data that waited."),
+        _ => tr!("A retransmission fills the gap, and TCP delivers the data that waited."),
     };
     cue(text).stating(Fact::new(FactKind::RetransmissionArrived).with("transport", TRANSPORTS[TCP]))
 }

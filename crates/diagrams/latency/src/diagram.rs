@@ -176,6 +176,13 @@ impl ClusterDiagram for Latency {
         }
     }
 
+    fn build_run(params: &Params, inputs: Vec<Input>, events: u64) -> Run<Store> {
+        match narration::has_preparation(params, &inputs) {
+            true => Self::config(params).run_with_preparation(inputs, events),
+            false => Self::config(params).run(inputs, events),
+        }
+    }
+
     fn normalize(params: &mut Params) -> Vec<Warning> {
         let warnings = params.texts.normalize(
             params.values.spread,

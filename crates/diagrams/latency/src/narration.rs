@@ -11,10 +11,11 @@ use super::reason::fact;
 use figure::run::Run as _;
 use figure::{Cause, Cue, CueKind, Fact, FactKind, KeyMessage, sentences};
 use i18n::tr;
+use machine::command::Request;
 use machine::{NodeSet, Time};
 use protocols::store::client::Op;
 use scene::number::duration;
-use sim::LossReason;
+use sim::{Input, Intervention, LossReason};
 use store_kit::cluster::text::assignment;
 use store_kit::cluster::{
     ClientOperation, ClusterReport, LoggedMessage, MessageKind, NEVER_WRITTEN, Narrator, Run, ids,
@@ -93,6 +94,15 @@ pub fn narrate(
     cues
 }
 
+/// Returns true if a script opens with two equal writes of another client.
+pub fn has_preparation(params: &Params, inputs: &[Input]) -> bool {
+    let [first, second, ..] = inputs else { return false };
+    let Intervention::Command { node, code } = first.intervention else { return false };
+    first.intervention == second.intervention
+        && Request::from_code(code).is_write
+        && node != params.texts.sites().own_client()
+}
+
 /// Returns the time at which the story starts. If a script opens with two writes of another client,
 /// the first is preparation: it only stores the value that the second replaces.
 pub fn story_start(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) -> Time {
@@ -150,8 +160,17 @@ fn replication_loss(
         it.loss == Some(LossReason::Random) && it.from.max(it.to).index() < report.servers()
     })?;
     let [from, to] = [lost.from, lost.to].map(|it| sites.region_name_of(it));
-    let cue =
-        Cue::new(CueKind::Write, lost.ended?, tr!("The message from {from} to {to} is lost."));
+    let mut sent = report.record.messages.sent_during(lost.sent, write.ended?).iter();
+    let has_successor = sent.any(|it| {
+        (it.from, it.to, it.loss) == (lost.from, lost.to, None)
+            && it.ended.is_some()
+            && it.ended <= write.ended
+    });
+    let text = match has_successor {
+        true => tr!("One message from {from} to {to} is lost, but another gets through."),
+        false => tr!("The message from {from} to {to} is lost."),
+    };
+    let cue = Cue::new(CueKind::Write, lost.ended?, text);
     Some(cue.about([lost.from, lost.to].map(|it| report.actor(it))))
 }
 

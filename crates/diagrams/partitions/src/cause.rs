@@ -217,8 +217,8 @@ fn describe_loss(loss: Loss, count: u32) -> (&'static str, String) {
         ),
         Loss::DegradedLink => (
             "degraded-link",
-            tr!("The degraded link lost a heartbeat."
-                | "The degraded link lost {count} heartbeats." % count),
+            tr!("The degraded link lost a heartbeat in that silence."
+                | "The degraded link lost {count} heartbeats in that silence." % count),
         ),
         Loss::Random => (
             "random",

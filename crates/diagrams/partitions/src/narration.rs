@@ -254,10 +254,13 @@ impl ReportInput<'_> {
         }
         match changes[..] {
             [only] => cues.extend(self.disagreement(only).filter(|cue| cue.until <= to)),
-            [_, _, third, ..] => {
+            [_, second, third, ..] => {
                 let ((by, of), last) = (text::ids(pair(first)), changes[changes.len() - 1].at);
                 let text = tr!("This repeats: {by} keeps changing its mind about {of}.");
-                let cue = Cue::new(CueKind::SuspicionsRepeat, third.at, text).until(last);
+                // The sentence about the recovery must not stay while the link fails again.
+                let next_flap = self.flap_start(third.at).filter(|at| *at > second.at);
+                let at = next_flap.unwrap_or(third.at);
+                let cue = Cue::new(CueKind::SuspicionsRepeat, at, text).until(last);
                 cues.push(cue.about(actors(pair(first).into())));
             }
             _ => {}
@@ -265,13 +268,18 @@ impl ReportInput<'_> {
         cues
     }
 
+    /// Returns the start of the flapping link's period that contains `at`.
+    fn flap_start(&self, at: Time) -> Option<Time> {
+        let (params, start) = (self.params, self.params.fault_span().start);
+        let flaps = at.saturating_sub(start).as_us().checked_div(params.period.as_us())?;
+        (params.flap && start <= at).then(|| start + params.period * flaps)
+    }
+
     /// Returns the cue for the end of the flap during which the selected pair's suspicion began.
     fn recovery(&self, suspicion: &SuspicionChange) -> Option<Cue> {
-        let (params, start) = (self.params, self.params.fault_span().start);
-        let flaps =
-            suspicion.at.saturating_sub(start).as_us().checked_div(params.period.as_us())?;
-        let at = start + params.period * flaps + params.duty.of(params.period);
-        let applies = params.flap && suspicion.pair() == params.pair() && suspicion.at < at;
+        let params = self.params;
+        let at = self.flap_start(suspicion.at)? + params.duty.of(params.period);
+        let applies = suspicion.pair() == params.pair() && suspicion.at < at;
         let text = self.link_change(at).filter(|_| applies)?;
         Some(Cue::new(CueKind::LinksChange, at, text).about(actors(params.pair().into())))
     }

@@ -105,7 +105,7 @@ fn sentence(
             if !settings.single_writer && all.iter().all(|it| it.purpose != Purpose::Query) =>
         {
             tr!(
-                "{name} alone is a read quorum. It skips the version query and sends {value} to {names}.",
+                "{name} checks only its own version, and sends {value} to {names}.",
                 value = text::value(value),
                 names = report.group(receivers)
             )

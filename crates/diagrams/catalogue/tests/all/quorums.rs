@@ -344,7 +344,7 @@ fn a_retry_replaces_a_crashed_member_of_the_nearest_quorum() {
 fn the_captions_explain_the_version_query_and_each_retry() {
     for (key, value, sentence) in [
         ("r", "2", "E first asks a read quorum for the latest version."),
-        ("r", "1", "It skips the version query"),
+        ("r", "1", "checks only its own version"),
         ("loss", "25%", "on A, B, C and D."),
         ("loss", "25%", "retries, and A asks"),
         ("loss", "25%", "The answer is lost."),

@@ -130,12 +130,36 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
         plan: Vec<PlannedIntervention<Cluster<S>>>,
         trail_min: Time,
     ) -> Run<S> {
+        let initial_write = self.has_initial_write.then_some(self.begin);
+        self.build(inputs, events, plan, trail_min, initial_write, false)
+    }
+
+    /// Builds the run like [`Self::run`], for a script whose first input is its initial write.
+    pub fn run_with_preparation(&self, inputs: Vec<Input>, events: u64) -> Run<S> {
+        let initial_write = inputs.first().map(|it| it.at);
+        self.build(inputs, events, Vec::new(), Time::ZERO, initial_write, false)
+    }
+
+    /// Builds a run without an initial write, whose record has the messages of steady traffic too.
+    pub fn run_with_message_log(&self, inputs: Vec<Input>, events: u64) -> Run<S> {
+        self.build(inputs, events, Vec::new(), Time::ZERO, None, true)
+    }
+
+    fn build(
+        &self,
+        inputs: Vec<Input>,
+        events: u64,
+        plan: Vec<PlannedIntervention<Cluster<S>>>,
+        trail_min: Time,
+        initial_write: Option<Time>,
+        logs_steady_traffic: bool,
+    ) -> Run<S> {
         let servers = NodeSet::first(self.servers as usize);
         let mut writer = RecordWriter::new(self.server.clone(), servers);
         let mut setup = self.setup();
-        writer.logs_messages = self.clients.pace == Pace::Manual;
-        writer.record.initial_write =
-            Some(self.begin).filter(|_| self.has_initial_write && writer.logs_messages);
+        writer.logs_messages =
+            logs_steady_traffic || self.clients.pace == Pace::Manual || self.clients.count == 0;
+        writer.record.initial_write = initial_write.filter(|_| writer.logs_messages);
         if self.orders_values() {
             setup.machine.workload.ordered_writes = scripted_writes(self.servers, &inputs);
         }

@@ -78,6 +78,7 @@ fn paxos_shows_a_delay_before_the_bound_and_then_the_deciding_vote() {
     for (ms, start, is_delayed) in [
         (10, "3 processes", false),
         (90, "The network delays B's “promised” to A.", true),
+        (330, "Nothing is decided yet. A starts a higher ballot.", false),
         (375, "B sends “accepted 1”", false),
     ] {
         let (caption, texts) = frame("async=off&who=none", ms);
