@@ -3,9 +3,7 @@
 //! Each store and cache has a row, in which a bar is a value for as long as the service holds it.
 //! Every replica has its own caches, so the rows and the reads are those of one replica.
 
-use super::boxes::box_styles;
-use super::boxes::draw_lines;
-use super::canvas::Canvas;
+use super::canvas::{Canvas, draw_lines};
 use super::holdings::{Holding, Holdings};
 use super::target::ChainTarget;
 use super::trips::{Source, Trip};
@@ -33,6 +31,13 @@ struct Timeline<'a> {
     start: Time,
     end: Time,
     now: Time,
+}
+
+/// Returns the style of a box that holds a value, and the colour of the text in it.
+fn box_styles(is_newest: bool) -> (Style, Token) {
+    let (outline, fill) =
+        if is_newest { (Token::Blue, Token::Blue) } else { (Token::Ink, Token::Surface) };
+    (Style::stroke(outline, 1.5).filled(fill), scene::tokens::text_on(fill))
 }
 
 /// Draws the view over the whole scene. It spans the followed `trips`.
@@ -159,7 +164,7 @@ impl Timeline<'_> {
         let (client, token) = (Point::new(self.x(trip.answered), self.clients_y()), color(trip));
         scene.circle(client, 3.0, Style::fill(token));
         let column = Rect::new(client.x - 4.0, self.plot.y, 8.0, client.y - self.plot.y);
-        scene.add_hit(Hit::pointer_only(ChainTarget::Trip, trip.label(self.now).0, column));
+        scene.add_hit(Hit::pointer_only(ChainTarget::Trip, trip.label(self.now), column));
         let has_value = !matches!(trip.source, Source::Error | Source::Unknown);
         let Some(track) = self.track(trip.service).filter(|_| has_value) else { return };
         let (service, stroke) = (Point::new(client.x, track.bottom()), Style::stroke(token, 1.5));
@@ -180,7 +185,7 @@ impl Timeline<'_> {
             (_, Some(Outcome::Read(value, _))) => {
                 tr!("result" => "read {value}", value = text::value_or(value, tr!("value" => "empty")))
             }
-            _ => trip.label(self.now).0,
+            _ => trip.label(self.now),
         };
         for line in [1.0, 2.0] {
             let at = Point::new(self.x(trip.answered), self.clients_y() + line * LINE_HEIGHT - 2.0);

@@ -4,7 +4,6 @@
 //! call's context: the session token, the idempotency key and the client's identity. Every replica
 //! runs all services, so a card lists one value per replica.
 
-use super::boxes::draw_lines;
 use super::chain::{AVAILABILITY_SPEC, ServiceKind};
 use super::compose::{Composition, Graph};
 use super::edit::TOOLS;
@@ -17,7 +16,7 @@ use protocols::store::client::{Key, Process, Value};
 use protocols::store::services::{CallContext, Flag, Role, SERVICES_MAX, Services, State};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 use sim::World;
-use store_kit::cluster::{self, Cluster, Run, text::assignment, text::server};
+use store_kit::cluster::{self, Cluster, Run, text::server};
 
 pub const CARD: Style = Style::stroke(Token::Blue, 1.5).filled(Token::Surface);
 pub const TOOL: Style = Style::stroke(Token::Gray, 1.0).dashed();
@@ -61,15 +60,18 @@ fn level_label(kind: ServiceKind) -> &'static str {
     }
 }
 
-/// The contents of a service at one replica.
-#[derive(Default)]
-pub struct Contents {
-    /// A description such as `x = 7`. It is empty if there is nothing to show.
-    pub text: String,
-    /// A shorter description, or an empty text.
-    pub brief: &'static str,
-    /// The key and the value that the service would return.
-    pub held: Option<(Key, Value)>,
+/// Draws lines of text in a box. A low box omits the last lines, which its tooltip still has.
+pub fn draw_lines(scene: &mut Scene, rect: Rect, lines: &[(&[&str], TextStyle)]) {
+    let lines = lines.iter().filter(|(texts, _)| texts.iter().any(|text| !text.is_empty()));
+    let height = lines.clone().map(|(_, style)| style.font.line_height()).fold(1.0, f32::max);
+    let count = lines.clone().count().min((rect.h / height) as usize);
+    let block = rect.centered(
+        (rect.w - if rect.w > 100.0 { 8.0 } else { 2.0 }).max(0.0),
+        height * count as f32,
+    );
+    for (index, (texts, style)) in lines.take(count).enumerate() {
+        scene.fit_text(block.row(index, count, 0.0), texts, style.middle());
+    }
 }
 
 /// The data from which the graph of services is drawn.
@@ -299,31 +301,6 @@ impl Canvas<'_> {
                 _ => cluster::server(world, replica),
             };
         self.value(index, state?)
-    }
-
-    /// Describes the value that a store or cache holds at one replica, and any crashed replicas.
-    pub fn contents_at(&self, index: u8, replica: NodeId) -> Contents {
-        let (role, key) = (self.graph.service(index).role, self.key(index));
-        let Some(state) = self.replicas().nth(replica.index()).flatten() else {
-            return Contents { text: tr!("crashed").to_owned(), ..Contents::default() };
-        };
-        let crashed = self.replicas().filter(Option::is_none).count();
-        let value = self.readable_value(self.run.playhead(), index, replica);
-        let (text, brief) = match (role, value) {
-            (Role::Store(_), _) if crashed > 0 => (
-                tr!("{count} replica down" | "{count} replicas down" % crashed),
-                tr!("service" => "degraded"),
-            ),
-            (_, Some(value)) => (assignment(key, value), ""),
-            (Role::Cache(_), None) => match state.expired(index, key) {
-                Some(value) => {
-                    (tr!("{value}, now expired", value = assignment(key, value)), tr!("expired"))
-                }
-                None => (tr!("cache" => "empty").to_owned(), ""),
-            },
-            _ => (String::new(), ""),
-        };
-        Contents { text, brief, held: value.map(|value| (key, value)) }
     }
 
     /// Lists the value of a service's first key at each replica that has one: `x = 1 at A, 4 at B`.

@@ -18,8 +18,8 @@ use super::{ENTRY, draw, narration, trips};
 use diagram_kit::parts::text::series;
 use figure::curves::{Measure, Sample};
 use figure::{
-    Action, Claim, Cue, Entry, Frame, MenuItem, Metric, Outcome, RunTarget, TextAlternative,
-    Verdict, VerdictStatus, sentences,
+    Action, Claim, ColoredValue, Cue, Entry, Frame, MenuItem, Metric, Outcome, RunTarget,
+    TextAlternative, ValueRole, Verdict, VerdictStatus, sentences,
 };
 use i18n::{tr, translate};
 use machine::{Ratio, Time};
@@ -233,6 +233,12 @@ impl ClusterDiagram for Guarantees {
             report,
             &trips::followed(params, graph, &narrator, report),
         )
+    }
+
+    fn recolor_values(&self, report: &ClusterReport<'_>, values: &mut Vec<ColoredValue>) {
+        if trips::is_initial_newest(report) {
+            values.retain(|value| value.role != ValueRole::Newest);
+        }
     }
 
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {

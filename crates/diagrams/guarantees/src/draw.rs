@@ -18,11 +18,14 @@ use i18n::tr;
 use scene::layout::Span::Share;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 use store_kit::cluster::shared_view::{CLUSTER, HISTORY, MESSAGES};
-use store_kit::cluster::{ClusterDiagram, ClusterReport, DrawContext, Narrator};
+use store_kit::cluster::{ClusterReport, DrawContext, Narrator};
 
 /// The legend symbols that this diagram adds to those of a cluster.
 pub const SYMBOLS: &[LegendSymbol] = &[
     symbol("part", tr!(const "service"), |scene| scene.rect(BOX, 4.0, canvas::CARD)),
+    symbol("lifetime", tr!(const "time left until a cached value expires"), |scene| {
+        diagram_kit::cast::timer(scene, (MIDDLE, 2.5), 0.7, Token::Yellow);
+    }),
     symbol("edit", tr!(const "button: + inserts a service, − removes one"), |scene| {
         scene.text_middle(MIDDLE, "+", TextStyle::new(13.0).middle().muted());
     }),
@@ -150,10 +153,9 @@ pub fn draw(
         match view {
             ViewId::Lanes => {
                 let report = &monitor.report(run, now);
-                let names = Guarantees::config(params).names();
                 let trips = trips::followed(params, graph, &Narrator::new(run, report), report);
                 let trip = trips::shown(params, &trips, now);
-                Lanes { diagram, canvas, report, names, trip }.draw(scene);
+                Lanes { diagram, canvas, report, trips: &trips, trip }.draw(monitor, scene);
             }
             ViewId::Ages => {
                 let report = &monitor.report(run, now);

@@ -1,25 +1,23 @@
 //! The main picture: the services in a row, and the guarantees that change on the way through them.
 //!
-//! The stores are on the left and the clients on the right. A *stage* is a column with the services
-//! at one distance from the stores. Below their boxes, each guarantee has a *lane*, which is divided
-//! into *bands*: wide while the guarantee is intact, narrower once it is weakened, and absent once
-//! it is lost. The guarantees that do not change have thin lanes. The order of the lanes is fixed.
+//! The stores are on the left and the clients on the right. Below the services, each guarantee has a
+//! *lane*, which is divided into *bands*: wide while the guarantee is intact, narrower once it is
+//! weakened, and absent once it is lost. A band ends below the service that changes its guarantee.
 
 use super::canvas::Canvas;
 use super::diagram::Guarantees;
 use super::draw::Preservation;
 use super::lattice::Axis;
+use super::layout::Layout;
 use super::result::{self, Measurement};
-use super::stages::{Stage, not_offered, stages};
+use super::stages::not_offered;
 use super::target::ChainTarget;
+use super::traffic::draw_flights;
 use super::trips::Trip;
 use i18n::tr;
-use machine::Time;
-use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
-use sim::NodeNames;
-use store_kit::cluster::ClusterReport;
+use store_kit::cluster::{ClusterMonitor, ClusterReport};
 
 /// The guarantees from top to bottom, starting with those that a stale read violates.
 const AXES: [Axis; 7] = {
@@ -28,14 +26,8 @@ const AXES: [Axis; 7] = {
 };
 
 const SMALL: TextStyle = TextStyle::new(13.0);
-/// The height of the row in which requests travel, and of the row of buttons.
-pub const TRACK_HEIGHT: f32 = 18.0;
-/// The smallest width at which the picture uses larger text and boxes.
-const LARGE_WIDTH: f32 = 800.0;
-/// The width that a stage needs. If there is less, similar services share a stage.
-const STAGE_WIDTH_MIN: f32 = 90.0;
-/// The height below which a lane on a phone has its name inside its band.
-const NAMED_LANE_HEIGHT: f32 = 36.0;
+/// The room that a band needs for a short phrase.
+const BAND_LABEL_WIDTH: f32 = 150.0;
 /// The room for the glyph before a label.
 const GLYPH_WIDTH: f32 = 24.0;
 
@@ -44,124 +36,48 @@ pub struct Lanes<'a> {
     pub diagram: &'a Guarantees,
     pub canvas: Canvas<'a>,
     pub report: &'a ClusterReport<'a>,
-    pub names: NodeNames,
+    /// The trips of the whole story.
+    pub trips: &'a [Trip<'a>],
     /// The request that the picture follows.
     pub trip: Option<&'a Trip<'a>>,
 }
 
-/// The positions of the stages.
-pub struct Layout {
-    pub stages: Vec<Stage>,
-    pub text: TextStyle,
-    /// The boxes of all stages together, with the gap after the last one.
-    pub boxes: Rect,
-    /// The clients' box.
-    pub clients: Rect,
-    /// The room for an arrow after each stage.
-    pub gap: f32,
-}
-
-impl Layout {
-    /// Returns the area of a stage's boxes.
-    pub fn column(&self, index: usize) -> Rect {
-        let column = self.boxes.column(index, self.stages.len(), 0.0);
-        Rect { w: column.w - self.gap, ..column }
-    }
-}
-
 impl Lanes<'_> {
     /// Draws the picture over the whole scene.
-    pub fn draw(&self, scene: &mut Scene) {
-        let Canvas { graph, composed, .. } = self.canvas;
-        let is_large = scene.width >= LARGE_WIDTH;
-        let (margin, names, clients, gap, box_height) = match (scene.is_narrow(), is_large) {
-            (true, _) => (5.0, 0.0, 68.0, 16.0_f32, 54.0_f32),
-            (_, true) => (12.0, 118.0, 130.0, 48.0, 68.0),
-            _ => (10.0, 102.0, 96.0, 28.0, 54.0),
-        };
-        let area = scene.bounds().inset(margin, margin - 2.0);
-        let [_, columns, clients] = area.columns([Fixed(names), Share(1.0), Fixed(clients)], 0.0);
-        let stages = stages(graph, composed, (columns.w / STAGE_WIDTH_MIN) as usize);
-        let (main, others) = self.divide_axes(&stages);
-        let branches = stages.iter().map(|stage| stage.services.len()).max().unwrap_or(1) as f32;
-        let share_max = if main.len() > 2 { 0.22 } else { 0.32 };
-        let height = (branches * (box_height + 4.0) - 4.0).min(box_height.max(area.h * share_max));
-        let is_tall = area.h >= 400.0;
-        let thin_height = match (scene.is_narrow(), is_tall) {
-            (true, true) => 28.0,
-            (true, false) => 21.0,
-            (false, true) => 33.0,
-            (false, false) => 25.0,
-        } * others.len() as f32;
-        let [_, top, _, lanes, thin_lanes] = area.rows(
-            [
-                Fixed(if scene.print { 6.0 } else { TRACK_HEIGHT }),
-                Fixed(height),
-                Fixed(TRACK_HEIGHT - 4.0),
-                Share(1.0),
-                Fixed(thin_height.min(area.h * 0.36)),
-            ],
-            0.0,
-        );
-        let layout = Layout {
-            text: TextStyle::new(if is_large { 15.0 } else { 13.0 }),
-            boxes: Rect { y: top.y, h: top.h, ..columns },
-            clients: Rect { y: top.y, h: top.h, ..clients },
-            gap: gap.min(columns.w / stages.len() as f32 * 0.28),
-            stages,
-        };
-        // On a phone, the lanes' names would run across these stripes.
-        for index in (0..layout.stages.len()).filter(|_| names > 0.0) {
-            let column = Rect { h: (area.bottom() - top.y).max(0.0), ..layout.column(index) };
-            scene.rect(column, 6.0_f32.min(column.w / 2.0), Style::fill(Token::Gray).alpha(18));
+    pub fn draw(&self, monitor: &ClusterMonitor, scene: &mut Scene) {
+        let layout = Layout::new(self, scene);
+        let row = |index| layout.lanes.row(index, AXES.len(), 0.0);
+        // A line joins each service to the last band that it ends.
+        for (before, stage) in layout.stages.iter().zip(&layout.stages[1..]) {
+            let changed = AXES.iter().rposition(|it| before.vector[*it] != stage.vector[*it]);
+            if let Some((index, service)) = changed.zip(stage.services.last()) {
+                let place = layout.place(*service);
+                // On a phone, the line would cross the labels of the lanes above.
+                let end = if scene.is_narrow() { layout.lanes.y } else { row(index).center().y };
+                let [from, to] =
+                    [place.label.bottom() + 2.0, end].map(|y| Point::new(place.center.x, y));
+                scene.line(from, to, Style::stroke(Token::Gray, 1.0).dashed().alpha(150));
+            }
         }
+        for (index, axis) in AXES.into_iter().enumerate() {
+            self.draw_lane(&layout, axis, row(index), scene);
+        }
+        let flights = self.flights(&layout);
         self.add_trip_hit(&layout, scene);
-        self.draw_services(&layout, scene);
+        self.draw_services(&layout, &flights, scene);
         self.draw_clients(&layout, scene);
-        let mut y = lanes.y;
-        for axis in AXES {
-            let (group, room) =
-                if main.contains(&axis) { (&main, lanes) } else { (&others, thin_lanes) };
-            let h = room.h / group.len() as f32;
-            self.draw_lane(&layout, axis, Rect { y, h, ..room }, scene);
-            y += h;
-        }
-        self.draw_trip(&layout, scene);
-    }
-
-    /// Returns the guarantees that get wide lanes, and the others. A lane is wide if the chain
-    /// changes it or the whole run violates it. If none is, all that the stores offer are wide.
-    fn divide_axes(&self, stages: &[Stage]) -> (Vec<Axis>, Vec<Axis>) {
-        let (composition, mut whole_run) = (&self.canvas.composed[0], *self.report);
-        whole_run.now = Time::MAX;
-        let changes = AXES.map(|axis| {
-            stages.iter().any(|stage| stage.vector[axis] != composition.offered[axis])
-                || result::measure(self.diagram, composition, &whole_run, axis).violated
-        });
-        let is_intact = !changes.contains(&true);
-        let changed: Vec<_> = AXES.iter().zip(changes).filter(|it| it.1).map(|it| *it.0).collect();
-        let is_offered = |axis: &Axis| composition.offered[*axis] > 0;
-        AXES.iter()
-            .partition(|axis| if is_intact { is_offered(axis) } else { changed.contains(axis) })
+        self.draw_replicas(&layout, monitor, scene);
+        draw_flights(&flights, scene);
     }
 
     /// Draws a guarantee's name, its lane and any violation in the run.
     fn draw_lane(&self, layout: &Layout, axis: Axis, row: Rect, scene: &mut Scene) {
         let composition = &self.canvas.composed[0];
-        let name = axis.title();
-        let (lane, first_label) = if !scene.is_narrow() {
-            let lane = row.centered(row.w, (row.h * 0.72).max(row.h.min(22.0) - 2.0).min(64.0));
-            let (name_room, lane) = lane.split_left(layout.boxes.x - row.x);
-            scene.fit_text(name_room, &[name], layout.text.bold());
-            (lane, FirstLabel::Plain)
-        } else if row.h >= NAMED_LANE_HEIGHT {
-            let lane = row.centered(row.w, (row.h * 0.74).clamp(35.0, 60.0));
-            let [above, lane] = lane.rows([Fixed(16.0), Share(1.0)], 1.0);
-            let used = scene.fit_text(above, &[name], SMALL.bold());
-            (lane, FirstLabel::In(above.split_left(used.w + 7.0).1))
-        } else {
-            (row.centered(row.w, (row.h - 3.0).clamp(0.0, 22.0)), FirstLabel::Named)
-        };
+        let lane = row.centered(row.w, (row.h * 0.84).min(36.0));
+        let (name_room, lane) = lane.split_left(layout.services.x - row.x);
+        if !scene.is_narrow() {
+            scene.fit_text(name_room, &[axis.title()], layout.text.bold());
+        }
         let Measurement { brief, violated, .. } =
             result::measure(self.diagram, composition, self.report, axis);
         // A phone reports only a violation that the bands do not already predict.
@@ -170,12 +86,23 @@ impl Lanes<'_> {
         // In the dark theme, red is illegible on a weakened band.
         let state = Preservation::of(composition.offered[axis], composition.vector[axis], axis);
         let colour = if let Preservation::Degraded = state { Token::Ink } else { Token::Red };
-        let (note, style) = (tr!("this run: {brief}"), SMALL.token(colour));
-        let last_stage = layout.column(layout.stages.len() - 1);
+        let (note, style) = (tr!("this run: {brief}"), SMALL.bold().token(colour));
+        let last_stage = layout.column(layout.stages.len() - 1).center();
+        let spare = lane.right() - last_stage.x;
+        let [long, short] = [&note, &brief].map(|it| text_width(it, style.font) + 20.0);
+        // The last band's own label matters more than the long wording.
+        let has_last_band = layout
+            .stages
+            .iter()
+            .rev()
+            .nth(1)
+            .is_some_and(|it| it.vector[axis] != composition.vector[axis]);
         let note_width =
-            (text_width(&note, style.font) + 20.0).min(lane.right() - last_stage.x - 30.0);
+            if has_last_band && long + BAND_LABEL_WIDTH > spare { short } else { long };
+        let note_width =
+            note_width.min(if has_last_band || scene.is_narrow() { spare - 30.0 } else { spare });
         let label_end = lane.right() - if has_note { note_width } else { 0.0 };
-        self.draw_bands(layout, (axis, first_label), (lane, label_end), scene);
+        self.draw_bands(layout, axis, (lane, label_end), scene);
         if has_note {
             let room = Rect { x: label_end, w: (note_width - 18.0).max(0.0), ..lane };
             scene.fit_text(room, &[&note, &brief], style.end());
@@ -187,18 +114,18 @@ impl Lanes<'_> {
     fn draw_bands(
         &self,
         layout: &Layout,
-        (axis, first_label): (Axis, FirstLabel),
+        axis: Axis,
         (lane, label_end): (Rect, f32),
         scene: &mut Scene,
     ) {
         let (offered, name) = (self.canvas.composed[0].offered[axis], axis.title());
         let (mut next_stage, mut previous_value) = (0, offered);
         for group in layout.stages.chunk_by(|a, b| a.vector[axis] == b.vector[axis]) {
-            let (x, value) = (layout.column(next_stage).x, group[0].vector[axis]);
-            let label = if next_stage == 0 { first_label } else { FirstLabel::Plain };
+            let (is_first, value) = (next_stage == 0, group[0].vector[axis]);
+            let x = if is_first { lane.x } else { layout.column(next_stage).center().x };
             next_stage += group.len();
             let is_last = next_stage == layout.stages.len();
-            let end = if is_last { lane.right() } else { layout.column(next_stage).x };
+            let end = if is_last { lane.right() } else { layout.column(next_stage).center().x };
             let rect = Rect { x, w: (end - x).max(0.0), ..lane };
             let state = Preservation::of(offered, value, axis);
             let (phrase, short) = match state {
@@ -222,16 +149,9 @@ impl Lanes<'_> {
             let needs_phrase = value > 0 || group[0].has_example(axis);
             let mut texts =
                 vec![if needs_phrase { &phrase } else { &short }.clone(), short.clone()];
-            match label {
-                FirstLabel::In(room) => {
-                    scene.fit_text(room, &[&phrase, &short], SMALL);
-                    texts = vec![String::new()];
-                }
-                FirstLabel::Named => {
-                    let named = |value: &str| tr!("{label}: {value}", label = name);
-                    texts = vec![named(&texts[0]), named(&short), name.to_owned()];
-                }
-                FirstLabel::Plain => {}
+            if is_first && scene.is_narrow() {
+                let named = |value: &str| tr!("{label}: {value}", label = name);
+                texts = vec![named(&texts[0]), named(&short), name.to_owned()];
             }
             let band = draw_band(rect, state, is_last, scene);
             let band = Rect { w: band.w.min(label_end - x).max(0.0), ..band };
@@ -240,17 +160,6 @@ impl Lanes<'_> {
             scene.add_hit(hit.symbol(state.symbol()));
         }
     }
-}
-
-/// The label of a lane's first band.
-#[derive(Clone, Copy)]
-enum FirstLabel {
-    /// It is inside the band, like the later labels.
-    Plain,
-    /// It is inside the band, and starts with the guarantee's name.
-    Named,
-    /// It is in this room above the band.
-    In(Rect),
 }
 
 /// Labels a band with its glyph and the longest wording that fits. A short band has only one of
@@ -283,7 +192,7 @@ fn draw_band(rect: Rect, state: Preservation, is_last: bool, scene: &mut Scene) 
     let (rect, tint, outline) = match state {
         Preservation::Lost | Preservation::NotOffered => return rect,
         Preservation::Degraded => {
-            let narrowed = rect.centered(rect.w, (rect.h * 0.65).max(18.0));
+            let narrowed = rect.centered(rect.w, (rect.h * 0.8).max(18.0));
             (narrowed, Style::fill(Token::Yellow).alpha(110), Token::Muted)
         }
         Preservation::Preserved => (rect, Style::fill(Token::Green).alpha(70), Token::Green),

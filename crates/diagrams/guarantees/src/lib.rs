@@ -11,8 +11,10 @@
 //! - [`lattice`] defines guarantee vectors, and `compose` combines them over a graph.
 //! - `violations` checks a run against a vector, and `order` explains a missing order.
 //! - `result` measures each guarantee, and `finding` decides and words the main result.
-//! - `stages` arranges the graph as a row. `boxes` and `lanes` draw that row as the main picture.
-//! - `trips` finds the service that answered a request, and `narration` describes those trips.
+//! - `stages` arranges the graph as a row, and `layout` places that row in the main picture.
+//! - `services`, `replicas` and `traffic` draw the run, and `lanes` draws the guarantees below it.
+//! - `trips` finds the service that answered a request, and `legs` finds the messages of that trip.
+//! - `narration` describes the trips.
 //! - `draw` lays out the views and draws the table of guarantees. `canvas` draws the editor.
 //! - `holdings` records the values of the stores and caches, and `ages` draws them over time.
 //! - `target` lists the objects that a user can point at, and `text` writes their tooltips.
@@ -29,18 +31,22 @@ mod result;
 mod violations;
 
 mod ages;
-mod boxes;
 mod canvas;
 mod diagram;
 mod draw;
 mod edit;
 mod holdings;
 mod lanes;
+mod layout;
+mod legs;
 mod names;
 mod narration;
+mod replicas;
+mod services;
 mod stages;
 mod target;
 mod text;
+mod traffic;
 mod trips;
 
 pub use self::params::Params;
@@ -60,11 +66,11 @@ pub static ENTRY: Entry = Entry {
         const "A chain of services guarantees no more than its weakest service, and often less."
     )),
     hint: tr!(
-        const "Click + to add a service, or a service to change or remove it. Click the client to \
+        const "Click + to add a service, or a service to change or remove it. Click a client to \
                send a request."
     ),
     touch_hint: Some(tr!(
-        const "Tap + to add a service, or a service to change or remove it. Tap the client to \
+        const "Tap + to add a service, or a service to change or remove it. Tap a client to \
                send a request."
     )),
     charted: Some("cache"),

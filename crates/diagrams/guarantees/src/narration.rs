@@ -1,9 +1,11 @@
 //! The sentences that narrate the trips of requests, and the answer to "Why?".
 //!
 //! A *trip* is the path of a request to the service that answers it, and back. A *cue* is one timed
-//! sentence. Each trip has a cue for its departure, and most have another for the reply.
+//! sentence. Each trip has a cue for its departure, and most have another for the reply. A stale
+//! read has a third, once its reply has arrived.
 //! Every replica runs its own caches. The sentences refer to those that the picture shows.
 
+use super::chain::ServiceKind;
 use super::compose::Graph;
 use super::lattice::Axis;
 use super::params::Params;
@@ -31,18 +33,40 @@ pub fn narrate(
         count => tr!("The clients call a chain of {count} service."
             | "The clients call a chain of {count} services." % count),
     };
-    let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, text)];
+    let introduction = Cue::new(CueKind::Introduction, Time::ZERO, text);
+    let mut cues = vec![introduction.about([ChainTarget::Service(0)])];
+    if let Some((write, start)) = trips::preparation(report)
+        && let Op::Write(key, value) = write.op
+    {
+        let text = tr!("The store holds {value}.", value = assignment(key, value));
+        let store = trips::path(graph, write).last().map(ChainTarget::Service);
+        cues.push(Cue::new(CueKind::Introduction, start, text).about(store).starting_story());
+    }
     cues.extend(narrator.faults());
     let mut has_read = false;
     for trip in trips {
         let wording = TripNarrator { graph, report, trip };
-        if let Op::Write(_, value) = trip.request.op {
-            cues.push(wording.write(value, has_read));
+        let departure = if let Op::Write(_, value) = trip.request.op {
+            wording.write(value, has_read)
         } else {
             has_read = true;
-            cues.push(wording.read(params.values.clients.timeout));
-        }
-        cues.extend(wording.reply().map(|cue| cue.until(trip.ended).outcome()));
+            wording.read(params.values.clients.timeout)
+        };
+        let (reply, mut outward) = (wording.reply(), trip.key_messages(graph, report));
+        let first_reply = outward.iter().position(|it| it.sent >= trip.answered && reply.is_some());
+        let back = outward.split_off(first_reply.unwrap_or(outward.len()));
+        let mut own = vec![departure.showing(outward)];
+        let verdict = wording.stale_verdict();
+        own.extend(reply.map(|cue| Cue {
+            is_outcome: verdict.is_none(),
+            ..cue.until(trip.ended).showing(back)
+        }));
+        own.extend(verdict);
+        let mut actors = vec![ChainTarget::Service(trip.service).into()];
+        actors.extend(wording.passed_cache().map(|(cache, _)| ChainTarget::Service(cache).into()));
+        actors.push(report.actor(trip.request.id.client));
+        cues.extend(own.into_iter().map(|cue| cue.about(actors.clone())));
+        cues.extend(narrator.retries(trip.request));
     }
     cues
 }
@@ -175,10 +199,10 @@ impl TripNarrator<'_> {
 
     /// Returns the cue for the reply to a read that returned `value`.
     fn read_result(&self, value: Value) -> Cue {
-        let Self { graph, report, trip } = *self;
+        let Self { graph, trip, .. } = *self;
         let (request, service) = (trip.request, graph.subject(trip.service));
         let value = assignment(request.op.key(), value);
-        let newer = report.newer_value(request).filter(|_| request.stale.is_some());
+        let newer = self.stale_remark();
         let kept = self.passed_cache().filter(|_| newer.is_none());
         let text = match (trip.source, kept) {
             (Source::Cache, _) => tr!("{service} returns its copy, {value}."),
@@ -195,21 +219,46 @@ impl TripNarrator<'_> {
                 tr!("{client} gets {value}.", client = self.client())
             }
         };
-        let (kind, text, name) = match newer {
-            Some((_, newer)) => {
-                let newer = assignment(request.op.key(), newer);
-                let remark = tr!("That is stale: {newer} is already written.");
-                (CueKind::StaleRead, sentences(&text, &remark), tr!("stale read"))
-            }
-            None if kept.is_some() => (CueKind::ReadResult, text, tr!("cached")),
-            None => (CueKind::ReadResult, text, tr!("request" => "read")),
+        let name = match newer {
+            Some(_) => "",
+            None if kept.is_some() => tr!("cached"),
+            None => tr!("request" => "read"),
         };
-        let cue = Cue::new(kind, trip.answered, text).named(name);
+        let cue = Cue::new(CueKind::ReadResult, trip.answered, text).named(name);
         match trip.source {
             Source::Cache => cue.stating(self.fact(FactKind::CacheHit, trip.service)),
             Source::Fallback => cue.stating(self.fact(FactKind::CacheFallback, trip.service)),
             _ => cue,
         }
+    }
+
+    /// Returns the sentence that names the value which a stale read has missed.
+    fn stale_remark(&self) -> Option<String> {
+        let request = self.trip.request;
+        let (_, newer) = request.stale.and_then(|_| self.report.newer_value(request))?;
+        let newer = assignment(request.op.key(), newer);
+        Some(tr!("That is stale: {newer} is already written."))
+    }
+
+    /// Returns the cue for the arrival of a stale value.
+    fn stale_verdict(&self) -> Option<Cue> {
+        let Self { graph, trip, .. } = *self;
+        let Outcome::Read(value, _) = trip.request.outcome? else { return None };
+        let (client, remark) = (self.client(), self.stale_remark()?);
+        let is_fresh =
+            |store: u8| graph.standalone[usize::from(store)].0 == ServiceKind::Linearizable;
+        let text = match (trip.source, &graph.service(trip.service).calls[..]) {
+            (Source::Cache, &[store]) if is_fresh(store) => tr!(
+                "{client}'s read is stale. The store guarantees recency, but {cache} weakens it.",
+                cache = graph.noun(trip.service),
+            ),
+            _ => {
+                let value = assignment(trip.request.op.key(), value);
+                sentences(&tr!("{client} gets {value}."), &remark)
+            }
+        };
+        let cue = Cue::new(CueKind::StaleRead, trip.ended, text).named(tr!("stale read"));
+        Some(cue.about([ChainTarget::Row(Axis::Recency as u8)]).outcome())
     }
 
     /// Returns the caption of an answered read. `is_store_fresh` is true if the store is never
@@ -241,7 +290,7 @@ impl TripNarrator<'_> {
                 tr!("No cache answers the read, so {client} gets the latest value, {value}, from \
                      {service}.")
             }
-            _ => self.read_result(read).text,
+            _ => sentences(&self.read_result(read).text, &self.stale_remark().unwrap_or_default()),
         })
     }
 

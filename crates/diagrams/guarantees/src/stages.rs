@@ -13,7 +13,7 @@ use protocols::store::services::SERVICES_MAX;
 pub struct Stage {
     /// The services, which are on parallel branches.
     pub services: Vec<u8>,
-    /// Services of the same kind that precede this stage in series, and share its box.
+    /// Services of the same kind that precede this stage in series, and share its place.
     pub merged: Vec<u8>,
     /// The guarantees of the weakest branch after this stage.
     pub vector: Vector,

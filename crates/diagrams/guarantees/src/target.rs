@@ -15,6 +15,8 @@ targets! {
         Insert(u8) = "insert",
         /// The button that removes the service with this index.
         Remove(u8) = "remove",
+        /// The time that is left to the entry of the cache with this index.
+        Lifetime(u8) = "lifetime",
         /// The context that a call carries.
         Context(Call) = "capsule",
         /// The path of the latest request through the services.

@@ -6,14 +6,14 @@
 use super::compose::Graph;
 use super::diagram::Guarantees;
 use super::params::Params;
-use machine::Time;
+use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome};
 use protocols::store::reason::{self, Obstacle};
 use protocols::store::services::{Note, Services};
-use scene::Token;
 use store_kit::cluster::param_groups::Pace;
 use store_kit::cluster::{
-    Circumstance, ClientOperation, ClusterDiagram, ClusterReport, Narrator, ObservableStore, text,
+    Circumstance, ClientOperation, ClusterDiagram, ClusterReport, Narrator, ObservableStore,
+    SHOWN_KEY, newest_value, text,
 };
 
 /// The origin of a reply.
@@ -43,6 +43,8 @@ pub struct Trip<'a> {
     pub answered: Time,
     /// The time at which the client got the reply, or gave up.
     pub ended: Time,
+    /// The time that a message takes between the client and its replica.
+    pub delay: Time,
 }
 
 impl<'a> Trip<'a> {
@@ -57,26 +59,11 @@ impl<'a> Trip<'a> {
         let sent = ended.saturating_sub(delay);
         let is_error = service_failure(report, request) == Some(sent);
         let answered = if outcome == Outcome::Unknown && !is_error { ended } else { sent };
-        let home = report.receiver(request);
-        let events = &report.record.events;
-        let events = &events[events.partition_point(|event| event.at < answered)..];
-        let events = &events[..events.partition_point(|event| event.at == answered)];
-        // The services that emitted a note at the client's replica when the reply left.
-        let mut emitters = Vec::new();
-        let mut collect = |note: fn(u8) -> Note, source| {
-            for service in 0..graph.standalone.len() as u8 {
-                let kind = Services::event_kind(&note(service));
-                if events.iter().any(|it| it.node == home && Some(&it.kind) == kind.as_ref()) {
-                    emitters.push((service, source));
-                }
-            }
+        let emitters = if is_error || matches!(outcome, Outcome::Read(..)) {
+            emitters(graph, report, (report.receiver(request), answered), is_error)
+        } else {
+            Vec::new()
         };
-        if is_error {
-            collect(Note::Failed, Source::Error);
-        } else if let Outcome::Read(..) = outcome {
-            collect(Note::Hit, Source::Cache);
-            collect(Note::Degraded, Source::Fallback);
-        }
         let cached = report.origin(request).filter(|it| it.source == reason::Source::Cache);
         let is_confirmed = is_error || cached.is_some_and(|origin| origin.at == answered);
         // Of several stores, any may have answered first, so the reply is their caller's.
@@ -92,7 +79,7 @@ impl<'a> Trip<'a> {
             [] if cached.is_none() && request.answered_by(ended) => (store, Source::Store),
             _ => (store, Source::Unknown),
         };
-        Some(Self { request, service, source, answered, ended })
+        Some(Self { request, service, source, answered, ended, delay })
     }
 
     /// Returns the expiry of the request's credential, if a gateway on its only path rejected it.
@@ -102,18 +89,69 @@ impl<'a> Trip<'a> {
         (self.source == Source::Error && is_only_path && expiry <= self.answered).then_some(expiry)
     }
 
-    /// Returns the label and the colour of the request at `now`, or of its reply.
-    pub fn label(&self, now: Time) -> (String, Token) {
+    /// Returns the label of the request at `now`, or of its reply.
+    pub fn label(&self, now: Time) -> String {
         match self.request.outcome.filter(|_| now >= self.answered) {
-            None => (text::request_label(self.request.op), Token::Cyan),
-            Some(Outcome::Read(value, _)) => {
-                let token = if self.request.stale.is_some() { Token::Red } else { Token::Cyan };
-                (text::assignment(self.request.op.key(), value), token)
-            }
-            Some(Outcome::Written) => (text::outcome_label(Outcome::Written), Token::Cyan),
-            Some(failure) => (text::outcome_label(failure), Token::Red),
+            None => text::request_label(self.request.op),
+            Some(Outcome::Read(value, _)) => text::assignment(self.request.op.key(), value),
+            Some(outcome) => text::outcome_label(outcome),
         }
     }
+}
+
+/// Returns the services that failed a call (`is_error`) or answered a read, at one replica and time.
+pub fn emitters(
+    graph: &Graph,
+    report: &ClusterReport<'_>,
+    (replica, at): (NodeId, Time),
+    is_error: bool,
+) -> Vec<(u8, Source)> {
+    let events = &report.record.events;
+    let events = &events[events.partition_point(|event| event.at < at)..];
+    let events = &events[..events.partition_point(|event| event.at == at)];
+    let mut emitters = Vec::new();
+    let mut collect = |note: fn(u8) -> Note, source| {
+        for service in 0..graph.standalone.len() as u8 {
+            let kind = Services::event_kind(&note(service));
+            if events.iter().any(|it| it.node == replica && Some(&it.kind) == kind.as_ref()) {
+                emitters.push((service, source));
+            }
+        }
+    };
+    if is_error {
+        collect(Note::Failed, Source::Error);
+    } else {
+        collect(Note::Hit, Source::Cache);
+        collect(Note::Degraded, Source::Fallback);
+    }
+    emitters
+}
+
+/// Returns true if the run is a script, whose messages are logged.
+pub fn is_scripted(report: &ClusterReport<'_>) -> bool {
+    !report.record.messages.sent_during(Time::ZERO, Time::MAX).is_empty()
+}
+
+/// Returns a script's *preparation*, and the time at which the story starts after it. That is a first
+/// write whose value a client reads on a whole network, before a second write replaces it.
+pub fn preparation<'a>(report: &ClusterReport<'a>) -> Option<(&'a ClientOperation, Time)> {
+    let [write, read, overwrite, ..] = report.operations() else { return None };
+    let (Op::Write(key, _), Op::Read(_), Op::Write(..)) = (write.op, read.op, overwrite.op) else {
+        return None;
+    };
+    let mut changes = report.record.connectivity_changes.iter();
+    let is_preparation = is_scripted(report)
+        && [read.op.key(), overwrite.op.key()] == [key; 2]
+        && write.answered_by(read.invoked)
+        && !changes.any(|it| it.is_partitioned && it.at <= read.invoked);
+    is_preparation.then_some((write, read.invoked))
+}
+
+/// Returns true if no replica has stored a later value than that of the preparation.
+pub fn is_initial_newest(report: &ClusterReport<'_>) -> bool {
+    let newest = newest_value(report.operations(), report.now);
+    preparation(report)
+        .is_some_and(|(write, _)| newest.is_none_or(|it| write.op == Op::Write(SHOWN_KEY, it)))
 }
 
 /// Returns the time at which a failed request met a service that was down or rejected its

@@ -22,7 +22,7 @@ fn an_eventual_store_shows_the_value_that_it_has_returned() {
         changed("guarantees", &[("cache", "0ms"), ("store", "eventual"), ("lat", "200ms")]);
     let caption = figure.report().caption.expect("a caption").replace('\u{a0}', " ");
     assert!(caption.ends_with("x = 2, from the store."), "{caption}");
-    assert!(text.contains("Store eventual x = 2"), "{text}");
+    assert!(text.contains("Store eventual 2"), "{text}");
 }
 
 #[test]

@@ -496,7 +496,7 @@ fn with_long_timeout(key: &str, value: &str) -> Figure {
 fn a_linearizable_store_shows_a_write_that_the_readers_replica_lacks() {
     let mut figure = with_long_timeout("lat", "500ms");
     let texts = crate::agreeing_texts::picture(&mut figure, "guarantees");
-    assert!(texts.contains("linearizable\nx = 2") && texts.contains("stale read"), "{texts}");
+    assert!(texts.contains("linearizable\n2") && texts.contains("got 1: stale"), "{texts}");
 }
 
 #[test]

@@ -159,13 +159,12 @@ fn the_trace_confirms_every_cause() {
 fn the_caches_of_two_replicas_are_told_apart() {
     let texts: Vec<_> = cues(TWO_REPLICAS).into_iter().map(|cue| cue.text).collect();
     let expected = [
-        "The clients call a chain of 2 services.",
-        "Client 1 writes x = 1.",
-        "Client 2 reads x. The cache passes the read on to the store.",
+        "The store holds x = 1. Client 2 reads x. The cache passes the read on to the store.",
         "The store returns x = 1, and the cache keeps it for up to 500 ms.",
         "Client 1 writes x = 2, which updates the cache, but only on its own replica.",
         "Client 2 reads x, and gets only as far as the cache.",
-        "The cache returns its copy, x = 1. That is stale: x = 2 is already written.",
+        "The cache returns its copy, x = 1.",
+        "Client 2's read is stale. The store guarantees recency, but the cache weakens it.",
     ];
     assert_eq!(texts, expected);
     let causes = bounded_run(&ENTRY, TWO_REPLICAS).reason().expect("a reason").basis.causes;

@@ -1,0 +1,81 @@
+//! The services, messages and faults in the main picture of `guarantees`.
+
+use crate::agreeing_texts::after_change;
+use crate::first_screen::{SIZES, draw, main_texts};
+use crate::helpers::{opening, run};
+use content::lessons;
+use figure::{CueKind, Figure};
+use machine::Time;
+use scene::{Item, Rect, Scene, Token};
+
+const ID: &str = "guarantees";
+
+fn area(scene: &Scene, target: &str) -> Rect {
+    scene.hits.iter().find(|hit| hit.target.as_str() == target).expect(target).rect
+}
+
+/// Returns the number inside a service at a time in microseconds, and true if its fill is solid.
+fn held(figure: &mut Figure, service: &str, us: u64) -> Option<(u32, bool)> {
+    figure.seek(Time::us(us));
+    let scene = draw(figure, 0, SIZES[0]);
+    let x = area(&scene, service).center().x;
+    scene.items.iter().find_map(|item| match item {
+        Item::Text { at, text, token, .. } if (at.x - x).abs() < 1.0 => {
+            Some((text.parse().ok()?, *token == scene::tokens::text_on(Token::Blue)))
+        }
+        _ => None,
+    })
+}
+
+#[test]
+fn a_cache_changes_when_the_reply_reaches_it() {
+    // The reply leaves the store at 982 ms, and takes 2 ms for its three links.
+    let mut figure = opening(ID);
+    assert_eq!(
+        [982_300, 983_000].map(|us| held(&mut figure, "part:1", us)),
+        [None, Some((1, false))]
+    );
+    let mut figure = run(&lessons::of(ID).example("through").expect("an example").link);
+    let values = [1_142_500, 1_143_500].map(|us| held(&mut figure, "part:0", us));
+    assert_eq!(values, [Some((1, false)), Some((2, true))]);
+}
+
+#[test]
+fn a_value_stays_solid_until_the_store_has_the_next_one() {
+    let mut figure = run("guarantees?pace=manual&values=ordered&jitter=0%&ev=ic1-1@0.6,ic1-1@1.1");
+    let values = [1_101_000, 1_120_000, 1_143_000].map(|us| held(&mut figure, "part:1", us));
+    assert_eq!(values, [1, 1, 2].map(|value| Some((value, true))));
+}
+
+#[test]
+fn the_story_starts_with_a_read_and_calls_a_value_stale_after_its_arrival() {
+    let narration = opening(ID).narration();
+    let verdict = narration.cues.iter().find(|cue| cue.kind == CueKind::StaleRead).expect("a cue");
+    assert_eq!([narration.story_start(), verdict.at], [900, 1_304].map(Time::ms));
+}
+
+#[test]
+fn a_band_ends_below_the_service_that_ends_it() {
+    for size in SIZES {
+        let scene = draw(&mut opening(ID), 0, size);
+        for (lane, service) in [("Order", "part:1"), ("Availability", "part:0")] {
+            let band = scene.hits.iter().find(|hit| hit.label.starts_with(lane)).expect(lane);
+            assert!((band.rect.right() - area(&scene, service).center().x).abs() < 1.0, "{lane}");
+        }
+    }
+}
+
+#[test]
+fn each_failure_slider_leaves_its_mark_at_the_result() {
+    let has = |mut figure: Figure, mark: &str| {
+        main_texts(&mut figure).iter().any(|text| text.replace('\u{a0}', " ") == mark)
+    };
+    for (key, value, mark) in [
+        ("loss", "25%", "lost, retried"),
+        ("loss", "25%", "message lost"),
+        ("crash", "42", "A crashed"),
+        ("lat", "10ms", "wrote 2 in 22 ms"),
+    ] {
+        assert!(has(after_change(ID, key, value), mark) && !has(opening(ID), mark), "{mark}");
+    }
+}
