@@ -298,7 +298,7 @@ impl Account for Query<'_> {
     fn text_alternative(&self) -> TextAlternative {
         let at = self.at;
         match current_view(at) {
-            CurrentView::Map(_) => map_table(at.params),
+            CurrentView::Map(map) => map_table(at.params, map.route, at.now),
             CurrentView::Scripted(run) => run.account(at.now).text_alternative(),
             CurrentView::Workbench(workbench) => workbench.text_alternative(),
         }

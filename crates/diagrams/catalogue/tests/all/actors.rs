@@ -7,15 +7,8 @@ use figure::curves::grid;
 use figure::{Entry, Figure};
 
 /// The diagrams whose main pictures do not yet show their messages.
-const EXCEPTIONS: [&str; 8] = [
-    "pacelc",
-    "bivalence",
-    "modes",
+const EXCEPTIONS: &[&str] = &[
     "guardian",
-    "guarantees",
-    "layers",
-    "frontier",
-    "evidence-cost",
 ];
 
 /// Returns a page's start, and the page after each other value of each visible menu or switch.

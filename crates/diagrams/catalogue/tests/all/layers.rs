@@ -4,6 +4,7 @@ use crate::first_screen::{main_texts, picture_problems};
 use catalogue::layers::map::NODES;
 use figure::Figure;
 use figure::VerdictStatus::{self, Holds, Unknown, Violated};
+use figure::image::{PrintOptions, print_scene};
 use figure::{Action, Frame};
 use machine::Time;
 use params::Link;
@@ -273,21 +274,21 @@ fn a_search_finds_a_translated_name_across_its_marks_for_line_breaks() {
 }
 
 #[test]
-fn the_main_picture_shows_the_selected_node_and_keeps_its_boxes_under_other_assumptions() {
+fn the_main_picture_shows_the_selected_node_and_the_branches_of_its_limits() {
     let shown = |query: &str, (width, height)| {
         let mut scene = Scene::default();
         page(query).0.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
         assert_eq!(scene.illegible_texts(13.0), [""; 0], "{query} at {width}");
-        let targets = scene.hits.iter().map(|it| it.target.to_string());
+        let targets = scene.hits.iter().filter(|it| it.focusable).map(|it| it.target.to_string());
         targets.filter_map(|it| it.strip_prefix("place:").map(str::to_owned)).collect::<Vec<_>>()
     };
-    let wide = "flp silence cap liars coins timeouts refuse answer outvote \
-                ben-or raft paxos dynamo pbft";
     for size in [DESKTOP, (698.0, 340.0), (368.0, 330.0)] {
-        for assumptions in ["", "async=off", "async=off&lie=on", "det=off&loss=off"] {
-            let other = if assumptions.contains("lie") { "liars" } else { "flp" };
-            let narrow = format!("{other} cap refuse answer raft paxos dynamo");
-            let expected = if size.0 < 400.0 { &narrow } else { wide };
+        for (assumptions, expected) in [
+            ("", "cap flp refuse answer coins raft dynamo ben-or"),
+            ("async=off", "cap refuse answer raft dynamo"),
+            ("async=off&lie=on", "cap liars refuse answer outvote raft dynamo pbft"),
+            ("det=off&loss=off", "cap flp refuse answer raft dynamo"),
+        ] {
             assert_eq!(shown(&format!("from=cap&{assumptions}"), size).join(" "), expected);
         }
         for node in NODES {
@@ -324,7 +325,7 @@ fn a_phone_shows_the_limit_that_a_change_has_switched() {
     let (mut page, mut scene) = (page("async=off&from=cap"), Scene::default());
     page.tap("needs:Byzantine nodes");
     page.0.draw(Frame { width: 368.0, height: 330.0, view: Some(0), zoom: 1.0 }, &mut scene);
-    assert!(scene.hits.iter().any(|hit| hit.target.as_str() == "place:liars"));
+    assert!(scene.hits.iter().any(|hit| hit.focusable && hit.target.as_str() == "place:liars"));
 }
 
 #[test]
@@ -332,16 +333,16 @@ fn a_change_fades_from_the_boxes_of_the_earlier_assumptions() {
     let boxes = |page: &mut Page, change: f32| {
         let mut scene = Scene { glide: Glide { steps: 0.0, change }, ..Scene::default() };
         page.0.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
-        // The sketch beside the map shows the new protocol at once.
-        scene.items.retain(|item| matches!(item, Item::Rect { rect, .. } if rect.x < 600.0));
+        // The stage shows the new run at once.
+        scene.items.retain(|item| matches!(item, Item::Rect { rect, .. } if rect.x < 400.0));
         scene.items
     };
     let mut changed = page("async=off&from=cap");
     let before = boxes(&mut changed, 0.0);
-    changed.tap("needs:Byzantine nodes");
-    let [start, middle, end] = [1.0, 0.4, 0.0].map(|change| boxes(&mut changed, change));
+    changed.tap("needs:message loss");
+    let [start, middle, end] = [1.0, 0.6, 0.0].map(|change| boxes(&mut changed, change));
     assert!(start == before && middle != start && middle != end);
-    assert_eq!(end, boxes(&mut page("async=off&from=cap&lie=on"), 0.0));
+    assert_eq!(end, boxes(&mut page("async=off&from=cap&loss=off"), 0.0));
 }
 
 #[test]
@@ -359,10 +360,10 @@ fn two_messages_that_cross_each_keep_their_own_label() {
 }
 
 #[test]
-fn the_main_picture_sketches_a_run_of_the_chosen_protocol() {
+fn the_main_picture_ends_with_a_run_of_the_chosen_protocol() {
     for (query, protocol, outcome) in [
-        ("async=off", "Raft", "refused"),
-        ("async=off&loss=off", "Raft", "got 2"),
+        ("async=off&at=raft", "Raft", "refused"),
+        ("async=off&loss=off&at=refuse", "Raft", "got 2"),
         ("async=on", "Dynamo", "got 1: stale"),
         ("async=off&at=answer", "Dynamo", "got 1: stale"),
         ("async=off&lie=on", "PBFT", "decides"),
@@ -370,7 +371,7 @@ fn the_main_picture_sketches_a_run_of_the_chosen_protocol() {
         ("at=paxos", "Paxos", "decides 1"),
         ("at=ben-or", "Ben-Or", "decides"),
         ("at=flood-set", "FloodSet", "decides"),
-        ("at=register", "", "timed out"),
+        ("at=register", "", "no answer"),
     ] {
         let Page(mut figure) = page(&format!("from=cap&{query}"));
         let end = figure.end();
@@ -381,8 +382,42 @@ fn the_main_picture_sketches_a_run_of_the_chosen_protocol() {
             figure.seek(end * tenth / 10);
             assert_eq!(picture_problems(&mut figure, 0), [""; 0], "{query} at {tenth}/10");
         }
-        // The route of a selected pattern has no steps, so its sketch rests on the outcome.
-        let is_at_rest = main_texts(&mut figure).join(" ").contains(outcome);
-        assert_eq!(is_at_rest, end == Time::ZERO, "{query}");
+        assert!(!main_texts(&mut figure).join(" ").contains(outcome), "{query}");
     }
+}
+
+#[test]
+fn the_stage_runs_the_narrated_protocol_and_each_outcome_stays_after_its_answer_arrives() {
+    let Page(mut figure) = page("async=off&from=cap");
+    let cues = figure.narration().cues;
+    for (protocol, before, after) in [
+        ("Raft", &[][..], &["read refused"][..]),
+        ("Dynamo", &["read refused"], &["read refused", "stale read"]),
+    ] {
+        let cue = cues.iter().find(|cue| cue.text.contains(protocol)).expect(protocol);
+        let arrival = cue.key_messages[0].ended;
+        for (at, outcomes) in [(arrival - Time::us(1), before), (arrival, after)] {
+            figure.seek(at);
+            let mut texts = main_texts(&mut figure);
+            assert!(texts.contains(&format!("One run of {protocol}")), "{texts:?}");
+            texts.retain(|text| ["read refused", "stale read"].contains(&text.as_str()));
+            assert_eq!(texts, outcomes);
+            assert_eq!(figure.text_alternative().rows.len(), NODES.len() + outcomes.len());
+        }
+    }
+}
+
+#[test]
+fn a_printed_overview_shows_both_runs() {
+    let scene = print_scene(&mut page("async=off&from=cap").0, &PrintOptions::default());
+    for outcome in ["refused", "got 1: stale"] {
+        let is_outcome = |item: &Item| matches!(item, Item::Text { text, .. } if text == outcome);
+        assert!(scene.items.iter().any(is_outcome), "{outcome}");
+    }
+}
+
+#[test]
+fn a_run_outside_the_assumptions_names_its_own() {
+    let texts = main_texts(&mut page("async=off&from=f-rounds").0);
+    assert!(texts.iter().any(|it| it == "This run assumes reliable links."), "{texts:?}");
 }

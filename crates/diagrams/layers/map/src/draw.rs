@@ -2,13 +2,13 @@
 //!
 //! The layers hold limits such as FLP, design patterns, and protocols, and arrays of three follow
 //! that order. A node that applies is solid, and one that does not is dashed. The *route* is the
-//! sequence of nodes that playback visits, and a *card* describes its first node.
+//! sequence of nodes that the event log lists, and a *card* describes its first node.
 
 mod card;
 mod circuit;
 mod full_map;
 mod overview;
-mod preview;
+mod stage;
 
 use super::focus::Settings;
 use super::map::{Assumption, Layer, MapNode, Relation};
@@ -129,7 +129,7 @@ pub struct MapView<'a> {
     pub params: &'a Settings,
     /// The route through the map.
     pub route: &'a Route,
-    /// The playhead, which advances one node per second.
+    /// The playhead.
     pub now: Time,
 }
 
@@ -214,8 +214,8 @@ fn faded(style: Style, opacity: f32) -> Style {
 }
 
 /// Frames the box of the node that is selected or narrated.
-fn frame(scene: &mut Scene, rect: Rect, opacity: f32) {
-    scene.rect(rect.inset(-3.0, -3.0), 7.0, faded(Style::stroke(Token::Ink, 1.75), opacity));
+fn frame(scene: &mut Scene, rect: Rect) {
+    scene.rect(rect.inset(-3.0, -3.0), 7.0, Style::stroke(Token::Ink, 1.75));
 }
 
 fn phase_box(scene: &mut Scene, phase: Phase) {

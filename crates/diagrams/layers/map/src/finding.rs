@@ -1,8 +1,9 @@
 //! Decides whether the chosen limit of the map applies, and puts that into words.
 
+use super::branch::{branches, companion};
 use super::focus::Settings;
 use super::map::{Assumption, Layer, MapNode};
-use super::overview::{Overview, SWITCHES, switched_limit};
+use super::overview::{SWITCHES, switched_limit};
 use super::path::{Path, is_unneeded};
 use super::route::{
     Requirement, Route, applies, assumptions, listed, missing, only_stalls, stall_sentence,
@@ -40,7 +41,7 @@ impl Finding {
     }
 
     /// States whether the limit applies, and which assumptions decide that.
-    fn premise(&self, limit: &MapNode) -> String {
+    pub fn premise(&self, limit: &MapNode) -> String {
         let limit = title(limit);
         match self {
             Self::Applies(needs) if needs.is_empty() => {
@@ -112,22 +113,20 @@ impl<'a> MapOutcome<'a> {
         Self { finding: Finding::of(params, path.limit), path, params, route }
     }
 
-    /// Returns the protocols that the overview draws if it has room.
+    /// Returns the protocols of the chosen limit that the main picture shows.
     fn drawn_protocols(&self) -> Vec<&'static MapNode> {
-        let last = self.route.nodes[self.route.step_at(Time::MAX)];
-        let [.., protocols] = Overview::new(self.params, last, usize::MAX).columns;
+        let mut protocols = Vec::new();
+        for branch in branches(self.params).iter().filter(|it| it[0].id == self.path.limit.id) {
+            protocols.push(branch[2]);
+            protocols.extend(companion(branch));
+        }
         protocols
     }
 
-    /// Returns the limit's protocols that a switch rules out, among those that are drawn at every size.
+    /// Returns those of the drawn protocols that a switch rules out.
     fn ruled_out(&self) -> Vec<&'static MapNode> {
-        let (last, wide) =
-            (self.route.nodes[self.route.step_at(Time::MAX)], self.drawn_protocols());
-        let [.., mut nodes] = Overview::alone(self.params, last).columns;
-        nodes.retain(|node| {
-            wide.iter().any(|it| it.id == node.id)
-                && missing(self.params, node).iter().any(is_switched_off)
-        });
+        let mut nodes = self.drawn_protocols();
+        nodes.retain(|node| missing(self.params, node).iter().any(is_switched_off));
         nodes
     }
 

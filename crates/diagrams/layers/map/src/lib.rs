@@ -3,14 +3,15 @@
 //!
 //! - `map` lists the nodes, the edges, and the rows of the reference that mention each node.
 //! - `route` determines which nodes apply, and the route from a limit to its implementations.
-//! - `path` finds the chosen limit. `overview` selects the nodes of the main picture, and
-//!   `summary` has their short texts.
+//! - `path` finds the chosen limit. `branch` selects the nodes of the main picture, `overview`
+//!   those of the full map, and `summary` has their short texts.
 //! - `focus` holds the selected node and the search text. `navigation` handles clicks and tasks.
-//! - `preview` runs the protocol that the main picture sketches beside the map.
+//! - `preview` runs one protocol, and `story` arranges the runs that the main picture plays.
 //! - `draw` draws the map and lists the legend symbols.
 //! - `narration` narrates the map, `finding` decides its result, and `report` has its verdicts and
 //!   metrics.
 
+mod branch;
 mod draw;
 mod finding;
 mod focus;
@@ -22,6 +23,7 @@ mod path;
 mod preview;
 mod report;
 mod route;
+mod story;
 mod summary;
 
 pub use draw::{MapView, SYMBOLS};

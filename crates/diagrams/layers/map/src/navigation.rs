@@ -4,7 +4,7 @@
 //! selects a node, and a second offers its actions. A *task* is an exercise of the lesson.
 
 use super::focus::Settings;
-use super::map::{Layer, MapNode, map_node};
+use super::map::{Layer, MapNode, NODES, map_node};
 use super::overview::{LIMITS, SWITCHES};
 use super::path::{Path, limit_above};
 use super::route::{applies, selects_weaker_problem};
@@ -105,6 +105,11 @@ impl Navigation {
                         .map(|it| go_to(params, it))
                         .collect(),
                 );
+            }
+            LayersTarget::Applicable(layer) => {
+                let nodes =
+                    NODES.iter().filter(|it| it.layer as usize == layer && applies(params, it));
+                return Some(nodes.map(|it| go_to(params, it)).collect());
             }
             LayersTarget::Assumption(key) => {
                 let names = |it| [true, false].map(|holds| assumption_key(it, holds));

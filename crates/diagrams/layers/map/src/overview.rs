@@ -1,8 +1,5 @@
-//! Selects the part of the map that the main picture shows.
-//!
-//! A few well-known limits are always there, each with a design pattern and a protocol, so that a
-//! changed assumption switches boxes on and off without moving them. The chosen limit has all its
-//! patterns.
+//! The assumptions that the pictures show as switches, and the nodes into which the full map
+//! unfolds the chosen limit.
 
 use super::focus::Settings;
 use super::map::{Assumption, EDGES, Edge, MapNode, map_node};
@@ -18,41 +15,30 @@ pub struct Switch {
     pub key: &'static str,
     /// Its name, and a wording for a narrow picture.
     pub names: [&'static str; 2],
-    /// A related term for a wide picture.
-    pub term: Option<&'static str>,
 }
 
-/// The switches from the top down, in an order in which their lines to the limits do not cross.
+/// The switches from left to right.
 pub const SWITCHES: [Switch; 5] = [
     Switch {
         assumption: Assumption::Determinism,
         key: "det",
         names: [tr!(const "Determinism"); 2],
-        term: Some(tr!(const "no random choices")),
     },
     Switch {
         assumption: Assumption::Asynchrony,
         key: "async",
         names: [tr!(const "Unbounded delays"), tr!(const "Asynchrony")],
-        term: Some(tr!(const "asynchrony")),
     },
     Switch {
         assumption: Assumption::Crashes,
         key: "crash",
         names: [tr!(const "Node crashes"), tr!(const "Crashes")],
-        term: None,
     },
-    Switch {
-        assumption: Assumption::Losses,
-        key: "loss",
-        names: [tr!(const "Message loss"); 2],
-        term: Some(tr!(const "partitions")),
-    },
+    Switch { assumption: Assumption::Losses, key: "loss", names: [tr!(const "Message loss"); 2] },
     Switch {
         assumption: Assumption::Byzantine,
         key: "lie",
         names: [tr!(const "Byzantine nodes"), tr!(const "Byzantine")],
-        term: Some(tr!(const "arbitrary faults")),
     },
 ];
 
@@ -89,12 +75,8 @@ fn limit_ids(chosen: &MapNode) -> [&'static str; 4] {
     shown
 }
 
-/// The usual successors of a node. Any other pattern is shown with its first protocol.
-const SUCCESSORS: [(&str, &[&str]); 8] = [
-    ("flp", &["coins"]),
-    ("silence", &["timeouts"]),
-    ("cap", &["refuse", "answer"]),
-    ("liars", &["outvote"]),
+/// The usual protocols of a pattern. Any other pattern is shown with its first protocol.
+const SUCCESSORS: [(&str, &[&str]); 4] = [
     ("weaker", &["register"]),
     ("outvote", &["pbft"]),
     ("timeouts", &["raft", "paxos"]),
@@ -104,39 +86,25 @@ const SUCCESSORS: [(&str, &[&str]); 8] = [
 /// The number of protocols of a pattern that is selected, or is the chosen limit's only one.
 const EXAMPLES_MAX: usize = 3;
 
-/// The nodes and the edges of the main picture.
+/// The nodes and the edges of an unfolded limit.
 pub struct Overview {
-    /// The limits, the design patterns and the protocols, each from the top down.
+    /// The limit, the design patterns and the protocols, each from the top down.
     pub columns: [Vec<&'static MapNode>; 3],
     /// The edges between them.
     pub edges: Vec<&'static Edge>,
 }
 
 impl Overview {
-    /// Selects the nodes around the chosen limit, including `current`, which must be on its path.
-    /// If a column would have more than `rows_max` nodes, the other limits have no patterns.
-    pub fn new(params: &Settings, current: &MapNode, rows_max: usize) -> Self {
-        let whole = Self::select(params, current, false);
-        let fits = whole.columns.iter().all(|column| column.len() <= rows_max);
-        if fits { whole } else { Self::alone(params, current) }
-    }
-
-    /// Selects only the patterns of the chosen limit, and at most four of their protocols.
-    pub fn alone(params: &Settings, current: &MapNode) -> Self {
-        Self::select(params, current, true)
-    }
-
-    fn select(params: &Settings, current: &MapNode, is_alone: bool) -> Self {
+    /// Selects the patterns of the chosen limit and at most four of their protocols, including
+    /// `current`, which must be on its path.
+    pub fn new(params: &Settings, current: &MapNode) -> Self {
         let chosen = Path::new(params).limit;
-        let limits: Vec<_> = limit_ids(chosen).into_iter().filter_map(map_node).collect();
+        let limits = vec![chosen];
         let mut edges: Vec<_> = chosen.edges().collect();
         let own_count = edges.len();
-        let others = limits.iter().filter(|limit| limit.id != chosen.id && !is_alone);
-        edges.extend(others.flat_map(|limit| usual_edges(limit)));
         let patterns = successors(&limits, &edges);
         let selected = params.texts.node().map(|node| node.id);
         let examples_max = match own_count {
-            _ if !is_alone => usize::MAX,
             _ if patterns.iter().any(|pattern| selected == Some(pattern.id)) => 0,
             ..=2 => 2,
             _ => 1,
@@ -148,7 +116,7 @@ impl Overview {
                 edges.extend(usual_edges(pattern).into_iter().take(examples_max));
             }
         }
-        // A protocol that is selected or narrated takes the place of another of its pattern.
+        // A protocol that is selected takes the place of another of its pattern.
         let is_own = |edge: &Edge| chosen.edges().any(|own| own.to().id == edge.from().id);
         let missing = EDGES.iter().find(|edge| edge.to().id == current.id && is_own(edge));
         if let Some(missing) = missing.filter(|_| edges.iter().all(|it| it.to().id != current.id))

@@ -1,86 +1,127 @@
-//! The *preview*: a short run of one protocol, which the main picture sketches beside the map.
+//! A *preview*: a short run of one protocol, which the main picture plays beside the map.
 //!
 //! A protocol of the workbench runs its own example, and `cluster` runs the others. A preview is no
-//! part of the link's run. It plays once while the playhead passes through the route.
+//! part of the link's run, so its events are moved to the steps of the route.
 
 mod cluster;
 mod labels;
 
+pub use cluster::ISOLATED;
+
 use crate::focus::Settings;
-use crate::map::{Layer, MapNode};
-use crate::overview::Overview;
-use crate::path::reaches;
-use crate::route::{Route, applies};
+use crate::map::MapNode;
 use diagram_kit::sketch::EVENTS_MAX;
+use figure::Outcome as _;
 use figure::run::Run as _;
-use figure::sketch::{Sheet, Sketch};
+use figure::sketch::{Detail, Ending, Fill, Sheet, Sketch, Status};
 use i18n::tr;
-use layers_workbench::{Workbench, build_run, node_count};
+use layers_shared::params::{Scheduler, Subject};
+use layers_workbench::{Workbench, WorkbenchOutcome, build_run, node_count};
 use machine::Time;
+use scene::Token;
 
 /// The largest number of nodes that are legible beside the map.
 const NODES_MAX: u64 = 4;
 
 /// The recorded run of one protocol.
 pub struct Preview {
-    /// The protocol.
-    pub protocol: &'static MapNode,
-    /// The message key of a sentence about the run's requests and faults.
-    pub situation: &'static str,
-    /// The run.
-    pub sheet: Sheet,
-    /// Times of the run, each with the milliseconds of playback before it.
-    pace: Vec<(Time, u32)>,
+    /// The run, which ends with its outcome.
+    pub sketch: Sketch,
+    /// The outcome in a few words, with its colour.
+    pub outcome: (String, Token),
+    /// A sentence about the last events.
+    pub ending: String,
+    /// The time in the recorded run by which a store's write is over. Other protocols have none.
+    pub written: Option<Time>,
 }
 
 impl Preview {
-    /// Runs the selected protocol. Without one, it runs the first protocol of the main picture that
-    /// works under the assumptions, and prefers those to which the route leads.
-    pub fn choose(params: &Settings, route: &Route) -> Option<Self> {
-        let start = route.nodes[0];
-        if start.layer == Layer::Implementation {
-            return Self::of(params, start);
+    /// Runs a protocol, unless it needs a larger picture.
+    pub fn of(params: &Settings, protocol: &MapNode) -> Option<Self> {
+        cluster::record(protocol.id, params.values.losses)
+            .or_else(|| record_example(params, protocol))
+    }
+
+    /// Ends a run at its outcome, which is the number of honest nodes that have decided.
+    fn new(sketch: Sketch) -> Self {
+        let mut sheet = Sheet { runs: vec![(String::new(), sketch)], ..Sheet::default() };
+        let end = sheet.outcome_time();
+        let mut sketch = Sketch { end, ..sheet.runs.remove(0).1 };
+        // A retransmission into a partition shows nothing new.
+        let mut lossy_links = Vec::new();
+        sketch.messages.retain(|it| {
+            let is_repeated = lossy_links.contains(&(it.from, it.to));
+            lossy_links.extend((it.ending == Ending::Lost).then_some((it.from, it.to)));
+            it.ended <= end && !is_repeated
+        });
+        let looks = sketch.actors.iter().filter_map(|actor| actor.look(end));
+        let decided =
+            looks.filter(|it| it.status == Status::Running && it.value.fill == Fill::Solid).count();
+        let text = tr!("{decided} of {total} decide", total = sketch.node_count());
+        let ending = tr!("After the last messages, {count} honest node has decided."
+            | "After the last messages, {count} honest nodes have decided." % decided);
+        Self { sketch, outcome: (text, Token::Ink), ending, written: None }
+    }
+
+    /// Moves the run to two or three periods of `length` each, from `start` on. The last period has
+    /// the last message, and then rests on the outcome. Events keep their order, and are spaced
+    /// evenly within a period.
+    pub fn reschedule(&mut self, start: Time, length: Time, periods: u64) {
+        let sketch = &mut self.sketch;
+        let mut times = vec![sketch.start, sketch.end];
+        times.extend(sketch.messages.iter().flat_map(|it| [it.sent, it.ended]));
+        machine::sort(&mut times);
+        times.dedup();
+        let rank = |at: Time| times.partition_point(|it| *it < at) as u64;
+        let last = rank(sketch.messages.last().map_or(sketch.start, |it| it.sent));
+        let middle = self.written.map_or(last.div_ceil(2), rank);
+        let last_start = start + length * (periods - 1);
+        let mut knots =
+            vec![(0, start), (last, last_start), (rank(sketch.end), last_start + length / 4)];
+        if periods > 2 {
+            knots.insert(1, (middle, start + length));
         }
-        let [.., mut protocols] = Overview::new(params, start, usize::MAX).columns;
-        protocols.retain(|it| applies(params, it));
-        let reached = protocols.iter().filter(|it| reaches(start, it));
-        reached.chain(&protocols).find_map(|it| Self::of(params, it))
-    }
-
-    fn of(params: &Settings, protocol: &'static MapNode) -> Option<Self> {
-        let (situation, sketch) = cluster::record(protocol.id, params.values.losses)
-            .or_else(|| record_example(params, protocol))?;
-        let sheet = Sheet { runs: vec![(String::new(), sketch)], ..Sheet::default() };
-        let pace = sheet.pace(sheet.outcome_time());
-        Some(Self { protocol, situation, sheet, pace })
-    }
-
-    /// Returns the time of the run after a share of its playback, from 0 to 1.
-    pub fn time_at(&self, share: f64) -> Time {
-        let (end, total) = self.pace.last().copied().unwrap_or_default();
-        let elapsed = (share * f64::from(total)) as u32;
-        let interval = self.pace.array_windows().find(|[_, (_, until)]| elapsed < *until);
-        interval.map_or(end, |&[(from, since), (to, until)]| {
-            from + (to - from) * u64::from(elapsed - since) / u64::from(until - since)
-        })
+        let end = sketch.end;
+        let moved = |at: Time| {
+            let index = rank(at);
+            match knots.array_windows().find(|[_, (next, _)]| index < *next) {
+                Some(&[(first, from), (next, to)]) => {
+                    from + (to - from) * (index - first) / (next - first)
+                }
+                None if at <= end => last_start + length / 4,
+                None => Time::MAX,
+            }
+        };
+        for message in &mut sketch.messages {
+            (message.sent, message.ended) = (moved(message.sent), moved(message.ended));
+        }
+        for (at, _) in sketch.actors.iter_mut().flat_map(|actor| &mut actor.looks) {
+            *at = moved(*at);
+        }
+        for (at, _) in &mut sketch.cuts {
+            *at = moved(*at);
+        }
+        (sketch.start, sketch.end) = (start, moved(end));
     }
 }
 
 /// Records a protocol's example, if it is a small run on the workbench.
-fn record_example(params: &Settings, protocol: &MapNode) -> Option<(&'static str, Sketch)> {
-    let params =
-        protocol.run.starts_with("layers?").then(|| params.values.for_example(protocol.run));
-    let params = params.filter(|it| node_count(it) <= NODES_MAX)?;
+fn record_example(map: &Settings, protocol: &MapNode) -> Option<Preview> {
+    let params = protocol.run.starts_with("layers?").then(|| map.values.for_example(protocol.run));
+    let mut params = params.filter(|it| node_count(it) <= NODES_MAX)?;
+    params.scheduler = Scheduler::RoundRobin;
+    if !map.values.byzantine_faults {
+        params.byzantine = 0;
+    }
     let mut run = build_run(&params, Vec::new(), EVENTS_MAX);
     while run.work(EVENTS_MAX as u32) {}
-    let situation = if run.setup().machine.byzantine().is_empty() {
-        tr!(const "Every node follows the protocol.")
-    } else {
-        tr!(const "The node with horns is Byzantine.")
-    };
-    Some((
-        situation,
-        Workbench { params: &params, run: &run, now: run.end() }
-            .sketch(figure::sketch::Detail::Full),
-    ))
+    let now = run.end();
+    run.seek(now);
+    let workbench = Workbench { params: &params, run: &run, now };
+    let mut preview = Preview::new(workbench.sketch(Detail::Full));
+    if matches!(params.show, Subject::Data | Subject::Bank) {
+        let result = WorkbenchOutcome::new(workbench, None).headline();
+        (preview.outcome.0, preview.ending) = (result.title, result.sentence);
+    }
+    Some(preview)
 }

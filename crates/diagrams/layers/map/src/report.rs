@@ -4,10 +4,12 @@ use super::finding::Finding;
 use super::focus::Settings;
 use super::map::{Assumption, Layer, MapNode, NODES, map_node};
 use super::navigation::Navigation;
-use super::route::{applies, assumptions, listed, missing, stall_sentence};
+use super::route::{Route, applies, assumptions, listed, missing, stall_sentence};
+use super::summary::title;
 use figure::{Claim, Metric, TextAlternative, Verdict, VerdictStatus, sentences};
 use i18n::{tr, translate};
 use layers_shared::target::LayersTarget;
+use machine::Time;
 use scene::Target;
 
 /// The claim that a protocol of the map reaches agreement.
@@ -19,7 +21,9 @@ pub const NO_CAP: Claim = ("cap", tr!(const "CAP does not apply"));
 
 /// Returns the node that a target names.
 pub fn target_node(target: &Target) -> Option<&'static MapNode> {
-    let LayersTarget::Node(id) = target.decode()? else { return None };
+    let LayersTarget::Node(id) = target.decode()? else {
+        return None;
+    };
     map_node(id)
 }
 
@@ -121,8 +125,13 @@ pub fn map_metrics(params: &Settings, navigation: &Navigation) -> Vec<Metric> {
     ]
 }
 
-/// Returns the map as a table with a row for each node.
-pub fn map_table(params: &Settings) -> TextAlternative {
+/// Returns the map as a table with a row for each node, and then for each run that has ended by `now`.
+pub fn map_table(params: &Settings, route: &Route, now: Time) -> TextAlternative {
+    let ended = route.story(params).acts.iter().filter(|act| act.preview.sketch.end <= now);
+    let runs = ended.map(|act| {
+        let (name, run) = (tr!("One run of {name}", name = title(act.branch[2])), &act.preview);
+        [&name, act.branch[1].label(), "", &run.ending, ""].map(str::to_owned).into()
+    });
     let row = |node: &MapNode| {
         let applies_text = if applies(params, node) { tr!("yes") } else { tr!("no") };
         let [kind, statement, source] = [node.kind, node.statement, node.source].map(translate);
@@ -134,6 +143,6 @@ pub fn map_table(params: &Settings) -> TextAlternative {
         header: [tr!("name"), tr!("kind"), tr!("applies"), tr!("statement"), tr!("source")]
             .map(str::to_owned)
             .into(),
-        rows: NODES.iter().map(row).collect(),
+        rows: NODES.iter().map(row).chain(runs).collect(),
     }
 }

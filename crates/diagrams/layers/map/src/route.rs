@@ -2,12 +2,12 @@
 //! to its implementations.
 //!
 //! The map links limits, such as FLP, to design patterns, and patterns to implementations. A
-//! [`Route`] simulates nothing. It implements [`Run`] so that the playback controls can step
-//! through its nodes, one per second.
+//! [`Route`] implements [`Run`] with one step for each of its nodes. These steps are the clock on
+//! which the main picture plays its [`Story`].
 
 use super::focus::Settings;
-use super::map::{Assumption, Edge, Layer, MapNode, Relation, map_node};
-use super::preview::Preview;
+use super::map::{Assumption, Edge, MapNode, Relation, map_node};
+use super::story::Story;
 use diagram_kit::parts::text::series;
 use figure::LogLine;
 use figure::run::Run;
@@ -110,7 +110,7 @@ pub struct Route {
     /// The nodes in order: the limit, its design patterns, and their implementations.
     pub nodes: Vec<&'static MapNode>,
     now: Time,
-    preview: OnceCell<Option<Preview>>,
+    story: OnceCell<Story>,
 }
 
 impl Route {
@@ -118,7 +118,7 @@ impl Route {
     /// the route consists of that node alone.
     pub fn new(params: &Settings) -> Self {
         if let Some(selected) = params.texts.node() {
-            return Self { nodes: vec![selected], now: Time::ZERO, preview: OnceCell::new() };
+            return Self { nodes: vec![selected], now: Time::ZERO, story: OnceCell::new() };
         }
         let mut nodes: Vec<&'static MapNode> =
             map_node(params.values.from.id()).into_iter().collect();
@@ -133,12 +133,7 @@ impl Route {
             nodes.extend(unvisited);
             index += 1;
         }
-        Self { nodes, now: Time::ZERO, preview: OnceCell::new() }
-    }
-
-    /// Returns the index of the node that is narrated at `now`.
-    pub fn step_at(&self, now: Time) -> usize {
-        ((now.as_us() / Time::s(1).as_us()) as usize).min(self.nodes.len() - 1)
+        Self { nodes, now: Time::ZERO, story: OnceCell::new() }
     }
 
     /// Returns a log line for each node reached after `from`, up to and including `to`.
@@ -148,24 +143,14 @@ impl Route {
         reached.map(|(at, node)| LogLine::new(at, node.labelled_statement())).collect()
     }
 
-    /// Returns true if the route consists of a selected protocol.
-    pub fn has_selected_protocol(&self) -> bool {
-        self.nodes[0].layer == Layer::Implementation
+    /// Returns the story of the main picture. The first call simulates its runs.
+    pub(crate) fn story(&self, params: &Settings) -> &Story {
+        self.story.get_or_init(|| Story::new(params, self.end()))
     }
 
-    /// Returns the run that is sketched beside the map. The first call simulates it.
-    pub fn preview(&self, params: &Settings) -> Option<&Preview> {
-        self.preview.get_or_init(|| Preview::choose(params, self)).as_ref()
-    }
-
-    /// Returns the share of the route that has been played at `now`, from 0 to 1.
-    pub fn progress(&self, now: Time) -> f64 {
-        if now < self.end() { now.as_us() as f64 / self.end().as_us() as f64 } else { 1.0 }
-    }
-
-    /// A selected protocol takes one step, in which its sketch plays.
+    /// A single node takes one step, in which its story plays.
     fn end(&self) -> Time {
-        Time::s(self.nodes.len() as u64 - u64::from(!self.has_selected_protocol()))
+        Time::s((self.nodes.len() as u64 - 1).max(1))
     }
 }
 

@@ -12,13 +12,15 @@ targets! {
         Node(&'a str) = "place",
         /// All implementations of a limit, by its id.
         More(&'a str) = "more",
+        /// The nodes of a layer that apply, by the layer's index.
+        Applicable(usize) = "applicable",
         /// An edge of the map, by index.
         Edge(usize) = "edge",
         /// A button on the card of a node, by node id and index.
         Choice(&'a str, usize) = "choice",
         /// An assumption that a node needs, by its untranslated name.
         Assumption(&'a str) = "needs",
-        /// The sketch of a protocol beside the map.
+        /// The run of a protocol beside the map.
         Preview = "preview",
         /// An arrow in the lifecycle of a coin, by index.
         Transition(usize) = "transition",

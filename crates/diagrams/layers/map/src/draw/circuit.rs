@@ -3,13 +3,14 @@
 //! A node's *level* is 1 if it applies and 0 if it does not. After a change of the assumptions, the
 //! levels fade to their new values, one layer after another.
 
-use super::{MapView, OFF, TITLES, faded, node_box, status};
+use super::{FOUND, MapView, OFF, TITLES, faded, node_box, status};
 use crate::focus::Settings;
-use crate::map::{EDGES, Edge, Layer, MapNode, Relation};
+use crate::map::{EDGES, Edge, Layer, MapNode, NODES, Relation};
 use crate::overview::Overview;
 use crate::path::{Path, is_unneeded, reaches};
 use crate::route::applies;
 use crate::summary::{short_title, title};
+use diagram_kit::parts::text::series;
 use i18n::{tr, translate};
 use layers_shared::target::LayersTarget;
 use scene::layout::Span::Share;
@@ -33,6 +34,12 @@ pub struct Circuit<'a> {
     pub boxes: Vec<(&'static MapNode, Rect)>,
     /// The style of a name.
     pub name: TextStyle,
+    /// True if the wires lead downwards.
+    pub is_down: bool,
+    /// The nodes that stand out, if not all consequences of the chosen limit do.
+    pub lit: Option<Vec<&'static MapNode>>,
+    /// A protocol, and another that shares its box.
+    pub companion: Option<(&'static MapNode, &'static MapNode)>,
 }
 
 /// Draws a wire that leads rightwards or downwards, from off at `level` 0 to `style` at 1.
@@ -42,7 +49,9 @@ pub fn wire(
     is_down: bool,
     (style, level): (Style, f32),
 ) {
-    let along = |at: Point, by: f32| if is_down { at.offset(0.0, by) } else { at.offset(by, 0.0) };
+    let along = |at: Point, by: f32| {
+        if is_down { at.offset(0.0, by) } else { at.offset(by, 0.0) }
+    };
     let to = along(tip, -6.0);
     let reach = if is_down { to.y - from.y } else { to.x - from.x } * 0.55;
     for (style, opacity) in [(OFF, 1.0 - level), (style, level)] {
@@ -63,7 +72,8 @@ impl<'a> Circuit<'a> {
     pub fn new(map: &'a MapView<'a>, scene: &Scene) -> Self {
         let size = if scene.width < 800.0 { 13.0 } else { 15.0 };
         let (limit, name) = (Path::new(map.params).limit, TextStyle::new(size).bold());
-        Self { map, change: (map.params, 0.0), limit, boxes: Vec::new(), name }
+        let (change, is_down) = ((map.params, 0.0), scene.is_narrow());
+        Self { map, change, limit, boxes: Vec::new(), name, is_down, lit: None, companion: None }
     }
 
     /// Places nodes below each other.
@@ -89,12 +99,15 @@ impl<'a> Circuit<'a> {
     }
 
     /// Returns true if the chosen limit forces one of exactly two patterns.
-    fn is_either_or(&self) -> bool {
+    pub fn is_either_or(&self) -> bool {
         self.limit.edges().map(|edge| edge.relation).eq([Relation::Forces; 2])
     }
 
-    /// Returns true if a node stands out, as the chosen limit or as a consequence of it.
+    /// Returns true if a node stands out.
     pub fn is_highlighted(&self, node: &MapNode) -> bool {
+        if let Some(lit) = &self.lit {
+            return lit.iter().any(|it| it.id == node.id);
+        }
         reaches(self.limit, node) && !is_unneeded(self.map.params, self.limit, node)
     }
 
@@ -114,20 +127,50 @@ impl<'a> Circuit<'a> {
         self.boxes.iter().find(|(other, _)| other.id == node.id).map(|(_, rect)| *rect)
     }
 
-    /// Draws the edges of `overview`, each in the style that `style_of` returns.
+    /// Lets a highlight of a node or an edge that is not drawn frame the button of its layer. The
+    /// button hides these regions from the pointer.
+    pub fn add_folded_hits(&self, scene: &mut Scene, edges: &[&Edge], buttons: [Rect; 3]) {
+        let place = |node: &'static MapNode| {
+            let host = self.companion.filter(|(_, it)| it.id == node.id).map_or(node, |it| it.0);
+            self.box_of(host).unwrap_or(buttons[node.layer as usize])
+        };
+        for (index, edge) in EDGES.iter().enumerate() {
+            if edges.iter().all(|shown| shown.ends != edge.ends) {
+                let hit =
+                    Hit::pointer_only(LayersTarget::Edge(index), edge.sentence(), place(edge.to()));
+                scene.add_hit(hit.symbol(edge.relation.symbol_id()));
+            }
+        }
+        for node in NODES.iter().filter(|node| self.box_of(node).is_none()) {
+            scene.add_hit(Hit::pointer_only(
+                LayersTarget::Node(node.id),
+                node.label(),
+                place(node),
+            ));
+            if self.map.params.texts.matches_search(node) {
+                scene.rect(place(node), 5.0, FOUND);
+            }
+        }
+    }
+
+    /// Draws `edges`, each in the style that `style_of` returns.
     pub fn draw_edges(
         &self,
         scene: &mut Scene,
-        overview: &Overview,
+        edges: &[&Edge],
         style_of: &dyn Fn(&Edge) -> Style,
     ) {
-        let (is_down, mut tips) = (scene.is_narrow(), Vec::new());
-        let is_shown = |edge: &Edge| overview.edges.iter().any(|it| it.ends == edge.ends);
+        let (is_down, mut tips) = (self.is_down, Vec::new());
+        let is_shown = |edge: &Edge| edges.iter().any(|it| it.ends == edge.ends);
         for (index, edge) in EDGES.iter().enumerate().filter(|(_, edge)| is_shown(edge)) {
             let (Some(from), Some(to)) = (self.box_of(edge.from()), self.box_of(edge.to())) else {
                 continue;
             };
-            let [start, tip] = if is_down {
+            let [start, tip] = if self.lit.is_some() {
+                // The wire passes to the right of its band's title.
+                let tip = Point::new(to.center().x.max(TITLE_WIDTH + 6.0), to.y);
+                [from.inset(12.0, 0.0).nearest(tip), tip]
+            } else if is_down {
                 let x = from.center().x.max(TITLE_WIDTH + 4.0);
                 let margin = (to.w - TITLE_WIDTH).clamp(8.0, 30.0);
                 let tip = Point::new(x.min(to.right() - margin).max(to.x + margin), to.y);
@@ -152,35 +195,42 @@ impl<'a> Circuit<'a> {
         }
     }
 
-    /// Draws a node with its name. On the chosen limit's path, it also has its meaning or the
-    /// assumption that it lacks.
+    /// Draws a node with its name, and its meaning or the assumption that it lacks.
     pub fn draw_node(&self, scene: &mut Scene, node: &MapNode, rect: Rect) {
         let level = self.level(node.layer as usize + 1, &|params| applies(params, node));
         let is_highlighted = self.is_highlighted(node);
-        let ink = node_box(scene, rect, node.layer, level, is_highlighted);
-        let (long, short) = (title(node), short_title(node));
+        // A pale box would vanish in a band of its own colour.
+        let ink = if self.lit.is_some() && !is_highlighted && level >= 1.0 {
+            scene.rect(rect, 5.0, Style::stroke(Token::Gray, 1.0));
+            Token::Ink
+        } else {
+            node_box(scene, rect, node.layer, level, is_highlighted)
+        };
+        let params = self.map.params;
+        let companion = self.companion.filter(|it| it.0.id == node.id).map(|it| title(it.1));
+        // A box that is switched off needs its second line for the missing assumption.
+        let both = companion
+            .filter(|_| !applies(params, node))
+            .map(|it| series(vec![title(node).to_owned(), it.to_owned()]));
+        let (long, short) = (both.as_deref().unwrap_or(title(node)), short_title(node));
         let is_long = rect.w < 150.0 && !short.is_empty();
         let names = &[long, short][usize::from(is_long)..];
         let room = rect.inset(4.0, 1.0);
-        let detail = match node.layer {
-            _ if !reaches(self.limit, node) => String::new(),
-            Layer::Pattern if !is_highlighted && applies(self.map.params, node) => {
+        let detail = match (node.layer, companion) {
+            _ if !applies(params, node) => status(params, node),
+            (Layer::Pattern, _) if is_unneeded(params, self.limit, node) => {
                 tr!("Not needed here").to_owned()
             }
-            _ => status(self.map.params, node),
+            (_, Some(name)) => tr!("also {name}"),
+            _ if node.id == "dynamo" && self.lit.is_some() => tr!("with R = W = 1").to_owned(),
+            _ => status(params, node),
         };
         self.draw_words(scene, room, (names, &detail), PLAIN.middle().token(ink));
         self.map.finish_node(scene, node, rect, rect);
     }
 
     /// Writes a name in the middle of `room`, with its detail below it if both fit.
-    pub fn draw_words(
-        &self,
-        scene: &mut Scene,
-        room: Rect,
-        words: (&[&str], &str),
-        style: TextStyle,
-    ) {
+    fn draw_words(&self, scene: &mut Scene, room: Rect, words: (&[&str], &str), style: TextStyle) {
         let ((names, detail), name) = (words, words.0[0]);
         let words_fit = |text: &str, style: TextStyle| {
             let lines = wrap(text, style.font, room.w);

@@ -5,10 +5,9 @@
 use super::card::FlowLayout;
 use super::circuit::{Circuit, PLAIN};
 use super::{
-    CHIP, FOUND, MapView, ROW_HEIGHT, TITLES, assumption_hit, button, edge_style, frame, node_box,
-    status,
+    CHIP, MapView, ROW_HEIGHT, TITLES, assumption_hit, button, edge_style, frame, node_box, status,
 };
-use crate::map::{EDGES, Layer, MapNode, NODES};
+use crate::map::{Layer, MapNode, NODES};
 use crate::overview::{Overview, SWITCHES};
 use crate::route::{applies, missing};
 use crate::summary::{short_title, title};
@@ -17,7 +16,7 @@ use layers_shared::params::assumption_key;
 use layers_shared::target::LayersTarget;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Hit, Rect, Scene, TextStyle};
+use scene::{Rect, Scene, TextStyle};
 
 /// The number of rows of a list. The protocols fill two columns.
 const ROWS: usize = 11;
@@ -114,7 +113,7 @@ impl MapView<'_> {
 
     fn draw_unfolded(&self, scene: &mut Scene, area: Rect) {
         let (mut circuit, current) = (Circuit::new(self, scene), self.route.nodes[0]);
-        let (overview, chosen) = (Overview::alone(self.params, current), circuit.limit);
+        let (overview, chosen) = (Overview::new(self.params, current), circuit.limit);
         let footer_height = if scene.print { 0.0 } else { ROW_HEIGHT };
         let [body, footer] =
             self.draw_assumptions(scene, area).rows([Share(1.0), Fixed(footer_height)], 6.0);
@@ -139,15 +138,15 @@ impl MapView<'_> {
         let rows =
             (0..).zip(&limits).map(|(row, limit)| (*limit, list.row(row, limits.len(), 0.0)));
         circuit.boxes.extend(rows.clone());
-        self.add_folded_hits(scene, &circuit, &overview, buttons);
-        circuit.draw_edges(scene, &overview, &|edge| edge_style(edge.relation));
+        circuit.add_folded_hits(scene, &overview.edges, buttons);
+        circuit.draw_edges(scene, &overview.edges, &|edge| edge_style(edge.relation));
         for (limit, cell) in rows {
             self.draw_row(scene, limit, cell, limit.id == chosen.id);
         }
         for (node, rect) in cards {
             circuit.draw_node(scene, node, rect);
             if node.id == current.id {
-                frame(scene, rect, 1.0);
+                frame(scene, rect);
             }
         }
         if !scene.print {
@@ -163,35 +162,6 @@ impl MapView<'_> {
         }
         if !scene.is_narrow() && self.params.texts.node().is_none() {
             self.draw_choices(scene, FlowLayout::new(cells[0]), false);
-        }
-    }
-
-    /// Lets a highlight of a node or an edge that is not drawn frame the button of its layer. The
-    /// button hides these regions from the pointer.
-    fn add_folded_hits(
-        &self,
-        scene: &mut Scene,
-        circuit: &Circuit<'_>,
-        overview: &Overview,
-        buttons: [Rect; 3],
-    ) {
-        let place = |node| circuit.box_of(node).unwrap_or(buttons[node.layer as usize]);
-        for (index, edge) in EDGES.iter().enumerate() {
-            if overview.edges.iter().all(|shown| shown.ends != edge.ends) {
-                let hit =
-                    Hit::pointer_only(LayersTarget::Edge(index), edge.sentence(), place(edge.to()));
-                scene.add_hit(hit.symbol(edge.relation.symbol_id()));
-            }
-        }
-        for node in NODES.iter().filter(|node| circuit.box_of(node).is_none()) {
-            scene.add_hit(Hit::pointer_only(
-                LayersTarget::Node(node.id),
-                node.label(),
-                place(node),
-            ));
-            if self.params.texts.matches_search(node) {
-                scene.rect(place(node), 5.0, FOUND);
-            }
         }
     }
 

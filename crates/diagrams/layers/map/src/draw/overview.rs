@@ -1,155 +1,199 @@
-//! The main picture: a circuit in which the assumptions are switches. They turn limits, design
-//! patterns and protocols on and off. The path of the chosen limit stands out. A narrow picture has
-//! only one other limit, and continues that path downwards.
+//! The main picture: the assumptions, three *bands* with the chosen limit, its design patterns and
+//! their protocols, and the stage. The stage runs the highlighted protocol, and the outcome of each
+//! run stays below its protocol.
 
 use super::circuit::{Circuit, PLAIN, wire};
-use super::{MapView, OFF, TITLES, assumption_hit, faded, frame};
+use super::{COLOURS, MapView, OFF, TITLES, assumption_hit, faded, frame, stage};
+use crate::branch::{Branch, companion, contains};
 use crate::focus::Settings;
-use crate::map::{Layer, MapNode};
-use crate::overview::{Overview, SWITCHES, Switch, switched_limit};
+use crate::map::{EDGES, Edge, Layer};
+use crate::overview::{SWITCHES, switched_limit};
 use crate::route::{applies, assumptions};
+use crate::story::Story;
 use i18n::{tr, translate};
 use layers_shared::params::assumption_key;
-
 use layers_shared::target::LayersTarget;
+use scene::label::try_fit;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::metrics::text_width;
+use scene::{Hit, Point, Rect, Scene, Style, Token};
 
-/// The height that a node needs at least, with the gap to the next.
-const ROW_MIN: f32 = 44.0;
-/// The room below the switches for the note that invites the first click.
-const NOTE_HEIGHT: f32 = 24.0;
-/// The size of a switch.
-const SWITCH_WIDTH: f32 = 48.0;
-const SWITCH_HEIGHT: f32 = 20.0;
+/// The width below which the stage is below the bands.
+const BESIDE_MIN: f32 = 540.0;
+/// The width of a band's title, and the height of a band that has its title above the boxes.
+const TITLE_WIDTH: f32 = 66.0;
+const TALL_BAND_MIN: f32 = 70.0;
+/// The height of an outcome.
+const OUTCOME_HEIGHT: f32 = 16.0;
+const LIGHT: Style = Style::stroke(Token::Gray, 1.25);
+const HEAVY: Style = Style::stroke(Token::Ink, 2.25);
 
 impl MapView<'_> {
-    /// Draws the map of the main picture. `earlier` holds the settings before the last change.
-    pub fn draw_overview<'a>(&'a self, earlier: &'a Settings, scene: &mut Scene) -> Circuit<'a> {
-        let mut circuit =
-            Circuit { change: (earlier, scene.glide.change), ..Circuit::new(self, scene) };
-        let area = scene.bounds().inset((scene.width * 0.016).max(6.0), 6.0);
-        let [titles, body] = area.rows([Fixed(20.0), Share(1.0)], 3.0);
-        let current = self.route.nodes[self.route.step_at(self.now)];
-        let rows_max = if scene.is_narrow() { 0 } else { (body.h / ROW_MIN) as usize };
-        let overview = Overview::new(self.params, current, rows_max);
-        let title_room = |column: Rect| Rect { y: titles.y, h: titles.h, ..column };
-        let style = TextStyle::new(circuit.name.font.size.min(14.0)).muted().middle();
-        let (switches, more) = if scene.is_narrow() {
-            let (top, rest) = body.split_top((body.h * 0.43).max(120.0));
-            let [switches, limits] = top.columns([Share(1.13), Share(1.0)], 26.0);
-            scene.fit_text(title_room(limits), &[translate(TITLES[0])], style);
-            circuit.add_column(&[circuit.other_limit(&overview), circuit.limit], limits);
-            circuit.add_rows(scene, &overview, rest);
-            let y = circuit.boxes.last().map_or(rest.y, |(_, rect)| rect.y);
-            (switches, Rect::new(rest.x, y - 24.0, 64.0, 24.0))
+    /// Draws the main picture. `earlier` holds the settings before the last change.
+    pub fn draw_main(&self, earlier: &Settings, scene: &mut Scene) {
+        let story = self.route.story(self.params);
+        let is_beside = scene.width >= BESIDE_MIN;
+        let area = scene.bounds().inset(if is_beside { 8.0 } else { 4.0 }, 3.0);
+        let mut circuit = Circuit::new(self, scene);
+        (circuit.change, circuit.is_down) = ((earlier, scene.glide.change), true);
+        let switches = circuit.draw_switches(scene, area);
+        let gap = if is_beside { 16.0 } else { 3.0 };
+        let body = area.split_top(switches[SWITCHES.len() - 1].bottom() + gap - area.y).1;
+        let [bands, room] = if is_beside {
+            let share = if story.branches.len() > 2 { 1.15 } else { 0.86 };
+            body.columns([Share(share), Share(1.0)], 12.0)
         } else {
-            let shares =
-                if scene.width < 670.0 { [1.2, 1.03, 1.05, 0.85] } else { [1.12, 1.12, 1.0, 1.0] };
-            let [switches, columns @ ..] = body.columns(shares.map(Share), scene.width * 0.045);
-            for ((nodes, column), title) in overview.columns.iter().zip(columns).zip(TITLES) {
-                scene.fit_text(title_room(column), &[translate(title)], style);
-                circuit.add_column(nodes, column);
-            }
-            (switches.split_top(switches.h - NOTE_HEIGHT).0, title_room(columns[2]))
+            body.rows([Fixed((body.h * 0.48).max(145.0)), Share(1.0)], 2.0)
         };
-        scene.fit_text(title_room(switches), &[tr!("Assumptions")], style);
-        let target = LayersTarget::More(circuit.limit.id);
-        scene.add_hit(Hit::new(target, tr!("All protocols for this limit"), more));
-        for (row, switch) in SWITCHES.iter().enumerate() {
-            circuit.draw_switch(scene, switch, switches.row(row, SWITCHES.len(), 0.0));
+        let acts = match story.act_at(self.now) {
+            Some(act) if !(scene.print && is_beside) => std::slice::from_ref(act),
+            _ => &story.acts,
+        };
+        let mut lit: Vec<_> = acts.iter().flat_map(|act| act.branch).collect();
+        lit.extend(story.branches.iter().map(|it| it[0]));
+        lit.extend(self.params.texts.node());
+        if acts.is_empty() {
+            let is_meant =
+                |it: &&Branch| contains(it, self.route.nodes[0]) && applies(self.params, it[2]);
+            lit.extend(story.branches.iter().find(is_meant).into_iter().flatten());
         }
-        circuit.draw_edges(scene, &overview, &|edge| circuit.wire_style(edge.from()));
-        for &(node, rect) in &circuit.boxes {
-            circuit.draw_node(scene, node, rect);
+        circuit.lit = Some(lit);
+        circuit.draw_bands(scene, story, bands);
+        if is_beside {
+            circuit.draw_premises(scene, &switches);
         }
-        circuit.draw_playhead(scene);
-        circuit
+        for (row, act) in acts.iter().enumerate() {
+            stage::draw(self.params, act, self.now, room.row(row, acts.len(), 10.0), scene);
+        }
+        if acts.is_empty() {
+            let text = tr!("This protocol needs a larger picture. Run its example to see it.");
+            scene.fit_text(room.inset(24.0, 0.0), &[text], PLAIN.middle().muted());
+            scene.add_hit(Hit::pointer_only(LayersTarget::Preview, text, room));
+        }
     }
 }
 
 impl Circuit<'_> {
-    /// Returns the limit to show beside the chosen one: the one in the caption, or else the first.
-    fn other_limit(&self, overview: &Overview) -> &'static MapNode {
-        let first = overview.columns[0].iter().copied().find(|limit| limit.id != self.limit.id);
-        switched_limit(self.map.params, self.limit)
-            .map(|(limit, _)| limit)
-            .or(first)
-            .unwrap_or(self.limit)
-    }
-
-    /// Returns the style of a node's wires, which are heavy on the path of the chosen limit.
-    fn wire_style(&self, node: &MapNode) -> Style {
-        if self.is_highlighted(node) {
-            Style::stroke(Token::Ink, 2.25)
-        } else {
-            Style::stroke(Token::Gray, 1.25)
+    /// Draws the assumptions in rows at the top of `area`, and returns their cells.
+    fn draw_switches(&self, scene: &mut Scene, area: Rect) -> Vec<Rect> {
+        let (label, height) = (tr!("Assuming:"), if scene.is_narrow() { 25.0 } else { 30.0 });
+        let mut cell = Rect::new(area.x, area.y, text_width(label, PLAIN.font) + 3.0, height);
+        scene.fit_text(cell, &[label], PLAIN.muted());
+        let mut cells = Vec::new();
+        for switch in &SWITCHES {
+            let name = translate(switch.names[usize::from(scene.width < 800.0)]);
+            cell = Rect { x: cell.right(), w: text_width(name, PLAIN.font) + 22.0, ..cell };
+            if cell.right() > area.right() {
+                (cell.x, cell.y) = (area.x, cell.bottom());
+            }
+            let assumes = |params: &Settings| params.values.assumes(switch.assumption);
+            let (level, pill) = (self.level(0, &assumes), cell.inset(2.5, 2.0));
+            scene.rect(pill, pill.h / 2.0, OFF);
+            let solid = Style::fill(Token::Ink).outlined(Token::Ink, 1.25);
+            scene.rect(pill, pill.h / 2.0, faded(solid, level));
+            let ink = if level > 0.5 { Token::Surface } else { Token::Muted };
+            scene.text_middle(pill.center(), name, PLAIN.middle().token(ink));
+            let key = assumption_key(switch.assumption, true);
+            let hit = assumption_hit(key, assumes(self.map.params), cell).symbol("assumed");
+            scene.add_hit(Hit { focusable: true, ..hit });
+            cells.push(cell);
         }
+        cells
     }
 
-    /// Draws an assumption with its switch, and its lines to the limits that depend on it.
-    fn draw_switch(&self, scene: &mut Scene, switch: &Switch, cell: Rect) {
-        let assumes = |params: &Settings| params.values.assumes(switch.assumption);
-        let (level, cell) = (self.level(0, &assumes), cell.centered(cell.w, 48.0));
-        let (key, start) =
-            (assumption_key(switch.assumption, true), Point::new(cell.right(), cell.center().y));
-        for &(limit, rect) in self.boxes.iter().filter(|(node, _)| node.layer == Layer::Limit) {
-            let needs = assumptions(self.map.params, limit);
-            if needs.iter().filter_map(|need| need.condition).any(|it| it.0 == switch.assumption) {
-                let line =
-                    (self.wire_style(limit), self.level(0, &|params| applies(params, limit)));
-                // Each line has its own input, on the side from which it comes.
-                let input =
-                    ((start.y - rect.center().y) * 0.22).max(-rect.h * 0.4).min(rect.h * 0.4);
-                wire(scene, [start, Point::new(rect.x, rect.center().y + input)], false, line);
+    /// Draws a wire to each limit that applies from the assumptions that it needs.
+    fn draw_premises(&self, scene: &mut Scene, cells: &[Rect]) {
+        let params = self.map.params;
+        let limits = self.boxes.iter().filter(|(node, _)| node.layer == Layer::Limit);
+        for (limit, rect) in limits.filter(|(node, _)| applies(params, node)) {
+            let needs = assumptions(params, limit);
+            for (switch, cell) in SWITCHES.iter().zip(cells) {
+                if needs.iter().any(|need| need.condition == Some((switch.assumption, true))) {
+                    let from = Point::new(cell.center().x, cell.bottom() - 2.0);
+                    let tip = rect.inset(rect.w / 5.0, 0.0).nearest(from);
+                    wire(
+                        scene,
+                        [from, tip],
+                        true,
+                        (if limit.id == self.limit.id { HEAVY } else { LIGHT }, 1.0),
+                    );
+                }
             }
         }
-        let [words, track] = cell.columns([Share(1.0), Fixed(SWITCH_WIDTH)], 4.0);
-        let style = PLAIN.token(if level > 0.5 { Token::Ink } else { Token::Muted });
-        if scene.is_narrow() {
-            scene.fit_text(words, &switch.names.map(translate), style);
-        } else {
-            let term = switch.term.filter(|_| scene.width > 800.0).map_or("", translate);
-            self.draw_words(scene, words, (&switch.names.map(translate), term), style);
-        }
-        let track = track.centered(SWITCH_WIDTH, SWITCH_HEIGHT);
-        scene.rect(track, track.h / 2.0, OFF);
-        scene.rect(
-            track,
-            track.h / 2.0,
-            faded(Style::fill(Token::Ink).outlined(Token::Ink, 1.25), level),
-        );
-        let (answer, ink) =
-            if level > 0.5 { (tr!("yes"), Token::Surface) } else { (tr!("no"), Token::Muted) };
-        // A printed switch has no knob, because it cannot be moved.
-        let travel = if scene.print { 0.0 } else { (track.w - track.h) * (level - 0.5) };
-        scene.text_middle(
-            track.center().offset(-travel * 0.55, 0.0),
-            answer,
-            PLAIN.middle().token(ink),
-        );
-        if !scene.print {
-            scene.circle(track.center().offset(travel, 0.0), 6.5, Style::fill(ink));
-        }
-        let hit = assumption_hit(key, assumes(self.map.params), cell).symbol("assumed");
-        scene.add_hit(Hit { focusable: true, ..hit });
     }
 
-    /// Frames the node that is selected or narrated. The frame glides from node to node, and fades
-    /// at the end of the route.
-    fn draw_playhead(&self, scene: &mut Scene) {
-        let (route, lag) = (self.map.route, scene.glide.steps);
-        let step = route.step_at(self.map.now);
-        let Some(to) = self.box_of(route.nodes[step]) else { return };
-        let previous = route.nodes.get(step.saturating_add_signed(-lag.signum() as isize));
-        let from = previous.and_then(|node| self.box_of(node)).unwrap_or(to);
-        let mix = |to: f32, from: f32| to + (from - to) * lag.abs();
-        let middle = to.center().lerp(from.center(), lag.abs());
-        let rect = Rect::around(middle, mix(to.w, from.w) / 2.0, mix(to.h, from.h) / 2.0);
-        let is_over = step + 1 == route.nodes.len() && self.map.params.texts.node().is_none();
-        let opacity = if is_over { lag.max(0.0) } else { 1.0 };
-        if opacity > 0.0 && !(scene.print && self.map.params.texts.node().is_none()) {
-            frame(scene, rect, opacity);
+    fn draw_bands(&mut self, scene: &mut Scene, story: &Story, area: Rect) {
+        let titles = [0, 1, 2].map(|layer| self.add_band(scene, &story.branches, layer, area));
+        let is_shown = |edge: &&Edge| {
+            story.branches.iter().any(|it| contains(it, edge.from()) && contains(it, edge.to()))
+        };
+        let edges: Vec<_> = EDGES.iter().filter(is_shown).collect();
+        self.companion = story.branches.iter().find_map(|it| Some((it[2], companion(it)?)));
+        self.add_folded_hits(scene, &edges, titles);
+        let buttons = [
+            (LayersTarget::Applicable(0), tr!("limits that apply")),
+            (LayersTarget::Applicable(1), tr!("usable design patterns")),
+            (LayersTarget::More(self.limit.id), tr!("All protocols for this limit")),
+        ];
+        for ((target, label), rect) in buttons.into_iter().zip(titles) {
+            // A crowded band has no room for its title.
+            scene
+                .add_hit(Hit { focusable: rect.w >= TITLE_WIDTH, ..Hit::new(target, label, rect) });
         }
+        self.draw_edges(scene, &edges, &|edge| {
+            if self.is_highlighted(edge.to()) { HEAVY } else { LIGHT }
+        });
+        for &(node, rect) in &self.boxes {
+            scene.rect(rect, 5.0, Style::fill(Token::Surface));
+            self.draw_node(scene, node, rect);
+        }
+        for act in story.acts.iter().filter(|act| act.preview.sketch.end <= self.map.now) {
+            let Some(rect) = self.box_of(act.branch[2]) else {
+                continue;
+            };
+            let (text, token) = &act.preview.outcome;
+            let room = Rect { y: rect.bottom(), h: area.bottom() - rect.bottom(), ..rect };
+            let style = if rect.w < 150.0 { PLAIN.bold() } else { self.name };
+            let brief = if act.preview.written.is_some() { "" } else { tr!("done") };
+            scene.fit_text(room.inset(-4.0, 0.0), &[text, brief], style.middle().token(*token));
+        }
+        let narrated = story.node_at(self.map.now).filter(|_| !scene.print);
+        if let Some(rect) = narrated.or(self.map.params.texts.node()).and_then(|it| self.box_of(it))
+        {
+            frame(scene, rect);
+        }
+    }
+
+    /// Draws the background and the title of a layer, and places its boxes. Returns the title's room.
+    fn add_band(&mut self, scene: &mut Scene, all: &[Branch], layer: usize, area: Rect) -> Rect {
+        let band = area.split_top(area.h - OUTCOME_HEIGHT).0.row(layer, 3, 3.0);
+        let h = band.h + if layer == 2 { OUTCOME_HEIGHT } else { 0.0 };
+        scene.rect(Rect { h, ..band }, 6.0, Style::fill(COLOURS[layer]).alpha([22, 30, 28][layer]));
+        let inner = band.inset(6.0, 3.0);
+        let (title, row) = if band.h >= TALL_BAND_MIN {
+            let (top, rest) = inner.split_top(20.0);
+            (Rect { w: TITLE_WIDTH, ..top }, rest.centered(rest.w, (rest.h - 8.0).min(68.0)))
+        } else {
+            inner.split_left(if all.len() > 2 { 1.0 } else { TITLE_WIDTH })
+        };
+        let (at, style) = (Point::new(title.x, title.center().y), PLAIN.muted());
+        try_fit(scene, title, at, &[translate(TITLES[layer])], style);
+        let gap = if self.is_either_or() { 26.0 } else { 6.0 };
+        for (column, branch) in all.iter().enumerate() {
+            let cell = row.column(column, all.len(), gap);
+            match self.boxes.last_mut() {
+                Some((node, rect)) if node.id == branch[layer].id => *rect = rect.union(cell),
+                _ => self.boxes.push((branch[layer], cell)),
+            }
+        }
+        // The caption names a limit that an assumption has switched, even if it has no branch.
+        if let ([(_, own)], Some((other, _))) =
+            (&mut self.boxes[..], switched_limit(self.map.params, self.limit))
+        {
+            let [left, right] = row.columns([Share(1.8), Share(1.0)], 8.0);
+            *own = left;
+            self.boxes.push((other, right));
+        }
+        title
     }
 }

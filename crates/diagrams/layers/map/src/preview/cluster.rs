@@ -1,8 +1,9 @@
 //! Runs the protocols whose examples are in other diagrams, on three nodes.
 //!
-//! All stores get the same requests and the same partition, so their sketches can be compared.
+//! All stores get the same requests and the same partition, so their runs can be compared.
 
-use super::labels::ClusterLabels;
+use super::Preview;
+use super::labels::{ClusterLabels, NEW_VALUE};
 use diagram_kit::sketch::Replay;
 use figure::sketch::Sketch;
 use i18n::tr;
@@ -13,11 +14,12 @@ use protocols::consensus::flood_set::FloodSet;
 use protocols::consensus::paxos::{Paxos, Proposers};
 use protocols::consensus::rounds::Rounds;
 use protocols::one_of;
-use protocols::store::client::{OpId, System, Workload};
+use protocols::store::client::{OpId, Outcome, System, Workload};
 use protocols::store::consensus_server::ConsensusServer;
 use protocols::store::dynamo::Dynamo;
 use protocols::store::raft::Raft;
 use protocols::store::register::Abd;
+use scene::Token;
 use sim::{Delay, Input, Intervention, Network, NodeNames, Setup};
 
 one_of! {
@@ -35,6 +37,8 @@ one_of! {
 const SERVERS: u8 = 3;
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
+/// The index of the node that a partition isolates.
+pub const ISOLATED: usize = B.0 as usize;
 /// The clients of A and of B.
 const WRITER: NodeId = NodeId(SERVERS);
 const READER: NodeId = NodeId(SERVERS + 1);
@@ -43,11 +47,13 @@ const PROPOSALS: [u8; SERVERS as usize] = [1, 0, 1];
 
 const LATENCY: Time = Time::ms(10);
 /// The time by which every replica of a store has the first value. Its sketch starts then.
-const READY: Time = Time::ms(300);
+const READY: Time = Time::ms(305);
+/// The time by which the second write is over.
+const WRITTEN: Time = Time::ms(460);
 const LENGTH: Time = Time::ms(700);
 
-/// Records the protocol with this id on the map. Returns the key of a sentence about the run, too.
-pub fn record(id: &str, has_losses: bool) -> Option<(&'static str, Sketch)> {
+/// Records the protocol with this id on the map.
+pub fn record(id: &str, has_losses: bool) -> Option<Preview> {
     let (servers, inputs) = (SERVERS, PROPOSALS.to_vec());
     Some(match id {
         "raft" => store(AnyServer::Raft(Raft::new(servers)), has_losses),
@@ -77,7 +83,7 @@ fn isolate_b() -> Intervention {
     Intervention::Partition(vec![[B].into_iter().collect()])
 }
 
-fn store(server: AnyServer, is_partitioned: bool) -> (&'static str, Sketch) {
+fn store(server: AnyServer, is_partitioned: bool) -> Preview {
     let has_leader = matches!(server, AnyServer::Raft(_));
     let request = |node, it: Request| Some(Intervention::Command { node, code: it.code() });
     let script = [
@@ -98,31 +104,53 @@ fn store(server: AnyServer, is_partitioned: bool) -> (&'static str, Sketch) {
         attempts: 1,
         ..Workload::new(SERVERS, 2)
     };
-    let situation = if is_partitioned {
-        tr!(const "A partition isolates B. Client 1 writes, and then Client 2 reads.")
-    } else {
-        tr!(const "No message is lost. Client 1 writes, and then Client 2 reads.")
+    let (mut sketch, answer) = run(System { server, workload }, inputs.collect(), &[]);
+    sketch.start_at(READY);
+    let node = &sketch.actors[ISOLATED].name;
+    let (label, token, ending) = match answer {
+        Some(Outcome::Read(NEW_VALUE, _)) => {
+            (tr!("fresh read"), Token::Blue, tr!("{node} answers with the new value."))
+        }
+        Some(Outcome::Read(..)) => {
+            (tr!("stale read"), Token::Red, tr!("{node} answers at once, but with the old value."))
+        }
+        Some(Outcome::Refused) => (
+            tr!("read refused"),
+            Token::Red,
+            tr!("{node} refuses the read instead of risking an old value."),
+        ),
+        _ => (
+            tr!("no answer"),
+            Token::Red,
+            tr!("{node} waits for a majority, and the read times out."),
+        ),
     };
-    (situation, Sketch { start: READY, ..run(System { server, workload }, inputs.collect(), &[]) })
+    Preview {
+        outcome: (label.to_owned(), token),
+        ending,
+        written: Some(WRITTEN),
+        ..Preview::new(sketch)
+    }
 }
 
-fn consensus(server: AnyServer, is_partitioned: bool) -> (&'static str, Sketch) {
+fn consensus(server: AnyServer, is_partitioned: bool) -> Preview {
     let partition = is_partitioned.then(|| Input { at: Time::ZERO, intervention: isolate_b() });
-    let situation = if is_partitioned {
-        tr!(const "A partition isolates B. The nodes must agree on 0 or 1.")
-    } else {
-        tr!(const "No message is lost. The nodes must agree on 0 or 1.")
-    };
     let system = System { server, workload: Workload::new(SERVERS, 0) };
-    (situation, run(system, Vec::from_iter(partition), &PROPOSALS))
+    Preview::new(run(system, Vec::from_iter(partition), &PROPOSALS).0)
 }
 
-fn run(system: System<AnyServer>, inputs: Vec<Input>, proposals: &[u8]) -> Sketch {
+/// Returns a run, and the outcome of its last request.
+fn run(
+    system: System<AnyServer>,
+    inputs: Vec<Input>,
+    proposals: &[u8],
+) -> (Sketch, Option<Outcome>) {
     let nodes = system.workload.processes();
     let mut setup =
         Setup::new(system, nodes, 1, Network::uniform(Delay::Uniform(LATENCY, LATENCY)));
     setup.colocated_with = [A, B, NodeId(2), A, B][..nodes].to_vec();
     (setup.inputs, setup.has_manual_elections) = (inputs, true);
     let names = NodeNames { servers: SERVERS, nodes: nodes as u8 };
-    Replay { setup: &setup, names, until: LENGTH }.sketch(&mut ClusterLabels::new(nodes, proposals))
+    let mut labels = ClusterLabels::new(nodes, proposals);
+    (Replay { setup: &setup, names, until: LENGTH }.sketch(&mut labels), labels.last_outcome)
 }
