@@ -9,14 +9,13 @@ use super::class::{self, DuringPartition, PA_EC, PA_EL, PC_EL};
 use super::cost::Cost;
 use super::finding::{Finding, PacelcOutcome};
 use super::measurements::{Measurement, ShownRun};
-use super::network::Network;
+use super::network::Shared;
 use super::params::{Homes, Params, Settings};
 use super::requests::Phases;
+use super::story::Story;
 use super::target::PacelcTarget;
 use super::tree::Tree;
-use super::{
-    ENTRY, ViewId, cluster_view, defaults, followed, leaf, narration, table, text_alternative,
-};
+use super::{ENTRY, ViewId, cluster_view, defaults, leaf, narration, table, text_alternative};
 use database_models::Product;
 use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use figure::diagram::Preserved;
@@ -27,12 +26,13 @@ use figure::{
     Action, Cue, Entry, Frame, MenuItem, Metric, Outcome, TextAlternative, Verdict, VerdictStatus,
 };
 use i18n::tr;
-use machine::{NodeId, Ratio};
+use machine::{NodeId, Ratio, Time};
 use params::{ChoiceOrServers, Warning};
 use scene::{Scene, Target};
 use sim::Input;
+use std::cell::OnceCell;
 use store_kit::cluster::{
-    ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, Narrator, ObservableStore,
+    ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, ObservableStore,
     ProductSketch, Run, sample,
 };
 use store_kit::geography::{ChartPosition, ClientPlacement, Map, Sites, draw_views};
@@ -47,6 +47,10 @@ pub struct Pacelc {
     auxiliary: Auxiliary,
     /// The healthy, partitioned and recovering periods of the main run.
     phases: Phases,
+    /// The number of times that the main run was rewound, once that run is computed and checked.
+    checked: Option<u32>,
+    /// The runs in the leaves, which are replayed when a picture or a narration first needs them.
+    story: OnceCell<Story>,
     map: Map,
 }
 
@@ -75,6 +79,27 @@ pub fn discards_writes(params: &Params) -> bool {
 }
 
 impl Pacelc {
+    /// Returns the runs in the leaves, unless the main run is unfinished.
+    fn story(&self, mut at: ClusterAt<'_, Self>) -> Option<&Story> {
+        at.report.now = Time::MAX;
+        let is_checked = self.checked == Some(at.report.record.rewinds);
+        is_checked.then(|| self.story.get_or_init(|| Story::of(at)))
+    }
+
+    fn draw_tree(&self, context: &DrawContext<'_, Self>, scene: &mut Scene) {
+        let (params, run, monitor) = (context.params, context.run, &*context.monitor);
+        let at = ClusterAt { params, run, report: monitor.report(run, monitor.snapshot().at) };
+        let (phases, story, empty) = (&self.phases, self.story(at), Story::default());
+        let lost_writes = match Finding::of(params, &at.report, phases).0 {
+            Finding::LostWrites(count) => Some(count),
+            _ => None,
+        };
+        scene.is_provisional |= story.is_none();
+        let outages = &at.report.record.outages(Time::MAX);
+        let shared = Shared { at, monitor, phases, story: story.unwrap_or(&empty), outages };
+        Tree { shared, auxiliary: &self.auxiliary, lost_writes }.draw(scene.bounds(), scene);
+    }
+
     /// Returns the first half of the selected store's class: as measured, or else as designed.
     fn choice_in_partition(&self, params: &Params) -> DuringPartition {
         let store = params.values.store;
@@ -212,7 +237,14 @@ impl ClusterDiagram for Pacelc {
 
     /// Keeps the auxiliary results, which track their own conditions.
     fn on_new_run(&mut self) {
-        self.phases = Phases::default();
+        (self.phases, self.checked) = (Phases::default(), None);
+    }
+
+    fn on_checked(&mut self, _: &Params, report: Option<&ClusterReport<'_>>) {
+        let checked = report.map(|it| it.record.rewinds);
+        if checked != self.checked {
+            (self.checked, self.story) = (checked, OnceCell::new());
+        }
     }
 
     fn sync_to_playhead(&mut self, run: &Run<ProductStore>) {
@@ -220,8 +252,13 @@ impl ClusterDiagram for Pacelc {
     }
 
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
-        let report = &at.report;
-        narration::narrate(at.params, &Narrator::new(at.run, report), report)
+        // A scenario's narration is only about its author's store.
+        narration::narrate(at, if at.params.values.is_scenario() { None } else { self.story(at) })
+    }
+
+    /// Only the tree shows the stores that are not chosen.
+    fn narrate_view(at: ClusterAt<'_, Self>, view: usize) -> Option<Vec<Cue>> {
+        (view > 0 && !at.params.values.is_scripted()).then(|| narration::narrate(at, None))
     }
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
@@ -239,23 +276,7 @@ impl ClusterDiagram for Pacelc {
         let settings = &context.params.values;
         let auxiliary = &*self.auxiliary.update(context.params);
         if ViewId::of(frame) == Some(ViewId::Tree) {
-            let now = context.monitor.snapshot().at;
-            let report = context.monitor.report(context.run, now);
-            let followed =
-                &followed::select(&Narrator::new(context.run, &report), &report, &self.phases);
-            let network = Network {
-                sites: context.params.texts.sites(),
-                run: context.run,
-                monitor: context.monitor,
-                operations: report.operations(),
-            };
-            let phases = &self.phases;
-            let lost_writes = match Finding::of(context.params, &report, phases).0 {
-                Finding::LostWrites(count) => Some(count),
-                _ => None,
-            };
-            let tree = Tree { settings, auxiliary, followed, network, phases, lost_writes, now };
-            return tree.draw(scene.bounds(), scene);
+            return self.draw_tree(&context, scene);
         }
         // `draw_views` numbers the views without the tree.
         let frame = Frame { view: frame.view.map(|view| view - 1), ..frame };

@@ -1,45 +1,60 @@
 //! Picks the few requests of a run that the picture follows and the narration describes.
 //!
 //! A *phase* is a stretch of the run in which the network is healthy, partitioned or recovering.
+//! The *far side* consists of the replicas that the partition cuts off. The others are *near*.
 
 use super::requests::{Phase, Phases};
 use i18n::tr;
-use machine::Time;
+use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Outcome};
-use scene::{Token, number};
 use store_kit::client_median::client_median;
-use store_kit::cluster::{ClientOperation, ClusterReport, Narrator};
+use store_kit::cluster::{ClientOperation, ClusterReport, Narrator, SHOWN_KEY};
+use store_kit::geography::Sites;
 
 /// The largest number of phases from whose steady traffic requests are picked.
 const PHASES_MAX: usize = 5;
-/// The time between two picked requests, which lets the reader see the outcome of the first.
-pub const PAUSE: Time = Time::ms(250);
+/// The largest number of requests in a phase among which the examples are sought.
+const CANDIDATES_MAX: usize = 600;
+
+/// Returns the far side of the latest partition up to `now`, or else of the first. Without a
+/// partition, it is the minority with the last names.
+pub fn far_side(report: &ClusterReport<'_>, now: Time) -> NodeSet {
+    let splits = || report.record.connectivity_changes.iter().filter(|it| it.components.len() > 1);
+    let split = splits().rfind(|it| it.at <= now).or_else(|| splits().next());
+    let count = report.servers();
+    let near =
+        split.map_or(NodeSet::first((count / 2 + 1).min(count - 1).max(1)), |it| it.components[0]);
+    NodeSet::first(count).minus(near)
+}
+
+/// Returns the continent or the region that some replicas share, if they do.
+pub fn group_name(sites: &Sites, nodes: NodeSet) -> Option<&str> {
+    let group =
+        |node: NodeId| sites.continent_index(node.index()).ok_or(sites.servers[node.index()]);
+    let first = nodes.iter().next()?;
+    let name = sites.continent(first.index()).unwrap_or_else(|| sites.region_name(first.index()));
+    nodes.iter().all(|node| group(node) == group(first)).then_some(name)
+}
 
 /// Returns the requests that the reader made and a few examples from the steady traffic, in time
-/// order. The examples are one read from before the first partition, and up to two requests from
-/// each partition.
+/// order. The time before the first partition has a write and a read, and so does each partition.
 pub fn select<'a>(
     narrator: &Narrator<'_>,
     report: &'a ClusterReport<'_>,
     phases: &Phases,
+    sites: &Sites,
 ) -> Vec<&'a ClientOperation> {
     let operations = report.operations();
     let mut followed: Vec<_> =
         operations.iter().filter(|request| narrator.is_requested(request)).collect();
     let by_phase = operations.chunk_by(|a, b| phases.start(a.invoked) == phases.start(b.invoked));
     for (index, phase_requests) in by_phase.take(PHASES_MAX).enumerate() {
-        let (start, end) =
-            (phase_requests[0].invoked, phase_requests[phase_requests.len() - 1].invoked);
-        // The first third of a phase is skipped, because it holds the elections and the timeouts.
-        let steady = &phase_requests[phase_requests.len() / 3..];
-        let candidates = || {
-            steady.iter().filter(|request| {
-                !request.lost_in_network && request.ended.is_some_and(|at| at <= end)
-            })
-        };
-        let picks = match phases.at(start) {
-            Phase::Partitioned => during_partition(&candidates().collect::<Vec<_>>()),
-            Phase::Healthy if index == 0 => typical_read(candidates()).into_iter().collect(),
+        let picks = match phases.at(phase_requests[0].invoked) {
+            // The first third is skipped, because it holds the elections and the timeouts.
+            Phase::Partitioned => {
+                examples(report, &phase_requests[phase_requests.len() / 3..], sites)
+            }
+            Phase::Healthy if index == 0 => examples(report, phase_requests, sites),
             _ => Vec::new(),
         };
         followed.extend(picks.into_iter().filter(|request| !narrator.is_requested(request)));
@@ -75,35 +90,60 @@ pub fn typical_read<'a>(
     stale.or_else(|| reads.into_iter().find(|read| Some(latency(read)) == median))
 }
 
-/// Returns a request that the store answers, followed by one that shows the price of its choice.
-/// If requests fail, they are a successful read and a failure. Otherwise, they are a write and a
-/// stale read.
-fn during_partition<'a>(requests: &[&'a ClientOperation]) -> Vec<&'a ClientOperation> {
-    let has_failures = requests.iter().any(|request| has_failed(request));
-    let shows_success = |request: &&ClientOperation| match has_failures {
-        true => is_read(request) && !has_failed(request),
-        false => !is_read(request),
+/// Returns a finished write on the near side, followed by a read on the far side. If there is no
+/// such pair, returns the most similar requests.
+///
+/// The best read has failed or is stale, or else starts while the write's copies can still be in
+/// flight. No other write should change the replicas meanwhile.
+fn examples<'a>(
+    report: &ClusterReport<'_>,
+    requests: &'a [ClientOperation],
+    sites: &Sites,
+) -> Vec<&'a ClientOperation> {
+    let (start, last) = (requests[0].invoked, requests[requests.len() - 1].invoked);
+    // A figure rests shortly before the end of a partition, and the read must have ended by then.
+    let (end, far) = (last - (last - start) / 8, far_side(report, start));
+    let is_split = report.side_of(NodeId(0), start).len() < report.servers();
+    let requests = &requests[..requests.len().min(CANDIDATES_MAX)];
+    let writes: Vec<_> =
+        requests.iter().filter(|it| matches!(it.op, Op::Write(SHOWN_KEY, _))).collect();
+    // Without a partition, the distant reader is on the side that lacks the leader.
+    let is_swapped = !is_split && far.contains(NodeId(sites.leader as u8));
+    let is_far = |request: &ClientOperation| far.contains(report.receiver(request)) != is_swapped;
+    let write_before = |read: &ClientOperation| {
+        // Before the first write, the replicas have no old value to show.
+        let mut earlier = writes.iter().copied().skip(usize::from(!is_split));
+        earlier.rfind(|it| it.answered_by(read.invoked) && !is_far(it))
     };
-    let first = requests.iter().copied().find(shows_success);
-    let after = first.and_then(|request| request.ended).map_or(Time::ZERO, |ended| ended + PAUSE);
-    let later = || requests.iter().copied().filter(|request| request.invoked >= after);
-    let bad_outcome = later()
-        .find(|request| request.outcome == Some(Outcome::Refused))
-        .or_else(|| later().find(|request| has_failed(request)))
-        .or_else(|| later().find(|request| request.stale.is_some()));
-    first.into_iter().chain(bad_outcome).collect()
-}
-
-/// Returns the state of a request at `now`, and its colour.
-pub fn outcome(request: &ClientOperation, now: Time) -> (String, Token) {
-    match request.ended_by(now) {
-        None => (tr!("waiting").to_owned(), Token::Ink),
-        Some(Outcome::Refused) => (tr!("refused").to_owned(), Token::Red),
-        Some(Outcome::Unknown) => (tr!("timed out").to_owned(), Token::Red),
-        Some(_) if request.stale.is_some() => (tr!("stale").to_owned(), Token::Red),
-        Some(_) if request.inversion.is_some() => (tr!("older").to_owned(), Token::Red),
-        Some(_) => (number::duration(latency(request).as_us()), Token::Ink),
+    let delay = sites.diameter() / 2;
+    let rank = |read: &&ClientOperation| {
+        let (write, ended) = (write_before(read), read.ended.unwrap_or(Time::MAX));
+        let gap = write.and_then(|it| it.ended).map_or(Time::MAX, |at| read.invoked - at);
+        let from = write.map_or(read.invoked, |it| it.invoked).saturating_sub(delay);
+        let rivals = writes.iter().filter(|it| (from..ended).contains(&it.invoked)).count();
+        let flaws = [
+            !is_read(read),
+            ended > last || read.lost_in_network,
+            read.op.key() != SHOWN_KEY,
+            !is_far(read),
+            has_failed(read) != is_split && read.stale.is_none(),
+            is_split && ended > end,
+            write.is_none(),
+            !is_split && read.stale.is_none(),
+            !is_split && gap > delay / 2,
+        ];
+        (flaws, rivals, gap)
+    };
+    let read = requests.iter().min_by_key(rank);
+    let is_lost =
+        |write: &&&ClientOperation| report.record.lost_writes.iter().any(|it| it.1 == write.id);
+    // A store whose reads pay no price for a partition may lose writes instead.
+    if read.is_some_and(|it| is_split && !has_failed(it) && it.stale.is_none())
+        && let Some(lost) = writes.iter().find(is_lost)
+    {
+        return vec![*lost];
     }
+    read.and_then(write_before).into_iter().chain(read).collect()
 }
 
 /// Returns the name of a request from `region`.

@@ -10,12 +10,14 @@ use super::params::Settings;
 use super::requests::Tally;
 use super::target::PacelcTarget;
 use database_models::Product;
+use diagram_kit::lanes::HAIRLINE;
 use figure::sentences;
 use i18n::{tr, translate};
 use machine::Time;
+use scene::label::try_fit;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Hit, Rect, Scene, Style, TextStyle, Token};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 use store_kit::setups::Setup;
 
 /// A leaf: one position of one of the two switches.
@@ -33,7 +35,7 @@ pub struct Leaf {
 }
 
 /// The least height of a card that shows the products.
-const FULL_HEIGHT: f32 = 132.0;
+const FULL_HEIGHT: f32 = 215.0;
 const UNCHOSEN: Style = Style::stroke(Token::Gray, 1.0);
 
 /// The reason why the consistent leaf of a partition can have stale reads.
@@ -96,6 +98,8 @@ pub struct Card {
     pub source: Source,
     /// The requests of that run that took the leaf's branch.
     pub tally: Tally,
+    /// True while playback awaits the branch's first followed read, which the meters would anticipate.
+    pub hides_meters: bool,
 }
 
 /// The run that a card shows.
@@ -107,12 +111,12 @@ pub enum Source {
     Repetition,
     /// A repetition with earlier settings, or none, while the present one is being computed.
     Outdated,
-    /// No run, because the requests of a script go only to the chosen store.
-    NotRun,
+    /// A run of the same script with the leaf's choice.
+    ControlRun,
 }
 
 impl Card {
-    /// Draws the card into `area`, and returns the area of its first meter. A read that takes
+    /// Draws the card into `area`, and returns the room for its network. A read that takes
     /// `slowest` fills its bar.
     pub fn draw(&self, area: Rect, slowest: Time, settings: &Settings, scene: &mut Scene) -> Rect {
         let Self { leaf, tally, source, .. } = *self;
@@ -124,16 +128,20 @@ impl Card {
                 UNCHOSEN,
                 tr!("Measured in the same run with the other choice, without your interventions."),
             ),
-            Source::NotRun => (UNCHOSEN, tr!("Manual requests go only to the chosen store.")),
+            Source::ControlRun => {
+                (UNCHOSEN, tr!("Measured with the same requests and the other choice."))
+            }
             Source::Outdated => (UNCHOSEN, tr!("Still measuring with the present settings.")),
         };
         scene.rect(area, 8.0, outline.filled(Token::Surface));
         let is_full = area.h >= FULL_HEIGHT;
         let text = TextStyle::new(if area.w >= 190.0 { 15.0 } else { 13.0 });
-        let line = |is_shown: bool| Fixed(if is_shown { text.font.size + 5.0 } else { 0.0 });
-        let inner =
-            if is_full { area.inset(area.w * 0.065, 9.0) } else { area.inset(10.0, area.h * 0.06) };
-        let [title, meters, products] = inner.rows([line(true), Share(1.0), line(is_full)], 0.0);
+        let (inner, meters, products) = match is_full {
+            true => (area.inset(area.w * 0.045, 4.0), 70.0, 17.0),
+            false => (area.inset(7.0, 2.0), 20.0, 0.0),
+        };
+        let spans = [Fixed(text.font.size + 4.0), Share(1.0), Fixed(meters), Fixed(products)];
+        let [title, network, meters, products] = inner.rows(spans, if is_full { 3.0 } else { 0.0 });
         let [name, short] = self.names();
         let titles =
             [name, short].map(|name| tr!("{name} ({class})", class = class::name(self.class)));
@@ -161,28 +169,46 @@ impl Card {
             }
         }
         scene.add_hit(Hit::new(PacelcTarget::Leaf(leaf.id), label, area).symbol("leaf"));
-        // A low card has room for only one bar or row, which shows the price of consistency.
-        let meters = match is_full {
-            true => meters.inset(0.0, meters.h * 0.06).rows([Share(1.0); 2], 0.0),
-            false => meters.rows([Share(1.0), Fixed(20.0)], 2.0),
-        };
-        let earlier = scene.ghosts.value(leaf.id, tally.median_read.map(Time::as_us)).map(Time::us);
-        if tally.requests == 0 {
-            let note = match source {
-                Source::Outdated => tr!("Measuring"),
-                Source::NotRun => tr!("Not chosen"),
-                Source::MainRun | Source::Repetition => tr!("No requests so far"),
-            };
-            scene.fit_text(meters[0].union(meters[1]), &[note], TextStyle::new(13.0).muted());
-        } else {
-            for (quantity, area) in quantities.into_iter().zip(meters) {
-                quantity.draw(area, tally, earlier, source == Source::Outdated, scene);
-            }
-        }
+        // The first meter shows the price of the choice.
+        let [first, stale] = quantities;
+        let pays_in_staleness =
+            leaf.partitioned && !leaf.consistent && tally.stale_rate >= tally.failure_rate;
+        self.draw_meters(
+            meters,
+            if pays_in_staleness { [stale, first] } else { quantities },
+            scene,
+        );
         if is_full {
             self.draw_products(products, settings, scene);
         }
-        meters[0]
+        network
+    }
+
+    /// Draws the measurements of all clients. A low card has room for only the first number.
+    fn draw_meters(&self, area: Rect, [price, other]: [Quantity; 2], scene: &mut Scene) {
+        let (tally, note) = (self.tally, TextStyle::new(13.0).muted());
+        let is_outdated = self.source == Source::Outdated;
+        let median = tally.median_read.map(Time::as_us);
+        let earlier = scene.ghosts.value(self.leaf.id, median).map(Time::us);
+        scene.line(Point::new(area.x, area.y), Point::new(area.right(), area.y), HAIRLINE);
+        if self.hides_meters {
+            return;
+        }
+        if tally.requests == 0 {
+            let text = if is_outdated { tr!("Measuring") } else { tr!("No requests so far") };
+            scene.fit_text(area, &[text], note);
+        } else if area.h < 40.0 {
+            price.draw(area, tally, earlier, is_outdated, scene);
+        } else {
+            let [head, first, second] = area.rows([Fixed(19.0), Share(1.0), Fixed(18.0)], 1.0);
+            let before = price.draw(first, tally, earlier, is_outdated, scene);
+            other.draw(second, tally, None, is_outdated, scene);
+            scene.fit_text(head, &[tr!("All clients")], note);
+            if let Some(time) = before {
+                let at = Point::new(head.right(), head.center().y);
+                try_fit(scene, head.inset(-1.0, 0.0), at, &[&tr!("before: {time}")], note.end());
+            }
+        }
     }
 
     /// Returns the long and the short name of the choice. Neither claims more than the meters show.
@@ -220,11 +246,17 @@ impl Card {
 
     /// Writes "Try A, B" in pieces, so that each product's name can run its model. A card that
     /// shows the run of a product, or of a store that the switches do not select, names only that.
+    /// Beside a product, a card names its generic store.
     fn draw_products(&self, mut room: Rect, settings: &Settings, scene: &mut Scene) {
         let (muted, ink) = (TextStyle::new(13.0).muted(), TextStyle::new(13.0));
         if self.source == Source::MainRun && settings.has_product() {
             let name = settings.product.db.label();
             scene.fit_text(room, &[&tr!("{name} model"), name], ink);
+            return;
+        }
+        if settings.has_product() {
+            let [name, short] = class::store_names(class::representative(self.class));
+            scene.fit_text(room, &[&tr!("Generic: {name}"), name, short], muted);
             return;
         }
         if self.source == Source::MainRun && settings.store != class::representative(self.class) {

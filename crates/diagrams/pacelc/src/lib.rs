@@ -14,8 +14,9 @@
 //!   `cost` prices the results.
 //! - `auxiliary` schedules all auxiliary runs, and `encoding` packs their results for transfer.
 //! - `followed` picks the requests that the picture follows, and `narration` describes them.
+//! - `story` gives those requests to the store of each leaf, and `replay` records one such run.
 //! - `causes` words the recorded causes of requests, and `reason` answers "Why?".
-//! - `tree`, `network`, `leaf` and `meter` draw the decision tree.
+//! - `tree`, `leaf` and `meter` draw the decision tree, and `network` and `layout` each leaf's run.
 //!   `table` and `text_alternative` list all stores.
 //! - `cluster_view` draws the servers and the in-sync replica set.
 //! - `target` lists the objects that a user can point at.
@@ -32,6 +33,7 @@ mod experiment;
 mod finding;
 mod followed;
 mod headline;
+mod layout;
 mod leaf;
 mod measurements;
 mod meter;
@@ -39,7 +41,9 @@ mod narration;
 mod network;
 mod params;
 mod reason;
+mod replay;
 mod requests;
+mod story;
 mod table;
 mod target;
 mod text_alternative;

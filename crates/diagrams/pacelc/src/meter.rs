@@ -4,7 +4,6 @@ use super::requests::{self, Tally};
 use super::target::PacelcTarget;
 use i18n::tr;
 use machine::Time;
-use scene::label::try_fit;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
@@ -13,7 +12,7 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 pub const GOOD_REQUEST: Style = Style::fill(Token::Line);
 /// The number of marks in a row.
 const MARKS: usize = 10;
-/// The height below which a meter has only its number and its name.
+/// The height below which a meter has no marks, and only a thin bar.
 const ROW_ROOM_MIN: f32 = 26.0;
 /// The width from which a meter has the long wording of its name.
 const LONG_NAME_WIDTH: f32 = 170.0;
@@ -76,7 +75,7 @@ impl Quantity {
     }
 
     /// Draws the meter into `area`. The numbers of an `outdated` tally are pale. `earlier` is the
-    /// median latency before the reader's last change.
+    /// median latency before the reader's last change. Returns its text, if the bar has it as a ghost.
     pub fn draw(
         self,
         area: Rect,
@@ -84,7 +83,7 @@ impl Quantity {
         earlier: Option<Time>,
         outdated: bool,
         scene: &mut Scene,
-    ) {
+    ) -> Option<String> {
         let share = match self {
             Self::Failed => tally.failure_rate,
             Self::Latency(full) => {
@@ -98,15 +97,15 @@ impl Quantity {
             Self::Latency(_) => Token::Ink,
             _ => Token::Red,
         };
-        let is_large = area.h >= 42.0 && area.w >= LONG_NAME_WIDTH;
+        let is_bar = matches!(self, Self::Latency(_));
         let height = match area.h {
-            ..ROW_ROOM_MIN => 0.0,
-            _ if is_large => 14.0,
-            _ => 10.0,
+            ROW_ROOM_MIN.. => 10.0,
+            _ if is_bar => 3.0,
+            _ => 0.0,
         };
-        let (room, area) = (area, area.centered(area.w, if is_large { 42.0 } else { 32.0 }));
         let [line, row] = area.rows([Share(1.0), Fixed(height)], 1.0);
-        let style = TextStyle::new(if is_large { 21.0 } else { 15.0 }).bold().token(token);
+        let style =
+            TextStyle::new(if area.h < ROW_ROOM_MIN { 13.0 } else { 15.0 }).bold().token(token);
         let number = self.text(tally);
         let [left, right] = line.columns([Fixed(text_width(&number, style.font)), Share(1.0)], 5.0);
         scene.text_middle(Point::new(left.x, left.center().y), number, style);
@@ -115,23 +114,21 @@ impl Quantity {
         let y = right.center().y - 8.0 + style.font.baseline_offset() - name.font.baseline_offset();
         let names = self.names(tally);
         let names = names.each_ref().map(String::as_str);
-        let is_short = area.w < LONG_NAME_WIDTH && self != Self::Failed;
+        let is_short = area.w < LONG_NAME_WIDTH && self == Self::Stale;
         scene.fit_text(Rect { y, h: 16.0, ..right }, &names[usize::from(is_short)..], name);
-        if is_empty || area.h < ROW_ROOM_MIN {
-            return;
+        if is_empty || height <= 0.0 {
+            return None;
         }
-        if let Self::Latency(full) = self {
-            let bar = Rect { w: (row.w * share).max(2.0), ..row };
-            scene.rect(bar, 1.0, Style::fill(Token::Orange));
-            let before = earlier
-                .and_then(|it| Some((it, Tally { median_read: earlier, ..tally }.median_text()?)));
-            if let Some((earlier, text)) = before.filter(|(_, text)| *text != self.text(tally)) {
-                let share = earlier.as_s_f64() / full.max(Time::us(1)).as_s_f64();
-                draw_ghost(row, room, (share as f32, &text), scene);
-            }
-            return;
-        }
-        self.draw_marks(row, share, scene);
+        let Self::Latency(full) = self else {
+            self.draw_marks(row, share, scene);
+            return None;
+        };
+        let bar = |share: f32| Rect { w: (row.w * share.min(1.0)).max(2.0), ..row };
+        scene.rect(bar(share), 1.0, Style::fill(Token::Orange));
+        let before = Tally { median_read: earlier, ..tally }.median_text();
+        let before = before.filter(|text| *text != self.text(tally))?;
+        scene.ghost_bar(bar((earlier?.as_s_f64() / full.max(Time::us(1)).as_s_f64()) as f32));
+        Some(before)
     }
 
     /// Draws a row of marks, of which `share` show a bad outcome.
@@ -157,20 +154,4 @@ impl Quantity {
         );
         scene.add_hit(Hit::pointer_only(PacelcTarget::Request, label, row).symbol("tree-request"));
     }
-}
-
-/// Draws the earlier length of a bar below it, as a share of its `row`. The earlier latency follows
-/// if it fits into the meter's `room`.
-fn draw_ghost(row: Rect, room: Rect, (share, time): (f32, &str), scene: &mut Scene) {
-    let ghost = Rect::new(row.x, row.bottom() + 1.0, (row.w * share.min(1.0)).max(2.0), 3.0);
-    scene.rect(ghost, 1.0, Style::fill(Token::Gray));
-    let (at, style) = (Point::new(row.x, ghost.bottom() + 8.0), TextStyle::new(13.0).muted());
-    // The next meter has the same margin above its number as this one has below its bar.
-    try_fit(
-        scene,
-        room.inset(-1.0, row.bottom() - room.bottom()),
-        at,
-        &[&tr!("before: {time}")],
-        style,
-    );
 }

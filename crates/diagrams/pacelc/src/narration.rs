@@ -1,35 +1,42 @@
 //! The sentences that narrate the faults and the followed requests.
 //!
-//! The picture *follows* a few example requests down the decision tree. Each normally gets two
-//! *cues* (timed sentences): one for its start and one for its outcome.
+//! The picture *follows* a few example requests. A read gets two *cues* (timed sentences): one for
+//! its start and one for its outcome. In the tree, the second compares the branch's two stores.
 
 use super::causes::{Causes, ReadPath};
-use super::diagram::discards_writes;
+use super::class::{self, DuringPartition, Otherwise};
+use super::diagram::{Pacelc, discards_writes};
 use super::followed::{self, has_failed, is_read, latency};
-use super::params::Params;
-use super::requests::{Phase, Phases};
-use figure::{Cue, CueKind, Fact, FactKind, sentences};
+use super::replay::Exchange;
+use super::requests::{PARTITIONED, Phase, Phases};
+use super::story::{Story, message_target};
+use figure::{Basis, Cue, CueKind, Fact, FactKind, KeyMessage, sentences};
 use i18n::tr;
 use machine::{NodeSet, Ratio, Time};
 use protocols::store::client::{Op, Outcome};
-use store_kit::cluster::{ClientOperation, ClusterReport, Narrator, ids, text};
+use store_kit::cluster::{ClientOperation, ClusterAt, ClusterReport, Narrator, ids, text};
 
-/// Returns the cues of a run.
-pub fn narrate(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport<'_>) -> Vec<Cue> {
+/// Returns the cues of a run. With the `story` of the tree, they have its key messages.
+pub fn narrate(at: ClusterAt<'_, Pacelc>, story: Option<&Story>) -> Vec<Cue> {
+    let (params, report) = (at.params, &at.report);
+    let narrator = &Narrator::new(at.run, report);
     if params.values.is_scenario() {
         return narrate_scenario(narrator, report);
     }
     let (phases, mut cues) = (Phases::of(report.record), Vec::new());
+    let servers = || NodeSet::first(report.servers()).iter().map(|node| report.actor(node));
+    let is_plain = at.run.setup().inputs.is_empty() && report.record.lost_writes.is_empty();
     if phases.at(Time::ZERO) == Phase::Healthy {
         let text = match params.values.network.loss {
             Ratio::ZERO => tr!("At first, the network is healthy."),
             _ => tr!("At first, the network has no partition."),
         };
-        cues.push(Cue::new(CueKind::Introduction, Time::ZERO, text));
+        cues.push(Cue::new(CueKind::Introduction, Time::ZERO, text).about(servers()));
     }
     // Under steady traffic, the replicas are never all equal for long enough to see them converge.
     cues.extend(narrator.faults().into_iter().filter_map(|cue| match cue.kind {
         CueKind::Converged => None,
+        CueKind::Heal if is_plain && story.is_some() => Some(cue.outcome().optional()),
         CueKind::Heal => Some(cue.outcome()),
         _ => Some(cue),
     }));
@@ -51,9 +58,23 @@ pub fn narrate(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport<
     }
     cues.extend(narrator.read_repairs());
     let causes = Causes { params, report };
-    for request in followed::select(narrator, report, &phases) {
-        let region = params.texts.sites().region_name_of(causes.origin(request));
-        cues.extend(narrate_request(causes, request, region));
+    for request in followed::select(narrator, report, &phases, params.texts.sites()) {
+        let is_example = !narrator.is_requested(request);
+        let branch = phases.branch(request.invoked);
+        let mut own = request_cues(causes, request, is_example);
+        if let Some(story) = story {
+            add_story(&mut own, causes, story, (request, branch), is_example);
+            let is_later =
+                |cue: &Cue| cue.kind == CueKind::Introduction || cue.at > request.invoked;
+            own[0].starts_story = is_example && cues.iter().all(is_later);
+        }
+        // An example's write leads straight into its read.
+        if let Some(write) =
+            cues.last_mut().filter(|it| is_example && it.kind == CueKind::Write && is_read(request))
+        {
+            write.until = write.until.max(request.invoked);
+        }
+        cues.extend(own);
     }
     if let Some(&(at, id, _)) = report.record.lost_writes.first() {
         let region = params.texts.sites().region_name_of(id.client);
@@ -61,9 +82,102 @@ pub fn narrate(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport<
             true => tr!("The store discards an acknowledged write from {region}."),
             false => tr!("The store loses an acknowledged write from {region}."),
         };
-        cues.push(Cue::new(CueKind::WriteLost, at, text).named(tr!("write lost")));
+        cues.push(Cue::new(CueKind::WriteLost, at, text).about(servers()).named(tr!("write lost")));
     }
     cues
+}
+
+/// Returns the cues of a followed request. An example's write only prepares its read.
+fn request_cues(causes: Causes<'_>, request: &ClientOperation, is_example: bool) -> Vec<Cue> {
+    let (report, sites) = (causes.report, causes.params.texts.sites());
+    let (origin, home) = (causes.origin(request), report.receiver(request));
+    // The picture names the continents of its two sides.
+    let continent = sites.continent(home.index());
+    let continent =
+        continent.filter(|_| is_example && sites.region_of(origin) == sites.region_of(home));
+    let region = continent.unwrap_or_else(|| sites.region_name_of(origin));
+    let cues = match (request.op, request.ended) {
+        (Op::Write(key, value), Some(ended)) if is_example && !has_failed(request) => {
+            let value = text::assignment(key, value);
+            let text = tr!("A client in {region} writes {value}.");
+            vec![Cue::new(CueKind::Write, request.invoked, text).until(ended)]
+        }
+        _ => narrate_request(causes, request, region),
+    };
+    cues.into_iter()
+        .map(|cue| cue.about([request.id.client, home].map(|it| report.actor(it))))
+        .collect()
+}
+
+/// Adds the key messages of both leaves of a branch to the cues of a request. If the two generic
+/// stores show their trade-off, the outcome states it.
+fn add_story(
+    cues: &mut [Cue],
+    causes: Causes<'_>,
+    story: &Story,
+    (request, branch): (&ClientOperation, usize),
+    is_example: bool,
+) {
+    let (main, control) = (story.main.exchange(request), story.controls[branch].exchange(request));
+    let mut keys = main.map(|it| key_messages(it, None)).unwrap_or_default();
+    let control =
+        control.filter(|it| is_example && is_read(request) && it.request.invoked == it.due);
+    keys.extend(control.map(|it| key_messages(it, Some(branch))).unwrap_or_default());
+    cues[0] = cues[0].clone().showing(keys);
+    let (Some(Exchange { request: other, .. }), [opening, result]) = (control, cues) else {
+        return;
+    };
+    let settings = &causes.params.values;
+    let is_consistent = match branch {
+        PARTITIONED => settings.partitioned == DuringPartition::Consistent,
+        _ => settings.otherwise == Otherwise::Consistent,
+    };
+    let (strong, weak) = if is_consistent { (request, other) } else { (other, request) };
+    let is_generic =
+        !settings.has_product() && settings.store == class::representative(settings.switches());
+    let Some(text) = trade_off(branch, strong, weak).filter(|_| is_generic) else { return };
+    if branch != PARTITIONED {
+        opening.text = tr!(
+            "With no partition, a client reads at {home}. The low-latency store answers first, while the \
+             consistent store asks other replicas.",
+            home = causes.report.name(causes.report.receiver(request))
+        );
+        opening.basis = Basis::default();
+    }
+    result.at = result.at.max(other.ended.unwrap_or_default());
+    (result.text, result.until, result.basis) = (text, result.at, Basis::default());
+}
+
+/// Compares the outcomes of a read, if they show a price of consistency. `strong` is the read in the
+/// consistent store.
+fn trade_off(branch: usize, strong: &ClientOperation, weak: &ClientOperation) -> Option<String> {
+    let took = scene::number::duration(latency(strong).as_us());
+    let is_slower = !strong.is_old_read() && latency(weak) * 2 < latency(strong);
+    Some(match (branch == PARTITIONED, strong.outcome?, weak.stale.is_some()) {
+        (true, Outcome::Refused, true) => {
+            tr!("One store refused. The other gave stale data.").to_owned()
+        }
+        (true, Outcome::Unknown, true) => {
+            tr!("One store timed out. The other gave stale data.").to_owned()
+        }
+        (false, Outcome::Read(..), true) if is_slower => {
+            tr!("The fresh read took {took}. The fast read was stale.")
+        }
+        (false, Outcome::Read(..), false) if is_slower && weak.answered_by(Time::MAX) => {
+            tr!("The consistent read took {took}. This time, neither read was stale.")
+        }
+        _ => return None,
+    })
+}
+
+/// Returns the key messages of a request in the main run, or in the control run of a branch.
+fn key_messages(exchange: &Exchange, control: Option<usize>) -> Vec<KeyMessage> {
+    let messages = exchange.key_messages().into_iter();
+    messages
+        .filter_map(|it| {
+            Some(KeyMessage { target: message_target(control, it.id), ..it.key_message()? })
+        })
+        .collect()
 }
 
 /// Returns true if a note reports that a server has gained or lost its role without an election.

@@ -1,175 +1,362 @@
-//! Draws the first decision of the tree: its question, with the replicas and their links.
+//! Draws the network in a leaf: the replicas, two clients and the messages of the followed requests.
 //!
-//! The replicas form a row, in *groups* by continent or region. A line joins two neighbours, or a
-//! red zigzag separates them if their link is blocked.
+//! A leaf has its own time. That time follows the playhead while one of the leaf's requests is in
+//! progress, and then rests, so that the four outcomes can be compared.
 
-use super::tree::draw_decision;
-use diagram_kit::cast::{self, Fill, Node, Side, node_radius, zigzag};
+use super::diagram::Pacelc;
+use super::followed::{self, is_read};
+use super::layout::Layout;
+use super::replay::{Exchange, Replay};
+use super::requests::{PARTITIONED, Phases};
+use super::story::{Story, message_target};
+use super::target::PacelcTarget;
+use diagram_kit::cast::{self, Fill, Line, Message, Node, Side, Status};
+use diagram_kit::lanes::{HAIRLINE, LOST};
 use diagram_kit::parts::text::{attributes, replica as replica_name};
 use diagram_kit::target::ClusterTarget;
-use figure::RunTarget;
 use i18n::tr;
-use machine::{NodeId, NodeSet};
-use protocols::store::client::{Op, Value};
-use scene::layout::Span::{Fixed, Share};
-use scene::{Anchor, Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use machine::{NodeId, NodeSet, Time};
+use protocols::store::client::{Outcome, Value};
+use scene::label::try_fit;
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+use sim::LossReason;
+use store_kit::cluster::client_box::ClientBox;
 use store_kit::cluster::{
-    ClientOperation, ClusterMonitor, NEVER_WRITTEN, Run, SHOWN_KEY, process_name, text,
+    ClusterAt, ClusterMonitor, LoggedMessage, NEVER_WRITTEN, Outage, Purpose, Role, SHOWN_KEY,
+    message_token, newest_value, process_name, text,
 };
-use store_kit::geography::Sites;
-use store_kit::replica_row::status;
-use store_kit::setups::ProductStore;
 
-/// The space between two groups, as a share of the distance between two replicas of one group.
-const GROUP_GAP: f32 = 0.35;
-/// The smallest radius that has room for the word "new" or "old".
-const WORD_RADIUS_MIN: f32 = 14.0;
+const NOTE: TextStyle = TextStyle::new(13.0).muted();
 
-/// The replicas at the playhead.
-pub struct Network<'a> {
-    /// The regions of the replicas.
-    pub sites: &'a Sites,
-    /// The run.
-    pub run: &'a Run<ProductStore>,
+/// The data that all four leaves share.
+#[derive(Clone, Copy)]
+pub struct Shared<'a> {
+    /// The main run, up to the playhead.
+    pub at: ClusterAt<'a, Pacelc>,
     /// The monitor, which holds the state at the playhead.
     pub monitor: &'a ClusterMonitor,
-    /// The operations of the run.
-    pub operations: &'a [ClientOperation],
+    /// The phases of the main run.
+    pub phases: &'a Phases,
+    /// The replays.
+    pub story: &'a Story,
+    /// The crashes and the pauses, which all runs share.
+    pub outages: &'a [Outage],
 }
 
-impl Network<'_> {
-    /// Draws the decision into `area`.
-    pub fn draw(&self, area: Rect, text: TextStyle, scene: &mut Scene) {
-        let wordings = [tr!("Is the network partitioned?"), tr!("Partition?")];
-        draw_decision(area, 7.0, wordings[0], scene);
-        let [question, row] = match scene.is_narrow() {
-            true => area.inset(9.0, 3.0).columns([Fixed(96.0), Share(1.0)], 0.0),
-            false => area.inset(10.0, 6.0).rows([Fixed(text.font.size + 6.0), Share(1.0)], 3.0),
-        };
-        scene.fit_text(question, &wordings, text.bold().middle());
-        let name_height = if cast::fills_page(scene) { 22.0 } else { 18.0 };
-        let [row, _, names] = row.rows([Share(1.0), Fixed(name_height), Fixed(16.0)], 0.0);
-        let (order, positions, pitch) = self.arrange(row);
-        let radius = node_radius(scene, (pitch / 2.0 - 3.0).min(row.h / 2.0 - 1.0).max(2.0));
-        for pair in order.windows(2) {
-            self.draw_link([pair[0], pair[1]], &positions, row.h, scene);
-        }
-        let newest = self.newest_stored_value();
-        for (server, at) in positions.iter().enumerate() {
-            self.draw_replica(NodeId(server as u8), (*at, radius), newest, scene);
-        }
-        for group in order.chunk_by(|a, b| self.share_group(*a, *b)) {
-            let x = positions[group[0]].x.midpoint(positions[group[group.len() - 1]].x);
-            let width = pitch * (group.len() as f32 + GROUP_GAP) - 4.0;
-            let room = Rect { x: x - width / 2.0, w: width, ..names };
-            // A narrow picture keeps its middle free, for the note that invites a first click.
-            let (room, anchor) = match scene.is_narrow() && group.len() > 1 {
-                true if group[0] == order[0] => (room.inset(12.0, 0.0), Anchor::Start),
-                true if group.last() == order.last() => (room.inset(12.0, 0.0), Anchor::End),
-                _ => (room, Anchor::Middle),
-            };
-            scene.fit_text(room, &[self.group_name(group[0])], TextStyle::new(13.0).anchor(anchor));
-        }
-    }
+/// The network in one leaf.
+pub struct Network<'a> {
+    shared: Shared<'a>,
+    branch: usize,
+    is_chosen: bool,
+    replay: &'a Replay,
+    layout: Layout,
+    /// The followed requests of the branch that have begun.
+    begun: Vec<&'a Exchange>,
+    /// The leaf's own time, unless it has nothing to show yet.
+    time: Option<Time>,
+}
 
-    fn draw_link(&self, ends: [usize; 2], positions: &[Point], height: f32, scene: &mut Scene) {
-        let links = &self.monitor.snapshot().blocked_links;
-        let [from, to] = ends.map(|server| positions[server]);
-        let [a, b] = ends.map(|server| NodeId(server as u8));
-        if !links.is_blocked(a, b) && !links.is_blocked(b, a) {
-            return scene.line(from, to, Style::stroke(Token::Ink, 1.5));
-        }
-        let rect = Rect::around(from.lerp(to, 0.5), 3.5, height / 2.0);
-        let [top, bottom] = [rect.y, rect.bottom()].map(|y| Point::new(rect.center().x, y));
-        zigzag(scene, (top, bottom), 1.0, &[]);
-        let label = match links.is_blocked(a, b) && links.is_blocked(b, a) {
-            true => tr!("Messages between these replicas are lost."),
-            false => tr!("Messages between these replicas are lost in one direction."),
-        };
-        scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, rect).symbol("cut"));
-    }
-
-    fn draw_replica(
-        &self,
-        id: NodeId,
-        (at, radius): (Point, f32),
-        newest: Option<Value>,
+impl<'a> Network<'a> {
+    /// Draws the network of a leaf on a branch into `area`. Returns its latest outcome in words.
+    pub fn draw(
+        shared: Shared<'a>,
+        branch: usize,
+        is_chosen: bool,
+        area: Rect,
         scene: &mut Scene,
-    ) {
-        let (node, name) = (&self.monitor.snapshot().nodes[id.index()], process_name(self.run, id));
-        let value = node.server.has_value.then_some(node.server.value);
-        let is_crashed = self.run.playhead().state(id).is_none();
-        let (state, symbol) = match is_crashed {
-            true => (Some(tr!("down").to_owned()), "crashed"),
-            false if self.run.playhead().paused(id) => (Some(tr!("paused").to_owned()), "paused"),
-            false => (value.map(|it| text::assignment(SHOWN_KEY, it)), "replica"),
+    ) -> Option<String> {
+        let Shared { at: ClusterAt { report, .. }, phases, story, .. } = shared;
+        let (replay, now) =
+            (if is_chosen { &story.main } else { &story.controls[branch] }, report.now);
+        let own = || replay.exchanges.iter().filter(|it| phases.branch(it.due) == branch);
+        let mut begun: Vec<_> = own().filter(|it| it.request.invoked <= now).collect();
+        let is_imminent = phases.branch(now) == branch && own().next().is_some();
+        let mut time = begun.iter().map(|it| it.end.min(now)).max().or(is_imminent.then_some(now));
+        let mut followed = story.followed.iter();
+        let latest = followed.rfind(|it| it.invoked <= now && phases.branch(it.invoked) == branch);
+        let is_missing = latest.is_some_and(|it| replay.exchange(it).is_none());
+        if is_missing {
+            (begun, time) = (Vec::new(), None);
+        }
+        let far = followed::far_side(&report, now);
+        let layout = Layout::new(area, [NodeSet::first(report.servers()).minus(far), far]);
+        if is_missing {
+            scene.fit_text(layout.outcomes[1], &[tr!("Too long to replay")], NOTE);
+        }
+        let network = Self { shared, branch, is_chosen, replay, layout, begun, time };
+        network.draw_links(scene);
+        let [near, far] = [0, 1].map(|side| network.draw_client(side, scene));
+        for node in NodeSet::first(report.servers()).iter() {
+            network.draw_replica(node, scene);
+        }
+        network.draw_messages(scene);
+        if time.is_none() && !network.is_current() {
+            scene.rect(area, 0.0, Style::fill(Token::Surface).alpha(120));
+        }
+        near.or(far)
+    }
+
+    /// Returns a replica's value. It is pale between the arrival of a write and its commit. The
+    /// values from before the followed write are hollow.
+    fn value(&self, node: NodeId) -> Option<(Value, Fill)> {
+        let (time, replay) = (self.time?, self.replay);
+        let write = self.begun.iter().rfind(|it| !is_read(&it.request));
+        if let Some(value) = write.and_then(|it| replay.unapplied(it, node, time)) {
+            return Some((value, Fill::Pale));
+        }
+        let since = write.map_or(Time::ZERO, |it| it.due);
+        let recent =
+            &replay.operations[replay.operations.partition_point(|it| it.invoked < since)..];
+        let value = replay.value(node, time)?;
+        let is_newest = !self.begun.is_empty() && newest_value(recent, time) == Some(value);
+        Some((value, if is_newest { Fill::Solid } else { Fill::Hollow }))
+    }
+
+    /// Returns true if requests take this leaf's branch at the playhead.
+    fn is_current(&self) -> bool {
+        self.shared.phases.branch(self.shared.at.report.now) == self.branch
+    }
+
+    /// Returns the latest followed request on a side.
+    fn latest(&self, side: usize) -> Option<&'a Exchange> {
+        self.begun.iter().copied().rfind(|it| self.layout.side(it.home) == side)
+    }
+
+    /// Adds the hit region of a process. Only the main run's processes take actions.
+    fn add_process(&self, hit: Hit, scene: &mut Scene) {
+        if self.is_chosen {
+            scene.add_hit(Hit { focusable: self.is_current(), ..hit });
+        }
+    }
+
+    /// Draws the two sides, and the links or the partition between them.
+    fn draw_links(&self, scene: &mut Scene) {
+        let (Layout { sides: [near, far], zones, boundary, .. }, report) =
+            (self.layout, self.shared.at.report);
+        for zone in &zones[..if far.is_empty() { 1 } else { 2 }] {
+            scene.rect(*zone, 8.0, Style::fill(Token::Gray).alpha(22));
+        }
+        let mut changes = report.record.connectivity_changes.iter();
+        let cut = changes.rfind(|it| it.at <= report.now && it.is_partitioned);
+        let cut = cut.filter(|_| self.branch == PARTITIONED);
+        let blocked = cut.and_then(|it| it.blocked.as_ref());
+        let is_split = cut.is_some_and(|it| it.components.len() > 1);
+        for from in NodeSet::first(report.servers()).iter() {
+            for to in NodeSet::first(from.index()).iter() {
+                let (start, end) = self.layout.link(from, to);
+                let crosses = near.contains(from) != near.contains(to);
+                if !blocked.is_some_and(|it| it.is_blocked(from, to) || it.is_blocked(to, from)) {
+                    if crosses {
+                        scene.line(start, end, HAIRLINE.alpha(56));
+                    }
+                } else if !(crosses && is_split) {
+                    scene.line(start, end, Style::stroke(Token::Red, 1.25).dashed());
+                }
+            }
+        }
+        let Some(cut) = cut else { return };
+        let rect = Rect::around(boundary.0, 6.0, 6.0).union(Rect::around(boundary.1, 6.0, 6.0));
+        if is_split {
+            // A healed partition stays as a faint line, because it explains the leaf's outcome.
+            let faint = if self.is_current() { &[][..] } else { &[rect] };
+            cast::zigzag(scene, boundary, scene.beat.grown_share(cut.at.as_us()), faint);
+        }
+        let label = match cut.one_way {
+            None => tr!("Messages between these replicas are lost."),
+            Some(_) => tr!("Messages between these replicas are lost in one direction."),
         };
-        let state = state.unwrap_or_default();
-        let is_newest = newest.is_some() && value == newest;
-        // A narrow picture needs the room below the replicas for the note that invites a click.
-        let is_name_inside = scene.is_narrow() && !is_crashed;
+        if self.is_chosen && self.is_current() {
+            scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, rect).symbol("cut"));
+        }
+    }
+
+    /// Draws the client of a side, with its outcome. A read also has its duration. Returns the
+    /// outcome in words, if it is the leaf's latest.
+    fn draw_client(&self, side: usize, scene: &mut Scene) -> Option<String> {
+        let ClusterAt { params, report, .. } = self.shared.at;
+        let (body, line) = (self.layout.clients[side], self.layout.outcomes[side]);
+        let (sites, mut latest) = (params.texts.sites(), None);
+        cast::person(scene, body.center(), body.h / 2.0, Status::Running);
+        let mut note = followed::group_name(sites, self.layout.sides[side])
+            .filter(|_| !self.layout.is_low)
+            .map(str::to_owned);
+        if let (Some(exchange @ Exchange { request, home, .. }), Some(time)) =
+            (self.latest(side), self.time)
+        {
+            let (start, end) = self.layout.client_link(side, *home);
+            scene.line(start, end, HAIRLINE);
+            let ClientBox { activity: [long, short], token } =
+                ClientBox::new(std::slice::from_ref(request), request.id.client, time);
+            let is_fresh = token == Token::Ink
+                && matches!(request.ended_by(time), Some(Outcome::Read(value, 1)) if value != NEVER_WRITTEN);
+            let size = if body.h >= 24.0 { 15.0 } else { 13.0 };
+            let style =
+                TextStyle::new(size).bold().token(if is_fresh { Token::Blue } else { token });
+            let is_last = self.begun.last().is_some_and(|it| std::ptr::eq(*it, exchange));
+            if is_last || !self.layout.is_low {
+                scene.fit_text(line, &[&long, &short], style);
+                let took = request.ended.map_or(time, |at| at.min(time)) - request.invoked;
+                let is_waiting = request.ended_by(time).is_none() && took >= Time::ms(1);
+                // The time is the price only without a partition.
+                if self.branch != PARTITIONED
+                    && is_read(request)
+                    && (is_waiting || request.answered_by(time))
+                {
+                    note = Some(number::duration(took.as_us()));
+                }
+            }
+            let region = sites.region_name_of(sites.request_origin(request.id.client, *home));
+            let label =
+                tr!("{name}: {outcome}", name = followed::name(request, region), outcome = long);
+            latest = is_last.then(|| tr!("log line as a sentence" => "{line}.", line = label));
+            if is_last && self.is_chosen {
+                scene.add_hit(Hit::pointer_only(PacelcTarget::Followed(self.branch), &label, line));
+            }
+            let hit = Hit::new(report.actor(request.id.client), label, body);
+            self.add_process(hit.symbol("client"), scene);
+        }
+        let at = Point::new(line.right(), line.center().y);
+        try_fit(scene, line.inset(-1.0, -2.0), at, &[&note.unwrap_or_default()], NOTE.end());
+        latest
+    }
+
+    fn draw_replica(&self, id: NodeId, scene: &mut Scene) {
+        let Shared { at: ClusterAt { run, report, params }, monitor, outages, .. } = self.shared;
+        let (name, layout) = (process_name(run, id), &self.layout);
+        let (value, fill) = self.value(id).unzip();
+        // A fault appears at once, even if the leaf rests on an earlier request.
+        let time = if self.is_current() { Some(report.now) } else { self.time };
+        let outage = time.and_then(|time| outages.iter().find(|it| it.covers(id, time)));
+        let (status, state, symbol) = match outage.map(|it| it.is_crash) {
+            Some(true) => (Status::Crashed, Some(tr!("down").to_owned()), "crashed"),
+            Some(false) => (Status::Paused, Some(tr!("paused").to_owned()), "paused"),
+            None => (Status::Running, value.map(|it| text::assignment(SHOWN_KEY, it)), "replica"),
+        };
+        let is_name_inside = layout.is_low || layout.radius < 11.0;
         let content = match value {
-            _ if is_name_inside => &name,
-            Some(NEVER_WRITTEN) => "\u{2013}",
-            _ if value.is_none() || radius < WORD_RADIUS_MIN => "",
-            _ if is_newest => tr!("value" => "new"),
-            _ => tr!("value" => "old"),
+            _ if is_name_inside => name.clone(),
+            Some(NEVER_WRITTEN) => "\u{2013}".to_owned(),
+            value => value.map(text::value).unwrap_or_default(),
         };
-        let replica = Node {
-            target: RunTarget::Process(&name).into(),
-            name: if is_name_inside { "" } else { &name },
-            value: cast::Value::new(content, if is_newest { Fill::Solid } else { Fill::Hollow }),
-            status: status(self.run, id, NodeSet::default()),
-            was_down: false,
-        };
-        let rect = replica.draw(scene, at, radius, Side::Below);
-        let situation = self.monitor.situation(self.run, id);
-        let label = match node.server.special_role {
-            "" => attributes(&[&replica_name(id), &state, &situation]),
+        let was_down = (0..2).filter_map(|side| self.latest(side)).any(|exchange| {
+            let overlaps =
+                |it: &Outage| it.from < exchange.end.min(report.now) && exchange.due < it.to;
+            outages.iter().any(|it| it.node == id && it.is_crash && overlaps(it))
+        });
+        let value = cast::Value::new(content, fill.unwrap_or(Fill::Hollow));
+        let node = Node { target: report.actor(id), name: "", value, status, was_down };
+        let body = Rect::around(layout.position(id), layout.radius, layout.radius);
+        // A product's failover is part of its story.
+        let view = &monitor.snapshot().nodes[id.index()].server;
+        if params.values.has_product()
+            && self.is_chosen
+            && self.is_current()
+            && view.role == Role::Leader
+        {
+            scene.circle(body.center(), layout.radius + 3.0, Style::stroke(Token::Ink, 1.5));
+            scene
+                .add_hit(Hit::pointer_only(report.actor(id), tr!("leader"), body).symbol("leader"));
+        }
+        cast::node_body(scene, body, &node.value, status);
+        node.draw_name(scene, body, &[], &|_| false);
+        if !is_name_inside {
+            let corner = layout.inward(body.center(), layout.side(id), -0.6 * layout.radius);
+            let beside = Rect::around(corner, layout.radius - 3.0, layout.radius - 3.0);
+            let named = Node { name: &name, was_down: false, ..node };
+            if !named.draw_name(scene, beside, &[Side::Right, Side::Left], &|_| true) {
+                scene.report_dropped(&[&name]);
+            }
+        }
+        let situation = if self.is_current() { monitor.situation(run, id) } else { String::new() };
+        let label = match view.special_role {
+            "" => attributes(&[&replica_name(id), &state.unwrap_or_default(), &situation]),
             role => attributes(&[&text::server(id.0), role, &situation]),
         };
-        scene.add_hit(Hit::new(RunTarget::Process(&name), label, rect).symbol(symbol));
+        self.add_process(Hit::new(report.actor(id), label, body).symbol(symbol), scene);
     }
 
-    /// Returns the value of the latest write that some replica holds. In steady traffic, a later
-    /// write is usually on its way, so the newest value of all would leave every replica hollow.
-    fn newest_stored_value(&self) -> Option<Value> {
-        let snapshot = self.monitor.snapshot();
-        let servers = &snapshot.nodes[..snapshot.servers];
-        let begun = self.operations.partition_point(|operation| operation.invoked <= snapshot.at);
-        self.operations[..begun].iter().rev().find_map(|operation| match operation.op {
-            Op::Write(SHOWN_KEY, value) => {
-                servers.iter().any(|node| node.server.value == value).then_some(value)
-            }
-            _ => None,
-        })
+    /// Returns the path of a request's message, which is shorter if the message is lost.
+    fn path(&self, message: &LoggedMessage, side: usize) -> Line {
+        let is_client = |node: NodeId| node.index() >= self.shared.at.report.servers();
+        let (start, end) = if is_client(message.from) {
+            self.layout.client_link(side, message.to)
+        } else if is_client(message.to) {
+            let (client, replica) = self.layout.client_link(side, message.from);
+            (replica, client)
+        } else {
+            self.layout.link(message.from, message.to)
+        };
+        let share = match message.loss {
+            None => 1.0,
+            Some(LossReason::Cut) => 0.36,
+            Some(_) => 0.7,
+        };
+        (start, start.lerp(end, share))
     }
 
-    /// Returns the name under a replica: its continent, or its region if all share a continent.
-    fn group_name(&self, server: usize) -> &str {
-        self.sites.continent(server).unwrap_or_else(|| self.sites.region_name(server))
-    }
-
-    /// Returns true if two replicas share the continent or the region that names their group.
-    fn share_group(&self, a: usize, b: usize) -> bool {
-        let group = |server| self.sites.continent_index(server).ok_or(self.sites.servers[server]);
-        group(a) == group(b)
-    }
-
-    /// Returns the replicas from left to right, the position of each replica in `row`, and the
-    /// distance between two replicas of one group. The order is as alphabetical as the groups allow.
-    fn arrange(&self, row: Rect) -> (Vec<usize>, Vec<Point>, f32) {
-        let count = self.sites.servers.len();
-        let group = |server: usize| (0..count).find(|first| self.share_group(*first, server));
-        let mut order: Vec<usize> = (0..count).collect();
-        machine::sort_by_key(&mut order, |server| (group(*server), *server));
-        let (mut offsets, mut total) = (vec![0.0; count], 0.0);
-        for pair in order.windows(2) {
-            total += if group(pair[0]) == group(pair[1]) { 1.0 } else { 1.0 + GROUP_GAP };
-            offsets[pair[1]] = total;
+    /// Returns the token of a message. It has no text where it would hide other objects.
+    fn token(&self, exchange: &Exchange, logged: &LoggedMessage, time: Time) -> Message {
+        let purpose = match logged.purpose.within(Some(exchange.request.op)) {
+            Purpose::Heartbeat if is_read(&exchange.request) => Purpose::Confirmation,
+            purpose => purpose,
+        };
+        let mut value = message_token(purpose, &self.replay.operations, time);
+        let crosses = logged.from.max(logged.to).index() < self.shared.at.report.servers()
+            && self.layout.side(logged.from) != self.layout.side(logged.to);
+        let is_copy = matches!(purpose, Purpose::Copy(_));
+        if self.layout.is_low && (is_copy || !crosses) || is_copy && !crosses {
+            value.text.clear();
         }
-        let pitch = row.w / (total + 1.0);
-        let position = |offset: &f32| Point::new(row.x + pitch * (offset + 0.5), row.center().y);
-        (order, offsets.iter().map(position).collect(), pitch)
+        Message {
+            target: message_target((!self.is_chosen).then_some(self.branch), logged.id),
+            value,
+        }
+    }
+
+    /// Draws the messages in flight, and the lost messages of each side's latest request.
+    fn draw_messages(&self, scene: &mut Scene) {
+        let (Some(time), report) = (self.time, self.shared.at.report) else { return };
+        // A leaf has only the messages of its requests, so the caption need not fade any.
+        let keys = std::mem::take(&mut scene.beat.key_messages);
+        for exchange in self.begun.iter().rev() {
+            let side = self.layout.side(exchange.home);
+            let is_latest = self.latest(side).is_some_and(|it| it.due == exchange.due);
+            let main = if time < exchange.end { exchange.key_messages() } else { Vec::new() };
+            // One message stands for all those of the request that the partition has stopped.
+            let is_cut = |it: &&LoggedMessage| it.loss == Some(LossReason::Cut);
+            let is_copy = |it: &&LoggedMessage| matches!(it.purpose, Purpose::Copy(_));
+            let cut = exchange.messages.iter().filter(is_cut).min_by_key(|it| !is_copy(it));
+            for logged in exchange.messages.iter().filter(|it| it.sent <= time) {
+                let (ended, path) = (logged.ended.unwrap_or(Time::MAX), self.path(logged, side));
+                if time < ended {
+                    let message = self.token(exchange, logged, time);
+                    let progress = cast::progress(logged.sent, ended, time);
+                    let is_write = matches!(logged.purpose, Purpose::Write(_) | Purpose::Copy(_));
+                    let rect = match is_write || main.contains(&logged) {
+                        true => message.draw(scene, path, progress),
+                        false => cast::faint_dot(scene, path.0.lerp(path.1, progress)),
+                    };
+                    let (from, to) = (report.name(logged.from), report.name(logged.to));
+                    scene.add_hit(Hit::pointer_only(
+                        message.target,
+                        tr!("Message from {from} to {to}"),
+                        rect,
+                    ));
+                } else if is_latest
+                    && logged.loss.is_some()
+                    && (!is_cut(&logged) || cut == Some(logged))
+                {
+                    let message = self.token(exchange, logged, time);
+                    let rect = match is_copy(&logged) {
+                        true => message.draw_lost(scene, path),
+                        false => cast::cross(scene, path.1),
+                    };
+                    scene.add_hit(
+                        Hit::pointer_only(message.target, tr!("message lost"), rect).symbol(LOST),
+                    );
+                }
+            }
+        }
+        scene.beat.key_messages = keys;
     }
 }

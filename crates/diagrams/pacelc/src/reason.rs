@@ -112,7 +112,7 @@ fn stale_read(outcome: &PacelcOutcome<'_>, read: &ClientOperation) -> Reason {
         "{home} answered a read during the partition, although it had missed a finished write. To \
          stay consistent, it would have had to wait or refuse."
     );
-    // The tree shows no values, so the sentences of the cause are left out.
+    // The tree shows the values of another read, so the sentences of the cause are left out.
     let mut reason = Reason::new("stale-read", text, Vec::new());
     reason.basis = cause.map(|cause| cause.basis).unwrap_or_default();
     reason

@@ -12,6 +12,9 @@ use store_kit::client_median::client_median;
 use store_kit::cluster::param_groups::{Clients, Pace};
 use store_kit::cluster::{Circumstance, ClientOperation, Record};
 
+/// The index of the branch that requests take during a partition. They take the other otherwise.
+pub const PARTITIONED: usize = 0;
+
 /// The state of the network when a request starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
@@ -48,6 +51,11 @@ impl Phases {
     /// Returns the phase at a time.
     pub fn at(&self, time: Time) -> Phase {
         self.0.iter().rfind(|(start, _)| *start <= time).map_or(Phase::Healthy, |&(_, phase)| phase)
+    }
+
+    /// Returns the index of the branch that a request takes if it starts at `time`.
+    pub fn branch(&self, time: Time) -> usize {
+        usize::from(self.at(time) != Phase::Partitioned)
     }
 
     /// Returns the start of the phase that contains a time.

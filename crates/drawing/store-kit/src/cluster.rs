@@ -74,6 +74,7 @@ pub use search::ViolationSearch;
 pub use sketch::payload::Kind as Purpose;
 pub use sketch::{LeaderTitle, ProductSketch};
 pub use snapshot::EndedMessage;
+pub use story::token as message_token;
 
 pub use monitor::{ClusterMonitor, VIEWS, zoom_for_window};
 #[doc(hidden)]

@@ -49,7 +49,10 @@ fn a_card_names_both_choices_and_claims_no_more_than_its_numbers() {
         ("store=log", ["Consistent (PC/EC)", "Available (PA/EC)"]),
         ("store=follower", ["Consistent writes", "Low latency (PC/EL)"]),
         ("store=leader&lead=iad", ["Partly available (PA/EC)", "Consistent (PA/EC)"]),
-        ("loss=30%&jitter=0%&rate=8&reads=85%&keys=1&pace=rate", ["stale answers", "answered"]),
+        (
+            "loss=30%&jitter=0%&rate=8&reads=85%&keys=1&pace=rate",
+            ["of answered reads are stale", "per answered read"],
+        ),
     ] {
         let tree = picture(&mut measured(&format!("pacelc?{query}")), "tree");
         assert!(labels.iter().all(|label| tree.contains(label)), "{query}: {tree}");

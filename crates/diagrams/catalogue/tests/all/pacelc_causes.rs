@@ -10,6 +10,8 @@ use std::collections::BTreeSet;
 
 /// The leader acknowledges writes before it commits them.
 const ACKS_1: &str = "pacelc?store=kafka&acks=1&lead=iad";
+/// That leader gets a read just after it has acknowledged a write.
+const UNCOMMITTED: &str = "pacelc?store=kafka&acks=1&lead=iad&pace=manual&ev=ic4-1@3,ic4-0@3.01";
 /// A is elected with entries that it cannot commit, because its only follower has crashed.
 const INHERITED: &str = "pacelc?store=kafka&acks=1&lead=lon&pace=manual&at=60s&keys=1&\
                          ev=xE@2.9,ic1-1@3,xB@3.1,xD@3.1,ic1-0@6";
@@ -263,6 +265,7 @@ fn the_trace_confirms_every_cause() {
     let stores = ["session", "bounded", "downgrade", "strict", "sloppy", "one", "kafka"];
     let links = stores.map(|store| format!("pacelc?store={store}&crash=20&len=8s"));
     let mut extra = vec![ACKS_1, INHERITED, "pacelc?store=kafka&min-isr=1&unclean=on&lead=iad"];
+    extra.push(UNCOMMITTED);
     extra.push("pacelc?store=spanner&eps=100ms&rate=8&keys=1");
     extra.push(
         "pacelc?db=mongodb&mongo-w=1&mongo-from=nearest&for=17s&crash=2&rate=4&values=increasing&\
@@ -302,7 +305,8 @@ fn the_trace_confirms_every_cause() {
 
 #[test]
 fn a_leader_that_stores_an_uncommitted_write_is_not_said_to_lack_it() {
-    let stale = cues(ACKS_1).into_iter().find(|cue| cue.kind.id() == "stale-read").expect("a read");
+    let stale =
+        cues(UNCOMMITTED).into_iter().find(|cue| cue.kind.id() == "stale-read").expect("a read");
     let kinds: Vec<_> = stale.basis.causes.iter().map(|cause| cause.kind.id()).collect();
     assert_eq!(kinds, ["not-committed"]);
 }
@@ -324,15 +328,14 @@ fn the_opening_example_has_this_narration() {
     let link = "pacelc?store=log&rate=8&keys=1&values=increasing";
     let texts: Vec<_> = cues(link).into_iter().map(|cue| cue.text.replace('\u{a0}', " ")).collect();
     let expected = [
-        "At first, the network is healthy.",
-        "The read from Frankfurt (C) waits for other replicas.",
-        "The read from Frankfurt returns the latest value after 53 ms.",
+        "A client in Europe writes x = 21.",
+        "With no partition, a client reads at D. The low-latency store answers first, while the \
+         consistent store asks other replicas.",
+        "The fresh read took 96 ms. The fast read was stale.",
         "A partition separates D and E from A, B and C.",
-        "The read from London (B) can reach 3 of 5 replicas. The request succeeds.",
-        "The write from Seattle (E) can reach 2 of 5 replicas.",
-        "The write from Seattle is refused. E knew no leader. Its side of the partition (D and E) \
-         is not a majority.",
-        "The partition heals.",
+        "A client in Europe writes x = 61.",
+        "The read from America (D) can reach 2 of 5 replicas.",
+        "One store refused. The other gave stale data.",
     ];
     assert_eq!(texts, expected);
 }

@@ -28,7 +28,7 @@ pub struct RecordWriter<S: ObservableStore> {
     /// The record so far.
     pub record: Record,
     /// True if the record includes the messages.
-    pub(in crate::cluster) logs_messages: bool,
+    pub logs_messages: bool,
     store: S,
     servers: NodeSet,
     state: WriterState<S>,

@@ -1,0 +1,191 @@
+//! A *replay*: a run that is simulated again, to record what a leaf of the tree draws.
+//!
+//! A run with steady traffic logs no messages. A replay logs those of the followed requests, and
+//! samples the replicas' values, so that a leaf can rest on one moment while the playhead moves on.
+
+use super::followed::is_read;
+use super::requests::{Phases, Request};
+use machine::{NodeId, NodeSet, Time};
+use protocols::store::client::{ClientNote, Op, OpId, Value};
+use sim::{Setup, World};
+use store_kit::cluster::{
+    self, ClientOperation, Cluster, HistoryAnalysis, LoggedMessage, ObservableStore, Purpose,
+    Record, RecordWriter, SHOWN_KEY,
+};
+use store_kit::setups::ProductStore;
+
+/// The largest number of events in a replay. Later requests are not drawn.
+const EVENTS_MAX: u64 = 100_000;
+/// The number of events between two samples while no followed request is in progress.
+const SAMPLE_EVENTS: u64 = 32;
+
+/// The simulator's configuration of a run.
+pub type RunSetup = Setup<Cluster<ProductStore>>;
+
+/// A followed request with its messages.
+pub struct Exchange {
+    /// The request.
+    pub request: ClientOperation,
+    /// The start of the same request in the main run. A busy client starts it later.
+    pub due: Time,
+    /// The replica to which the client sent it.
+    pub home: NodeId,
+    /// The messages that explain its outcome.
+    pub messages: Vec<LoggedMessage>,
+    /// The time by which the request and all of those messages have taken effect.
+    pub end: Time,
+}
+
+impl Exchange {
+    fn new(record: &Record, request: &ClientOperation, due: Time, tail: Time) -> Option<Self> {
+        let mut messages: Vec<_> = record.request_messages(request).into_iter().copied().collect();
+        if let (Op::Write(_, value), Some(ended)) = (request.op, request.ended) {
+            // An asynchronous store sends its copies after its answer.
+            for copy in record.messages.sent_during(ended, ended + tail / 2) {
+                let is_same = |it: &LoggedMessage| (it.to, it.purpose) == (copy.to, copy.purpose);
+                if copy.purpose == Purpose::Copy(value) && !messages.iter().any(is_same) {
+                    messages.push(*copy);
+                }
+            }
+        }
+        let is_drawn = |it: &LoggedMessage| it.from != it.to && it.ended.is_some();
+        let ends = messages.iter().filter_map(|it| it.ended);
+        let end = ends.fold(request.ended.unwrap_or(Time::MAX), Time::max);
+        messages.retain(is_drawn);
+        let home = record.receiver(request.id, request.invoked)?;
+        Some(Self { request: request.clone(), due, home, messages, end })
+    }
+
+    /// Returns the messages that the reader should follow. They are the copies of a write, and the
+    /// chain of causes of a read's answer. Without those, they are the first few messages.
+    pub fn key_messages(&self) -> Vec<&LoggedMessage> {
+        let mut keys: Vec<&LoggedMessage> = Vec::new();
+        if is_read(&self.request) {
+            let answer = self.messages.iter().rfind(|it| it.to == self.request.id.client);
+            let cause = |it: &&LoggedMessage| self.messages.iter().find(|c| Some(c.id) == it.cause);
+            keys.extend(std::iter::successors(answer, cause));
+            // A timeout interrupts the chain, usually because of a loss.
+            if keys.last().is_some_and(|it| it.from != self.request.id.client) {
+                keys.extend(self.messages.first());
+                keys.extend(self.messages.iter().find(|it| it.loss.is_some()));
+            }
+        } else {
+            keys.extend(self.messages.iter().filter(|it| matches!(it.purpose, Purpose::Copy(_))));
+            // The fastest of many copies would slow the others to a crawl.
+            let first = keys.iter().map(|it| it.ended).min().filter(|_| keys.len() > 2);
+            keys.retain(|it| Some(it.ended) != first);
+        }
+        if keys.is_empty() { self.messages.iter().take(4).collect() } else { keys }
+    }
+}
+
+/// The record of a replay.
+#[derive(Default)]
+pub struct Replay {
+    /// The operations of all clients.
+    pub operations: Vec<ClientOperation>,
+    /// The finished operations, as a leaf counts them.
+    pub requests: Vec<Request>,
+    /// The followed requests, in time order.
+    pub exchanges: Vec<Exchange>,
+    /// The changes of each replica's value.
+    values: Vec<Vec<(Time, Option<Value>)>>,
+}
+
+impl Replay {
+    /// Simulates a run that lasts until `end`. `followed` has the id and the start of each followed
+    /// request, whose messages are logged until `tail` after its end.
+    pub fn new(setup: &RunSetup, followed: &[(OpId, Time)], tail: Time, end: Time) -> Self {
+        let servers = setup.machine.workload.servers;
+        let mut writer =
+            RecordWriter::new(setup.machine.server.clone(), NodeSet::first(servers.into()));
+        let mut world = World::new(setup, &mut writer);
+        let mut replay = Self { values: vec![Vec::new(); servers.into()], ..Self::default() };
+        for &(id, start) in followed {
+            writer.logs_messages = false;
+            let before = start.saturating_sub(Time::us(1));
+            while replay.step(&mut world, setup, before, &mut writer) {}
+            writer.logs_messages = true;
+            let (mut until, mut seen) = (end, 0);
+            loop {
+                for (at, note) in &writer.record.history[seen..] {
+                    if matches!(note, ClientNote::Returned(returned, _) if *returned == id) {
+                        until = end.min(*at + tail);
+                    }
+                }
+                seen = writer.record.history.len();
+                if !replay.step(&mut world, setup, until, &mut writer) {
+                    break;
+                }
+            }
+        }
+        let (record, mut analysis) = (&writer.record, HistoryAnalysis::new(servers.into()));
+        while analysis.work(record, true) {}
+        replay.operations = analysis.operations().to_vec();
+        replay.requests = Phases::of(record).requests(record, &replay.operations);
+        for &(id, due) in followed {
+            let request = replay.operations.iter().find(|it| it.id == id);
+            let request = request.filter(|it| it.ended.is_some() || world.events() < EVENTS_MAX);
+            replay.exchanges.extend(request.and_then(|it| Exchange::new(record, it, due, tail)));
+        }
+        replay.await_commits(tail);
+        replay
+    }
+
+    /// Extends each write until its replicas have applied it, but not into the next write.
+    fn await_commits(&mut self, tail: Time) {
+        for Exchange { request, end, .. } in &mut self.exchanges {
+            let (Op::Write(_, value), Some(ended)) = (request.op, request.ended) else { continue };
+            let next = self.operations.iter().find(|it| it.invoked > ended && !is_read(it));
+            let limit = next.map_or(Time::MAX, |it| it.invoked).min(ended + tail);
+            let changes = self.values.iter().flatten().filter(|it| it.1 == Some(value));
+            *end = changes.map(|(at, _)| limit.min(*at)).fold(*end, Time::max);
+        }
+    }
+
+    /// Returns the value of a write, if a replica has received but not yet applied it at a time.
+    pub fn unapplied(&self, write: &Exchange, node: NodeId, time: Time) -> Option<Value> {
+        let Op::Write(SHOWN_KEY, value) = write.request.op else { return None };
+        let has_copy = write.messages.iter().any(|it| {
+            let has_arrived = it.to == node && it.loss.is_none() && it.ended <= Some(time);
+            it.purpose == Purpose::Copy(value)
+                && (has_arrived || it.from == node && it.sent <= time)
+        });
+        let is_unchanged = self.value(node, time)? == self.value(node, write.due)?;
+        (has_copy && is_unchanged).then_some(value)
+    }
+
+    /// Simulates one event, and returns false if there is none up to `until`.
+    fn step(
+        &mut self,
+        world: &mut World<Cluster<ProductStore>>,
+        setup: &RunSetup,
+        until: Time,
+        writer: &mut RecordWriter<ProductStore>,
+    ) -> bool {
+        let has_stepped =
+            world.now() <= until && world.events() < EVENTS_MAX && world.next(setup, until, writer);
+        if writer.logs_messages || !has_stepped || world.events().is_multiple_of(SAMPLE_EVENTS) {
+            for (node, changes) in self.values.iter_mut().enumerate() {
+                let Some(state) = cluster::server(world, NodeId(node as u8)) else { continue };
+                let view = ProductStore::server_view(state);
+                let value = view.has_value.then_some(view.value);
+                if changes.last().is_none_or(|(_, last)| *last != value) {
+                    changes.push((world.now(), value));
+                }
+            }
+        }
+        has_stepped
+    }
+
+    /// Returns the value of a replica at a time, if it holds the shown key.
+    pub fn value(&self, node: NodeId, time: Time) -> Option<Value> {
+        self.values.get(node.index())?.iter().rfind(|(at, _)| *at <= time)?.1
+    }
+
+    /// Returns this run's counterpart of a request in the main run.
+    pub fn exchange(&self, request: &ClientOperation) -> Option<&Exchange> {
+        let key = (request.invoked, request.id.client, request.op);
+        self.exchanges.iter().find(|it| (it.due, it.request.id.client, it.request.op) == key)
+    }
+}
