@@ -8,6 +8,7 @@
 use super::chain::ServiceKind;
 use super::compose::Graph;
 use super::lattice::Axis;
+use super::legs::Leg;
 use super::params::Params;
 use super::target::ChainTarget;
 use super::trips::{self, Source, Trip};
@@ -170,6 +171,9 @@ impl TripNarrator<'_> {
     fn reply(&self) -> Option<Cue> {
         let Self { graph, report, trip } = *self;
         let cue = |kind, text: &str| Cue::new(kind, trip.answered, text).named(tr!("failure"));
+        let is_refusal = |leg: &Leg| {
+            leg.reply == Some(Outcome::Refused) && !leg.is_lost && leg.ended == trip.ended
+        };
         let failure = match (trip.request.op, trip.request.outcome?) {
             (_, Outcome::Written) => return None,
             (_, Outcome::Read(value, _)) => return Some(self.read_result(value)),
@@ -185,6 +189,11 @@ impl TripNarrator<'_> {
                 return Some(cue(CueKind::RequestFailed, &text).stating(fact));
             }
             (_, Outcome::Refused) => cue(CueKind::RequestRefused, tr!("The request is refused.")),
+            // The client reports no answer if any of its attempts has timed out.
+            (Op::Read(_), _) if trip.legs(graph, report).last().is_some_and(is_refusal) => cue(
+                CueKind::RequestTimedOut,
+                tr!("An attempt has timed out, and the last is refused."),
+            ),
             (Op::Read(_), _) => cue(CueKind::RequestTimedOut, tr!("The request times out.")),
             // A service that fails a write reports an unknown outcome at once.
             (Op::Write(..), _) => {

@@ -2,6 +2,7 @@
 //!
 //! Every replica runs all services. The picture shows those of the latest reader's replica.
 
+use super::chain::ServiceKind;
 use super::edit::Tool;
 use super::lanes::Lanes;
 use super::layout::{Layout, Place, RING_GAP};
@@ -133,6 +134,10 @@ impl Lanes<'_> {
             _ if held.is_none() && self.is_down(replica) => {
                 cast::node_body(scene, place.body(), &cast::Value::default(), Status::Crashed);
             }
+            Role::Store(_) if held == Some(0) && self.is_recovering(service) => {
+                self.draw_holder(service, place, None, scene);
+                try_fit(scene, place.note, place.note.center(), &[tr!("recovering")], NOTE);
+            }
             Role::Store(_) => self.draw_holder(service, place, held, scene),
             Role::Cache(lifetime) => {
                 let mut entry = self.entry(service, replica);
@@ -146,6 +151,17 @@ impl Lanes<'_> {
             }
             Role::Gateway | Role::Router => draw_forwarder(scene, place),
         }
+    }
+
+    /// Returns true if an empty linearizable store has acknowledged a write. After a restart, its
+    /// replicas must first learn again which entries are committed.
+    fn is_recovering(&self, store: u8) -> bool {
+        let (graph, key) = (self.canvas.graph, self.canvas.key(store));
+        let mut answered =
+            self.report.operations().iter().filter(|it| it.answered_by(self.report.now));
+        graph.standalone[usize::from(store)].0 == ServiceKind::Linearizable
+            && graph.services.stores.len() == 1
+            && answered.any(|it| matches!(it.op, Op::Write(written, _) if written == key))
     }
 
     /// Draws a store or a cache with its value.

@@ -133,7 +133,7 @@ pub fn is_scripted(report: &ClusterReport<'_>) -> bool {
 }
 
 /// Returns a script's *preparation*, and the time at which the story starts after it. That is a first
-/// write whose value a client reads on a whole network, before a second write replaces it.
+/// write whose value a client reads from a healthy cluster, before a second write replaces it.
 pub fn preparation<'a>(report: &ClusterReport<'a>) -> Option<(&'a ClientOperation, Time)> {
     let [write, read, overwrite, ..] = report.operations() else { return None };
     let (Op::Write(key, _), Op::Read(_), Op::Write(..)) = (write.op, read.op, overwrite.op) else {
@@ -143,7 +143,8 @@ pub fn preparation<'a>(report: &ClusterReport<'a>) -> Option<(&'a ClientOperatio
     let is_preparation = is_scripted(report)
         && [read.op.key(), overwrite.op.key()] == [key; 2]
         && write.answered_by(read.invoked)
-        && !changes.any(|it| it.is_partitioned && it.at <= read.invoked);
+        && !changes.any(|it| it.is_partitioned && it.at <= read.invoked)
+        && report.record.outages(read.invoked).iter().all(|it| it.to < read.invoked);
     is_preparation.then_some((write, read.invoked))
 }
 

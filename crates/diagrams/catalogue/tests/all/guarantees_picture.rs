@@ -35,7 +35,8 @@ fn a_cache_changes_when_the_reply_reaches_it() {
         [982_300, 983_000].map(|us| held(&mut figure, "part:1", us)),
         [None, Some((1, false))]
     );
-    let mut figure = run(&lessons::of(ID).example("through").expect("an example").link);
+    let link = &lessons::of(ID).example("through").expect("an example").link;
+    let mut figure = run(&format!("{link}&cache=1s"));
     let values = [1_142_500, 1_143_500].map(|us| held(&mut figure, "part:0", us));
     assert_eq!(values, [Some((1, false)), Some((2, true))]);
 }
