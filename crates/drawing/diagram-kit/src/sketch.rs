@@ -119,14 +119,6 @@ fn draw(sheet: &Sheet, now: Time, scene: &mut Scene) {
     inbox::draw(scene, sheet, rooms, now);
 }
 
-/// Draws the first run of a sheet in the middle of `area`, as a part of another picture.
-pub fn draw_within(sheet: &Sheet, now: Time, area: Rect, scene: &mut Scene) {
-    if let Some((_, sketch)) = sheet.runs.first() {
-        let area = area.centered(area.w, layout::height(sketch, area.w));
-        draw_run(scene, area, (sheet, sketch), now);
-    }
-}
-
 fn draw_run(scene: &mut Scene, area: Rect, (sheet, sketch): (&Sheet, &Sketch), now: Time) {
     let layout = Layout::new(sketch, area);
     let visible = visibility::visible(sketch, now);

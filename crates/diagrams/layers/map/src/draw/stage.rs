@@ -19,8 +19,9 @@ use machine::Time;
 use scene::label::try_fit;
 use scene::{Hit, Point, Rect, Scene, Style, Token};
 
-/// The height below which the title moves into a corner.
+/// The height below which the title moves into a corner. A store's run has little room there.
 const TALL_MIN: f32 = 230.0;
+const STORE_TALL_MIN: f32 = 170.0;
 /// The height of a line of text above or below a node.
 const LINE_HEIGHT: f32 = 18.0;
 
@@ -43,6 +44,9 @@ pub fn draw(params: &Settings, act: &Act, now: Time, area: Rect, scene: &mut Sce
         let (header, rest) = area.split_top(28.0);
         let (note, body) = rest.split_top(34.0);
         (header.centered(220.0, header.h), note, body.centered(body.w, 310.0))
+    } else if area.h >= STORE_TALL_MIN && act.preview.written.is_some() {
+        let (header, body) = area.split_top(22.0);
+        (header.centered(220.0, header.h), body, body.inset(0.0, 2.0))
     } else {
         let (side, rest) = area.split_left(88.0);
         let (note, plate) = side.split_top(side.h - 34.0);
