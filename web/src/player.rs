@@ -506,7 +506,7 @@ impl Player {
     /// Returns the narration of the computed part, or `undefined` if it has not changed.
     #[wasm_bindgen(unchecked_return_type = "wire.Narration | undefined")]
     pub fn narration(&mut self) -> JsValue {
-        let narration = self.figure.narration();
+        let narration = self.figure.narration_of(self.frame.view);
         if self.last_sent.narration.as_ref() == Some(&narration) {
             return JsValue::UNDEFINED;
         }

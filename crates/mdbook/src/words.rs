@@ -320,7 +320,7 @@ fn scenes(
     let pace = match figure.entry().is_sketch(view).then(|| figure.sheet()) {
         _ if block.switch("repeat").is_some() => figure.cycle(view).pace,
         Some(Ok(sheet)) => sheet.pace(sheet.end()),
-        _ => figure.narration().pace,
+        _ => figure.narration_of(view).pace,
     };
     let halfway =
         pace.array_windows().map(|[(a, _), (b, _)]| Time::us(a.as_us().midpoint(b.as_us())));

@@ -42,7 +42,6 @@ fn a_link_from_each_page_opens_the_same_run_in_a_new_context() {
         let run = if entry.id == "layers" { "show=pbft&" } else { "" };
         let sender = Reader::on_desktop(&format!("{}/?{run}seed=12&t=1", entry.id));
         let link = sender.share_link();
-        // A picture that does not depend on time hides its clock, but still has a moment.
         let clock = "return document.querySelector('.time').textContent";
         let (hash, moment) = (sender.run_hash(), sender.run(clock, &[]));
         drop(sender);

@@ -41,10 +41,8 @@ fn play_and_move_a_slider(reader: &Reader, id: &str) {
     let picture = picture_at(reader, "min");
     reader.run("document.querySelector('.play').click()", &[]);
     reader.wait_for(&format!("{id} to play"), &format!("return {position} > 0"));
-    // A picture that does not depend on time hides the playback controls.
-    if reader.is_shown(".play") {
-        reader.wait_until(&format!("{id} to move"), || reader.picture_hash() != picture);
-    }
+    assert!(reader.is_shown(".play"), "{id} hides its playback controls");
+    reader.wait_until(&format!("{id} to move"), || reader.picture_hash() != picture);
 
     // Two runs can begin alike, so their ends are compared.
     let (picture, query) = (picture_at(reader, "max"), reader.run("return location.search", &[]));

@@ -242,6 +242,7 @@ export class Stage {
     if (this.canvas.width !== width) this.canvas.width = width;
     if (this.canvas.height !== height) this.canvas.height = height;
     this.figure.call("frame", this.width, this.height, this.ratio, view);
+    this.figure.narrator.followView(view);
     this.figure.call("zoom", this.zoom);
     this.figure.changed();
   }

@@ -18,16 +18,11 @@ export function invite(figure, invitation) {
   // The objects have their own labels for a screen reader.
   const el = h("div.invitation", { "aria-hidden": "true", hidden: true }, text);
   stage.tip.before(el);
-  /** @type {Float32Array | null} the note's place in a picture that no longer changes, because the search is slow */
-  let finalPlace = null;
   const update = () => {
     const isBusy = figure.playing || figure.asked || guide.guiding || guide.el.hidden || stage.view !== 0;
     const [{ link, at }] = figure.examples[0].steps;
-    const isOpening = figure.plain === link && (stage.isTimeless || figure.moment === at);
-    const isFinal = isOpening && stage.isTimeless && !figure.loop.isComputing;
-    if (!isFinal) finalPlace = null;
-    const place = isOpening && !isBusy ? (finalPlace ?? figure.call("invitation", target, text)) : null;
-    if (isFinal && place?.length) finalPlace = place;
+    const isOpening = figure.plain === link && figure.moment === at;
+    const place = isOpening && !isBusy ? figure.call("invitation", target, text) : null;
     show(el, Boolean(place?.length));
     if (!place?.length) return;
     const [x, y, width, arrowX, arrowY, tipX, tipY] = place;
@@ -37,10 +32,7 @@ export function invite(figure, invitation) {
     for (const [name, length] of Object.entries(lengths)) el.style.setProperty(name, `${length}px`);
   };
   // The stage repaints in its own observer, which is older and therefore runs first.
-  const size = new ResizeObserver(() => {
-    finalPlace = null;
-    update();
-  });
+  const size = new ResizeObserver(update);
   const end = () => {
     size.disconnect();
     figure.removeEventListener("report", update);

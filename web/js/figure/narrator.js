@@ -14,6 +14,7 @@ export class Narrator {
   #cues = [];
   /** True until the narration of the completely computed run is known. */
   #isStale = true;
+  #view = 0;
   #sentence = "";
   /** The time of the frame in which the sentence appeared. */
   #since = 0;
@@ -39,6 +40,12 @@ export class Narrator {
   /** Records that the run is new or has changed. */
   invalidate() {
     this.#isStale = true;
+  }
+
+  /** @param {number} view the index of the shown view, which may have its own narration */
+  followView(view) {
+    if (view !== this.#view) this.invalidate();
+    this.#view = view;
   }
 
   /**

@@ -5,12 +5,14 @@
 //! one *lifetime*. This file caches the measurements, converts them into dollars per year, and
 //! finds the lifetime that costs least.
 
+use super::excerpt::Excerpt;
 use super::params::{EvidenceKind, Params};
 use super::{runs, suspicions};
 use i18n::tr;
 use machine::{Ratio, Time};
 use scene::{Shape, Token, number};
 use std::cell::RefCell;
+use std::rc::Rc;
 
 impl EvidenceKind {
     /// Returns the title of an axis of this evidence's lifetimes.
@@ -189,6 +191,9 @@ pub fn lifetimes(params: &Params) -> Vec<Time> {
     lifetimes
 }
 
+/// Lifetimes in seconds, each with two yearly costs.
+pub type Curve = Vec<(f64, [f64; 2])>;
+
 /// A cache of measurements. Each takes one short run, so the main picture and the metrics measure
 /// on demand. The other measurements are made in the background.
 #[derive(Default)]
@@ -201,6 +206,10 @@ struct Measurements {
     costs: Vec<Cost>,
     /// The latest result of [`estimate_cheapest`] for each kind, with its parameters.
     estimates: Vec<(Params, (f64, Time))>,
+    /// The latest excerpt, with its kind, lifetime and message loss.
+    excerpt: Option<((EvidenceKind, Time, Ratio), Rc<Excerpt>)>,
+    /// The latest curve, with its parameters.
+    curve: Option<(Params, Rc<Curve>)>,
 }
 
 /// Returns the parameters with a fixed value for each setting that cannot invalidate the cache.
@@ -298,6 +307,22 @@ impl Costs {
     /// Returns the measurement of the selected kind and lifetime.
     pub fn selected(&self, params: &Params) -> Cost {
         self.get(params, params.kind, params.lifetime)
+    }
+
+    /// Returns the part of the selected measurement that the main picture plays.
+    pub fn excerpt(&self, params: &Params) -> Rc<Excerpt> {
+        let Cost { kind, lifetime, .. } = self.selected(params);
+        let (key, cached) =
+            ((kind, lifetime, params.network.loss), &mut self.0.borrow_mut().excerpt);
+        cached.take_if(|(other, _)| *other != key);
+        Rc::clone(&cached.get_or_insert_with(|| (key, Rc::new(Excerpt::of(params)))).1)
+    }
+
+    /// Returns the chart's curve, which is too expensive to compute for every frame.
+    pub fn curve(&self, params: &Params, compute: impl FnOnce() -> Curve) -> Rc<Curve> {
+        let cached = self.0.borrow_mut().curve.take().filter(|(other, _)| other == params);
+        let entry = cached.unwrap_or_else(|| (params.clone(), Rc::new(compute())));
+        Rc::clone(&self.0.borrow_mut().curve.insert(entry).1)
     }
 
     /// Returns the cheapest usable lifetime of a kind in seconds, and the measurement at that

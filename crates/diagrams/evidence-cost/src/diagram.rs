@@ -6,13 +6,15 @@
 use super::costs::{self, Cost, Costs};
 use super::draw::Charts;
 use super::finding::CostOutcome;
+use super::narration::Story;
 use super::params::{EvidenceKind, Params};
 use super::target::CostTarget;
 use super::trade_off::DragHandle;
-use super::{ENTRY, measure, reason};
+use super::{ENTRY, ViewId, measure, reason};
 use figure::curves::{Measure, Sample};
 use figure::diagram::Preserved;
 use figure::metric::us;
+use figure::run::Run as _;
 use figure::{
     Action, Cue, CueKind, Entry, Frame, MenuItem, Metric, Outcome, TextAlternative, Verdict,
 };
@@ -99,7 +101,8 @@ impl ClusterDiagram for EvidenceCost {
     }
 
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
-        self.drag_handle = Charts { costs: &self.costs, context }.draw(frame, scene);
+        self.drag_handle =
+            Charts { costs: &self.costs, playhead: context.run.now(), context }.draw(frame, scene);
     }
 
     /// Dragging the selected point changes the lifetime.
@@ -153,8 +156,16 @@ impl ClusterDiagram for EvidenceCost {
         Box::new(CostOutcome::of(at.params, &self.costs))
     }
 
-    /// Narrates the run of the views Cluster and Messages, which always uses a lease.
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
+        let params = at.params;
+        Story { params, cost: self.costs.selected(params), run: &self.costs.excerpt(params) }.cues()
+    }
+
+    /// Narrates the run of the views Cluster and Messages, which always uses a lease.
+    fn narrate_view(at: ClusterAt<'_, Self>, view: usize) -> Option<Vec<Cue>> {
+        if view != ViewId::Cluster as usize && view != ViewId::Messages as usize {
+            return None;
+        }
         let params = at.params;
         let narrator = Narrator::new(at.run, &at.report);
         let introduction = tr!(
@@ -167,10 +178,8 @@ impl ClusterDiagram for EvidenceCost {
         // The replicas share one storage, so they have nothing to catch up on after a partition.
         faults.retain(|cue| cue.kind != CueKind::Converged);
         let parts = [faults, narrator.notes(), narrator.requests()];
-        [Cue::new(CueKind::Introduction, Time::ZERO, introduction)]
-            .into_iter()
-            .chain(parts.into_iter().flatten())
-            .collect()
+        let first = Cue::new(CueKind::Introduction, Time::ZERO, introduction);
+        Some([first].into_iter().chain(parts.into_iter().flatten()).collect())
     }
 
     /// Returns the id of each task in the lesson, with true if the user has completed it.

@@ -8,7 +8,7 @@ use super::diagram::EvidenceCost;
 use super::params::EvidenceKind;
 use super::target::CostTarget;
 use super::trade_off::{self, DragHandle, draw_cheapest, draw_selected};
-use super::{ViewId, rankings, sketches};
+use super::{ViewId, rankings, strip};
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use figure::{Frame, LegendSymbol};
 use i18n::tr;
@@ -23,8 +23,11 @@ pub const SYMBOLS: &[LegendSymbol] = &[
     symbol("elsewhere", tr!(const "documented setting of a real system"), |scene| {
         rankings::draw_real_system_mark(scene, MIDDLE);
     }),
-    symbol("sketch", tr!(const "crash of the holder, in a sketch"), |scene| {
-        sketches::draw_crash(scene, MIDDLE);
+    symbol("sketch", tr!(const "crash, on the timeline of the measured run"), |scene| {
+        strip::draw_crash(scene, MIDDLE);
+    }),
+    symbol("lifetime", tr!(const "time left in the lifetime"), |scene| {
+        diagram_kit::cast::timer(scene, (MIDDLE, 3.0), 0.7, Token::Blue);
     }),
 ];
 
@@ -40,6 +43,8 @@ type ValueSelector<'a> = &'a dyn Fn(&Cost) -> Option<f64>;
 pub struct Charts<'a> {
     /// The measurements.
     pub costs: &'a Costs,
+    /// The time of the playhead.
+    pub playhead: machine::Time,
     /// The run and the views that all cluster diagrams share.
     pub context: DrawContext<'a, EvidenceCost>,
 }
@@ -74,9 +79,13 @@ impl Charts<'_> {
         scene: &mut Scene,
     ) -> Option<DragHandle> {
         let (params, run) = (self.context.params, self.context.run);
+        if view != ViewId::TradeOff {
+            // The emphasis belongs to the measured run, which only the main picture shows.
+            scene.beat = scene::Beat::default();
+        }
         match view {
             ViewId::TradeOff => {
-                return Some(trade_off::draw(params, self.costs, area, scene));
+                return Some(trade_off::draw(params, self.costs, self.playhead, area, scene));
             }
             ViewId::Rate => {
                 let rate = |cost: &Cost| Some(cost.rate.max(LOG_FLOOR));

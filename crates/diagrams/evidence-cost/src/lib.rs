@@ -8,6 +8,8 @@
 //! - This file holds the diagram's entry.
 //! - `diagram` configures the main run and computes the metrics.
 //! - `runs` configures and observes the auxiliary runs.
+//! - `log` records the selected run, and `excerpt` chooses the part that the main picture plays.
+//! - `strip` draws that part, and `narration` narrates it.
 //! - `suspicions` calculates the false suspicions that lost and late renewals cause.
 //! - `transit` calculates the time that the messages of a renewal take.
 //! - `costs` collects these results and converts them into yearly costs.
@@ -20,13 +22,16 @@
 mod costs;
 mod diagram;
 mod draw;
+mod excerpt;
 mod finding;
+mod log;
 mod measure;
+mod narration;
 mod params;
 mod rankings;
 mod reason;
 mod runs;
-mod sketches;
+mod strip;
 mod suspicions;
 mod target;
 mod trade_off;
@@ -56,7 +61,7 @@ pub static ENTRY: Entry = Entry {
 };
 
 views! {
-    TradeOff => View::new("trade-off", tr!(const "Yearly cost")).timeless().about(tr!(
+    TradeOff => View::new("trade-off", tr!(const "Yearly cost")).about(tr!(
         const "Short lifetimes cost renewal messages (blue), and long ones cost downtime after a \
                crash (red). The black line is their sum."
     )),

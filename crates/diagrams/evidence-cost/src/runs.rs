@@ -6,6 +6,7 @@
 //! runs lose no messages and have a fixed seed, so that a cost depends only on the settings.
 
 use super::diagram::cluster_config;
+use super::log::Log;
 use super::params::{EvidenceKind, Params};
 use super::suspicions::PROXIES;
 use diagram_kit::batch::{AuxiliaryRun, Batch};
@@ -36,6 +37,8 @@ const SWIM_SLOT: usize = 1;
 /// The times of a measurement.
 #[derive(Clone, Copy, Default)]
 struct Schedule {
+    /// The time between two renewals.
+    interval: Time,
     /// The start of the message count.
     count_start: Time,
     /// The end of the message count, and the time of the crash.
@@ -64,7 +67,7 @@ impl Schedule {
             + counted
             + interval * (params.renewals + detection_intervals)
             + warm_up * 2;
-        Self { count_start, crash: count_start + counted, end }
+        Self { interval, count_start, crash: count_start + counted, end }
     }
 
     /// Builds the run that crashes the subject and measures by this schedule.
@@ -88,6 +91,8 @@ struct Meter {
     detected: [Option<Time>; 2],
     /// The time of the subject's first heartbeat.
     first_heartbeat: Option<Time>,
+    /// The record of the run, if the main picture plays it.
+    log: Option<Log>,
 }
 
 impl Meter {
@@ -115,6 +120,9 @@ impl Meter {
 
 impl Observer<Attestation> for Meter {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, Attestation>) {
+        if let Some(log) = &mut self.log {
+            log.on_quorum_event(at, event);
+        }
         match event {
             SimEvent::Sent(_) => self.count(MAIN_SLOT, at),
             SimEvent::Noted(..) => self.detect(MAIN_SLOT, at),
@@ -125,6 +133,9 @@ impl Observer<Attestation> for Meter {
 
 impl Observer<HeartbeatMonitor> for Meter {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, HeartbeatMonitor>) {
+        if let Some(log) = &mut self.log {
+            log.on_heartbeat_event(at, event);
+        }
         match event {
             SimEvent::Sent(message) => {
                 if message.from == SUBJECT && matches!(message.msg, Msg::Alive(_)) {
@@ -148,6 +159,9 @@ impl Observer<HeartbeatMonitor> for Meter {
 /// Under a lock, the crash counts as detected when the next holder relies on its lease.
 impl Observer<Cluster<Lock>> for Meter {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<Lock>>) {
+        if let Some(log) = &mut self.log {
+            log.on_lock_event(at, event);
+        }
         match event {
             // Each request has one reply, which is counted with it so that jitter cannot move it
             // out of the count. The holder's reads of the storage after a late reply are no renewals.
@@ -207,25 +221,47 @@ pub fn reply_times(params: &Params, kind: EvidenceKind) -> Option<[Time; 2]> {
 /// Returns the message rate and the time to detect a crash, for a kind of evidence at the lifetime
 /// in `params`. The time is `None` if the crash was not detected.
 pub fn measure(params: &Params, kind: EvidenceKind) -> (f64, Option<Time>) {
-    let mut params = Params { kind, seed: Params::default().seed, ..params.clone() };
-    params.network.loss = Ratio::ZERO;
-    simulate(&params, kind).result(kind)
+    simulate(params, kind, Ratio::ZERO, false).result(kind)
 }
 
-fn simulate(params: &Params, kind: EvidenceKind) -> Meter {
+/// The log of a run, and its times.
+pub struct Recording {
+    pub log: Log,
+    /// The time between two renewals.
+    pub interval: Time,
+    pub crash: Time,
+    /// The end of the downtime, or else of the run.
+    pub end: Time,
+}
+
+/// Records the run of the selected kind and lifetime. Without `loss`, it is the run of [`measure`].
+pub fn record(params: &Params, loss: Ratio) -> Recording {
+    let meter = simulate(params, params.kind, loss, true);
+    let Schedule { interval, crash, end, .. } = meter.schedule;
+    let end = meter.result(params.kind).1.map_or(end, |downtime| crash + downtime);
+    let log = meter.log.unwrap_or_else(|| Log::new(params.kind));
+    Recording { log, interval, crash, end }
+}
+
+fn simulate(params: &Params, kind: EvidenceKind, loss: Ratio, is_logged: bool) -> Meter {
+    let params = &mut Params { kind, seed: Params::default().seed, ..params.clone() };
+    params.network.loss = loss;
     match kind {
         EvidenceKind::All | EvidenceKind::Ring | EvidenceKind::Swim => {
-            finish(heartbeat_run(params, kind))
+            finish(heartbeat_run(params, kind), is_logged)
         }
-        EvidenceKind::Lease => finish(lease_run(params)),
-        EvidenceKind::Reads | EvidenceKind::Certificate => finish(quorum_run(params, kind)),
+        EvidenceKind::Lease => finish(lease_run(params), is_logged),
+        EvidenceKind::Reads | EvidenceKind::Certificate => {
+            finish(quorum_run(params, kind), is_logged)
+        }
     }
 }
 
-fn finish<M: Machine>(run: Run<M>) -> Meter
+fn finish<M: Machine>(mut run: Run<M>, is_logged: bool) -> Meter
 where
     Meter: Observer<M>,
 {
+    run.record.log = is_logged.then(|| Log::new(run.key.0));
     Batch::new([run]).work(u32::MAX).map(|run| run.record).unwrap_or_default()
 }
 
@@ -250,7 +286,7 @@ fn heartbeat_run(params: &Params, kind: EvidenceKind) -> Run<HeartbeatMonitor> {
     // finds the subject's start.
     let pilot_run =
         AuxiliaryRun { key, setup: setup(params, monitor), end: period, record: Meter::default() };
-    let first_heartbeat = finish(pilot_run).first_heartbeat;
+    let first_heartbeat = finish(pilot_run, false).first_heartbeat;
     Schedule::new(params, first_heartbeat.unwrap_or(period), period)
         .build_run(key, setup(params, monitor))
 }

@@ -14,9 +14,24 @@ targets! {
         Cheapest = "cheapest",
         /// The point of the current parameters.
         Selected = "yours",
-        /// The sketch of a short (0) or a long (1) lifetime.
+        /// The renewals (0) or the wait (1) on the timeline of the measured run.
         Sketch(usize) = "sketch",
         /// The drawbacks of short and long lifetimes, below the real systems.
         Drawbacks = "drawbacks",
+        /// A node of the measured run, by index.
+        Node(u8) = "measured-node",
+        /// A message of the measured run, by id.
+        Message(u32) = "measured-message",
+        /// A lost message of the trial with message loss, by id.
+        Loss(u32) = "trial-loss",
+        /// The client that waits during the downtime.
+        Client = "waiting-client",
     }
+}
+
+impl CostTarget<'_> {
+    /// The timeline's part before the crash.
+    pub const RENEWALS: Self = Self::Sketch(0);
+    /// The timeline's part after the crash.
+    pub const WAIT: Self = Self::Sketch(1);
 }

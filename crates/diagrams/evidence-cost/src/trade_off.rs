@@ -3,14 +3,15 @@
 //!
 //! *Evidence* is a sign that a node is alive, and is trusted for one *lifetime*. The curves
 //! interpolate between a few measured lifetimes. One point marks the cheapest lifetime, and the
-//! user can drag another, which marks the selected lifetime.
+//! user can drag another, which marks the selected lifetime. A [`strip`] above the chart plays that
+//! lifetime's run, and the chart emphasizes the cost of the present event.
 
 use super::costs::{self, Cost, Costs, dollars};
 use super::finding::CostOutcome;
+use super::narration::Story;
 use super::params::Params;
-use super::sketches;
+use super::strip;
 use super::target::CostTarget;
-use diagram_kit::bars;
 use diagram_kit::parts::text::attributes;
 use diagram_kit::plot::Plot;
 use i18n::tr;
@@ -32,6 +33,8 @@ const GRAB_RADIUS: f32 = 18.0;
 const CURRENCY_WIDTH: f32 = 8.0;
 /// The plot width above which the selected point has its label at its side.
 const WIDE_PLOT: f32 = 480.0;
+/// The plot height below which the names of the costs are above the plot.
+const LOW_PLOT: f32 = 150.0;
 /// The factor by which rounding may put a lifetime outside the measured range.
 const ROUNDING_TOLERANCE: f64 = 1.001;
 
@@ -74,25 +77,34 @@ impl DragHandle {
 }
 
 /// Draws the picture, and returns its draggable point.
-pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> DragHandle {
-    let mut area = area.split_top(if area.is_narrow() { 0.0 } else { 8.0 }).1;
-    let has_sketches = bars::is_tall(scene) && !area.is_narrow();
-    if has_sketches {
-        let (strip, rest) = area.split_top(sketches::HEIGHT);
-        sketches::draw(scene, strip.inset(24.0, 0.0), params.kind);
-        area = rest;
-    }
-    let footer_height = if bars::is_tall(scene) && area.is_narrow() { 38.0 } else { 21.0 };
+pub fn draw(
+    params: &Params,
+    costs: &Costs,
+    playhead: Time,
+    area: Rect,
+    scene: &mut Scene,
+) -> DragHandle {
+    let story = Story { params, cost: costs.selected(params), run: &costs.excerpt(params) };
+    let (top, area) = area.split_top(strip::height(area));
+    strip::draw(story, playhead, top, scene);
+    let shares = strip::shares(story, playhead);
+    let has_prices = !area.is_narrow() || diagram_kit::bars::is_tall(scene);
+    let footer_height = if has_prices { 21.0 } else { 0.0 };
     let (area, footer) = area.split_top((area.h - footer_height).max(0.0));
     let mut chart = Chart::new(params, costs, area.split_left(CURRENCY_WIDTH).1);
-    chart.draw_prices(scene, footer.inset(8.0, 2.0));
-    let curves = chart.draw_curves(scene);
+    if has_prices {
+        chart.draw_prices(scene, footer.inset(8.0, 2.0));
+    }
+    let curves = chart.draw_curves(scene, shares);
     chart.draw_axes(scene);
     let at = chart.draw_points(scene);
     chart.label_curves(scene, &curves);
     if costs.selected(params).usable {
         chart.label_unusable(scene);
     }
+    chart.draw_column(scene, shares);
+    // On the y axis, a smaller mark stays clear of the labels.
+    draw_selected(scene, at, if at.x < chart.plot.rect.x + 4.0 { 6.0 } else { 9.0 });
     let [one_second_x, ten_seconds_x] = [1.0, 10.0].map(|lifetime| chart.point(lifetime, 0.0).x);
     DragHandle { at, one_second_x, decade_width: ten_seconds_x - one_second_x }
 }
@@ -196,28 +208,63 @@ impl<'a> Chart<'a> {
         scene.fit_text(room, &[&prices, &most, &downtime], style);
     }
 
+    /// Stacks the two costs of the selected lifetime below its point, each up to its share. The
+    /// column is left out where it would cover a label.
+    fn draw_column(&self, scene: &mut Scene, shares: [f32; 2]) {
+        let Some(parts) = self.costs.selected(self.params).yearly(self.params) else { return };
+        let bar = |from: f64, height: f64| {
+            let [foot, top] =
+                [from, from + height].map(|it| self.point(self.params.lifetime.as_s_f64(), it));
+            Rect::new(top.x - 4.0, top.y, 8.0, foot.y - top.y)
+        };
+        let whole = bar(0.0, parts[0] + parts[1]);
+        let mut pieces = (0..=(whole.h / 8.0) as u16).map(|it| Rect {
+            y: whole.y + 8.0 * f32::from(it),
+            h: 1.0,
+            ..whole
+        });
+        if pieces.all(|piece| scene::label::is_free(scene, piece)) {
+            for (index, from, token) in [(0, 0.0, Token::Blue), (1, parts[0], Token::Red)] {
+                scene.rect(
+                    bar(from, parts[index] * f64::from(shares[index])),
+                    0.0,
+                    Style::fill(token),
+                );
+            }
+        }
+    }
+
     /// Draws the cost of messages, and the cost of downtime on top of it. Returns the visible
-    /// points of the upper edge of each.
-    fn draw_curves(&mut self, scene: &mut Scene) -> [Vec<Point>; 2] {
+    /// points of the upper edge of each. A cost is darker while its share of the run plays.
+    fn draw_curves(&mut self, scene: &mut Scene, shares: [f32; 2]) -> [Vec<Point>; 2] {
         let mut curves = [const { Vec::new() }; 2];
         let (Some(&(first, _)), Some(&(last, _))) = (self.measured.first(), self.measured.last())
         else {
             return curves;
         };
-        for step in 0..=SEGMENTS {
+        let sample = |step| {
             let lifetime = first * libm::pow(last / first, f64::from(step) / f64::from(SEGMENTS));
-            let Some([messages, downtime]) = self.interpolate(lifetime) else { continue };
+            let [messages, downtime] = self.interpolate(lifetime)?;
             let renewals = messages + self.suspicion_cost(lifetime);
-            for (curve, cost) in curves.iter_mut().zip([renewals, renewals + downtime]) {
+            Some((lifetime, [renewals, renewals + downtime]))
+        };
+        let samples = self.costs.curve(self.params, || (0..=SEGMENTS).filter_map(sample).collect());
+        for &(lifetime, edges) in samples.iter() {
+            for (curve, cost) in curves.iter_mut().zip(edges) {
                 curve.push(self.point(lifetime, cost));
             }
         }
+        let (blue, red) = match shares.map(|share| share < 1.0) {
+            [true, _] => (84, 14),
+            [false, true] => (30, 56),
+            [false, false] => (56, 26),
+        };
         let [messages, total] = &curves;
         let base = [last, first].map(|lifetime| self.point(lifetime, 0.0));
         let below = messages.iter().copied().chain(base);
-        scene.path().polyline(below).close().draw(Style::fill(Token::Blue).alpha(56));
+        scene.path().polyline(below).close().draw(Style::fill(Token::Blue).alpha(blue));
         let between = total.iter().chain(messages.iter().rev()).copied();
-        scene.path().polyline(between).close().draw(Style::fill(Token::Red).alpha(26));
+        scene.path().polyline(between).close().draw(Style::fill(Token::Red).alpha(red));
         // The areas fade out at the top, because the costs go on rising there.
         for depth in 1..=FADE_LAYERS {
             let layer = Rect { h: 2.0 * f32::from(depth), ..self.plot.rect }.inset(-1.0, -1.0);
@@ -244,7 +291,7 @@ impl<'a> Chart<'a> {
         curves
     }
 
-    /// Draws the selected and the cheapest lifetime, and returns the position of the first.
+    /// Marks the cheapest lifetime and labels the selected one, whose position it returns.
     fn draw_points(&mut self, scene: &mut Scene) -> Point {
         let (params, selected) = (self.params, self.costs.selected(self.params));
         let total = selected.total(params);
@@ -260,8 +307,10 @@ impl<'a> Chart<'a> {
         let rise = if self.plot.rect.w > WIDE_PLOT { -2.0 } else { -14.0 };
         let text = format!("{title}\n{note}");
         let callout_offset = if at.x > self.plot.rect.center().x { -18.0 } else { 18.0 };
-        self.draw_callout(scene, (&text, Token::Ink), at, Point::new(callout_offset, rise));
-        draw_selected(scene, at, 9.0);
+        let toward = Point::new(callout_offset, rise);
+        if !self.try_callout(scene, (&text, Token::Ink), at, toward) {
+            self.draw_callout(scene, (&format!("{lifetime}\n{note}"), Token::Ink), at, toward);
+        }
         let label = tr!("Selected lifetime: {details}", details = selected.description());
         let hit = Hit::new(CostTarget::Selected, label, Rect::around(at, 11.0, 11.0));
         scene.add_hit(hit.symbol("yours"));
@@ -327,6 +376,11 @@ impl<'a> Chart<'a> {
             true => tr!("False suspicions\nand messages"),
         };
         let crashes = tr!("Downtime\nafter crashes");
+        if rect.h < LOW_PLOT {
+            let renewals =
+                if has_suspicion_cost { tr!("Messages, false suspicions") } else { renewals };
+            return self.draw_key(scene, [renewals, crashes].map(first_line));
+        }
         // Late renewals make the curve start with a cliff, under which no label fits.
         let starts_at_top = messages.first().is_some_and(|start| start.y <= rect.y + 1.0);
         let has_cliff =
@@ -363,15 +417,26 @@ impl<'a> Chart<'a> {
         }
     }
 
+    /// Names the two costs in their colours, beside the title of the y axis.
+    fn draw_key(&self, scene: &mut Scene, [renewals, crashes]: [&str; 2]) {
+        let (rect, style) = (self.plot.rect, TextStyle::new(13.0).bold().end());
+        let start = rect.x + rect.w * 0.3;
+        let room = Rect::new(start, rect.y - 28.0, rect.right() + 12.0 - start, 18.0);
+        let red = scene.fit_text(room, &[crashes], style.token(Token::Red));
+        let rest = Rect { w: (red.x - room.x - 12.0).max(0.0), ..room };
+        scene.fit_text(rest, &[renewals, tr!("Renewals")], style.token(Token::Blue));
+    }
+
     /// Draws a label with a line to its mark that crosses no other label. A crowded chart gets only
     /// the label's first line, as a last resort without the line to its mark.
-    fn draw_callout(
+    /// Returns false if nothing fits.
+    fn try_callout(
         &mut self,
         scene: &mut Scene,
         (text, token): (&str, Token),
         at: Point,
         toward: Point,
-    ) {
+    ) -> bool {
         let (Point { x, y }, start) = (toward, scene.items.len());
         let offsets = [1.0, 2.2, 4.0, 6.0].map(|far| {
             [(x, y), (y, -x), (-y, x), (-x, -y)].map(|(x, y)| Point::new(x * far, y * far))
@@ -385,11 +450,8 @@ impl<'a> Chart<'a> {
                 let mut way = (0..=16_u8).map(|step| at.lerp(end, f32::from(step) / 16.0));
                 if way.all(|point| scene::label::is_free(scene, Rect::around(point, 1.0, 1.0))) {
                     scene.items.extend(label);
-                    return self.plot.draw_line(
-                        scene,
-                        &[at, end],
-                        Style::stroke(Token::Muted, 1.25),
-                    );
+                    self.plot.draw_line(scene, &[at, end], Style::stroke(Token::Muted, 1.25));
+                    return true;
                 }
                 self.plot.occupied.pop();
             }
@@ -397,8 +459,12 @@ impl<'a> Chart<'a> {
         let fits = |toward: &Point| {
             self.plot.draw_label(scene, (first_line(text), token), &[at], *toward).is_some()
         };
-        if !offsets.as_flattened().iter().any(fits) {
-            scene.report_dropped(&[text]);
+        offsets.as_flattened().iter().any(fits)
+    }
+
+    fn draw_callout(&mut self, scene: &mut Scene, label: (&str, Token), at: Point, toward: Point) {
+        if !self.try_callout(scene, label, at, toward) {
+            scene.report_dropped(&[label.0]);
         }
     }
 }

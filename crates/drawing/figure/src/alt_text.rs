@@ -15,7 +15,7 @@ pub fn alt_text(figure: &Figure, view: Option<usize>, with_result: bool) -> Stri
     let is_timeless = entry.clock == Clock::Static
         || entry.is_many_runs(view)
         || view.and_then(|index| entry.views.get(index)).is_some_and(|view| view.timeless);
-    let cues = if is_timeless { Vec::new() } else { figure.narration().cues };
+    let cues = if is_timeless { Vec::new() } else { figure.narration_of(view).cues };
     let event = cues.into_iter().rfind(|cue| cue.at <= figure.now()).map(|cue| cue.text);
     let crate::Report { headline, caption: finding, .. } = figure.report();
     let event = finding.filter(|_| with_result && (view == Some(0) || !is_timeless)).or(event);

@@ -66,6 +66,12 @@ pub trait Account {
     fn narrate(&self) -> Vec<Cue> {
         Vec::new()
     }
+    /// Returns the sentences for the view with this index, if it shows another run than the main
+    /// picture does.
+    fn narrate_view(&self, view: usize) -> Option<Vec<Cue>> {
+        let _ = view;
+        None
+    }
     /// Returns the timeline marks, except those for interventions and violated verdicts.
     fn marks(&self) -> Vec<Mark> {
         Vec::new()

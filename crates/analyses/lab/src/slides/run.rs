@@ -31,7 +31,7 @@ impl Slides {
             return Self::of_sketch(figure, excerpt, format);
         }
         let Excerpt { view, zoom, from, to, poster } = excerpt;
-        let (entry, narration) = (figure.entry(), figure.narration());
+        let (entry, narration) = (figure.entry(), figure.narration_of(view));
         let whole = Part { narration: &narration, from, to };
         let poster = poster.clamp(from, to);
         let plays = !is_timeless(entry, view);

@@ -183,7 +183,7 @@ impl Slides {
         if from == shot.at || is_timeless(self.entry(), shot.view) {
             return;
         }
-        let narration = self.runs[shot.run].narration();
+        let narration = self.runs[shot.run].narration_of(shot.view);
         let part = Part { narration: &narration, from, to: shot.at };
         let pages = self.layout.band.pages(caption);
         self.play(shot, part, &pages[..1], part.duration_ms().min(PLAYING_MS_MAX));

@@ -79,7 +79,15 @@ pub fn check_causes(id: &str, extra: &[&str], kinds: &[&str], checkers: &[Checke
 
 /// Returns the cues, and the distinct answers to "Why?" at each quarter of the run.
 fn statements(figure: &mut Figure) -> Vec<(Time, &'static str, String, Basis)> {
-    let cues = figure.narration().cues.into_iter();
+    let mut cues = figure.narration().cues;
+    // The view of the messages may show another run than the main picture does.
+    if let Ok(view) = figure.entry().view_index(Some("lanes")) {
+        let others = figure.narration_of(view).cues;
+        if others != cues {
+            cues.extend(others);
+        }
+    }
+    let cues = cues.into_iter();
     let mut all: Vec<_> = cues.map(|cue| (cue.at, cue.kind.id(), cue.text, cue.basis)).collect();
     for quarter in 1..=4 {
         figure.seek(Time::us(figure.end().as_us() * quarter / 4));

@@ -20,10 +20,17 @@ fn texts(figure: &Figure) -> Vec<String> {
 }
 
 #[test]
+fn every_page_has_playback_controls() {
+    for entry in catalogue::ENTRIES {
+        assert!(entry.clock != figure::Clock::Static && !entry.views[0].timeless, "{}", entry.id);
+    }
+}
+
+#[test]
 #[ignore = "slow: cargo xtask test"]
 fn an_opening_is_narrated_in_ten_to_twenty_seconds_and_legible_at_twenty_moments() {
     let mut problems = Vec::new();
-    for entry in selected().into_iter().filter(|entry| !entry.views[0].timeless) {
+    for entry in selected() {
         let mut figure = measured_opening(entry);
         let narration = figure.narration();
         let (cues, duration) = (&narration.cues, narration.duration_ms());
@@ -84,7 +91,7 @@ fn every_tab_is_described_and_legible_and_a_timeless_one_ignores_the_playhead() 
         let mut figure = measured_opening(entry);
         for (index, view) in entry.views.iter().enumerate() {
             let name = format!("{}, view {}", entry.id, view.id);
-            let needs_description = index > 0 || view.timeless;
+            let needs_description = index > 0;
             if needs_description && !(1..=SENTENCE_MAX).contains(&view.about.chars().count()) {
                 problems.push(format!("{name}: its description is missing or too long"));
             }

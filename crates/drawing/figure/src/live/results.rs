@@ -118,8 +118,15 @@ impl Figure {
 
     /// Returns the narration of the computed part of the run. It does not depend on the playhead.
     pub fn narration(&self) -> Narration {
+        self.narration_of(None)
+    }
+
+    /// Returns the narration of a view. Most views share that of the main picture.
+    pub fn narration_of(&self, view: Option<usize>) -> Narration {
         let whole = self.instance.computed_until();
-        let mut cues = self.instance.account(whole).narrate();
+        let account = self.instance.account(whole);
+        let own_cues = view.and_then(|view| account.narrate_view(view));
+        let mut cues = own_cues.unwrap_or_else(|| account.narrate());
         for cue in &mut cues {
             self.names.apply(&mut cue.text);
             self.names.apply(&mut cue.name);

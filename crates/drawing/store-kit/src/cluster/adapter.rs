@@ -216,11 +216,19 @@ impl<C: ClusterDiagram> Account for Query<'_, C> {
     fn text_alternative(&self) -> TextAlternative {
         let at = self.at;
         let table = self.diagram.specific.text_alternative(at.params);
-        table.unwrap_or_else(|| self.diagram.monitor.text_alternative(at.run))
+        table.unwrap_or_else(|| {
+            let mut table = self.diagram.monitor.text_alternative(at.run);
+            C::extend_text_alternative(self.diagram.cluster_at(at), &mut table);
+            table
+        })
     }
 
     fn narrate(&self) -> Vec<Cue> {
         setback::narrate(&self.diagram.specific, self.diagram.cluster_at(self.at))
+    }
+
+    fn narrate_view(&self, view: usize) -> Option<Vec<Cue>> {
+        C::narrate_view(self.diagram.cluster_at(self.at), view)
     }
 
     fn sketch(&self, detail: Detail) -> Option<Sketch> {

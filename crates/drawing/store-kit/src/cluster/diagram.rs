@@ -96,6 +96,12 @@ pub trait ClusterDiagram: Default + 'static {
         Narrator::new(at.run, &at.report).all()
     }
 
+    /// Returns a view's own sentences. See [`figure::Account::narrate_view`].
+    fn narrate_view(at: ClusterAt<'_, Self>, view: usize) -> Option<Vec<Cue>> {
+        let _ = (at, view);
+        None
+    }
+
     /// Returns [`ClusterAt::sketch`], if the diagram offers a sketch.
     fn sketch(at: ClusterAt<'_, Self>, detail: Detail) -> Option<Sketch> {
         let _ = (at, detail);
@@ -263,6 +269,11 @@ pub trait ClusterDiagram: Default + 'static {
     fn drag_action(&self, params: &Self::Params, trail: &[Point]) -> Option<Action> {
         let _ = (params, trail);
         None
+    }
+
+    /// Adds the diagram's own facts to the text alternative of the cluster.
+    fn extend_text_alternative(at: ClusterAt<'_, Self>, table: &mut TextAlternative) {
+        let _ = (at, table);
     }
 
     /// Returns the text alternative, if the diagram shows more than the cluster.

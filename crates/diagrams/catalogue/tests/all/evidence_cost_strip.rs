@@ -1,0 +1,71 @@
+//! The strip of `evidence-cost` plays the run from which the selected point is measured.
+
+use crate::first_screen::{SIZES, draw, main_texts, picture_problems};
+use crate::helpers::{amount, assert_none, run};
+use crate::resting::label_problems;
+use figure::{CueKind, Figure};
+use machine::Time;
+
+const KINDS: [&str; 6] = ["all", "ring", "swim", "lease", "reads", "certificate"];
+
+fn computed(query: &str) -> Figure {
+    run(&format!("evidence-cost?harm=200&rate=0.1&{query}"))
+}
+
+fn time_of(figure: &Figure, kind: CueKind) -> Time {
+    figure.narration().cues.iter().find(|cue| cue.kind == kind).expect("a cue").at
+}
+
+fn shows(figure: &mut Figure, at: Time, fragment: &str) -> bool {
+    figure.seek(at);
+    main_texts(figure).iter().any(|text| text.replace('\u{a0}', " ").contains(fragment))
+}
+
+#[test]
+fn the_played_wait_is_the_measured_downtime_of_every_method() {
+    for kind in KINDS {
+        let figure = computed(&format!("kind={kind}&life=3s"));
+        let wait = time_of(&figure, CueKind::Done) - time_of(&figure, CueKind::Crash);
+        assert!((wait.as_ms_f64() - amount(&figure, "dead")).abs() < 1.0, "{kind}: {wait}");
+    }
+}
+
+#[test]
+fn the_wait_gets_its_price_when_the_new_lease_arrives() {
+    let mut figure = computed("life=10s&crashes=20");
+    let end = time_of(&figure, CueKind::Done);
+    for text in ["waited 7.6 s", "7.6 s wait × 20 crashes", "$510 a year"] {
+        let shown = [end - Time::us(1), end].map(|at| shows(&mut figure, at, text));
+        assert_eq!(shown, [false, true], "{text}");
+    }
+}
+
+#[test]
+fn a_lost_renewal_stays_marked_beside_the_cost_of_false_suspicions() {
+    for (loss, is_marked, cost) in
+        [("0%", false, "$64 a year"), ("25%", true, "$22 million a year")]
+    {
+        let mut figure = computed(&format!("life=10s&loss={loss}"));
+        assert!(shows(&mut figure, Time::s(20), cost), "{loss}");
+        let hits = draw(&mut figure, 0, SIZES[0]).hits;
+        assert_eq!(hits.iter().any(|it| it.target.as_str().starts_with("trial-loss")), is_marked);
+    }
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn every_method_ends_within_the_run_and_stays_legible() {
+    let mut problems = Vec::new();
+    for kind in KINDS {
+        for query in ["n=9&life=30s", "n=3&life=100ms&lat=500ms", "n=4&loss=50%", "n=3&lat=1ms"] {
+            let mut figure = computed(&format!("kind={kind}&{query}"));
+            for at in [Time::ms(10), time_of(&figure, CueKind::Done)] {
+                figure.seek(at);
+                let found =
+                    [picture_problems(&mut figure, 0), label_problems(&mut figure)].concat();
+                problems.extend(found.iter().map(|it| format!("{kind}, {query}, {at} s: {it}")));
+            }
+        }
+    }
+    assert_none(&problems);
+}

@@ -1,0 +1,151 @@
+//! Draws the strip above the cost curve, which plays the selected measurement. Its `network` has
+//! the nodes and their messages. Its timeline turns the messages and the wait into yearly costs.
+
+mod network;
+
+use super::costs::{dollars, format_rounded};
+use super::narration::{Story, short_duration};
+use super::target::CostTarget;
+use diagram_kit::cast::{self, progress};
+use i18n::tr;
+use machine::Time;
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+
+/// The height of a line of small text.
+const LINE: f32 = 17.0;
+const SMALL: TextStyle = TextStyle::new(13.0);
+/// The height of the timeline and its labels below the network.
+const NARROW_TIMELINE_HEIGHT: f32 = 14.0 + 2.0 * LINE;
+
+/// Returns the height of the strip in a picture that fills `area`.
+pub fn height(area: Rect) -> f32 {
+    (area.h * if area.is_narrow() { 0.41 } else { 0.35 }).min(180.0).round()
+}
+
+/// Draws the mark of the crash.
+pub fn draw_crash(scene: &mut Scene, at: Point) {
+    scene.mark(at, Shape::Cross, 5.0, Style::stroke(Token::Ink, 2.5));
+}
+
+/// Returns the shares of the renewals and of the wait that the playhead has passed.
+pub fn shares(story: Story<'_>, playhead: Time) -> [f32; 2] {
+    let (run, now) = (story.run, story.run.time(playhead));
+    [progress(run.start, run.crash, now), progress(run.crash, run.end, now)]
+}
+
+/// Draws the strip at a time of the playhead.
+pub fn draw(story: Story<'_>, playhead: Time, area: Rect, scene: &mut Scene) {
+    let floor = Point::new(area.x, area.bottom());
+    scene.line(floor, floor.offset(area.w, 0.0), Style::stroke(Token::Line, 1.0));
+    let (nodes, timeline) = if area.is_narrow() {
+        let (nodes, rest) = area.split_top((area.h - NARROW_TIMELINE_HEIGHT - 4.0).max(0.0));
+        (nodes, rest.inset(8.0, 2.0))
+    } else {
+        let (nodes, rest) = area.split_left(area.w * 0.59);
+        let rest = rest.inset(12.0, (rest.h - 112.0).max(0.0) / 2.0);
+        let (title, rest) = rest.split_top(2.0 * LINE);
+        draw_title(story, title, scene);
+        (nodes, rest)
+    };
+    let (line, labels) = timeline.split_top(if area.is_narrow() { 14.0 } else { 24.0 });
+    let now = story.run.time(playhead);
+    draw_timeline(story, now, line, scene);
+    draw_costs(story, now, (timeline, labels), scene);
+    network::draw(story, playhead, nodes, scene);
+}
+
+fn draw_title(story: Story<'_>, room: Rect, scene: &mut Scene) {
+    let (shown, all) =
+        (story.run.nodes.len() - usize::from(story.is_lease()), story.params.replicas);
+    let short = tr!("Measured run");
+    let title = match shown as u64 == all {
+        true => short.to_owned(),
+        false => tr!("Measured run ({shown} of {all} replicas drawn)"),
+    };
+    let (first, second) = room.split_top(LINE);
+    let Some(trial) = &story.run.trial else {
+        scene.fit_text(room, &[&title, short], SMALL.muted());
+        return;
+    };
+    let count =
+        tr!("{lost} of {sent} messages lost in a trial", lost = trial.lost, sent = trial.sent);
+    let brief = tr!("{lost} lost", lost = trial.lost);
+    scene.fit_text(first, &[&count, &brief], SMALL.token(Token::Red));
+    scene.fit_text(second, &[&title, short], SMALL.muted());
+}
+
+/// Draws a tick for the messages of each instant before the crash, and a bar for the wait.
+fn draw_timeline(story: Story<'_>, now: Time, room: Rect, scene: &mut Scene) {
+    let run = story.run;
+    let at = |time| {
+        Point::new(
+            room.x + 2.0 + (room.w - 4.0) * progress(run.start, run.end, time),
+            room.center().y,
+        )
+    };
+    scene.line(at(run.start), at(run.end), Style::stroke(Token::Line, 1.25));
+    let until = now.min(run.crash);
+    scene.line(at(run.start), at(until), Style::stroke(Token::Blue, 2.0));
+    let (mut last, reach) = (f32::MIN, room.h * 0.36);
+    for tick in run.log.flights.iter().take_while(|it| it.sent <= until).map(|it| at(it.sent)) {
+        if tick.x >= last + 4.0 {
+            last = tick.x;
+            scene.rect(Rect::around(tick, 1.5, reach), 0.0, Style::fill(Token::Blue));
+        }
+    }
+    if now >= run.crash {
+        let crash = at(run.crash);
+        let bar = Rect::new(crash.x, crash.y - 4.0, at(now).x - crash.x, 8.0);
+        scene.rect(bar, 0.0, Style::fill(Token::Red));
+        scene.circle(crash, 6.5, Style::fill(Token::Surface));
+        draw_crash(scene, crash);
+    }
+}
+
+/// Writes each measured quantity and its yearly cost into `labels`, once the run has produced it.
+fn draw_costs(story: Story<'_>, now: Time, (whole, labels): (Rect, Rect), scene: &mut Scene) {
+    let Story { params, cost, run } = story;
+    let yearly = cost.yearly(params);
+    let (rate, wait) = (format_rounded(cost.rate), short_duration(now.saturating_sub(run.crash)));
+    let (renewals, has_suspicions) = story.renewal_cost();
+    let messages = match has_suspicions {
+        false => [tr!("{rate} messages a second"), tr!("{rate} messages/s"), format!("{rate}/s")],
+        true => {
+            [tr!("Messages, false suspicions"), tr!("With false suspicions"), tr!("Suspicions")]
+                .map(str::to_owned)
+        }
+    };
+    let is_renewed = now >= run.start + run.interval / 5;
+    let crashes = params.crashes;
+    let waits = [
+        tr!("{wait} wait × {count} crash" | "{wait} wait × {count} crashes" % crashes),
+        tr!("{wait} × {count} crash" | "{wait} × {count} crashes" % crashes),
+        format!("{wait} × {crashes}"),
+    ];
+    let is_over = now >= run.end && cost.downtime.is_some();
+    let parts = [
+        (Token::Blue, is_renewed.then_some(messages), Some(renewals)),
+        (Token::Red, is_over.then_some(waits), yearly.map(|[_, downtime]| dollars(downtime))),
+    ];
+    let names = [tr!("Messages before the crash"), tr!("Wait after the crash")];
+    for (index, (token, quantity, price)) in parts.into_iter().enumerate() {
+        let hit =
+            Hit::pointer_only(CostTarget::Sketch(index), names[index], whole.column(index, 2, 0.0));
+        scene.add_hit(hit.symbol("sketch"));
+        let Some(quantity) = quantity else { continue };
+        let mut style = if index == 0 { SMALL } else { SMALL.end() }.token(token);
+        let (first, rest) = labels.column(index, 2, 6.0).split_top(LINE);
+        scene.fit_text(first, &quantity.each_ref().map(String::as_str), style);
+        if let Some(cost) = price {
+            if cast::fills_page(scene) && rest.h > LINE {
+                style.font.size = 15.0;
+            }
+            let room = Rect { h: rest.h.min(22.0), ..rest };
+            scene.fit_text(
+                room,
+                &[&tr!("about {cost} a year"), &tr!("{cost} a year"), &cost],
+                style.bold(),
+            );
+        }
+    }
+}
