@@ -38,6 +38,7 @@ mod evidence_causes;
 mod evidence_cost;
 mod evidence_cost_causes;
 mod evidence_cost_lapses;
+mod evidence_cost_strip;
 mod examples;
 mod fair_numbers;
 mod false_suspicions;
