@@ -7,6 +7,7 @@
 use super::ENTRY;
 use super::draw::{Camera, DragRegions, ExplanationTab, LEVELS, Picture};
 use super::finding::{RunOutcome, Searching};
+use super::motion::Motion;
 use super::order::{Settings, Staging};
 use super::painting::{Paint, Rules};
 use super::params::{CoinRule, Params, Protocol};
@@ -46,6 +47,8 @@ pub struct Bivalence {
     snapshot: Snapshot,
     view: ViewState,
     drag_regions: DragRegions,
+    /// The step that playback or scrubbing has reached in motion, so that no glide repeats it.
+    reached_step: Option<u32>,
 }
 
 /// View settings that the user can change without changing the run.
@@ -92,6 +95,24 @@ fn fit_paintings(settings: &mut Settings) -> Option<Warning> {
 }
 
 impl Bivalence {
+    /// Returns the moment to draw. After a click or a single step, it glides to the playhead.
+    fn motion(&mut self, now: Time, end: Time, scene: &Scene) -> Motion {
+        let step = step_of(now);
+        let is_between_steps = now > Time::s(step.into());
+        if is_between_steps {
+            self.reached_step = Some(step + 1);
+        } else if self.reached_step != Some(step) {
+            self.reached_step = None;
+        }
+        // A glide slows down quadratically, but a message should travel at a constant speed.
+        let lag = Time::ms((scene.glide.steps.abs().sqrt().min(1.0) * 1000.0) as u64);
+        Motion::at(end.min(match self.reached_step {
+            Some(_) => now,
+            None if scene.glide.steps < 0.0 => now + lag,
+            None => now.saturating_sub(lag),
+        }))
+    }
+
     fn report_input<'a>(&'a self, at: RunAt<'a, Self>) -> Option<ReportInput<'a>> {
         let played = at.run.played()?;
         Some(ReportInput {
@@ -138,7 +159,12 @@ impl Diagram for Bivalence {
     fn new(_params: &Settings) -> Self {
         let camera = Camera::default();
         let view = ViewState { levels: LEVELS, siblings: true, tab: None, camera, picked: None };
-        Self { snapshot: Snapshot::default(), view, drag_regions: DragRegions::default() }
+        Self {
+            snapshot: Snapshot::default(),
+            view,
+            drag_regions: DragRegions::default(),
+            reached_step: None,
+        }
     }
 
     /// Disables clocks if the coin is revealed early, because that graph is too large to search.
@@ -233,6 +259,7 @@ impl Diagram for Bivalence {
 
     fn on_intervention(&mut self) {
         self.view.picked = None;
+        self.reached_step = None;
     }
 
     fn intervention_label(_params: &Settings, input: &ScheduleInput) -> String {
@@ -255,6 +282,7 @@ impl Diagram for Bivalence {
             ExplanationTab::Delay
         };
         let picture = Picture {
+            motion: self.motion(at.now, Time::s(played.run.len().into()), into),
             snapshot: &self.snapshot,
             curves: played.curves.as_ref(),
             params: &at.params.values,
@@ -335,6 +363,7 @@ impl Account for Query<'_> {
         }
         let alternative = |played: &super::schedule::PlayedRun| {
             super::text_alternative::text_alternative(
+                (&played.run, &self.at.params.values),
                 &self.diagram.snapshot,
                 played.curves.as_ref(),
             )
@@ -343,7 +372,8 @@ impl Account for Query<'_> {
     }
 
     fn narrate(&self) -> Vec<Cue> {
-        self.diagram.report_input(self.at).map_or_else(Vec::new, |report| report.narration())
+        let skips_laps = self.at.params.texts.proof.is_none();
+        self.diagram.report_input(self.at).map_or_else(Vec::new, |it| it.narration(skips_laps))
     }
 
     fn sketch(&self, _detail: Detail) -> Option<Sketch> {

@@ -1,4 +1,4 @@
-//! Draws the views: the path, all branches, the processes, the proof steps and the state graph.
+//! Draws the views: the main picture, all branches, the processes, the proof steps and the graph.
 
 mod bands;
 pub mod cell;
@@ -7,6 +7,7 @@ mod explanation;
 mod futures;
 pub mod glyph;
 mod graph;
+mod network;
 mod oldest;
 mod path;
 mod probability;
@@ -18,21 +19,23 @@ pub mod wall;
 
 use super::ViewId;
 use super::layers::GraphLayers;
+use super::motion::Motion;
 use super::params::Params;
 use super::play::{Chooser, Run};
 use super::probability::UndecidedCurves;
-use super::snapshot::{ConfigStatus, Snapshot};
+use super::snapshot::{Branch, ConfigStatus, Endpoints, Snapshot};
 use super::state_graph::StateGraph;
 use super::wall::WallKind;
 use i18n::tr;
+pub use network::ring;
 pub use path::EXIT;
 pub use processes::draw_message_mark;
 pub use tree::{PENDING, taken_style};
 pub use viewport::{Camera, DragRegions};
 
-use figure::Frame;
+use figure::{Frame, RunTarget};
 use model_checker::valency::Valency;
-use scene::{Point, Rect, Scene, Style, TextStyle, Token, metrics};
+use scene::{Point, Rect, Scene, Style, TEXT, TextStyle, Token, metrics};
 
 /// The number of recent configurations that the tree shows at first.
 pub const LEVELS: u32 = 5;
@@ -44,6 +47,8 @@ const MARGIN: f32 = 16.0;
 pub struct Picture<'a> {
     /// The state of the run at the playhead.
     pub snapshot: &'a Snapshot,
+    /// The moment that the main picture shows, which can trail the playhead by one step.
+    pub motion: Motion,
     /// The probability that a run is still undecided, once it has been computed.
     pub curves: Option<&'a UndecidedCurves>,
     /// The parameters.
@@ -118,7 +123,7 @@ impl Picture<'_> {
         scene.rect(canvas, 0.0, Style::fill(Token::Surface));
         let mut drag_regions = DragRegions::default();
         match ViewId::of(frame) {
-            Some(ViewId::Path) => path::draw(self, canvas, scene),
+            Some(ViewId::Path) => self.draw_main(canvas, scene),
             Some(ViewId::Branches) => drag_regions.tree = Some(tree::draw(self, canvas, scene)),
             Some(ViewId::Processes) => processes::draw(self, canvas, scene),
             Some(ViewId::Proof) => explanation::draw(self, canvas, scene),
@@ -126,6 +131,51 @@ impl Picture<'_> {
             None => drag_regions = self.draw_side_by_side(canvas, scene),
         }
         drag_regions
+    }
+
+    /// Draws the processes, with the path of configurations beside or below them.
+    fn draw_main(&self, canvas: Rect, scene: &mut Scene) {
+        let (area, line_height) = (canvas.inset(4.0, 3.0), 18.0);
+        let (mut processes, states) = if canvas.is_narrow() {
+            area.split_top((area.h * 0.655).round())
+        } else {
+            let (left, right) = area.split_left((area.w * 0.5).round());
+            let (states, foot) = right.split_left(6.0).1.split_top(area.h - line_height);
+            let deliveries = super::text::deliveries(self.motion.step);
+            let title = tr!("Path of the system's states, after {deliveries}");
+            scene.fit_text(foot, &[&title, &deliveries], TEXT.muted().middle());
+            (left, states)
+        };
+        if oldest::is_shown(self) {
+            let (above, row) = processes.split_top(processes.h - line_height);
+            oldest::draw(self, row, scene);
+            processes = above;
+        }
+        // The waiting messages come first among the buttons, so that the number keys reach them.
+        network::draw(self, processes, scene);
+        path::draw(self, states, scene);
+    }
+
+    /// Returns the possible moves at the playhead's step, or at a step next to it.
+    fn branches(&self, step: u32) -> &[Branch] {
+        let level = self.snapshot.levels.iter().find(|level| level.step == step);
+        level.map_or(&self.snapshot.next_branches, |level| &level.branches)
+    }
+
+    /// Returns the valency after a move, if that move would end the shown state's bivalence.
+    fn forced_by(&self, pair: Endpoints) -> Option<Valency> {
+        let step = self.motion.shown;
+        let after = self.branches(step).iter().find(|it| it.pair() == pair)?.status.valency;
+        (self.status(step).valency == Valency::Bivalent && after != Valency::Bivalent)
+            .then_some(after)
+    }
+
+    /// Returns the valency that a waiting message would force, while the caption is about it.
+    fn supposed_valency(&self, scene: &Scene) -> Option<Valency> {
+        let is_actor = |id| scene.beat.actors.contains(&RunTarget::Message(id).into());
+        let message = self.snapshot.messages.iter().find(|it| is_actor(it.id))?;
+        let is_choosing = self.motion.choice > 0.0 && self.motion.choice < 1.0;
+        self.forced_by((message.to, message.from)).filter(|_| is_choosing)
     }
 
     /// Returns the status of the run's configuration after `step` deliveries.

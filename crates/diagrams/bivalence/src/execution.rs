@@ -3,9 +3,9 @@
 //! The state graph merges equivalent configurations and renumbers rounds. The process states and
 //! messages that the user sees therefore come from this execution.
 
-use super::fault_model::{FaultModel, FaultModelView, ProcessState};
+use super::fault_model::{FaultModel, FaultModelView, ProcessState, RunningProcess};
 use super::game::{Delivery, PROCESSES, Payload, suspected};
-use super::protocol::{Disk, Msg, Protocol, ProtocolView};
+use super::protocol::{Disk, Msg, Protocol, ProtocolView, State};
 use machine::{Effect, Effects, Event, Machine, NodeId};
 use model_checker::{Disposition, View};
 use protocols::consensus::{Bit, Note};
@@ -248,6 +248,11 @@ impl Execution {
         let state = &mut self.states[to.index()];
         self.machine.step(to, state, Event::Message { from, msg }, &mut out);
         self.apply_effects(to, out, coin_outcome, step);
+    }
+
+    /// Returns a process, unless it has crashed.
+    pub fn process(&self, node: NodeId) -> Option<&RunningProcess<State>> {
+        self.states[node.index()].as_ref()
     }
 
     /// Returns a summary of each process.

@@ -7,7 +7,7 @@ use diagram_kit::parts::symbols::{MIDDLE, horizontal_line, symbol};
 use figure::LegendSymbol;
 use i18n::tr;
 use model_checker::valency::Valency;
-use scene::{Scene, Style, Token};
+use scene::{Rect, Scene, Style, Token};
 
 /// The symbols, in legend order.
 pub const LEGEND: &[LegendSymbol] = &[
@@ -31,6 +31,9 @@ pub const LEGEND: &[LegendSymbol] = &[
     }),
     symbol("pending", tr!(const "message that can be delivered next"), |scene| {
         horizontal_line(scene, draw::PENDING);
+    }),
+    symbol("forcing", tr!(const "message that would leave only one decision possible"), |scene| {
+        draw::ring(scene, Rect::around(MIDDLE, 2.5, 2.5), Valency::Zero);
     }),
     symbol("now", tr!(const "current configuration"), |scene| {
         scene.circle(MIDDLE, 7.0, Style::stroke(Token::Ink, 1.75));

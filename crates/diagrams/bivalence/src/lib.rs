@@ -15,6 +15,7 @@
 //!   `execution` repeats each delivery on the real state machines. `schedule` adds the playhead.
 //! - `probability` computes and measures how likely a run is to stay undecided. Sweeps skip this.
 //! - `snapshot` collects the data at the playhead, `draw` draws it, and `legend` lists the symbols.
+//! - `motion` times the movements within a delivery, and `tally` has each process's counted votes.
 //! - `futures` looks up continuations that the run did not take.
 //! - `report` produces verdicts, metrics and timeline marks. `tasks` checks the exercises.
 //! - `narration` narrates the run. `finding` decides its result, and puts it into words.
@@ -49,11 +50,13 @@ mod wall;
 
 mod finding;
 mod knowledge;
+mod motion;
 mod narration;
 mod puzzle;
 mod report;
 mod rival;
 mod sketch;
+mod tally;
 mod tasks;
 #[cfg(feature = "files")]
 mod trace;
@@ -102,8 +105,8 @@ pub static ENTRY: Entry = Entry {
         const "Just by ordering messages, an adversary can keep a deterministic, crash-tolerant \
                consensus protocol undecided forever."
     )),
-    hint: tr!(const "Click a message at the end of a dashed line to deliver it next."),
-    touch_hint: Some(tr!(const "Tap a message at the end of a dashed line to deliver it next.")),
+    hint: tr!(const "Click a waiting message to deliver it next."),
+    touch_hint: Some(tr!(const "Tap a waiting message to deliver it next.")),
     controls: &["player", "coin", "clocks", "protocol"],
     legend: legend::LEGEND,
     clock: Clock::Steps(tr!(const "delivery")),

@@ -3,18 +3,39 @@
 //! A *cue* is one sentence of narration. Step n is the configuration after n deliveries, and is
 //! shown at second n. A *threat* is a possible delivery that would settle the outcome.
 
-use super::game::{name, suspected};
+use super::game::{PROCESSES, name, suspected};
+use super::motion::DEPARTURE;
 use super::params::Protocol;
 use super::play::{Chooser, Threat, Turn};
 use super::report::ReportInput;
+use super::schedule::step_of;
 use super::snapshot::BOTH_DECIDED;
+use super::target::BivalenceTarget;
 use super::text;
 use diagram_kit::parts::text::paragraph;
-use figure::{Cue, CueKind, Fact, FactKind};
+use figure::{Cue, CueKind, Fact, FactKind, RunTarget};
 use i18n::tr;
 use machine::{NodeId, Time};
 use model_checker::valency::Valency;
 use protocols::consensus::Note;
+
+/// The largest number of deliveries that a cue plays slowly, as key messages.
+const KEY_STEPS_MAX: u32 = 2;
+/// The number of deliveries that play after a loop has closed. Playback skips the later ones.
+const REPEATED_STEPS: u64 = 4;
+/// The number of deliveries within which the start of a round gets a cue.
+const ROUND_CUES_UNTIL: u32 = 40;
+
+/// Makes a cue begin when the message of its step starts to move.
+fn on_departure(cue: Cue) -> Cue {
+    Cue { at: cue.at + DEPARTURE, ..cue }
+}
+
+/// Returns the processes that take part in a delivery or a suspicion.
+fn participants(turn: &Turn) -> [BivalenceTarget<'static>; 2] {
+    let (to, from) = (turn.delivery.to, turn.delivery.from);
+    [suspected(from).unwrap_or(from), to].map(|node| BivalenceTarget::Process(node.0))
+}
 
 /// Creates a cue from its sentences.
 fn cue(kind: CueKind, step: u32, sentences: &[&str]) -> Cue {
@@ -46,33 +67,115 @@ pub fn avoidance(step: u32, Threat { pair: (to, from), value }: Threat) -> Fact 
 }
 
 impl ReportInput<'_> {
-    /// Returns the narration of the whole run.
-    pub fn narration(&self) -> Vec<Cue> {
+    /// Returns the narration of the whole run. With `skips_laps`, playback passes quickly over the
+    /// later laps of a loop.
+    pub fn narration(&self, skips_laps: bool) -> Vec<Cue> {
         let mut cues: Vec<_> =
             (0..=self.run.len()).filter_map(|step| self.event_cue(step)).collect();
-        // Introduce each stretch of deliveries by one scheduler, at steps that have no cue yet.
+        let effects = cues[1..].iter().filter(|it| it.kind != CueKind::Stabilization);
+        let effects: Vec<_> = effects.map(|it| step_of(it.at)).collect();
+        // The first cue for a time has priority.
+        let mut add = |new: Cue| {
+            if cues.iter().all(|cue| cue.at != new.at) {
+                cues.push(new);
+            }
+        };
         let mut start = 0;
         for turns in self.run.turns.chunk_by(|a, b| a.by == b.by) {
             let end = start + turns.len() as u32;
-            let mut scheduler_cues = if turns[0].by == Chooser::Adversary {
-                self.adversary_cues(start, end)
-            } else {
-                vec![self.delivery_cue(start + 1)]
+            let mut scheduler_cues = match turns[0].by {
+                Chooser::Adversary => self.adversary_cues(start, end),
+                _ => vec![self.scheduler_cue(start + 1)],
             };
-            scheduler_cues.retain(|new| cues.iter().all(|cue| cue.at != new.at));
-            cues.extend(scheduler_cues);
+            if self.is_automatic(end) {
+                let repeat = scheduler_cues.iter().find(|it| it.kind == CueKind::StateRepeats);
+                let last = repeat.map_or(end, |it| step_of(it.at)).min(start + ROUND_CUES_UNTIL);
+                scheduler_cues.extend((start + 1..last).filter_map(|step| self.round_cue(step)));
+            }
+            scheduler_cues.into_iter().for_each(&mut add);
             start = end;
         }
+        // A delivery with a notable effect is announced, unless another sentence has just begun.
+        for step in effects {
+            let turn = &self.run.turns[step as usize - 1];
+            let is_free = cues.iter().all(|it| step_of(it.at) != step - 1);
+            if self.is_automatic(step) && is_free || turn.by == Chooser::User && step > 1 {
+                let announcement = cue(CueKind::Delivery, step - 1, &[&delivery(turn)]);
+                cues.push(on_departure(announcement).about(participants(turn)));
+            }
+        }
         machine::sort_by_key(&mut cues, |cue| cue.at);
-        // Every delivery changes the picture, so a cue lasts until the next one, and playback skips
-        // nothing. An outcome cue stays an instant, because playback after a reader's action
-        // pauses at its end.
         let mut next = Time::s(self.run.len().into());
         for cue in cues.iter_mut().rev() {
-            cue.until = if cue.is_outcome { cue.at } else { next };
+            let is_lap = skips_laps && cue.kind == CueKind::StateRepeats;
+            self.perform(
+                cue,
+                if is_lap { next.min(cue.at + Time::s(REPEATED_STEPS)) } else { next },
+            );
             next = cue.at;
         }
         cues
+    }
+
+    /// Makes a cue last until `end`, and gives it its actors and key messages. An outcome stays an
+    /// instant, because playback after a reader's action pauses at its end.
+    fn perform(&self, cue: &mut Cue, end: Time) {
+        if cue.actors.is_empty() {
+            cue.actors.extend((0..PROCESSES).map(|it| BivalenceTarget::Process(it).into()));
+        }
+        cue.until = if cue.is_outcome { cue.at } else { end };
+        let (first, last) = (step_of(cue.at), step_of(end));
+        let is_ordered = |step: u32| self.run.turns[step as usize].by == Chooser::Order;
+        if first < last && last - first <= KEY_STEPS_MAX && !is_ordered(first) {
+            cue.key_messages.extend((first..last).filter_map(|step| self.run.key_delivery(step)));
+            cue.key_messages.extend(self.run.key_late_arrivals(last - 1));
+        }
+    }
+
+    /// Returns true if the adversary or the random scheduler has chosen a delivery.
+    fn is_automatic(&self, step: u32) -> bool {
+        matches!(self.run.turns[step as usize - 1].by, Chooser::Adversary | Chooser::Random)
+    }
+
+    /// Returns the cue about the effect of a delivery. A move that a person chose is named too,
+    /// because the playhead can jump straight to its effect.
+    fn effect_cue(&self, kind: CueKind, step: u32, effect: &str) -> Cue {
+        if self.is_automatic(step) {
+            return cue(kind, step, &[effect]);
+        }
+        let turn = &self.run.turns[step as usize - 1];
+        cue(kind, step, &[&delivery(turn), effect]).about(participants(turn))
+    }
+
+    /// Introduces the scheduler that has made a delivery.
+    fn scheduler_cue(&self, step: u32) -> Cue {
+        let scheduler = match self.run.turns[step as usize - 1].by {
+            Chooser::Random => tr!("The messages arrive in random order."),
+            Chooser::Adversary if self.state_graph.tosses_coins() => {
+                let text =
+                    tr!("The adversary picks the order of messages, but not the coin tosses.");
+                return cue(CueKind::CoinTosses, step, &[text]);
+            }
+            Chooser::Adversary => tr!("The adversary picks the order of messages."),
+            _ => return self.delivery_cue(step),
+        };
+        cue(CueKind::Delivery, step, &[scheduler, self.describe_outcomes(step)])
+    }
+
+    /// Returns a cue if the slowest process enters a round at this step.
+    fn round_cue(&self, step: u32) -> Option<Cue> {
+        let earlier = self.run.slowest_round(step - 1)?;
+        let round = self.run.slowest_round(step).filter(|round| *round > earlier)?;
+        let is_kept_open = self.run.turns[step as usize].by == Chooser::Adversary
+            && self.valency(step) == Valency::Bivalent
+            && !self.params.has_coin_or_oracle()
+            && self.state_graph.fair_cycle_length(self.run.state(step)).is_some();
+        let outlook = if is_kept_open {
+            tr!("The adversary again finds an order that keeps 0 and 1 possible.")
+        } else {
+            self.describe_outcomes(step)
+        };
+        Some(cue(CueKind::Delivery, step, &[&tr!("Round {round} is under way."), outlook]))
     }
 
     /// Returns the valency after `step` deliveries.
@@ -102,8 +205,7 @@ impl ReportInput<'_> {
     }
 
     fn delivery_cue(&self, step: u32) -> Cue {
-        let turn = &self.run.turns[step as usize - 1];
-        cue(CueKind::Delivery, step, &[&delivery(turn), self.describe_outcomes(step)])
+        self.effect_cue(CueKind::Delivery, step, self.describe_outcomes(step))
     }
 
     fn opening_cue(&self) -> Cue {
@@ -115,7 +217,7 @@ impl ReportInput<'_> {
                 tr!("They vote in rounds.")
             }
             (Protocol::BenOr, Valency::Bivalent) => {
-                tr!("They vote in rounds, and each counts only the first vote that it gets.")
+                tr!("Each waits for just one other vote.")
             }
             (Protocol::WaitAll, _) => tr!("Each waits for all inputs, and decides the smallest."),
             (Protocol::WaitOne, _) => {
@@ -123,7 +225,7 @@ impl ReportInput<'_> {
             }
             _ => self.describe_outcomes(0),
         };
-        cue(CueKind::Start, 0, &[tr!("Processes p1, p2 and p3 must agree on 0 or 1."), rule])
+        cue(CueKind::Start, 0, &[tr!("Three processes must agree on 0 or 1."), rule])
     }
 
     /// Returns the process that decides in a step, and its value.
@@ -149,7 +251,7 @@ impl ReportInput<'_> {
             } else {
                 tr!("Process {process} decides {value}.")
             };
-            let cue = cue(CueKind::Decision, step, &[&delivery(turn), &decision]);
+            let cue = self.effect_cue(CueKind::Decision, step, &decision);
             return Some(cue.named(tr!("{process} decides")).outcome());
         }
         if turn.stabilized {
@@ -189,10 +291,13 @@ impl ReportInput<'_> {
                  possible."
             ),
             None => tr!(
-                "The order matters: one message on its way to {process} would leave only {value} \
-                 possible."
+                "If {process} heard {sender} next, only {value} could ever be decided.",
+                sender = name(threat.pair.1)
             ),
         };
+        let mut waiting = self.run.in_transit(step).into_iter();
+        let message = waiting.find(|it| it.is_ready && (it.to, it.from) == threat.pair);
+        let is_late = message.as_ref().is_some_and(|it| self.run.late_arrivals(step).contains(it));
         let next = &self.run.turns[step as usize].delivery;
         let escape = match suspected(next.from).map(name) {
             Some(suspect) => tr!(
@@ -200,17 +305,31 @@ impl ReportInput<'_> {
                  possible.",
                 process = name(next.to)
             ),
+            None if is_late => tr!(
+                "An adversary lets {process} hear {first} first, so {sender}'s message comes too late.",
+                first = name(next.from),
+                sender = name(threat.pair.1)
+            ),
             None => {
                 tr!("The adversary delivers other messages first, so both values stay possible.")
                     .to_owned()
             }
         };
-        vec![
-            cue(CueKind::Threat, step, &[&warning]).named(tr!("order matters")),
-            cue(CueKind::ThreatAvoided, step + 1, &[&escape])
-                .stating(avoidance(step, threat))
-                .rests_on(Time::s(step.into())),
-        ]
+        let warning = cue(CueKind::Threat, step, &[&warning])
+            .named(tr!("order matters"))
+            .about([BivalenceTarget::Process(threat.pair.0.0)])
+            .about(message.map(|it| RunTarget::Message(it.id)));
+        let escape = on_departure(cue(CueKind::ThreatAvoided, step, &[&escape]))
+            .about(participants(&self.run.turns[step as usize]))
+            .stating(avoidance(step, threat))
+            .rests_on(Time::s(step.into()));
+        let is_first_vote = self.params.protocol == Protocol::BenOr && step < PROCESSES.into();
+        let sequel = if is_first_vote {
+            tr!("Each process then reports its majority, or “?” if it saw none.")
+        } else {
+            self.describe_outcomes(step + 1)
+        };
+        vec![warning, escape, cue(CueKind::Delivery, step + 1, &[sequel])]
     }
 
     /// Returns the cues that explain the adversary's deliveries between two steps: the first
@@ -218,19 +337,12 @@ impl ReportInput<'_> {
     fn adversary_cues(&self, start: u32, end: u32) -> Vec<Cue> {
         let threats = self.avoided_threats(start, end);
         let Some(&(step, threat)) = threats.first() else {
-            let mut cues = vec![self.delivery_cue(start + 1)];
-            let is_open = start + 2 <= end && self.valency(end) == Valency::Bivalent;
-            if is_open && self.state_graph.tosses_coins() {
-                let text =
-                    tr!("The adversary picks the order of messages, but not the coin tosses.");
-                cues.push(cue(CueKind::CoinTosses, start + 2, &[text]));
-            }
-            return cues;
+            return vec![self.scheduler_cue(start + 1)];
         };
         let mut cues = self.threat_cues(step, threat);
         // The adversary took over in mid-run, well before the threat, so narrate its first move.
         if start > 0 && step > start + 1 {
-            cues.push(self.delivery_cue(start + 1));
+            cues.push(self.scheduler_cue(start + 1));
         }
         let cycle = self.cycle(step + 2, end);
         let next_threat = threats.iter().find(|(later, _)| *later > step + 1);
@@ -239,20 +351,20 @@ impl ReportInput<'_> {
         {
             let is_asynchronous = self.params.stabilization_step().is_none_or(|gst| step < gst);
             let text = if self.params.protocol == Protocol::BenOr && is_asynchronous {
-                tr!("No process can wait for a delayed vote: its sender might have crashed.")
+                tr!("No process can wait for a delayed message: its sender may have crashed.")
             } else {
                 tr!("Again, the adversary avoids a move that would settle the outcome.")
             };
             cues.push(cue(CueKind::Threat, step, &[text]).stating(avoidance(step, threat)));
         }
         if let Some((first, last)) = cycle {
-            let text =
-                tr!("The last delivery led back to the same state. The adversary can repeat it \
-                 forever, so no process decides."
+            let text = tr!(
+                "The last delivery led back to the same state. The adversary can repeat it forever."
                     | "The last {count} deliveries led back to the same state. The adversary can \
-                       repeat them forever, so no process decides."
+                       repeat them forever."
                         % last
-                        - first);
+                        - first
+            );
             let repeats = Fact::new(FactKind::StateRepeats).with("first", first).with("last", last);
             let cue = cue(CueKind::StateRepeats, last, &[&text]).named(tr!("state repeats"));
             cues.push(cue.stating(repeats).rests_on(Time::s(first.into())));

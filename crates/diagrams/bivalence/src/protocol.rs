@@ -44,6 +44,15 @@ pub fn suspicion(machine: &ChandraToueg, state: &chandra_toueg::State) -> Vec<u3
     vec![detector::suspect(coordinator), detector::trust(coordinator)]
 }
 
+/// Names the messages that a process waits for.
+pub fn awaited(state: &chandra_toueg::State) -> &'static str {
+    match state.phase() {
+        chandra_toueg::Phase::Estimates => tr!("wants estimates"),
+        chandra_toueg::Phase::Proposal => tr!("wants a proposal"),
+        chandra_toueg::Phase::Answers => tr!("wants answers"),
+    }
+}
+
 impl fmt::Debug for Msg {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(self, f)
@@ -69,13 +78,8 @@ impl State {
                 (state.round, phase, state.value, None)
             }
             Self::ChandraToueg(state) => {
-                let phase = match state.phase() {
-                    chandra_toueg::Phase::Estimates => tr!("wants estimates"),
-                    chandra_toueg::Phase::Proposal => tr!("wants a proposal"),
-                    chandra_toueg::Phase::Answers => tr!("wants answers"),
-                };
                 let (value, since) = state.estimate();
-                (state.round(), phase, value, Some(since))
+                (state.round(), awaited(state), value, Some(since))
             }
         };
         let phase = if synchronous && matches!(self, Self::BenOr(_)) {

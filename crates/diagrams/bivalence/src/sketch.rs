@@ -198,7 +198,7 @@ fn abridged(mut message: Message, payload: &Msg, run: &Run) -> Message {
 }
 
 /// Returns the circle and the words of a message, or `None` if it is not drawn.
-fn message_look(message: &Msg) -> Option<(Value, String)> {
+pub fn message_look(message: &Msg) -> Option<(Value, String)> {
     use chandra_toueg::Message::{Ack, Alive, Decide, Estimate, Nack, Propose};
     Some(match *message {
         Msg::Naive(input) => notation::proposal(input.0),

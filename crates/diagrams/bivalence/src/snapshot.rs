@@ -30,6 +30,8 @@ pub struct Snapshot {
     pub step: u32,
     /// The most recent configurations of the run, oldest first. The last is the current one.
     pub levels: Vec<Level>,
+    /// The deliveries that are possible after the run's next delivery.
+    pub next_branches: Vec<Branch>,
     /// The valency of every configuration so far, starting with the initial one.
     pub trail: Vec<Valency>,
     /// The state of each process.
@@ -170,6 +172,10 @@ impl StateGraph {
         let selected = delay.as_ref().map(|delay| delay.pair);
         Snapshot {
             step,
+            next_branches: run
+                .turns
+                .get(step as usize)
+                .map_or_else(Vec::new, |it| self.branches(it.to)),
             trail: (0..=step).map(|at| self.valency(run.state(at))).collect(),
             summaries: execution.summaries(),
             messages: execution.messages(),

@@ -1,15 +1,23 @@
 //! The diagram's text alternative: a table of possible deliveries, processes and probabilities.
 
 use super::game::{event, name};
+use super::motion::Motion;
+use super::params::Params;
+use super::play::Run;
 use super::probability::UndecidedCurves;
 use super::snapshot::Snapshot;
+use super::tally::Tally;
 use super::text;
 use figure::TextAlternative;
 use i18n::tr;
-use machine::NodeId;
+use machine::{NodeId, Time};
 
 /// Returns a table with a row for each possible delivery, process and probability sample.
-pub fn text_alternative(snapshot: &Snapshot, curves: Option<&UndecidedCurves>) -> TextAlternative {
+pub fn text_alternative(
+    (run, params): (&Run, &Params),
+    snapshot: &Snapshot,
+    curves: Option<&UndecidedCurves>,
+) -> TextAlternative {
     let mut rows = Vec::new();
     let now = snapshot.levels.last();
     for branch in now.iter().flat_map(|level| &level.branches) {
@@ -28,10 +36,16 @@ pub fn text_alternative(snapshot: &Snapshot, curves: Option<&UndecidedCurves>) -
     }
     for (index, summary) in snapshot.summaries.iter().enumerate() {
         let decided = summary.decided.map_or_else(String::new, |value| tr!("decided {value}"));
-
+        let motion = Motion::at(Time::s(snapshot.step.into()));
+        let tally = Tally::of(run, params, NodeId(index as u8), motion);
+        let counted: Vec<_> = tally.counted.into_iter().map(|it| it.text).collect();
+        let mut state = vec![text::process_state(summary)];
+        if !counted.is_empty() {
+            state.push(tr!("{name}: {meaning}", name = tally.label, meaning = counted.join(", ")));
+        }
         rows.push(vec![
             name(NodeId(index as u8)),
-            text::process_state(summary),
+            text::joined(state),
             decided,
             text::deliveries(snapshot.waits[index]),
         ]);

@@ -74,6 +74,10 @@ impl Bands {
             let room = Rect { x: band.x + padding, w: label_width - padding * 1.6, ..band };
             let (title, style) = (TextStyle::new(text_size).bold(), TextStyle::new(text_size));
             let title_height = title.font.line_height();
+            if room.h < 2.0 * title_height {
+                scene.fit_text(room, &[name], title);
+                continue;
+            }
             let heights = wordings.map(|it| title_height + style.font.wrapped_height(it, room.w));
             let height = if heights[0] <= room.h - 2.0 { heights[0] } else { heights[1] };
             let (above, below) = room.centered(room.w, height).split_top(title_height);

@@ -3,6 +3,7 @@
 use crate::snapshot::{BOTH_DECIDED, ConfigStatus, ONE_DECIDED, ZERO_DECIDED};
 use crate::target::BivalenceTarget;
 use crate::text;
+use i18n::tr;
 use model_checker::valency::Valency;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, tokens};
 
@@ -91,4 +92,31 @@ pub fn dot(scene: &mut Scene, at: Point, valency: Valency, size: f32) {
         _ => Style::fill(token),
     };
     scene.mark(at, shape, size, style);
+}
+
+/// Draws a configuration, with the values that can still be decided if it is large enough.
+pub fn draw_node(scene: &mut Scene, at: Point, status: ConfigStatus, radius: f32) {
+    let (shape, token, label) = of(status.valency);
+    if status.decided != 0 {
+        scene.circle(at, radius * DIAMOND_SCALE, DECIDED);
+    }
+    let is_diamond = shape == Shape::Diamond;
+    let size = if is_diamond { radius } else { radius * NON_DIAMOND_SCALE };
+    // Dark digits need a pale ground.
+    let is_hollow = !is_diamond && radius >= 13.0;
+    let hollow = Style::stroke(token, 3.0).filled(Token::Surface);
+    scene.mark(at, shape, size, if is_hollow { hollow } else { Style::fill(token) });
+    if radius >= 13.0 {
+        let style = TextStyle::new(if scene.width > 800.0 { 15.0 } else { 13.0 }).bold().middle();
+        let ink = if is_hollow { Token::Ink } else { tokens::text_on(token) };
+        scene.text_middle(
+            at,
+            if is_diamond && radius >= 24.0 { tr!("0 or 1") } else { label },
+            style.token(ink),
+        );
+    }
+    let (symbol, reach) = (symbol_id(status), radius * DIAMOND_SCALE);
+    let rect = Rect::around(at, reach, reach);
+    let hit = Hit::pointer_only(BivalenceTarget::Valency(symbol), text::status(status), rect);
+    scene.add_hit(hit.symbol(symbol));
 }

@@ -6,7 +6,8 @@
 //! they need.
 
 use super::bands::{BANDS, Bands};
-use super::path::{EXIT, draw_node};
+use super::glyph::draw_node;
+use super::path::EXIT;
 use super::viewport::Viewport;
 use super::{Picture, glyph, taken_style};
 use crate::play::{Chooser, Turn};

@@ -1,308 +1,284 @@
-//! The main picture: the run's path through the configuration tree, from left to right.
+//! The run's path of configurations in the main picture, from left to right.
 //!
-//! Each recent configuration of the run lies in the band of its valency. The current one is always
-//! in the last column, and earlier ones leave to the left. Thick arrows are the run's deliveries.
-//! Thin *exits* lead out of the bivalent band, as other orders of messages would. They are dotted
-//! if they take several deliveries. The *pending* deliveries, which can happen next, are
-//! listed right of the bands, and the module `oldest` adds a row below them.
+//! Each configuration has a *column*, and lies in the band of its valency. A bivalent configuration
+//! that recurs keeps its column, so the path closes into a loop. Thick arrows are the run's
+//! deliveries. Thin *exits* lead out of the bivalent band, as other orders of messages would. Only
+//! the current configuration also shows the exits that take several deliveries, which are dotted.
 
-use super::bands::{Bands, TINT, band_of};
-use super::{PENDING, Picture, glyph, oldest, taken_style};
-use crate::game::{PROCESSES, detector, suspected};
-use crate::params::Protocol;
+use super::bands::{Bands, TINT};
+use super::{Picture, glyph, taken_style};
 use crate::play::Chooser;
-use crate::snapshot::{BOTH_DECIDED, Branch, ConfigStatus, Level, ONE_DECIDED, ZERO_DECIDED};
-use crate::target::{BivalenceTarget, Deliverable};
-use crate::text::{self, message_name};
+use crate::snapshot::{BOTH_DECIDED, ConfigStatus, ZERO_DECIDED};
+use crate::target::BivalenceTarget;
+use crate::text;
 use i18n::tr;
-use machine::NodeId;
 use model_checker::valency::Valency;
-use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics, tokens};
+use scene::label::{extent, is_free};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TEXT, TextStyle, Token};
 
 /// The style of a branch that the run did not take.
 pub const EXIT: Style = Style::stroke(Token::Gray, 1.5);
 
-const SMALL: TextStyle = TextStyle::new(13.0);
-/// The largest row height of a pending delivery.
-const PENDING_ROW_MAX: f32 = 32.0;
+/// The smallest and the largest number of columns that share the width.
+const COLUMNS_MIN: usize = 7;
+const COLUMNS_MAX: usize = 13;
+/// The largest number of columns in a loop.
+const LOOP_MAX: usize = 12;
+/// The smallest size of a symbol that shows its digit.
+const LABELLED: f32 = 9.0;
+/// The height below which the bands have room only for short labels.
+const LOW: f32 = 200.0;
+/// The opacity of an earlier configuration and of its exits.
+const EARLIER: u8 = 125;
 
-/// Names the decisions in a configuration, if it has any.
-fn decision(status: ConfigStatus) -> Option<&'static str> {
-    match status.decided {
-        ZERO_DECIDED => Some(tr!("0 is decided")),
-        ONE_DECIDED => Some(tr!("1 is decided")),
-        BOTH_DECIDED => Some(tr!("0 and 1 are decided")),
-        _ => None,
+/// The path up to one step.
+struct Columns {
+    /// The latest step in each column.
+    steps: Vec<u32>,
+    /// The column of each step.
+    of_step: Vec<usize>,
+    /// The columns that have room, from left to right.
+    visible: Vec<usize>,
+}
+
+impl Columns {
+    fn until(picture: &Picture<'_>, end: u32) -> Self {
+        let (run, mut steps, mut of_step) = (picture.run, Vec::new(), Vec::new());
+        let is_open = |step: u32| picture.status(step).valency == Valency::Bivalent;
+        for step in 0..=end {
+            // With coins, a state recurs only by luck. An ignored message changes no state.
+            let is_new = !is_open(step)
+                || picture.state_graph.tosses_coins()
+                || step > 0 && run.state(step - 1) == run.state(step);
+            let mut recent = steps.len().saturating_sub(LOOP_MAX)..steps.len();
+            let same = recent.rfind(|it| !is_new && run.state(steps[*it]) == run.state(step));
+            of_step.push(same.unwrap_or(steps.len()));
+            match same {
+                Some(column) => steps[column] = step,
+                None => steps.push(step),
+            }
+        }
+        let mut visible: Vec<_> = (steps.len().saturating_sub(COLUMNS_MAX)..steps.len()).collect();
+        // The delivery that settled the outcome never leaves the picture.
+        if let Some(last_open) = (0..end).rfind(|step| is_open(*step)).filter(|_| !is_open(end)) {
+            visible[0] = visible[0].min(of_step[last_open as usize]);
+            visible[1] = visible[1].min(of_step[last_open as usize + 1]);
+        }
+        Self { steps, of_step, visible }
+    }
+
+    fn slot(&self, column: usize) -> Option<f32> {
+        self.visible.iter().position(|it| *it == column).map(|slot| slot as f32)
     }
 }
 
 struct PathView<'a> {
     picture: &'a Picture<'a>,
     bands: Bands,
-    /// The horizontal position of the current configuration, and the distance between two.
-    now_x: f32,
+    /// The path before the present delivery, and as it is shown.
+    before: Columns,
+    columns: Columns,
+    /// The distance between two columns, and the size of an earlier configuration.
     pitch: f32,
-    /// The radius of a configuration on the path.
-    radius: f32,
+    size: f32,
 }
 
-/// Draws the main picture into `area`.
+/// Draws the bands and the path into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
-    let Some(current) = picture.snapshot.levels.last() else { return };
-    let (pitch_min, radius, gap) = match area.w {
-        // The long names of suspicions leave less room for the path.
-        _ if area.is_narrow() && picture.params.protocol == Protocol::ChandraToueg => {
-            (60.0, 16.0, 12.0)
+    let motion = picture.motion;
+    let bands = Bands::draw(picture, scene, area, 0.0, false);
+    let [before, columns, whole] =
+        [motion.step, motion.shown, picture.run.len()].map(|end| Columns::until(picture, end));
+    let pitch = (bands.field.w - 8.0).max(1.0) / whole.visible.len().max(COLUMNS_MIN) as f32;
+    let size = (pitch * 0.27).min(area.h / 16.0).min(12.0);
+    let view = PathView { picture, bands, before, columns, pitch, size };
+    let loop_middle = view.draw_deliveries(scene);
+    let mut current = None;
+    for &column in &view.before.visible {
+        let step = view.before.steps[column];
+        let Some(at) = view.place(step) else { continue };
+        if step == motion.step {
+            current = Some(at);
+        } else {
+            view.draw_configuration(scene, step, at);
         }
-        _ if area.is_narrow() => (90.0, 24.0, 14.0),
-        ..800.0 => (104.0, 24.0, 22.0),
-        _ => (116.0, 31.0, 30.0),
-    };
-    let longest_sender = match picture.params.protocol {
-        Protocol::ChandraToueg => detector(NodeId(0)),
-        _ if picture.state_graph.tosses_coins() => NodeId(PROCESSES),
-        _ => NodeId(0),
-    };
-    let name_width = metrics::text_width(&message_name(NodeId(1), longest_sender), SMALL.font);
-    let pending_width = name_width + if area.is_narrow() { 25.0 } else { 44.0 };
-    let (above, queue) = area.split_top(area.h - oldest::height(picture, area));
-    let [body, axis] = above.inset(4.0, 2.0).rows([Share(1.0), Fixed(20.0)], 3.0);
-    let [body, pending] = body.columns([Share(1.0), Fixed(pending_width)], gap);
-    let bands = Bands::draw(picture, scene, body, area.w, false);
-    let (now_x, first_x) = (body.right() - radius * 1.4, bands.field.x + radius * 1.9);
-    let earlier = ((now_x - first_x) / pitch_min).max(1.0).floor();
-    let view = PathView { picture, bands, now_x, pitch: (now_x - first_x) / earlier, radius };
-    // Pending deliveries come first among the hits, so that the number keys reach them.
-    view.draw_pending(scene, pending, &current.branches);
-    let columns = view.columns(earlier as u32, scene.glide.steps);
-    scene.clip(Rect { h: axis.bottom() - body.y, ..view.bands.field }, |scene| {
-        view.draw_path(scene, &columns, axis);
-    });
-    let axis_title = Rect { x: axis.x + 6.0, w: first_x - axis.x - 16.0, ..axis };
-    scene.fit_text(axis_title, &[tr!("Messages delivered"), tr!("Deliveries")], SMALL.muted());
-    if queue.h > 0.0 {
-        let (title, row) = queue.split_left(view.bands.field.x - queue.x);
-        let title = Rect { x: axis_title.x, w: title.right() - axis_title.x, ..title };
-        scene.fit_text(title, &[tr!("Oldest message")], SMALL.muted());
-        scene.clip(row, |scene| oldest::draw(picture.run, scene, row, (&columns, view.pitch)));
     }
+    if let Some(next) = view.place(motion.shown).filter(|_| motion.has_arrived()) {
+        let size = size.min(LABELLED - 1.0) * motion.effect.max(0.1);
+        draw_symbol(scene, next, picture.status(motion.shown), size, glyph::OPAQUE);
+    }
+    let Some(at) = current else { return };
+    view.draw_configuration(scene, motion.step, at);
+    let is_low = area.h < LOW;
+    if let Some(middle) = loop_middle {
+        let label = match (picture.is_endless(), is_low) {
+            (true, false) => tr!("same state: endless loop"),
+            (true, true) => tr!("Endless loop"),
+            (false, _) => tr!("same state"),
+        };
+        let at = middle.offset(0.0, if is_low { 0.0 } else { 13.0 });
+        view.draw_label(scene, at, label, TEXT.bold().token(Token::Red));
+    }
+    let status = picture.status(motion.step);
+    let label = match status.decided {
+        0 if picture.branches(motion.step).is_empty() => tr!("All wait forever"),
+        0 if is_low => return,
+        0 => tr!("run" => "now"),
+        BOTH_DECIDED => tr!("0 and 1 are decided"),
+        ZERO_DECIDED => tr!("0 is decided"),
+        _ => tr!("1 is decided"),
+    };
+    let rise = (size * 1.8).max(12.0) + 11.0;
+    let dy = if at.y - rise - 9.0 < area.y { rise } else { -rise };
+    view.draw_label(scene, at.offset(0.0, dy), label, TEXT.bold());
 }
 
 impl PathView<'_> {
-    /// Returns the step and the position of each configuration to draw, oldest first. The picture
-    /// has room for `earlier` configurations before the current one, and is `lag` steps behind.
-    fn columns(&self, earlier: u32, lag: f32) -> Vec<(u32, Point)> {
-        let (now, trail) = (self.picture.snapshot.step, &self.picture.snapshot.trail);
-        let column = |step: u32, age: f32| {
-            let band = self.bands.of(trail[step as usize]);
-            (step, Point::new(self.now_x - self.pitch * age, band.center().y))
-        };
-        let moving = |step| column(step, (now - step) as f32 - lag);
-        let first = now.saturating_sub(earlier);
-        // The configuration in which the outcome was last open stays in the first column. The one
-        // that settled it stays in the second, unless the current one needs that column.
-        match trail.iter().rposition(|valency| *valency == Valency::Bivalent) {
-            Some(last_open) if (last_open as u32) < first => {
-                let count = earlier.min(2);
-                let kept =
-                    (0..count).map(|it| column(last_open as u32 + it, (earlier - it) as f32));
-                kept.chain((first + count..=now).map(moving)).collect()
-            }
-            _ => (first.saturating_sub(1)..=now).map(moving).collect(),
-        }
+    /// Returns the position of a step's configuration, if it is visible.
+    fn place(&self, step: u32) -> Option<Point> {
+        let column = self.columns.of_step[step as usize];
+        let slot = self.columns.slot(column)?;
+        let earlier = self.before.slot(column).unwrap_or(slot);
+        let slot = earlier + (slot - earlier) * self.picture.motion.effect;
+        let band = self.bands.of(self.picture.status(step).valency);
+        Some(Point::new(band.x + self.pitch * (slot + 0.5), band.center().y))
     }
 
-    /// Returns the radius of a configuration. A diamond is larger, because its label is longer.
-    fn radius_of(&self, valency: Valency) -> f32 {
-        if valency == Valency::Bivalent { self.radius } else { (self.radius * 0.68).max(13.0) }
-    }
-
-    fn draw_path(&self, scene: &mut Scene, columns: &[(u32, Point)], axis: Rect) {
-        let (now, field) = (self.picture.snapshot.step, self.bands.field);
-        let first_hit = scene.hits.len();
-        for pair in columns.windows(2) {
-            self.draw_delivery(scene, pair[0], pair[1]);
-        }
-        for &(step, at) in columns.iter().filter(|(_, at)| at.x > field.x - self.radius) {
-            let status = self.picture.status(step);
-            if status.valency == Valency::Bivalent && status.decided == 0 {
-                self.draw_exit(scene, (step, at), Valency::Zero);
-                self.draw_exit(scene, (step, at), Valency::One);
-            }
-            let radius = self.radius_of(status.valency);
-            draw_node(scene, at, status, radius);
-            let label = text::after(step, &text::status(status));
-            let reach = radius * glyph::DIAMOND_SCALE;
-            let target = BivalenceTarget::Configuration(step);
-            scene.add_hit(Hit::new(target, label, Rect::around(at, reach, reach)));
-            let style = if step == now { SMALL.bold() } else { SMALL.muted() };
-            scene.text_middle(Point::new(at.x, axis.center().y), step.to_string(), style.middle());
-            self.draw_notes(scene, (step, at), status);
-        }
-        // An object that glides out of the field can no longer be pointed at.
-        let mut hits = scene.hits.split_off(first_hit);
-        hits.retain(|hit| field.contains(hit.rect.center()));
-        scene.hits.append(&mut hits);
-    }
-
-    /// Names the start of the run, and a decision after which the run continues.
-    fn draw_notes(&self, scene: &mut Scene, (step, at): (u32, Point), status: ConfigStatus) {
-        let (band, style) = (self.bands.of(status.valency), TextStyle::new(self.bands.text_size));
-        let left = Rect { w: at.x - self.radius * 1.5 - band.x, ..band };
-        if step == 0 && left.w > self.pitch * 0.9 {
-            let inputs = text::inputs(self.picture.run.inputs);
-            let start = tr!("inputs {inputs}");
-            let room = left.centered(left.w, style.font.line_height() * 3.0);
-            scene.fit_text(room, &[&start, tr!("run" => "Start")], style.end());
-        }
-        let continues = |level: &Level| level.step == step && !level.branches.is_empty();
-        if let Some(label) = decision(status)
-            && self.picture.snapshot.levels.last().is_some_and(continues)
-        {
-            let y = match status.valency {
-                Valency::Zero if band.h < self.radius * 5.0 => band.bottom() + 11.0,
-                Valency::One if band.h < self.radius * 5.0 => band.y - 11.0,
-                _ => at.y + self.radius * glyph::DIAMOND_SCALE + 12.0,
+    /// Draws each arrow once, as its latest delivery. Returns the middle of the latest arrow back.
+    fn draw_deliveries(&self, scene: &mut Scene) -> Option<Point> {
+        let (motion, mut drawn, mut loop_middle) = (self.picture.motion, Vec::new(), None);
+        for step in (1..=motion.shown).rev() {
+            let pair = [step - 1, step].map(|it| self.columns.of_step[it as usize]);
+            let Some(to) = self.place(step).filter(|_| !drawn.contains(&pair)) else { continue };
+            let chooser = self.picture.run.turns[step as usize - 1].by;
+            let (style, is_growing) = (taken_style(chooser), step > motion.step);
+            drawn.extend((!is_growing).then_some(pair));
+            let Some(from) = self.place(step - 1) else {
+                scene.line(to.offset(-self.pitch * 0.7, 0.0), to, style.dotted());
+                continue;
             };
-            scene.text_middle(Point::new(at.x + self.radius * 1.3, y), label, style.bold().end());
+            let mut route = vec![from, to];
+            // An arrow that skips columns goes around them: below if it leads back, or else above.
+            if pair[1] != pair[0] + 1 && (from.y - to.y).abs() < 1.0 {
+                let depth = (self.bands.of(Valency::Bivalent).h * 0.36).min(58.0);
+                let dy = if pair[1] < pair[0] { depth } else { -depth };
+                route = vec![from, from.offset(0.0, dy), to.offset(0.0, dy), to];
+                if pair[1] < pair[0] && !is_growing {
+                    loop_middle.get_or_insert(route[1].lerp(route[2], 0.5));
+                    let inside = Rect::new(to.x, to.y, from.x - to.x, depth);
+                    scene.rect(inside, 0.0, Style::fill(Token::Red).alpha(TINT));
+                }
+            }
+            let middle = route.len() / 2;
+            let line = (route[middle - 1], route[middle]);
+            let label = tr!("Delivery {step}");
+            let hit =
+                Hit::pointer_only(BivalenceTarget::Turn(step), label, Rect::around(to, 4.0, 4.0));
+            let symbol = if chooser == Chooser::Random { "drawn" } else { "taken" };
+            scene.add_hit(hit.along(line.0, line.1).symbol(symbol));
+            self.draw_arrow(scene, route, if is_growing { motion.effect } else { 1.0 }, style);
+        }
+        loop_middle
+    }
+
+    /// Draws the first `share` of an arrow along a route between two configurations.
+    fn draw_arrow(&self, scene: &mut Scene, mut route: Vec<Point>, share: f32, style: Style) {
+        let (last, gap) = (route.len() - 1, self.size * glyph::DIAMOND_SCALE);
+        route[0] = route[0].toward(route[1], gap);
+        route[last] = route[last].toward(route[last - 1], gap);
+        let mut left = share * route.windows(2).map(|it| it[0].distance(it[1])).sum::<f32>();
+        for leg in route.windows(2).take_while(|_| share > 0.0) {
+            let length = leg[0].distance(leg[1]);
+            if left <= length + 0.1 {
+                let (tip, head) = (leg[0].toward(leg[1], left), (self.size * 0.55).min(5.0));
+                scene.line(leg[0], tip.toward(leg[0], head.min(left)), style);
+                let fill = Style::fill(style.stroke.unwrap_or(Token::Gray));
+                return scene.arrow_head(leg[0].toward(leg[1], -1.0), tip, head, fill);
+            }
+            scene.line(leg[0], leg[1], style);
+            left -= length;
         }
     }
 
-    /// Draws the arrow between two configurations. It is dotted if it skips deliveries.
-    fn draw_delivery(&self, scene: &mut Scene, (before, from): (u32, Point), next: (u32, Point)) {
-        let (step, to) = next;
-        let turn = &self.picture.run.turns[step as usize - 1];
-        let radius = self.radius_of(self.picture.status(step).valency);
-        let (line, tip) = (taken_style(turn.by), to.toward(from, radius * 1.25));
-        let (token, width) = (line.stroke.unwrap_or(Token::Red), 2.0 + self.radius / 12.0);
-        let line = if step > before + 1 { line.dotted() } else { Style { width, ..line } };
-        scene.line(from, tip.toward(from, width * 2.0), line);
-        scene.arrow_head(from, tip, width * 1.7, Style::fill(token));
-        let is_level = (from.y - to.y).abs() < 1.0;
-        if is_level && step == before + 1 && from.x > self.bands.field.x {
-            // A long name rises until it clears the diamonds.
-            let name = message_name(turn.delivery.to, turn.delivery.from);
-            let margin = (self.pitch - metrics::text_width(&name, SMALL.font)) / 2.0;
-            let bottom = from.y - (radius * 1.3 - margin).max(radius * 0.4).min(radius * 0.9);
-            let room = Rect::new(from.x, bottom - 16.0, self.pitch, 16.0);
-            let short = suspected(turn.delivery.from).map_or("", |_| tr!("suspicion"));
-            scene.fit_text(room, &[&name, short], SMALL.middle().token(token));
+    fn draw_configuration(&self, scene: &mut Scene, step: u32, at: Point) {
+        let (status, is_current) = (self.picture.status(step), step == self.picture.motion.step);
+        if status.valency == Valency::Bivalent && status.decided == 0 {
+            self.draw_exit(scene, (step, at), Valency::Zero);
+            self.draw_exit(scene, (step, at), Valency::One);
         }
-        let label = tr!("Delivery {step}");
-        let hit =
-            Hit::pointer_only(BivalenceTarget::Turn(step), label, Rect::around(tip, 4.0, 4.0));
-        let symbol = if turn.by == Chooser::Random { "drawn" } else { "taken" };
-        scene.add_hit(hit.along(self.bands.field.nearest(from), tip).symbol(symbol));
+        let size = if is_current { (self.size * 1.4).max(LABELLED) } else { self.size };
+        draw_symbol(scene, at, status, size, if is_current { glyph::OPAQUE } else { EARLIER });
+        let label = text::after(step, &text::status(status));
+        let rect = Rect::around(at, (self.pitch / 2.0).min(18.0), size.max(12.0));
+        scene.add_hit(Hit::new(BivalenceTarget::Configuration(step), label, rect));
     }
 
     /// Draws the shortest branch from a bivalent configuration to one with the given valency.
     fn draw_exit(&self, scene: &mut Scene, (step, from): (u32, Point), valency: Valency) {
-        let Picture { state_graph, run, .. } = self.picture;
-        let Some((length, state)) = state_graph.nearest(run.state(step), valency) else { return };
+        let Picture { state_graph, run, motion, .. } = *self.picture;
+        let is_current = step == motion.step;
+        let is_taken = step < motion.shown && self.picture.status(step + 1).valency == valency;
+        let exit = if is_current {
+            state_graph.nearest(run.state(step), valency)
+        } else {
+            let mut edges = state_graph.search().graph().actions(run.state(step));
+            edges
+                .find(|it| {
+                    it.by.acting_process().is_some() && state_graph.valency(it.to) == valency
+                })
+                .map(|edge| (1, edge.to))
+        };
+        let Some((length, state)) = exit.filter(|_| !is_taken) else { return };
         let to = Point::new(from.x, self.bands.of(valency).center().y);
-        let radius = self.radius_of(valency);
-        let tip = to.toward(from, radius * glyph::DIAMOND_SCALE);
-        scene.line(from, tip.toward(from, 4.0), if length > 1 { EXIT.dotted() } else { EXIT });
-        scene.arrow_head(from, tip, 4.5, Style::fill(Token::Gray));
+        let size = match self.pitch {
+            _ if is_current => (self.size * 1.4).max(LABELLED),
+            26.0.. => LABELLED,
+            _ => self.size,
+        };
+        let colour = glyph::of(valency).1;
+        let style = match length {
+            1 if is_current => Style::stroke(colour, 3.0),
+            1 => EXIT.alpha(EARLIER),
+            _ => EXIT.dotted(),
+        };
+        let end = to.toward(from, size - self.size);
+        self.draw_arrow(scene, vec![from, end], 1.0, style);
+        if is_current && self.picture.supposed_valency(scene) == Some(valency) {
+            let style = Style::stroke(colour, 2.5).dashed();
+            scene.circle(from.lerp(to, motion.choice), size + 3.0, style);
+        }
         let label = text::after(length, text::possible_decisions(valency));
-        let hit = Hit::pointer_only(BivalenceTarget::Trail, label, Rect::around(tip, 4.0, 4.0));
-        scene.add_hit(hit.along(from, tip).symbol("avoided"));
-        draw_node(scene, to, state_graph.status(state), radius);
+        let hit = Hit::pointer_only(BivalenceTarget::Trail, label, Rect::around(end, 4.0, 4.0));
+        scene.add_hit(hit.along(from, end).symbol("avoided"));
+        draw_symbol(scene, to, state_graph.status(state), size, glyph::OPAQUE);
     }
 
-    /// Returns the top of each pending delivery's row, as near as possible to the band that it
-    /// leads to.
-    fn pending_rows(&self, area: Rect, branches: &[Branch], height: f32) -> Vec<f32> {
-        let mut order: Vec<usize> = (0..branches.len()).collect();
-        let valency = |index: usize| branches[index].status.valency;
-        machine::sort_by_key(&mut order, |index| band_of(valency(*index)));
-        let (mut rows, mut free, mut remaining) = (vec![0.0; order.len()], area.y, order.len());
-        for group in order.chunk_by(|a, b| valency(*a) == valency(*b)) {
-            let middle = self.bands.of(valency(group[0])).center().y;
-            let top = middle - height * group.len() as f32 / 2.0;
-            free = top.min(area.bottom() - height * remaining as f32).max(free);
-            for index in group {
-                rows[*index] = free;
-                free += height;
-            }
-            remaining -= group.len();
-        }
-        rows
-    }
-
-    /// Draws the deliveries that can happen next, each with the valency that it leads to.
-    fn draw_pending(&self, scene: &mut Scene, area: Rect, branches: &[Branch]) {
-        let status = self.picture.status(self.picture.snapshot.step);
-        let band = self.bands.of(status.valency);
-        let from = Point::new(self.now_x + self.radius, band.center().y);
-        if branches.is_empty() {
-            let room = Rect { y: band.y, h: band.h, ..area };
-            scene.fit_text(
-                room,
-                &[decision(status).unwrap_or(tr!("All wait forever"))],
-                SMALL.bold(),
-            );
-            return;
-        }
-        let (title, area) = area.split_top(22.0);
-        let height = (area.h / branches.len() as f32).min(PENDING_ROW_MAX).min(area.w * 0.38);
-        let rows = self.pending_rows(area, branches, height);
-        let y = rows.iter().fold(area.bottom(), |top, y| top.min(*y)) - title.h;
-        scene.fit_text(
-            Rect { y, h: 16.0, ..title },
-            &[tr!("Next message"), tr!("message" => "Next")],
-            SMALL.bold().middle(),
-        );
-        let Picture { run, snapshot, is_users_turn, .. } = self.picture;
-        let next = run.turns.get(snapshot.step as usize);
-        let pick = next.filter(|turn| turn.by == Chooser::Adversary && !is_users_turn);
-        for (branch, y) in branches.iter().zip(rows) {
-            let row = Rect { y, h: height, ..area };
-            let (to, card) = (Point::new(row.x, row.center().y), row.inset(0.0, 1.5));
-            let is_picked =
-                pick.is_some_and(|turn| (turn.delivery.to, turn.delivery.from) == branch.pair());
-            scene.line(from, to, if is_picked { taken_style(Chooser::Adversary) } else { PENDING });
-            if is_picked {
-                scene.rect(card, 6.0, taken_style(Chooser::Adversary));
-            }
-            scene.rect(card, 6.0, Style::fill(glyph::of(branch.status.valency).1).alpha(TINT));
-            let (mark, name) = card.split_left(if scene.is_narrow() { 20.0 } else { 32.0 });
-            draw_node(scene, mark.center(), branch.status, mark.w * 0.26);
-            scene.fit_text(name, &[&message_name(branch.delivery.to, branch.delivery.from)], SMALL);
-            let (receiver, sender) = branch.pair();
-            let target = BivalenceTarget::Pending(Deliverable(receiver, sender));
-            let label = text::pending(branch);
-            let line = Hit::pointer_only(target, &*label, Rect::around(to, 4.0, 4.0));
-            scene.add_hit(line.along(from, to).symbol("pending"));
-            scene.add_hit(Hit::new(target, label, row));
+    /// Writes a label on a plate, which hides the arrows behind it.
+    fn draw_label(&self, scene: &mut Scene, mut at: Point, label: &str, style: TextStyle) {
+        let (style, field) = (style.middle(), self.bands.field);
+        let half = extent(at, label, style).w / 2.0 + 4.0;
+        at.x = at.x.max(field.x + half).min(field.right() - half);
+        let plate = Rect::around(at, half, 8.5);
+        if is_free(scene, plate) {
+            scene.rect(plate, 6.0, Style::fill(Token::Surface));
+            scene.text_middle(at, label, style);
         }
     }
 }
 
-/// Draws a configuration, with the values that can still be decided if it is large enough.
-pub fn draw_node(scene: &mut Scene, at: Point, status: ConfigStatus, radius: f32) {
+/// Draws a configuration. A univalent one shows its value if it is large enough.
+fn draw_symbol(scene: &mut Scene, at: Point, status: ConfigStatus, size: f32, alpha: u8) {
     let (shape, token, label) = glyph::of(status.valency);
     if status.decided != 0 {
-        scene.circle(at, radius * glyph::DIAMOND_SCALE, glyph::DECIDED);
+        scene.circle(at, size * 1.4, glyph::DECIDED);
     }
-    let is_diamond = shape == Shape::Diamond;
-    let size = if is_diamond { radius } else { radius * glyph::NON_DIAMOND_SCALE };
-    // Dark digits need a pale ground.
-    let is_hollow = !is_diamond && radius >= 13.0;
-    let hollow = Style::stroke(token, 3.0).filled(Token::Surface);
-    scene.mark(at, shape, size, if is_hollow { hollow } else { Style::fill(token) });
-    if radius >= 13.0 {
-        let style = TextStyle::new(if scene.width > 800.0 { 15.0 } else { 13.0 }).bold().middle();
-        let ink = if is_hollow { Token::Ink } else { tokens::text_on(token) };
-        scene.text_middle(
-            at,
-            if is_diamond && radius >= 24.0 { tr!("0 or 1") } else { label },
-            style.token(ink),
-        );
+    if shape == Shape::Diamond || size < LABELLED {
+        scene.mark(at, shape, size, Style::fill(token).alpha(alpha));
+    } else {
+        scene.mark(at, shape, size, Style::stroke(token, 2.25).filled(Token::Surface));
+        scene.text_middle(at, label, TEXT.bold().middle());
     }
-    let (symbol, reach) = (glyph::symbol_id(status), radius * glyph::DIAMOND_SCALE);
-    let rect = Rect::around(at, reach, reach);
+    let (symbol, rect) = (glyph::symbol_id(status), Rect::around(at, size, size));
     let hit = Hit::pointer_only(BivalenceTarget::Valency(symbol), text::status(status), rect);
     scene.add_hit(hit.symbol(symbol));
 }

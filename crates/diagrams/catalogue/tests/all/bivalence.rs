@@ -7,7 +7,7 @@ use figure::Figure;
 use figure::{Action, Entry, Frame, Report, VerdictStatus};
 use machine::Time;
 use params::Link;
-use scene::{Glide, Item, Scene, Target};
+use scene::{Item, Scene, Target};
 
 /// Returns the log lines of the deliveries since the last call, without those of verdict changes.
 fn deliveries(figure: &mut Figure) -> Vec<String> {
@@ -228,16 +228,21 @@ fn every_protocol_draws_in_every_view_at_every_step() {
 }
 
 #[test]
-fn the_main_picture_shows_both_univalent_successors_of_each_bivalent_configuration() {
+fn the_main_picture_shows_both_univalent_successors_of_the_current_configuration() {
     let mut figure = computed("bivalence");
-    figure.seek(Time::s(12));
-    for (size, expected) in SIZES.into_iter().zip([5, 4, 2]) {
-        let hits = draw(&mut figure, 0, size).hits;
-        let count = |symbol: &str, suffix: &str| {
-            hits.iter().filter(|hit| hit.symbol == symbol && hit.label.ends_with(suffix)).count()
-        };
-        let exits = ["only 0 possible", "only 1 possible"].map(|label| count("avoided", label));
-        assert_eq!((count("taken", ""), exits), (expected, [expected; 2]), "{size:?}");
+    // Earlier configurations keep the exits that one delivery would take, which all lead to 0.
+    for (step, earlier_exits) in [(0, 0), (12, 5)] {
+        figure.seek(Time::s(step as u64));
+        for size in SIZES {
+            let hits = draw(&mut figure, 0, size).hits;
+            let count = |symbol: &str, suffix: &str| {
+                hits.iter()
+                    .filter(|hit| hit.symbol == symbol && hit.label.ends_with(suffix))
+                    .count()
+            };
+            let exits = ["only 0 possible", "only 1 possible"].map(|label| count("avoided", label));
+            assert_eq!((count("taken", ""), exits), (step, [earlier_exits + 1, 1]), "{size:?}");
+        }
     }
     assert_eq!(figure.menu(&Target::default()).len(), 2);
     let menu = figure.menu(&Target::parse("at:12"));
@@ -256,22 +261,6 @@ fn the_bands_keep_their_size_while_the_run_leaves_the_bivalent_one() {
     }
     bands.dedup();
     assert_eq!(bands.iter().map(Vec::len).collect::<Vec<_>>(), [4], "the ground and three bands");
-}
-
-#[test]
-fn a_glide_starts_at_the_previous_step_and_only_the_player_sets_it() {
-    let mut figure = computed("bivalence");
-    let mut x = |at: Time, steps: f32| {
-        let mut scene = Scene { glide: Glide { steps, change: 0.0 }, ..Scene::default() };
-        figure.seek(at);
-        figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
-        assert_eq!(scene.validate(), Ok(()));
-        scene.hits.iter().find(|hit| hit.target.as_str() == "at:9").expect("a state").rect.x as i32
-    };
-    let [before, after] = [10, 11].map(|step| x(Time::s(step), 0.0));
-    assert_eq!([x(Time::s(11), 1.0), x(Time::s(10), -1.0)], [before, after]);
-    assert!((after + 1..before).contains(&x(Time::s(11), 0.5)));
-    assert_eq!(x(Time::ms(10_500), 0.0), before, "a link's moment shows a whole step");
 }
 
 #[test]

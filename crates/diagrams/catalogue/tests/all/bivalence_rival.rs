@@ -1,5 +1,5 @@
-//! The two puzzles of the FLP proof with every painting, and the oldest message below the
-//! adversary's path.
+//! The two puzzles of the FLP proof with every painting, and the oldest message in the main
+//! picture.
 
 use crate::first_screen::draw;
 use crate::helpers::{amount, run, status};
@@ -161,24 +161,26 @@ fn clicks_cycle_through_the_paints_that_a_puzzle_allows() {
 #[test]
 fn the_oldest_message_waits_and_then_arrives() {
     let mut figure = run("bivalence?len=12");
-    let mut cards = Vec::new();
-    for step in 0..=12 {
-        figure.seek(Time::s(step));
+    let mut line = |ms| {
+        figure.seek(Time::ms(ms));
         let scene = picture(&mut figure, "path", (700.0, 360.0));
-        let shown = texts(&scene);
-        cards.push(shown[shown.len() - 2..].join(" "));
-    }
+        let line = texts(&scene).into_iter().find_map(|it| it.strip_prefix("Oldest message: "));
+        line.expect("the oldest message").to_owned()
+    };
+    assert_eq!(line(5_000), "p1 to p3 has waited 4 deliveries");
+    let lines: Vec<_> = (0..12).map(|step| line(step * 1_000 + 800)).collect();
     // The first deliveries are p3 to p1, p1 to p2, and p2 to p3, which overtakes p1 to p3.
-    let first = ["p1 to p2 waits", "p1 to p2 waits", "p1 to p2 arrives", "p1 to p3 arrives late"];
-    assert_eq!(cards[..4], first);
-    for (step, pair) in (1..).zip(cards.windows(2)) {
+    let first =
+        ["p1 to p2 has waited 0 deliveries", "p1 to p2 has arrived", "p1 to p3 arrives late"];
+    assert_eq!(lines[..3], first);
+    for (step, pair) in (2..).zip(lines.windows(2)) {
         let (message, progress) = pair[1].split_at("p1 to p2".len());
-        assert!(!pair[0].ends_with("waits") || pair[0].starts_with(message), "{cards:?}");
+        assert!(!pair[0].contains("waited") || pair[0].starts_with(message), "{lines:?}");
         let delivery = figure.describe(&Target::parse(&format!("turn:{step}"))).expect("a turn");
         let is_delivered = delivery.contains(&message.replace("to", "→"));
-        assert_eq!(progress == " arrives", is_delivered, "{step}: {cards:?}");
+        assert_eq!(progress == " has arrived", is_delivered, "{step}: {lines:?}");
     }
-    assert!(cards.windows(4).all(|it| it.iter().any(|card| card.contains("arrives"))), "{cards:?}");
+    assert!(lines.windows(4).all(|it| it.iter().any(|line| line.contains("arrive"))), "{lines:?}");
     for keys in ["order=BA,CB", "coin=common", "inputs=111"] {
         let scene = picture(&mut run(&format!("bivalence?{keys}")), "path", (700.0, 360.0));
         assert!(!texts(&scene).concat().contains("Oldest"), "{keys}");
