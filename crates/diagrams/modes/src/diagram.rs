@@ -12,7 +12,10 @@ use super::periods::{self, MODE_IDS, ModePeriod, NORMAL, ResponseCounts};
 use super::{ENTRY, draw, narration};
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::sketch::{Detail, Sketch};
-use figure::{Claim, Cue, Entry, Frame, MenuItem, Metric, Outcome, Verdict, VerdictStatus};
+use figure::{
+    Claim, Cue, Entry, Frame, MenuItem, Metric, Outcome, TextAlternative, Verdict, VerdictStatus,
+    sentences,
+};
 use i18n::{tr, translate};
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::dynamo::{self, Dynamo};
@@ -107,7 +110,7 @@ impl ClusterDiagram for OperatingModes {
             clocks: Vec::new(),
             // Clients start after three of Raft's shortest election timeouts.
             begin: params.network.latency * 21,
-            has_initial_write: false,
+            has_initial_write: params.is_stored,
             length: params.length,
             seed: params.seed,
         }
@@ -115,6 +118,18 @@ impl ClusterDiagram for OperatingModes {
 
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         draw::draw(&mut context, frame, scene);
+    }
+
+    fn extend_text_alternative(at: ClusterAt<'_, Self>, table: &mut TextAlternative) {
+        let current = periods::current(&at.report);
+        for mode in Mode::ALL.map(|it| it as usize) {
+            let members = periods::members(&current, mode);
+            if !members.is_empty() {
+                let (names, mode) = (at.report.group(members), periods::mode_name(mode));
+                let text = tr!("{names} is in {mode}." | "{names} are in {mode}." % members.len());
+                table.caption = sentences(&table.caption, &text);
+            }
+        }
     }
 
     fn sketch(at: ClusterAt<'_, Self>, detail: Detail) -> Option<Sketch> {

@@ -7,6 +7,7 @@
 
 mod board;
 mod promises;
+mod stage;
 mod state_machine;
 mod timeline;
 
@@ -44,10 +45,10 @@ pub const SYMBOLS: &[LegendSymbol] = &[
         tr!(const "floor: degraded on all sides, because none has a majority"),
         |scene| draw_mode_bar(scene, LEGEND_BAR, FLOOR, false),
     ),
-    symbol("wrong", tr!(const "hatched bar or dashed ring: in the wrong mode"), |scene| {
+    symbol("wrong", tr!(const "hatched bar: in the wrong mode"), |scene| {
         draw_mode_bar(scene, LEGEND_BAR, NORMAL, true);
     }),
-    symbol("truth", tr!(const "red bar or ring: in fact unable to reach a majority"), |scene| {
+    symbol("truth", tr!(const "red bar: in fact unable to reach a majority"), |scene| {
         bars::draw_box(scene, LEGEND_BAR, Token::Red);
     }),
     symbol(
@@ -57,6 +58,13 @@ pub const SYMBOLS: &[LegendSymbol] = &[
             for mode in [NORMAL, DEGRADED, RECOVERY] {
                 draw_mode_bar(scene, LEGEND_BAR.column(mode, 3, 0.0), mode, false);
             }
+        },
+    ),
+    symbol(
+        "timeout",
+        tr!(const "time until a replica degrades, unless heartbeats arrive"),
+        |scene| {
+            diagram_kit::cast::timer(scene, (MIDDLE, 2.0), 0.7, Token::Gray);
         },
     ),
     symbol("news", tr!(const "time left until a peer's last heartbeat times out"), |scene| {
@@ -69,6 +77,8 @@ pub const SYMBOLS: &[LegendSymbol] = &[
 
 const LEGEND_BAR: Rect =
     Rect { x: 2.0, y: 3.0, w: LEGEND_SAMPLE_SIZE.0 - 4.0, h: LEGEND_SAMPLE_SIZE.1 - 6.0 };
+/// The smallest width that has room for the state machine beside the run.
+const BESIDE_WIDTH_MIN: f32 = 560.0;
 /// The shortest period that a timeline shows without zooming.
 const WINDOW_MIN: Time = Time::s(3);
 
@@ -117,7 +127,7 @@ pub fn draw(context: &mut DrawContext<'_, OperatingModes>, frame: Frame, scene: 
     context.monitor.draw_view(context.run, shared, scene);
 }
 
-/// The data that the state machine and the timelines draw.
+/// The data that the main picture and the timelines draw.
 struct Picture<'a> {
     params: &'a Params,
     run: &'a Run<<OperatingModes as ClusterDiagram>::Store>,
@@ -128,6 +138,8 @@ struct Picture<'a> {
     whole_run: ClusterReport<'a>,
     /// The periods up to the playhead.
     periods: Vec<ModePeriod>,
+    /// The state of each replica at the playhead.
+    current: Vec<ModePeriod>,
     /// The changes of mode in the whole run.
     changes: Vec<ModeChange>,
 }
@@ -139,13 +151,8 @@ impl<'a> Picture<'a> {
             [run.playhead().now(), Time::MAX].map(|at| monitor.report(run, at));
         let (periods, changes) =
             (periods::of_replicas(&report), whole_run.mode_changes().collect());
-        Self { params, run, monitor, report, whole_run, periods, changes }
-    }
-
-    /// Returns a replica's mode at any time in the run.
-    fn mode_at(&self, server: NodeId, at: Time) -> Mode {
-        let past = &self.changes[..self.changes.partition_point(|(time, ..)| *time <= at)];
-        past.iter().rfind(|(_, node, ..)| *node == server).map_or(Mode::Target, |change| change.2)
+        let current = periods::current(&report);
+        Self { params, run, monitor, report, whole_run, periods, current, changes }
     }
 
     /// Returns the zoomed `length`, limited to the length of the run.
@@ -165,16 +172,22 @@ impl<'a> Picture<'a> {
         (from, from + length)
     }
 
-    /// Draws the state machine above the timeline of one replica.
+    /// Draws the run and the state machine, above the timeline of one replica.
     fn draw_main(&self, area: Rect, zoom: f32, scene: &mut Scene) {
-        let area = area.inset(0.0, 4.0);
-        let (margin, share, gap) =
-            if area.is_narrow() { (8.0, 0.625, 0.01) } else { (20.0, 0.6, 0.035) };
-        let [top, bottom] =
-            area.inset(margin, 2.0).rows([Fixed(share * area.h), Share(1.0)], area.h * gap);
-        state_machine::draw(self, top, scene);
+        let is_beside = area.w >= BESIDE_WIDTH_MIN;
+        let area = if is_beside { area.inset(8.0, 6.0) } else { area.inset(3.0, 2.0) };
+        let strip_height = Fixed((area.h * 0.24).clamp(84.0, 120.0));
+        let [top, strip] = area.rows([Share(1.0), strip_height], area.h * 0.01);
+        let [run, machine] = if is_beside {
+            top.columns([Share(1.0), Fixed((area.w * 0.28).clamp(204.0, 280.0))], 4.0)
+        } else {
+            top.rows([Share(1.0), Fixed(state_machine::ROW_HEIGHT)], 2.0)
+        };
         let window = self.window(self.zoomed(self.params.detection * 3, zoom));
-        timeline::draw_followed(self, bottom.inset(-4.0, 0.0), window, scene);
+        let followed = timeline::followed(self, window.0);
+        state_machine::draw(self, (machine, is_beside), followed, scene);
+        stage::draw(self, run, followed, scene);
+        timeline::draw_followed(self, strip, followed, window, scene);
     }
 
     /// Draws the timeline of all replicas.

@@ -14,7 +14,7 @@
 //! - `params` declares the parameters.
 //! - `periods` divides the run into periods per mode and counts the responses in each mode.
 //! - `reason` answers "Why?".
-//! - `draw` draws the state machine, the timelines, the promises and the operator's dashboard.
+//! - `draw` draws the run, the state machine, the timelines, the promises and the dashboard.
 //! - `target` lists the objects that a user can point at.
 //! - `overload` is a second system: one server whose clients can overload it with retries.
 //! - `systems` passes each call to the chosen system.

@@ -32,7 +32,7 @@ pub fn measure(params: &Params) -> Measure {
         time("false-alarms", tr!(const "false alarms"), Token::Red),
         time("late", tr!(const "late reactions"), Token::Gray),
     ];
-    let parts = [("late", tr!(const "late in total")), ("false-alarms", tr!(const "false alarms"))];
+    let parts = [("late", tr!(const "late")), ("false-alarms", tr!(const "false alarms"))];
     let plot = Plot::lines(tr!(const "wrong mode"), &parts).note(tr!(
         const "Averages of other runs, summed over replicas. A false alarm ends as recovery begins."
     ));

@@ -4,6 +4,8 @@
 //! mode and `Mode::Minority` is degraded mode. Circuit breakers use the same type: `Target` is
 //! closed, `Minority` is open, and `Recovery` is half-open.
 
+mod messages;
+
 use super::diagram::{OperatingModes, duration_text, owners};
 use super::fault::{self, Fault};
 use super::params::Params;
@@ -14,6 +16,7 @@ use diagram_kit::remarks;
 use figure::{Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Ratio, Time};
+use protocols::store::client::{Op, Outcome};
 use protocols::store::modes::Mode;
 use protocols::store::reason::Obstacle;
 use store_kit::cluster::{
@@ -35,33 +38,122 @@ pub fn narrate(
 ) -> Vec<Cue> {
     let narrator = Narrator::new(run, report);
     let periods = periods::of_replicas(report);
-    let text = tr!("Replicas in normal mode exchange heartbeats.");
-    let mut cues =
-        vec![Cue::new(CueKind::Introduction, Time::ZERO, text).until(params.detection / 2)];
-    let changes = mode_changes(params, report, &periods);
+    let mut cues = introduction(params, &narrator, report);
+    let requested = request_cues::requested(&narrator, report);
+    let mut changes = mode_changes(params, report, &periods);
     // A fault's cue lasts until the first change of mode that follows within two timeouts.
     for fault in narrator.faults().into_iter().filter(|cue| !cue.is_outcome) {
-        let is_effect =
-            |change: &&Cue| fault.at < change.at && change.at <= fault.at + params.detection * 2;
-        let effect_time = changes.iter().find(is_effect).map_or(fault.at, |change| change.at);
-        cues.extend(unaware_cue(report, fault.at, effect_time));
+        let (at, latest) = (fault.at, fault.at + params.detection * 2);
+        let effect = changes.iter().map(|it| it.at).find(|it| at < *it && *it <= latest);
+        let effect_time = effect.unwrap_or(at);
+        let is_shown_by = |request: &&ClientOperation| {
+            (at..effect_time).contains(&request.invoked) && reads_unaware(&periods, report, request)
+        };
+        if !requested.iter().any(is_shown_by) {
+            cues.extend(unaware_cue(report, at, effect_time));
+        }
+        let fault = match fault.kind {
+            CueKind::Heal => messages::heal(report, fault, latest, &mut changes),
+            CueKind::Partition => fault.showing(messages::blocked_heartbeat(
+                report,
+                (at, at + params.detection / 2 + params.network.latency),
+            )),
+            _ => fault,
+        };
         cues.push(fault.until(effect_time));
     }
     cues.extend(changes);
     cues.extend(one_way_cues(params, report, &periods));
     cues.extend(breaker_cues(report));
     cues.extend(super::leaders::cues(&narrator, report));
-    let requested = request_cues::requested(&narrator, report);
     cues.extend(request_cues::steady_traffic(&narrator, &requested).into_iter().map(Cue::optional));
-    for operation in requested {
-        let request = request_cues::request(report, operation);
+    for &operation in &requested {
+        let repeated = requested.iter().find(|it| repeats(params, it, operation));
+        let request = request_cue(report, &periods, operation, repeated.and_then(|it| it.ended));
         let response = narrator.response(operation);
         cues.push(if response.is_some() { request } else { request.outcome() });
-        cues.extend(
-            response.map(|cue| with_fault_remark(params, report, &periods, operation, cue)),
-        );
+        // The cue of a repetition reports the timeout before it.
+        let response =
+            response.filter(|_| !requested.iter().any(|it| repeats(params, operation, it)));
+        // The remark about message loss covers the whole run so far, so one is enough.
+        let is_last = requested
+            .iter()
+            .all(|it| it.ended <= operation.ended || narrator.response(it).is_none());
+        cues.extend(response.map(|cue| match is_last || params.faults.crashes > 0 {
+            true => with_fault_remark(params, report, &periods, operation, cue),
+            false => cue,
+        }));
+    }
+    if params.is_stored {
+        close_gaps(params, &mut cues);
     }
     cues
+}
+
+/// Extends each change of mode to a cue that follows soon, so that the heartbeats keep their pace.
+fn close_gaps(params: &Params, cues: &mut [Cue]) {
+    let starts: Vec<Time> = cues.iter().map(|cue| cue.at).chain([params.length]).collect();
+    for cue in cues.iter_mut().filter(|it| matches!(it.kind, CueKind::Degraded | CueKind::Normal)) {
+        let next = starts.iter().copied().filter(|at| *at > cue.at).min();
+        cue.until = next.filter(|at| *at <= cue.at + params.detection * 2).unwrap_or(cue.until);
+    }
+}
+
+/// Returns the cue about heartbeats. After a calm preparation, it recurs to start the story.
+fn introduction(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport<'_>) -> Vec<Cue> {
+    let cue = |period @ (at, until): (Time, Time)| {
+        Cue::new(CueKind::Introduction, at, tr!("Replicas in normal mode exchange heartbeats."))
+            .until(until)
+            .about(NodeSet::first(report.servers()).iter().map(|id| report.actor(id)))
+            .showing(messages::first_heartbeat(report, period))
+    };
+    let story = narrator.story_start().and_then(|first_step| {
+        let stored = report.operations().first()?.ended?;
+        let faults = report.reachability_changes().filter(|at| *at > Time::ZERO);
+        let until =
+            faults.chain(report.mode_changes().map(|it| it.0)).fold(first_step.at, Time::min);
+        let at = until.saturating_sub(params.detection / 4 + params.network.latency).max(stored);
+        (at < until).then(|| cue((at, until)).starting_story())
+    });
+    [cue((Time::ZERO, params.detection / 2))].into_iter().chain(story).collect()
+}
+
+/// Returns true if a read goes to a replica that is cut off, and still in normal mode.
+fn reads_unaware(
+    periods: &[ModePeriod],
+    report: &ClusterReport<'_>,
+    read: &ClientOperation,
+) -> bool {
+    let server = report.receiver(read);
+    let mut unaware =
+        periods.iter().filter(|it| it.server == server && it.is_cut_off_in_normal_mode());
+    matches!(read.op, Op::Read(_)) && unaware.any(|it| (it.start..it.end).contains(&read.invoked))
+}
+
+/// Returns true if a client repeats the read `first` within a message delay of its timeout.
+fn repeats(params: &Params, first: &ClientOperation, second: &ClientOperation) -> bool {
+    let is_prompt = |at: Time| (at..=at + params.network.latency).contains(&second.invoked);
+    matches!((first.op, first.outcome), (Op::Read(_), Some(Outcome::Unknown)))
+        && (first.id.client, first.op) == (second.id.client, second.op)
+        && first.ended.is_some_and(is_prompt)
+}
+
+/// Returns the cue of a request. `timed_out` is the end of the read that it repeats.
+fn request_cue(
+    report: &ClusterReport<'_>,
+    periods: &[ModePeriod],
+    request: &ClientOperation,
+    timed_out: Option<Time>,
+) -> Cue {
+    let actors = [request.id.client, report.receiver(request)];
+    let [client, home] = actors.map(|id| report.name(id));
+    let mut cue = request_cues::request(report, request);
+    if let Some(at) = timed_out {
+        (cue.at, cue.text) = (at, tr!("{client} gets no answer, and asks {home} again."));
+    } else if reads_unaware(periods, report, request) {
+        cue.text = tr!("{client} asks {home}, which has not noticed yet.");
+    }
+    cue.about(actors.map(|id| report.actor(id))).showing(messages::of_request(report, request))
 }
 
 /// Returns the cues for the circuit breakers' changes of state.
@@ -91,7 +183,7 @@ fn breaker_cues(report: &ClusterReport<'_>) -> Vec<Cue> {
                 Cue::new(CueKind::BreakerTrial, at, text)
             }
         };
-        cues.push(cue.optional());
+        cues.push(cue.about([report.actor(server)]).optional());
     }
     cues
 }
@@ -175,7 +267,8 @@ fn one_way_cues(params: &Params, report: &ClusterReport<'_>, periods: &[ModePeri
             && !fault::is_paused(report, period)
         {
             let text = tr!("{name} does not notice the fault.", name = report.name(period.server));
-            let cue = Cue::new(CueKind::UnnoticedOneWay, at, text);
+            let cue =
+                Cue::new(CueKind::UnnoticedOneWay, at, text).about([report.actor(period.server)]);
             cues.push(cue.because(Some(one_way_cause(period, at))).outcome());
         }
     }
@@ -195,9 +288,10 @@ fn unaware_cue(report: &ClusterReport<'_>, from: Time, until: Time) -> Option<Cu
             && mode_at(report, server, at) == Mode::Target
             && !fault::paused(report, at, at).contains(server)
     });
-    let name = report.name(server.filter(|_| at > from)?);
+    let server = server.filter(|_| at > from)?;
+    let name = report.name(server);
     let text = tr!("{name} has not noticed yet.");
-    Some(Cue::new(CueKind::Unaware, at, text).until(until))
+    Some(Cue::new(CueKind::Unaware, at, text).until(until).about([report.actor(server)]))
 }
 
 /// The kinds of change that have their own sentence.
@@ -241,7 +335,10 @@ fn mode_changes(params: &Params, report: &ClusterReport<'_>, periods: &[ModePeri
         let mut cue =
             group_cue(params, report, group).until(group[group.len() - 1].at + Time::us(1));
         for &Change { at, server, heard, .. } in group {
-            cue = cue.stating(heard_fact(server, heard, at)).rests_on(at);
+            cue = cue
+                .stating(heard_fact(server, heard, at))
+                .rests_on(at)
+                .about([report.actor(server)]);
         }
         cue.is_outcome = group[0].transition != Transition::To(Mode::Recovery);
         cues.push(if cues.len() < CHANGES_REQUIRED { cue } else { cue.optional() });
@@ -274,9 +371,7 @@ fn group_cue(params: &Params, report: &ClusterReport<'_>, group: &[Change]) -> C
         let cause = match count {
             1 => describe_heard(params, report, (at, server, heard)),
             _ if hear_each_other => {
-                return tr!(
-                    "{names} enter degraded mode, after {timeout} of hearing only each other."
-                );
+                return tr!("{names} time out, and enter degraded mode.");
             }
             _ => tr!("Within their timeout of {timeout}, none of them has heard from a majority."),
         };
@@ -300,8 +395,8 @@ fn group_cue(params: &Params, report: &ClusterReport<'_>, group: &[Change]) -> C
         }
         Transition::To(Mode::Recovery) => (
             CueKind::Recovery,
-            tr!("{names} hears a majority again, and enters recovery mode."
-                | "{names} hear a majority again, and enter recovery mode." % count),
+            tr!("{names} hears a majority, and starts recovery."
+                | "{names} hear a majority, and start recovery." % count),
             "",
         ),
         Transition::To(Mode::Target) if params.catches_up => {

@@ -28,16 +28,6 @@ impl ReplicasOutcome<'_> {
         report
     }
 
-    /// Returns the latest time from `from` to `to` at which no replica is between two boxes, or else
-    /// the first such time after them.
-    fn still_time(&self, from: Time, to: Time) -> Time {
-        let changes: Vec<_> = self.whole_run().mode_changes().map(|(at, ..)| at).collect();
-        let Some(&next) = changes.iter().find(|at| **at > to) else { return to };
-        let arrived = changes.iter().rfind(|at| **at <= to).map_or(Time::ZERO, |at| *at + INSTANT);
-        let sets_off = next.saturating_sub(self.at.params.glide_time() + INSTANT);
-        Some(to.min(sets_off.max(arrived))).filter(|at| *at >= from).unwrap_or(next)
-    }
-
     /// Returns a time near the end of the state that the replica of `period` enters at `start`.
     fn late_in_state(&self, period: ModePeriod, start: Time) -> Option<Time> {
         let all = periods::of_replicas(&self.whole_run());
@@ -49,7 +39,10 @@ impl ReplicasOutcome<'_> {
                 && (it.mode, it.majority) == (first.mode, first.majority)
         };
         let state = own.take_while(is_same).last().unwrap_or(first);
-        Some(self.still_time(start, state.end.min(start + LINGER_MAX) - INSTANT))
+        let end = state.end.min(start + LINGER_MAX);
+        // The margin lets a reader's request at that time arrive in the same state.
+        let margin = (self.at.params.client_delay() * 5).min(end.saturating_sub(start) / 2);
+        Some(end - margin.max(INSTANT))
     }
 }
 
@@ -70,7 +63,7 @@ impl Outcome for ReplicasOutcome<'_> {
 
     fn moment(&self) -> Option<Time> {
         let report = &self.at.report;
-        let just_after = |at: Time| Some(self.still_time(at + INSTANT, at + INSTANT));
+        let just_after = |at: Time| Some(at + INSTANT);
         match self.finding {
             Finding::BrokenPromise(Some(index)) => just_after(report.operations()[index].ended?),
             Finding::Floor => {

@@ -12,7 +12,7 @@
 //! - `run` adds the playhead.
 //! - `report` derives the verdict, the metrics and the result from the samples.
 //! - `narration` narrates the samples and answers "Why?".
-//! - `draw` draws the samples.
+//! - `draw` draws the samples, and `waiting` follows one request through the queue.
 
 pub mod change;
 pub mod draw;
@@ -27,3 +27,4 @@ mod sample;
 mod simulation;
 #[cfg(feature = "files")]
 pub mod trace;
+mod waiting;

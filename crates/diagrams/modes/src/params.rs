@@ -99,15 +99,13 @@ params! {
             label "run length", group "Run", when ("system", "replicas");
         /// The seed of all random choices.
         "seed" seed: Seed = 7, label "seed", group "Run";
+        /// The first client writes the value 1 as soon as the clients start, and a sketch begins after that write. Later writes have the values 2, 3 and so on. It is an ordinary write, so let it finish before your own requests and faults.
+        "stored" is_stored: Switch = false, label "start with a stored value", group "Run",
+            when ("system", "replicas");
     }
 }
 
 impl Params {
-    /// Returns the time in which a replica moves to another box of the picture.
-    pub fn glide_time(&self) -> Time {
-        self.detection / 5
-    }
-
     /// Returns true if a replica returns from degraded mode directly to normal mode.
     pub fn skips_recovery(&self) -> bool {
         self.hold == Time::ZERO && !self.catches_up

@@ -7,7 +7,7 @@
 
 use super::params::Params;
 use i18n::tr;
-use machine::{NodeId, Time};
+use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::Outcome;
 use protocols::store::modes::Mode;
 use store_kit::cluster::ClusterReport;
@@ -257,6 +257,11 @@ pub fn current(report: &ClusterReport<'_>) -> Vec<ModePeriod> {
         now => starting_at(report, NodeId(server), now, mode_at(report, NodeId(server), now)),
     };
     (0..report.servers() as u8).map(state).collect()
+}
+
+/// Returns the running replicas whose `current` state has this mode.
+pub fn members(current: &[ModePeriod], mode: usize) -> NodeSet {
+    current.iter().filter(|it| it.is_up() && it.mode as usize == mode).map(|it| it.server).collect()
 }
 
 /// Returns true if a partition alone cut the replica off when the period began. Otherwise, a

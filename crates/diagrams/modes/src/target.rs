@@ -23,13 +23,15 @@ targets! {
         PeerTimer(ServerPair) = "news",
         /// The queue of the busy server.
         Queue = "queue",
+        /// The request that is last in that queue at a time in microseconds.
+        Waiting(u64) = "waiting",
         /// An outage of the busy server.
         Outage = "outage",
         /// A period in which the busy server's clients send no requests.
         Pause = "pause",
         /// The busy server's answers on their way to the clients.
         Answers = "answers",
-        /// A period in which the clients' circuit breaker is open.
+        /// A circuit breaker on a client's link, or a period in which the busy server's is open.
         Breaker = "breaker",
         /// The label of a curve, by id.
         Curve(&'a str) = "curve",

@@ -7,7 +7,7 @@ use crate::slider_helpers::{adjusted, apply_cure, means, sampled_run};
 use content::lessons;
 use machine::Time;
 use sampling::seeds;
-use scene::Item;
+use scene::{Item, Point, Rect, Scene};
 
 fn opening() -> &'static str {
     &lessons::of("modes").first_example().link
@@ -181,14 +181,73 @@ fn budget_and_admission_bound_the_load_and_keep_histories_linearizable() {
 }
 
 #[test]
-fn a_replica_is_in_the_box_of_its_new_mode_at_the_instant_of_the_change() {
+fn a_replica_is_named_in_the_box_of_its_new_mode_at_the_instant_of_the_change() {
     let mut figure = run(opening());
     let cues = figure.narration().cues;
     figure.seek(cues.iter().find(|cue| cue.kind.id() == "degraded").expect("a change").at);
-    let hits = draw(&mut figure, 0, SIZES[0]).hits;
-    assert!(hits.iter().any(|hit| hit.label.starts_with("Replica D, degraded mode")));
-    let area = |target| hits.iter().find(|hit| hit.target.as_str() == target).expect(target).rect;
-    assert!(area("state:minority").covers(area("n:D")));
+    let scene = draw(&mut figure, 0, SIZES[0]);
+    assert!(scene.hits.iter().any(|hit| hit.label.starts_with("Replica D, degraded mode")));
+    let degraded = area(&scene, "state:minority");
+    assert!(scene.items.iter().any(|item| {
+        matches!(item, Item::Text { text, at, .. } if text == "D E" && degraded.contains(*at))
+    }));
+    let alt = figure::alt_text(&figure, Some(0), false);
+    assert!(alt.contains("D and E are in degraded mode."), "{alt}");
+}
+
+fn area(scene: &Scene, target: &str) -> Rect {
+    scene.hits.iter().find(|hit| hit.target.as_str() == target).expect(target).rect
+}
+
+#[test]
+fn replicas_keep_their_places_and_heartbeats_stop_at_the_partition_while_it_lasts() {
+    let mut figure = run(opening());
+    let [before, during, after] = [950, 1_700, 1_900].map(|ms| {
+        figure.seek(Time::ms(ms));
+        draw(&mut figure, 0, SIZES[0])
+    });
+    let places = |scene| ["n:A", "n:B", "n:C", "n:D", "n:E"].map(|id| area(scene, id));
+    assert_eq!([places(&before), places(&after)], [places(&during); 2]);
+    let crosses = |scene: &Scene| -> Vec<Point> {
+        let lost = scene.hits.iter().filter(|hit| hit.label == "message lost");
+        lost.map(|hit| hit.rect.center()).collect()
+    };
+    assert!(crosses(&before).is_empty() && crosses(&after).is_empty());
+    assert!(crosses(&during).len() >= 4);
+    assert!(crosses(&during).iter().all(|at| area(&during, "cut").distance(*at) < 10.0));
+}
+
+#[test]
+fn the_ring_runs_out_when_its_replica_degrades() {
+    for (replicas, side) in [(5, "DE"), (4, "CD"), (7, "EFG")] {
+        let mut figure = run(&format!("modes?n={replicas}&part=none&pace=manual&ev=p{side}@1"));
+        let cues = figure.narration().cues;
+        let degraded = cues.iter().find(|cue| cue.kind.id() == "degraded").expect("a change").at;
+        let mut rings = |at| -> Vec<String> {
+            figure.seek(at);
+            let hits = draw(&mut figure, 0, SIZES[0]).hits.into_iter();
+            hits.filter(|hit| hit.symbol == "timeout")
+                .map(|hit| hit.label.replace('\u{a0}', " "))
+                .collect()
+        };
+        let labels = rings(degraded - Time::ms(70));
+        assert!(labels.iter().any(|it| it == "times out in 70 ms"), "{replicas}: {labels:?}");
+        assert_eq!(rings(degraded), [""; 0], "{replicas}");
+    }
+}
+
+#[test]
+fn a_restarted_replica_stays_marked() {
+    let mut figure = run("modes?part=none&pace=manual&ev=xB@1,rB@1.5");
+    assert!(picture(&mut figure, "states").contains("was down"));
+}
+
+#[test]
+fn the_followed_request_waits_for_the_whole_queue_of_the_busy_server() {
+    let cues = run("modes?system=server&duration=30s").narration().cues;
+    let request = cues.iter().find_map(|cue| cue.key_messages.first()).expect("a request");
+    // The server needs 2 s for 600 requests.
+    assert!((Time::ms(1_800)..=Time::ms(2_300)).contains(&(request.ended - request.sent)));
 }
 
 #[test]
@@ -210,7 +269,7 @@ fn a_response_reports_the_effect_of_random_faults() {
 #[test]
 fn a_replica_that_refuses_in_normal_mode_is_marked_as_cut_off() {
     let shown = picture(&mut after_change("modes", "wait", "5s"), "states");
-    for text in ["answers with a majority", "unaware for 1.5 s", "read refused"] {
+    for text in ["answers with a majority", "unaware for 800 ms", "refused"] {
         assert!(shown.contains(text), "{text}: {shown}");
     }
 }
@@ -222,4 +281,26 @@ fn the_timeline_shows_a_future_partition_but_no_future_mode() {
     let hits = draw(&mut figure, 0, SIZES[0]).hits;
     assert!(hits.iter().any(|hit| hit.label == "a partition cuts off D and E"));
     assert_eq!(hits.iter().filter(|hit| hit.label.starts_with("D was in")).count(), 1);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn a_promise_that_a_slider_breaks_has_a_cause() {
+    let mut problems = Vec::new();
+    let mut figure = after_change("modes", "mode", "ap");
+    for spec in figure.entry().specs.iter().filter(|it| ["lat", "loss", "crash"].contains(&it.id)) {
+        let start = figure.param_value(spec.id).expect("a value");
+        let values = figure::curves::grid::values(spec).into_iter().map(|it| spec.text(it));
+        for value in values.chain([start]) {
+            figure.adjust(spec.id, &value);
+            while figure.work(10_000) {}
+            let report = figure.report();
+            let has_cause = report.explanation.is_some()
+                || figure.reason().is_some_and(|it| !it.basis.causes.is_empty());
+            if report.headline.tone == figure::Tone::Violated && !has_cause {
+                problems.push(figure.link(true).to_string());
+            }
+        }
+    }
+    crate::helpers::assert_none(&problems);
 }

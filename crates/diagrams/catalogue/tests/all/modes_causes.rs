@@ -152,11 +152,11 @@ fn a_detected_partition_has_this_narration() {
         "Replicas in normal mode exchange heartbeats.",
         "A partition separates D and E from A, B and C.",
         "D has not noticed yet.",
-        "D and E enter degraded mode, after 200 ms of hearing only each other.",
+        "D and E time out, and enter degraded mode.",
         "Client 3 asks D for x.",
         "Client 3's read is refused. D was in degraded mode.",
         "The partition heals.",
-        "D and E hear a majority again, and enter recovery mode.",
+        "D and E hear a majority, and start recovery.",
         "After 300 ms, D and E return to normal mode.",
     ];
     let texts: Vec<_> = cues.iter().map(|cue| cue.text.replace('\u{a0}', " ")).collect();

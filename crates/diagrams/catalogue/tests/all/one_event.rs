@@ -98,34 +98,26 @@ fn the_action_of_guardian_agrees_with_the_clients_and_the_caption() {
     assert_none(&problems.collect::<Vec<_>>());
 }
 
-/// Compares the note on a late detection in `modes` with the bars below it.
-fn modes_contradiction(_: &Figure, scene: &Scene) -> Option<String> {
+/// Compares the note on a late detection in `modes` with its lane and with the result.
+fn modes_contradiction(figure: &Figure, scene: &Scene) -> Option<String> {
     let note = texts(scene).find(|text| text.ends_with(" to notice"))?;
-    let bars: Vec<_> =
-        scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("span:")).collect();
-    let is_unaware = |index: &usize| {
-        bars[*index].symbol == "wrong" && bars[*index].label.contains("could not reach")
-    };
-    let is_detected = |index: &usize| {
-        bars.get(index + 1).is_some_and(|it| ["minority", "floor"].contains(&it.symbol))
-            && bars[*index].label.contains("normal mode")
-    };
-    let last = (0..bars.len()).rfind(|it| is_unaware(it) && is_detected(it))?;
-    let first = (0..=last).rev().take_while(is_unaware).last()?;
-    let before = bars[..first].iter().rfind(|bar| bar.rect.w >= 8.0);
-    let is_still_normal = first == last && before.is_none_or(|bar| bar.symbol == "target");
-    (note.starts_with("still Normal") && !is_still_normal).then_some(note)
+    let lane = texts(scene).find(|text| text.ends_with("'s mode")).expect("a lane");
+    let name = lane.trim_end_matches("'s mode");
+    let delay = note.trim_start_matches(&format!("{name} took ")).trim_end_matches(" to notice");
+    let result = plain(&figure.report().headline.sentence);
+    let agrees = !result.contains("noticed the partition")
+        || result.starts_with(&format!("{name} noticed the partition after {delay}."));
+    (!agrees || !delay.starts_with(char::is_numeric)).then(|| format!("{note}, {lane}, {result}"))
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn only_a_lane_in_normal_mode_is_called_still_normal() {
-    let opening = lessons::of("modes").first_example();
-    let note = |latency| {
-        let scene = draw(&mut moved(opening, "lat", latency), 0, (902.0, 460.0));
-        texts(&scene).find(|text| text.ends_with(" to notice")).expect(latency)
-    };
-    assert_eq!(note("21ms").split_once(':').map(|it| it.0), Some("still Normal"));
-    assert_eq!(note("200ms"), "E took 199 ms to notice");
+fn the_delay_in_modes_belongs_to_its_lane_and_names_no_mode() {
+    let lesson = lessons::of("modes");
+    let opening = lesson.first_example();
+    // At this latency, the replica is still recovering when the partition begins.
+    let cut = lesson.examples.iter().find(|it| it.id == "cut").expect("an example");
+    let scene = draw(&mut moved(cut, "lat", "200ms"), 0, (902.0, 460.0));
+    assert!(texts(&scene).any(|text| text == "E took 199 ms to notice"));
     assert_none(&sweep(opening, (&["wait", "lat", "loss", "crash"], 1), modes_contradiction));
 }

@@ -37,5 +37,5 @@ fn a_late_write_is_red_and_a_write_that_is_not_stored_has_no_colour() {
 
 #[test]
 fn the_replicas_of_the_operating_modes_report_their_newest_value() {
-    assert_eq!(values("modes", 2_450), [("x = 1".to_owned(), Newest)]);
+    assert_eq!(values("modes", 1_790), [("x = 2".to_owned(), Newest)]);
 }

@@ -13,23 +13,19 @@ use crate::target::ModesTarget;
 use diagram_kit::bars::{self, AXIS_HEIGHT};
 use diagram_kit::parts::label::{first_fit, is_free, try_fit};
 use diagram_kit::parts::text::{list, replica};
-use figure::{RunTarget, Server};
+use figure::Server;
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
-use store_kit::cluster::process_name;
-use store_kit::cluster::text::operation_labels;
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The largest height of a row, and the gap between two rows.
 const ROW_HEIGHT_MAX: f32 = 41.0;
 const ROW_GAP: f32 = 3.0;
 /// The smallest width of the future part of an ongoing fault that is drawn.
 const FUTURE_WIDTH_MIN: f32 = 24.0;
-/// The width from which a bar shows its colour.
-const VISIBLE_WIDTH: f32 = 8.0;
 /// The width of the rows' names, in font sizes.
 const NAME_WIDTH: f32 = 5.3;
 
@@ -48,8 +44,6 @@ enum Row {
     Modes(NodeId),
     /// The circuit breaker with this index in front of a replica.
     Breaker(NodeId, u8),
-    /// The latest response of a replica to a client.
-    Response(NodeId),
 }
 
 struct Timeline<'a> {
@@ -62,15 +56,20 @@ struct Timeline<'a> {
 }
 
 /// Draws the rows of the followed replica between two times.
-pub fn draw_followed(picture: &Picture<'_>, area: Rect, window: (Time, Time), scene: &mut Scene) {
-    let server = followed(picture, window.0);
+pub fn draw_followed(
+    picture: &Picture<'_>,
+    area: Rect,
+    server: NodeId,
+    window: (Time, Time),
+    scene: &mut Scene,
+) {
     let all = NodeSet::first(picture.report.servers());
     let timeline = Timeline::new(picture, area, window, scene);
     let peers = all.iter().filter(|it| timeline.shares_connectivity(*it, server)).collect();
     let shows_leaders = !leaders::transfers(&picture.whole_run).is_empty()
         && Finding::of(picture.params, &picture.report).period().is_none();
     let subject = if shows_leaders { Row::Leaders } else { Row::Delay(server) };
-    let rows = [Row::Network(peers), subject, Row::Modes(server), Row::Response(server)];
+    let rows = [Row::Network(peers), subject, Row::Modes(server)];
     timeline.draw(&rows, scene);
 }
 
@@ -102,7 +101,7 @@ pub fn draw_all(picture: &Picture<'_>, area: Rect, window: (Time, Time), scene: 
 
 /// Returns the replica of the finding, or else the first that has been cut off or degraded since
 /// `from`. Without any, it is the first that degrades in the whole run, or A.
-fn followed(picture: &Picture<'_>, from: Time) -> NodeId {
+pub fn followed(picture: &Picture<'_>, from: Time) -> NodeId {
     let visible = || picture.periods.iter().copied().filter(|period| period.end > from);
     let chosen = Finding::of(picture.params, &picture.report)
         .period()
@@ -110,7 +109,10 @@ fn followed(picture: &Picture<'_>, from: Time) -> NodeId {
         .or_else(|| visible().find(|period| periods::is_in_minority(&picture.report, period)))
         .or_else(|| visible().find(ModePeriod::is_cut_off))
         .or_else(|| visible().find(|period| period.mode != Mode::Target));
-    let degraded = || picture.changes.iter().map(|(_, server, ..)| *server).min();
+    let degraded = || {
+        let until = picture.changes.first()?.0 + picture.params.detection / 2;
+        picture.changes.iter().take_while(|it| it.0 <= until).map(|it| it.1).min()
+    };
     chosen.map(|period| period.server).or_else(degraded).unwrap_or(NodeId(0))
 }
 
@@ -157,7 +159,6 @@ impl<'a> Timeline<'a> {
                 Row::Delay(server) => _ = self.draw_delay(scene, rect, server),
                 Row::Modes(server) => self.draw_modes(scene, rect, server),
                 Row::Breaker(server, service) => self.draw_breaker(scene, rect, server, service),
-                Row::Response(server) => _ = self.draw_response(scene, rect, server),
             }
         }
         // The line of the playhead has a gap in each row in which it would cross a text.
@@ -297,11 +298,11 @@ impl<'a> Timeline<'a> {
         let name = self.picture.report.name(server);
         self.draw_name(scene, row, &[&tr!("{name}'s mode"), &name], self.text.bold());
         let name_area = self.name_area(row);
-        scene.add_hit(Hit::pointer_only(
-            RunTarget::Process(&server.to_string()),
-            replica(server),
-            name_area,
-        ));
+        let target = self.picture.report.actor(server);
+        // The main picture has drawn the replica itself.
+        if scene.hits.iter().all(|hit| hit.target != target) {
+            scene.add_hit(Hit::pointer_only(target, replica(server), name_area));
+        }
         for period in self.picture.periods.iter().filter(|it| it.server == server && it.is_up()) {
             let Some(bar) = bars::span(&self.lanes, row, period.start, period.end) else {
                 continue;
@@ -349,12 +350,7 @@ impl<'a> Timeline<'a> {
         let wordings = if ongoing.is_some() {
             vec![tr!("{name} has not noticed for {delay}"), tr!("unaware for {delay}")]
         } else if detected.is_some() {
-            let long = if self.shows_normal_before(&period) {
-                tr!("still Normal: {delay} to notice")
-            } else {
-                tr!("{name} took {delay} to notice")
-            };
-            vec![long, tr!("{delay} to notice")]
+            vec![tr!("{name} took {delay} to notice"), tr!("{delay} to notice")]
         } else if period.is_cut_off() {
             vec![tr!("unaware for {delay}")]
         } else {
@@ -372,15 +368,6 @@ impl<'a> Timeline<'a> {
         let wordings: Vec<&str> = wordings.iter().map(String::as_str).collect();
         self.annotate(scene, bar, &wordings, self.text.bold().token(Token::Red));
         Some(())
-    }
-
-    /// Returns true if the bar to the left of a period shows normal mode. A replica may have left
-    /// recovery mode so shortly before that its normal mode is too narrow to see.
-    fn shows_normal_before(&self, period: &ModePeriod) -> bool {
-        let mut own = self.picture.periods.iter().filter(|it| it.server == period.server);
-        let x = self.lanes.x(period.start.as_us()) - VISIBLE_WIDTH;
-        own.rfind(|it| it.start < period.start && self.lanes.x(it.start.as_us()) <= x)
-            .is_none_or(|it| it.mode == Mode::Target)
     }
 
     fn draw_breaker(&self, scene: &mut Scene, row: Rect, server: NodeId, service: u8) {
@@ -405,45 +392,11 @@ impl<'a> Timeline<'a> {
         }
     }
 
-    /// Marks the latest response to a client of `server`. Returns `None` if none is in view.
-    fn draw_response(&self, scene: &mut Scene, row: Rect, server: NodeId) -> Option<()> {
-        let report = &self.picture.report;
-        let (index, operation) =
-            report.operations().iter().enumerate().rfind(|(_, operation)| {
-                operation.ended_by(report.now).is_some() && report.receiver(operation) == server
-            })?;
-        let ended = operation.ended?.as_us();
-        let at = Point::new(self.lanes.x(ended), row.y + row.h.min(20.0) / 2.0);
-        (ended >= self.lanes.from_us).then_some(())?;
-        let token = if operation.is_old_read() { Token::Red } else { Token::Ink };
-        scene.mark(at, Shape::Triangle, 5.0, Style::fill(token));
-        let (client, [result, short, _]) =
-            (operation.id.client, operation_labels(operation, report.now));
-        let long = tr!("{client}: {result}", client = report.name(client));
-        let mark = Rect::around(at, 4.0, 6.0);
-        let wordings = &[&*long, &result, &short][usize::from(scene.is_narrow())..];
-        let rect = self.annotate(scene, mark, wordings, self.text.token(token)).union(mark);
-        scene.add_hit(Hit::pointer_only(RunTarget::Operation(index), &*long, rect));
-        let name = process_name(self.picture.run, client);
-        scene.add_hit(Hit::new(RunTarget::Process(&name), long, rect).symbol("client"));
-        Some(())
-    }
-
-    /// Writes a note to the right of `object`, or else to its left, and returns its rectangle. The
-    /// note ends before the playhead if it can.
-    fn annotate(
-        &self,
-        scene: &mut Scene,
-        object: Rect,
-        wordings: &[&str],
-        style: TextStyle,
-    ) -> Rect {
+    /// Writes a note to the right of `object`, or else to its left.
+    fn annotate(&self, scene: &mut Scene, object: Rect, wordings: &[&str], style: TextStyle) {
         let (bounds, y) = (scene.bounds(), object.center().y);
-        let (past, _) = bounds.split_left(self.lanes.x(self.picture.report.now.as_us()) - 3.5);
         let (right, left) = (Point::new(object.right() + 5.0, y), Point::new(object.x - 7.0, y));
-        try_fit(scene, past, right, wordings, style)
-            .or_else(|| try_fit(scene, bounds, right, wordings, style))
-            .or_else(|| first_fit(scene, bounds, left, wordings, style.end()))
-            .unwrap_or(object)
+        try_fit(scene, bounds, right, wordings, style)
+            .or_else(|| first_fit(scene, bounds, left, wordings, style.end()));
     }
 }

@@ -113,7 +113,7 @@ pub fn draw(run: &LoadRun, now: Time, is_main_view: bool, scene: &mut Scene) {
     let [system, title, chart, _] = bounds
         .inset(margin, 2.0)
         .rows([Fixed(6.2 * line), Fixed(line), Share(1.0), Fixed(AXIS_HEIGHT - 6.0)], 4.0);
-    draw_system(run, run.samples(now), system.inset(0.0, 6.0), scene);
+    draw_system(run, now, system.inset(0.0, 6.0), scene);
     let heading = scene.fit_text(title, &[tr!("Requests per second")], text.bold());
     if !is_main_view && !scene.print {
         let (_, room) = title.split_left(heading.w + 8.0);
@@ -135,7 +135,8 @@ pub fn draw(run: &LoadRun, now: Time, is_main_view: bool, scene: &mut Scene) {
 
 /// Draws the clients, the queue and the server from left to right, and the answers on their way
 /// back.
-fn draw_system(run: &LoadRun, samples: &[Sample], area: Rect, scene: &mut Scene) {
+fn draw_system(run: &LoadRun, now: Time, area: Rect, scene: &mut Scene) {
+    let samples = run.samples(now);
     let (last, params, text) =
         (&samples[samples.len() - 1], run.params(), bars::label_style(scene));
     let (box_width, gap) =
@@ -175,7 +176,8 @@ fn draw_system(run: &LoadRun, samples: &[Sample], area: Rect, scene: &mut Scene)
         let token = if last.conditions.is_reachable() { Token::Ink } else { Token::Line };
         draw_arrow(scene, &[Point::new(from, y), Point::new(to, y)], token);
     }
-    draw_queue(samples, params, queue, scene);
+    let gauge = draw_queue(samples, params, queue, scene);
+    super::waiting::draw(run, now, gauge, scene);
 
     let wordings = describe_answers(samples, params);
     let is_failing = last.is_failing() && last.conditions.load > 0;
@@ -214,8 +216,9 @@ fn describe_answers(samples: &[Sample], params: &Load) -> [&'static str; 2] {
 }
 
 /// Draws the queue as a gauge that fills from the server's side. The requests that will wait for
-/// longer than their timeout are red, and so is the whole backlog once every answer is late.
-fn draw_queue(samples: &[Sample], params: &Load, area: Rect, scene: &mut Scene) {
+/// longer than their timeout are red, and so is the whole backlog once every answer is late. Returns
+/// the gauge's rectangle.
+fn draw_queue(samples: &[Sample], params: &Load, area: Rect, scene: &mut Scene) -> Rect {
     let (last, has) = (&samples[samples.len() - 1], |total| sample::has_recent(samples, total));
     let line = Fixed(TEXT.font.line_height());
     let [title, gauge, note] = area.centered(area.w, 62.0).rows([line, Share(1.0), line], 2.0);
@@ -255,6 +258,7 @@ fn draw_queue(samples: &[Sample], params: &Load, area: Rect, scene: &mut Scene) 
     for target in [ModesTarget::Curve("queue"), ModesTarget::Queue] {
         scene.add_hit(Hit::pointer_only(target, &*label, rect));
     }
+    gauge
 }
 
 /// The chart of the request rates.

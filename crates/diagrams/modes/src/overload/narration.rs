@@ -9,8 +9,9 @@ use super::finding::Finding;
 use super::params::{Load, QueueOrder};
 use super::run::LoadRun;
 use super::sample::{self, Conditions, Sample, Total, per_second};
+use super::waiting::last_request;
 use crate::target::ModesTarget;
-use figure::{Cause, Cue, CueKind, Fact, FactKind, Reason};
+use figure::{Cause, Cue, CueKind, Fact, FactKind, Reason, RunTarget};
 use i18n::tr;
 use machine::{Ratio, Time};
 
@@ -69,7 +70,18 @@ pub fn narrate(run: &LoadRun, now: Time) -> Vec<Cue> {
         }
     }
     let ends: Vec<Time> = cues.iter().skip(1).map(|cue| cue.at).chain([now]).collect();
-    cues.into_iter().zip(ends).map(|(cue, end)| cue.until(end)).collect()
+    let with_beat = |(cue, end): (Cue, Time)| {
+        let request = (cue.kind == CueKind::RequestsFail).then(|| last_request(run, cue.at));
+        let actors: &[&str] = match cue.kind {
+            CueKind::Crash | CueKind::Restart | CueKind::NewCapacity => &["A"],
+            CueKind::NewLoad | CueKind::BreakerOpens => &["c1"],
+            _ => &["c1", "A"],
+        };
+        cue.until(end)
+            .about(actors.iter().copied().map(RunTarget::Process))
+            .showing(request.flatten())
+    };
+    cues.into_iter().zip(ends).map(with_beat).collect()
 }
 
 fn introduction(params: &Load) -> String {

@@ -30,7 +30,8 @@ use scene::{Point, Rect, Scene, Shape, Style, Target, Token};
 use sim::NodeNames;
 
 pub use entries::draw_log_sample;
-pub use server::draw_server;
+pub use groups::groups as replica_groups;
+pub use server::{draw_server, node as server_node};
 pub use zones::Layout;
 
 /// The data that the views draw.
