@@ -86,7 +86,7 @@ fn playback_rebuilds_the_map_but_not_the_chart() {
                   document.body.dispatchEvent(new KeyboardEvent('keydown', { key: ' ', bubbles: true })); \
                   while (calls.seek < 20) await new Promise(requestAnimationFrame); \
                   return calls.paint_changes";
-    let [chart, map] = ["designs", "map"].map(|view| {
+    let [chart, map] = ["products", "map"].map(|view| {
         let reader = Reader::blank(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
         reader.open(&format!("{}frontier/?v=1&t=0&view={view}", site::url()));
         reader.wait_for_figure();

@@ -7,11 +7,15 @@
 use super::designs::DesignCache;
 use super::draw::Chart;
 use super::finding::{Finding, FrontierOutcome, user_values};
+use super::map::Live;
 use super::measure;
 use super::narration;
 use super::params::{Axis, Params};
+use super::picture::Picture;
+use super::placement;
 use super::plans;
 use super::store::AnyStore;
+use super::story::Stories;
 use super::target::FrontierTarget;
 use super::text_alternative;
 use super::{ENTRY, ViewId};
@@ -25,10 +29,10 @@ use figure::{
 use i18n::tr;
 use machine::Time;
 use params::Warning;
-use scene::{Scene, Style, Target, Token};
+use scene::{Point, Scene, Style, Target, Token};
 use sim::Input;
 use store_kit::cluster::{
-    ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, Narrator, Run, shared_view,
+    ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, shared_view,
 };
 use store_kit::geography::{ChartPosition, ClientPlacement, Map, draw_map, draw_views};
 use store_kit::setups;
@@ -44,6 +48,8 @@ const CHART_SHARE: f32 = 0.54;
 pub struct Frontier {
     designs: DesignCache,
     map: Map,
+    stories: Stories,
+    picture: Picture,
 }
 
 impl ClusterDiagram for Frontier {
@@ -67,6 +73,10 @@ impl ClusterDiagram for Frontier {
             length: settings.length,
             seed: settings.seed,
         }
+    }
+
+    fn build_run(params: &Params, inputs: Vec<Input>, events: u64) -> Run<AnyStore> {
+        Self::config(params).run_with_message_log(inputs, events)
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
@@ -107,8 +117,7 @@ impl ClusterDiagram for Frontier {
     }
 
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
-        let report = &at.report;
-        narration::narrate(at.params.texts.sites(), &Narrator::new(at.run, report), report)
+        narration::narrate(at, self.stories.shown(at.params))
     }
 
     /// The axes change only the chart, so the run is kept if nothing else has changed.
@@ -120,7 +129,13 @@ impl ClusterDiagram for Frontier {
     }
 
     /// Keeps the designs, because the cache discards those that no longer fit the parameters.
-    fn on_new_run(&mut self) {}
+    fn on_new_run(&mut self) {
+        self.stories = Stories::default();
+    }
+
+    fn on_checked(&mut self, params: &Params, report: Option<&ClusterReport<'_>>) {
+        self.stories = report.map(|report| Stories::of(params, report)).unwrap_or_default();
+    }
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
         self.designs.get_mut(params).work(events)
@@ -137,10 +152,18 @@ impl ClusterDiagram for Frontier {
         scene.is_provisional = view != Some(ViewId::Messages) && !designs.are_all_measured();
         let is_detailed = view != Some(ViewId::Frontier);
         let chart = Chart { params, designs: &designs, user_values, is_detailed };
-        let draw = |area, scene: &mut Scene| chart.draw(area, scene);
+        let draw = |area, scene: &mut Scene| _ = chart.draw(area, scene);
+        if is_detailed {
+            // Other views have no replica to drag.
+            self.picture = Picture::default();
+        }
         scene.rect(area, 0.0, Style::fill(Token::Surface));
         match view {
-            Some(ViewId::Frontier | ViewId::AllDesigns) => draw(area, scene),
+            Some(ViewId::Frontier) => {
+                let (live, story) = (Live::new(run, context.monitor), self.stories.shown(params));
+                self.picture.draw(&chart, live, story, &self.map, scene);
+            }
+            Some(ViewId::AllDesigns) => draw(area, scene),
             Some(ViewId::Map) => {
                 let (sites, better) = (params.texts.sites(), designs.better(params.values.axes()));
                 let better_leader = better
@@ -160,7 +183,11 @@ impl ClusterDiagram for Frontier {
     }
 
     fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn Outcome + 'a> {
-        Box::new(FrontierOutcome { at, designs: self.designs.get(at.params) })
+        Box::new(FrontierOutcome {
+            at,
+            designs: self.designs.get(at.params),
+            story: self.stories.shown(at.params),
+        })
     }
 
     fn promises(params: &Params, id: &str) -> bool {
@@ -243,14 +270,22 @@ impl ClusterDiagram for Frontier {
         let design = match target.decode() {
             Some(FrontierTarget::Design(number)) => designs.measurement(number),
             Some(FrontierTarget::PreviousDesign) => designs.previous(),
-            _ => return sites.menu(target),
+            _ => return placement::menu(sites, target),
         };
         let menu_item = |query| MenuItem::direct(Action::Set(query), tr!("Make this your design"));
         design.map(|design| menu_item(design.plan.query(&sites.matrix))).into_iter().collect()
     }
 
+    fn drag_action(&self, params: &Params, trail: &[Point]) -> Option<Action> {
+        self.picture.drag_action(params, trail)
+    }
+
     fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {
-        Some(text_alternative::text_alternative(params, &self.designs.get(params)))
+        Some(text_alternative::text_alternative(
+            params,
+            &self.designs.get(params),
+            self.stories.shown(params),
+        ))
     }
 }
 

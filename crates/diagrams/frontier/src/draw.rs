@@ -5,15 +5,21 @@
 //! axes, so the region that theorems rule out lies at the origin. Each label avoids the marks
 //! and labels before it, but may cover dots.
 
+mod bar;
+mod dots;
 mod impossible;
 mod named;
 
+pub use bar::Geometry;
+
 use super::designs::{Designs, Scope};
 use super::finding::Finding;
+use super::map::WAITING;
 use super::measurement::Measurement;
 use super::params::{Axis, Params};
 use super::scale;
 use super::target::FrontierTarget;
+use diagram_kit::cast;
 use diagram_kit::parts::label::{is_free, try_fit};
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use i18n::tr;
@@ -48,16 +54,31 @@ pub const SYMBOLS: &[LegendSymbol] = &[
             scene.rect(Rect::around(MIDDLE, 12.0, 6.0), 0.0, IMPOSSIBLE);
         },
     ),
+    symbol("waiting-time", tr!(const "route and duration of one request"), |scene| {
+        scene.line(
+            MIDDLE.offset(-12.0, 0.0),
+            MIDDLE.offset(12.0, 0.0),
+            Style::stroke(WAITING, 4.0),
+        );
+    }),
+    symbol("uncertainty", tr!(const "uncertainty of your design's values"), |scene| {
+        scene.rect(Rect::around(MIDDLE, 12.0, 6.0), 3.0, UNCERTAINTY);
+    }),
+    symbol("lost-message", tr!(const "lost message"), |scene| _ = cast::cross(scene, MIDDLE)),
 ];
 
 const DOMINATED: Style = Style::fill(Token::Gray).alpha(95);
 /// The style of a dominated design that is not linearizable.
 const NOT_LINEARIZABLE: Style = Style::fill(Token::Green).alpha(150);
+const UNCERTAINTY: Style = Style::fill(Token::Blue).alpha(36);
 const IMPOSSIBLE: Style = Style::fill(Token::Red).alpha(36);
-const USER: Style = Style::fill(Token::Blue).outlined(Token::Surface, 1.5);
-const PREVIOUS: Style = Style::fill(Token::Surface).outlined(Token::Blue, 1.75);
+/// The style of the user's design.
+pub const USER: Style = Style::fill(Token::Blue).outlined(Token::Surface, 1.5);
+/// The style of the user's previous design.
+pub const PREVIOUS: Style = Style::fill(Token::Surface).outlined(Token::Blue, 1.75);
 const PRODUCT: Style = Style::fill(Token::Surface).outlined(Token::Ink, 1.75);
-const UNBEATEN: Style = Style::fill(Token::Yellow).outlined(Token::Ink, 1.25);
+/// The style of a design on the frontier.
+pub const UNBEATEN: Style = Style::fill(Token::Yellow).outlined(Token::Ink, 1.25);
 const FRONTIER_LINE: Style = Style::stroke(Token::Yellow, 5.0);
 const POINTER: Style = Style::stroke(Token::Muted, 1.0);
 
@@ -78,6 +99,8 @@ const FAR_OFFSETS: [(f32, f32); 8] = [
 ];
 /// The distance that a label's line keeps from the centres of other named marks.
 const MARK_CLEARANCE: f32 = 9.0;
+/// The largest number of labels in the main picture's chart. Tooltips name the other marks.
+const LABELS_MAX: usize = 3;
 /// The largest number of tick intervals on an axis.
 const TICK_STEPS_MAX: f64 = 6.0;
 
@@ -95,7 +118,7 @@ pub struct Chart<'a> {
 
 impl Chart<'_> {
     /// Draws the chart.
-    pub fn draw(&self, area: Rect, scene: &mut Scene) {
+    pub fn draw(&self, area: Rect, scene: &mut Scene) -> Geometry {
         let (axes, designs) = (self.params.values.axes(), self.designs);
         let is_user_linearizable = designs
             .user_design()
@@ -107,13 +130,32 @@ impl Chart<'_> {
         let chart_area = area.inset(0.0, 4.0);
         let rank = Finding::of(self.params, designs);
         let plot = Plot::compact(chart_area.split_left(if narrow { 2.0 } else { 8.0 }).1);
-        let mut canvas =
-            Canvas { chart: self, scene, plot, axes, ends, shows_all, named: Vec::new() };
+        let labels_left = if self.is_detailed { usize::MAX } else { LABELS_MAX };
+        let mut canvas = Canvas {
+            chart: self,
+            scene,
+            plot,
+            axes,
+            ends,
+            shows_all,
+            named: Vec::new(),
+            labels_left,
+            ties: Vec::new(),
+        };
         canvas.draw_axes(chart_area);
         let label = tr!("Each grey dot is a simulated design that is not on the frontier");
         canvas.add_hit(FrontierTarget::Designs, label, canvas.plot.rect, "design");
         let impossible = canvas.draw_impossible();
         canvas.draw_dots();
+        let user = self.user_values[0].zip(self.user_values[1]).map(|(x, y)| canvas.point([x, y]));
+        let better = if let Finding::Behind(_, better) = rank { Some(better) } else { None };
+        let (rect, layer) = (canvas.plot.rect, canvas.scene.items.len());
+        if !self.is_detailed {
+            canvas.draw_uncertainty();
+            for mark in user.into_iter().chain(better.map(|it| canvas.position(it))) {
+                canvas.reserve_bar(mark);
+            }
+        }
         let timeout = canvas.draw_timeout();
         let line = canvas.draw_frontier(&frontier, Scope::Linearizable);
         let overall = if shows_all { designs.frontier(axes, Scope::All) } else { Vec::new() };
@@ -121,8 +163,12 @@ impl Chart<'_> {
         if let Some(impossible) = impossible {
             canvas.label_impossible(impossible);
         }
-        canvas.draw_named_designs(rank);
-        if !timeout.is_empty() {
+        // One label is kept for the frontier, or for the timeout if there is no frontier.
+        let is_missing = line.is_empty() && overall_line.is_empty();
+        canvas.labels_left -= 1;
+        canvas.draw_named_designs(user, rank);
+        canvas.labels_left += 1;
+        if !timeout.is_empty() && (is_missing || canvas.labels_left > 1) {
             canvas.label(&[tr!("Timeout")], Token::Muted, &timeout, Point::new(-5.0, -5.0));
         }
         let wordings: &[&str] = match shows_all {
@@ -134,11 +180,15 @@ impl Chart<'_> {
         };
         canvas.label_frontier(&line, wordings);
         canvas.label_frontier(&overall_line, &[tr!("Frontier of all designs"), tr!("All designs")]);
-        let is_missing = line.is_empty() && overall_line.is_empty();
         if is_missing && matches!(rank, Finding::TooNoisy | Finding::TimedOut(_)) {
             let anchors = [0.7, 0.5, 0.9].map(|y| canvas.plot.point(0.25, y));
             canvas.label(&[tr!("No frontier")], Token::Ink, &anchors, Point::new(0.0, 1.0));
         }
+        if !self.is_detailed {
+            canvas.add_dot_hits();
+            canvas.draw_key();
+        }
+        Geometry { rect, axes, ends, layer, user, better: better.map(|it| designs.number(it)) }
     }
 
     /// Returns the largest value that axis number `index` must show. The frontier counts only once
@@ -161,7 +211,8 @@ fn is_sparse(axes: [Axis; 2]) -> bool {
     axes.iter().all(|axis| axis.is_configured())
 }
 
-fn user_name(scene: &Scene) -> &'static str {
+/// Returns the name of the user's design.
+pub fn user_name(scene: &Scene) -> &'static str {
     if scene.print { tr!("This design") } else { tr!("Your design") }
 }
 
@@ -177,6 +228,10 @@ struct Canvas<'a> {
     shows_all: bool,
     /// The positions of the marks that have a name.
     named: Vec<Point>,
+    /// The number of further labels that the chart may have.
+    labels_left: usize,
+    /// The numbers of the designs that are next to the frontier and have no mark.
+    ties: Vec<usize>,
 }
 
 impl Canvas<'_> {
@@ -222,7 +277,8 @@ impl Canvas<'_> {
     /// Draws the first of `wordings` that has room near one of `anchors`, with a line to that
     /// anchor. Only a crowded chart gets a label that is nearer to another named mark.
     fn label(&mut self, wordings: &[&str], token: Token, anchors: &[Point], toward: Point) {
-        self.plot.has_backdrops = true;
+        let Some(labels_left) = self.labels_left.checked_sub(1) else { return };
+        (self.labels_left, self.plot.has_backdrops) = (labels_left, true);
         let is_own = |mark: &Point| anchors.iter().any(|at| at.distance(*mark) < 1.0);
         let others: Vec<Point> = self.named.iter().copied().filter(|it| !is_own(it)).collect();
         let Point { x, y } = toward;
@@ -236,10 +292,19 @@ impl Canvas<'_> {
         let is_drawn = fits(&sides, &others)
             || fits(&sides[..1], &[])
             || FAR_OFFSETS.chunks(1).any(|offset| fits(offset, &[]));
-        if !is_drawn {
+        if !is_drawn && !self.label_across_lines(wordings, token, anchors) {
             self.scene.report_dropped(wordings);
         }
         self.plot.has_backdrops = false;
+    }
+
+    /// Draws a label that may cover lines but no mark, as the last resort of a small chart.
+    fn label_across_lines(&mut self, wordings: &[&str], token: Token, anchors: &[Point]) -> bool {
+        self.plot.occupied.retain(|it| it.w.max(it.h) > MARK_CLEARANCE);
+        wordings.iter().rev().any(|text| {
+            let mut offsets = [(0.0, -11.0)].iter().chain(&FAR_OFFSETS);
+            offsets.any(|&(x, y)| self.try_label((text, token), anchors, Point::new(x, y), &[]))
+        })
     }
 
     /// Draws a label that is nearer to its anchor than to `others`, and whose line misses them.
@@ -344,16 +409,6 @@ impl Canvas<'_> {
         anchors
     }
 
-    /// Draws a dot for each measured design.
-    fn draw_dots(&mut self) {
-        for design in self.chart.designs.measured() {
-            let style = if design.linearizable { DOMINATED } else { NOT_LINEARIZABLE };
-            if self.is_visible(design) {
-                self.scene.circle(self.position(design), 2.0, style);
-            }
-        }
-    }
-
     /// Draws a frontier as a staircase, with a mark for each design on it. The dots of tied designs
     /// become selectable too. Returns the corners of the staircase.
     fn draw_frontier(&mut self, frontier: &[&Measurement], scope: Scope) -> Vec<Point> {
@@ -398,6 +453,8 @@ impl Canvas<'_> {
             if is_member || (is_apart && !rivals().any(|it| it.beats(design, self.axes))) {
                 self.add_design(design, name, "unbeaten");
                 marks.extend(is_apart.then_some(at));
+            } else if !is_sparse(self.axes) {
+                self.ties.push(designs.number(design));
             }
         }
         for design in frontier.iter().rev() {

@@ -7,8 +7,10 @@
 use super::designs::Designs;
 use super::diagram::Frontier;
 use super::measurement::{Coverage, Measurement};
-use super::narration;
 use super::params::{Axis, Params};
+use super::ranking::describe_gain;
+use super::reason;
+use super::story::{MOMENT, Story};
 use super::trials::Period;
 use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, VerdictStatus, sentences};
 use i18n::tr;
@@ -17,9 +19,8 @@ use scene::chart::format_short;
 use std::cell::Ref;
 use store_kit::cluster::{ClusterAt, ClusterDiagram, ClusterReport};
 
-/// The time at which the playhead rests. The chart is the same at all times, and by this one the
-/// map has a request to show.
-const MOMENT: Time = Time::s(3);
+/// The share of the user's value below which a better design's gain is large.
+const LARGE_GAIN: f64 = 0.7;
 /// The number of characters for which a result's sentence has room.
 const SENTENCE_MAX: usize = 105;
 
@@ -120,6 +121,8 @@ pub struct FrontierOutcome<'a> {
     pub at: ClusterAt<'a, Frontier>,
     /// The designs.
     pub designs: Ref<'a, Designs>,
+    /// The request that the main picture follows.
+    pub story: Option<&'a Story>,
 }
 
 impl FrontierOutcome<'_> {
@@ -142,6 +145,15 @@ impl FrontierOutcome<'_> {
         let is_known = matches!(self.finding(), Finding::TimedOut(_) | Finding::Unanswered(_));
         (!is_known && report.availability().status == VerdictStatus::Violated)
             .then(|| tr!("This run also violates availability.").to_owned())
+    }
+
+    /// Describes the better design's gain on the axis of the story, if that gain is large.
+    fn drawn_gain(&self) -> Option<String> {
+        let axis =
+            Some(self.story?.axis()).filter(|it| self.at.params.values.axes().contains(it))?;
+        let Finding::Behind(own, better) = self.finding() else { return None };
+        (better.value(axis) < LARGE_GAIN * own.value(axis))
+            .then(|| describe_gain(own, better, [axis; 2]))
     }
 
     /// Returns the result without the violations of the main run.
@@ -187,11 +199,11 @@ impl Outcome for FrontierOutcome<'_> {
     }
 
     fn moment(&self) -> Option<Time> {
-        Some(MOMENT.min(self.at.params.values.length))
+        Some(MOMENT.min(self.at.params.values.length)).max(self.story.map(|story| story.ended))
     }
 
     fn reason(&self) -> Option<Reason> {
-        narration::reason(self.at.params, &self.designs, self.finding())
+        reason::reason(self.at.params, &self.designs, self.finding())
     }
 
     fn explanation(&self) -> Option<Explanation> {
@@ -199,8 +211,8 @@ impl Outcome for FrontierOutcome<'_> {
     }
 
     fn caption(&self) -> String {
-        let result =
-            || sentences(tr!("Each dot is a database design."), &self.rank_headline().sentence);
+        let gain = || self.drawn_gain().unwrap_or_else(|| self.rank_headline().sentence);
+        let result = || sentences(tr!("Each dot is a database design."), &gain());
         self.explanation().map_or_else(result, |it| it.cause)
     }
 }

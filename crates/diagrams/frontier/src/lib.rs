@@ -14,6 +14,8 @@
 //! - `designs` schedules the measurements and computes the frontier.
 //! - `finding` decides if the user's design is on the frontier, and `ranking` words that result.
 //! - `measure` samples the user's design for the sliders' curves.
+//! - `picture` puts the maps beside the chart, `map` draws one of them, and `placement` edits it.
+//! - `story` chooses the request that travels on a map, and `reason` answers "Why?".
 //! - `draw` draws the chart, and `bounds` defines the regions that theorems rule out.
 //! - `scale` chooses the ranges of the axes, and `narration` describes the main run.
 //! - `text_alternative` presents the chart as a table.
@@ -32,10 +34,15 @@ mod bounds;
 mod diagram;
 mod draw;
 mod finding;
+mod map;
 mod measure;
 mod narration;
 mod params;
+mod picture;
+mod placement;
+mod reason;
 mod scale;
+mod story;
 mod target;
 mod text_alternative;
 
@@ -54,10 +61,10 @@ pub static ENTRY: Entry = Entry {
                The real choices lie on the frontier."
     )),
     hint: tr!(
-        const "Click a design on the frontier to make it yours, or open the map to move a replica."
+        const "Drag a replica to another region, or click a dot to make that design yours."
     ),
     touch_hint: Some(tr!(
-        const "Tap a design on the frontier to make it yours, or open the map to move a replica."
+        const "Tap a region to move a replica there, or tap a dot to make that design yours."
     )),
     controls: &["store", "x", "y", "scale", "loss", "crash"],
     samples: Some(PasteBox::RoundTrips),
@@ -69,7 +76,7 @@ pub static ENTRY: Entry = Entry {
 };
 
 views! {
-    Frontier => View::new("designs", tr!(const "Frontier")).timeless().about(tr!(
+    Frontier => View::new("designs", tr!(const "Frontier")).about(tr!(
         const "Each dot is a protocol with a choice of regions. The best designs form the \
                yellow frontier. Real systems are simulated models, not measurements."
     )),

@@ -149,8 +149,12 @@ impl Settings {
     /// determines a run's slowest request, and a single run has no confidence interval.
     pub fn is_too_noisy(&self) -> bool {
         let is_noisy = |axis: Axis| axis.is_latency() || (self.runs == 1 && !axis.is_configured());
-        (self.network.loss > Ratio::ZERO || self.faults.crashes > 0)
-            && self.axes().into_iter().any(is_noisy)
+        self.has_random_faults() && self.axes().into_iter().any(is_noisy)
+    }
+
+    /// Returns true if messages are lost or replicas crash at random.
+    pub fn has_random_faults(&self) -> bool {
+        self.network.loss > Ratio::ZERO || self.faults.crashes > 0
     }
 }
 

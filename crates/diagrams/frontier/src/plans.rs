@@ -113,50 +113,6 @@ impl Plan {
         series(names)
     }
 
-    /// Returns the changes that turn the design `from` into this one, one in each line.
-    pub fn advice(&self, from: &Self, matrix: &Matrix) -> String {
-        let name = |region: &usize| matrix.regions()[*region].label();
-        let only_in = |a: &Self, b: &Self| -> Vec<usize> {
-            a.regions.iter().copied().filter(|region| !b.regions.contains(region)).collect()
-        };
-        let mut lines = Vec::new();
-        if self.store != from.store {
-            lines.push(tr!("use {store}", store = self.store.label()));
-        }
-        match (&only_in(from, self)[..], &only_in(self, from)[..]) {
-            ([], []) => {}
-            ([old], [new]) => {
-                let (is_leader, old, new) = (*new == self.regions[0], name(old), name(new));
-                if is_leader && self.store.has_leader() {
-                    lines.push(tr!("leader in {new},\nno replica in {old}"));
-                    return lines.join("\n");
-                }
-                lines.push(tr!("move the {old} replica to {new}"));
-            }
-            ([old], []) => lines.push(tr!("remove the replica in {region}", region = name(old))),
-            ([], [new]) => lines.push(tr!("add a replica in {region}", region = name(new))),
-            (old, new) => {
-                let moved = old.len().min(new.len());
-                let (removed, added) = (old.len() - moved, new.len() - moved);
-                if moved > 0 {
-                    lines.push(tr!("move {count} replica" | "move {count} replicas" % moved));
-                }
-                if removed > 0 {
-                    lines.push(tr!("remove {count} replica" | "remove {count} replicas" % removed));
-                }
-                if added > 0 {
-                    lines.push(tr!("add {count} replica" | "add {count} replicas" % added));
-                }
-            }
-        }
-        if self.store.has_leader()
-            && (!from.store.has_leader() || self.regions[0] != from.regions[0])
-        {
-            lines.push(tr!("move the leader to {region}", region = name(&self.regions[0])));
-        }
-        lines.join("\n")
-    }
-
     /// Counts the changes from the design `from` to this one: replicas that are moved, added or
     /// removed, a different store, and a different leader if no replica has changed.
     pub fn changes(&self, from: &Self) -> usize {

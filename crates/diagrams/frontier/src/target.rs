@@ -14,6 +14,16 @@ targets! {
         UserDesign = "yours",
         /// The user's design before the last change.
         PreviousDesign = "previous",
+        /// The confidence intervals of the user's design under random faults.
+        Uncertainty = "uncertainty",
+        /// The heading of the map of the user's design.
+        UserMap = "your-map",
+        /// The map of the design with which the user's is compared.
+        RivalMap = "rival-map",
+        /// The bar of the request that travels on the user's map.
+        Request = "request",
+        /// The bar of the request that travels on the other map.
+        RivalRequest = "rival-request",
         /// The area that uncertain message delays rule out.
         UncertaintyBound = "unsure",
         /// The area that the speed of light rules out.

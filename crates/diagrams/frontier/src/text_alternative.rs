@@ -3,12 +3,18 @@
 
 use super::designs::{Designs, Scope};
 use super::measurement::Measurement;
+use super::narration::{ending, opening};
 use super::params::{Axis, Params};
-use figure::TextAlternative;
+use super::story::Story;
+use figure::{TextAlternative, sentences};
 use i18n::tr;
 
 /// Returns a table of the user's design, the products and the designs on the frontier.
-pub fn text_alternative(params: &Params, designs: &Designs) -> TextAlternative {
+pub fn text_alternative(
+    params: &Params,
+    designs: &Designs,
+    story: Option<&Story>,
+) -> TextAlternative {
     let matrix = &params.texts.sites().matrix;
     let row = |design: &Measurement, label: &str| {
         let mut row = vec![label.to_owned(), design.plan.description(matrix)];
@@ -32,12 +38,17 @@ pub fn text_alternative(params: &Params, designs: &Designs) -> TextAlternative {
     let mut header =
         vec![tr!("design").to_owned(), tr!("store and regions (leader first)").to_owned()];
     header.extend(Axis::ALL.iter().map(|axis| axis.title()));
+    let mut caption = tr!(
+        "{done} of {count} design measured"
+            | "{done} of {count} designs measured" % designs.count(),
+        done = designs.measured().count()
+    );
+    if let Some(story) = story {
+        let request = sentences(&opening(params.texts.sites(), story), &ending(story));
+        caption = sentences(&tr!("title as a sentence" => "{caption}."), &request);
+    }
     TextAlternative {
-        caption: tr!(
-            "{done} of {count} design measured"
-                | "{done} of {count} designs measured" % designs.count(),
-            done = designs.measured().count()
-        ),
+        caption,
         header,
         rows: user_design.into_iter().chain(products).chain(others).collect(),
     }

@@ -16,7 +16,7 @@ use figure::curves::percent;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use sim::{Input, Intervention, Observer, SimEvent, World};
 use store_kit::cluster::param_groups::{Clients, Faults, Pace, Partition};
-use store_kit::cluster::{Cluster, ClusterConfig, HistoryRecorder, Trial};
+use store_kit::cluster::{Cluster, ClusterConfig, HistoryRecorder, Run, Trial};
 use store_kit::geography::UNSCALED;
 use store_kit::setups;
 
@@ -107,12 +107,13 @@ impl Observer<Cluster<AnyStore>> for TrialObserver {
 /// The time for which clients send requests before a region is lost, and again afterwards.
 const PERIOD: Time = Time::s(3);
 
-/// Builds run number `run` of a design. The first replica crashes one [`PERIOD`] before the end.
-fn trial(
+/// Passes the configuration of run number `run` of a design to `build`.
+fn with_config<T>(
     params: &Params,
     plan: &Plan,
     run: u64,
-) -> AuxiliaryRun<u64, Cluster<AnyStore>, TrialObserver> {
+    build: impl FnOnce(ClusterConfig<'_, AnyStore>) -> T,
+) -> T {
     let mut sites = params.texts.sites().clone();
     sites.move_replicas(&plan.regions);
     let settings = &params.values;
@@ -123,7 +124,7 @@ fn trial(
     let clients = &Clients { pace: Pace::Closed, ..settings.clients.clone() };
     let faults = Faults { partition: Partition::None, ..settings.faults };
     let servers = sites.servers.len();
-    let config = ClusterConfig {
+    build(ClusterConfig {
         server: plan.store.build(&sites, clients.timeout),
         servers: servers as u64,
         network: &sites,
@@ -134,8 +135,26 @@ fn trial(
         has_initial_write: false,
         length: end,
         seed: settings.seed + run,
-    };
-    let Trial { key, mut setup, end, record: recorder } = config.trial(run, end);
+    })
+}
+
+/// Builds the first period of a design's first run, with a record of its messages.
+pub fn preview_run(params: &Params, plan: &Plan, events: u64) -> Run<AnyStore> {
+    with_config(params, plan, 0, |config| {
+        ClusterConfig { length: config.length - PERIOD, ..config }
+            .run_with_message_log(Vec::new(), events)
+    })
+}
+
+/// Builds run number `run` of a design. The first replica crashes one [`PERIOD`] before the end.
+fn trial(
+    params: &Params,
+    plan: &Plan,
+    run: u64,
+) -> AuxiliaryRun<u64, Cluster<AnyStore>, TrialObserver> {
+    let Trial { key, mut setup, end, record: recorder } =
+        with_config(params, plan, run, |config| config.trial(run, config.length));
+    let (servers, crash_at) = (plan.regions.len(), end - PERIOD);
     setup.inputs.push(Input { at: crash_at, intervention: Intervention::Crash(NodeId(0)) });
     AuxiliaryRun {
         key,

@@ -30,6 +30,7 @@ impl Scene {
         self.time_axis = None;
         self.time_bands.clear();
         self.names.clear();
+        self.highlights.clear();
         self.reserved.clear();
         self.unfitted.clear();
         self.text_rooms.clear();

@@ -280,6 +280,8 @@ pub struct Scene {
     pub hits: Vec<Hit>,
     /// The chart series that the reader points at, if any.
     pub pointed: Option<SeriesId>,
+    /// The targets that the reader points at or that an author highlights, while a diagram draws.
+    pub highlights: Vec<Target>,
     /// True if the scene is for print. Views then omit their controls and instructions.
     pub print: bool,
     /// True if the picture lacks a result that is still being computed. A page then shows progress.

@@ -382,7 +382,8 @@ fn the_tooltips_name_the_real_systems_with_their_sources() {
 fn the_label_of_a_model_has_its_number_of_replicas() {
     let mut figure =
         crate::helpers::measured("frontier?store=flexible&net=continents&runs=1&x=stored&y=asked");
-    let texts = crate::first_screen::main_texts(&mut figure).join(" ");
+    assert!(crate::first_screen::main_texts(&mut figure).contains(&"W = 2, R = 4".to_owned()));
+    let texts = crate::agreeing_texts::picture(&mut figure, "products").replace('\n', " ");
     for label in ["Spanner model 5 replicas", "CockroachDB model 3 replicas", "W = 2, R = 4"] {
         assert!(texts.contains(label), "{texts}");
     }
@@ -437,11 +438,11 @@ fn a_label_is_nearest_to_its_own_mark() {
         let scene = crate::first_screen::draw(&mut figure, 0, size);
         let marks =
             || scene.hits.iter().filter(|it| ["yours", "named", "better"].contains(&it.symbol));
-        for (label, mark) in
-            [("Spanner", "Spanner"), ("Flexible", "Flexible"), ("A better", "Better")]
+        for (wordings @ [label, _], mark) in
+            [(["Your design"; 2], "Your design"), (["A better design", "Better"], "Better")]
         {
             let index = scene.items.iter().position(
-                |item| matches!(item, scene::Item::Text { text, .. } if text.starts_with(label)),
+                |item| matches!(item, scene::Item::Text { text, .. } if wordings.contains(&text.as_str())),
             );
             // A label's backdrop precedes its first line.
             let scene::Item::Rect { rect, .. } = scene.items[index.expect(label) - 1] else {

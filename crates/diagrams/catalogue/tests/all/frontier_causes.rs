@@ -55,12 +55,13 @@ fn the_design_that_the_answer_to_why_names_is_better() {
 #[test]
 fn the_default_run_has_this_narration() {
     let cues = bounded_run(&catalogue::frontier::ENTRY, "frontier").narration().cues;
-    let mut texts: Vec<_> = cues.into_iter().map(|cue| cue.text).collect();
-    texts[1..].sort();
+    let texts: Vec<_> = cues.into_iter().map(|cue| cue.text.replace('\u{a0}', " ")).collect();
     let expected = [
-        "Your design has 3 replicas. It serves users in 3 regions.",
-        "The slowest read of this run starts in Singapore.",
-        "The slowest write of this run starts in Singapore.",
+        "The slowest read so far starts in Singapore.",
+        "Singapore forwards the request to the leader in Virginia.",
+        "The answer travels from Virginia back to Singapore.",
+        "The replica in Singapore answers the user.",
+        "This read took 243 ms. The diamond averages 3 runs.",
     ];
     assert_eq!(texts, expected);
 }

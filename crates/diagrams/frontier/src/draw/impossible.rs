@@ -62,6 +62,13 @@ impl Canvas<'_> {
         let (title, word) = (tr!("Impossible without stale reads"), tr!("Impossible"));
         let full = format!("{title}\n{}", tr!("read + write under {bound} ms"));
         let wordings: &[&str] = match label {
+            _ if self.scene.is_narrow()
+                && !self.chart.is_detailed
+                && !self.shows_all
+                && label.is_none() =>
+            {
+                &[word]
+            }
             None => &[&full, title, word],
             Some(label) => &[label, word],
         };
@@ -80,6 +87,8 @@ impl Canvas<'_> {
             // The fastest design is at the origin, and its mark is drawn later.
             self.plot.occupied.push(Rect::around(self.plot.point(0.0, 0.0), 12.0, 12.0));
             self.label(wordings, Token::Red, &anchors, toward);
+        } else {
+            self.labels_left -= 1;
         }
         // Later labels stay out of the region, which these rectangles nearly cover.
         for share in [0.25, 0.5, 0.75] {

@@ -19,8 +19,6 @@ use scene::{Point, Rect, Shape, Style, Target, Token};
 const GROUP_RADIUS: f32 = 12.0;
 /// The distance between two designs above which an arrow fits between them.
 const ARROW_LENGTH_MIN: f32 = 30.0;
-/// Between the two frontiers, this area around the origin has room only for the user's label.
-const CORNER_RADIUS: f32 = 80.0;
 
 /// Designs that share a mark.
 struct Group {
@@ -32,23 +30,41 @@ struct Group {
 
 impl Canvas<'_> {
     /// Draws the single designs.
-    pub(super) fn draw_named_designs(&mut self, rank: Finding<'_>) {
-        let Chart { designs, user_values, is_detailed, .. } = *self.chart;
+    pub(super) fn draw_named_designs(&mut self, user: Option<Point>, rank: Finding<'_>) {
+        let Chart { designs, is_detailed, .. } = *self.chart;
         let previous = designs.previous().filter(|design| design.is_plottable(self.axes));
         let previous =
             previous.map(|design| self.add_design(design, tr!("Previous design"), "previous"));
-        let user = user_values[0].zip(user_values[1]).map(|(x, y)| self.point([x, y]));
         let mut groups = self.groups(user);
         self.named.extend(groups.iter().map(|group| group.at).chain(previous));
-        if is_sparse(self.axes) {
+        if is_sparse(self.axes) && is_detailed {
             // The highest mark has the least room, so its label is placed first.
             machine::sort_by_key(&mut groups, |group| group.at.y as u32);
         }
-        if let (Some(at), Finding::Behind(_, better), false) = (user, rank, is_detailed) {
-            self.draw_better(at, better);
+        let better = match (user, rank) {
+            (Some(at), Finding::Behind(_, better)) if !is_detailed => {
+                Some(self.draw_better(at, better))
+            }
+            _ => None,
+        };
+        if user.is_none() && designs.user_design().is_some() {
+            let (text, at) = (tr!("Too few data\nto place the design"), self.plot.point(0.5, 0.7));
+            self.label(&[text], Token::Blue, &[at], Point::new(0.0, 1.0));
         }
-        for group in &groups {
+        for group in groups.iter().filter(|group| is_detailed || group.has_user) {
             self.name(group, groups.iter().all(|it| it.at.y <= group.at.y), rank);
+        }
+        if let Some(at) = better {
+            // Among the green dots, the label would be far from its mark. The map has the same mark.
+            if !self.shows_all {
+                self.label(
+                    &[tr!("A better design"), tr!("Better")],
+                    Token::Ink,
+                    &[at],
+                    Point::new(-10.0, 0.0),
+                );
+            }
+            self.scene.circle(at, 6.5, UNBEATEN);
         }
         if let Some(at) = previous {
             self.label(
@@ -64,10 +80,6 @@ impl Canvas<'_> {
                 true => self.draw_diamond(group.at, USER),
                 false => self.scene.mark(group.at, Shape::Triangle, 7.0, PRODUCT),
             }
-        }
-        if user.is_none() && designs.user_design().is_some() {
-            let (text, at) = (tr!("Too few data\nto place the design"), self.plot.point(0.5, 0.7));
-            self.label(&[text], Token::Blue, &[at], Point::new(0.0, 1.0));
         }
     }
 
@@ -154,8 +166,8 @@ impl Canvas<'_> {
         }
     }
 
-    /// Draws an arrow from the user's design at `from` to a better design, and explains the change.
-    fn draw_better(&mut self, from: Point, better: &Measurement) {
+    /// Draws an arrow from the user's design at `from` to a better design, and returns its position.
+    fn draw_better(&mut self, from: Point, better: &Measurement) -> Point {
         let to = self.add_design(better, tr!("Better than yours"), "better");
         self.named.push(to);
         // A neighbour's button would cover this mark, and take its clicks.
@@ -170,24 +182,12 @@ impl Canvas<'_> {
             self.plot.draw_line(self.scene, &shaft, Style::stroke(Token::Blue, 2.5));
             self.scene.arrow_head(from, tip, 8.0, Style::fill(Token::Blue));
         }
-        let params = self.chart.params;
-        let advice = better.plan.advice(&plans::user_design(params), &params.texts.sites().matrix);
-        let title = tr!("A better design");
-        let counted = self.with_replicas(title, better.plan.regions.len());
-        let brief = format!("{counted}{}", self.latencies(better).unwrap_or_default());
-        let [full, short] = [advice, self.summary(&better.plan)].map(|it| format!("{brief}\n{it}"));
-        let wordings = [&full, &short, &brief, &counted, title, tr!("Better")];
-        let skipped = usize::from(self.scene.is_narrow());
-        let corner = Point::new(self.plot.rect.x, self.plot.rect.bottom());
-        if !self.shows_all || from.distance(corner) > CORNER_RADIUS {
-            self.label(&wordings[skipped..], Token::Ink, &[to], Point::new(-10.0, 0.0));
-        }
-        self.scene.circle(to, 6.5, UNBEATEN);
+        to
     }
 
     /// Labels a group next to its mark.
     fn name(&mut self, group: &Group, is_lowest: bool, rank: Finding<'_>) {
-        let Chart { params, designs, .. } = *self.chart;
+        let Chart { params, designs, is_detailed, .. } = *self.chart;
         let (is_sparse, narrow) = (is_sparse(self.axes), self.scene.is_narrow());
         let (user_plan, mut lines) = (plans::user_design(params), Vec::new());
         lines.extend(
@@ -198,6 +198,13 @@ impl Canvas<'_> {
         if let (true, Finding::TimedOut(others)) = (group.has_user, rank) {
             lines
                 .push(tr!("{count} other at this point" | "{count} others at this point" % others));
+        } else if group.has_user && !is_sparse && !is_detailed {
+            // The map has the replicas and the leader.
+            lines = vec![user_name(self.scene).to_owned()];
+            let runs = params.values.runs;
+            if runs > 1 && !narrow && designs.user_design().is_some() {
+                lines.push(tr!("mean of {count} run" | "mean of {count} runs" % runs));
+            }
         } else if group.has_user && !is_sparse {
             let latencies = designs.user_design().and_then(|design| self.latencies(design));
             lines[0].push_str(&latencies.unwrap_or_default());

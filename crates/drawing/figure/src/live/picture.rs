@@ -35,6 +35,7 @@ impl Figure {
             }
         } else {
             into.names.extend_from_slice(self.names.pairs());
+            into.highlights.clone_from(&self.highlights);
             into.beat = self.beat(into.is_playing);
             into.ghosts = std::mem::take(&mut self.comparison.ghosts);
             self.instance.draw(frame, into);

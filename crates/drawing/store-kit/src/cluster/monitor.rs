@@ -74,6 +74,11 @@ impl ClusterMonitor {
         Ok(())
     }
 
+    /// Returns the selected processes.
+    pub fn selected(&self) -> NodeSet {
+        self.selected
+    }
+
     /// Deselects all processes.
     pub fn clear_selection(&mut self) {
         self.selected = NodeSet::default();

@@ -44,7 +44,7 @@ impl LoggedMessage {
 }
 
 /// The messages of a run, in the order of their ids. The log is empty if the clients send steady
-/// traffic.
+/// traffic, unless the diagram asks for it.
 #[derive(Clone, Debug, Default)]
 pub struct MessageLog {
     messages: Vec<LoggedMessage>,

@@ -1,0 +1,120 @@
+//! The maps of the `frontier` diagram, and the request that ties them to its chart.
+
+use crate::agreeing_texts::picture;
+use crate::first_screen::{SIZES, draw, picture_problems};
+use crate::helpers::{amount, assert_none, finish, opening, run};
+use crate::resting::label_problems;
+use figure::{Figure, Frame};
+use machine::Time;
+use scene::{Item, Point, Scene, Target, Token};
+
+fn start() -> Figure {
+    let mut figure = opening("frontier");
+    figure.adjust("runs", "1");
+    finish(&mut figure);
+    figure.seek(Time::s(3));
+    figure
+}
+
+fn position(scene: &Scene, label: &str) -> Point {
+    scene.hits.iter().find(|hit| hit.label.starts_with(label)).expect(label).rect.center()
+}
+
+/// Returns the end of the bar that is level with a design's mark.
+fn bar_end(scene: &Scene, mark: Point) -> f32 {
+    let end = scene.items.iter().find_map(|item| match item {
+        Item::Line { from, to, style } if style.stroke == Some(Token::Orange) => {
+            [from, to].iter().all(|it| (it.y - mark.y).abs() < 0.01).then_some(to.x)
+        }
+        _ => None,
+    });
+    end.expect("a bar")
+}
+
+#[test]
+fn two_reads_start_together_and_each_bar_ends_at_its_design() {
+    let mut figure = start();
+    let scene = draw(&mut figure, 0, SIZES[0]);
+    let marks = ["Your design:", "Better than yours"].map(|label| position(&scene, label));
+    for mark in marks {
+        assert!((bar_end(&scene, mark) - mark.x).abs() < 12.0, "{mark:?}");
+    }
+    figure.seek(figure.story_start() + Time::ms(40));
+    let scene = draw(&mut figure, 0, SIZES[0]);
+    let [own, better] = marks.map(|mark| bar_end(&scene, mark));
+    assert!((own - better).abs() < 0.01 && own < marks[1].x, "{own} {better}");
+    assert_eq!(picture(&mut figure, "designs").matches("this read: 40 ms").count(), 2);
+}
+
+#[test]
+fn dragging_the_leader_or_a_replica_moves_the_diamond() {
+    let mut figure = start();
+    let mut drag = |from: &str, to: &str| {
+        let scene = draw(&mut figure, 0, SIZES[0]);
+        let action = figure.gesture_action(&[from, to].map(|label| position(&scene, label)));
+        figure.apply_action(&action.expect("a move")).expect("valid settings");
+        finish(&mut figure);
+        let scene = draw(&mut figure, 0, SIZES[0]);
+        assert_ne!(position(&scene, "Your design:"), position(&scene, "Previous design:"));
+        (amount(&figure, "own-read"), figure.link(false).to_string())
+    };
+    let (read, link) = drag("Replica B", "Replica A");
+    assert!(read < 100.0 && link.contains("in=iad.sea.dub&users"), "{read} {link}");
+    let (_, link) = drag("Replica B", "London: no replica");
+    assert!(link.contains("in=iad.lon.dub&users"), "{link}");
+}
+
+#[test]
+fn pointing_at_a_dot_shows_its_placement() {
+    let mut figure = start();
+    let hits = draw(&mut figure, 0, SIZES[0]).hits;
+    let dot = hits.iter().rfind(|hit| hit.target.as_str().starts_with("design:")).expect("a dot");
+    assert!(!dot.focusable && !figure.menu(&dot.target).is_empty());
+    let spanner = hits.iter().find(|hit| hit.label.contains("Spanner")).expect("a model");
+    figure.set_highlights(vec![spanner.target.clone()]);
+    for size in SIZES {
+        let hits = draw(&mut figure, 0, size).hits;
+        let map = hits.iter().find(|hit| hit.target == Target::parse("rival-map")).expect("a map");
+        assert!(map.label.contains("Frankfurt") && spanner.label.contains(&map.label));
+    }
+}
+
+#[test]
+fn a_lost_read_stays_marked_at_the_result() {
+    let mut figure = opening("frontier");
+    figure.adjust("loss", "0.5%");
+    let has_cross = |figure: &mut Figure| {
+        draw(figure, 0, SIZES[0]).hits.iter().any(|hit| hit.symbol == "lost-message")
+    };
+    assert!(figure.report().caption.is_some() && has_cross(&mut figure));
+    assert!(picture(&mut figure, "designs").contains("no answer after 1"));
+    figure.seek(figure.story_start());
+    assert!(!has_cross(&mut figure));
+}
+
+#[test]
+fn a_frame_of_a_playback_equals_the_paused_picture() {
+    let mut figure = start();
+    let mut frames = Scene { is_playing: true, ..Scene::default() };
+    for (ms, (width, height)) in [(20, SIZES[0]), (60, SIZES[0]), (100, SIZES[2])] {
+        figure.seek(figure.story_start() + Time::ms(ms));
+        for _ in 0..2 {
+            figure.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut frames);
+        }
+        let paused = draw(&mut figure, 0, (width, height));
+        assert!(frames.items == paused.items && frames.hits == paused.hits, "{ms} ms");
+    }
+}
+
+#[test]
+fn the_map_is_legible_with_many_replicas_with_faults_and_without_coordinates() {
+    for query in [
+        "in=iad.sea.dub.lon.fra.sin.tyo&users=iad.sea.dub.lon.fra.sin.tyo&store=register",
+        "part=minority&crash=30&loss=1%",
+        "net=own&rtt=P,Q,10,R,20,30",
+        "net=zone&reads=0%",
+    ] {
+        let mut figure = run(&format!("frontier?{query}"));
+        assert_none(&[picture_problems(&mut figure, 0), label_problems(&mut figure)].concat());
+    }
+}

@@ -1,0 +1,247 @@
+//! Draws one design on a small map: its replicas, its users, and the route of its [story](Story).
+//!
+//! Only the map of the user's design is *live*: it shows the main run's faults, and its objects can
+//! be selected.
+
+mod live;
+mod places;
+
+pub use live::Live;
+pub use places::Places;
+
+use super::story::Story;
+use diagram_kit::cast::{self, Fill, Message, Node, Status, Value};
+use diagram_kit::parts::label::try_fit;
+use diagram_kit::plot::Plot;
+use figure::RunTarget;
+use i18n::tr;
+use machine::{NodeId, NodeSet, Time};
+use scene::{Hit, Point, Rect, Scene, Style, Target, TextStyle, Token};
+use store_kit::geography::{Map, Sites};
+
+/// The colour of a story's route, of its stopwatch and of its bar in the chart.
+pub const WAITING: Token = Token::Orange;
+/// The height of the heading, and of the line below the map.
+const LINE_HEIGHT: f32 = 24.0;
+
+/// The data of one map.
+pub struct DesignMap<'a> {
+    /// The placement.
+    pub sites: &'a Sites,
+    /// The coastlines.
+    pub coasts: &'a Map,
+    /// The heading and its colour.
+    pub title: (&'a str, Token),
+    /// A line at the bottom, which may be empty.
+    pub note: &'a str,
+    /// The replicas that act as leader.
+    pub leaders: NodeSet,
+    /// The story, with the time to show in its run.
+    pub story: Option<(&'a Story, Time)>,
+    /// The state of the main run, for the user's design.
+    pub live: Option<Live<'a>>,
+}
+
+/// Returns the position of the mark that identifies a map's design in the chart.
+pub fn key_position(area: Rect) -> Point {
+    Point::new(area.x + 9.0, area.y + LINE_HEIGHT / 2.0)
+}
+
+/// Draws the land below the heading of a map in `area`, and returns its layout.
+pub fn draw_land(
+    sites: &Sites,
+    followed: Option<NodeId>,
+    coasts: &Map,
+    area: Rect,
+    scene: &mut Scene,
+) -> Places {
+    let land = area.split_top(LINE_HEIGHT).1;
+    let places = Places::new(sites, followed, land);
+    if let Some(projection) = places.projection {
+        scene.clip(land, |scene| projection.draw(coasts, scene));
+    }
+    scene.rect(land, 0.0, scene::HAIRLINE);
+    places
+}
+
+impl DesignMap<'_> {
+    /// Draws the map, and returns its layout.
+    pub fn draw(&self, area: Rect, scene: &mut Scene) -> Places {
+        let places = draw_land(self.sites, self.followed_user(), self.coasts, area, scene);
+        let (heading, land) = area.split_top(LINE_HEIGHT);
+        self.draw_heading(heading, scene);
+        let mut room = Plot::over(land);
+        self.draw_route(&places, scene);
+        if let Some(live) = &self.live {
+            live.draw_network(self.sites, &places, scene);
+        }
+        self.draw_nodes(&places, scene);
+        let reach = places.radius + 2.0;
+        room.occupied.extend(places.nodes.iter().map(|at| Rect::around(*at, reach, reach)));
+        self.draw_note(&mut room, scene);
+        self.draw_names(&places, &mut room, scene);
+        if let Some(live) = &self.live {
+            live.draw_other_requests(self.story.map(|(story, _)| story), &places, &mut room, scene);
+        }
+        self.draw_messages(&places, scene);
+        places
+    }
+
+    fn followed_user(&self) -> Option<NodeId> {
+        self.story.map(|(story, _)| story.request.id.client)
+    }
+
+    /// Draws the title and the stopwatch.
+    fn draw_heading(&self, area: Rect, scene: &mut Scene) {
+        let (title, token) = self.title;
+        let style = TextStyle::new(if cast::fills_page(scene) { 15.0 } else { 13.0 }).bold();
+        scene.fit_text(area.split_left(22.0).1, &[title], style.token(token));
+        if let Some((story, now)) = self.story.filter(|(it, now)| *now >= it.request.invoked) {
+            let token = if story.has_failed(now) { Token::Red } else { WAITING };
+            let (at, [long, short]) =
+                (Point::new(area.right() - 1.0, area.center().y), story.stopwatch(now));
+            try_fit(scene, area, at, &[&long, &short], style.end().token(token));
+        }
+    }
+
+    /// Draws the note in a corner that has room for it.
+    fn draw_note(&self, room: &mut Plot, scene: &mut Scene) {
+        let corners =
+            [(0.0, 0.0), (1.0, 0.0), (0.0, 1.0), (1.0, 1.0)].map(|(x, y)| room.point(x, y));
+        if !self.note.is_empty() {
+            room.draw_label(scene, (self.note, Token::Muted), &corners, Point::new(1.0, 0.0));
+        }
+    }
+
+    /// Ties each user to its region, and draws the route as far as the story has come.
+    fn draw_route(&self, places: &Places, scene: &mut Scene) {
+        for (region, at) in self.sites.clients.iter().zip(&places.nodes[self.sites.servers.len()..])
+        {
+            let home = places.regions[*region];
+            scene.line(home, at.toward(home, places.radius), Style::stroke(Token::Gray, 1.0));
+            scene.circle(home, 3.0, Style::fill(Token::Gray));
+        }
+        let Some((story, now)) = self.story else { return };
+        for message in story.messages.iter().filter(|it| it.sent <= now) {
+            let (from, to) = places.path((message.from, message.to), message.loss.is_some());
+            let share = cast::progress(message.sent, message.ended.unwrap_or(now), now);
+            scene.line(from, from.lerp(to.toward(from, 4.0), share), Style::stroke(WAITING, 2.25));
+            if share >= 1.0 && message.loss.is_none() {
+                scene.arrow_head(from, to, 5.5, Style::fill(WAITING));
+            }
+        }
+    }
+
+    /// Draws the replicas and the users. A replica has its letter inside, because no value matters.
+    fn draw_nodes(&self, places: &Places, scene: &mut Scene) {
+        for id in NodeSet::first(places.nodes.len()).iter() {
+            let (body, is_leader) = (places.body(id), self.leaders.contains(id));
+            let live = self.live.as_ref();
+            let status = live.map_or(Status::Running, |it| it.status(id));
+            if id.index() >= self.sites.servers.len() {
+                let is_followed = self.followed_user() == Some(id);
+                let size = places.radius * if is_followed { 0.95 } else { 0.7 };
+                cast::person(scene, body.center(), size, status);
+            } else {
+                let letter = live.map(|it| it.report.names.name(id)).unwrap_or_default();
+                // An author's name has no room inside the circle.
+                let is_renamed = scene.names.iter().any(|(id, _)| *id == letter);
+                let value = Value::new(if is_renamed { "" } else { &letter }, Fill::Hollow);
+                cast::node_body(scene, body, &value, status);
+                if is_leader {
+                    scene.circle(
+                        body.center(),
+                        places.radius + 3.5,
+                        Style::stroke(Token::Ink, 1.5),
+                    );
+                }
+                let was_down = live.is_some_and(|it| it.was_down(id));
+                let node = Node { target: Target::default(), name: "", value, status, was_down };
+                // A small circle has no room for the mark beside its letter.
+                node.draw_name(scene, body.inset(-4.0, -4.0), &[], &|_| false);
+            }
+            if let Some(live) = live {
+                live.add_node(self.sites, id, is_leader, body, scene);
+            }
+        }
+    }
+
+    /// Names the regions in use. A crowded map names only those of the leader and of the story's user.
+    fn draw_names(&self, places: &Places, room: &mut Plot, scene: &mut Scene) {
+        let start = room.occupied.len();
+        for message in self.story.iter().flat_map(|(story, _)| &story.messages) {
+            let (from, to) = places.path((message.from, message.to), false);
+            room.keep_clear(from, to);
+        }
+        let route = start..room.occupied.len();
+        room.occupied.extend(places.regions.iter().map(|at| Rect::around(*at, 3.0, 3.0)));
+        let user = self.followed_user();
+        let all = NodeSet::first(places.nodes.len());
+        let mut named = Vec::new();
+        for id in self.leaders.iter().chain(user).chain(all.iter()) {
+            let index = self.sites.region_of(id);
+            if named.contains(&index) {
+                continue;
+            }
+            named.push(index);
+            let region = self.sites.region_name_of(id);
+            let server = self.sites.servers.iter().position(|it| *it == index);
+            let full = server.map_or_else(|| region.to_owned(), |it| self.name(NodeId(it as u8)));
+            // A region without a replica has its name beside its user.
+            let (at, gap) = (places.nodes[server.unwrap_or(id.index())], places.radius + 4.0);
+            let mut draw = |room: &mut Plot, text: &str, gap: f32| {
+                let rect = room.draw_label(scene, (text, Token::Ink), &[at], Point::new(0.0, -gap));
+                rect.map(|it| it.nearest(at))
+            };
+            let tries = [(&*full, gap), (region, gap), (region, gap + 8.0), (region, gap + 24.0)];
+            let mut end = tries.into_iter().find_map(|(text, gap)| draw(room, text, gap));
+            if end.is_none() && (self.leaders.contains(id) || Some(id) == user) {
+                room.occupied[route.clone()].fill(Rect::new(0.0, 0.0, 0.0, 0.0));
+                end = (1..8_u8).find_map(|step| draw(room, region, 12.0 * f32::from(step)));
+                if end.is_none() {
+                    scene.report_dropped(&[region]);
+                }
+            }
+            if let Some(end) = end.filter(|it| it.distance(at) > gap + 8.0) {
+                scene.line(at.toward(end, gap - 3.0), end, Style::stroke(Token::Muted, 1.0));
+            }
+        }
+    }
+
+    /// Returns the name of a replica's region, with its role or its past crash below.
+    fn name(&self, server: NodeId) -> String {
+        let region = self.sites.region_name_of(server);
+        if self.leaders.contains(server) {
+            tr!("{region}\nleader")
+        } else if self.live.as_ref().is_some_and(|it| it.was_down(server)) {
+            format!("{region}\n{}", tr!("was down"))
+        } else {
+            region.to_owned()
+        }
+    }
+
+    /// Draws the story's messages in flight. A lost message stays at its cross.
+    fn draw_messages(&self, places: &Places, scene: &mut Scene) {
+        let Some((story, now)) = self.story else { return };
+        // The key messages are those of the main run, whose ids mean nothing in another design's.
+        let key_messages = std::mem::take(&mut scene.beat.key_messages);
+        for it in story.messages.iter().filter(|it| it.sent <= now) {
+            let (path, ended) =
+                (places.path((it.from, it.to), it.loss.is_some()), it.ended.unwrap_or(now));
+            let target = RunTarget::Message(it.id).into();
+            let message = Message { target, value: Value::new(story.word(it), Fill::Hollow) };
+            let rect = match it.loss {
+                _ if now < ended => message.draw(scene, path, cast::progress(it.sent, ended, now)),
+                Some(_) => message.draw_lost(scene, path),
+                None => continue,
+            };
+            if self.live.is_some() {
+                let symbol = if now < ended { "" } else { "lost-message" };
+                scene.add_hit(
+                    Hit::pointer_only(message.target, tr!("message"), rect).symbol(symbol),
+                );
+            }
+        }
+        scene.beat.key_messages = key_messages;
+    }
+}

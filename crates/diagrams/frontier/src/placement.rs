@@ -1,0 +1,38 @@
+//! Moves a replica or the leader of the user's design, by a drag or from a region's menu.
+
+use diagram_kit::target::MapTarget;
+use figure::{Action, MenuItem};
+use i18n::tr;
+use scene::Target;
+use store_kit::geography::Sites;
+
+/// Returns the action that takes replica number `server` to a region. If that region already has a
+/// replica, only the leader's role can move.
+pub fn move_action(sites: &Sites, server: usize, region: usize) -> Action {
+    let mut servers = sites.servers.clone();
+    let leader = if server == sites.leader { region } else { servers[sites.leader] };
+    if !servers.contains(&region) {
+        servers[server] = region;
+    }
+    let id = |region: usize| sites.matrix.regions()[region].id.as_str();
+    let ids: Vec<&str> = servers.into_iter().map(id).collect();
+    Action::Set(format!("in={}&lead={}", ids.join("."), id(leader)))
+}
+
+/// Returns the actions for a region. Any replica can move to a region that has none.
+pub fn menu(sites: &Sites, target: &Target) -> Vec<MenuItem> {
+    let mut items = sites.menu(target);
+    if let Some(MapTarget::Region(region)) = target.decode()
+        && let Some(free) = sites.matrix.regions().get(region)
+        && !sites.servers.contains(&region)
+    {
+        items.extend((0..sites.servers.len()).map(|server| {
+            let (old, new) = (sites.region_name(server), free.label());
+            MenuItem::in_menu(
+                move_action(sites, server, region),
+                tr!("Move the {old} replica to {new}"),
+            )
+        }));
+    }
+    items
+}
