@@ -131,6 +131,8 @@ fn examples<'a>(
             write.is_none(),
             !is_split && read.stale.is_none(),
             !is_split && gap > delay / 2,
+            // Such a read could be stale even without the partition.
+            is_split && read.stale.is_some() && gap < delay,
         ];
         (flaws, rivals, gap)
     };

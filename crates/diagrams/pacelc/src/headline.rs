@@ -219,7 +219,7 @@ pub fn caption(outcome: &PacelcOutcome<'_>) -> String {
         Some(ReadPath::CommitWait(_)) => {
             tr!("Without a partition, a read takes {median}, including commit wait.")
         }
-        Some(_) => tr!("Even without a partition, a read waits {median} for other replicas."),
+        Some(_) => tr!("Otherwise, a typical read waits {median} for other replicas."),
     };
     sentences(&first, &second)
 }

@@ -251,7 +251,8 @@ impl Card {
         let (muted, ink) = (TextStyle::new(13.0).muted(), TextStyle::new(13.0));
         if self.source == Source::MainRun && settings.has_product() {
             let name = settings.product.db.label();
-            scene.fit_text(room, &[&tr!("{name} model"), name], ink);
+            let short = name.split(' ').next().unwrap_or(name);
+            scene.fit_text(room, &[&tr!("{name} model"), name, short], ink);
             return;
         }
         if settings.has_product() {

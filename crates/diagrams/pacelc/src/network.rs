@@ -176,6 +176,7 @@ impl<'a> Network<'a> {
         let ClusterAt { params, report, .. } = self.shared.at;
         let (body, line) = (self.layout.clients[side], self.layout.outcomes[side]);
         let (sites, mut latest) = (params.texts.sites(), None);
+        let is_right = self.layout.is_low && side == 1;
         cast::person(scene, body.center(), body.h / 2.0, Status::Running);
         let mut note = followed::group_name(sites, self.layout.sides[side])
             .filter(|_| !self.layout.is_low)
@@ -194,7 +195,7 @@ impl<'a> Network<'a> {
                 TextStyle::new(size).bold().token(if is_fresh { Token::Blue } else { token });
             let is_last = self.begun.last().is_some_and(|it| std::ptr::eq(*it, exchange));
             if is_last || !self.layout.is_low {
-                scene.fit_text(line, &[&long, &short], style);
+                scene.fit_text(line, &[&long, &short], if is_right { style.end() } else { style });
                 let took = request.ended.map_or(time, |at| at.min(time)) - request.invoked;
                 let is_waiting = request.ended_by(time).is_none() && took >= Time::ms(1);
                 // The time is the price only without a partition.
@@ -215,8 +216,9 @@ impl<'a> Network<'a> {
             let hit = Hit::new(report.actor(request.id.client), label, body);
             self.add_process(hit.symbol("client"), scene);
         }
-        let at = Point::new(line.right(), line.center().y);
-        try_fit(scene, line.inset(-1.0, -2.0), at, &[&note.unwrap_or_default()], NOTE.end());
+        let (x, style) = if is_right { (line.x, NOTE) } else { (line.right(), NOTE.end()) };
+        let at = Point::new(x, line.center().y);
+        try_fit(scene, line.inset(-1.0, -2.0), at, &[&note.unwrap_or_default()], style);
         latest
     }
 

@@ -193,7 +193,7 @@ fn draw_arrow(line: &[Point], is_taken: bool, scene: &mut Scene) {
 /// Draws the shape of a decision: a diamond that is stretched to hold text. It is pale unless
 /// requests pass through it.
 fn draw_decision(area: Rect, is_current: bool, label: &str, scene: &mut Scene) {
-    let (tip, alpha) = (area.h * 0.4, if is_current { 90 } else { 16 });
+    let (tip, alpha) = (area.h * 0.4, if is_current { 70 } else { 16 });
     let (center, dx, dy) = (area.center(), area.w / 2.0, area.h / 2.0);
     let right = [(dx - tip, -dy), (dx, 0.0), (dx - tip, dy)];
     for style in [Style::fill(Token::Yellow).alpha(alpha), Style::stroke(Token::Ink, 1.25)] {
