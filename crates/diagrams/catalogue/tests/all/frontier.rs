@@ -449,7 +449,7 @@ fn a_label_is_nearest_to_its_own_mark() {
                 panic!("{label} has no backdrop");
             };
             let distance = |hit: &&scene::Hit| rect.distance(hit.rect.center()).to_bits();
-            let nearest = &marks().min_by_key(distance).expect("a mark").label;
+            let nearest = &marks().rev().min_by_key(distance).expect("a mark").label;
             assert!(nearest.contains(mark), "{label} at {size:?}: {nearest}");
         }
     }

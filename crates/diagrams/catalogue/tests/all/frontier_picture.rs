@@ -10,7 +10,6 @@ use scene::{Item, Point, Scene, Target, Token};
 
 fn start() -> Figure {
     let mut figure = opening("frontier");
-    figure.adjust("runs", "1");
     finish(&mut figure);
     figure.seek(Time::s(3));
     figure
