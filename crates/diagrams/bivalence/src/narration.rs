@@ -306,7 +306,8 @@ impl ReportInput<'_> {
                 process = name(next.to)
             ),
             None if is_late => tr!(
-                "An adversary lets {process} hear {first} first, so {sender}'s message comes too late.",
+                "An adversary lets {process} hear {first} first, so {sender}'s message comes too \
+                 late.",
                 first = name(next.from),
                 sender = name(threat.pair.1)
             ),

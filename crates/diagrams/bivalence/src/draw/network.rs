@@ -30,6 +30,8 @@ struct Triangle {
     /// The centres of the processes, and then the middle.
     centres: [Point; 4],
     radius: f32,
+    /// The height of the row below the lower processes, for names that are too long for their sides.
+    name_row: f32,
 }
 
 impl Triangle {
@@ -37,10 +39,12 @@ impl Triangle {
         let radius = cast::node_radius(scene, area.h / 8.0);
         let area = area.centered(area.w, area.h.min(area.w * 1.1));
         let top = area.y + radius + if area.h < LOW { 1.0 } else { TALLY_HEIGHT };
-        let base = Point::new(area.center().x, area.bottom() - radius - TALLY_HEIGHT);
+        let has_long_name = scene.names.iter().any(|(_, name)| text_width(name, TEXT.font) > 20.0);
+        let name_row = if has_long_name { 19.0 } else { 0.0 };
+        let base = Point::new(area.center().x, area.bottom() - radius - name_row - TALLY_HEIGHT);
         let (apex, spread) = (Point::new(base.x, top), (area.w / 2.0 - radius - 30.0).max(1.0));
         let [left, right] = [-spread, spread].map(|dx| base.offset(dx, 0.0));
-        Self { area, centres: [apex, left, right, apex.lerp(base, 0.64)], radius }
+        Self { area, centres: [apex, left, right, apex.lerp(base, 0.64)], radius, name_row }
     }
 
     /// Returns the way of a token's centre. Each direction of a link has its own side.
@@ -60,8 +64,8 @@ impl Triangle {
         match node.0 {
             0 if area.h < LOW => row(12.0 - self.radius).split_left(area.w / 2.0 + self.radius).1,
             0 => row(-reach).inset(area.w * 0.22, 0.0),
-            1 => row(reach).split_left(area.w / 2.0).0,
-            _ => row(reach).split_left(area.w / 2.0).1,
+            1 => row(reach + self.name_row).split_left(area.w / 2.0).0,
+            _ => row(reach + self.name_row).split_left(area.w / 2.0).1,
         }
         .inset(1.0, 0.0)
     }
@@ -118,7 +122,11 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         };
         let status = if summary.dead { Status::Crashed } else { Status::Running };
         let target = BivalenceTarget::Process(index);
-        let side = if index == 2 { Side::Right } else { Side::Left };
+        let side = match index {
+            1.. if triangle.name_row > 0.0 => Side::Below,
+            2 => Side::Right,
+            _ => Side::Left,
+        };
         let body = Node { target: target.into(), name: &process, value, status, was_down: false }
             .draw(scene, centres[node.index()], triangle.radius, side);
         let label = tr!("State of {process}: {state}.", state = text::process_state(&summary));

@@ -14,7 +14,7 @@ fn at(keys: &str, ms: u64) -> Figure {
 }
 
 fn place(scene: &Scene, target: &str) -> Option<Point> {
-    scene.hits.iter().find(|hit| hit.target.as_str() == target).map(|hit| hit.rect.center())
+    scene.hits.iter().rfind(|hit| hit.target.as_str() == target).map(|hit| hit.rect.center())
 }
 
 #[test]

@@ -79,6 +79,11 @@ fn flights(picture: &Picture<'_>) -> Vec<(PendingMessage, Role, f32)> {
     flights
 }
 
+fn hit(message: &PendingMessage, rect: Rect) -> Hit {
+    let (from, to) = (name(message.from), name(message.to));
+    Hit::pointer_only(RunTarget::Message(message.id), tr!("Message from {from} to {to}"), rect)
+}
+
 struct Painter<'a> {
     picture: &'a Picture<'a>,
     triangle: &'a Triangle,
@@ -127,7 +132,9 @@ impl Painter<'_> {
         let style = self.chooser((message.to, message.from)).map_or(PENDING, taken_style);
         scene.line(start.lerp(end, share), end, style);
         let tip = end.toward(start, -3.0);
-        self.bodies.push((Rect::around(end, 6.0, 6.0), None));
+        let head = Rect::around(end, 6.0, 6.0);
+        self.bodies.push((head, None));
+        scene.add_hit(hit(message, head).along(start.lerp(end, share), tip));
         scene.arrow_head(start, tip, 4.5, Style::fill(style.stroke.unwrap_or(Token::Gray)));
     }
 
@@ -165,8 +172,7 @@ impl Painter<'_> {
             let style = Style::stroke(glyph::of(valency).1, 2.5).dashed();
             scene.circle(at.lerp(end, self.picture.motion.choice), MESSAGE_RADIUS + 2.0, style);
         }
-        let label = tr!("Message from {from} to {to}", from = name(it.from), to = name(it.to));
-        scene.add_hit(Hit::pointer_only(target, label, body));
+        scene.add_hit(hit(it, body));
         self.bodies.push((body, pair));
     }
 
@@ -219,7 +225,7 @@ impl Painter<'_> {
 
     /// Writes a note beside a token, as far as possible from the links.
     fn draw_note(&self, scene: &mut Scene, body: Rect, note: &str, style: TextStyle) {
-        let (Triangle { area, centres, radius }, style) = (self.triangle, style.middle());
+        let (Triangle { area, centres, radius, .. }, style) = (self.triangle, style.middle());
         let reach = (extent(body.center(), note, style).w + body.w) / 2.0 + 9.0;
         let clearance = |at: Point| {
             let distance = |it: usize| at.distance_to_line(centres[it], centres[(it + 1) % 3]);
