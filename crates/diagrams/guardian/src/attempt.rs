@@ -1,8 +1,8 @@
-//! Draws an attempt: a slot for each piece of evidence, and an arrow to the action.
+//! Draws an attempt: a slot for each piece of evidence, and a gate on the way to the action.
 
-use super::cards::{ACTION, EVIDENCE};
+use super::cards::{self, ACTION, EVIDENCE, MECHANISM};
 use super::chain::{self, Unit};
-use super::evidence::{Act, Attempt, Wait, Worth};
+use super::evidence::{Act, Attempt, Piece, Wait, Worth};
 use super::params::Guard;
 use super::target::GuardianTarget;
 use figure::names::node::marked;
@@ -18,11 +18,9 @@ use store_kit::cluster::text::assignment;
 
 const TEXT: TextStyle = TextStyle::new(13.0);
 const DASHED: Style = Style::stroke(Token::Gray, 1.25).dashed().filled(Token::Surface);
-/// The least room for the arrow from the evidence to the action.
-const ARROW_WIDTH: f32 = 24.0;
+/// The room for the gate between the evidence and the action.
+const GATE_WIDTH: f32 = 44.0;
 const SLOT_GAP: f32 = 4.0;
-/// The largest share of a wrapped remark that its first line takes.
-const BALANCED_SHARE: f32 = 0.66;
 
 /// Draws the slot of a piece of evidence, or of a missing piece.
 pub fn draw_slot(scene: &mut Scene, rect: Rect, worth: Option<Worth>) {
@@ -55,60 +53,42 @@ pub struct AttemptView<'a> {
     pub servers: usize,
     /// The attempt, or the reason why there is none.
     pub attempt: Result<&'a Attempt, &'static str>,
+    /// The next attempt, whose empty slots are drawn while there is no attempt.
+    pub next: Option<&'a Attempt>,
     /// The time at the playhead.
     pub now: Time,
 }
 
 impl AttemptView<'_> {
-    /// Draws the evidence on the left of `area`, and the action on the right. In a narrow picture,
-    /// the remark on the evidence follows its title, and the action's title is inside its box.
-    ///
-    /// `last_remark` is the remark of the run above, if any, and becomes this run's remark. A wide picture
-    /// repeats neither that remark nor the titles.
-    pub fn draw(&self, area: Rect, last_remark: &mut Option<String>, scene: &mut Scene) {
-        let is_narrow = scene.is_narrow();
-        let above = last_remark.take().filter(|_| !is_narrow);
-        let (title, body, note) =
-            if is_narrow { (area.h - 36.0, 36.0, 0.0) } else { (20.0, 52.0, 36.0) };
-        let block = area.centered(area.w, title + body + note);
-        let [titles, body, note] = block.rows([Fixed(title), Fixed(body), Share(1.0)], 0.0);
-        let spans = [Share(1.0), Share(if is_narrow { 1.2 } else { 1.15 })];
-        let [[evidence_title, action_title], [slots, action]] =
-            [titles, body].map(|row| row.columns(spans, ARROW_WIDTH));
-        let slots = slots.centered(slots.w, (slots.w * 0.3).min(slots.h * 0.8));
-        let style = if is_narrow { TEXT } else { TEXT.middle() };
-        let has_titles = above.is_none();
-        let title = if has_titles {
-            scene.fit_text(evidence_title, &[tr!("Evidence")], style.bold())
-        } else {
-            slots
-        };
-        let note = if is_narrow {
-            Rect { y: title.y, h: title.h, ..titles.split_left(title.w + 8.0).1 }
-        } else {
-            if has_titles {
-                scene.fit_text(action_title, &[tr!("Action")], style.bold());
+    /// Draws the evidence, the gate and the action in a row, below a remark on the evidence. The
+    /// mechanism labels the gate, except in a narrow picture.
+    pub fn draw(&self, area: Rect, scene: &mut Scene) {
+        let (footer, gap) = if scene.is_narrow() { (0.0, 0.0) } else { (cards::HEIGHT, 3.0) };
+        let [title, body, footer] = area.rows([Fixed(16.0), Share(1.0), Fixed(footer)], gap);
+        let [slots, gate, action] = body.columns([Share(1.0), Fixed(GATE_WIDTH), Share(1.25)], 0.0);
+        let (end, remark, heading) = match self.attempt {
+            Ok(attempt) => {
+                let (end, remark) = self.draw_evidence(attempt, slots, scene);
+                (end, remark, tr!("Evidence at {name}", name = marked(attempt.actor)))
             }
-            Rect { w: slots.w, y: slots.bottom() + 6.0, ..note }.inset(-14.0, 0.0)
-        };
-        let (end, remark) = match self.attempt {
-            Ok(attempt) => self.draw_evidence(attempt, slots, scene),
             Err(reason) => {
-                let slot = slots.centered(slots.h, slots.h);
-                draw_slot(scene, slot, None);
-                (slot.right(), [reason, tr!("evidence" => "None")].map(str::to_owned))
+                let count = self.next.map_or(1, |it| self.quorum(it).max(1));
+                let end = draw_slots(&[], count, slots, scene);
+                let remark = [reason, tr!("evidence" => "None")].map(str::to_owned);
+                (end, remark, tr!("Evidence").to_owned())
             }
         };
-        let note = if is_narrow { note } else { balanced(note, &remark[0]) };
-        let used = if above.as_ref() == Some(&remark[0]) {
-            slots
+        let [long, short] = remark.each_ref().map(|value| tr!("{label}: {value}", label = heading));
+        let evidence = scene.fit_text(title, &[&long, &remark[0], &short], TEXT).union(slots);
+        self.draw_gate(end + 4.0, gate, scene);
+        let [rule, meaning] = chain::of(self.guard).mechanism_wording();
+        if scene.is_narrow() {
+            scene.add_hit(Hit::new(GuardianTarget::Chain(MECHANISM), translate(meaning), gate));
         } else {
-            scene.fit_text_top(note, &[&remark[0], &remark[1]], style)
-        };
-        *last_remark = Some(remark[0].clone());
-        let sentence = self.draw_action(action, Point::new(end + 4.0, slots.center().y), scene);
-        let evidence = title.union(slots).union(used);
-        let action = if is_narrow || !has_titles { action } else { action.union(action_title) };
+            let rule = if self.on { rule } else { tr!(const "Switched off") };
+            cards::draw(MECHANISM, [rule, meaning], footer, scene);
+        }
+        let sentence = self.draw_action(action, scene);
         let label = tr!("Evidence: {remark}", remark = remark[0]);
         for (target, link, label, rect) in [
             (GuardianTarget::Evidence, EVIDENCE, label, evidence),
@@ -120,9 +100,26 @@ impl AttemptView<'_> {
         }
     }
 
+    /// Draws the path from the evidence at `start` to the action. Its gate opens when the server acts.
+    fn draw_gate(&self, start: f32, gate: Rect, scene: &mut Scene) {
+        let (at, reach) = (gate.center(), gate.h / 2.0 - 2.0);
+        let (from, bar) = (Point::new(start, at.y), Style::stroke(Token::Ink, 4.0));
+        if self.attempt.is_ok_and(|it| it.is_taken(self.now) == Some(true)) {
+            let tip = Point::new(gate.right() - 1.0, at.y);
+            scene.line(from, tip.offset(-4.0, 0.0), Style::stroke(Token::Ink, 2.0));
+            scene.arrow_head(from, tip, 6.0, Style::fill(Token::Ink));
+            for y in [-reach, reach] {
+                scene.line(at.offset(0.0, y), at.offset(0.75 * reach, 0.7 * y), bar);
+            }
+        } else {
+            scene.line(from, at, Style::stroke(Token::Muted, 1.5));
+            scene.line(at.offset(0.0, -reach), at.offset(0.0, reach), bar);
+        }
+    }
+
     /// Draws the bar of a wait, like [`Self::draw_evidence`].
     fn draw_wait(waited: Time, wait: Wait, area: Rect, scene: &mut Scene) -> (f32, [String; 2]) {
-        let bar = area.centered(160.0, 28.0);
+        let bar = area.centered(area.w, 28.0);
         let w = bar.w * waited.as_us() as f32 / wait.needed.as_us().max(1) as f32;
         draw_slot(scene, bar, None);
         if w >= 1.0 {
@@ -139,11 +136,9 @@ impl AttemptView<'_> {
         (bar.right(), remark)
     }
 
-    /// Returns the number of slots. An action is measured against the mechanism, but an attempt that
-    /// fails is measured against its own run's quorum, which may be one less than a majority.
-    fn needed(&self, attempt: &Attempt) -> usize {
-        let has_small_quorum = self.guard == Guard::Majority && !self.on;
-        attempt.needed - usize::from(has_small_quorum && attempt.taken_at().is_none())
+    /// Returns the number of slots, which is one less than a majority in a run without majorities.
+    fn quorum(&self, attempt: &Attempt) -> usize {
+        attempt.needed - usize::from(self.guard == Guard::Majority && !self.on)
     }
 
     /// Draws the slots. Returns their right edge, and two wordings of a remark on them.
@@ -156,25 +151,10 @@ impl AttemptView<'_> {
         if let Some(wait) = attempt.wait {
             return Self::draw_wait(attempt.waited(wait, self.now), wait, area, scene);
         }
-        let (pieces, needed) = (attempt.pieces(self.now), self.needed(attempt));
-        let count = pieces.len().max(needed);
-        let widths = pieces.iter().map(|piece| text_width(&piece.label, TEXT.bold().font) + 22.0);
-        let width = widths.fold(area.h, f32::max) + SLOT_GAP;
-        let row = area.centered((width * count as f32 - SLOT_GAP).max(0.0), area.h);
-        let row = if scene.is_narrow() { Rect { x: area.x, ..row } } else { row };
-        for index in 0..count {
-            let (rect, piece) = (row.column(index, count, SLOT_GAP), pieces.get(index));
-            let (label, symbol) = match piece {
-                Some(piece) if piece.worth == Worth::Valid => (&*piece.label, "evidence"),
-                Some(piece) => (&*piece.label, "unsound"),
-                None => ("?", "missing"),
-            };
-            draw_slot(scene, rect, piece.map(|piece| piece.worth));
-            if piece.is_some() {
-                scene.fit_text(rect, &[label], TEXT.bold().middle());
-            }
-            scene.add_hit(Hit::pointer_only(GuardianTarget::Evidence, label, rect).symbol(symbol));
-        }
+        let (pieces, quorum) = (attempt.pieces(self.now), self.quorum(attempt));
+        let end = draw_slots(&pieces, pieces.len().max(quorum), area, scene);
+        // An action is measured against the mechanism, and a wait against its own run's quorum.
+        let needed = if attempt.is_taken(self.now) == Some(true) { attempt.needed } else { quorum };
         let (count, unit) = (attempt.count(self.now), chain::of(self.guard).unit);
         let tally = tally(unit, count, needed);
         let worst = pieces.iter().filter(|piece| piece.remark.is_some()).max_by_key(|it| it.worth);
@@ -191,11 +171,11 @@ impl AttemptView<'_> {
             None if count < needed => shortage(unit, count, needed),
             None => sufficiency(unit, count),
         };
-        (row.right(), [remark, tally])
+        (end, [remark, tally])
     }
 
-    /// Draws the action, and an arrow to it that starts at `from`. Returns its description.
-    fn draw_action(&self, rect: Rect, from: Point, scene: &mut Scene) -> String {
+    /// Draws the action, and returns its description.
+    fn draw_action(&self, rect: Rect, scene: &mut Scene) -> String {
         let attempt = self.attempt.ok();
         let is_taken = attempt.and_then(|attempt| attempt.is_taken(self.now));
         let is_unfounded = attempt.is_some_and(|attempt| attempt.lacks_evidence(self.now));
@@ -206,38 +186,52 @@ impl AttemptView<'_> {
             _ if is_unfounded => [tr!("Acts anyway"), tr!("Action: taken anyway")],
             _ => [tr!("Authorized"), tr!("Action: authorized")],
         };
-        let tip = Point::new(rect.x - 1.0, from.y);
         if is_taken == Some(true) {
             let (fill, outline) =
                 if is_unfounded { (Token::Yellow, Token::Ink) } else { (Token::Cyan, Token::Cyan) };
             draw_tinted(scene, rect, fill, outline);
-            scene.line(from, tip, Style::stroke(Token::Ink, 1.5));
-            scene.arrow_head(from, tip, 5.0, Style::fill(Token::Ink));
         } else {
-            let (stop, style) = (tip.offset(-4.0, 0.0), Style::stroke(Token::Ink, 1.5));
             scene.rect(rect, 4.0, DASHED);
-            scene.line(from, stop, style);
-            scene.line(stop.offset(0.0, -7.0), stop.offset(0.0, 7.0), style);
         }
         let sentence = attempt.map_or_else(String::new, |it| describe(it, is_taken == Some(true)));
         let inner = rect.inset(2.0, 1.0);
-        let height = TEXT.font.wrapped_height(&sentence, inner.w) + TEXT.font.line_height();
-        let [title, body] = inner.centered(inner.w, height).rows([Fixed(16.0), Share(1.0)], 0.0);
-        let wordings = [if scene.is_narrow() { titled } else { status }, status];
-        scene.fit_text(title, &wordings, TEXT.bold().middle());
-        scene.fit_text(body, &[&sentence], TEXT.middle());
         if attempt.is_none() {
+            scene.fit_text(inner, &[titled, status], TEXT.muted().middle());
             return titled.to_owned();
+        }
+        if inner.h < 30.0 {
+            let line = tr!("{label}: {value}", label = tr!("Action"), value = sentence);
+            let wordings =
+                if is_taken == Some(true) { [&*line, &*sentence] } else { [titled, status] };
+            scene.fit_text(inner, &[wordings[0], wordings[1], status], TEXT.bold().middle());
+        } else {
+            let lines = inner.centered(inner.w, 32.0);
+            scene.fit_text(lines.row(0, 2, 0.0), &[titled, status], TEXT.bold().middle());
+            scene.fit_text(lines.row(1, 2, 0.0), &[&sentence], TEXT.middle());
         }
         tr!("title and description" => "{title}. {detail}", title = titled, detail = sentence)
     }
 }
 
-/// Narrows the room of a text that wraps, so that its last word is not alone on the second line.
-fn balanced(room: Rect, text: &str) -> Rect {
-    let width = text_width(text, TEXT.font) * BALANCED_SHARE;
-    let [before, after] = [room.w, width].map(|width| TEXT.font.wrapped_height(text, width));
-    if width < room.w && after <= before { room.centered(width, room.h) } else { room }
+/// Draws `count` slots, of which the first hold `pieces`. Returns their right edge.
+fn draw_slots(pieces: &[&Piece], count: usize, area: Rect, scene: &mut Scene) -> f32 {
+    let widths = pieces.iter().map(|piece| text_width(&piece.label, TEXT.bold().font) + 16.0);
+    let width = widths.fold(area.h.max(30.0), f32::max) + SLOT_GAP;
+    let row = Rect { w: (width * count as f32 - SLOT_GAP).max(0.0).min(area.w), ..area };
+    for index in 0..count {
+        let (rect, piece) = (row.column(index, count, SLOT_GAP), pieces.get(index));
+        let (label, symbol) = match piece {
+            Some(piece) if piece.worth == Worth::Valid => (&*piece.label, "evidence"),
+            Some(piece) => (&*piece.label, "unsound"),
+            None => ("?", "missing"),
+        };
+        draw_slot(scene, rect, piece.map(|piece| piece.worth));
+        if piece.is_some() {
+            scene.fit_text(rect, &[label], TEXT.bold().middle());
+        }
+        scene.add_hit(Hit::pointer_only(GuardianTarget::Evidence, label, rect).symbol(symbol));
+    }
+    row.right()
 }
 
 /// Counts the pieces of evidence in few words.

@@ -55,6 +55,7 @@ pub fn find(params: &Params, report: &ClusterReport<'_>, pair: &Pair) -> Option<
         (Guard::Dependencies | Guard::Tombstones, _) => case.early_update(params.guard),
         (Guard::CommitWait, _) => case.early_confirmation(),
         (Guard::Majority, Some((_, missed))) => case.minority_commit(missed),
+        (Guard::Majority, None) if violation::is_in_logs(verdict) => case.conflicting_commit(),
         (Guard::Flush, Some((_, missed))) => case.unsaved_entry(missed),
         (Guard::WriteBack, Some((_, missed))) => case.missing_write_back(missed),
         (Guard::ReadIndex | Guard::Fencing, Some((read, _))) => {
@@ -149,6 +150,13 @@ impl<'a> Case<'a> {
             (FactKind::EarlyChange, sentence)
         };
         action(attempt, Fact::new(kind), sentence)
+    }
+
+    /// Returns the commit by a minority that has itself violated an invariant of the logs.
+    fn conflicting_commit(&self) -> Option<Cause> {
+        let request = self.actions().find(|it| it.taken_at() == Some(self.since))?.request?;
+        let write = self.report.operations().iter().rfind(|it| it.id == request)?;
+        self.minority_commit(write).filter(|cause| cause.basis.events == [self.since])
     }
 
     fn minority_commit(&self, write: &ClientOperation) -> Option<Cause> {

@@ -30,6 +30,13 @@ pub struct Chain {
     pub min_size: RunSize,
 }
 
+impl Chain {
+    /// Returns the label and the description of the mechanism.
+    pub fn mechanism_wording(&self) -> [&'static str; 2] {
+        [self.labels[super::cards::MECHANISM], self.mechanism]
+    }
+}
+
 /// The kind of the pieces of evidence that a server counts.
 #[derive(Clone, Copy)]
 pub enum Unit {

@@ -1,12 +1,11 @@
 //! The main picture: the same run without a safety mechanism (the *guard*) and with it.
 //!
-//! Three cards name the threat, the invariant and the mechanism. Below
-//! them, each run has a panel with its verdict, its cluster, and one attempt's evidence and action.
-//! The user acts on the *main run*. The other panel shows the *control run*, in which the mechanism
-//! is toggled. A narrow picture has only the main run's cluster.
+//! Below the invariant, each run has a panel with the threat, its cluster, one attempt's evidence and
+//! action, and its verdict. The user acts on the *main run*. The other panel shows the *control
+//! run*, in which the mechanism is toggled. The panels are side by side, or stacked on a phone.
 
 use super::attempt::AttemptView;
-use super::cards;
+use super::cards::{self, INVARIANT, THREAT};
 use super::cause;
 use super::config::Store;
 use super::diagram::Guardian;
@@ -15,22 +14,19 @@ use super::finding::{Finding, invariant_verdict, moment};
 use super::pair::{Pair, retarget};
 use super::params::{Guard, Params};
 use super::replicas::ClusterView;
+use super::story::Story;
 use super::target::GuardianTarget;
-use super::violation;
+use super::violation::{self, Wording};
 use figure::run::Run as _;
 use figure::{Verdict, VerdictStatus};
 use i18n::tr;
 use machine::Time;
-use protocols::store::client::{Op, Outcome, Value};
+use protocols::store::client::Value;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
-use store_kit::cluster::param_groups::Pace;
-use store_kit::cluster::{
-    ClusterMonitor, ClusterReport, DrawContext, Run, SHOWN_KEY, newest_value,
-};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, Target, TextStyle, Token};
+use store_kit::cluster::{ClusterMonitor, ClusterReport, DrawContext, Run, SHOWN_KEY};
 use store_kit::crash_lane;
-use store_kit::replica_row::ReplicaRow;
 
 /// The picture height from which the panels have larger text and margins.
 const ROOMY_HEIGHT: f32 = 400.0;
@@ -39,43 +35,38 @@ const MARK_WIDTH: f32 = 18.0;
 /// The room for the name of the crashes' lane.
 const CRASH_HEAD_WIDTH: f32 = 64.0;
 
-/// Draws the picture into the whole scene. Returns the layout of the main run's replicas.
-pub fn draw(
-    context: &DrawContext<'_, Guardian>,
-    pair: &mut Pair,
-    scene: &mut Scene,
-) -> Option<ReplicaRow> {
+/// Draws the picture into the whole scene. Returns the centres of the main run's replicas.
+pub fn draw(context: &DrawContext<'_, Guardian>, pair: &mut Pair, scene: &mut Scene) -> Vec<Point> {
     let (params, now) = (context.params, context.monitor.snapshot().at);
     let area = draw_crashes(context, scene);
-    let [top, upper, lower] = layout(scene, area, params.on);
+    let [top, without, with] = layout(scene, area);
     let main = Some((&*context.monitor, context.run));
-    let is_still =
-        scene.print || now == moment(params, context.monitor.report(context.run, now), pair);
+    let result = moment(params, context.monitor.report(context.run, now), pair);
+    let is_last = params.is_manual() && context.run.inputs().iter().all(|it| it.at <= result);
+    let is_still = scene.print || now == result || is_last && now > result && scene.is_playing;
     let control = &pair.control;
     let other = (control.run.now() == now).then_some((&control.monitor, &control.run));
     let runs = if params.on { [other, main] } else { [main, other] };
     let reports = runs.map(|run| run.map(|(monitor, run)| monitor.report(run, now)));
     let main_first = [params.on, !params.on].map(|on| reports[usize::from(on)]);
-    cards::draw(params.guard, violation::subject(params.guard, &main_first), top, scene);
-
-    // Both panels show the attempt that matters in the run without the mechanism.
-    let attempts = [false, true].map(|on| pair.attempts(on));
+    let [threat, invariant] = violation::subject(params.guard, &main_first);
+    let lines = 1 + usize::from(scene.is_narrow());
+    cards::draw(INVARIANT, invariant, top.row(0, lines, 0.0), scene);
+    if scene.is_narrow() {
+        cards::draw(THREAT, threat, top.row(1, lines, 0.0), scene);
+    }
+    let story = Story::of(params, context.run.inputs(), &context.monitor.report(context.run, now));
+    let shown @ [followed, _] = shown_attempts(params, reports[0], pair, story, now);
     let verdict = reports[0].map(|report| invariant_verdict(params.guard, &report));
-    let follows_requests = params.clients.pace == Pace::Manual
-        && verdict.as_ref().is_some_and(|verdict| verdict.id == "linearizable");
-    let followed =
-        attempts[0].followed(now, violation_times(params, reports[0], pair), follows_requests);
-    let shown = [followed, attempts[1].counterpart(followed, now)];
     let is_violated = verdict.is_some_and(|it| it.status == VerdictStatus::Violated);
     let revived = match followed.map(|it| it.act) {
         Some(Act::Store(SHOWN_KEY, value)) if is_violated => Some(value),
         _ => None,
     };
     let revived = revived.filter(|_| params.guard == Guard::Tombstones);
-    let newest = newest_values(&reports).map(|value| value.filter(|_| value != revived));
-    let (mut row, mut last_remark) = (None, None);
+    let mut centers = Vec::new();
     for (index, on) in [false, true].into_iter().enumerate() {
-        let (area, attempts) = ([upper, lower][index], attempts[index]);
+        let (area, attempts) = ([without, with][index], pair.attempts(on));
         scene.rect(area, 8.0, Style::stroke(Token::Line, 1.25));
         let Some((monitor, run)) = runs[index] else {
             let text = if control.run.end() < now {
@@ -89,17 +80,38 @@ pub fn draw(
         };
         let first_hit = scene.hits.len();
         let (attempt, revived) = (shown[index], revived.filter(|_| !on));
-        let panel =
-            Panel { params, on, monitor, run, attempts, attempt, newest, revived, is_still };
-        let drawn = panel.draw(reports[1 - index].as_ref(), area, &mut last_remark, scene);
+        let panel = Panel { params, on, monitor, run, attempts, attempt, story, revived, is_still };
+        let drawn = panel.draw(reports[1 - index].as_ref(), area, threat, scene);
         if on == params.on {
-            row = drawn;
+            centers = drawn;
         } else {
             // Clicks in this panel must not act on the main run.
             retarget(&mut scene.hits[first_hit..]);
         }
     }
-    row
+    centers
+}
+
+/// Returns the attempt that matters in the run `without` the mechanism, and the other run's version of it.
+pub fn shown_attempts<'a>(
+    params: &Params,
+    without: Option<ClusterReport<'_>>,
+    pair: &'a Pair,
+    story: Story,
+    now: Time,
+) -> [Option<&'a Attempt>; 2] {
+    let follows_requests = params.is_manual()
+        && without.is_some_and(|it| invariant_verdict(params.guard, &it).id == "linearizable");
+    let times @ [violated, _] = violation_times(params, without, pair);
+    let followed = pair.attempts(false).followed(now, times, follows_requests);
+    let is_preparation =
+        |it: &Attempt| violated.is_none() && it.began < story.start && story.start <= now;
+    // A notable attempt of the preparation gives way to any attempt of the story.
+    let followed = followed
+        .filter(|it| !is_preparation(it))
+        .or_else(|| pair.attempts(false).counterpart(None, now));
+    [followed, pair.attempts(true).counterpart(followed, now)]
+        .map(|it| it.filter(|it| !is_preparation(it)))
 }
 
 /// Returns the time of the violation in the run without the mechanism, and that of its recorded cause.
@@ -117,7 +129,7 @@ fn violation_times(
 /// Draws the random crashes of the whole run in a lane at the bottom, because the panels show only
 /// the playhead's moment. Returns the remaining area.
 fn draw_crashes(context: &DrawContext<'_, Guardian>, scene: &mut Scene) -> Rect {
-    if context.params.faults.crashes == 0 {
+    if context.params.faults.crashes == 0 || scene.is_narrow() && scene.height < ROOMY_HEIGHT {
         return scene.bounds();
     }
     let [area, row] = scene.bounds().rows([Share(1.0), Fixed(crash_lane::HEIGHT)], 0.0);
@@ -129,38 +141,15 @@ fn draw_crashes(context: &DrawContext<'_, Guardian>, scene: &mut Scene) -> Rect 
 }
 
 /// Returns the areas of the cards and the two panels.
-fn layout(scene: &Scene, area: Rect, is_main_run_lower: bool) -> [Rect; 3] {
-    let is_roomy = scene.height >= ROOMY_HEIGHT;
-    let cards = Fixed(cards::height(scene.bounds()));
-    if !scene.is_narrow() {
-        let spans = [cards, Share(1.0), Share(1.0)];
-        return area.inset(8.0, 5.0).rows(spans, if is_roomy { 9.0 } else { 5.0 });
+fn layout(scene: &Scene, area: Rect) -> [Rect; 3] {
+    if scene.is_narrow() {
+        return area
+            .inset(2.0, 1.0)
+            .rows([Fixed(2.0 * cards::HEIGHT), Share(1.0), Share(1.0)], 2.0);
     }
-    let (main, other) = (Share(1.0), Fixed(if is_roomy { 120.0 } else { 96.0 }));
-    let [upper, lower] = if is_main_run_lower { [other, main] } else { [main, other] };
-    let area = area.inset(3.0, 2.0);
-    area.rows([cards, upper, lower], if is_roomy { 7.0 } else { 4.0 })
-}
-
-/// The reports on the run without the mechanism and on the run with it, once they are computed.
-type Reports<'a> = [Option<ClusterReport<'a>>; 2];
-
-/// Returns the newest value of each run, unless the other run has overwritten that value. A value
-/// then has the same look in both panels.
-pub fn newest_values(reports: &Reports<'_>) -> [Option<Value>; 2] {
-    let newest = reports.map(|it| it.and_then(|it| newest_value(it.operations(), it.now)));
-    let has_written = |report: &ClusterReport<'_>, value| {
-        report.operations().iter().rev().any(|it| {
-            it.op == Op::Write(SHOWN_KEY, value)
-                && it.invoked <= report.now
-                && it.ended_by(report.now) != Some(Outcome::Refused)
-        })
-    };
-    [(0, 1), (1, 0)].map(|(own, other)| {
-        newest[own].filter(|value| {
-            newest[0] == newest[1] || reports[other].is_none_or(|it| !has_written(&it, *value))
-        })
-    })
+    let height = if scene.height >= ROOMY_HEIGHT { 26.0 } else { 18.0 };
+    let [top, panels] = area.inset(5.0, 3.0).rows([Fixed(height), Share(1.0)], 2.0);
+    [top, panels.column(0, 2, 8.0), panels.column(1, 2, 8.0)]
 }
 
 /// One of the two runs.
@@ -177,39 +166,53 @@ pub struct Panel<'a> {
     pub attempts: &'a Attempts,
     /// The attempt that the panel shows.
     pub attempt: Option<&'a Attempt>,
-    /// The values that have a solid fill.
-    pub newest: [Option<Value>; 2],
+    /// The story of the main run.
+    pub story: Story,
     /// The deleted value that has come back in this run.
     pub revived: Option<Value>,
-    /// True in print and at the finding's moment, where unrelated messages would freeze halfway.
+    /// True in print and at the finding's moment, where unrelated messages would freeze halfway,
+    /// and after a script's result, where they would look like its cause.
     pub is_still: bool,
 }
 
 impl Panel<'_> {
-    /// Draws the run. Returns the layout of the replicas, if they are drawn.
+    /// Returns the target by which a cue names an object of this run.
+    pub fn own(&self, target: Target) -> Target {
+        if self.on == self.params.on { target } else { GuardianTarget::InControlRun(target).into() }
+    }
+
+    /// Returns true if a value never has a solid fill, because it precedes the story or was deleted.
+    pub fn is_old(&self, value: Value) -> bool {
+        [self.story.initial, self.revived].contains(&Some(value))
+    }
+
+    /// Draws the run, and returns the centres of its replicas.
     fn draw(
         &self,
         other: Option<&ClusterReport<'_>>,
         area: Rect,
-        last_remark: &mut Option<String>,
+        threat: Wording,
         scene: &mut Scene,
-    ) -> Option<ReplicaRow> {
+    ) -> Vec<Point> {
         let now = self.monitor.snapshot().at;
-        let (is_narrow, is_roomy) = (scene.is_narrow(), scene.height >= ROOMY_HEIGHT);
-        let inner =
-            area.inset(if is_narrow { 8.0 } else { 10.0 }, if is_roomy { 6.0 } else { 3.0 });
-        let line = Fixed(if is_roomy { 20.0 } else { 17.0 });
-        let style = TextStyle::new(if is_roomy && !is_narrow { 15.0 } else { 13.0 }).bold();
-        let [header, body] = inner.rows([line, Share(1.0)], 2.0);
-        let title_end = self.draw_title(header, style, scene);
-        let (cluster, attempt_area, verdict_area) = if is_narrow {
-            let (height, gap) = if is_roomy { (58.0, 4.0) } else { (54.0, 0.0) };
-            let [cluster, attempt, verdict] = body.rows([Share(1.0), Fixed(height), line], gap);
-            let cluster = Rect { h: (cluster.h - gap * 1.5).max(0.0), ..cluster };
-            (cluster, attempt, verdict.split_left(MARK_WIDTH).1)
+        let is_roomy = scene.height >= ROOMY_HEIGHT && !scene.is_narrow();
+        let (inner, line, gap) = if is_roomy {
+            (area.inset(12.0, 7.0), 20.0, 6.0)
         } else {
-            let [cluster, attempt] = body.columns([Share(1.4), Share(1.0)], body.w * 0.03);
-            (cluster, attempt, header.split_left(title_end + MARK_WIDTH + 6.0 - header.x).1)
+            (area.inset(6.0, 3.0), 16.0, 2.0)
+        };
+        let style = TextStyle::new(if is_roomy { 15.0 } else { 13.0 }).bold();
+        let [header, body] = inner.rows([Fixed(line), Share(1.0)], gap);
+        let title_end = self.draw_title(header, style, scene);
+        let (cluster, attempt_area, verdict_area) = if scene.is_narrow() {
+            let [cluster, attempt] = body.rows([Share(1.0), Fixed(36.0)], 1.0);
+            (cluster, attempt, header.split_left(title_end + MARK_WIDTH + 4.0 - header.x).1)
+        } else {
+            let attempt = Fixed(if is_roomy { 80.0 } else { 72.0 });
+            let [label, cluster, attempt, verdict] =
+                body.rows([Fixed(cards::HEIGHT), Share(1.0), attempt, Fixed(line)], gap);
+            cards::draw(THREAT, threat, label, scene);
+            (cluster, attempt, verdict.split_left(MARK_WIDTH).1)
         };
         let report = self.monitor.report(self.run, now);
         let guard = self.params.guard;
@@ -220,13 +223,10 @@ impl Panel<'_> {
             _ if !self.attempts.covers(now) => Err(tr!("Not recorded this late")),
             attempt => attempt.ok_or(tr!("None is needed yet")),
         };
-        AttemptView { guard, on: self.on, servers: report.servers(), attempt, now }.draw(
-            attempt_area,
-            last_remark,
-            scene,
-        );
-        let view = ClusterView { panel: self, report: &report, verdict: &verdict };
-        (!is_narrow || self.on == self.params.on).then(|| view.draw(cluster, scene))
+        let (servers, next) = (report.servers(), self.attempts.next(now));
+        AttemptView { guard, on: self.on, servers, attempt, next, now }.draw(attempt_area, scene);
+        let cluster = Rect { x: area.x + 3.0, w: (area.w - 6.0).max(0.0), ..cluster };
+        ClusterView { panel: self, report: &report, verdict: &verdict }.draw(cluster, scene)
     }
 
     /// Draws the title after a radio button, which selects the main run. Returns its right edge.
@@ -237,7 +237,7 @@ impl Panel<'_> {
         } else {
             [&tr!("Without {mechanism}"), tr!("Without the mechanism"), tr!("Without it")]
         };
-        let share = if scene.is_narrow() { 1.0 } else { 0.55 };
+        let share = if scene.is_narrow() { 0.6 } else { 1.0 };
         let indent = if scene.print { 0.0 } else { MARK_WIDTH };
         let room = Rect { x: header.x + indent, w: header.w * share - indent, ..header };
         let title = scene.fit_text(room, &titles, style);
@@ -264,7 +264,7 @@ impl Panel<'_> {
         style: TextStyle,
         scene: &mut Scene,
     ) {
-        let style = if scene.is_narrow() { style } else { style.end() };
+        let style = if scene.is_narrow() { style.end() } else { style.middle() };
         // A run without the mechanism has only escaped the threat, so it gets no check mark.
         let (check, color) =
             if self.on { (Some(Shape::Check), Token::Blue) } else { (None, Token::Muted) };

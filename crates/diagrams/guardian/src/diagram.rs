@@ -17,6 +17,7 @@ use super::narration::{self, NarratedRun};
 use super::pair::Pair;
 use super::params::{Guard, Params};
 use super::seed_search::{self, SeedSearch};
+use super::story::Story;
 use super::target::GuardianTarget;
 use super::{ENTRY, ViewId};
 use diagram_kit::target::FigureTarget;
@@ -30,17 +31,18 @@ use figure::{
     Verdict, VerdictStatus,
 };
 use i18n::tr;
-use machine::Ratio;
+use machine::{Ratio, Time};
 use params::{Parameters, Warning};
+use protocols::store::client::Value;
 use scene::{Point, Scene, Style, Target, Token};
 use sim::{Input, Intervention, NodeNames};
 use std::cell::RefCell;
 use store_kit::cluster::param_groups::{Pace, Partition};
 use store_kit::cluster::{
     CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, homes,
-    raft_admin,
+    newest_value, raft_admin,
 };
-use store_kit::replica_row::ReplicaRow;
+use store_kit::cutting::cut_off;
 
 /// The number of seeds in the longer search that the menu offers.
 const MANY_SEEDS: u64 = 2_000;
@@ -52,8 +54,10 @@ pub struct Guardian {
     inputs: Vec<Input>,
     pair: RefCell<Option<Pair>>,
     search: Option<SeedSearch>,
-    /// The layout of the replicas, if the main picture was drawn last.
-    row: Option<ReplicaRow>,
+    /// The centres of the replicas, if the main picture was drawn last.
+    centers: Vec<Point>,
+    /// The value that precedes the story of the main picture, if that was drawn last.
+    initial: Option<Value>,
 }
 
 /// Returns the verdicts that the diagram lists.
@@ -180,9 +184,11 @@ impl ClusterDiagram for Guardian {
         pair.control.seek(now);
         if ViewId::of(frame) == Some(ViewId::Comparison) {
             scene.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
-            self.row = comparison::draw(&context, pair, scene);
+            let report = context.monitor.report(context.run, now);
+            self.initial = Story::of(context.params, context.run.inputs(), &report).initial;
+            self.centers = comparison::draw(&context, pair, scene);
         } else {
-            self.row = None;
+            (self.centers, self.initial) = (Vec::new(), None);
             Picture { context, pair, now }.draw(frame, scene);
         }
     }
@@ -193,7 +199,7 @@ impl ClusterDiagram for Guardian {
 
     /// A loop around some of the replicas, or a line between them, partitions the network.
     fn drag_action(&self, params: &Params, trail: &[Point]) -> Option<Action> {
-        let partition = Intervention::Partition(vec![self.row?.cut_off(trail)?]);
+        let partition = Intervention::Partition(vec![cut_off(&self.centers, trail)?]);
         Some(Action::Intervene(cluster_config(params).names().write(&partition)))
     }
 
@@ -229,11 +235,31 @@ impl ClusterDiagram for Guardian {
 
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
         let ClusterAt { params, run, report } = at;
-        let pair = Pair::cached(&self.pair, params, run.inputs());
+        let mut pair = Pair::cached(&self.pair, params, run.inputs());
+        let story = Story::of(params, run.inputs(), &report);
+        // A story moves the key messages of both runs, so it cannot wait for the auxiliary work.
+        let has_story = story.start > Time::ZERO || params.guard == Guard::Pbft;
+        pair.is_narrated |= has_story;
+        if has_story {
+            pair.control.catch_up(report.now);
+        }
         let other = pair.control.report(report.now);
+        let without = if params.on { pair.is_narrated.then_some(other) } else { Some(report) };
+        // Steady traffic has too many attempts to narrate one.
+        let without = without.filter(|_| params.is_manual() || params.guard == Guard::Pbft);
+        let decisive = without
+            .map(|_| comparison::shown_attempts(params, without, &pair, story, report.now))
+            .unwrap_or_default();
         let narrated = |on, run, report| {
             let cause = cause::find(&Params { on, ..params.clone() }, report, &pair);
-            NarratedRun::new([on, on == params.on], run, report, cause)
+            NarratedRun::new(
+                [on, on == params.on],
+                run,
+                report,
+                cause,
+                story,
+                decisive[usize::from(on)],
+            )
         };
         let control = pair.is_narrated.then(|| narrated(!params.on, &pair.control.run, &other));
         narration::narrate(params.guard, &narrated(params.on, run, &report), control.as_ref())
@@ -310,10 +336,8 @@ impl ClusterDiagram for Guardian {
     }
 
     fn recolor_values(&self, report: &ClusterReport<'_>, values: &mut Vec<ColoredValue>) {
-        let pair = self.pair.borrow();
-        let control = pair.as_ref().map(|pair| pair.control.report(report.now));
-        let [own, _] = comparison::newest_values(&[Some(*report), control]);
-        values.retain(|value| own.is_some() || value.role != ValueRole::Newest);
+        let is_initial = newest_value(report.operations(), report.now) == self.initial;
+        values.retain(|value| !is_initial || value.role != ValueRole::Newest);
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {

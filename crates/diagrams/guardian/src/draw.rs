@@ -8,7 +8,7 @@ use super::pair::{Pair, retarget};
 use super::params::Guard;
 use super::target::GuardianTarget;
 use super::violation::subject;
-use super::{ViewId, cards};
+use super::{ViewId, cards, chain};
 use diagram_kit::parts::label::first_fit;
 use diagram_kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use figure::{Frame, LegendSymbol, Verdict};
@@ -65,11 +65,15 @@ impl Picture<'_> {
             Some(ViewId::Logs) => (LOGS, bounds),
             Some(_) => return self.draw_both_runs(bounds, frame.zoom, scene),
             None => {
-                let (top, rest) = bounds.split_top(cards::height(bounds) + 12.0);
+                let (top, rest) = bounds.split_top(3.0 * cards::HEIGHT);
                 let (left, right) = rest.split_left((bounds.w * CLUSTER_SHARE).round());
                 let guard = self.context.params.guard;
                 let report = self.context.monitor.report(self.context.run, self.now);
-                cards::draw(guard, subject(guard, &[Some(report)]), top.inset(8.0, 6.0), scene);
+                let [threat, invariant] = subject(guard, &[Some(report)]);
+                let mechanism = chain::of(guard).mechanism_wording();
+                for (index, wording) in [invariant, threat, mechanism].into_iter().enumerate() {
+                    cards::draw(index, wording, top.row(index, 3, 0.0), scene);
+                }
                 self.draw_both_runs(right, frame.zoom, scene);
                 scene.line(Point::new(right.x, right.y), Point::new(right.x, bounds.h), HAIRLINE);
                 (CLUSTER, left)

@@ -61,9 +61,10 @@ pub enum Worth {
 /// A piece of evidence.
 #[derive(Clone)]
 pub struct Piece {
-    at: Time,
+    /// The time of its arrival.
+    pub at: Time,
     /// Its sender, or another number. A later piece from the same source replaces it.
-    source: u8,
+    pub source: u8,
     /// Its short name.
     pub label: String,
     /// Its worth.
@@ -105,7 +106,8 @@ pub struct Attempt {
     pub act: Act,
     /// The client's request that the action serves.
     pub request: Option<OpId>,
-    began: Time,
+    /// The time at which the attempt began.
+    pub began: Time,
     /// The time at which the attempt ended, and true if the server took the action.
     end: Option<(Time, bool)>,
     /// The time from which another attempt stands for the same request, because that attempt has
@@ -242,6 +244,11 @@ impl Attempts {
     /// Returns the attempts that had begun by `now`, newest first.
     pub fn begun(&self, now: Time) -> impl Iterator<Item = &Attempt> + Clone {
         self.list[..self.list.partition_point(|attempt| attempt.began <= now)].iter().rev()
+    }
+
+    /// Returns the first attempt that begins after `now`.
+    pub fn next(&self, now: Time) -> Option<&Attempt> {
+        self.list.get(self.list.partition_point(|attempt| attempt.began <= now))
     }
 
     /// Like [`Self::begun`], but an answered request has only the attempt that answered it.

@@ -8,7 +8,7 @@
 //! - `diagram` builds the protocol for each mechanism and computes the verdicts and metrics.
 //! - `params` declares the parameters, including the list of mechanisms.
 //! - `chain` describes each mechanism: its threat, invariant, evidence and action.
-//! - `cards` draws its first three links, and `narration` narrates both runs.
+//! - `cards` labels its links, `story` finds the start of playback, and `narration` narrates both runs.
 //! - `violation` names a violation, and `cause` finds the recorded action behind it.
 //! - `pair` holds the control run, and `finding` decides the result of either run.
 //! - `seed_search` searches many short runs for a small counterexample.
@@ -18,6 +18,7 @@
 //! - `probe` executes one auxiliary run for the search or the bisection.
 //! - `evidence` replays a run, and records the evidence that each action had.
 //! - `comparison` draws the main picture, with `replicas` for a cluster and `attempt` for evidence.
+//! - `ring` lays out a cluster, and `traffic` draws its network.
 //! - `draw` draws the other views, and `target` lists the objects that a user can point at.
 
 mod attempt;
@@ -39,8 +40,11 @@ mod params;
 mod probe;
 mod replicas;
 mod retries;
+mod ring;
 mod seed_search;
+mod story;
 mod target;
+mod traffic;
 mod violation;
 
 pub use evidence::EVIDENCE_EVENTS_MAX;

@@ -4,20 +4,29 @@
 //! *guard*). A *cue* is one timed sentence. A cue that both runs share appears once, and any other
 //! cue names its run. Only the main run has marks on the playback bar.
 
+mod beats;
+
 use super::cause::ViolationCause;
 use super::config::Store;
+use super::evidence::Attempt;
 use super::finding::invariant_verdict;
 use super::params::Guard;
+use super::story::Story;
+use super::target::GuardianTarget;
 use super::violation;
 use figure::names::node::marked;
 use figure::{Cause, Cue, CueKind, Fact, FactKind, VerdictStatus};
 use i18n::tr;
-use machine::{NodeId, Time};
+use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Outcome};
 use protocols::store::reason::Reason::NeedsVotes;
-use store_kit::cluster::text::stale_read;
+use scene::Target;
+use store_kit::cluster::text::{assignment, stale_read};
 use store_kit::cluster::{ClientOperation, ClusterReport, EventKind, Narrator, Run};
 use store_kit::request_cues;
+
+/// The largest number of requests in a story that shows the messages of each between the servers.
+const DETAILED_MAX: usize = 2;
 
 /// One of the two runs.
 pub struct NarratedRun<'a> {
@@ -28,6 +37,11 @@ pub struct NarratedRun<'a> {
     narrator: Narrator<'a>,
     /// The recorded cause of the run's violation.
     cause: Option<ViolationCause>,
+    story: Story,
+    /// The time after which a client retries.
+    timeout: Time,
+    /// The attempt that the picture shows at the end of the run.
+    decisive: Option<&'a Attempt>,
 }
 
 impl<'a> NarratedRun<'a> {
@@ -37,8 +51,20 @@ impl<'a> NarratedRun<'a> {
         run: &'a Run<Store>,
         report: &'a ClusterReport<'a>,
         cause: Option<ViolationCause>,
+        story: Story,
+        decisive: Option<&'a Attempt>,
     ) -> Self {
-        Self { on, is_main, report, narrator: Narrator::new(run, report), cause }
+        let timeout = run.setup().machine.workload.timeout;
+        Self {
+            on,
+            is_main,
+            report,
+            narrator: Narrator::new(run, report),
+            cause,
+            story,
+            timeout,
+            decisive,
+        }
     }
 
     /// Starts a cue with the name of this run.
@@ -56,6 +82,10 @@ impl<'a> NarratedRun<'a> {
     /// causes name their run, and rest on no event of the main run's trace.
     fn adopt(&self, mut cue: Cue) -> Cue {
         if !self.is_main {
+            let messages = cue.key_messages.iter_mut().map(|it| &mut it.target);
+            for target in messages.chain(&mut cue.actors) {
+                *target = GuardianTarget::InControlRun(std::mem::take(target)).into();
+            }
             cue.name.clear();
             cue.basis.events.clear();
             for cause in &mut cue.basis.causes {
@@ -84,7 +114,28 @@ impl<'a> NarratedRun<'a> {
                 None => cue.optional(),
             });
         }
+        if self.story.starts_split {
+            cues.retain(|cue| !cue.is_optional || cue.at < self.story.start);
+            cues.extend(self.leader_check());
+        }
+        // A deletion or a membership change is the subject of its script.
+        let is_subject =
+            |cue: &&mut Cue| matches!(cue.kind, CueKind::Expiry | CueKind::Administration);
+        if let Some(cue) = cues.iter_mut().find(is_subject).filter(|_| self.decisive.is_some()) {
+            cue.is_optional = false;
+        }
+        // Random crashes can go on after a story's last request, and only lengthen its playback.
+        let ended = self.report.operations().last().and_then(|it| it.ended).unwrap_or(Time::MAX);
+        for cue in cues.iter_mut().filter(|_| self.story.has_random_crashes) {
+            cue.is_optional |= cue.kind == CueKind::Restart
+                || cue.at > ended && matches!(cue.kind, CueKind::Crash | CueKind::Elected);
+        }
+        cues.extend(self.evidence_cues());
         cues
+    }
+
+    fn servers(&self) -> Vec<Target> {
+        NodeSet::first(self.report.servers()).iter().map(|id| self.report.actor(id)).collect()
     }
 
     /// Rewords the cue of an election, whose winner may not have a majority.
@@ -135,7 +186,11 @@ impl<'a> NarratedRun<'a> {
         };
         let text = stale_read(&self.report.name(operation.id.client), operation.op.key(), value);
         Some(
-            Cue::new(cue.kind, cue.at, text).because(Some(cause.clone())).named(cue.name).outcome(),
+            Cue::new(cue.kind, cue.at, text)
+                .about(cue.actors)
+                .because(Some(cause.clone()))
+                .named(cue.name)
+                .outcome(),
         )
     }
 
@@ -168,9 +223,15 @@ impl<'a> NarratedRun<'a> {
             tr!("Without the mechanism, the invariant is violated: {violation}.")
         };
         let cause = self.cause.as_ref().map(|it| it.cause.clone());
-        Some(self.adopt(
-            Cue::new(CueKind::Violation, at, text).because(cause).named(tr!("violation")).outcome(),
-        ))
+        Some(
+            self.adopt(
+                Cue::new(CueKind::Violation, at, text)
+                    .about(self.servers())
+                    .because(cause)
+                    .named(tr!("violation"))
+                    .outcome(),
+            ),
+        )
     }
 
     /// Returns this run's copy of a request of the other run.
@@ -180,24 +241,51 @@ impl<'a> NarratedRun<'a> {
     }
 }
 
+/// Adds the actors and the key messages of the control run's version of a cue.
+fn joined(cue: Cue, other: Cue) -> Cue {
+    cue.about(other.actors).showing(other.key_messages)
+}
+
+/// Returns the cues for the start of the runs, and for a story that starts with two leaders.
+fn introduction(
+    guard: Guard,
+    main: &NarratedRun<'_>,
+    control: Option<&NarratedRun<'_>>,
+) -> Vec<Cue> {
+    let text =
+        tr!("Two runs get the same faults. Only one has {mechanism}.", mechanism = guard.label());
+    let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, text).about(main.servers())];
+    let (start, leaders) = (main.story.start, main.leaders(main.story.start));
+    if main.story.starts_split
+        && leaders.len() == 2
+        && control.is_none_or(|run| run.leaders(start) == leaders)
+    {
+        let text = tr!("{leaders} each lead one side.", leaders = main.report.group(leaders));
+        let actors = leaders.iter().map(|id| main.report.actor(id));
+        cues.push(Cue::new(CueKind::Introduction, start, text).about(actors));
+    }
+    cues
+}
+
 /// Returns the sentences that narrate the main run and, once it exists, the control run.
 pub fn narrate<'a>(
     guard: Guard,
     main: &NarratedRun<'a>,
     control: Option<&NarratedRun<'a>>,
 ) -> Vec<Cue> {
-    let text =
-        tr!("Two runs get the same faults. Only one has {mechanism}.", mechanism = guard.label());
-    let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, text)];
+    let mut cues = introduction(guard, main, control);
     let mut control_cues = control.map_or_else(Vec::new, NarratedRun::events);
     for cue in main.events() {
         let is_same = |other: &Cue| {
-            (other.at, other.kind, &other.basis) == (cue.at, cue.kind, &cue.basis)
+            (other.at, other.kind, &other.basis, &other.actors)
+                == (cue.at, cue.kind, &cue.basis, &cue.actors)
                 && control.is_some_and(|control| main.agrees_with(control, cue.at))
         };
         let duplicate = control_cues.iter().position(is_same);
-        let is_in_both_runs = duplicate.map(|index| control_cues.remove(index)).is_some();
-        cues.push(if is_in_both_runs { cue } else { main.attribute(cue) });
+        cues.push(match control.zip(duplicate) {
+            Some((run, index)) => joined(cue, run.adopt(control_cues.remove(index))),
+            None => main.attribute(cue),
+        });
     }
     if let Some(control) = control {
         // Playback after a heal must not pause before the main run has recovered.
@@ -210,17 +298,33 @@ pub fn narrate<'a>(
     let mut main_responses = steady.clone();
     cues.extend(steady.into_iter().map(|cue| main.attribute(cue)));
     let mut control_responses = Vec::new();
+    let start = main.story.start;
+    let is_short = requested.iter().filter(|it| it.invoked >= start).count() <= DETAILED_MAX;
     for operation in requested {
         let other = control.and_then(|run| Some((run, run.counterpart(operation)?)));
         main_responses.extend(main.response(operation));
         control_responses.extend(other.and_then(|(run, copy)| run.response(copy)));
-        let request = request_cues::request(main.report, operation);
+        let is_detailed =
+            is_short || main.decisive.is_some_and(|it| it.request == Some(operation.id));
+        let plain = request_cues::request(main.report, operation);
+        let mut request = main.perform(plain.clone(), operation, is_detailed);
+        if let Some((run, copy)) = other {
+            request = joined(request, run.perform(plain, copy, is_detailed));
+        }
         let responses = responses((main, operation), other);
         cues.push(if responses.is_empty() { request.outcome() } else { request });
         cues.extend(responses);
     }
     cues.extend(main.violation(guard, main_responses.iter()));
     cues.extend(control.and_then(|run| run.violation(guard, control_responses.iter())));
+    for run in [main].into_iter().chain(control) {
+        cues.extend(run.action_cue(guard, invariant_verdict(guard, run.report).since));
+    }
+    // A violation is never preparation.
+    let is_in_story = |cue: &&mut Cue| cue.at >= start || cue.kind == CueKind::Violation;
+    if let Some(first) = cues.iter_mut().filter(is_in_story).min_by_key(|cue| cue.at) {
+        first.starts_story = start > Time::ZERO;
+    }
     cues
 }
 
@@ -248,6 +352,17 @@ fn responses(main: Request<'_>, control: Option<Request<'_>>) -> Vec<Cue> {
         {
             return own.into_iter().collect();
         }
+        let (without, with) = if main_run.on { (other, cue) } else { (cue, other) };
+        if let Some(Outcome::Read(value, _)) = request.outcome
+            && main_run.story.starts_split
+            && request.outcome == copy.outcome
+            && (without.kind, with.kind) == (CueKind::StaleRead, CueKind::ReadResult)
+        {
+            let value = assignment(request.op.key(), value);
+            let text = tr!("Both reads return {value}. Without the mechanism, it is stale.");
+            let both = Cue::new(cue.kind, cue.at.max(other.at), text).about(cue.actors.clone());
+            return vec![both.named(&cue.name).outcome()];
+        }
     }
     // A write that is confirmed in only one of the runs gets a single cue. A confirmed write has no
     // response cue, so a cue in the other run means that the write failed there.
@@ -255,14 +370,25 @@ fn responses(main: Request<'_>, control: Option<Request<'_>>) -> Vec<Cue> {
         let is_confirmed_write =
             matches!(success.op, Op::Write(..)) && success.answered_by(Time::MAX);
         if let Some(failed) = loser.response(failure).filter(|_| is_confirmed_write) {
+            if main_run.story.starts_split && loser.on {
+                let text = tr!("With the mechanism, the write is not confirmed.");
+                let cue =
+                    Cue::new(CueKind::ConfirmedInOneRun, failed.at, text).about(failed.actors);
+                return vec![loser.adopt(cue.named(failed.name).outcome())];
+            }
             let text = if winner.on {
                 tr!("The write is confirmed only with the mechanism.")
             } else {
                 tr!("The write is confirmed only without the mechanism.")
             };
             let cause = loser.brief_cause(failure);
-            let cue = Cue::new(CueKind::ConfirmedInOneRun, failed.at, text).because(cause);
-            let cue = cue.named(failed.name).until(success.ended.unwrap_or_default());
+            let cue = Cue::new(
+                CueKind::ConfirmedInOneRun,
+                failed.at.max(success.ended.unwrap_or_default()),
+                text,
+            )
+            .because(cause);
+            let cue = cue.named(failed.name).about(failed.actors);
             return vec![loser.adopt(cue.outcome())];
         }
     }

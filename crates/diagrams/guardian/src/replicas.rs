@@ -1,49 +1,39 @@
-//! The cluster in a panel of the main picture: a row of replicas above their clients.
+//! The cluster in a panel of the main picture: a ring of replicas between their clients.
 //!
-//! The *tag* above a replica has its role, and the one fact about it that the mechanism concerns,
+//! The *tag* beside a replica has its role, and the one fact about it that the mechanism concerns,
 //! such as its term, its token or the error of its clock.
 
 use super::comparison::Panel;
 use super::config::{StoreState, byzantine};
 use super::evidence::Act;
 use super::params::Guard;
+use super::ring::{CLIENT_HEIGHT_MIN, Ring};
+use super::traffic::Traffic;
 use super::violation;
-use diagram_kit::cast::{self, Fill, Node, Side, node_radius};
-use diagram_kit::parts::label::try_fit;
+use diagram_kit::cast::{self, Client, Fill, Node, Side, Status};
+use diagram_kit::parts::label::{extent, is_free};
 use diagram_kit::parts::text::{attributes, replica};
-use diagram_kit::target::ClusterTarget;
 use figure::names::node::marked;
-use figure::{RunTarget, Verdict, VerdictStatus};
+use figure::{Verdict, VerdictStatus};
 use i18n::tr;
 use machine::{NodeId, NodeSet};
-use protocols::store::client::{Op, Outcome, Value};
+use protocols::store::client::{Outcome, Value};
 use protocols::store::register::FORGED;
-use scene::layout::Span::{Fixed, Share};
 use scene::number::duration;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
-use store_kit::cluster::client_box::latest_operation;
-use store_kit::cluster::param_groups::Pace;
+use scene::{Anchor, Hit, Point, Rect, Scene, TextStyle, Token};
+use sim::LossReason;
+use store_kit::cluster::client_box::{ClientBox, latest_operation};
 use store_kit::cluster::text::{self, assignment};
 use store_kit::cluster::{
-    self, ClientOperation, ClusterReport, NEVER_WRITTEN, Role, SHOWN_KEY, process_name,
+    self, ClientOperation, ClusterReport, NEVER_WRITTEN, Role, SHOWN_KEY, newest_value,
+    process_name,
 };
-use store_kit::replica_row::{ReplicaRow, status};
-use store_kit::row_traffic::RowTraffic;
+use store_kit::replica_row::status;
 
-const TEXT: TextStyle = TextStyle::new(13.0).middle();
-const TAG_HEIGHT: f32 = 15.0;
-/// The height of the gap below the replicas from which messages get labels.
-const LABELLED_GAP: f32 = 31.0;
-/// The radius from which a replica has room for a word or a forged value.
-const WORD_RADIUS: f32 = 25.0;
-/// The width from which a tag calls one of two leaders a rival.
-const RIVAL_WIDTH: f32 = 90.0;
-/// The largest width of a client's box.
-const CLIENT_WIDTH: f32 = 196.0;
-/// The same in a narrow picture.
-const NARROW_CLIENT_WIDTH: f32 = 140.0;
-/// The same on a phone, where two clients leave room for the note that invites a click.
-const PHONE_CLIENT_WIDTH: f32 = 124.0;
+const TEXT: TextStyle = TextStyle::new(13.0);
+
+/// A position at which a label may start, end or have its middle.
+type Place = (Point, Anchor);
 
 /// The cluster of one run at the playhead.
 pub struct ClusterView<'a> {
@@ -56,65 +46,29 @@ pub struct ClusterView<'a> {
 }
 
 impl ClusterView<'_> {
-    /// Draws the cluster, and returns the layout of the replicas.
-    pub fn draw(&self, area: Rect, scene: &mut Scene) -> ReplicaRow {
-        let Panel { monitor, run, .. } = *self.panel;
-        let snapshot = monitor.snapshot();
-        let client_ids = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
-        // Three requests need a second line, which gives their order.
-        let is_ordered = client_ids.len() > 2;
-        let (gap, clients_height) = match area.h {
-            _ if client_ids.is_empty() => (area.h * 0.15, 0.0),
-            ..95.0 => (6.0, 20.0),
-            ..125.0 if is_ordered && !scene.is_narrow() => (15.0, 34.0),
-            ..125.0 => (20.0, 22.0),
-            _ => (LABELLED_GAP, if is_ordered { 36.0 } else { 26.0 }),
-        };
-        let spans = [Fixed(TAG_HEIGHT), Share(1.0), Fixed(gap), Fixed(clients_height)];
-        let [tags, circles, gap, strip] = area.rows(spans, 0.0);
-        let count = snapshot.servers;
-        let radius =
-            node_radius(scene, (circles.h / 2.0).min(circles.w / count as f32 * 0.26).max(1.0));
-        let row = ReplicaRow { area: circles, count, radius };
-        let width_max = match (scene.is_narrow(), gap.h < TAG_HEIGHT) {
-            (true, true) => PHONE_CLIENT_WIDTH,
-            (true, false) => NARROW_CLIENT_WIDTH,
-            (false, _) => CLIENT_WIDTH,
-        };
-        let mut clients = row.place_clients(monitor, client_ids, strip, width_max);
-        // An idle client is only there to be clicked.
-        clients.retain_mut(|(id, rect)| {
-            let is_idle = latest_operation(self.report.operations(), *id, snapshot.at).is_none();
-            *rect = if is_idle { rect.centered(74.0, 22.0) } else { *rect };
-            !(is_idle && scene.print)
-        });
-        let lane = gap.center().y;
-        // Each partition adds one hit region, which gives its position.
-        let first_hit = scene.hits.len();
-        let sides = tags.union(circles);
-        // A zigzag keeps clear of the name to its right.
-        let span = Rect { x: sides.x - radius / 3.0, h: sides.h + gap.h - 2.0, ..sides };
-        let failed_links =
-            ReplicaRow { area: span, ..row }.draw_partitions(monitor, self.report.record, scene);
-        let partitions: Vec<_> =
-            scene.hits[first_hit..].iter().map(|hit| hit.rect.center().x).collect();
-        shade_sides(Rect { h: sides.h + 3.0, ..sides }, &partitions, scene);
-        let traffic = RowTraffic { monitor, row, clients: &clients, lane, name_height: 0.0 };
-        traffic.draw_client_links(scene);
-        let failed_links: Vec<_> =
-            failed_links.iter().map(|link| draw_failed_link(&row, *link, lane, scene)).collect();
-        self.draw_clients(&clients, scene);
-        self.draw_replicas(&row, scene);
-        // The threat's card also names the fault, so a crowded picture can do without these labels.
-        let red = TEXT.token(Token::Red);
-        for at in failed_links.into_iter().flatten() {
-            try_fit(scene, circles, at, &[tr!("link down")], red);
+    /// Draws the cluster, and returns the centres of the replicas.
+    pub fn draw(&self, area: Rect, scene: &mut Scene) -> Vec<Point> {
+        let (snapshot, report) = (self.panel.monitor.snapshot(), self.report);
+        let servers = snapshot.all_servers();
+        let clients = NodeSet::first(snapshot.nodes.len()).minus(servers);
+        let homes: Vec<_> = clients.iter().map(|id| report.home(id)).collect();
+        let mut ring = Ring::new(scene, area, servers.len(), &homes);
+        let network = report.record.connectivity_changes.iter().rfind(|it| it.at <= report.now);
+        let (sides, changed) = network.map(|it| (&it.components[..], it.at)).unwrap_or_default();
+        ring.partition(sides);
+        let traffic = Traffic { panel: self.panel, report, ring: &ring, changed };
+        let mut losses = report.record.story_losses(report.operations(), report.now);
+        losses.retain(|it| it.sent >= self.panel.story.start);
+        traffic.draw_links(scene);
+        clients.iter().for_each(|id| self.draw_client(&ring, id, scene));
+        for id in servers.iter() {
+            let was_down = losses.iter().any(|it| (it.to, it.loss) == (id, Some(LossReason::Down)));
+            self.draw_replica(&ring, id, was_down, scene);
         }
-        if !self.panel.is_still {
-            traffic.draw_recent_losses(&|_| true, scene);
-            traffic.draw_messages(run, &|_| true, &|_| gap.h >= LABELLED_GAP, scene);
-        }
-        row
+        servers.iter().for_each(|id| self.draw_tag(&ring, id, scene));
+        traffic.draw_losses(&losses, scene);
+        traffic.draw_messages(scene);
+        ring.centers
     }
 
     /// Returns two wordings of the fact about a replica that the mechanism concerns.
@@ -174,28 +128,18 @@ impl ClusterView<'_> {
         self.panel.revived == Some(value)
     }
 
-    /// Draws the tag of a replica. Returns its longest wording, and the replica's legend symbol.
-    fn draw_tag(&self, id: NodeId, room: Rect, scene: &mut Scene) -> (String, &'static str) {
+    /// Draws the tag of a replica if it has room, and adds the replica's hit region.
+    fn draw_tag(&self, ring: &Ring, id: NodeId, scene: &mut Scene) {
         let Panel { params, monitor, run, attempt, .. } = *self.panel;
         let server = &monitor.snapshot().nodes[id.index()].server;
         let is_byzantine = byzantine(params).contains(id);
-        let is_about_majority = params.guard == Guard::Majority;
-        let is_blocked =
-            attempt.is_some_and(|it| it.actor == id && it.is_taken(self.report.now) == Some(false));
-        let leaders = monitor.snapshot().all_servers().iter().filter(|id| {
-            let is_up = run.playhead().state(*id).is_some();
-            is_up && monitor.snapshot().nodes[id.index()].server.role == Role::Leader
-        });
-        let is_rival = is_about_majority && room.w >= RIVAL_WIDTH && leaders.count() > 1;
         let (role, symbol) = match server.role {
             _ if run.playhead().state(id).is_none() => (tr!("crashed"), "crashed"),
             _ if run.playhead().paused(id) => (tr!("paused"), "paused"),
             _ if is_byzantine => (tr!("Byzantine"), "replica"),
             _ if !server.special_role.is_empty() => (server.special_role, "replica"),
             Role::Leader if params.guard == Guard::Fencing => (tr!("holder"), "leader"),
-            Role::Leader if is_rival => (tr!("rival leader"), "leader"),
             Role::Leader => (tr!("leader"), "leader"),
-            _ if is_about_majority && is_blocked => (tr!("unelected"), "replica"),
             _ => ("", "replica"),
         };
         let is_wrong_leader = violation::wrong_leader(self.verdict, self.report) == Some(id);
@@ -206,65 +150,86 @@ impl ClusterView<'_> {
         let with_role = |fact: &str| attributes(&[role, fact]);
         let tag = with_role(&fact);
         let is_lock_service = params.guard == Guard::Fencing && u64::from(id.0) == params.replicas;
-        let short_role = match symbol {
-            "leader" if is_rival => tr!("rival"),
-            "replica" if is_lock_service => tr!("short for lock service" => "lock"),
-            _ => "",
-        };
+        let short_role = if is_lock_service { tr!("short for lock service" => "lock") } else { "" };
         let is_red =
             is_byzantine || is_wrong_leader || is_dissenter || self.is_revived(server.value);
         let style = if is_red { TEXT.token(Token::Red) } else { TEXT };
         let fault = if is_wrong_leader && !violation::is_split(self.verdict) { &*fact } else { "" };
-        scene.fit_text(room, &[&tag, &with_role(&brief), fault, role, short_role], style);
-        (tag, symbol)
+        let wordings = [&*tag, fault, &with_role(&brief), &brief, role, short_role];
+        // A short tag beside the name is clearer than a long one among the links.
+        let places = tag_places(ring, id);
+        if ring.is_flat() || annotate(ring, &places[..2], &wordings, style, scene).is_none() {
+            annotate(ring, &places, &wordings, style, scene);
+        }
+        let value =
+            if server.has_value { assignment(SHOWN_KEY, server.value) } else { String::new() };
+        let label = attributes(&[&replica(id), &tag, &value, &monitor.situation(run, id)]);
+        scene.add_hit(Hit::new(self.report.actor(id), label, ring.body(id)).symbol(symbol));
     }
 
-    /// Draws the replicas. The tags come first, so that the names avoid them.
-    fn draw_replicas(&self, row: &ReplicaRow, scene: &mut Scene) {
-        let room = |id: NodeId| {
-            let column = row.column(id.index()).inset(0.5, 0.0);
-            Rect { y: column.center().y - row.radius - TAG_HEIGHT, h: TAG_HEIGHT, ..column }
+    /// Returns the last value in a replica's log that it does not know to be committed.
+    fn uncommitted(&self, id: NodeId) -> Option<Value> {
+        let StoreState::Raft(state) = cluster::server(self.panel.run.playhead(), id)? else {
+            return None;
         };
-        let tags: Vec<_> = NodeSet::first(row.count)
-            .iter()
-            .map(|id| (id, self.draw_tag(id, room(id), scene)))
-            .collect();
-        for (id, (tag, symbol)) in &tags {
-            self.draw_replica(row, *id, (tag, symbol), scene);
+        let writes = (state.commit_index() + 1..=state.last_index())
+            .filter_map(|index| state.log().entry(index)?.command);
+        writes.rev().find(|write| write.key == SHOWN_KEY).map(|write| write.value)
+    }
+
+    /// Returns a replica's value. Its fill depends only on the replicas of its own run.
+    fn value(&self, id: NodeId) -> cast::Value {
+        let Panel { params, monitor, .. } = *self.panel;
+        let server = &monitor.snapshot().nodes[id.index()].server;
+        let is_newest = newest_value(self.report.operations(), self.report.now)
+            == Some(server.value)
+            && !self.panel.is_old(server.value);
+        let fill = if is_newest { Fill::Solid } else { Fill::Hollow };
+        if params.guard == Guard::Pbft {
+            let mut decisions = self.panel.attempts.begun(self.report.now);
+            let own = decisions.find(|it| it.actor == id && it.taken_at().is_some());
+            return cast::Value::new(
+                own.map(|it| it.result.to_string()).unwrap_or_default(),
+                Fill::Hollow,
+            );
+        }
+        match self.uncommitted(id).filter(|value| params.is_manual() && *value != server.value) {
+            _ if !server.has_value || self.report.operations().is_empty() => cast::Value::default(),
+            Some(value) => cast::Value::new(text::value(value), Fill::Pale),
+            None if server.value == FORGED.value => cast::Value::new(tr!("fake"), fill),
+            None => cast::Value::new(text::value_or(server.value, "–"), fill),
         }
     }
 
-    fn draw_replica(
-        &self,
-        row: &ReplicaRow,
-        id: NodeId,
-        (tag, symbol): (&str, &'static str),
-        scene: &mut Scene,
-    ) {
-        let Panel { params, monitor, run, .. } = *self.panel;
-        let server = &monitor.snapshot().nodes[id.index()].server;
-        let value =
-            if server.has_value { assignment(SHOWN_KEY, server.value) } else { String::new() };
-        let is_small = row.radius < WORD_RADIUS;
-        let shown = match server.value {
-            _ if !server.has_value || self.report.operations().is_empty() => String::new(),
-            // A replica applies only committed entries, so "empty" would seem to deny its log.
-            NEVER_WRITTEN if is_small || params.guard == Guard::OwnTerm => "–".to_owned(),
-            forged if is_small && forged == FORGED.value => tr!("fake").to_owned(),
-            stored => text::value_or(stored, tr!("value" => "empty")),
-        };
-        let is_newest = server.has_value && self.panel.newest.contains(&Some(server.value));
-        let name = id.to_string();
-        let node = Node {
-            target: self.report.actor(id),
+    fn draw_replica(&self, ring: &Ring, id: NodeId, was_down: bool, scene: &mut Scene) {
+        let (name, body) = (id.to_string(), ring.body(id));
+        let mut node = Node {
+            target: self.panel.own(self.report.actor(id)),
             name: &name,
-            value: cast::Value::new(shown, if is_newest { Fill::Solid } else { Fill::Hollow }),
-            status: status(run, id, byzantine(params)),
-            was_down: false,
+            value: self.value(id),
+            status: status(self.panel.run, id, byzantine(self.panel.params)),
+            was_down,
         };
-        let rect = row.draw_node(scene, id, &node, Side::Left);
-        let label = attributes(&[&replica(id), tag, &value, &monitor.situation(run, id)]);
-        scene.add_hit(Hit::new(RunTarget::Process(&name), label, rect).symbol(symbol));
+        let style = TEXT.middle();
+        let width = extent(body.center(), &node.value.text, style);
+        if width.w > body.w + 4.0 || !is_free(scene, width) {
+            node.value.text.clear();
+        }
+        cast::node_body(scene, body, &node.value, node.status);
+        let (x, y) = outward(ring, id);
+        let [outer, inner] =
+            if x < 0.0 { [Side::Left, Side::Right] } else { [Side::Right, Side::Left] };
+        let [far, near] =
+            if y < 0.0 { [Side::Above, Side::Below] } else { [Side::Below, Side::Above] };
+        // A name beside a replica keeps clear of the link to its client.
+        let (body, sides) = if ring.is_flat() {
+            (Rect { y: body.y + 7.0 * y, ..body }, [outer, inner, far, near])
+        } else {
+            (body, [far, outer, inner, near])
+        };
+        if !node.draw_name(scene, body, &sides, &|rect| ring.has_room(rect)) {
+            scene.report_dropped(&[&name]);
+        }
     }
 
     /// Returns true if a read is a victim of the violated invariant. Some stores allow stale reads.
@@ -277,132 +242,94 @@ impl ClusterView<'_> {
         operation.ended >= Some(since) && (is_wrong || self.is_revived(value))
     }
 
-    /// Returns the wordings of a request and its outcome, longest first.
-    fn request_labels(&self, operation: &ClientOperation) -> [String; 3] {
-        let now = self.report.now;
-        let data = |value| assignment(operation.op.key(), value);
-        let stamp = self.panel.attempts.stamp(operation.id, now).map(|it| it.as_us() / 1000);
-        let [long, brief, _] = text::operation_labels(operation, now);
-        let [long, medium] = match (operation.op, operation.ended_by(now), stamp) {
-            (Op::Write(_, value), _, Some(stamp)) => {
-                let data = data(value);
-                [tr!("{data}, timestamp {stamp}"), tr!("{data}, stamp {stamp}")]
+    /// Returns a client's latest request of the story, and its outcome.
+    fn activity(&self, id: NodeId) -> (Option<&ClientOperation>, ClientBox) {
+        let (operations, now, start) =
+            (self.report.operations(), self.report.now, self.panel.story.start);
+        let latest = latest_operation(operations, id, now)
+            .filter(|it| now < start || !it.answered_by(start));
+        let mut client = ClientBox::new(if latest.is_some() { operations } else { &[] }, id, now);
+        if let Some(read) = latest
+            && let Some(Outcome::Read(value, _)) = read.ended_by(now)
+        {
+            if self.is_victim(read) {
+                client.token = Token::Red;
+            } else if read.is_old_read() || self.panel.is_old(value) {
+                client.token = Token::Ink;
             }
-            (Op::Write(_, value), None, _) => {
-                [0, 1].map(|_| tr!("writing {value}", value = data(value)))
-            }
-            (Op::Write(_, value), Some(Outcome::Written), _) => {
-                let value = data(value);
-                [tr!("write {value} confirmed"), tr!("wrote {value}")]
-            }
-            (Op::Write(_, value), Some(Outcome::Refused), _) => {
-                [tr!("write {value} refused", value = data(value)), long]
-            }
-            (_, Some(Outcome::Read(value, _)), _)
-                if value == FORGED.value || !self.is_victim(operation) =>
-            {
-                let short = text::value_or(value, tr!("value" => "empty"));
-                let label = |value| tr!("result" => "read {value}");
-                return [data(value), data(value), short].map(label);
-            }
-            (_, Some(Outcome::Read(value, _)), _) if operation.stale.is_some() => {
-                [long, tr!("stale {value}", value = data(value))]
-            }
-            (_, Some(_), _) if operation.inversion.is_some() => [long, brief.clone()],
-            _ => [long.clone(), long],
-        };
-        [long, medium, brief]
-    }
-
-    /// Draws each client with its latest request. The requests of a script also show their order.
-    fn draw_clients(&self, clients: &[(NodeId, Rect)], scene: &mut Scene) {
-        let (&Panel { params, run, .. }, now) = (self.panel, self.report.now);
-        let latest_of = |id| latest_operation(self.report.operations(), id, now);
-        let latest: Vec<_> = clients.iter().filter_map(|(id, _)| latest_of(*id)).collect();
-        for &(id, rect) in clients {
-            let (name, operation) = (self.report.name(id), latest_of(id));
-            let idle = || [tr!("idle"); 3].map(str::to_owned);
-            let labels = operation.map_or_else(idle, |it| self.request_labels(it));
-            let labels = labels.each_ref().map(String::as_str);
-            let is_wrong = operation.is_some_and(|it| self.is_victim(it));
-            let (token, width) = match operation {
-                None => (Token::Muted, 0.75),
-                _ if is_wrong => (Token::Red, 2.5),
-                _ => (Token::Ink, 1.0),
-            };
-            scene.rect(rect, 5.0, Style::stroke(token, width).filled(Token::Surface));
-            let (inner, style) = (rect.inset(1.0, 1.0), TEXT.token(token));
-            let number = (id.index() + 1 - self.report.servers()).to_string();
-            if operation.is_none() {
-                scene.fit_text(inner, &[&name, &number], style);
-            } else if inner.h < 30.0 {
-                let named = labels.map(|value| tr!("{label}: {value}", label = name));
-                let stale_named = if is_wrong { &named[2] } else { "" };
-                let wordings = [&named[0], &named[1], stale_named, labels[1], labels[2], &number];
-                scene.fit_text(inner, &wordings, style);
-            } else {
-                let is_scripted = params.clients.pace == Pace::Manual && latest.len() > 1;
-                let ordered =
-                    operation.filter(|_| is_scripted).map(|it| heading(&name, it, &latest));
-                let (upper, lower) = (inner.row(0, 2, 0.0), inner.row(1, 2, 0.0));
-                scene.fit_text(
-                    upper,
-                    &[&ordered.unwrap_or_default(), &name, &number],
-                    style.bold(),
-                );
-                let is_read = operation.is_some_and(|it| matches!(it.op, Op::Read(_)));
-                let verb =
-                    if is_read { tr!("request" => "read") } else { tr!("request" => "write") };
-                scene.fit_text(lower, &[&labels[..], &[verb]].concat(), style);
-            }
-            let server = operation.map_or(self.report.home(id), |it| self.report.receiver(it));
-            let (short, home) = (process_name(run, id), marked(server));
-            let label = attributes(&[&name, &tr!("connected to {home}"), labels[0]]);
-            scene.add_hit(Hit::new(RunTarget::Process(&short), label, rect).symbol("client"));
         }
+        (latest, client)
     }
-}
 
-/// Shades each side of the partitions, which are at these horizontal positions.
-fn shade_sides(area: Rect, partitions: &[f32], scene: &mut Scene) {
-    let starts = [area.x].into_iter().chain(partitions.iter().map(|x| x + 8.0));
-    let ends = partitions.iter().map(|x| x - 8.0).chain([area.right()]);
-    for (x, end) in starts.zip(ends).filter(|(x, end)| x < end) {
-        scene.rect(Rect { x, w: end - x, ..area }, 8.0, Style::fill(Token::Gray).alpha(26));
-    }
-}
-
-/// Names a client, and the position in time of its request among the `latest` requests.
-fn heading(client: &str, request: &ClientOperation, latest: &[&ClientOperation]) -> String {
-    let earlier = || latest.iter().filter(|other| other.invoked < request.invoked);
-    match earlier().max_by_key(|other| other.invoked) {
-        None => tr!("First: {client}"),
-        Some(previous) if previous.ended_by(request.invoked).is_none() => {
-            tr!("Meanwhile: {client}")
+    /// Draws a client with the outcome of its latest request, and the timestamp of a write.
+    fn draw_client(&self, ring: &Ring, id: NodeId, scene: &mut Scene) {
+        let (name, short) = (self.report.name(id), process_name(self.panel.run, id));
+        let (mut room, body) = (ring.clients[id.index() - ring.centers.len()], ring.body(id));
+        let ((request, client), (x, y)) = (self.activity(id), outward(ring, id));
+        let (outcome, token) = (&client.activity.each_ref().map(String::as_str), client.token);
+        let stamp = request.and_then(|it| self.panel.attempts.stamp(it.id, self.report.now));
+        let stamp =
+            stamp.map(|it| tr!("stamp {stamp}", stamp = it.as_us() / 1000)).unwrap_or_default();
+        let inward = |by: f32| [(body.center().offset(0.0, -y * by), Anchor::Middle)];
+        if room.h >= CLIENT_HEIGHT_MIN {
+            let target = self.panel.own(self.report.actor(id));
+            Client { target, names: &[&name, &short], outcome, token, status: Status::Running }
+                .draw(scene, room);
+            annotate(ring, &inward(room.h / 2.0 + 6.0), &[&stamp], TEXT, scene);
+        } else {
+            cast::person(scene, body.center(), body.h / 2.0, Status::Running);
+            let beside = [(body.center().offset(x * 22.0, 0.0), Anchor::Middle)];
+            annotate(ring, &beside, &[&short], TEXT.muted(), scene);
+            let wordings = [&stamp, outcome[0], outcome[1]];
+            let text = annotate(ring, &inward(18.0), &wordings, TEXT.bold().token(token), scene);
+            room = room.union(text.unwrap_or(room));
         }
-        _ if latest.len() > 2 && earlier().count() + 1 == latest.len() => tr!("Last: {client}"),
-        _ => tr!("Then: {client}"),
+        let server = request.map_or(self.report.home(id), |it| self.report.receiver(it));
+        let label = attributes(&[&client.label(&name, server), &stamp]);
+        scene.add_hit(Hit::new(self.report.actor(id), label, room).symbol("client"));
     }
 }
 
-/// Draws a failed link with a cross: straight between neighbours, and otherwise below the row.
-/// Returns the position of its label, if it has room for one.
-fn draw_failed_link(
-    row: &ReplicaRow,
-    [a, b]: [NodeId; 2],
-    lane: f32,
+/// Returns the horizontal and the vertical direction from the ring's middle to a process, as signs.
+fn outward(ring: &Ring, id: NodeId) -> (f32, f32) {
+    let (at, middle) = (ring.body(id).center(), ring.area.center());
+    ((at.x - middle.x - 1.0).signum(), (at.y - middle.y - 1.0).signum())
+}
+
+/// Returns the places for a replica's tag, best first: beside its name, or else around its circle.
+fn tag_places(ring: &Ring, id: NodeId) -> [Place; 8] {
+    let (at, (x, y), radius) = (ring.centers[id.index()], outward(ring, id), ring.radius);
+    let beside =
+        |dx: f32, dy: f32| (at.offset(dx, dy), if dx < 0.0 { Anchor::End } else { Anchor::Start });
+    let (row, rim) = (y * (radius + 13.5), radius + 4.0);
+    [
+        beside(x * 10.0, row),
+        beside(-x * 10.0, row),
+        beside(-x * rim, y * 8.0),
+        beside(x * rim, y * 8.0),
+        beside(x * (rim + 12.0), y * 8.0),
+        beside(x * 4.0, -y * (rim + 4.0)),
+        beside(-x * rim, -y * 8.0),
+        (at.offset(0.0, -y * (rim + 4.0)), Anchor::Middle),
+    ]
+}
+
+/// Draws the first wording that has room at one of `places`, and returns its rectangle.
+fn annotate(
+    ring: &Ring,
+    places: &[Place],
+    wordings: &[&str],
+    style: TextStyle,
     scene: &mut Scene,
-) -> Option<Point> {
-    let [from, to] = [a, b].map(|id| row.column(id.index()));
-    let is_straight = a.0 + 1 == b.0;
-    let (y, bend) = (if is_straight { from.center().y } else { lane }, from.w * 0.35);
-    let bends = [from.center().x + bend, to.center().x - bend].map(|x| Point::new(x, y));
-    let line = [from.center(), bends[0], bends[1], to.center()];
-    scene.path().polyline(line).draw(Style::stroke(Token::Red, 1.25).dashed());
-    let cross = Point::new(from.right(), y);
-    cast::cross(scene, cross);
-    let label = tr!("Failed link {from}–{to}", from = marked(a), to = marked(b));
-    let rect = Rect::around(cross, 8.0, 8.0);
-    scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, rect));
-    (is_straight && from.w - 2.0 * row.radius > 58.0).then_some(cross.offset(0.0, -14.0))
+) -> Option<Rect> {
+    for text in wordings.iter().filter(|text| !text.is_empty()) {
+        for &(at, anchor) in places {
+            let rect = extent(at, text, style.anchor(anchor));
+            if ring.has_room(rect) && !ring.is_cut(rect) && is_free(scene, rect) {
+                scene.text_middle(at, *text, style.anchor(anchor));
+                return Some(rect);
+            }
+        }
+    }
+    None
 }

@@ -8,7 +8,6 @@ use figure::{Entry, Figure};
 
 /// The diagrams whose main pictures do not yet show their messages.
 const EXCEPTIONS: &[&str] = &[
-    "guardian",
 ];
 
 /// Returns a page's start, and the page after each other value of each visible menu or switch.

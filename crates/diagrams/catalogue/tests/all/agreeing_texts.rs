@@ -190,7 +190,8 @@ fn a_caption_names_its_subject() {
 
 #[test]
 fn a_violation_that_the_replicas_do_not_show_points_to_the_logs() {
-    let mut figure = after_change("guardian", "loss", "50%");
+    let mut figure = crate::helpers::released_opening("guardian");
+    crate::controls::apply(&mut figure, &("loss", "50%".to_owned()));
     let cause = figure.report().caption.expect("a caption");
     assert!(cause.contains("lacked a committed entry. Not every log entry sets x"), "{cause}");
     let texts = picture(&mut figure, "comparison");
@@ -251,7 +252,7 @@ fn a_power_failure_names_all_crashes_and_the_replica_that_answered() {
 
 #[test]
 fn a_heal_plays_until_the_selected_run_has_recovered() {
-    let mut guardian = opening("guardian");
+    let mut guardian = crate::helpers::released_opening("guardian");
     picture(&mut guardian, "comparison");
     let heal = guardian.now();
     assert_eq!(guardian.apply_action(&Action::Intervene("h".to_owned())), Ok(()));

@@ -1,14 +1,15 @@
 //! The verdicts and metrics of the `guardian` diagram for known links.
 
 use crate::agreeing_texts::picture;
-use crate::helpers::{achieved, amount, finish, labels, measured, run, violated};
+use crate::first_screen::{SIZES, draw};
+use crate::helpers::{achieved, amount, finish, labels, measured, opening, run, violated};
 use catalogue::guardian::ENTRY;
 use content::lessons;
 use figure::Figure;
 use machine::Time;
 use params::Kind;
 use sampling::scaled;
-use scene::{Item, Target};
+use scene::{Item, Style, Target, Token};
 
 fn mechanisms() -> impl Iterator<Item = &'static str> {
     let Kind::Choice(mechanisms) = ENTRY.specs[0].kind else { panic!("the mechanism comes first") };
@@ -155,21 +156,83 @@ fn a_rejected_token_tests_fencing() {
 }
 
 #[test]
-fn a_value_has_the_same_look_in_both_runs() {
-    let mut figure = run(&example_link("majority"));
-    let solid = scene::Style::stroke(scene::Token::Blue, 1.5).filled(scene::Token::Blue);
-    // All ten replicas have x = 1. Later, only two have x = 2, and x = 1 is old in both runs.
-    for (ms, expected) in [(790, 10), (2050, 2)] {
+fn a_replica_changes_its_fill_only_when_a_message_reaches_it() {
+    let mut figure = opening("guardian");
+    let outline = Style::stroke(Token::Blue, 1.5);
+    // The write reaches A at 802 ms and B at 822 ms. Only the run without majorities commits it.
+    for (ms, pale_and_solid) in
+        [(801, [0, 0]), (810, [2, 0]), (830, [4, 0]), (843, [3, 1]), (1944, [2, 2])]
+    {
         figure.seek(Time::ms(ms));
-        let items = crate::first_screen::draw(&mut figure, 0, (902.0, 460.0)).items;
-        let is_solid = |it: &&Item| matches!(it, Item::Rect { style, rect, .. } if *style == solid && rect.h > 26.0);
-        assert_eq!(items.iter().filter(is_solid).count(), expected, "{ms} ms");
+        let items = draw(&mut figure, 0, SIZES[0]).items;
+        let count = |fill| {
+            items.iter().filter(|it| matches!(it, Item::Rect { style, rect, .. } if *style == outline.filled(fill) && rect.h > 26.0)).count()
+        };
+        assert_eq!([Token::Day, Token::Blue].map(count), pale_and_solid, "{ms} ms");
+    }
+}
+
+#[test]
+fn the_story_starts_with_two_leaders_and_keeps_one_invariant() {
+    let mut figure = opening("guardian");
+    let cues = figure.narration().cues;
+    assert_eq!(cues[0].text, "A and E each lead one side. Client 1 writes x = 2.");
+    for (index, cue) in cues.iter().enumerate() {
+        figure.seek(cue.at);
+        let texts = picture(&mut figure, "comparison");
+        assert!(texts.contains("Invariant: Reads see every confirmed write"), "{texts}");
+        assert_eq!(texts.contains("violated"), index + 1 == cues.len(), "{}", cue.text);
+    }
+}
+
+#[test]
+fn a_blocked_write_keeps_its_evidence_at_every_latency() {
+    for latency in ["1ms", "21ms", "200ms"] {
+        let mut figure = opening("guardian");
+        crate::controls::apply(&mut figure, &("lat", latency.to_owned()));
+        let evidence = "2 of 5 agree, but a majority is 3";
+        let expected =
+            [evidence, "taken anyway. A confirms x = 2", evidence, "blocked. x = 2 not confirmed"];
+        assert_eq!(attempts(&mut figure), expected.join(" | "), "{latency}");
+    }
+}
+
+#[test]
+fn both_runs_and_their_messages_are_drawn_at_every_size_before_any_auxiliary_work() {
+    let mut figure = run(&example_link("fencing"));
+    figure.seek(Time::ms(2010));
+    for size in SIZES {
+        let scene = draw(&mut figure, 0, size);
+        for prefix in ["m:", "twin:m:"] {
+            let mut messages =
+                scene.hits.iter().filter(|it| it.target.as_str().starts_with(prefix));
+            assert!(
+                messages.any(|it| scene.beat.key_messages.contains(&it.target)),
+                "{prefix} at {size:?}"
+            );
+        }
+    }
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn a_slider_that_violates_another_invariant_names_a_cause() {
+    let moves = crate::controls::moves(&opening("guardian"));
+    for change in moves.iter().filter(|(id, _)| ["lat", "loss", "crash"].contains(id)) {
+        let mut figure = opening("guardian");
+        crate::controls::apply(&mut figure, change);
+        let (report, reason) = (figure.report(), figure.reason());
+        let is_new = report.headline.tone == figure::Tone::Violated
+            && report.headline.verdict != Some("linearizable");
+        let has_cause =
+            report.explanation.is_some() || reason.is_some_and(|it| !it.basis.causes.is_empty());
+        assert!(!is_new || has_cause, "{change:?}: {:?}", report.caption);
     }
 }
 
 /// Returns the evidence and the action of the run without the mechanism, then of the run with it.
 fn attempts(figure: &mut Figure) -> String {
-    let hits = crate::first_screen::draw(figure, 0, (902.0, 460.0)).hits;
+    let hits = draw(figure, 0, (902.0, 460.0)).hits;
     let label = |target: &str| {
         let hit = hits.iter().rfind(|hit| hit.target.as_str() == target).expect(target);
         hit.label.split_once(": ").expect("a title").1.replace(['\u{2063}', '\u{2064}'], "")
@@ -216,7 +279,7 @@ fn no_number_of_a_remark_is_alone_on_its_line() {
     let mut figure = run(&example_link("majority"));
     figure.seek(Time::ms(2050));
     for width in (640..1400).step_by(40) {
-        let items = crate::first_screen::draw(&mut figure, 0, (width as f32, 460.0)).items;
+        let items = draw(&mut figure, 0, (width as f32, 460.0)).items;
         let is_cut =
             |it: &Item| matches!(it, Item::Text { text, .. } if text.ends_with("a majority is"));
         assert!(!items.iter().any(is_cut), "{width}");
@@ -273,18 +336,20 @@ fn a_replica_catches_up_on_updates_that_depend_on_each_other() {
 }
 
 #[test]
-fn the_opening_repeats_no_label_that_one_copy_explains() {
-    let mut figure = crate::helpers::opening("guardian");
+fn each_link_of_the_chain_labels_its_object() {
+    let mut figure = opening("guardian");
     let texts = crate::first_screen::main_texts(&mut figure);
     // Each of the ten replicas also shows its value.
     let values = texts.iter().filter(|it| ["1", "2"].contains(&it.as_str())).count();
     assert!(values == 10 && texts.len() - values <= 40, "{}: {texts:?}", texts.len());
-    for once in ["Evidence", "Action", "2 of 5"] {
-        let copies = texts.iter().filter(|it| it.replace('\u{a0}', " ").starts_with(once));
-        assert_eq!(copies.count(), 1, "{once}: {texts:?}");
+    for (label, count) in
+        [("Invariant:", 1), ("Threat:", 2), ("Mechanism:", 2), ("Evidence", 2), ("Action:", 2)]
+    {
+        let copies = texts.iter().filter(|it| it.replace('\u{a0}', " ").starts_with(label));
+        assert_eq!(copies.count(), count, "{label}: {texts:?}");
     }
     // Authors highlight the five links of the chain.
-    let hits = crate::first_screen::draw(&mut figure, 0, (902.0, 460.0)).hits;
+    let hits = draw(&mut figure, 0, (902.0, 460.0)).hits;
     for target in (0..5).map(|link| format!("chain:{link}")) {
         assert!(hits.iter().any(|hit| hit.target.as_str() == target), "{target}");
     }

@@ -306,7 +306,9 @@ fn the_trace_confirms_every_cause() {
         "early-confirmation",
         "votes-slow",
     ];
-    check_causes(ENTRY.id, &extra, &kinds, &[confirms, own]);
+    // The next test checks the control run's causes against that run's own trace.
+    let of_control = |claim: &Claim<'_>| claim.cause.field("run").map(|_| true);
+    check_causes(ENTRY.id, &extra, &kinds, &[of_control, confirms, own]);
 }
 
 #[test]
@@ -389,7 +391,8 @@ fn the_last_response_of_an_example_has_its_recorded_cause() {
         let cues = bounded_run(&ENTRY, &example(id, on)).narration().cues;
         let is_response =
             |it: &&Cue| it.kind.id().contains("read") || it.kind.id().contains("request");
-        let cue = cues.iter().rfind(is_response).expect(id);
+        let is_main = |it: &&Cue| it.actors.iter().any(|actor| actor.as_str().starts_with("n:"));
+        let cue = cues.iter().filter(is_main).rfind(is_response).expect(id);
         assert_eq!((cue.kind.id(), &*kinds(&cue.basis.causes)), (kind, causes), "{id}");
     }
 }
@@ -409,11 +412,10 @@ fn split_brain_has_this_narration() {
     let cues = both_runs(&example("majority", false)).narration().cues;
     let texts: Vec<_> = cues.iter().map(|cue| &cue.text).collect();
     let expected = [
-        "Two runs get the same faults. Only one has majority quorums.",
-        "Client 1 writes x = 1.",
         "A partition separates A and B from C, D and E.",
         "Without the mechanism: A is elected by a minority.",
         "Client 1 writes x = 2.",
+        "Without the mechanism, A confirms with only 2 of 5 copies.",
         "The write is confirmed only without the mechanism. With it: A had no majority to elect a \
          leader.",
         "Client 2 asks C for x.",

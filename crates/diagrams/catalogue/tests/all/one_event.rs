@@ -58,7 +58,7 @@ fn guardian_contradiction(figure: &Figure, scene: &Scene) -> Option<String> {
     for prefix in ["", "twin:"] {
         let action = action(scene, prefix);
         let Some(unconfirmed) = action.strip_suffix(" not confirmed") else { continue };
-        let write = format!("write {} confirmed", unconfirmed.split_once(". ")?.1);
+        let write = format!("wrote {}", unconfirmed.split_once(" = ")?.1);
         let mut boxes =
             scene.hits.iter().filter(|it| it.target.as_str().starts_with(&format!("{prefix}n:c")));
         if boxes.any(|it| plain(&it.label).contains(&write)) {
@@ -79,7 +79,7 @@ fn guardian_contradiction(figure: &Figure, scene: &Scene) -> Option<String> {
 
 #[test]
 fn a_late_retry_does_not_replace_the_attempt_that_answered() {
-    let mut figure = moved(lessons::of("guardian").first_example(), "lat", "200ms");
+    let mut figure = moved(lessons::of("guardian").opening_example(), "lat", "200ms");
     let scene = draw(&mut figure, 0, (902.0, 460.0));
     assert_eq!(action(&scene, ""), "Action: taken anyway. B confirms x = 2");
     assert_eq!(action(&scene, "twin:"), "Action: blocked. x = 2 not confirmed");

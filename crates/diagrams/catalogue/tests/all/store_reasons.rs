@@ -108,19 +108,20 @@ fn a_heal_ends_the_unavailability_that_its_partition_caused() {
 
 #[test]
 fn the_run_without_majorities_is_not_blocked_for_lacking_one() {
-    let mut figure = after_change("guardian", "et", "150ms");
+    let mut figure = crate::helpers::released_opening("guardian");
+    crate::controls::apply(&mut figure, &("et", "150ms".to_owned()));
     figure.adjust("lat", "200ms");
     while figure.work(10_000) {}
     let texts = picture(&mut figure, "comparison");
     let (without, _) = texts.split_once("With majority").expect("two panels");
-    assert!(without.contains("Blocked") && without.contains("1 of 2 required"), "{without}");
+    assert!(without.contains("blocked") && without.contains("1 of 2 required"), "{without}");
 }
 
 #[test]
 fn elections_that_cannot_succeed_are_explained_by_the_round_trip() {
     let slow = "A round trip of 620 ms exceeds the election timeout of at most 300 ms.";
     for (latency, loss, is_slow) in [("310ms", "9%", true), ("20ms", "50%", false)] {
-        let mut figure = opening("guardian");
+        let mut figure = crate::helpers::released_opening("guardian");
         for (key, value) in [("et", "150ms"), ("lat", latency), ("loss", loss)] {
             figure.set_param(key, value).expect(key);
         }

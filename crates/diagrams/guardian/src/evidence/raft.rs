@@ -58,7 +58,8 @@ impl Collector for Replies {
             Event::Response(id, Outcome::Refused) if self.guard == Guard::Majority => {
                 // A server refuses a write if it knows no leader, so its own election has failed.
                 let votes = latest_pieces(attempts, node, |act| matches!(act, Act::Lead(_)));
-                attempts.serving(id).into_iter().for_each(|it| it.pieces.clone_from(&votes));
+                let refused = attempts.serving(id).filter(|it| it.topic.0 == 0);
+                refused.into_iter().for_each(|it| it.pieces.clone_from(&votes));
             }
             Event::Received(_, StoreMsg::Raft(Message::RequestVote(ballot))) => {
                 self.servers[node.index()].candidate_log = (ballot.last_term, ballot.last_index);
@@ -116,7 +117,10 @@ impl Replies {
         let (server, now) = (self.servers[node.index()], attempts.now);
         match (self.guard, op) {
             (Guard::Majority | Guard::Flush, Op::Write(..)) if attempts.serving(id).is_none() => {
-                attempts.serve(node, (id, op), self.majority(node));
+                // A retry that reaches no leader leaves the evidence that a leader has collected.
+                if server.leads || !attempts.recent().any(|it| it.serves(id) && it.topic.0 > 0) {
+                    attempts.serve(node, (id, op), self.majority(node));
+                }
             }
             // A retry changes nothing, unless it reaches a new leader.
             (Guard::ReadIndex, Op::Read(_))
