@@ -19,7 +19,7 @@ use super::params::{Guard, Params};
 use super::seed_search::{self, SeedSearch};
 use super::story::Story;
 use super::target::GuardianTarget;
-use super::{ENTRY, ViewId};
+use super::{ENTRY, ViewId, violation};
 use diagram_kit::target::FigureTarget;
 use figure::curves::{Measure, Sample};
 use figure::diagram::TimeJump;
@@ -27,10 +27,10 @@ use figure::knowledge::{Incomparable, Knowledge};
 use figure::run::Run as _;
 use figure::sketch::{Detail, Sketch};
 use figure::{
-    Action, ActionId, ColoredValue, Cue, Entry, Frame, MenuItem, Metric, Outcome, ValueRole,
-    Verdict, VerdictStatus,
+    Action, ActionId, ColoredValue, Cue, Entry, Frame, MenuItem, Metric, Outcome, TextAlternative,
+    ValueRole, Verdict, VerdictStatus, sentences,
 };
-use i18n::tr;
+use i18n::{tr, translate};
 use machine::{Ratio, Time};
 use params::{Parameters, Warning};
 use protocols::store::client::Value;
@@ -123,6 +123,14 @@ impl ClusterDiagram for Guardian {
             super::retries::focus(&mut sketch, at.params.on);
         }
         Some(sketch)
+    }
+
+    fn extend_text_alternative(at: ClusterAt<'_, Self>, table: &mut TextAlternative) {
+        let [[_, threat], [_, invariant]] = violation::subject(at.params.guard, &[Some(at.report)]);
+        for (label, key) in [(tr!("Threat"), threat), (tr!("Invariant"), invariant)] {
+            table.caption =
+                sentences(&table.caption, &tr!("{label}: {value}", value = translate(key)));
+        }
     }
 
     fn knowledge(at: ClusterAt<'_, Self>, node: &str) -> Result<Knowledge, Incomparable> {

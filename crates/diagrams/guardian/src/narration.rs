@@ -355,12 +355,12 @@ fn responses(main: Request<'_>, control: Option<Request<'_>>) -> Vec<Cue> {
         let (without, with) = if main_run.on { (other, cue) } else { (cue, other) };
         if let Some(Outcome::Read(value, _)) = request.outcome
             && main_run.story.starts_split
-            && request.outcome == copy.outcome
+            && (request.outcome, request.ended) == (copy.outcome, copy.ended)
             && (without.kind, with.kind) == (CueKind::StaleRead, CueKind::ReadResult)
         {
             let value = assignment(request.op.key(), value);
             let text = tr!("Both reads return {value}. Without the mechanism, it is stale.");
-            let both = Cue::new(cue.kind, cue.at.max(other.at), text).about(cue.actors.clone());
+            let both = Cue::new(cue.kind, cue.at, text).about(cue.actors.clone());
             return vec![both.named(&cue.name).outcome()];
         }
     }

@@ -62,7 +62,7 @@ impl Ring {
         // The tip of five replicas fits above or below a single client.
         if count == 5 && !homes.is_empty() && matches!(on_right[..], [] | [NodeId(2 | 4)]) {
             frame.w *= 1.45;
-            let y = if homes.contains(&NodeId(2)) { 0.7 } else { 0.4 };
+            let y = if homes.contains(&NodeId(2)) { 0.7 } else { 0.33 };
             corners[3] = (if is_flat { 0.86 } else { 1.0 }, y);
         }
         let center =

@@ -111,7 +111,9 @@ impl Traffic<'_> {
         for it in story_losses {
             let (ends, is_cut) = ((it.from, it.to), it.loss == Some(LossReason::Cut));
             if !is_cut || self.is_blocked(ends) && it.purpose != Purpose::Heartbeat {
-                losses.push((it.id, ends, !is_cut && !self.ring.is_flat()));
+                let has_room =
+                    !self.ring.is_flat() && it.from.max(it.to).index() < snapshot.servers;
+                losses.push((it.id, ends, !is_cut && has_room));
             }
         }
         for it in snapshot.ended_messages.iter().rev().take(MESSAGES_MAX).filter(|it| it.lost) {

@@ -46,6 +46,10 @@ impl<'a> NarratedRun<'a> {
         let pieces = attempt.pieces(Time::MAX);
         let is_wanted = |it: &&LoggedMessage| match attempt.act {
             Act::Store(..) => it.ended == Some(attempt.began),
+            // A Byzantine replica votes for both values at once.
+            Act::Decide if matches!(it.purpose, Purpose::Agreement(_, bit) if u32::from(bit) != attempt.result) => {
+                false
+            }
             _ => pieces.iter().any(|piece| (Some(piece.at), piece.source) == (it.ended, it.from.0)),
         };
         let all = self.report.record.messages.sent_during(Time::ZERO, Time::MAX).iter();
@@ -60,7 +64,7 @@ impl<'a> NarratedRun<'a> {
         let (text, hops) = match attempt.act {
             Act::Lead(term) => (tr!("{name} asks for votes to lead term {term}."), 2),
             Act::Commit(_) => (tr!("{name} sends its entries, and counts the copies."), 2),
-            Act::Decide => (tr!("{name} collects the votes for a proposed value."), 3),
+            Act::Decide => (tr!("The leader proposes, and the replicas vote.").to_owned(), 3),
             Act::Store(key, value) => {
                 (tr!("The update {value} travels to {name}.", value = assignment(key, value)), 1)
             }
