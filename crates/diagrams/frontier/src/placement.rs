@@ -28,10 +28,11 @@ pub fn menu(sites: &Sites, target: &Target) -> Vec<MenuItem> {
     {
         items.extend((0..sites.servers.len()).map(|server| {
             let (old, new) = (sites.region_name(server), free.label());
-            MenuItem::in_menu(
+            let item = MenuItem::in_menu(
                 move_action(sites, server, region),
                 tr!("Move the {old} replica to {new}"),
-            )
+            );
+            if server == sites.leader { item } else { item.under_more() }
         }));
     }
     items
