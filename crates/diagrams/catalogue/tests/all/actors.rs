@@ -6,10 +6,6 @@ use crate::helpers::{assert_none, finish, opening, selected, subject_example, vi
 use figure::curves::grid;
 use figure::{Entry, Figure};
 
-/// The diagrams whose main pictures do not yet show their messages.
-const EXCEPTIONS: &[&str] = &[
-];
-
 /// Returns a page's start, and the page after each other value of each visible menu or switch.
 fn starts(entry: &Entry) -> Vec<(String, Figure)> {
     let page = opening(entry.id);
@@ -33,7 +29,7 @@ fn starts(entry: &Entry) -> Vec<(String, Figure)> {
 #[ignore = "slow: cargo xtask test"]
 fn during_every_cue_its_actors_are_drawn_and_its_key_messages_move() {
     let mut problems = Vec::new();
-    for entry in selected().into_iter().filter(|entry| !EXCEPTIONS.contains(&entry.id)) {
+    for entry in selected() {
         for (name, mut figure) in starts(entry) {
             finish(&mut figure);
             let found = rules::problems(&mut figure).into_iter();

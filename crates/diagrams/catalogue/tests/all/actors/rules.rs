@@ -49,7 +49,8 @@ fn picture_problems(figure: &mut Figure, cue: &Cue, next: Time, size: (f32, f32)
 pub fn problems(figure: &mut Figure) -> Vec<String> {
     let (narration, end) = (figure.narration(), figure.end());
     let mut problems = Vec::new();
-    if narration.cues.iter().all(|cue| cue.key_messages.is_empty()) {
+    // A run of no steps, such as one that waits for the reader, has no message to show.
+    if end > Time::ZERO && narration.cues.iter().all(|cue| cue.key_messages.is_empty()) {
         problems.push("no cue has a key message".to_owned());
     }
     for (index, cue) in narration.cues.iter().enumerate() {
