@@ -116,11 +116,13 @@ impl Replies {
     fn on_request(&self, attempts: &mut Attempts, node: NodeId, (id, op): (OpId, Op)) {
         let (server, now) = (self.servers[node.index()], attempts.now);
         match (self.guard, op) {
-            (Guard::Majority | Guard::Flush, Op::Write(..)) if attempts.serving(id).is_none() => {
-                // A retry that reaches no leader leaves the evidence that a leader has collected.
-                if server.leads || !attempts.recent().any(|it| it.serves(id) && it.topic.0 > 0) {
-                    attempts.serve(node, (id, op), self.majority(node));
-                }
+            // A retry that reaches no leader leaves the evidence that a leader has collected.
+            (Guard::Majority | Guard::Flush, Op::Write(..))
+                if attempts.serving(id).is_none()
+                    && (server.leads
+                        || !attempts.recent().any(|it| it.serves(id) && it.topic.0 > 0)) =>
+            {
+                attempts.serve(node, (id, op), self.majority(node));
             }
             // A retry changes nothing, unless it reaches a new leader.
             (Guard::ReadIndex, Op::Read(_))
