@@ -50,8 +50,7 @@ fn playback_shows_the_latency_bars_only_after_the_read_has_returned() {
     let mut figure = opening("pacelc");
     let result = figure.narration().cues.iter().find(|cue| cue.is_outcome).expect("a read").at;
     let shown = [result - Time::us(1), result].map(|at| {
-        let mut scene = Scene::default();
-        scene.is_playing = true;
+        let mut scene = Scene { is_playing: true, ..Scene::default() };
         figure.seek(at);
         figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
         scene
