@@ -352,7 +352,7 @@ impl ReportInput<'_> {
         {
             let is_asynchronous = self.params.stabilization_step().is_none_or(|gst| step < gst);
             let text = if self.params.protocol == Protocol::BenOr && is_asynchronous {
-                tr!("No process can wait for a delayed message: its sender may have crashed.")
+                tr!("No process can wait for both others: one of them may have crashed.")
             } else {
                 tr!("Again, the adversary avoids a move that would settle the outcome.")
             };

@@ -70,7 +70,7 @@ impl Triangle {
         .inset(1.0, 0.0)
     }
 
-    /// Draws a tally on a plate. In a narrow room, its result takes the place of its label.
+    /// Draws a tally on a backdrop. In a narrow room, its result takes the place of its label.
     fn draw_tally(&self, scene: &mut Scene, node: NodeId, tally: &Tally) {
         let (room, slots) = (self.tally_room(node), cast::slots_width(tally.needed));
         let style = TextStyle::new(if cast::fills_page(scene) { 15.0 } else { 13.0 }).middle();
@@ -83,9 +83,9 @@ impl Triangle {
         let before = label.unwrap_or(0.0) + 2.0;
         let w = before + slots + result + 2.0;
         let x = (self.centres[node.index()].x - w / 2.0).min(room.right() - w).max(room.x);
-        let plate = Rect { x, w, ..room };
-        scene.rect(plate, 6.0, Style::fill(Token::Surface).outlined(Token::Line, 1.0));
-        let (left, rest) = plate.split_left(before);
+        let backdrop = Rect { x, w, ..room };
+        scene.rect(backdrop, 6.0, Style::fill(Token::Surface).outlined(Token::Line, 1.0));
+        let (left, rest) = backdrop.split_left(before);
         let (middle, right) = rest.split_left(slots);
         cast::slots(scene, middle.center(), tally.needed, &tally.counted);
         if label.is_some() && !tally.label.is_empty() {

@@ -253,14 +253,14 @@ impl PathView<'_> {
         draw_symbol(scene, to, state_graph.status(state), size, glyph::OPAQUE);
     }
 
-    /// Writes a label on a plate, which hides the arrows behind it.
+    /// Writes a label on a backdrop, which hides the arrows behind it.
     fn draw_label(&self, scene: &mut Scene, mut at: Point, label: &str, style: TextStyle) {
         let (style, field) = (style.middle(), self.bands.field);
         let half = extent(at, label, style).w / 2.0 + 4.0;
         at.x = at.x.max(field.x + half).min(field.right() - half);
-        let plate = Rect::around(at, half, 8.5);
-        if is_free(scene, plate) {
-            scene.rect(plate, 6.0, Style::fill(Token::Surface));
+        let backdrop = Rect::around(at, half, 8.5);
+        if is_free(scene, backdrop) {
+            scene.rect(backdrop, 6.0, Style::fill(Token::Surface));
             scene.text_middle(at, label, style);
         }
     }

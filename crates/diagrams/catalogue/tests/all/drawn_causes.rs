@@ -56,7 +56,7 @@ fn a_limit_that_does_not_apply_forces_no_choice() {
     for (loss, is_forced) in [("on", true), ("off", false)] {
         let (mut figure, text) = changed("layers", &[("async", "on"), ("loss", loss)]);
         assert_eq!(main_texts(&mut figure).iter().any(|it| it == "or"), is_forced);
-        assert_eq!(text.contains("Not needed here"), !is_forced, "{text}");
+        assert_eq!(text.contains("Not forced here"), !is_forced, "{text}");
     }
 }
 

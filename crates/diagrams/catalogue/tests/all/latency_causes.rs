@@ -209,8 +209,11 @@ fn a_slower_control_read_is_narrated_as_a_comparison() {
 #[test]
 fn the_captions_name_the_losses_that_delay_the_opening() {
     let cues = after_change("latency", "loss", "25%").narration().cues;
-    for part in ["The request is lost.", "Dublin to Virginia is lost.", "check with Dublin is lost"]
-    {
+    for part in [
+        "The request is lost.",
+        "Dublin to Virginia is lost, but another gets through.",
+        "check with Dublin is lost",
+    ] {
         assert!(cues.iter().any(|cue| cue.text.contains(part)), "{part}: {cues:?}");
     }
 }

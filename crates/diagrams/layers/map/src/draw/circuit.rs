@@ -219,7 +219,7 @@ impl<'a> Circuit<'a> {
         let detail = match (node.layer, companion) {
             _ if !applies(params, node) => status(params, node),
             (Layer::Pattern, _) if is_unneeded(params, self.limit, node) => {
-                tr!("Not needed here").to_owned()
+                tr!("Not forced here").to_owned()
             }
             (_, Some(name)) => tr!("also {name}"),
             _ if node.id == "dynamo" && self.lit.is_some() => tr!("with R = W = 1").to_owned(),

@@ -40,7 +40,7 @@ pub fn draw(params: &Settings, act: &Act, now: Time, area: Rect, scene: &mut Sce
     let (name, now) = (title(protocol), now.max(sketch.start));
     let heading = tr!("One run of {name}");
     scene.add_hit(Hit::pointer_only(LayersTarget::Preview, &heading, area));
-    let (plate, note, body) = if area.h >= TALL_MIN {
+    let (title_box, note, body) = if area.h >= TALL_MIN {
         let (header, rest) = area.split_top(28.0);
         let (note, body) = rest.split_top(34.0);
         (header.centered(220.0, header.h), note, body.centered(body.w, 310.0))
@@ -49,12 +49,12 @@ pub fn draw(params: &Settings, act: &Act, now: Time, area: Rect, scene: &mut Sce
         (header.centered(220.0, header.h), body, body.inset(0.0, 2.0))
     } else {
         let (side, rest) = area.split_left(88.0);
-        let (note, plate) = side.split_top(side.h - 34.0);
-        (plate, note, if act.preview.written.is_some() { area } else { rest })
+        let (note, title_box) = side.split_top(side.h - 34.0);
+        (title_box, note, if act.preview.written.is_some() { area } else { rest })
     };
-    let ink = node_box(scene, plate, Layer::Implementation, 1.0, true);
+    let ink = node_box(scene, title_box, Layer::Implementation, 1.0, true);
     let wordings = [&heading, name, short_title(protocol)];
-    scene.fit_text(plate.inset(2.0, 0.0), &wordings, PLAIN.bold().middle().token(ink));
+    scene.fit_text(title_box.inset(2.0, 0.0), &wordings, PLAIN.bold().middle().token(ink));
     let unmet = missing(params, protocol);
     if !unmet.is_empty() && !note.inset(1.0, 1.0).overlaps(body) {
         let text = tr!("This run assumes {needs}.", needs = listed(&unmet));
