@@ -1,4 +1,4 @@
-// What stands under a figure: examples, the reader's interventions, question, and the picture in
+// What stands under a figure: examples, the run's interventions, question, and the picture in
 // words; once they are loaded, what is often said and what is simplified.
 
 import { Edits } from "./edits.js";
@@ -36,7 +36,7 @@ export class Notes {
     this.edits = new Edits(figure);
     this.deeds = h("ol.deeds");
     this.beside = h("a", {}, tr("Compare with the run without interventions"));
-    this.mine = fold(tr("Your interventions"), this.deeds, h("p", {}, this.beside));
+    this.mine = fold(tr("Interventions in this run"), this.deeds, h("p", {}, this.beside));
     this.mine.hidden = true;
     this.table = h("table");
     this.alternative = h(

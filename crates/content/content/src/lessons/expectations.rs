@@ -50,7 +50,7 @@ pub struct Expectations {
     pub event: Vec<EventPattern>,
     /// Text that the result's title or sentence must contain.
     pub result: Option<String>,
-    /// Text that a line of the event log must contain.
+    /// Text that a line of the event log must contain. `c1` also matches `Client 1`.
     pub log: Option<String>,
 }
 
@@ -192,7 +192,11 @@ impl Expectations {
             let message = format!("result: expected {text:?}, found {result:?}");
             unmet.push(Unmet::wording(&message, "a tone, a verdict or a metric"));
         }
-        let is_logged = |text: &str| log.iter().any(|line| line.text.contains(text));
+        // Released files name a client by its id, as in "c1 reads 7".
+        let has = |line: &str, text: &str| {
+            line.contains(text) || line.replace("Client ", "c").contains(text)
+        };
+        let is_logged = |text: &str| log.iter().any(|line| has(&line.text, text));
         if let Some(text) = self.log.as_ref().filter(|text| !is_logged(text)) {
             let latest: Vec<_> =
                 log.iter().rev().take(QUOTED_LOG_LINES).map(|line| &line.text).collect();

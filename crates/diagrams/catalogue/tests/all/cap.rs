@@ -505,7 +505,7 @@ fn a_step_logs_the_delivered_message() {
     cap.take_log_lines();
     cap.step(true);
     let lines: Vec<String> = cap.take_log_lines().into_iter().map(|line| line.text).collect();
-    assert_eq!(lines, ["A receives w x=1 from c1"]);
+    assert_eq!(lines, ["A receives w x=1 from Client 1"]);
 }
 
 #[test]
@@ -526,7 +526,7 @@ fn simultaneous_deliveries_take_one_step_each() {
     assert_eq!(first_time, second_time, "the messages arrive simultaneously");
     assert_eq!([first_log.len(), second_log.len()], [1, 1]);
     assert!(
-        first_log[0].contains(" from c") && first_log != second_log,
+        first_log[0].contains(" from Client ") && first_log != second_log,
         "{first_log:?} {second_log:?}"
     );
 }

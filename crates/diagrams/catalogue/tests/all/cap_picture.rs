@@ -302,6 +302,19 @@ fn the_page_starts_with_a_stored_value_and_suspects_only_the_other_side() {
 }
 
 #[test]
+fn the_log_and_the_interventions_tell_the_story_with_the_names_in_the_picture() {
+    let mut cap = opening();
+    let notable = cap.take_log_lines().into_iter().filter(|line| !line.minor);
+    let story: Vec<_> = notable.map(|line| line.text).collect();
+    assert!(story.iter().all(|line| !line.contains("suspects")), "{story:?}");
+    for line in ["Client 1's write is acknowledged", "Client 2 reads 1"] {
+        assert!(story.iter().any(|it| it == line), "{line}: {story:?}");
+    }
+    let labels: Vec<_> = cap.interventions().into_iter().map(|it| it.label).collect();
+    assert_eq!(labels[1..3], ["make Client 1 write x", "make Client 2 read x"]);
+}
+
+#[test]
 fn a_crash_that_stopped_a_copy_stays_marked_after_the_restart() {
     let marks = |faults: &str| {
         let link =

@@ -98,7 +98,7 @@ fn a_value_is_named_but_the_same_number_elsewhere_is_not() {
         (run(RAFT), run(&format!("{RAFT}&names=x:balance,0:$100,1:Plan A,A:Oslo")));
     assert_eq!((plain.hash(), plain.fingerprint()), (named.hash(), named.fingerprint()));
     let texts = all_texts(&mut named, Time::s(1));
-    for text in ["c2 reads $100", "c2 reads Plan A", "B leads term 1", "Client 1"] {
+    for text in ["Client 2 reads $100", "Client 2 reads Plan A", "B leads term 1", "Client 1"] {
         assert!(texts.iter().any(|shown| shown == text), "{text}: {texts:?}");
     }
     assert!(
@@ -118,15 +118,22 @@ fn a_value_is_named_but_the_same_number_elsewhere_is_not() {
 fn every_written_value_in_the_examples_can_be_named_and_no_mark_is_left() {
     let names = (0..10).map(|value| format!("{value}:${value}")).collect::<Vec<_>>().join(",");
     let has_bare_value = |text: &str| {
-        ["x = ", "x=", "y = ", "y=", "write of ", "writes back ", "c1 reads ", "c2 reads "]
-            .iter()
-            .any(|start| {
-                let mut values =
-                    text.split(start).skip(1).filter_map(|rest| rest.split([' ', ',', '.']).next());
-                values.any(|value| {
-                    value == "empty" || value.parse().is_ok_and(|value: u32| value < 10)
-                })
-            })
+        [
+            "x = ",
+            "x=",
+            "y = ",
+            "y=",
+            "write of ",
+            "writes back ",
+            "Client 1 reads ",
+            "Client 2 reads ",
+        ]
+        .iter()
+        .any(|start| {
+            let mut values =
+                text.split(start).skip(1).filter_map(|rest| rest.split([' ', ',', '.']).next());
+            values.any(|value| value == "empty" || value.parse().is_ok_and(|value: u32| value < 10))
+        })
     };
     let mut problems = Vec::new();
     for entry in selected().into_iter().filter(|entry| entry.history) {

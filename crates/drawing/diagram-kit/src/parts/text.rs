@@ -48,6 +48,14 @@ pub fn name(names: NodeNames, process: NodeId) -> String {
     node::marked(names.name(process))
 }
 
+/// Returns the name of a process as pictures show it: `B` with its marker, or `Client 2`.
+pub fn shown_name(names: NodeNames, process: NodeId) -> String {
+    match process.0.checked_sub(names.servers) {
+        Some(index) => tr!("Client {number}", number = index + 1),
+        None => name(names, process),
+    }
+}
+
 /// Lists a set of processes in prose, each with its marker: `A, B and C`.
 pub fn list(names: NodeNames, set: NodeSet) -> String {
     series(set.iter().map(|process| name(names, process)).collect())

@@ -13,7 +13,7 @@ use super::analysis::{ClientOperation, connectivity_at};
 use super::record::EventKind;
 use super::report::ClusterReport;
 use super::{NEVER_WRITTEN, text};
-use diagram_kit::parts::text::{ids, list, name};
+use diagram_kit::parts::text::{ids, list, shown_name};
 use figure::{Cause, Fact, FactKind, Reason, RunTarget, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
@@ -31,11 +31,7 @@ fn recorded(fact: Fact, at: Time, sentence: String) -> Cause {
 impl ClusterReport<'_> {
     /// Returns the name of a process as pictures show it: `B` or `Client 2`.
     pub fn name(&self, node: NodeId) -> String {
-        if node.0 < self.names.servers {
-            name(self.names, node)
-        } else {
-            text::client(self.names, node)
-        }
+        shown_name(self.names, node)
     }
 
     /// Lists servers by name, or counts them if there are many.

@@ -314,7 +314,11 @@ impl EventKind {
 
     /// Returns true if the event is a minor line in the event log.
     pub fn is_minor(&self) -> bool {
-        matches!(self, Self::Siblings(..) | Self::Called(_) | Self::Routine(_))
+        match self {
+            // One fault makes each server suspect several others, which would bury the requests.
+            Self::Notable(notice) => notice.kind == CueKind::Suspicion,
+            _ => matches!(self, Self::Siblings(..) | Self::Called(_) | Self::Routine(_)),
+        }
     }
 
     /// Returns the kind of the event's cue, if the narration may quote its line from the event log.

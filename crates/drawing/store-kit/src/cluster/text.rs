@@ -133,7 +133,7 @@ pub fn op(op: Op) -> String {
     }
 }
 
-/// Describes the response that a client received: `c1 reads 7`.
+/// Describes the response that a client received: `Client 1 reads 7`.
 pub fn describe_response(client: &str, outcome: Outcome) -> String {
     match outcome {
         Outcome::Written => tr!("{client}'s write is acknowledged"),

@@ -1,6 +1,6 @@
 //! The messages for interventions: the item of a menu, and the entry in a list.
 
-use super::{LISTED_MAX, key, list, name};
+use super::{LISTED_MAX, key, list, shown_name};
 use i18n::tr;
 use machine::NodeSet;
 use machine::command::Request;
@@ -88,7 +88,7 @@ pub fn intervention_in_menu(names: NodeNames, action: &Intervention) -> String {
     }
 }
 
-/// Returns the marked names of the processes that an intervention names. Missing ones are empty.
+/// Returns the names of the processes that an intervention names. Missing ones are empty.
 fn processes(names: NodeNames, action: &Intervention) -> [String; 2] {
     let nodes = match *action {
         Intervention::Crash(node)
@@ -105,7 +105,7 @@ fn processes(names: NodeNames, action: &Intervention) -> [String; 2] {
         | Intervention::Release(a, b) => [Some(a), Some(b)],
         _ => [None; 2],
     };
-    nodes.map(|node| node.map(|node| name(names, node)).unwrap_or_default())
+    nodes.map(|node| node.map(|node| shown_name(names, node)).unwrap_or_default())
 }
 
 fn partition(names: NodeNames, groups: &[NodeSet]) -> String {

@@ -6,7 +6,7 @@ use crate::cluster::config::{Run, names};
 use crate::cluster::record::{EventKind, Record, RecordedEvent};
 use crate::cluster::store::ObservableStore;
 use crate::cluster::text;
-use diagram_kit::parts::text::name;
+use diagram_kit::parts::text::shown_name;
 use figure::LogLine;
 use i18n::tr;
 use machine::Time;
@@ -54,7 +54,7 @@ impl ClusterMonitor {
         for (at, note) in latest(&record.history, |(at, _)| *at, (from, to)) {
             if let ClientNote::Returned(id, outcome) = note {
                 let outcome = self.analysis.checked_outcome(*id, *outcome);
-                let text = text::describe_response(&name(names, id.client), outcome);
+                let text = text::describe_response(&shown_name(names, id.client), outcome);
                 lines.push(LogLine { minor: !is_scripted, ..LogLine::new(*at, text) });
             }
         }
@@ -73,7 +73,8 @@ impl ClusterMonitor {
             run.trail().messages().filter(|message| message.ended > from && message.ended <= to);
         ended
             .map(|message| {
-                let (sender, receiver) = (name(names, message.from), name(names, message.to));
+                let (sender, receiver) =
+                    (shown_name(names, message.from), shown_name(names, message.to));
                 let content = text::message::<S>(&message.msg);
                 let text = match message.lost {
                     None => tr!("{receiver} receives {content} from {sender}"),

@@ -3,7 +3,7 @@
 use super::{key, list, server};
 use crate::cluster::raft_admin;
 use crate::cluster::record::{Connectivity, EventKind, OneWay};
-use diagram_kit::parts::text::name;
+use diagram_kit::parts::text::shown_name;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use protocols::store::modes::Mode;
@@ -12,8 +12,8 @@ use sim::NodeNames;
 
 /// Describes an event at `node`.
 pub fn describe_event(names: NodeNames, node: NodeId, kind: &EventKind) -> String {
-    let peer = |id| name(names, id);
-    let name = name(names, node);
+    let peer = |id| shown_name(names, id);
+    let name = shown_name(names, node);
     match *kind {
         EventKind::Crashed => tr!("{name} crashes"),
         EventKind::Restarted(false) => tr!("{name} restarts from its disk"),
