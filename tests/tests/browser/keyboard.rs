@@ -162,3 +162,14 @@ fn shortcuts_work_with_other_keyboard_layouts() {
         "return /Speed \\S*\\d/.test(document.querySelector('.figure').textContent)",
     );
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_legend_dialog_has_only_the_symbols_of_the_picture() {
+    for (page, has_leader) in [("cap/", false), ("cap/?mode=cp&t=0.9", true)] {
+        let reader = Reader::without_motion(page);
+        reader.press_named("Legend and keyboard shortcuts");
+        reader.wait_for_text("dialog .legend", "replica");
+        assert_eq!(reader.text("dialog .legend").contains("leader"), has_leader, "{page}");
+    }
+}

@@ -104,10 +104,9 @@ class Legend {
     const { figure } = this;
     if (!figure.player) return;
     if (!this.el.open) return;
-    const signs = [...figure.call("signs")];
-    const known = `${signs}/${dark(figure.themed)}`;
+    const known = `${figure.call("signs")}/${dark(figure.themed)}`;
     if (known === this.known) return;
     this.known = known;
-    this.items.replaceChildren(...samples(figure, signs, this.signs));
+    this.items.replaceChildren(...samples(figure, this.signs));
   }
 }

@@ -5,8 +5,12 @@ import { dark, h } from "./shell.js";
 /** The size of a sample, as in `SAMPLE` of the diagrams. */
 const [WIDTH, HEIGHT] = [30, 18];
 
-/** An item for each sign, by their places in the legend; pointing at one lights up all of its kind. */
-export const samples = (figure, signs, names) => signs.map((index) => sample(figure, index, names[index]));
+/**
+ * Returns a list item for each symbol that the picture has now. Pointing at an item highlights its objects.
+ * @param {import("./figure.js").Figure} figure
+ * @param {[string, string][]} names the id and the name of each of the diagram's symbols
+ */
+export const samples = (figure, names) => [...(figure.call("signs") ?? [])].map((index) => sample(figure, index, names[index]));
 
 function sample(figure, index, [id, name]) {
   const ratio = devicePixelRatio || 1;

@@ -6,10 +6,10 @@ import { openDialog } from "../figure/menu.js";
 import { h, stored } from "../figure/shell.js";
 import { tr } from "../i18n.js";
 
-/** Opens a dialog with all signs and the keys of a figure. */
+/** Opens a dialog with the symbols of a figure's present picture, and its keys. */
 export async function help(figure) {
   const { legend: names } = await figure.texts;
-  const signs = samples(figure, [...names.keys()], names);
+  const signs = samples(figure, names);
   const legend = h("div.legend", {}, ...part(tr("Symbols in the picture"), signs));
   const keyboard = [keyTable([...keys(figure), ["?", tr("Open this help")]]), keySwitch(figure)];
   return openDialog(document.body, tr("Legend and keyboard shortcuts"), legend, ...keyboard);
