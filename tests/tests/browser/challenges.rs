@@ -279,7 +279,8 @@ fn a_teachers_challenge_has_its_own_tab_and_draft() {
     let reader = open(Screen::NARROW, &teachers_link);
     let wait_for_tab = || reader.wait_for_text("[role=tab][aria-selected=true]", &homework.title);
     wait_for_tab();
-    reader.wait_for_text("#rules", "<img src=x>");
+    reader.wait_for_text("#rules-first", "<img src=x>");
+    assert!(!reader.is_shown("#rules"), "the page shows the rules once");
     assert!(!reader.is_shown("#hint"));
     assert_eq!(reader.run("return document.documentElement.scrollWidth <= innerWidth", &[]), true);
     type_letter(&reader, ' ');
@@ -321,7 +322,7 @@ fn the_texts_of_a_challenge_keep_their_line_breaks() {
     let reader = open(Screen::DESKTOP, &link(&homework, "fn start() {}", ""));
     reader.wait_for_text("#goal", "Tell the others");
     reader.press_named("Show a hint");
-    for css in ["#goal", "#rules li", "#hints p"] {
+    for css in ["#goal", "#rules-first li", "#hints p"] {
         let script = "return document.querySelector(arguments[0]).innerText";
         assert_eq!(reader.run(script, &[css.into()]), text, "{css}");
     }
