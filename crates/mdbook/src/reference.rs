@@ -169,8 +169,8 @@ impl<'a> ReferenceWriter<'a> {
     /// Returns links to the runs, followed by the names of the sources.
     fn runs_and_sources(&self, runs: &[&Run], sources: &[&Source]) -> String {
         let run = |run: &&Run| match self.book.site.map(Site::url) {
-            Some(base) => format!("[{}](<{base}{}>). ", literal(&run.sentence()), run.page()),
-            None => format!("{}. ", literal(&run.sentence())),
+            Some(base) => format!("[{}](<{base}{}>). ", literal(&run.description), run.page()),
+            None => format!("{}. ", literal(&run.description)),
         };
         let sources: Vec<_> = sources.iter().map(|source| literal(&source.name)).collect();
         format!("{}({})", runs.iter().map(run).collect::<String>(), sources.join("; "))
@@ -207,7 +207,7 @@ fn duality(duality: &Duality) -> String {
             "- **{}.** {} {}.\n",
             pole.name,
             literal(&pole.description),
-            literal(&pole.run.sentence())
+            literal(&pole.run.description)
         )
     });
     let [first, second] = duality.runs().map(|run| &run.link);

@@ -122,6 +122,20 @@ fn opening_problems(run: &Run, figure: &mut Figure) -> Vec<String> {
 }
 
 #[test]
+fn every_description_quotes_the_value_that_its_run_shows() {
+    for Run { description, shows, .. } in runs() {
+        let quoted = match shows {
+            Expectation::Label(_, label) => label.as_str(),
+            // The sentence gives the unit in its own words.
+            Expectation::Metric(_, text) => text.split(' ').next().expect("a number"),
+            Expectation::Holds(_) | Expectation::Violated(_) => continue,
+        };
+        let words = description.replace(['$', ','], " ").replace(". ", " ");
+        assert!(has_value(&words, quoted), "{description} lacks {quoted}");
+    }
+}
+
+#[test]
 fn a_quoted_value_must_match_whole_numbers_and_their_unit() {
     assert!(has_value("Your reads take 218 ms", "218.1 ms") && has_value("Rounds: 2", "2"));
     for text in ["Your read takes 11 ms", "Your read takes 1 s", "Your read takes 0.1 ms"] {

@@ -35,7 +35,7 @@ pub fn live_figure(site: &Site<'_>, entry: &Entry) -> Value {
 
 /// Describes a link to a run.
 pub fn run(run: &Run) -> Value {
-    context! { page => run.page(), sentence => run.sentence() }
+    context! { page => run.page(), sentence => &run.description }
 }
 
 /// Describes a cited publication.

@@ -12,7 +12,7 @@ static RUNS: LazyLock<BTreeMap<String, Run>> = LazyLock::new(|| load!("reference
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Run {
-    /// A description of the run.
+    /// The text of a link to the run. It is prose, and quotes the metric or the label in `shows`.
     pub description: String,
     /// The link that opens the run.
     pub link: String,
@@ -35,17 +35,6 @@ pub struct Run {
 }
 
 impl Run {
-    /// Returns the description, followed by the expected label or measurement if there is one.
-    #[must_use]
-    pub fn sentence(&self) -> String {
-        match &self.shows {
-            Expectation::Label(_, text) | Expectation::Metric(_, text) => {
-                format!("{}: {text}", self.description)
-            }
-            Expectation::Holds(_) | Expectation::Violated(_) => self.description.clone(),
-        }
-    }
-
     /// Returns the URL of the run's page with its view, relative to the site.
     #[must_use]
     pub fn page(&self) -> String {
