@@ -18,12 +18,12 @@ use xtask::site;
 /// The maximum size of a page, in bytes, unless it has [its own](OWN_LIMITS).
 const LIMIT: usize = 750_000;
 
-/// The pages with another limit. A browser test limits the chapter, and `compare/` has only its record.
+/// The pages with another limit. A browser test limits the chapter.
 const OWN_LIMITS: [(&str, Option<usize>); 5] = [
     ("databases/", Some(1_200_000)),
     ("write/", Some(1_200_000)),
     ("try/", Some(1_200_000)),
-    ("compare/", None),
+    ("compare/", Some(1_200_000)),
     ("read/", None),
 ];
 
@@ -179,7 +179,7 @@ mod tests {
         let expected = [
             ("./", Some(750_000)),
             ("cap/", Some(750_000)),
-            ("compare/", None),
+            ("compare/", Some(1_200_000)),
             ("databases/", Some(1_200_000)),
             ("docs/", Some(750_000)),
             ("try/", Some(1_200_000)),
@@ -197,10 +197,11 @@ mod tests {
             let page = Page { address: address.to_owned(), english: address.to_owned() };
             broken_limit(&Download { page, requested, portable: Size { bytes: 0, has_lab: false } })
         };
-        for (page, limit) in [("cap/", 750_000), ("databases/", 1_200_000), ("write/", 1_200_000)] {
+        for (page, limit) in [("cap/", 750_000), ("databases/", 1_200_000), ("compare/", 1_200_000)]
+        {
             assert_eq!(failure(page, limit), None);
             assert!(failure(page, limit + 1).is_some_and(|it| it.starts_with(page)));
         }
-        assert_eq!(failure("compare/", 4_000_000), None);
+        assert_eq!(failure("read/", 4_000_000), None);
     }
 }

@@ -7,16 +7,41 @@ use suite::site;
 const PLAYHEADS: &str = "[...document.querySelectorAll('bivalent-figure')]\
                        .map(one => /&t=([^&]*)/.exec(one.link?.(true))?.[1]).join()";
 
+/// The checkbox that marks the differences in the pictures.
+const MARKS: &str = ".parting .check input";
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_page_opens_on_the_example_of_cap_and_compares_it_on_request() {
+    let reader = Reader::without_motion("cap/");
+    reader.open(&format!("{}compare/", site::url()));
+    let roots = "[...document.querySelectorAll('bivalent-figure')].map(it => it.shadowRoot)";
+    let results = format!("{roots}.map(it => it.querySelector('.headline b')?.textContent).join()");
+    reader.wait_for(
+        "both results",
+        &format!("return /^not available,not linearizable$/i.test({results})"),
+    );
+    assert_eq!(
+        reader.run(&format!("return {roots}.some(it => it.querySelector('.lit'))"), &[]),
+        false
+    );
+    assert!(reader.is_shown("#example") && !reader.is_shown("form input"));
+    assert_eq!(reader.run("return document.querySelector('.parting').textContent", &[]), "");
+    reader.click(".pair summary");
+    reader.wait_for_text(".differs", "consistent (CP)");
+    assert_eq!(reader.count(".between input"), 0, "a choice of two has no slider");
+}
+
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_run_can_be_compared_with_the_run_without_interventions() {
     let reader = Reader::without_motion("cap/?part=none&len=1s&t=0.5");
     reader.choose_from_menu("Replica A", "Crash A");
     reader.press_named("Compare with the run without interventions");
-    reader.wait_for_text(".parting", "Second run: 0.5 s: crash A");
-    reader.wait_for_text(".differs", "interventions");
+    reader.wait_for_text(".parting", "The runs have different events");
+    reader.wait_for_text(".differs", "crash A");
     reader.wait_for("both pictures", "return [...document.querySelectorAll('bivalent-figure')].every(one => one.shadowRoot.querySelector('canvas')?.width)");
-    reader.press_named("Go to the event");
+    reader.press_named("Go to the first difference");
     reader.wait_for("equal playheads", &format!("return {PLAYHEADS} === '0.5,0.5'"));
     assert_eq!(reader.accessibility_violations(), [""; 0]);
 }
@@ -38,7 +63,8 @@ fn the_slider_moves_one_run_to_the_other_until_no_difference_is_highlighted() {
     let reader = Reader::without_motion("cap/");
     reader.open(&format!("{}compare/?a=cap?w=3%26t=2&b=cap?w=1%26t=2", site::url()));
     let marked = "document.querySelector('bivalent-figure').shadowRoot.querySelector('.lit')";
-    reader.wait_for_text(".parting", "The first event that differs");
+    reader.wait_for_text(".parting", "The runs have different events");
+    reader.click(MARKS);
     reader.wait_for("a difference", &format!("return {marked} != null"));
     reader.type_into(".between input", &suite::browser::key::HOME.to_string());
     reader.wait_for_text(".parting", "Both runs have the same events");
@@ -68,12 +94,14 @@ fn playback_highlights_only_differences() {
                  while (one.figure.moment < 2.1e6) { await new Promise(requestAnimationFrame); \
                    if (one.figure.moment > 2.05e6) marks += one.figure.highlights.of('pair').length } \
                  return marks > 0";
-    for (write_quorum, differs) in [(1, true), (3, false)] {
-        reader
-            .open(&format!("{}compare/?a=cap?w=3%26t=2&b=cap?w={write_quorum}%26t=2", site::url()));
-        reader.wait_for_text(".parting", "event");
-        assert_eq!(reader.run_async(highlights_during_playback, &[]), differs);
-    }
+    reader.open(&format!("{}compare/?a=cap?w=3%26t=2&b=cap?w=1%26t=2", site::url()));
+    reader.wait_for_text(".parting", "different events");
+    reader.click(MARKS);
+    assert_eq!(reader.run_async(highlights_during_playback, &[]), true);
+    reader.type_into(".between input", &suite::browser::key::HOME.to_string());
+    reader.wait_for_text(".parting", "the same events");
+    reader.run_async("const [one] = document.querySelectorAll('bivalent-figure'); await one.pause(); await one.seek(2)", &[]);
+    assert_eq!(reader.run_async(highlights_during_playback, &[]), false);
 }
 
 #[test]

@@ -18,7 +18,7 @@ const SCRUB: &str = "const [range] = findAll('.track input'); \
 /// The pages without a diagram's notes, each with a selector for its last part to load.
 const OTHER_PAGES: [(&str, &str); 4] = [
     ("check/", ".findings section"),
-    ("compare/", ".differs td"),
+    ("compare/", ".alternative"),
     ("cap/?embed", ".alternative"),
     ("incidents/github-2018/", ".caption.authored"),
 ];

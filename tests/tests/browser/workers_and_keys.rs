@@ -46,7 +46,7 @@ fn a_sandboxed_frame_compares_two_runs_like_a_frame_with_workers() {
         browser.wait_until(frame, || browser.in_frame(frame, script).is_array());
         browser.in_frame(frame, script)
     });
-    assert!(plain[0].to_string().contains("The first event that differs"), "{plain}");
+    assert!(plain[0].to_string().contains("The runs have different events"), "{plain}");
     assert_eq!(sandboxed, plain);
 }
 

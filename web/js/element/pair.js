@@ -25,11 +25,13 @@ export class Pair {
   /**
    * @param {string[]} links
    * @param {Record<string, string>} [attributes] of both elements
-   * @param {string[]} [names] the captions of the runs
+   * @param {{ names?: string[], isDeferred?: boolean }} [options] `names` are the captions of the runs. With
+   *   `isDeferred`, the comparison and its large module wait until the reader opens the section that `fold` makes.
    */
-  constructor(links, attributes = {}, names = [tr("First run"), tr("Second run")]) {
+  constructor(links, attributes = {}, { names = [tr("First run"), tr("Second run")], isDeferred = false } = {}) {
     const clock = (this.clock = `pair ${++pairs}`);
     this.names = names;
+    this.isDeferred = isDeferred;
     this.elements = links.map((src, at) => {
       const el = h("bivalent-figure", { src, clock }, h("b", { slot: "caption" }, names[at]));
       for (const [name, value] of Object.entries(attributes)) el.setAttribute(name, value);
@@ -40,6 +42,7 @@ export class Pair {
     // A new element selects its own language.
     selectLanguage(this.language);
     this.between = h("div.between");
+    this.marks = h("input", { type: "checkbox", checked: true, onchange: () => this.mark(this.elements[0].figure) });
     this.says = h("div.parting", { role: "status" });
     this.table = h("table.differs");
     this.scroll = h("div.scroll", { tabIndex: 0, role: "group", "aria-label": tr("Differences"), hidden: true }, this.table);
@@ -68,6 +71,11 @@ export class Pair {
     const report = this.el.firstChild === this.says ? [this.scroll] : [this.says, this.scroll];
     this.folded?.remove();
     this.folded = folded ? h("details.section", {}, h("summary", {}, tr("Differences between the runs")), this.between, ...report) : null;
+    this.folded?.addEventListener("toggle", () => {
+      if (!this.isDeferred) return;
+      this.isDeferred = false;
+      this.compare();
+    });
     if (!folded) this.el.querySelector(".runs").before(this.between);
     this.el.append(...(folded ? [this.folded] : report));
   }
@@ -95,7 +103,7 @@ export class Pair {
     if (fellow.playing) return;
     // The following figure is a frame behind.
     if (told.playing) fellow.loop.catchUp();
-    const comparable = figures.every((figure) => !figure.playback.isSeeking);
+    const comparable = this.marks.checked && figures.every((figure) => !figure.playback.isSeeking);
     const [one, other] = figures.map((figure) => (comparable ? shown(figure) : new Map()));
     const differing = [...new Set([...one.keys(), ...other.keys()])].filter((target) => one.get(target) !== other.get(target));
     for (const figure of figures) if (String(figure.highlights.of("pair")) !== String(differing)) figure.highlights.set("pair", differing);
@@ -109,6 +117,7 @@ export class Pair {
   }
 
   async compare() {
+    if (this.isDeferred) return;
     const [one, other] = this.elements.map((el) => el.link());
     selectLanguage(this.language);
     const job = (this.job = new Job("Compare", one, other));
@@ -143,15 +152,12 @@ export class Pair {
   /** @param {Parting | undefined} parting */
   tell(parting) {
     if (!parting) return text(this.says, tr("Both runs have the same events."));
-    const go = button(tr("Go to the event"), () => {
+    const go = button(tr("Go to the first difference"), () => {
       this.elements.forEach((el) => (el.pause(), el.seek(parting.at / 1e6)));
       this.elements[0].scrollIntoView({ block: "start" });
     });
-    const events = parting.events.map((event, at) =>
-      h("li", {}, event ? `${this.names[at]}: ${event}` : tr("{run}: the run has ended.", { run: this.names[at] })),
-    );
-    const marks = h("small", {}, tr("Yellow frames mark the differences at the current time."));
-    this.says.replaceChildren(h("p", {}, ...tr("The first event that differs: {button}", { button: go })), h("ul", {}, ...events), marks);
+    const marks = h("label.check", {}, this.marks, " ", tr("Mark the differences in the pictures"));
+    this.says.replaceChildren(h("p", {}, tr("The runs have different events."), " ", go), marks);
   }
 
   /**
@@ -161,7 +167,8 @@ export class Pair {
   offer(between) {
     this.outdated = false;
     this.between.replaceChildren();
-    if (!between) return;
+    // Without a value between the ends, the slider could only make the runs equal.
+    if (!between || between.values.length < 3) return;
     const { id, label, values } = between;
     const last = values.length - 1;
     const range = h("input", { type: "range", min: 0, max: last, step: 1 });

@@ -1,6 +1,7 @@
 // The reference page is readable without JavaScript. This script adds table sorting, the debugging form and
 // inline figures. No WebAssembly module is loaded until a figure is opened.
 
+import "../../../content/chapter/folds.js";
 import { button, h } from "../figure/dom.js";
 import { later } from "../site/basics.js";
 import { activateSteps } from "./stop.js";
@@ -16,7 +17,9 @@ guide(document.getElementById("cases"));
 inPlace(".both", async (link) => {
   const [{ Pair }] = await Promise.all([later("pair"), later("bivalent")]);
   const names = [...link.closest("article").querySelectorAll("h4")].map((el) => el.textContent);
-  return new Pair([...new URLSearchParams(link.search).values()], { actions: "none", ...link.dataset }, names).el;
+  const pair = new Pair([...new URLSearchParams(link.search).values()], { actions: "none", ...link.dataset }, { names });
+  pair.marks.checked = false;
+  return pair.el;
 });
 inPlace("#board .run", async (link) => {
   await later("bivalent");

@@ -2,6 +2,7 @@
 
 use super::{Page, Site};
 use anyhow::Result;
+use content::lessons;
 use minijinja::context;
 
 /// The page's address, title and description.
@@ -9,11 +10,18 @@ pub const PAGE: Page<'_> = Page {
     template: "compare.html",
     path: "compare/",
     title: "Compare two runs",
-    description: "Play two runs of the same diagram side by side. See where they diverge and how \
-                  their results differ.",
+    description: "Play two runs of the same diagram side by side, on one clock, and see \
+                  how their results differ.",
 };
 
-/// Renders the page.
+/// The moment of the example, shortly after its read. At the moment of one of its steps, a figure
+/// would show that step of the guide.
+const MOMENT: &str = "t=1.5";
+
+/// Renders the page. Its example is that of the page `cap/`, in both modes.
 pub fn render(site: &Site<'_>) -> Result<String> {
-    site.render(&PAGE, context! {})
+    let example = lessons::page_link("cap");
+    let [a, b] = ["cp", "ap"]
+        .map(|mode| format!("cap?{}", example.query_with(&format!("mode={mode}&{MOMENT}"))));
+    site.render(&PAGE, context! { a, b })
 }
