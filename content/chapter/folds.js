@@ -1,4 +1,4 @@
-// Opens the chapter's folds for links, search results and print. The mdBook and the site's page both run this script.
+// Opens the chapter's folds for links, search results and print. The mdBook and the site's pages run this script.
 //
 // Recent browsers open a fold by themselves for a link to its content, but not all supported ones do.
 

@@ -4,7 +4,7 @@
 
 use crate::catalogue;
 use crate::markdown::Section;
-use crate::pages::reference::{SECTIONS, row_id, slug};
+use crate::pages::reference::{PAGE, SECTIONS, row_id, slug};
 use crate::pages::{attempt, check, compare, incidents, manual, products, read, write};
 use crate::versions;
 use ::catalogue::ENTRIES;
@@ -159,9 +159,7 @@ fn examples() -> impl Iterator<Item = Item> {
 
 fn reference_items() -> Vec<Item> {
     let mut items = SECTIONS
-        .map(|(id, title)| {
-            item(title, tr!("search result" => "Reference"), format!("chapter/#{id}"), "")
-        })
+        .map(|(id, title, _)| item(title, translate(PAGE.title), format!("chapter/#{id}"), ""))
         .to_vec();
     for table in reference::all_tables() {
         items.push(item(

@@ -5,10 +5,30 @@ use serde_json::json;
 use suite::browser::{Browser, Screen, Theme};
 use suite::site;
 
+/// Opens the page and all its sections.
 fn open(screen: Screen, theme: Theme) -> Browser {
     let browser = Browser::start(screen, theme);
     browser.open(&format!("{}chapter/", site::url()));
+    browser.run("for (const fold of document.querySelectorAll('.part')) fold.open = true", &[]);
     browser
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_sections_are_folded_until_a_link_or_the_printer_needs_them() {
+    let browser = Browser::start(Screen::PHONE, Theme::Light);
+    browser.open(&format!("{}chapter/", site::url()));
+    assert!(browser.number("return document.documentElement.scrollHeight / innerHeight") < 3.0);
+    let closed_in_print = "dispatchEvent(new Event('beforeprint')); \
+        const closed = document.querySelectorAll('details:not([open])').length; \
+        dispatchEvent(new Event('afterprint')); return closed";
+    assert_eq!(browser.run(closed_in_print, &[]), 0);
+    for id in ["results-cap", "systems", "insight-7", "board", "errata", "term-quorum"] {
+        browser.run("location.hash = arguments[0]", &[json!(id)]);
+        let is_in_view = "const el = document.querySelector(':target'), { top } = el.getBoundingClientRect(); \
+                          return el.checkVisibility() && top > -1 && top < innerHeight";
+        browser.wait_for(id, is_in_view);
+    }
 }
 
 #[test]
@@ -57,7 +77,6 @@ fn a_table_is_sorted_and_a_symptom_leads_to_its_runs_without_a_module() {
         ascending.to_lowercase() < descending.to_lowercase() && original.contains("FLP"),
         "{ascending}, {descending}"
     );
-    browser.click(".contents [href='#debugging']");
     browser.click("#guide label");
     browser.click("#guide [name=step-1]");
     assert!(browser.text("#guide .found").contains("Three of five replicas are paused"));
@@ -72,7 +91,7 @@ fn a_duality_and_the_board_open_inline_figures() {
     let press =
         |css: &str| browser.run("document.querySelector(arguments[0]).click()", &[json!(css)]);
     press("#duality-availability .both");
-    browser.wait_for("a slider", "return document.querySelector('.between input').max === '2'");
+    browser.wait_for("a slider", "return document.querySelector('.between input')?.max === '2'");
     press("#board .run");
     let inside = "const el = document.querySelector('#board bivalent-figure'); el.scrollIntoView(); \
                   return el.shadowRoot.querySelector('[aria-label*=\"hears from 2 of 5\"]') != null";

@@ -1,4 +1,4 @@
-//! The chapter's reference page: tables, insights, dualities, errata, terms and sources.
+//! The chapter's reference page: tables, insights, dualities, misconceptions, terms and sources.
 
 pub use super::variables::slug;
 use super::variables::{run, source, step};
@@ -17,28 +17,32 @@ use minijinja::{Value, context};
 pub const PAGE: Page<'_> = Page {
     template: "reference.html",
     path: "chapter/",
-    title: tr!(const "Tables, insights and sources"),
+    title: tr!(const "Theorems and sources"),
     description: "The theorems, their practical costs and common misconceptions. Every entry \
                   cites its source, and links to a run if it can be simulated.",
 };
 
-/// The id and heading of each section, in order. The template selects the content by the id.
-pub const SECTIONS: [(&str, &str); 9] = [
-    ("tables", "Ten tables"),
-    ("insights", "25 insights"),
-    ("dualities", "Seven dualities"),
-    ("quiz", "Anti-patterns: a quiz"),
-    ("debugging", "Debugging"),
-    ("board", "Operator dashboard"),
-    ("errata", "Errata"),
-    ("glossary", "Glossary"),
-    ("sources", "Sources"),
+/// The id, the heading and the summary of each section, in order. The template selects the content
+/// by the id.
+pub const SECTIONS: [(&str, &str, &str); 8] = [
+    ("tables", "Ten tables", ""),
+    ("insights", "Insights", "Each of the 25 has a reason, a mental model and a question."),
+    ("dualities", "Dualities side by side", "Two runs show the two sides of each trade-off."),
+    ("quiz", "Anti-patterns: a quiz", "Predict how a flawed design fails, and then watch it run."),
+    ("debugging", "Debugging", "Trace a symptom to its cause, and watch an operator's dashboard."),
+    (
+        "errata",
+        "Common misconceptions",
+        "Each popular claim comes with its correction and a source.",
+    ),
+    ("glossary", "Glossary", "Look up a term that the diagrams use."),
+    ("sources", "Sources", "Find a cited paper, book or manual."),
 ];
 
 /// Renders the page.
 pub fn render(site: &Site<'_>) -> Result<String> {
     let content = context! {
-        sections => list(SECTIONS, |(id, title)| context! { id, title }),
+        sections => list(SECTIONS, |(id, title, about)| context! { id, title, about }),
         tables => list(reference::numbered_tables(), table),
         insights => list(reference::insights(), insight),
         dualities => list(reference::dualities(), duality),
