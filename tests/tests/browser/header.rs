@@ -72,6 +72,6 @@ fn a_phone_without_scripts_reaches_every_page_through_the_menu_and_the_footer() 
     assert_eq!(shown(&reader, "#site-menu a"), [&MAIN_ENTRIES[..], &OWN_ENTRIES].concat());
     assert_eq!(
         shown(&reader, ".foot-page :is(a,button)"),
-        ["Real incidents", "Theorems and sources", "Manual", "Licences"]
+        ["Guided tours", "Real incidents", "Theorems and sources", "Manual", "Licences"]
     );
 }
