@@ -36,9 +36,14 @@ pub fn render(site: &Site<'_>) -> Result<String> {
         page_id => "",
         messages => featured().id,
         live => variables::live_figure(site, featured()),
-        subjects => list(SUBJECTS, subject),
+        subjects => subjects(),
     };
     site.render(&PAGE, content)
+}
+
+/// Describes the grid of diagrams, for the template `diagram_grid.html`.
+pub(super) fn subjects() -> Value {
+    list(SUBJECTS, subject)
 }
 
 fn subject((title, ids): (&'static str, [&str; 3])) -> Value {
