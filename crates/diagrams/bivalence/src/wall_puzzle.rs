@@ -47,7 +47,8 @@ impl Puzzle for PaintedWall<'_> {
         Headline::new(Tone::Measured, tr!("These {runs} runs agree"), sentence)
     }
 
-    /// Describes the played run, or else the first run whose nodes disagree.
+    /// Describes the played run, or else the first run whose nodes disagree. A screen reader
+    /// announces only the caption, so it also has the number of such runs.
     fn caption(&self) -> String {
         let wall = self.wall;
         let conflict = |run: usize| {
@@ -56,10 +57,14 @@ impl Puzzle for PaintedWall<'_> {
                 NODES.into_iter().find(|node| paint_of(*node) == Some(paint)).map(marked)
             };
             let (first, second) = (decides(Paint::Zero)?, decides(Paint::One)?);
-            Some(tr!(
+            let example = tr!(
                 "In run {number}, {first} decides 0, but {second} decides 1.",
                 number = run + 1
-            ))
+            );
+            let count = wall.disagreements(&self.painting);
+            let score =
+                tr!("In all, {count} run disagrees." | "In all, {count} runs disagree." % count);
+            Some(figure::sentences(&example, &score))
         };
         if let Some(index) = self.paintings.run {
             return text::run(&wall.runs[index], index);

@@ -174,8 +174,7 @@ fn draw_column(
         }
         _ => _ = scene.fit_text(foot, &[text::agreement(agrees), "="], style.middle()),
     }
-    let name =
-        tr!("{name}: {meaning}", name = text::agreement(agrees), meaning = text::run(run, index));
+    let name = text::column(painted, index);
     scene.add_hit(Hit::pointer_only(WallTarget::Column(number), name.clone(), foot));
     scene.add_hit(Hit::new(WallTarget::Column(number), name, head.inset(-JOINT / 2.0, 0.0)));
 }

@@ -1,7 +1,7 @@
 //! The words for the runs and the bricks of a wall.
 
 use super::run::{NODES, Network, Seen, WallRun};
-use super::{Brick, WallKind, WallTarget};
+use super::{Brick, PaintedWall, WallKind, WallTarget};
 use crate::painting::Paint;
 use figure::names::node::marked;
 use figure::sentences;
@@ -110,6 +110,30 @@ pub fn run(run: &WallRun, index: usize) -> String {
         }
     };
     sentences(&start, &network)
+}
+
+/// Describes a column: its result, the decision of each node, and its run.
+#[must_use]
+pub fn column(painted: &PaintedWall<'_>, index: usize) -> String {
+    let (wall, number) = (painted.wall, index + 1);
+    let result = match wall.agrees(index, &painted.painting) {
+        Some(true) => tr!("The nodes of run {number} agree."),
+        Some(false) => tr!("The nodes of run {number} disagree."),
+        None => tr!("Run {number} has no result yet."),
+    };
+    let decision = |brick: &Brick| {
+        let (node, paint) = (marked(brick.node), brick.paint(&painted.painting));
+        let value = u8::from(paint == Some(Paint::One));
+        match (paint, brick.forced()) {
+            (None, _) => tr!("The brick of {node} is unpainted."),
+            (_, Some(_)) => tr!("Validity makes {node} decide {value}."),
+            (_, None) => tr!("{node} decides {value}."),
+        }
+    };
+    // A crashed node has no brick, and the description of the run names it.
+    let decisions = NODES.into_iter().filter_map(|node| wall.brick(index, node)).map(decision);
+    let texts = decisions.chain([run(&wall.runs[index], index)]);
+    texts.fold(result, |text, next| sentences(&text, &next))
 }
 
 /// Returns the title of a run, which names the first message that a node receives.

@@ -71,7 +71,33 @@ fn the_four_paintings_of_one_exchange_leave_2_2_4_and_2_runs_in_disagreement() {
     assert_eq!(figures.each_ref().map(disagreeing), [2, 2, 4, 2]);
     assert_eq!(figures[2].report().headline.title, "4 runs disagree");
     let caption = figures[0].report().caption;
-    assert_eq!(caption.as_deref(), Some("In run 5, A decides 0, but B decides 1."));
+    let expected = "In run 5, A decides 0, but B decides 1. In all, 2 runs disagree.";
+    assert_eq!(caption.as_deref(), Some(expected));
+}
+
+#[test]
+fn the_name_of_a_column_has_its_result_and_every_decision() {
+    for (proof, paint, column, start) in [
+        (
+            "exchange",
+            "10",
+            "column:3",
+            "The nodes of run 3 disagree. A decides 1. Validity makes B decide 0. Validity makes C decide 0. In run 3,",
+        ),
+        ("exchange", "00", "column:3", "The nodes of run 3 agree. A decides 0. Validity makes B"),
+        ("exchange", "", "column:3", "Run 3 has no result yet. The brick of A is unpainted."),
+        (
+            "one-round",
+            "00000",
+            "column:1",
+            "The nodes of run 1 agree. Validity makes B decide 0. Validity makes C decide 0. In run 1,",
+        ),
+    ] {
+        let scene = draw(&mut wall(proof, paint), (700.0, 340.0), false);
+        let hit = scene.hits.iter().find(|it| it.focusable && it.target.as_str() == column);
+        let name = &hit.expect(column).label;
+        assert!(name.starts_with(start), "{name}");
+    }
 }
 
 #[test]
