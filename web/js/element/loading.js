@@ -143,14 +143,17 @@ const loaded = new Set();
  */
 const ownModule = (id, hasText, weights) => (hasText && (compilerModule(id) in weights || !(id in weights)) ? compilerModule(id) : id);
 
-/** Chooses a figure's own module, or ALL if that is smaller than the modules that the page still needs. */
+/**
+ * Chooses a figure's own module, or ALL if that is smaller than the modules that the page still needs. The first module of a
+ * page is always a figure's own, because the reader would otherwise wait about four times as long for any live figure.
+ */
 function chosen(id, weights) {
   const all = [...document.querySelectorAll(NAME)];
   const others = all.filter((figure) => figure.getAttribute("reveal") !== "interaction");
   const modules = others.map((figure) => ownModule(diagramOf(sourceOf(figure)), linksOf(figure).some(showsText), weights));
   const needed = [...new Set([id, ...modules])].filter((one) => !loaded.has(one));
   const sum = needed.reduce((sum, one) => sum + (weights[one] ?? 0), 0);
-  const name = !loaded.has(id) && (loaded.has(ALL) || sum > weights[ALL]) ? ALL : id;
+  const name = loaded.size > 0 && !loaded.has(id) && (loaded.has(ALL) || sum > weights[ALL]) ? ALL : id;
   loaded.add(name);
   return name;
 }

@@ -7,7 +7,7 @@ use super::{Page, Site};
 use crate::images::Selection;
 use crate::markdown::{self, Section, Target};
 use crate::templates::list;
-use crate::{images, modules, versions};
+use crate::{images, messages, versions};
 use anyhow::{Result, anyhow, ensure};
 use i18n::tr;
 use mdbook_bivalent::{BlockError, HostPage, OutputTarget, expand_in};
@@ -164,8 +164,9 @@ pub fn files(site: &Site<'_>, selection: Selection<'_>) -> Result<Vec<(String, S
         html = for_translated_page(&html);
     }
     let html = Value::from_safe_string(html);
-    let content =
-        context! { sections => contents(), minutes => minutes(), html, messages => modules::ALL };
+    // Each figure fetches the messages of its own module.
+    let messages = messages::INTERFACE;
+    let content = context! { sections => contents(), minutes => minutes(), html, messages };
     let mut files = images.files.into_inner();
     files.push((PAGE.file(), site.render(&PAGE, content)?));
     Ok(files)
