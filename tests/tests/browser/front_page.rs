@@ -64,11 +64,15 @@ fn every_row_of_the_grid_is_full_at_every_width() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_figure_plays_once_and_again_on_request() {
     let reader = open(Screen::DESKTOP, false);
+    let is_silent = || reader.count(".front .words [aria-live=off]") == 1;
     reader.wait_for_text(BUTTON, "Pause");
+    assert!(is_silent(), "a playback that nobody has started is announced");
     wait_for_opening(&reader);
+    assert!(is_silent(), "the end of that playback is announced");
     reader.press_named("Replay");
     reader.press_named("Pause");
     reader.wait_for_text(BUTTON, "Play");
+    assert!(!is_silent(), "the reader's own playback is not announced");
 }
 
 #[test]

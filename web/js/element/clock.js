@@ -38,6 +38,8 @@ function moved(event) {
 function follow(figure, time) {
   if (figure.playing) figure.pause();
   figure.seek(time);
+  // A screen reader hears only the leader.
+  figure.voice.mute();
 }
 
 /**

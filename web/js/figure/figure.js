@@ -133,6 +133,7 @@ export class Figure extends EventTarget {
     if (page) followHeight(this, root);
     this.#start(link);
     follow(this);
+    this.voice.listen(root);
     if (page) this.addressBar = new AddressBar(this, link);
     // Tabs that came later would push the picture down.
     this.stage.measure();
@@ -227,6 +228,7 @@ export class Figure extends EventTarget {
 
   markTouched() {
     this.#touched = true;
+    this.voice.unmute();
   }
 
   /** @param {boolean} enabled false to ignore the single-key shortcuts */
@@ -453,6 +455,7 @@ export class Figure extends EventTarget {
 
   /** Records that the reader moves the playhead, so that the caption narrates it. */
   #takeOver() {
+    this.voice.unmute();
     this.narrator.release();
     this.guide.startNarrating();
   }

@@ -125,7 +125,7 @@ export class Guide {
     if (this.commentary.isNarrating) this.el.style.minHeight ||= `${this.el.offsetHeight}px`;
     this.render();
     // An embedded figure may hide its caption.
-    if (this.commentary.isNarrating && !figure.page && !figure.cycle && !this.el.offsetParent) figure.voice.say(sentence);
+    if (this.commentary.isNarrating && !figure.page && !figure.cycle && !this.el.offsetParent) figure.voice.narrate(sentence);
   }
 
   /** Makes the caption narrate the playhead, because the reader has moved it. */
@@ -226,9 +226,9 @@ export class Guide {
    * @param {{ words: string | Node, asked?: string | Node, count?: string, label?: string, pending?: boolean }} texts
    */
   fill({ words, asked = "", count = "", label = "", pending = false }) {
-    // A screen reader hears the sentences of playback, but not those that a drag of the time slider passes.
-    const isEndless = this.figure.cycle?.repeats && this.figure.playing;
-    this.words.ariaLive = isEndless || this.figure.transport.range.matches(":active") ? "off" : "polite";
+    // A screen reader hears a playback that the reader has started, but not the sentences that a drag of the time slider passes.
+    const isUnrequested = this.figure.voice.isMuted || (this.figure.cycle?.repeats && this.figure.playing);
+    this.words.ariaLive = isUnrequested || this.figure.transport.range.matches(":active") ? "off" : "polite";
     content(this.words, words);
     content(this.asked, asked);
     text(this.count, count);

@@ -17,6 +17,7 @@ export function openPlayback(figure, query) {
     linkedTime: !hasCycle && figure.call("has_moment") ? Math.round(Number(query.get("t")) * 1e6) : null,
     explicit: hasCycle || previews || query.has("play") || query.has("why"),
   });
+  if (figure.playing && !figure.touched) figure.voice.mute();
   if (hasCycle) figure.playback.awaitCycle("opening");
   if (figure.cycle?.repeats) addLoop(figure);
 }

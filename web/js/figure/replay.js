@@ -22,6 +22,7 @@ export class Replay {
   #result = 0;
   /** @type {number | null} the longest time until the pause at the result, or null if playback continues there */
   #duration = null;
+  #isRequested = true;
 
   /** @param {Figure} figure @param {() => boolean} [isPermitted] returns false if the element's attributes rule replays out */
   constructor(figure, isPermitted = () => true) {
@@ -55,10 +56,11 @@ export class Replay {
   /**
    * Replays the run up to the present moment, and pauses there.
    * @param {number} [duration] the longest playing time at the automatic speed, in milliseconds
+   * @param {boolean} [isRequested] false if the page starts the replay by itself, so that it is not announced
    */
-  playToResult(duration = DURATION_MAX) {
+  playToResult(duration = DURATION_MAX, isRequested = true) {
     this.offer();
-    this.#request(duration);
+    this.#request(duration, isRequested);
   }
 
   /** Starts the offered replay, which continues beyond the result. Returns false if there is no offer. */
@@ -70,8 +72,8 @@ export class Replay {
   }
 
   /** @param {number | null} duration */
-  #request(duration) {
-    [this.#phase, this.#duration] = ["due", duration];
+  #request(duration, isRequested = true) {
+    [this.#phase, this.#duration, this.#isRequested] = ["due", duration, isRequested];
     this.#figure.playback.pause();
     this.#figure.loop.reportSoon();
   }
@@ -96,6 +98,7 @@ export class Replay {
     figure.seek(start);
     this.#phase = "running";
     figure.toggle();
+    if (!this.#isRequested) figure.voice.mute();
     // The result must not appear for a frame before its cause.
     figure.loop.catchUp();
   }

@@ -40,7 +40,7 @@ function replayButton(figure) {
     // The guide has a step once the figure has reached the example's opening.
     if (!guide.step || playback.isSeeking || figure.working) return;
     started.abort();
-    if (!figure.still && !figure.touched && !replay.isRunning) toggle();
+    if (!figure.still && !figure.touched && !replay.isRunning && !figure.playing) replay.playToResult(Infinity, false);
   };
   figure.addEventListener("report", startOnce, started);
   return el;
