@@ -13,6 +13,8 @@ import { tr } from "../i18n.js";
  */
 export function exposeParts({ stage, panel, transport, guide }) {
   stage.el.part = "stage";
+  // appearance.js names a figure without a caption after its picture.
+  stage.canvas.id = "picture";
   stage.el.parentNode.part = "plate";
   panel.chips.part = "verdicts";
   panel.headline.el.part = "result verdicts";
@@ -32,7 +34,7 @@ export function makeFooter(figure, reset, toggleControls) {
   const props = { className: "foot", part: "foot", dir: "ltr", lang: figure.root.lang };
   const controls = make("button", { type: "button", onclick: toggleControls }, tr("Controls"));
   // css/reset.css explains how Reset and the link share this space.
-  const corner = make("span", { className: "foot-end" }, reset.status, reset.button);
+  const corner = make("span", { className: "foot-end" }, reset.announcement.el, reset.button);
   // Among the actions, Undo would change the figure's height after every first move of a control.
   figure.texts?.then(() => figure.notes && figure.replay.isAllowed && corner.prepend(figure.notes.edits.button)).catch(() => {});
   if (isStandalone) return make("div", props, controls, figure.voice.el, corner);

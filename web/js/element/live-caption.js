@@ -39,8 +39,8 @@ export function accountOf(figure, owner) {
 /** @param {Element} owner */
 export const captionOf = (owner) => owner.querySelector(":scope>[slot=caption]");
 
-/** @param {Figure} figure */
-function conclusionOf(figure) {
+/** @param {Figure} figure a figure whose run is computed. The sentences about its outcome are returned. */
+export function conclusionOf(figure) {
   const time = figure.cycle?.outcome ?? figure.replay.result ?? (figure.playing ? figure.call("end") : figure.moment);
   const titles = figure.host.getAttribute("titles")?.split(/(?<!\\)\|/) ?? [];
   return ofRuns(

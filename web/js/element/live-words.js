@@ -2,7 +2,7 @@
 
 import { withKey } from "./attributes.js";
 import { settingsOf, targetsOf, wordMistakes } from "./word-markup.js";
-import { h, setPhrase } from "../figure/shell.js";
+import { setPhrase } from "../figure/shell.js";
 import { report, TrialRun } from "../story/mistakes.js";
 import { tr } from "../i18n.js";
 
@@ -15,8 +15,8 @@ import { tr } from "../i18n.js";
 const VALUE = "value:";
 
 /**
- * For each figure: the status line for screen readers, the words that were last checked, and the notice about them.
- * @type {WeakMap<Figure, { status: HTMLElement, checked: string, notice: Node | null }>}
+ * For each figure: the words that were last checked, and the notice about them.
+ * @type {WeakMap<Figure, { checked: string, notice: Node | null }>}
  */
 const states = new WeakMap();
 
@@ -60,11 +60,13 @@ export function applyPhrase(figures, phrase) {
     const issue = setPhrase(figure, phrase.set ?? "");
     if (!figure.player) continue;
     const values = figure.call("values");
-    const changes = figure.entry.specs.flatMap(({ id, label }, at) => (settings.has(id) ? [`${label}: ${values[at].display}`] : []));
-    const lines = [tr("The figure has new settings."), ...changes, ...(issue ? [issue.message] : [])];
-    states.get(figure)?.status.replaceChildren(...lines.map((line) => h("p", {}, line)));
+    const changes = figure.entry.specs.flatMap(({ id, label }, at) =>
+      settings.has(id) ? [tr("{setting}: {value}.", { setting: label, value: values[at].display })] : [],
+    );
+    figure.voice.notePhrase([...changes, ...(issue ? [issue.message] : [])]);
+    figure.loop.reportEvenIfUnseen();
   }
-  // A figure that is out of view makes no reports.
+  // The phrase is marked at once, and not only when its run is computed.
   markers.get(figures[0])?.();
 }
 
@@ -129,8 +131,7 @@ function hasSettings(figure, link, phrase) {
 export function connectWords(host, figures, elements) {
   const [figure] = figures;
   if (!figure) return;
-  // A small figure hides its own status line from screen readers too.
-  const state = states.get(figure) ?? { status: figure.root.appendChild(h("div.hide", { role: "status" })), checked: "", notice: null };
+  const state = states.get(figure) ?? { checked: "", notice: null };
   states.set(figure, state);
   followRuns(figures, elements);
   const words = elements.map(({ dataset: { highlight, set, look }, textContent }) => ({ highlight, set, look, text: textContent ?? "" }));

@@ -1,6 +1,7 @@
 // The button "Reset", and the state of the caption, while a figure shows another run than its author's.
 // The *author's run* is that of the current step, or else that of the element's link.
 
+import { Announcement } from "./announcement.js";
 import { keyOf } from "./attributes.js";
 import { accountOf, captionOf, ofRuns, OUTDATED, replaceCaption } from "./live-caption.js";
 import { NAME } from "./loading.js";
@@ -19,8 +20,8 @@ export class Reset {
     lineIcon("M2.5 2v4h4M2.8 6A5.6 5.6 0 1 1 2.8 10"),
     make("span", {}, tr("Reset")),
   );
-  /** Tells a screen reader what has become of the caption. */
-  status = make("span", { className: "hide", role: "status" });
+  /** Two figures with one caption use that of the first. */
+  announcement = new Announcement();
   #figure;
   #root;
   /** @type {Element | null} the root of the element with `against` that this figure is a part of */
@@ -34,6 +35,8 @@ export class Reset {
   #account = null;
   /** The run that the account describes, and its progress. */
   #accounted = "";
+  /** The link of the last run that was computed and reported. */
+  #reported = "";
 
   /**
    * @param {Figure} figure
@@ -54,7 +57,10 @@ export class Reset {
     resets.set(host, this);
     this.button.addEventListener("click", () => this.#group.forEach((one) => one.#restore()));
     this.button.addEventListener("blur", () => setTimeout(() => this.#update()));
-    figure.addEventListener("report", () => this.#update(true));
+    figure.addEventListener("report", () => {
+      this.#update(true);
+      this.#announce();
+    });
     figure.addEventListener("steprun", () => this.#adoptRun());
     // A figure that is out of view makes no reports. A step becomes current only after its run has loaded.
     host.addEventListener("change", () => queueMicrotask(() => this.#update()), { signal: until.signal });
@@ -122,10 +128,19 @@ export class Reset {
     if (sentence && caption?.matches(":focus-within")) this.button.focus({ preventScroll: true });
     root.classList.toggle("changed", isOutdated);
     replaceCaption(root, { sentence, isSolved, lang: this.#figure.root.lang });
-    const warning = caption && isOutdated ? tr("The run has changed. The caption describes the original run.") : tr("The run has changed.");
-    const replacement = root.querySelector(":scope>figcaption>.sentence")?.textContent;
-    const status = account ? (replacement ?? warning) : tr("The figure shows the original run again.");
-    if (this.status.textContent !== status) this.status.textContent = status;
+    const replacement = root.querySelector(":scope>figcaption>.sentence")?.textContent ?? undefined;
+    const isOriginal = !accounts.some(Boolean);
+    this.#group[0]?.announcement.request({ isOriginal, isOutdated: Boolean(caption) && isOutdated, replacement });
+  }
+
+  /** Updates the announcement after a report, once the outcomes of all runs are known. */
+  #announce() {
+    const { player, plain, loop, playback } = this.#figure;
+    this.#reported = player && !loop.isRunPending && !playback.awaitsCycle ? plain : "";
+    const group = this.#group;
+    if (group.every((one) => one.#reported === one.#figure.plain)) group[0]?.announcement.update(group.map((one) => one.#figure));
+    // A figure that is out of view would keep the other one waiting.
+    else if (this.#reported) for (const one of group) if (!one.#figure.seen) one.#figure.loop.reportEvenIfUnseen();
   }
 
   #restore() {

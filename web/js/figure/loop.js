@@ -44,6 +44,8 @@ export class Loop {
   /** True from a change of the run until it is computed. Auxiliary runs wait for the frame after that. */
   #isRunPending = false;
   #visible = true;
+  /** True if the figure has frames even out of view, until it has reported its computed run. */
+  #owesReport = false;
   /** @type {"idle" | "running" | "unavailable"} the workers that compute auxiliary runs */
   #workers = "idle";
   glide = new Glide();
@@ -127,6 +129,12 @@ export class Loop {
     this.wake();
   }
 
+  /** Computes and reports the run even if the figure is out of view, because the reader waits to hear its outcome. */
+  reportEvenIfUnseen() {
+    this.#owesReport = true;
+    this.reportSoon();
+  }
+
   /** Carries out a command that the playback has just received. */
   followPlayback() {
     this.#seekUnseen();
@@ -141,7 +149,7 @@ export class Loop {
   }
 
   wake() {
-    if (this.#figure.player && this.#visible && !document.hidden) scheduleFrame(this.#scheduledFrame);
+    if (this.#figure.player && (this.#visible || this.#owesReport) && !document.hidden) scheduleFrame(this.#scheduledFrame);
   }
 
   /** Cancels the next frame. */
@@ -164,7 +172,7 @@ export class Loop {
     const figure = this.#figure;
     const { playback } = figure;
     this.cancel();
-    if (!this.#visible) return;
+    if (!this.#visible && !this.#owesReport) return;
     const elapsed = this.#last ? Math.min(time - this.#last, 100) : 0;
     this.#last = time;
     const begun = performance.now();
@@ -184,7 +192,7 @@ export class Loop {
     if (figure.stage.isPatched && !playback.isPlaying) this.#dirty = true;
     // A new result can change the picture without changing the report.
     if (due && this.#computing && this.isProvisional) this.#dirty = true;
-    if (this.#dirty && this.canPaint) this.paint();
+    if (this.#dirty && this.#visible && this.canPaint) this.paint();
     if (due) shared.told = time;
     return () => this.#updateElements(time, due);
   }
@@ -282,6 +290,9 @@ export class Loop {
 
   #report(time) {
     this.#reported = time;
+    const { playback, stage } = this.#figure;
+    // A hidden figure has no width, and so never gets its cycle.
+    this.#owesReport &&= this.#isRunPending || playback.isSeeking || (playback.awaitsCycle && stage.width > 0);
     this.#figure.results.update(time);
     this.#figure.replay.update();
   }
