@@ -6,7 +6,7 @@ use serde_json::json;
 use std::path::Path;
 use std::{fs, io};
 use suite::book::{LOAD_ALL_FIGURES, OPEN_FOLDS};
-use suite::browser::{Browser, BrowserConfig, Screen, Theme};
+use suite::browser::{Browser, BrowserConfig, Screen, Theme, key};
 use suite::site;
 use xtask::engine::Engine;
 
@@ -40,7 +40,7 @@ pub fn assert_folds_have_loaded_nothing(browser: &Browser) {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_page_loads_its_figures_on_demand_within_its_budget_and_resizes_them() {
-    let server = site::serve(&xtask::site::dist());
+    let server = site::serve(&site::folder());
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     browser.open(&format!("{}read/", server.url()));
     let first = "const first = document.querySelector('bivalent-figure');
@@ -48,6 +48,8 @@ fn the_page_loads_its_figures_on_demand_within_its_budget_and_resizes_them() {
         return Boolean(first.figure?.player)";
     browser.wait_for("the first figure", first);
     browser.wait_for_frames();
+    let has_all = server.served().iter().any(|file| file.ends_with("all_bg.wasm"));
+    assert!(!has_all, "the first figure waits for the module of all diagrams");
     let early = "return [...document.querySelectorAll('bivalent-figure')]
         .filter((it) => it.figure && it.getBoundingClientRect().top > 2 * innerHeight).map((it) => it.src)";
     assert_eq!(strings(&browser.run(early, &[])), [""; 0], "these figures loaded too early");
@@ -62,8 +64,7 @@ fn the_page_loads_its_figures_on_demand_within_its_budget_and_resizes_them() {
 
     browser.run_async(LOAD_ALL_FIGURES, &[]);
     assert_folds_have_loaded_nothing(&browser);
-    let poster =
-        fs::read_to_string(xtask::site::dist().join("read/stills/1.svg")).expect("a poster");
+    let poster = fs::read_to_string(site::folder().join("read/stills/1.svg")).expect("a poster");
     let parts = ["<text", "<desc", "aria-label"].map(|part| poster.contains(part));
     assert_eq!(parts, [true, false, false], "a poster holds only its picture");
 
@@ -122,6 +123,73 @@ fn a_margin_question_is_beside_the_end_of_its_section_or_after_it_on_a_phone() {
         let browser = open(&BrowserConfig::new(screen, Theme::Light));
         assert_eq!(strings(&browser.run(positions, &[])), [position]);
     }
+}
+
+/// Defines `live(element)`, which scrolls to a figure and waits for its run.
+const LIVE: &str = "const live = async (it) => {
+    do it.scrollIntoView(), await new Promise(requestAnimationFrame);
+    while (!it.figure?.player || it.figure.working) };";
+
+/// Records the announcements of the figure that a selector names, in `heard`.
+const LISTEN: &str = "const element = document.querySelector(arguments[0]);
+    await live(element);
+    window.heard = [];
+    const isHeard = (it) => it?.checkVisibility() && it.textContent && it.ariaLive !== 'off';
+    const regions = (records) => records.map(({ target }) => target.closest('[role=status]'));
+    new MutationObserver((records) => heard.push(...regions(records).filter(isHeard).map((it) => it.textContent)))
+        .observe(element.shadowRoot, { subtree: true, childList: true });";
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_first_section_has_few_tab_stops_and_a_phrase_announces_its_outcome() {
+    let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
+    let browser = open(&BrowserConfig { reduced_motion: true, ..config });
+    browser.wait_for("the skip link", "return document.querySelector('.skip-link') !== null");
+    browser.press(key::TAB);
+    assert_eq!(browser.text(":focus"), "Skip to the chapter's text");
+    browser.press(key::ENTER);
+    assert_eq!(browser.text(":focus"), "The database that hung");
+
+    let load = format!(
+        "{LIVE} const figures = [...document.querySelectorAll('article > div > [id^=bivalent-1-]')];
+         for (const figure of figures) await live(figure);
+         const names = figures.map(({{ shadowRoot: root }}) => {{
+             const label = root.getElementById(root.querySelector('figure').getAttribute('aria-labelledby'));
+             return label.ariaLabel ?? label.firstChild.assignedElements()[0].textContent }});
+         document.querySelector('article h2 a').focus();
+         return figures.length > 5 && new Set(names).size === figures.length"
+    );
+    assert_eq!(browser.run_async(&load, &[]), true, "each figure has its own name");
+    let is_at_next = "return document.querySelectorAll('article h2')[1].matches(':focus-within')";
+    let stops = (1..=36).find(|_| {
+        browser.press(key::TAB);
+        browser.run(is_at_next, &[]) == true
+    });
+    assert!(stops.is_some(), "the first section has too many tab stops");
+
+    browser.run_async(&format!("{LIVE} {LISTEN}"), &[json!("#bivalent-1-4")]);
+    let hear = |what: &str| {
+        browser.wait_for(what, "return heard.length > 0");
+        browser.wait_for_frames();
+        strings(&browser.run("return heard.splice(0)", &[]))
+    };
+    // The figure is out of view during the second press.
+    for (latency, scroll, outcome) in [(20, "", "x = 2."), (200, "scrollTo(0, 0)", "old value")] {
+        let phrase = format!("[data-figure=bivalent-1-4][data-set='lat={latency}ms']");
+        browser.run(&format!("document.querySelector({phrase:?}).focus(); {scroll}"), &[]);
+        browser.wait_for_frames();
+        browser.press(key::ENTER);
+        let heard = hear("the outcome");
+        let has_both = heard[0].contains(&latency.to_string()) && heard[0].contains(outcome);
+        assert!(heard.len() == 1 && has_both, "{heard:?}");
+    }
+
+    // The time slider replaces Play, and the status line of a small figure is heard.
+    let slider =
+        "document.querySelector('#bivalent-1-4').shadowRoot.querySelector('.progress input')";
+    browser.run(&format!("{slider}.focus()"), &[]);
+    browser.press(key::SPACE);
+    assert_eq!(hear("the playback"), ["The figure is playing."]);
 }
 
 /// Narrows the page while most of its figures are out of view, and then looks at each figure.

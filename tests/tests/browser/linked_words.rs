@@ -7,7 +7,7 @@ use suite::browser::{Browser, Screen, Theme, key};
 use suite::site;
 
 const PROSE: &str = "<p><a id=node href=fig:n:B title=observer>B</a> gets \
-    <span id=value data-figure=one data-highlight=value:2 data-look=new>2</span>. \
+    <span id=value data-figure=one data-highlight=value:2 data-look=new tabindex=0>2</span>. \
     <a id=slow href='fig:?lat=200ms#one'>Slow it down</a> or <a id=crash href='fig:?ev=xA@1'>crash A</a>.</p>\
     <div id=one><bivalent-figure bare repeat src=cap opening></bivalent-figure></div>";
 
@@ -22,8 +22,7 @@ fn words_highlight_and_phrases_change_settings_during_playback() {
     let browser = open_host_page(PROSE);
     wait_for_live_figures(&browser, 1);
     eval_on_figure(&browser, "window.script = figure.link().match(/ev=[^&]+/)[0]");
-    browser.press(key::TAB);
-    wait_for_highlight(&browser, "focus:n:B");
+    // A word that only highlights is a tab stop only if its author says so.
     browser.press(key::TAB);
     wait_for_highlight(&browser, "focus:value:2");
     browser.press(key::TAB);
@@ -63,8 +62,18 @@ fn words_have_their_looks_and_the_theme_before_the_figure_loads() {
     eval_on_figure(&browser, "document.body.style.background = '#111'");
     wait_until_true(&browser, "getComputedStyle(value).backgroundColor === 'rgb(106, 145, 216)'");
     wait_until_true(&browser, "!figure.figure && (window.left = slow.offsetLeft)");
+    let delay_module = "const { fetch } = window, gate = new Promise(open => window.arrive = open);
+        window.fetch = async (...args) => (/wasm$/.test(args[0]) && await gate, fetch(...args))";
+    browser.run(delay_module, &[]);
     browser.click("#slow");
+    let is_marked = "getComputedStyle(slow).backgroundColor !== 'rgba(0, 0, 0, 0)'";
+    wait_until_true(
+        &browser,
+        &format!("{is_marked} && shown('.loading').length && !figure.figure"),
+    );
+    browser.run("arrive()", &[]);
     wait_until_true(&browser, "figure.link().includes('lat=200ms') && slow.offsetLeft === left");
+    wait_until_true(&browser, "!slow.hasAttribute('aria-busy') && !shown('.loading').length");
 }
 
 #[test]

@@ -110,14 +110,26 @@ fn a_finger_drags_the_time_sideways_and_scrolls_the_page_vertically() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn the_author_chooses_the_time_controls_and_the_default_adds_no_height() {
+fn the_author_chooses_the_time_controls_and_they_keep_clear_of_the_picture() {
     let browser =
         open(Screen::NARROW, true, &format!("{SCRIPT}' bare repeat params=lat transport=none"));
     let count = "shown('.stepper :is(button,input)').length";
     wait_until_true(&browser, &format!("live() && alt().includes('got 2') && !{count}"));
+    wait_until_true(&browser, "shown('.play')[0].tabIndex === 0");
     let height = number(&browser, "figure.offsetHeight");
     step(&browser, "figure.transport = 'play'", &format!("{count} === 1"));
-    for action in ["figure.transport = null", "figure.params = null"] {
-        step(&browser, action, &format!("{count} === 3 && figure.offsetHeight === {height}"));
-    }
+    let has_height = format!("{count} === 3 && figure.offsetHeight === {height}");
+    step(&browser, "figure.transport = null", &has_height);
+    // Neither the time strip nor Reset touches the picture, whose labels reach its lower edge.
+    let clears = |css: &str, gap: u8| {
+        let rect = |css: &str| format!("shown('{css}')[0]?.getBoundingClientRect()");
+        format!("{}?.top >= {}.bottom + {gap}", rect(css), rect(".area"))
+    };
+    step(&browser, "enter('30ms')", &clears(".progress span", 8));
+    wait_until_true(&browser, &clears(".reset", 0));
+    step(
+        &browser,
+        "figure.params = null",
+        &format!("{count} === 3 && figure.offsetHeight < {height}"),
+    );
 }

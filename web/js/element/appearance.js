@@ -1,10 +1,12 @@
-// Sets the classes and the attributes inside the element by which its style sheets select.
+// Sets the classes and the attributes inside the element by which its style sheets select, and its accessible name.
 
-import { hasTwoFigures, isBare, isObserved, isOn, isSmall, keyOf, sourceOf, transportOf, wordsOf } from "./attributes.js";
+import { hasTwoFigures, isBare, isObserved, isOn, isSmall, keyOf, sourceOf, transportOf, viewOf, wordsOf } from "./attributes.js";
 import { controlRows, heightAt, narrowPoster, WIDTHS } from "./heights.js";
 import { STEP_PICTURE } from "./markup.js";
 import { hasStory, stepElements } from "./story-source.js";
 import { backgroundBehind, isAutoDark, isOnDark } from "./surroundings.js";
+import { isSketchView } from "../figure/sketch-views.js";
+import { tr } from "../i18n.js";
 
 /**
  * @param {HTMLElement} element
@@ -16,6 +18,7 @@ export function applyLayoutClasses(element, { classList, dataset, style }) {
   classList.toggle("bare", isBare(element));
   const hasOwnControls = ["params", "actions", "verdicts"].some((name) => wordsOf(element, name)?.length);
   classList.toggle("time-strip", hasOwnControls && transportOf(element) === "quiet");
+  classList.toggle("spaced", hasOwnControls && isSketchView(viewOf(element)));
   const hasSentence = element.querySelector(":scope>[slot=caption]") || keyOf(sourceOf(element), "scenario");
   const isAdjustable = !isBare(element) || ["params", "actions"].some((name) => wordsOf(element, name)?.length);
   classList.toggle("live-caption", isOn(element, "live-caption") && Boolean(hasSentence) && isAdjustable);
@@ -29,6 +32,16 @@ export function applyLayoutClasses(element, { classList, dataset, style }) {
   const posterWidth = Number(narrowPoster(element)?.getAttribute("width"));
   style.setProperty("--narrow-poster", posterWidth ? `${posterWidth}px` : "none");
   dataset.transport = transportOf(element);
+}
+
+/**
+ * Names a figure after its caption, or else after its live picture. The label applies while neither exists.
+ * @param {HTMLElement} element
+ * @param {HTMLElement} root the outermost element of its shadow tree
+ */
+export function applyName(element, root) {
+  root.setAttribute("aria-labelledby", element.querySelector(":scope>[slot=caption]") ? "caption" : "picture");
+  root.setAttribute("aria-label", element.getAttribute("alt") || tr("Interactive figure"));
 }
 
 /**

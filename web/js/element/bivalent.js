@@ -1,7 +1,7 @@
 // The element <bivalent-figure src="LINK">, which shows a live figure in another site's page.
 // It shows a static image at once, and loads the simulation when the figure comes near the window.
 
-import { applyLayoutClasses, applyTheme } from "./appearance.js";
+import { applyLayoutClasses, applyName, applyTheme } from "./appearance.js";
 import { ATTRIBUTES, diagramOf, hasTwoFigures, isBare, isOn, isSmall, keyOf, PARTS, SHARED, sourceOf, viewOf } from "./attributes.js";
 import { setClock, takeLead } from "./clock.js";
 import { makeFooter } from "./footer.js";
@@ -87,7 +87,7 @@ class BivalentFigure extends HTMLElement {
   constructor() {
     super();
     const slots = ["caption", "instruction"].map((name) => make("slot", { name }));
-    this.#root.append(make("figcaption", { part: "caption" }, ...slots));
+    this.#root.append(make("figcaption", { id: "caption", part: "caption" }, ...slots));
     this.#shadow.append(this.#root, this.#sensor);
     applyStyles(this.#shadow, "");
     containKeys(this.#shadow);
@@ -169,6 +169,7 @@ class BivalentFigure extends HTMLElement {
 
   async play() {
     const figure = await this.#lead();
+    figure?.voice.unmute();
     if (figure && !figure.playing) figure.toggle();
   }
 
@@ -270,6 +271,7 @@ class BivalentFigure extends HTMLElement {
     let loaded, comparison, sources;
     this.#translationJson = translationJson(this);
     this.#useLanguage();
+    this.#placeholder.showLoading(true);
     try {
       loaded = await load(diagramOf(saved ?? sourceOf(this)), linksOf(this), (module) => this.#loadLanguage(module));
       sources = await Promise.all([sourceOf(this), this.getAttribute("against") ?? ""].map((source) => shownLink(this, source)));
@@ -425,6 +427,7 @@ class BivalentFigure extends HTMLElement {
     this.#footer?.remove();
     this.#figure = this.#pair = this.#selection = this.#narration = this.#footer = this.#starting = null;
     this.#live.replaceChildren();
+    this.#placeholder.showLoading(false);
     this.#placeholder.offerStart(false);
     this.#problem.remove();
     this.#root.classList.remove("narrated");
@@ -435,6 +438,7 @@ class BivalentFigure extends HTMLElement {
     console.error(error);
     this.#useLanguage();
     this.#starting = null;
+    this.#placeholder.showLoading(false);
     this.#body.classList.remove("coming");
     this.#showProblem(tr("This figure could not be loaded: {reason}.", { reason: error.message }));
   }
@@ -462,7 +466,9 @@ class BivalentFigure extends HTMLElement {
     this.#placeholder.el.hidden = live;
     this.#live.hidden = !live;
     this.#problem.remove();
-    if (live) this.#body.classList.remove("coming");
+    if (!live) return;
+    this.#placeholder.showLoading(false);
+    this.#body.classList.remove("coming");
   }
 
   /** @param {boolean} on */
@@ -474,6 +480,7 @@ class BivalentFigure extends HTMLElement {
   #applyLayout() {
     applyLayoutClasses(this, this.#root);
     selectLanguage(this.#language);
+    applyName(this, this.#root);
     this.#key.replaceChildren(...answerKey(this).map((line) => make("p", {}, line)));
     this.#pair?.fold(isSmall(this));
     if (hasStory(this) || this.hasAttribute("steps")) applyHostStyles(this);

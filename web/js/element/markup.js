@@ -56,7 +56,10 @@ const BASE_STYLE = [
   ".root.small,.root.two{--foot:0px}.root.open:not(.small){--guide:0px}",
   "figcaption{font-size:14px;line-height:1.4;padding-top:4px}.small>figcaption{box-sizing:border-box;min-height:40px}",
   // The `--high` of a bare figure is that of its picture, and `--bar` is the height of its rows of controls.
-  ".root.bare{--button:30px;--bar:calc(var(--rows)*(var(--button) + 4px));--foot:var(--bar)}@media (pointer:coarse){.root.bare{--button:44px}}",
+  ".root.bare{--button:30px;--gap:0px;--bar:calc(var(--rows)*(var(--button) + 4px) + var(--gap));--foot:var(--bar)}",
+  "@media (pointer:coarse){.root.bare{--button:44px}}",
+  // The labels of a sketch reach its lower edge, so the gap keeps the time strip and Reset away from them.
+  ".root.bare.spaced{--gap:12px}",
   ".bare>.body{grid-row:1}.root.bare>figcaption{min-height:0;text-align:center}.bare .coming .stand{min-height:0;margin-bottom:var(--bar)}.bare .blank{min-height:0;border:0}",
   // The figure's own sentence may be longer than the caption that it replaces.
   "@media screen{.root.root.live-caption>figcaption{box-sizing:border-box;min-height:calc(2.8em + 4px)}",
@@ -68,6 +71,10 @@ const BASE_STYLE = [
   // The button is in a corner, so that it does not cover the picture.
   ".start{position:absolute;inset:0;width:100%;border:0;background:none;font:600 16px system-ui;cursor:pointer;display:grid;place-items:end;padding:12px}",
   ".start span{padding:10px 18px;border-radius:6px;background:canvastext;color:canvas}",
+  // This text is in the reserved row of a bare figure's controls, or else at the lower edge. The delay keeps it from flashing.
+  ".loading{position:absolute;inset:auto 0 0;width:fit-content;margin:auto;padding:2px 10px;border-radius:12px;font:13px/20px system-ui;",
+  "background:canvas;color:canvastext;animation:loading-delay .3s step-end}@keyframes loading-delay{from{visibility:hidden}}",
+  ".bare .loading{inset:100% 0 auto;padding:0;line-height:var(--bar);background:none;color:inherit}",
   // surroundings.js listens for this transition, and reads this background.
   ".sensor{position:absolute;visibility:hidden;transition:color 1ms;color-scheme:light;background:canvas}",
   // An instruction has the attribute `hidden`. A figure that is still loading reserves its space.
@@ -87,7 +94,7 @@ const BASE_STYLE = [
   ".root{color-scheme:light!important}.stand{break-inside:avoid}.supplied .addresses{display:none}",
   ".addresses a{display:block;margin:4px 0;color:#000;font:12px/1.4 system-ui;overflow-wrap:anywhere}",
   ".prints-image .stand{display:block!important}.prints-image .running{display:none!important}",
-  ".start,.blank,.illustrated :is(.stand,.running,.foot){display:none!important}}",
+  ".start,.loading,.blank,.illustrated :is(.stand,.running,.foot){display:none!important}}",
 ].join("");
 
 const STEP_PICTURE_STYLE = "display:block;max-width:min(100%,12cm);height:auto";

@@ -16,6 +16,7 @@ export class Placeholder {
   #image = make("img", { part: "poster", decoding: "async", onerror: () => (this.#image.hidden = true) });
   #blank = make("div", { className: "blank", part: "poster", hidden: true });
   #label = make("span", {});
+  #loading = make("span", { className: "loading", hidden: true });
   /** The addresses of the runs. Only print shows them, because it cannot wait for the figure to load. */
   #addresses = make("div", { className: "addresses" });
   #button;
@@ -34,6 +35,7 @@ export class Placeholder {
   constructor(host, onclick) {
     this.#host = host;
     this.#button = make("button", { className: "start", part: "start", type: "button", onclick }, this.#label);
+    this.el.append(this.#loading);
     this.setLanguage(undefined);
   }
 
@@ -43,6 +45,12 @@ export class Placeholder {
     this.el.lang = language?.textTag ?? "en";
     this.#blank.textContent = tr("Interactive figure");
     this.#label.textContent = tr("Run this figure");
+    this.#loading.textContent = tr("Loading…");
+  }
+
+  /** @param {boolean} on true while the figure's code is being downloaded */
+  showLoading(on) {
+    this.#loading.hidden = !on;
   }
 
   /** True if the page has its own image. */

@@ -62,7 +62,35 @@ export function addTimeSlider(figure) {
   for (const type of ["moved", "report"]) figure.addEventListener(type, follow);
   range.addEventListener("pointercancel", follow);
   transport.stepper.firstChild.after(make("label", { className: "progress" }, make("span", {}, tr("Time")), range));
+  joinTabStops(figure, range);
   dragPicture(figure);
+}
+
+/**
+ * Makes the slider the only tab stop of the time controls, because a page may have dozens of bare figures. Its arrow keys
+ * replace the step buttons, and Space or Enter replaces Play.
+ * @param {Figure} figure
+ * @param {HTMLInputElement} range
+ */
+function joinTabStops(figure, range) {
+  const { transport, stage, host } = figure;
+  for (const button of transport.stepper.querySelectorAll("button")) button.tabIndex = -1;
+  range.setAttribute("aria-description", tr("The arrow keys move the time. Space plays or pauses."));
+  range.addEventListener("keydown", (event) => {
+    if (event.key !== " " && event.key !== "Enter") return;
+    event.preventDefault();
+    if (event.repeat) return;
+    transport.playOrNext();
+    figure.status(figure.playing ? tr("The figure is playing.") : tr("The figure is paused."));
+  });
+  // css/bare.css hides the slider under the same conditions.
+  const hasSlider = () => transportOf(host) !== "none" && (transportOf(host) !== "quiet" || drawsSketch(stage));
+  const update = () => {
+    const index = hasSlider() ? -1 : 0;
+    if (transport.play.tabIndex !== index) transport.play.tabIndex = index;
+  };
+  figure.addEventListener("report", update);
+  update();
 }
 
 /**

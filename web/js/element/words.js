@@ -25,6 +25,8 @@ const OBSERVED = {
 const hosts = new Set();
 /** @type {Map<HTMLElement, Host | undefined>} the words, each with its figure */
 let words = new Map();
+/** @type {WeakSet<HTMLElement>} the words whose `tabindex` this script sets */
+const withDefaultOrder = new WeakSet();
 /** @type {{ hovered?: HTMLElement, focused?: HTMLElement }} */
 const active = {};
 /** @type {typeof import("./narration.js") | undefined} */
@@ -143,7 +145,9 @@ function prepare(word) {
   const { dataset } = word;
   if (words.get(word) && "bivalentOrphan" in dataset) for (const name of ["data-bivalent-orphan", "title"]) word.removeAttribute(name);
   if (!dataset.set && !dataset.highlight) return;
-  if (!word.hasAttribute("tabindex")) word.tabIndex = 0;
+  // A word that only highlights is no tab stop, because a page may have a hundred of them. An author's own value stays.
+  if (!word.hasAttribute("tabindex")) withDefaultOrder.add(word);
+  if (withDefaultOrder.has(word)) word.tabIndex = dataset.set ? 0 : -1;
   if (dataset.set && !word.hasAttribute("role")) word.setAttribute("role", "button");
   for (const type of ["pointerenter", "pointerleave", "focus", "blur", "click", "keydown"]) word.addEventListener(type, handle);
 }
@@ -167,9 +171,16 @@ function handle(event) {
 async function press(word) {
   const host = words.get(word);
   if (!host) return;
-  await host.start();
-  await Promise.all(partsOf(host).map((part) => part.start()));
-  await updateFigures();
+  // The figure may still have to load, so the last pressed word is marked in the meantime.
+  for (const [other, owner] of words) if (owner === host) other.removeAttribute("aria-busy");
+  word.setAttribute("aria-busy", "true");
+  try {
+    await host.start();
+    await Promise.all(partsOf(host).map((part) => part.start()));
+    await updateFigures();
+  } finally {
+    word.removeAttribute("aria-busy");
+  }
   if (word.dataset.set) live?.applyPhrase(figuresOf(host), word.dataset);
 }
 
