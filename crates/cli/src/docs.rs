@@ -2,12 +2,14 @@
 //!
 //! The pages are the Markdown files in `docs/`. A region starts with `<!-- generated: NAME -->` and
 //! ends with `<!-- end -->`. The command never changes the text outside the regions of a page.
-//! Each diagram's page and `reference.md` are generated as a whole.
+//! Each diagram's page, `reference.md` and the pages that have no file in `docs/` are generated as
+//! a whole.
 
 mod catalogue;
 mod diagram_pages;
 mod limits;
 mod reference;
+mod shared_parameters;
 mod verdicts;
 
 use crate::{ExitStatus, STATUSES, help_texts};
@@ -48,17 +50,25 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let dir = &args.dir;
     fs::create_dir_all(dir).with_context(|| dir.display().to_string())?;
     let diagrams = DiagramPage::all();
-    let topics: Vec<_> = site::MANUAL.iter().flat_map(|(_, topics)| *topics).collect();
+    let topics = site::MANUAL.iter().flat_map(|part| part.topics);
+    let topics: Vec<_> = topics.filter(|it| !it.markdown.starts_with(GENERATED_HEADER)).collect();
     let pages = topics.iter().map(|it| (format!("{}.md", it.name), it.markdown.to_owned()));
     let pages = pages.chain([("README.md".to_owned(), INDEX.to_owned())]);
     let diagram_files = diagrams.iter().map(|page| (page.file_name(), page.text()));
     let reference = ("reference.md".to_owned(), reference::page(&topics, &diagrams));
-    for (name, built_in) in pages.chain(diagram_files).chain([reference]) {
+    let unlisted = site::unlisted_pages()?.into_iter();
+    let unlisted = unlisted.map(|(name, text)| (format!("{name}.md"), generated_file(&text)));
+    for (name, built_in) in pages.chain(diagram_files).chain([reference]).chain(unlisted) {
         let path = dir.join(name);
         update(&path, &built_in).with_context(|| path.display().to_string())?;
         writeln!(out, "{}", path.display())?;
     }
     Ok(ExitStatus::Holds)
+}
+
+/// Marks a text as a file that the command overwrites.
+fn generated_file(text: &str) -> String {
+    format!("{GENERATED_HEADER}. Edits are overwritten. -->\n\n{text}")
 }
 
 /// Updates the regions of the page at `path`. A missing page starts from the `built_in` text.
@@ -95,7 +105,9 @@ fn fill_regions(page: &str) -> Result<String> {
 fn generate(name: &str) -> Option<String> {
     let block = match name {
         "pages" => page_index(),
+        // Only a folder that an earlier release has written has this region.
         "diagrams" => diagram_pages::index(),
+        "shared-parameters" => diagram_pages::parameters(&shared_parameters::SHARED),
         "models" => catalogue::models(),
         "glossary" => catalogue::glossary(),
         "help" => help(),
@@ -110,14 +122,13 @@ fn generate(name: &str) -> Option<String> {
     Some(format!("\n\n{}\n\n", block.trim()))
 }
 
-/// Returns a section with a table of pages for each audience.
+/// Returns a section with a table of pages for each part of the manual.
 fn page_index() -> String {
     let mut out = String::new();
-    for (audience, topics) in site::MANUAL {
-        let _ = writeln!(out, "\n## {audience}\n\n| Page | Contents |\n|---|---|");
-        for site::Topic { name, summary, markdown, .. } in topics {
-            let title = markdown.lines().next().unwrap_or_default().trim_start_matches("# ");
-            let _ = writeln!(out, "| [{title}]({name}.md) | {summary} |");
+    for site::Part { title, topics } in &site::MANUAL {
+        let _ = writeln!(out, "\n## {title}\n\n| Page | Contents |\n|---|---|");
+        for topic @ site::Topic { name, summary, .. } in *topics {
+            let _ = writeln!(out, "| [{}]({name}.md) | {summary} |", topic.title());
         }
     }
     out

@@ -35,6 +35,7 @@ const SOURCES: &[&str] = &[
     ".gitignore",
     "ARCHITECTURE.md",
     "CHANGELOG.md",
+    "CORRECTED-RESULTS.md",
     "Cargo.lock",
     "Cargo.toml",
     "LICENSE-APACHE",
@@ -148,14 +149,14 @@ fn copy(from: &Path, to: &Path) -> Result<()> {
     run(command("cp").arg("-R").args([from, to]))
 }
 
-/// Adds the README, the changelog, the project's licences and the version to a folder.
+/// Adds the README, the changelog, the corrected results, the licences and the version to a folder.
 fn add_documents(folder: &Path) -> Result<()> {
-    run(command("cp").args(["CHANGELOG.md", "LICENSE-APACHE", "LICENSE-MIT"]).arg(folder))?;
-    // The changelog links to these pages.
+    let files = ["CHANGELOG.md", "CORRECTED-RESULTS.md", "LICENSE-APACHE", "LICENSE-MIT"];
+    run(command("cp").args(files).arg(folder))?;
+    // The changelog links to this page.
     let docs = folder.join("docs");
     fs::create_dir_all(&docs)?;
-    let pages = ["compatibility", "corrected-results", "corrected-results-earlier"];
-    run(command("cp").args(pages.map(|page| format!("docs/{page}.md"))).arg(docs))?;
+    run(command("cp").arg("docs/compatibility.md").arg(docs))?;
     run(command("cp").arg(README).arg(folder.join("README.md")))?;
     Ok(fs::write(folder.join("VERSION"), format!("{VERSION}\n"))?)
 }

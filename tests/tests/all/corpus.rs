@@ -135,15 +135,9 @@ fn the_corpus_is_not_edited() {
 
 #[test]
 fn every_correction_is_documented() {
-    let tables = concat!(
-        include_str!("../../../docs/corrected-results.md"),
-        include_str!("../../../docs/corrected-results-earlier.md")
-    );
+    let tables = include_str!("../../../CORRECTED-RESULTS.md");
     for link in CORRECTIONS.lines().map(link_of) {
         assert!(corpus().any(|line| link_of(line) == link), "{link} is not in the corpus");
-        assert!(
-            tables.contains(&format!("`{link}`")),
-            "docs/corrected-results.md must list {link}"
-        );
+        assert!(tables.contains(&format!("`{link}`")), "CORRECTED-RESULTS.md must list {link}");
     }
 }

@@ -50,6 +50,7 @@ mod layout;
 mod linked_words;
 mod links;
 mod live_captions;
+mod manual;
 mod modes;
 mod offline;
 mod old_browsers;

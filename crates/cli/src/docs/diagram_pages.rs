@@ -1,10 +1,11 @@
-//! The manual's page for each diagram, and the links to those pages in `diagrams.md`.
+//! The manual's page for each diagram.
 
-use super::{GENERATED_HEADER, verdicts};
+use super::shared_parameters::is_shared;
+use super::{generated_file, verdicts};
 use catalogue::ENTRIES;
 use content::lessons;
 use figure::Entry;
-use params::{Kind, Opt};
+use params::{Kind, Opt, Spec};
 use std::fmt::Write;
 
 /// The documentation of one diagram.
@@ -28,11 +29,11 @@ impl DiagramPage {
     /// Returns the text of the page's file.
     pub fn text(&self) -> String {
         let Entry { id, title, purpose, .. } = self.entry;
-        format!(
-            "{GENERATED_HEADER}. Edits are overwritten. -->\n\n# {title}\n\n{purpose}\n\n\
-             The diagram's id is `{id}`. [Diagrams](diagrams.md) explains the lists below.\n{}",
+        generated_file(&format!(
+            "# {title}\n\n{purpose}\n\nThe diagram's id is `{id}`. \
+             [Diagrams](diagrams.md#look-up-a-diagram) explains the lists below.\n{}",
             self.details
-        )
+        ))
     }
 
     /// Returns the same content as a section of `reference.md`.
@@ -46,11 +47,24 @@ fn file_name(id: &str) -> String {
     format!("diagram-{id}.md")
 }
 
-/// Returns a link to each page, under a heading that keeps addresses like `diagrams.md#cap` valid.
+/// Returns a link to each page, under the diagram's id as a heading.
 pub fn index() -> String {
     let mut out = String::new();
     for Entry { id, title, .. } in ENTRIES {
         let _ = writeln!(out, "\n## `{id}`\n\nSee [{title}]({}).", file_name(id));
+    }
+    out
+}
+
+/// Returns the table of some parameters, and the meaning of each value of their choices.
+pub fn parameters(specs: &[Spec]) -> String {
+    let mut out = params::reference(specs);
+    for spec in specs {
+        let Kind::Choice(options) = spec.kind else { continue };
+        let _ = writeln!(out, "\nValues of `{}`:\n", spec.id);
+        for Opt { id, help, .. } in options {
+            let _ = writeln!(out, "- `{id}`: {}", help.trim());
+        }
     }
     out
 }
@@ -67,14 +81,14 @@ fn details(entry: &Entry) -> String {
     }
     let verdicts: Vec<_> = verdicts::ids(entry).iter().map(|id| format!("`{id}`")).collect();
     let _ = writeln!(out, "\n**Verdicts:** {}.", verdicts.join(", "));
-    let _ = write!(out, "\n**Parameters:**\n\n{}", params::reference(specs));
-    for spec in *specs {
-        let Kind::Choice(options) = spec.kind else { continue };
-        let _ = writeln!(out, "\nValues of `{}`:\n", spec.id);
-        for Opt { id, help, .. } in options {
-            let _ = writeln!(out, "- `{id}`: {}", help.trim());
-        }
+    let (shared, own): (Vec<Spec>, Vec<Spec>) = specs.iter().copied().partition(is_shared);
+    let default = |spec: &Spec| format!("`{}={}`", spec.id, spec.text(spec.default));
+    if !shared.is_empty() {
+        let defaults = shared.iter().map(default).collect::<Vec<_>>().join(", ");
+        let heading = "**[Shared parameters](shared-parameters.md), with their defaults here:**";
+        let _ = writeln!(out, "\n{heading} {defaults}.");
     }
+    let _ = write!(out, "\n**Parameters:**\n\n{}", parameters(&own));
     if !texts.is_empty() {
         out.push_str("\n**Text parameters:**\n\n");
     }

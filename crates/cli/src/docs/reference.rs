@@ -3,13 +3,11 @@
 use super::diagram_pages::DiagramPage;
 use site::Topic;
 
-/// The start of the links in `diagrams.md`. The reference has the diagrams' pages in their place.
-const DIAGRAM_INDEX: &str = "\n<!-- generated: diagrams -->";
-
 /// The heading of each section, and the page that it comes from.
-const SECTIONS: [(&str, &str); 6] = [
+const SECTIONS: [(&str, &str); 7] = [
     ("Links", "links"),
     ("Diagrams", "diagrams"),
+    ("Shared parameters", "shared-parameters"),
     ("Models", "model-checking"),
     ("Commands", "command-line"),
     ("Fields", "output-formats"),
@@ -18,18 +16,14 @@ const SECTIONS: [(&str, &str); 6] = [
 
 /// Returns the file's text.
 pub fn page(pages: &[&Topic], diagrams: &[DiagramPage]) -> String {
-    let mut out =
-        format!("{}. Edits are overwritten. -->\n\n# Reference\n", super::GENERATED_HEADER);
+    let mut out = super::generated_file("# Reference\n");
     for (heading, name) in SECTIONS {
         out += &format!("\n## {heading}\n");
-        let text = pages.iter().find(|page| page.name == name).map_or("", |page| page.markdown);
-        let text = match text.split_once(DIAGRAM_INDEX) {
-            Some((introduction, _)) => {
-                let sections: String = diagrams.iter().map(DiagramPage::section).collect();
-                format!("{introduction}{sections}")
-            }
-            None => text.to_owned(),
-        };
+        let page = pages.iter().find(|page| page.name == name);
+        let mut text = page.map_or("", |page| page.markdown).to_owned();
+        if name == "diagrams" {
+            text.extend(diagrams.iter().map(DiagramPage::section));
+        }
         let mut in_code_block = false;
         // The section's heading replaces the page's title, and the other headings move down a
         // level.

@@ -10,7 +10,13 @@ const README_MAX: usize = 7_000;
 /// The complete index of the manual.
 const INDEX: &str = "docs/README.md";
 
-/// The largest length of a page of the manual, in words.
+/// The largest length of the whole guide, in words.
+const GUIDE_WORDS_MAX: usize = 13_000;
+
+/// The largest length of a page of the reference, in words.
+const REFERENCE_PAGE_WORDS_MAX: usize = 8_000;
+
+/// The largest length of any other page of the manual, in words.
 const PAGE_WORDS_MAX: usize = 6_000;
 
 /// The largest length of the map of the code, in words.
@@ -76,7 +82,10 @@ fn write_manual(dir: &Path) {
 fn generated_regions_are_current() {
     if std::env::var_os("UPDATE").is_some() {
         write_manual(&root().join("docs"));
-        fs::remove_file(root().join("docs/reference.md")).expect("the joined reference");
+        let unlisted = site::unlisted_pages().expect("the moved pages");
+        for name in unlisted.iter().map(|page| page.0).chain(["reference"]) {
+            fs::remove_file(root().join(format!("docs/{name}.md"))).expect(name);
+        }
     }
     let dir = folder("manual-current");
     write_manual(&dir.join("docs"));
@@ -92,11 +101,14 @@ fn an_existing_page_keeps_its_prose() {
     let page = |value| format!("Mine: <!-- generated: link-size -->{value}<!-- end -->.\n");
     fs::write(dir.join("limits.md"), page("old")).expect("a file");
     fs::write(dir.join("glossary.md"), "<!-- Written by `bivalent docs` -->").expect("a file");
-    fs::write(dir.join("diagrams.md"), "No regions.").expect("a file");
+    fs::write(dir.join("sweeps.md"), "No regions.").expect("a file");
+    let former_region = "<!-- generated: diagrams --><!-- end -->";
+    fs::write(dir.join("diagrams.md"), former_region).expect("a file");
     write_manual(&dir);
     let written = |name| fs::read_to_string(dir.join(name)).expect("a page");
     assert_eq!(written("limits.md"), page("64 KiB"));
-    assert_eq!(written("diagrams.md"), "No regions.");
+    assert_eq!(written("sweeps.md"), "No regions.");
+    assert!(section(&written("diagrams.md"), "`cap`").contains("](diagram-cap.md)"));
     assert!(written("glossary.md").starts_with("# Glossary"), "a glossary of 0.1.0 is replaced");
 }
 
@@ -109,6 +121,7 @@ fn the_reference_of_0_1_0_is_replaced_by_the_current_one() {
     for (heading, part) in [
         ("Links", "\n### Interventions\n"),
         ("Diagrams", "| `checkquorum` |"),
+        ("Shared parameters", "| `seed` |"),
         ("Models", "two-phase-commit"),
         ("Commands", "Usage: bivalent story"),
         ("Fields", "`readout[].value`"),
@@ -116,6 +129,18 @@ fn the_reference_of_0_1_0_is_replaced_by_the_current_one() {
     ] {
         assert!(section(&reference, heading).contains(part), "{heading} lacks {part}");
     }
+}
+
+#[test]
+fn the_command_writes_a_file_for_every_released_page() {
+    let dir = folder("manual-released");
+    write_manual(&dir);
+    for name in between(&read("tests/compatibility/manual-anchors.tsv"), "docs/", "/\t") {
+        assert!(dir.join(format!("{name}.md")).is_file(), "{name}.md is gone");
+    }
+    let written = |name| fs::read_to_string(dir.join(name)).expect("a page");
+    assert!(written("lessons.md").contains("](stories.md#events)"));
+    assert!(written("corrected-results.md").ends_with(&read("CORRECTED-RESULTS.md")));
 }
 
 #[test]
@@ -139,18 +164,32 @@ fn the_readme_is_short_and_links_to_the_index() {
 #[test]
 fn the_index_lists_every_page() {
     let index = read(INDEX);
-    for page in pages().iter().filter(|it| *it != INDEX && !it.starts_with("docs/diagram-")) {
+    for page in pages().iter().filter(|it| *it != INDEX) {
         let file = page.trim_start_matches("docs/");
         assert!(index.contains(&format!("]({file}) |")), "{INDEX} lacks {file}");
-        assert!(read(page).starts_with("# "), "{page} must start with its title");
+        let has_title = file.starts_with("diagram-") || read(page).starts_with("# ");
+        assert!(has_title, "{page} must start with its title");
     }
+}
+
+fn words(topic: &site::Topic) -> usize {
+    topic.markdown.split_whitespace().count()
+}
+
+#[test]
+fn the_guide_is_short() {
+    let total: usize = site::MANUAL[0].topics.iter().map(words).sum();
+    assert!(total <= GUIDE_WORDS_MAX, "the guide has {total} words: move details to the reference");
 }
 
 #[test]
 fn no_page_is_too_long() {
-    for page in pages() {
-        let words = read(&page).split_whitespace().count();
-        assert!(words <= PAGE_WORDS_MAX, "{page} has {words} words");
+    for part in &site::MANUAL {
+        let most =
+            if part.title == "Reference" { REFERENCE_PAGE_WORDS_MAX } else { PAGE_WORDS_MAX };
+        for topic in part.topics {
+            assert!(words(topic) <= most, "docs/{}.md has {} words", topic.name, words(topic));
+        }
     }
 }
 
@@ -161,14 +200,28 @@ fn the_map_of_the_code_is_short() {
 }
 
 #[test]
-fn every_diagram_has_a_page_and_keeps_its_anchor_in_the_index() {
+fn every_diagram_has_a_page_and_a_row_in_the_guide() {
     let index = read("docs/diagrams.md");
     for id in catalogue::ENTRIES.iter().map(|entry| entry.id) {
         let link = format!("](diagram-{id}.md)");
         assert!(index.contains(&format!("| [`{id}`{link} |")), "the table lacks {id}");
-        assert!(section(&index, &format!("`{id}`")).contains(&link), "#{id} lacks its link");
         let page = read(&format!("docs/diagram-{id}.md"));
         assert!(!page.contains("\\u{"), "{id}: an escape in a doc comment is not interpreted");
+    }
+}
+
+#[test]
+fn every_parameter_is_on_its_diagrams_page_or_is_shared() {
+    let shared = read("docs/shared-parameters.md");
+    for entry in catalogue::ENTRIES {
+        let page = read(&format!("docs/diagram-{}.md", entry.id));
+        let defaults = between(&page, "](shared-parameters.md)", "\n").concat();
+        for spec @ params::Spec { id, help, .. } in entry.specs {
+            let is_shared = defaults.contains(&format!("`{id}={}`", spec.text(spec.default)));
+            let table = if is_shared { &shared } else { &page };
+            let row = between(table, &format!("\n| `{id}` |"), "\n").concat().replace("\\|", "|");
+            assert!(row.contains(help), "{}: {id} is not described", entry.id);
+        }
     }
 }
 
@@ -183,7 +236,13 @@ fn anchors(markdown: &str) -> Vec<String> {
 
 #[test]
 fn relative_links_resolve() {
-    let others = ["README.md", "CHANGELOG.md", "ARCHITECTURE.md", "static/README.md"];
+    let others = [
+        "README.md",
+        "CHANGELOG.md",
+        "CORRECTED-RESULTS.md",
+        "ARCHITECTURE.md",
+        "static/README.md",
+    ];
     for page in pages().into_iter().chain(others.map(str::to_owned)) {
         let prose = split(&read(&page)).0.join("\n");
         for link in between(&prose, "](", ")").into_iter().filter(|link| !link.contains("://")) {

@@ -162,8 +162,8 @@ fn the_readme_shows_the_picture_of_its_scenario() {
 
 #[test]
 fn the_manual_has_every_example_under_its_name() {
+    let page = read("docs/scenarios.md");
     for example in content::scenarios::all() {
-        let page = read(&format!("docs/{}.md", example.page));
         let (_, section) =
             page.split_once(&format!("\n### {}\n", example.title)).expect(example.id);
         assert_eq!(split(section).1[0].lines.join("\n"), example.text.trim_end());

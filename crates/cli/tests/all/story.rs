@@ -102,7 +102,7 @@ fn every_kind_of_event_in_the_manual_can_be_expected() {
     let file = "crates/cli/tests/all/events.toml";
     let checked = call(&["story", "check", file], b"");
     assert_eq!((checked.status, &*checked.err), (0, ""));
-    let (events, page) = (read(file), read("docs/lessons.md"));
+    let (events, page) = (read(file), read("docs/stories.md"));
     let table = page.split_once("| Kind |").and_then(|(_, rest)| rest.split("\n\n").next());
     for row in table.expect("the table of events").lines().skip(2) {
         let kinds = row.split('|').nth(1).expect(row).split('`').skip(1).step_by(2);

@@ -16,11 +16,12 @@ const FILES: &[(&str, &str)] = files![
     "clock-skew",
     "fencing",
     "deposed-leader",
-    "figure-8"
+    "figure-8",
+    "paxos-adoption",
+    "paxos-duel",
+    "commit-blocked",
+    "raft-split-vote"
 ];
-
-const CONSENSUS_FILES: &[(&str, &str)] =
-    files!["paxos-adoption", "paxos-duel", "commit-blocked", "raft-split-vote"];
 
 /// A textbook's figure as a scenario.
 #[derive(Clone, Copy, Debug, serde::Serialize)]
@@ -31,18 +32,12 @@ pub struct ExampleScenario {
     pub title: &'static str,
     /// The whole text.
     pub text: &'static str,
-    /// The name of the manual's page that has the example.
-    #[serde(skip)]
-    pub page: &'static str,
 }
 
 /// Returns the examples, in the order of the manual.
 pub fn all() -> impl Iterator<Item = ExampleScenario> {
-    let pages = [("scenarios", FILES), ("consensus-scenarios", CONSENSUS_FILES)];
-    pages.into_iter().flat_map(|(page, files)| {
-        files.iter().map(move |&(id, text)| {
-            let title = text.lines().next().unwrap_or(id).trim_start_matches("# ");
-            ExampleScenario { id, title, text, page }
-        })
+    FILES.iter().map(|&(id, text)| {
+        let title = text.lines().next().unwrap_or(id).trim_start_matches("# ");
+        ExampleScenario { id, title, text }
     })
 }

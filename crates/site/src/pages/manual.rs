@@ -1,123 +1,35 @@
 //! The manual. Its Markdown files are embedded, so the installed command needs no checkout.
 
+mod contents;
+mod moved;
+mod tables;
+
 use super::{Page, Site};
 use crate::markdown::{self, Document, Target};
 use crate::templates::list;
 use anyhow::{Context, Result, anyhow};
+use contents::{CORRECTIONS, CORRECTIONS_FILE, GUIDE, all_topics};
+pub use contents::{PARTS, Part, Topic};
 use minijinja::{Value, context};
 
 /// The manual's folder, both in the repository and in the site.
 pub const FOLDER: &str = "docs";
 
-/// The pages whose examples run above their code.
-const LIVE_TOPICS: [&str; 4] =
-    ["making-figures", "small-steps", "scenarios", "consensus-scenarios"];
-
-/// A page of the manual.
-pub struct Topic {
-    /// The file name without `.md`, which is also the page's folder.
-    pub name: &'static str,
-    /// One line for the index and for search engines.
-    pub summary: &'static str,
-    /// The text of the file.
-    pub markdown: &'static str,
-}
+/// The start of a scenario's code block. In a page that has one, the examples run above their code.
+const SCENARIO_FENCE: &str = "\n```scenario\n";
 
 impl Topic {
-    fn document(&self) -> Result<Document> {
-        if !LIVE_TOPICS.contains(&self.name) {
-            return markdown::convert(self.markdown, resolve);
-        }
-        markdown::convert(&with_live_scenarios(&with_live_examples(self.markdown))?, resolve)
+    fn has_figures(&self) -> bool {
+        self.markdown.contains(SCENARIO_FENCE)
     }
-}
 
-macro_rules! topics {
-    ($($name:literal: $summary:literal),* $(,)?) => {
-        &[$(Topic {
-            name: $name,
-            summary: $summary,
-            markdown: include_str!(concat!("../../../../docs/", $name, ".md")),
-        }),*]
-    };
-}
-
-/// The manual's pages by audience, apart from the diagrams' pages. `bivalent docs` writes the pages
-/// of this list, and generates the index in `docs/README.md` from it.
-pub static GROUPS: [(&str, &[Topic]); 4] = [
-    (
-        "For readers",
-        topics![
-            "getting-started": "Run the site, install the command and make a first run.",
-            "readers-guide": "Play, change and share a run.",
-            "databases": "The anomalies, availability and latency of twelve database products.",
-            "diagrams": "The parameters, views and verdicts of each diagram.",
-            "accessibility": "Keyboard use, alt text, the checks that were made and the known gaps.",
-            "glossary": "Definitions of the technical terms.",
-        ],
-    ),
-    (
-        "For authors",
-        topics![
-            "making-figures": "Start with a scenario, and learn when to use anything else.",
-            "scenarios": "Write a run in words, and get its space-time diagram.",
-            "consensus-scenarios": "Scenarios of Paxos, two-phase commit and Raft.",
-            "small-steps": "Build an explanation from sketches and pairs of runs.",
-            "stories": "Your own steps, captions, names and questions, in the browser, in HTML or in a file.",
-            "embedding": "Put a live figure in a web page.",
-            "books": "Put figures in books, documentation sites and notebooks.",
-            "links": "How a link describes a run.",
-            "deploying": "Build the site and publish it on a static host.",
-            "translating": "Correct a translation of the site, or add a language.",
-        ],
-    ),
-    (
-        "For teachers",
-        topics![
-            "challenges": "Write your own protocol, and let an adversary search for a run that breaks it.",
-            "challenge-files": "Set your own challenge, share it as a link, and grade a class.",
-            "lessons": "The format of the files that hold examples, guided steps and tasks.",
-        ],
-    ),
-    (
-        "For developers",
-        topics![
-            "command-line": "Every command, with its options and exit statuses.",
-            "histories": "Check a history that you recorded from your own system.",
-            "your-data": "The encodings, tables and numbers that Bivalent reads.",
-            "sweeps": "Run a diagram with many seeds and parameter values.",
-            "model-checking": "Explore every schedule of a small model.",
-            "output-formats": "The fields of the output that is meant for programs.",
-            "limits": "The limits on size, nesting and count.",
-            "performance": "Measured speeds and sizes, with the commands that measure them.",
-            "compatibility": "The links and interfaces that stay stable between releases.",
-            "corrected-results": "The wrong results of earlier releases, and their corrections.",
-            "corrected-results-earlier": "The corrections of the releases up to 0.5.0.",
-            "contributing": "The development commands, tests and conventions.",
-            "recipes": "Where to change the code, and how to add a diagram.",
-            "design": "The reasons for choices in the code.",
-        ],
-    ),
-];
-
-macro_rules! diagram_topics {
-    ($($id:literal)*) => {
-        &[$(Topic {
-            name: concat!("diagram-", $id),
-            summary: concat!("The parameters, views and verdicts of the diagram ", $id, "."),
-            markdown: include_str!(concat!("../../../../docs/diagram-", $id, ".md")),
-        }),*]
-    };
-}
-
-/// The page of each diagram. The page `diagrams` links to them, and the navigation omits them.
-const DIAGRAM_TOPICS: &[Topic] = diagram_topics!(
-    "flp-triangle" "bivalence" "cap" "pacelc" "evidence" "guarantees" "modes" "latency" "guardian"
-    "quorums" "hol" "partitions" "evidence-cost" "layers" "frontier"
-);
-
-fn all_topics() -> impl Iterator<Item = &'static Topic> {
-    GROUPS.iter().flat_map(|(_, topics)| *topics).chain(DIAGRAM_TOPICS)
+    fn document(&self) -> Result<Document> {
+        let mut source = self.markdown.to_owned() + &moved::notes(self.name)?;
+        if self.has_figures() {
+            source = with_live_scenarios(&with_live_examples(&source))?;
+        }
+        markdown::convert(&source, resolve)
+    }
 }
 
 const INDEX: Page<'_> = Page {
@@ -128,7 +40,7 @@ const INDEX: Page<'_> = Page {
                   figures in your own pages.",
 };
 
-/// Returns the folders of the index and of all pages.
+/// Returns the folders of the index and of all pages, apart from those that have moved.
 pub fn paths() -> impl Iterator<Item = String> {
     [INDEX.path.to_owned()].into_iter().chain(all_topics().map(|topic| path(topic.name)))
 }
@@ -140,42 +52,64 @@ pub fn diagram_path(id: &str) -> String {
 
 /// Returns the address of an example scenario in the manual.
 pub fn scenario_path(example: content::scenarios::ExampleScenario) -> String {
-    format!("{}#{}", path(example.page), markdown::github_slug(example.title))
+    format!("{}#{}", path("scenarios"), markdown::github_slug(example.title))
 }
 
 fn path(name: &str) -> String {
     format!("{FOLDER}/{name}/")
 }
 
+/// Returns the name and the Markdown of each page that has no file in `docs/`: the corrected
+/// results, and the pages that have moved.
+///
+/// # Errors
+/// Fails if `docs/moved.tsv` leads to an address that does not exist.
+pub fn unlisted_pages() -> Result<Vec<(&'static str, String)>> {
+    let mut pages = moved::former_pages()?;
+    pages.push((CORRECTIONS.name, CORRECTIONS.markdown.to_owned()));
+    Ok(pages)
+}
+
+/// Returns the name and the converted text of every page, including those that have moved.
+fn documents() -> Result<Vec<(&'static str, Document)>> {
+    let mut documents = Vec::new();
+    for topic in all_topics() {
+        let document = topic.document().with_context(|| format!("{FOLDER}/{}.md", topic.name))?;
+        documents.push((topic.name, document));
+    }
+    for (name, source) in moved::former_pages()? {
+        documents.push((name, markdown::convert(&source, resolve)?));
+    }
+    Ok(documents)
+}
+
 /// Returns the path and content of every file of the manual.
 pub fn files(site: &Site<'_>) -> Result<Vec<(String, Vec<u8>)>> {
-    let convert = |topic: &'static Topic| {
-        Ok((topic, topic.document().with_context(|| format!("{FOLDER}/{}.md", topic.name))?))
-    };
-    let documents: Vec<(&Topic, Document)> = all_topics().map(convert).collect::<Result<_>>()?;
-    let groups = list(GROUPS, |(title, topics)| {
-        let members =
-            documents.iter().filter(|(topic, _)| topics.iter().any(|it| it.name == topic.name));
-        let pages = list(members, |(topic, document)| {
-            context! { name => topic.name, title => &document.title, summary => topic.summary }
-        });
-        context! { title, pages }
+    let entry =
+        |it: &Topic| context! { name => it.name, title => it.title(), summary => it.summary };
+    let parts = list(&PARTS, |&Part { title, topics }| {
+        context! { id => markdown::github_slug(title), title, pages => list(topics, entry) }
     });
-    let mut files =
-        vec![(INDEX.file(), site.render(&INDEX, context! { groups => &groups })?.into())];
-    for (&Topic { name, summary, .. }, Document { title, sections, html }) in documents {
+    let mut files = vec![(INDEX.file(), site.render(&INDEX, context! { parts => &parts })?.into())];
+    for (name, Document { title, sections, html }) in documents()? {
+        let topic = contents::topic(name);
         let page = Page {
             template: "manual_page.html",
             path: &path(name),
             title: &title,
-            description: summary,
+            description: topic.map_or(INDEX.description, |topic| topic.summary),
         };
+        let position = GUIDE.iter().position(|topic| topic.name == name);
+        let neighbour = |offset| Some(entry(GUIDE.get(position?.checked_add_signed(offset)?)?));
         let content = context! {
             name,
-            has_figures => LIVE_TOPICS.contains(&name),
-            groups => &groups,
+            has_figures => topic.is_some_and(Topic::has_figures),
+            has_moved => topic.is_none(),
+            previous => neighbour(-1),
+            next => neighbour(1),
+            parts => &parts,
             sections => list(sections, |it| context! { id => it.id, title => it.title }),
-            html => Value::from_safe_string(html),
+            html => Value::from_safe_string(tables::with_labels(&html)),
         };
         files.push((page.file(), site.render(&page, content)?.into()));
     }
@@ -201,8 +135,7 @@ fn with_live_examples(markdown: &str) -> String {
 
 /// Puts the figure of each `scenario` code block above the block.
 fn with_live_scenarios(markdown: &str) -> Result<String> {
-    const FENCE: &str = "\n```scenario\n";
-    let mut parts = markdown.split(FENCE);
+    let mut parts = markdown.split(SCENARIO_FENCE);
     let mut page = parts.next().unwrap_or_default().to_owned();
     for part in parts {
         let text = part.split("\n```").next().unwrap_or_default();
@@ -211,7 +144,8 @@ fn with_live_scenarios(markdown: &str) -> Result<String> {
             .link;
         let link = scenario::with_text(&link, text).unwrap_or(link);
         let start = "\n<div class=\"live-example\"><bivalent-figure bare src=\"";
-        page.extend([start, &svg::escape(&link), "\"></bivalent-figure></div>\n", FENCE, part]);
+        page.extend([start, &svg::escape(&link), "\"></bivalent-figure></div>\n"]);
+        page.extend([SCENARIO_FENCE, part]);
     }
     Ok(page)
 }
@@ -225,9 +159,12 @@ fn resolve(link: &str) -> Target {
         return Target::Url(link.to_owned());
     }
     let file = file.trim_start_matches("./");
-    let page = file.strip_suffix(".md").filter(|page| all_topics().any(|it| it.name == *page));
-    if let Some(page) = page {
-        Target::Url(format!("../{page}/{fragment}"))
+    let topic = match file {
+        CORRECTIONS_FILE => Some(&CORRECTIONS),
+        _ => file.strip_suffix(".md").and_then(contents::topic),
+    };
+    if let Some(Topic { name, .. }) = topic {
+        Target::Url(format!("../{name}/{fragment}"))
     } else if let Some(path) = file.strip_prefix("../") {
         Target::RepositoryFile(path.to_owned())
     } else {
@@ -241,19 +178,18 @@ mod tests {
 
     #[test]
     fn every_diagram_has_a_page() {
-        let pages: Vec<_> = DIAGRAM_TOPICS.iter().map(|topic| path(topic.name)).collect();
+        let pages: Vec<_> = contents::DIAGRAMS.iter().map(|topic| path(topic.name)).collect();
         let expected: Vec<_> = catalogue::ENTRIES.iter().map(|it| diagram_path(it.id)).collect();
-        assert_eq!(pages, expected, "DIAGRAM_TOPICS must list the ids of ENTRIES");
+        assert_eq!(pages[1..], expected, "DIAGRAMS must list the ids of ENTRIES");
     }
 
     #[test]
     fn every_released_page_and_anchor_exists() {
-        let mut gone = Vec::new();
+        let (documents, mut gone) = (documents().unwrap(), Vec::new());
         for line in include_str!("../../../../tests/compatibility/manual-anchors.tsv").lines() {
             let (address, anchors) = line.split_once('\t').expect(line);
-            let topic = all_topics().find(|topic| path(topic.name) == address);
-            let topic = topic.unwrap_or_else(|| panic!("the page {address} is gone"));
-            let html = markdown::convert(topic.markdown, resolve).unwrap().html;
+            let page = documents.iter().find(|(name, _)| path(name) == address);
+            let html = &page.unwrap_or_else(|| panic!("the page {address} is gone")).1.html;
             // A code block can show such markup, but its `<` is escaped.
             let tags = html.split('<').filter_map(|rest| Some(rest.split_once('>')?.0));
             let ids: Vec<_> = tags.filter_map(|tag| tag.split(" id=\"").nth(1)).collect();
@@ -262,10 +198,7 @@ mod tests {
             let wrong = anchors.split(' ').filter(|anchor| count(*anchor) != 1);
             gone.extend(wrong.map(|anchor| format!("{address}#{anchor}")));
         }
-        assert_eq!(
-            gone, [""; 0],
-            "keep each once: as a heading, or as a <span id=\"...\"></span> before a link to its new place"
-        );
+        assert_eq!(gone, [""; 0], "keep each once: as a heading, or as a line of docs/moved.tsv");
     }
 
     #[test]
@@ -279,8 +212,7 @@ mod tests {
     #[test]
     fn the_live_figures_are_short_and_need_no_script() {
         const END: &str = "</bivalent-figure>";
-        let topic = all_topics().find(|topic| topic.name == "small-steps").unwrap();
-        let html = topic.document().unwrap().html;
+        let html = contents::topic("making-figures").unwrap().document().unwrap().html;
         assert!(html.contains(END) && !html.contains("<script"), "{html}");
         for (start, _) in html.match_indices("<bivalent-figure") {
             let figure = html[start..].split_inclusive(END).next().unwrap();
@@ -290,11 +222,9 @@ mod tests {
 
     #[test]
     fn every_example_scenario_is_live_at_its_address() {
+        let html = contents::topic("scenarios").unwrap().document().unwrap().html;
         for example in content::scenarios::all() {
-            let topic = all_topics().find(|topic| topic.name == example.page).unwrap();
-            let html = topic.document().unwrap().html;
-            let start = format!("docs/{}/#", example.page);
-            let id = scenario_path(example).replace(&start, " id=\"") + "\"";
+            let id = scenario_path(example).replace("docs/scenarios/#", " id=\"") + "\"";
             let section = html.split("<h3").find(|section| section.starts_with(&id)).expect(&id);
             assert!(section.contains("<bivalent-figure bare src="), "{section}");
             assert!(section.contains("&amp;scenario="), "{section}");
@@ -308,6 +238,7 @@ mod tests {
             ("links.md", "../links/"),
             ("diagram-cap.md", "../diagram-cap/"),
             ("./links.md#fields", "../links/#fields"),
+            ("../CORRECTED-RESULTS.md#070", "../corrected-results/#070"),
             ("https://example.org/links.md", "https://example.org/links.md"),
         ] {
             assert_eq!(resolve(link), Target::Url(url.to_owned()));

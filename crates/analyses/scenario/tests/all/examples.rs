@@ -3,6 +3,9 @@
 use crate::{compiled, met};
 use content::scenarios;
 
+/// The examples whose links must not depend on the numbers of messages.
+const CONSENSUS: [&str; 4] = ["paxos-adoption", "paxos-duel", "commit-blocked", "raft-split-vote"];
+
 #[test]
 fn each_example_meets_its_expectations_at_three_latencies_with_five_seeds() {
     for example in scenarios::all() {
@@ -16,7 +19,7 @@ fn each_example_meets_its_expectations_at_three_latencies_with_five_seeds() {
             for seed in 1..=5 {
                 let text = example.text.replace(link, &format!("{link}&{latency}&seed={seed}"));
                 let uses_numbers = met(&text).uses_message_numbers;
-                assert!(!uses_numbers || example.page == "scenarios", "{}", example.id);
+                assert!(!uses_numbers || !CONSENSUS.contains(&example.id), "{}", example.id);
             }
         }
     }

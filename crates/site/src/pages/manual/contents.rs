@@ -1,0 +1,131 @@
+//! The list of the manual's pages. The site, `bivalent docs` and the index `docs/README.md` all
+//! follow it.
+
+/// A page of the manual.
+pub struct Topic {
+    /// The file name without `.md`, which is also the page's folder.
+    pub name: &'static str,
+    /// One line for the index and for search engines.
+    pub summary: &'static str,
+    /// The text of the file.
+    pub markdown: &'static str,
+}
+
+impl Topic {
+    /// Returns the text of the page's top-level heading.
+    #[must_use]
+    pub fn title(&self) -> &'static str {
+        self.markdown.lines().find_map(|line| line.strip_prefix("# ")).unwrap_or(self.name)
+    }
+}
+
+/// A group of pages with one purpose.
+pub struct Part {
+    /// The heading in the index and in the navigation.
+    pub title: &'static str,
+    /// The pages, in their order.
+    pub topics: &'static [Topic],
+}
+
+macro_rules! topic {
+    ($name:expr, $summary:expr) => {
+        Topic {
+            name: $name,
+            summary: $summary,
+            markdown: include_str!(concat!("../../../../../docs/", $name, ".md")),
+        }
+    };
+}
+
+macro_rules! topics {
+    ($($name:literal: $summary:literal,)* $(diagram $id:literal,)*) => {
+        &[
+            $(topic!($name, $summary),)*
+            $(topic!(
+                concat!("diagram-", $id),
+                concat!("The parameters, views and verdicts of the diagram ", $id, ".")
+            ),)*
+        ]
+    };
+}
+
+/// The pages that a new user reads in order.
+pub(super) const GUIDE: &[Topic] = topics![
+    "getting-started": "Run the site, play and change a run, and install the command.",
+    "diagrams": "Find the diagram for a subject.",
+    "databases": "The anomalies, availability and latency of twelve database products.",
+    "making-figures": "Write a run in words, and explain it in small steps.",
+    "challenges": "Write a protocol for an adversary to break, set a challenge, and grade a class.",
+    "deploying": "Build the site and publish it on a static host.",
+    "accessibility": "Keyboard use, alt text, the checks that were made and the known gaps.",
+];
+
+const REFERENCE: &[Topic] = topics![
+    "links": "How a link describes a run.",
+    "scenarios": "The statements that drive a store, Paxos, two-phase commit or Raft.",
+    "stories": "Your own steps, captions and questions, and the files of the site's lessons.",
+    "embedding": "Put a live figure in a web page or an application.",
+    "books": "Put figures in books, documentation sites and notebooks.",
+    "command-line": "Every command with its options and exit statuses, and sweeps over many runs.",
+    "histories": "Check a history from your own system, and use your own latencies.",
+    "model-checking": "Explore every schedule of a small model.",
+    "output-formats": "The fields of the output that is meant for programs.",
+    "limits": "The limits on size, nesting and count.",
+    "compatibility": "The links and interfaces that stay stable between releases.",
+    "translating": "Correct a translation of the site, or add a language.",
+    "glossary": "Definitions of the technical terms.",
+];
+
+pub(super) const DIAGRAMS: &[Topic] = topics![
+    "shared-parameters": "The parameters that several diagrams have in common.",
+    diagram "flp-triangle",
+    diagram "bivalence",
+    diagram "cap",
+    diagram "pacelc",
+    diagram "evidence",
+    diagram "guarantees",
+    diagram "modes",
+    diagram "latency",
+    diagram "guardian",
+    diagram "quorums",
+    diagram "hol",
+    diagram "partitions",
+    diagram "evidence-cost",
+    diagram "layers",
+    diagram "frontier",
+];
+
+const MAINTAINERS: &[Topic] = topics![
+    "contributing": "The development commands, tests and conventions.",
+    "recipes": "Where to change the code, how to add a diagram, and how to make a release.",
+    "design": "The reasons for choices in the code.",
+    "performance": "Measured speeds and sizes, with the commands that measure them.",
+];
+
+/// The parts of the manual. The first is the guide.
+pub static PARTS: [Part; 4] = [
+    Part { title: "Guide", topics: GUIDE },
+    Part { title: "Reference", topics: REFERENCE },
+    Part { title: "Pages of the diagrams", topics: DIAGRAMS },
+    Part { title: "For maintainers", topics: MAINTAINERS },
+];
+
+/// The corrected results belong to no part. Their file is beside the changelog, but the site serves
+/// it at the address that it had in earlier manuals.
+pub(super) static CORRECTIONS: Topic = Topic {
+    name: "corrected-results",
+    summary: "The wrong results of earlier releases, and their corrections.",
+    markdown: include_str!("../../../../../CORRECTED-RESULTS.md"),
+};
+
+/// The file of [`CORRECTIONS`], as seen from the manual's folder.
+pub(super) const CORRECTIONS_FILE: &str = "../CORRECTED-RESULTS.md";
+
+/// Returns the pages of all parts, and then the corrected results.
+pub(super) fn all_topics() -> impl Iterator<Item = &'static Topic> {
+    PARTS.iter().flat_map(|part| part.topics).chain([&CORRECTIONS])
+}
+
+pub(super) fn topic(name: &str) -> Option<&'static Topic> {
+    all_topics().find(|topic| topic.name == name)
+}
