@@ -136,8 +136,9 @@ pub fn install(requirements: &[Requirement]) -> Result<()> {
     }
     // One installation seldom keeps two cores busy, so they run in parallel. The system packages
     // come first, so that a failure of the package manager shows early.
+    let missing = system::Missing::find(requirements);
     let jobs: [(bool, &(dyn Fn() -> Result<()> + Sync)); 7] = [
-        (true, &|| system::Missing::find(requirements).install()),
+        (true, &|| missing.install()),
         (has(Requirement::Site), &|| install_cargo_tool("trunk")),
         (builds_modules, &install_bindgen),
         (has(Requirement::Site), &install_optimiser),
@@ -145,7 +146,8 @@ pub fn install(requirements: &[Requirement]) -> Result<()> {
         (has(Requirement::Browser(Engine::Firefox)), &|| install_cargo_tool("geckodriver")),
         (requirements.iter().any(|requirement| requirement.needs_npm()), &install_npm_packages),
     ];
-    in_parallel(&jobs, |(is_needed, job)| if *is_needed { job() } else { Ok(()) })
+    in_parallel(&jobs, |(is_needed, job)| if *is_needed { job() } else { Ok(()) })?;
+    missing.check_installed()
 }
 
 /// Returns a command that prefers the project's tools to the system's, runs in the workspace root,

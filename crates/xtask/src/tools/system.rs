@@ -99,7 +99,12 @@ impl Missing {
             run(apt().arg("update"))?;
             run(apt().args(["install", "-y", "--no-install-recommends"]).args(&self.packages))
         })
-        .with_context(|| self.instructions())?;
+        .with_context(|| self.instructions())
+    }
+
+    /// Fails if a program is still missing. Firefox's driver comes from Cargo, so this check must
+    /// wait for all installations.
+    pub(super) fn check_installed(&self) -> Result<()> {
         let left = Self::find(&self.requirements).programs;
         ensure!(left.is_empty(), "{} was installed but cannot be found", left.join(", "));
         Ok(())
