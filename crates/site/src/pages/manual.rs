@@ -210,9 +210,10 @@ mod tests {
     }
 
     #[test]
-    fn the_live_figures_are_short_and_need_no_script() {
+    fn the_guides_html_figures_are_short_and_need_no_script() {
         const END: &str = "</bivalent-figure>";
-        let html = contents::topic("making-figures").unwrap().document().unwrap().html;
+        let source = with_live_examples(contents::topic("making-figures").unwrap().markdown);
+        let html = markdown::convert(&source, resolve).unwrap().html;
         assert!(html.contains(END) && !html.contains("<script"), "{html}");
         for (start, _) in html.match_indices("<bivalent-figure") {
             let figure = html[start..].split_inclusive(END).next().unwrap();
