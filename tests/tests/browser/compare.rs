@@ -108,10 +108,10 @@ fn playback_highlights_only_differences() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn both_figures_share_a_view_and_the_slider_follows_a_manual_change() {
     let reader = Reader::without_motion("cap/");
-    reader.open(&format!("{}compare/?a=cap?w=3&b=cap?w=1", site::url()));
-    reader.wait_for_text(".between", ": 3");
+    reader.open(&format!("{}compare/?a=cap?lat=10ms&b=cap?lat=80ms", site::url()));
+    reader.wait_for_text(".between", ": 10 ms");
     let change = "const [one, other] = await Promise.all([...document.querySelectorAll('bivalent-figure')].map(el => el.start())); \
-                  one.stage.tabs.items.find(el => el.view === 2).click(); one.set('w', '2'); return other.stage.view";
+                  one.stage.tabs.items.find(el => el.view === 2).click(); one.set('lat', '20ms'); return other.stage.view";
     assert_eq!(reader.run_async(change, &[]), 2);
-    reader.wait_for_text(".between", ": 2");
+    reader.wait_for_text(".between", ": 20 ms");
 }

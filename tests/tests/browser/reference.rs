@@ -19,8 +19,9 @@ fn the_sections_are_folded_until_a_link_or_the_printer_needs_them() {
     let browser = Browser::start(Screen::PHONE, Theme::Light);
     browser.open(&format!("{}chapter/", site::url()));
     assert!(browser.number("return document.documentElement.scrollHeight / innerHeight") < 3.0);
+    // The quiz prints its answers at its end, and not in its folds.
     let closed_in_print = "dispatchEvent(new Event('beforeprint')); \
-        const closed = document.querySelectorAll('details:not([open])').length; \
+        const closed = document.querySelectorAll('details:not([open], .stop *)').length; \
         dispatchEvent(new Event('afterprint')); return closed";
     assert_eq!(browser.run(closed_in_print, &[]), 0);
     for id in ["results-cap", "systems", "insight-7", "board", "errata", "term-quorum"] {
