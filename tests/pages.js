@@ -31,7 +31,7 @@
   const loadTimes = async () => {
     const firstPaint = () => performance.getEntriesByName("first-contentful-paint")[0]?.startTime;
     while (!painted.first || !firstPaint()) await sleep(100);
-    const poster = performance.getEntriesByType("resource").find(({ name }) => name.includes("poster.svg"));
+    const poster = performance.getEntriesByType("resource").find(({ name }) => /poster(-narrow)?\.svg/.test(name));
     const picture = Math.min(poster?.responseEnd ?? Infinity, painted.first);
     return { "first picture": Math.max(firstPaint(), picture), live: painted.first };
   };

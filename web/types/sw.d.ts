@@ -5,14 +5,16 @@
 declare const VERSION: string;
 /** The id of the build. */
 declare const BUILD: string;
-/** The files that the worker stores when it is installed: the pages, scripts, styles and texts. */
+/** The files that the worker stores when it is installed: the scripts and styles that pages share, and the fallback page. */
 declare const FILES: Record<string, string>;
-/** The files that it stores afterwards: the modules of the pages, and the static images. */
+/** The rest of the site: the pages, and their modules, texts and static images. sw-download.js decides when to store them. */
 declare const EXTRAS: Record<string, string>;
-/** The files that it stores on first use. */
+/** The files that it stores only on first use. */
 declare const ON_DEMAND: Record<string, string>;
-/** The files of each translation, by its language's tag. It stores them after a visit to a page in that language. */
+/** The files of each translation, by its language's tag. They join EXTRAS after a visit to a page in that language. */
 declare const TRANSLATIONS: Record<string, Record<string, string>>;
+/** The size of each file of EXTRAS and TRANSLATIONS, in bytes after gzip. */
+declare const SIZES: Record<string, number>;
 
 // Its global scope, of which the library has only the class.
 declare const registration: ServiceWorkerRegistration;

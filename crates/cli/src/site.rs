@@ -52,7 +52,7 @@ Files for each diagram:
 Files for the whole site:
   DIR/index.html      The gallery
   DIR/read/           The chapter, with its static images
-  DIR/chapter/        The tables, insights and sources
+  DIR/chapter/        The theorems and sources
   DIR/tours/          The guided tours
   DIR/incidents/      The real incidents, each with its page and static images
   DIR/compare/        The page that compares two runs
@@ -69,8 +69,8 @@ Files for the whole site:
   DIR/tokens.css      The colours of the light and dark themes
   DIR/assets/BUILD/   The copies of the data files that the site's own scripts load
 
-If the service worker DIR/sw.js exists, the command updates its list of files to cache. After one
-visit, the diagrams and the chapter then work offline.
+If the service worker DIR/sw.js exists, the command updates its list of files to cache. Visited
+pages then work offline, and a visit on a later day stores the other diagrams and the chapter.
 
 Examples:
   bivalent site dist

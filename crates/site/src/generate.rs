@@ -119,7 +119,7 @@ pub fn build_quick_posters(folder: &dyn Folder, language: Option<&'static Langua
     let builder = Builder { folder, images: Selection::Nothing, warn: &|_| {}, site };
     ENTRIES.iter().try_for_each(|entry| {
         let mut figure = main_run(entry, lessons::of(entry.id).first_example());
-        builder.write_page(&format!("{}/poster.svg", entry.id), images::poster(&mut figure, None))
+        builder.write_posters(entry, Some(&mut figure))
     })
 }
 
@@ -220,14 +220,23 @@ impl<'a> Builder<'a> {
         };
         let page = pages::diagram::render(&self.site, entry, &figure.text_alternative())?;
         self.write_page(&file("index.html"), page)?;
-        let poster = if has_run { images::poster(&mut figure, None) } else { images::cover(entry) };
-        self.write_page(&file("poster.svg"), poster)?;
+        self.write_posters(entry, has_run.then_some(&mut figure))?;
         self.write_page(&file("cover.svg"), images::cover(entry))?;
         if wants_all_images {
             let image = images::poster(&mut self.complete_run(entry, ""), None);
             self.write_page(&images::default_path(entry), image)?;
         }
         Ok(figure)
+    }
+
+    /// Writes a diagram's posters for wide and for narrow screens. Without a run, they show its title.
+    fn write_posters(&self, entry: &Entry, run: Option<&mut Figure>) -> Result<()> {
+        let (wide, narrow) = match run {
+            Some(figure) => (images::poster(figure, None), images::narrow_poster(figure)),
+            None => (images::cover(entry), images::cover(entry)),
+        };
+        self.write_page(&format!("{}/poster.svg", entry.id), wide)?;
+        self.write_page(&format!("{}/{}", entry.id, images::NARROW_POSTER), narrow)
     }
 
     /// Writes a diagram's page and the files next to it. If [`Options::images`] excludes the diagram,
@@ -355,6 +364,7 @@ impl<'a> Builder<'a> {
     fn write_other_pages(&self) -> Result<()> {
         let site = &self.site;
         self.write("index.html", pages::gallery::render(site)?)?;
+        self.write(pages::fallback::FILE, pages::fallback::render(site)?)?;
         if self.images != Selection::Nothing {
             let featured = pages::gallery::featured();
             let mut figure = self.example_run(featured, lessons::of(featured.id).first_example());

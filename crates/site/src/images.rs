@@ -14,6 +14,12 @@ use svg::Coloring;
 /// The width and height of a static image, in CSS pixels.
 pub const POSTER_SIZE: (u16, u16) = (816, 459);
 
+/// The size of a diagram's poster for phones, which is that of the live picture on a screen 390 px wide.
+pub const NARROW_POSTER_SIZE: (u16, u16) = (368, 330);
+
+/// The file name of that poster, in the diagram's folder.
+pub const NARROW_POSTER: &str = "poster-narrow.svg";
+
 /// The name of the folders that hold the images of examples, tour steps and incidents.
 pub const FOLDER: &str = "stills";
 
@@ -82,7 +88,16 @@ pub fn step_path(step: &TourStep) -> String {
 
 /// Draws one view of a run at its playhead. The default is the main picture.
 pub fn poster(figure: &mut Figure, view: Option<&str>) -> String {
-    let (width, height) = (POSTER_SIZE.0.into(), POSTER_SIZE.1.into());
+    draw(figure, view, POSTER_SIZE)
+}
+
+/// Draws the main picture of a run at its playhead, as a phone lays it out.
+pub fn narrow_poster(figure: &mut Figure) -> String {
+    draw(figure, None, NARROW_POSTER_SIZE)
+}
+
+fn draw(figure: &mut Figure, view: Option<&str>, (width, height): (u16, u16)) -> String {
+    let (width, height) = (width.into(), height.into());
     let main_view = Some(0);
     let view = figure.entry().view_index(view).unwrap_or(main_view);
     render_svg(figure, Frame { width, height, view, zoom: 1.0 }, Coloring::Auto)

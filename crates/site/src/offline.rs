@@ -1,15 +1,17 @@
 //! The service worker's lists of files to store for offline use, each with its digest.
 
 use crate::assets::{self, Assets};
-use crate::pages::manual;
+use crate::pages::{fallback, manual};
 use crate::{catalogue, images, modules};
 use anyhow::{Context, Result};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use content::languages::LANGUAGES;
+use flate2::{Compression, write::GzEncoder};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 use std::fs;
+use std::io::Write;
 use std::path::Path;
 
 /// The file name of the service worker.
@@ -30,10 +32,12 @@ type Files = BTreeMap<String, String>;
 /// The time at which the worker stores a file. `web/types/sw.d.ts` describes the lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stored {
+    /// On the first visit, so this list must stay small.
     AtInstallation,
-    AfterInstallation,
+    /// With the rest of the site, or on first use.
+    WithTheRest,
     OnDemand,
-    /// After a visit to a page in the language with this tag.
+    /// With the rest, if the reader has opened a page in the language with this tag.
     WithLanguage(&'static str),
 }
 
@@ -44,16 +48,20 @@ pub fn write_lists(dir: &Path, assets: &Assets) -> Result<()> {
     let Ok(script) = fs::read_to_string(&path) else { return Ok(()) };
     let [mut files, mut extras, mut on_demand]: [Files; 3] = Default::default();
     let mut translations: BTreeMap<&str, Files> = BTreeMap::new();
+    let mut sizes = BTreeMap::new();
     let editors: Vec<_> = editor_scripts(&assets.imports()?).map(|it| assets.path(it)).collect();
     for file in files_below(dir, "")? {
         if let Some(stored) = when_stored(&file, &assets.path("")) {
             let bytes = fs::read(dir.join(&file)).with_context(|| file.clone())?;
             // Browsers request a page by its folder.
             let address = file.strip_suffix("index.html").unwrap_or(&file).to_owned();
+            let stored = if editors.contains(&file) { Stored::OnDemand } else { stored };
+            if matches!(stored, Stored::WithTheRest | Stored::WithLanguage(_)) {
+                sizes.insert(address.clone(), download_size(&bytes)?);
+            }
             let list = match stored {
-                _ if editors.contains(&file) => &mut on_demand,
                 Stored::AtInstallation => &mut files,
-                Stored::AfterInstallation => &mut extras,
+                Stored::WithTheRest => &mut extras,
                 Stored::OnDemand => &mut on_demand,
                 Stored::WithLanguage(tag) => translations.entry(tag).or_default(),
             };
@@ -63,9 +71,10 @@ pub fn write_lists(dir: &Path, assets: &Assets) -> Result<()> {
     let [files, extras, on_demand] = [files, extras, on_demand].map(|list| serde_json::json!(list));
     let build = &assets.build;
     let translations = serde_json::json!(translations);
+    let sizes = serde_json::json!(sizes);
     let lists = format!(
         "BUILD=\"{build}\",FILES={files},EXTRAS={extras},ON_DEMAND={on_demand},\
-         TRANSLATIONS={translations}"
+         TRANSLATIONS={translations},SIZES={sizes}"
     );
     let version = &digest(lists.as_bytes())[..VERSION_LEN];
     let header = format!("{HEADER_PREFIX}\"{version}\",{lists};\n");
@@ -80,8 +89,8 @@ pub fn write_lists(dir: &Path, assets: &Assets) -> Result<()> {
 /// Returns the time at which a file is stored, or `None` if the site's own pages do not load it.
 /// `build_folder` is the path of this build's assets.
 ///
-/// One missing file fails the worker's installation, so only known files are listed. A book that
-/// bundles the site may leave out others, such as the README.
+/// One missing file fails the worker's installation or its download, so only known files are
+/// listed. A book that bundles the site may leave out others, such as the README.
 fn when_stored(file: &str, build_folder: &str) -> Option<Stored> {
     let asset = file.strip_prefix(build_folder);
     let translated = asset.unwrap_or(file).split_once('/').and_then(|(folder, path)| {
@@ -120,21 +129,27 @@ fn when_stored_in_english(file: &str, build_folder: &str) -> Option<Stored> {
     if let Some(asset) = file.strip_prefix(build_folder) {
         return match asset.strip_prefix(modules::FOLDER) {
             Some(name) if is_large_module(name) => Some(Stored::OnDemand),
-            Some(_) => Some(Stored::AfterInstallation),
+            Some(_) => Some(Stored::WithTheRest),
             None if asset.starts_with("standalone/") => Some(Stored::OnDemand),
-            None => (asset != assets::IMPORTS_FILE).then_some(Stored::AtInstallation),
+            // A visited page needs these for its menus and dialogs, which load on demand.
+            None if matches!(asset.rsplit_once('.'), Some((_, "js" | "css"))) => {
+                Some(Stored::AtInstallation)
+            }
+            None => (asset != assets::IMPORTS_FILE).then_some(Stored::WithTheRest),
         };
     }
     let parts: Vec<&str> = file.split('/').collect();
     let is_diagram = |folder: &str| ::catalogue::ENTRIES.iter().any(|entry| entry.id == folder);
     match parts[..] {
+        [manual::FOLDER, .., "index.html"] => Some(Stored::OnDemand),
         // Any asset that gets here belongs to another build.
         [assets::FOLDER | manual::FOLDER, ..] => None,
-        ["boot.js" | "icon.svg"] | ["histories", _] | [.., "index.html" | "poster.svg"] => {
-            Some(Stored::AtInstallation)
+        ["boot.js" | "icon.svg" | fallback::FILE] => Some(Stored::AtInstallation),
+        ["histories", _] | [.., "index.html" | "poster.svg" | images::NARROW_POSTER] => {
+            Some(Stored::WithTheRest)
         }
         // The images of the chapter, the tours and the incidents.
-        [folder, .., images::FOLDER, _] if !is_diagram(folder) => Some(Stored::AfterInstallation),
+        [folder, .., images::FOLDER, _] if !is_diagram(folder) => Some(Stored::WithTheRest),
         // A diagram's own images.
         [_, images::FOLDER, _] | [_, "cover.svg" | "default.svg"] => Some(Stored::OnDemand),
         _ => None,
@@ -161,6 +176,13 @@ fn files_below(dir: &Path, prefix: &str) -> Result<Vec<String>> {
     Ok(files)
 }
 
+/// Returns the number of bytes that a host with gzip's default level sends for a file.
+fn download_size(bytes: &[u8]) -> Result<usize> {
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
+    encoder.write_all(bytes)?;
+    Ok(encoder.finish()?.len())
+}
+
 /// Returns the SHA-256 digest in Base64, as subresource integrity requires.
 fn digest(bytes: &[u8]) -> String {
     STANDARD.encode(Sha256::digest(bytes))
@@ -181,11 +203,14 @@ mod tests {
     #[test]
     fn only_the_files_that_pages_load_are_stored() {
         let cases = [
-            ("incidents/kafka-2013/index.html", Some(Stored::AtInstallation)),
-            ("assets/new/databases.json", Some(Stored::AtInstallation)),
+            ("incidents/kafka-2013/index.html", Some(Stored::WithTheRest)),
+            ("assets/new/databases.json", Some(Stored::WithTheRest)),
+            ("cap/poster-narrow.svg", Some(Stored::WithTheRest)),
+            ("offline.html", Some(Stored::AtInstallation)),
+            ("zh-Hans/offline.html", Some(Stored::WithLanguage("zh-Hans"))),
             ("assets/new/page.js", Some(Stored::AtInstallation)),
-            ("assets/new/modules/all_bg.wasm", Some(Stored::AfterInstallation)),
-            ("read/stills/1.svg", Some(Stored::AfterInstallation)),
+            ("assets/new/modules/all_bg.wasm", Some(Stored::WithTheRest)),
+            ("read/stills/1.svg", Some(Stored::WithTheRest)),
             ("assets/new/modules/lab_bg.wasm", Some(Stored::OnDemand)),
             ("assets/new/modules/cap-scenario_bg.wasm", Some(Stored::OnDemand)),
             ("cap/stills/inversion.svg", Some(Stored::OnDemand)),
@@ -200,7 +225,7 @@ mod tests {
             ("assets/old/page.js", None),
             ("cap_bg.wasm", None),
             ("README.md", None),
-            ("docs/links/index.html", None),
+            ("docs/links/index.html", Some(Stored::OnDemand)),
             ("build.json", None),
         ];
         for (file, expected) in cases {

@@ -4,6 +4,7 @@ pub mod attempt;
 pub mod check;
 pub mod compare;
 pub mod diagram;
+pub mod fallback;
 pub mod gallery;
 pub mod incidents;
 pub mod manual;

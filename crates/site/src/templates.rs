@@ -1,6 +1,6 @@
 //! The embedded templates and the engine that renders them.
 
-use crate::images::POSTER_SIZE;
+use crate::images::{NARROW_POSTER, NARROW_POSTER_SIZE, POSTER_SIZE};
 use crate::social_card;
 use anyhow::{Context, Result};
 use minijinja::syntax::SyntaxConfig;
@@ -26,6 +26,8 @@ const SOURCES: &[(&str, &str)] = embed![
     "compare.html",
     "databases.html",
     "diagram.html",
+    "diagram_grid.html",
+    "fallback.html",
     "figure_page.html",
     "gallery.html",
     "incident.html",
@@ -35,6 +37,7 @@ const SOURCES: &[(&str, &str)] = embed![
     "manual_page.html",
     "not_found.html",
     "oembed_frame.html",
+    "poster.html",
     "read.html",
     "reference.html",
     "reference_macros.html",
@@ -66,6 +69,8 @@ impl Templates {
         engine.add_global("release", env!("CARGO_PKG_VERSION"));
         let size = |(width, height): (u16, u16)| context! { width, height };
         engine.add_global("poster_size", size(POSTER_SIZE));
+        engine.add_global("narrow_poster", NARROW_POSTER);
+        engine.add_global("narrow_poster_size", size(NARROW_POSTER_SIZE));
         engine.add_global("card_size", size(social_card::SIZE));
         for (name, source) in SOURCES {
             engine.add_template(name, source)?;
@@ -154,7 +159,7 @@ mod tests {
     #[test]
     fn no_text_of_a_translated_page_bypasses_the_catalogue() {
         const NAMES: [&str; 3] = ["Bivalent", "LearningResource", "WebSite"];
-        let layouts = ["base", "figure_page", "run_player", "text_page"];
+        let layouts = ["base", "fallback", "figure_page", "run_player", "text_page"];
         let pages =
             ["databases", "diagram", "gallery", "incident", "incidents", "read", "try", "write"];
         for name in layouts.into_iter().chain(pages).map(|name| format!("{name}.html")) {

@@ -1,7 +1,7 @@
 //! The site's Chinese pages: the language switch, the figures, the search and offline use.
 
 use crate::reader::Reader;
-use crate::static_host::{LIVE, StaticHost, wait_until_stored};
+use crate::static_host::{LIVE, StaticHost, store_whole_site, wait_for_download};
 use content::lessons;
 use suite::browser::{Browser, BrowserConfig, Screen, Theme};
 use suite::site;
@@ -95,15 +95,14 @@ fn the_chinese_search_finds_words_without_spaces_between_them() {
 fn only_a_visit_to_a_chinese_page_stores_the_chinese_pages() {
     let host = StaticHost::new("languages");
     let browser = host.open_with_service_worker("cap/");
-    wait_until_stored(&browser);
-    let count = "const cache = await caches.open((await caches.keys())[0]); \
+    store_whole_site(&browser);
+    let count = "const name = (await caches.keys()).find((it) => it.startsWith('bivalent-site')); \
+                 const cache = await caches.open(name); \
                  return (await cache.keys()).filter(({ url }) => url.includes('/zh-Hans/')).length";
     assert_eq!(browser.run_async(count, &[]), 0);
 
     browser.open(&format!("{}zh-Hans/cap/", host.url));
-    // The worker stores the files in the order of their paths.
-    let last = format!("return caches.match('{}zh-Hans/try/').then(Boolean)", host.url);
-    browser.wait_for("the Chinese pages to be stored", &last);
+    wait_for_download(&browser, "complete");
     host.disconnect();
     browser.open(&format!("{}zh-Hans/hol/", host.url));
     browser.wait_for("a figure", LIVE);

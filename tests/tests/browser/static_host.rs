@@ -1,5 +1,9 @@
 //! A static host with a copy of the site, which a test can change or upgrade.
 
+mod relay;
+
+pub use relay::Network;
+use relay::Relay;
 use std::fs;
 use std::path::{Path, PathBuf};
 use suite::browser::{Browser, Screen, Theme};
@@ -12,6 +16,9 @@ pub const LIVE: &str = "return document.querySelector('canvas')?.width > 0";
 /// The id of the build that [`StaticHost::publish_next_release`] makes.
 pub const NEXT_BUILD: &str = "next";
 
+/// The site's path on the host.
+const SITE_PATH: &str = "books/atlas/";
+
 /// The host. Its files are removed when it is dropped.
 pub struct StaticHost {
     /// The host's top folder. The site is two folders below it.
@@ -19,6 +26,7 @@ pub struct StaticHost {
     pub site: PathBuf,
     /// The site's address, with a final slash.
     pub url: String,
+    relay: Relay,
 }
 
 impl StaticHost {
@@ -46,15 +54,15 @@ impl StaticHost {
 
     fn empty(name: &str, serve: fn(&Path) -> Server) -> Self {
         let root = std::env::temp_dir().join(format!("bivalent-{name}-{}", std::process::id()));
-        let site = root.join("books/atlas");
+        let site = root.join(SITE_PATH.trim_end_matches('/'));
         fs::create_dir_all(&site).expect("a folder");
-        let server = serve(&root);
-        Self { root, site, url: server.url() + "books/atlas/" }
+        let relay = Relay::start(&serve(&root).url());
+        Self { root, site, url: relay.url.clone() + SITE_PATH, relay }
     }
 
     /// Copies the built site over the host's files.
     pub fn publish(&self) {
-        run(command("cp").arg("-R").arg(xtask::site::dist().join(".")).arg(&self.site))
+        run(command("cp").arg("-R").arg(suite::site::folder().join(".")).arg(&self.site))
             .expect("a copy");
     }
 
@@ -69,7 +77,19 @@ impl StaticHost {
 
     /// Makes every request fail.
     pub fn disconnect(&self) {
-        fs::remove_dir_all(&self.site).expect("the site");
+        self.set_network(Network::Down);
+    }
+
+    pub fn set_network(&self, network: Network) {
+        self.relay.traffic().network = network;
+    }
+
+    /// Returns the site's files that the host has sent, once for each request.
+    pub fn sent_files(&self) -> Vec<PathBuf> {
+        let paths = self.relay.traffic().paths.clone();
+        let files = paths.iter().map(|path| self.root.join(path.trim_start_matches('/')));
+        let files = files.map(|file| if file.is_dir() { file.join("index.html") } else { file });
+        files.filter(|file| file.is_file()).collect()
     }
 
     pub fn assets_path(&self) -> String {
@@ -107,14 +127,20 @@ fn serve_without_cache_headers(root: &Path) -> Server {
     Server::start_without_cache_control(root).expect("a free port")
 }
 
-/// Waits until the service worker has also stored the files that it downloads after its
-/// installation.
-pub fn wait_until_stored(browser: &Browser) {
-    let script = "return (async () => {
-        const { scope, active } = await navigator.serviceWorker.ready;
-        window.extras ??= JSON.parse(/EXTRAS=(.*),ON_DEMAND/.exec(await (await fetch(active.scriptURL)).text())[1]);
-        return caches.match(scope + Object.keys(extras).at(-1)).then(Boolean) })()";
-    browser.wait_for("the whole site to be stored", script);
+/// Waits until the footer shows this state of the site's download, and returns the entry's text. The
+/// footer shows a state only after the open page has been stored.
+pub fn wait_for_download(browser: &Browser, state: &str) -> String {
+    let script =
+        format!("return document.querySelector('.offline[data-state={state}]')?.innerText");
+    let text = browser.wait_with_context("footer", &format!("a download that is {state}"), &script);
+    text.as_str().expect("a text").to_owned()
+}
+
+/// Has the footer's entry store the rest of the site.
+pub fn store_whole_site(browser: &Browser) {
+    wait_for_download(browser, "idle");
+    browser.press_named("Save the site for offline use");
+    wait_for_download(browser, "complete");
 }
 
 /// Replaces a text in the pages, scripts and data files below a folder.

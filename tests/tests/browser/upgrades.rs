@@ -2,7 +2,7 @@
 //! the files of two releases, and a link with a newer key must reach the newer release.
 
 use crate::reader::strings;
-use crate::static_host::{LIVE, NEXT_BUILD, StaticHost};
+use crate::static_host::{LIVE, NEXT_BUILD, StaticHost, store_whole_site, wait_for_download};
 use std::fs;
 use suite::browser::{Browser, Screen, Theme};
 use xtask::tools::{command, run};
@@ -73,6 +73,43 @@ fn a_reader_of_0_2_0_with_a_warm_cache_and_a_service_worker_gets_the_new_release
     let old_caches =
         "return caches.keys().then((all) => !all.some((it) => it.startsWith('bivalent ')))";
     browser.wait_for("the old cache to be deleted", old_caches);
+    // The old worker stored the whole site, so the new one does too.
+    wait_for_download(&browser, "complete");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_browser_that_has_the_whole_site_keeps_it_up_to_date() {
+    let host = StaticHost::without_cache_headers("up-to-date");
+    let browser = host.open_with_service_worker("tours/");
+    store_whole_site(&browser);
+    host.publish_next_release();
+    browser.open(&format!("{}incidents/", host.url));
+    let last_page = format!(
+        "return caches.keys().then((all) => all.filter((it) => it.startsWith('bivalent-site'))) \
+           .then((all) => all[1] && caches.match('{}write/', {{ cacheName: all[1] }})).then(Boolean)",
+        host.url
+    );
+    browser.wait_for("the new release's last page", &last_page);
+    wait_for_download(&browser, "complete");
+    host.disconnect();
+    browser.open(&format!("{}{NEW_LINK}", host.url));
+    wait_for_new_link(&browser, &host);
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_page_visited_before_a_new_release_still_opens_offline() {
+    let host = StaticHost::without_cache_headers("visited");
+    let browser = host.open_with_service_worker("hol/");
+    wait_for_download(&browser, "idle");
+    let assets = host.assets_path();
+    host.publish_next_release();
+    assert_eq!(browser.run_async(UPDATE, &[]), true, "the new release is not installed");
+    host.disconnect();
+    browser.open(&format!("{}hol/?seed=3", host.url));
+    browser.wait_for("a figure", LIVE);
+    assert_loads_only(&browser, &assets);
 }
 
 #[test]
@@ -165,14 +202,14 @@ fn a_pinned_page_does_not_reload_when_its_own_worker_takes_over() {
     let host = StaticHost::without_cache_headers("pinned");
     fs::create_dir(host.site.join("v")).expect("a folder");
     let pinned = host.site.join("v/1.0.0");
-    run(command("cp").arg("-R").arg(xtask::site::dist()).arg(pinned)).expect("a copy");
+    run(command("cp").arg("-R").arg(suite::site::folder()).arg(pinned)).expect("a copy");
     let browser = host.open_with_service_worker("");
     browser.open(&format!("{}v/1.0.0/cap/", host.url));
     browser.wait_for("a figure", LIVE);
-    // The worker stores the module `all` only after the page has learned of the takeover.
-    let module = format!("{}v/1.0.0/{}modules/all.js", host.url, host.assets_path());
-    browser
-        .wait_for("the pinned worker", &format!("return caches.match({module:?}).then(Boolean)"));
+    // The footer offers the download only after the page has learned of the takeover.
+    wait_for_download(&browser, "idle");
+    let worker = browser.run("return navigator.serviceWorker.controller.scriptURL", &[]);
+    assert_eq!(worker, format!("{}v/1.0.0/sw.js", host.url));
     let navigation_type = "return performance.getEntriesByType('navigation')[0].type";
     assert_eq!(browser.run(navigation_type, &[]), "navigate");
 }

@@ -2,6 +2,7 @@
 
 import { showsText } from "./scenario-text.js";
 import { build, importAsset, site } from "../site/addresses.js";
+import { reportMissingModule } from "../site/missing.js";
 import { checkRelease } from "../site/release.js";
 import { byPointer } from "../i18n.js";
 
@@ -109,9 +110,15 @@ function once(key, work) {
  */
 export const module = (name) =>
   once(name, async () => {
-    const exports = await importAsset(`modules/${name}.js`);
+    /** @param {Error} error @returns {never} */
+    const fail = (error) => {
+      // Pages work without `lab`, whose features report their own failure.
+      if (name !== "lab") reportMissingModule();
+      throw error;
+    };
+    const exports = await importAsset(`modules/${name}.js`).catch(fail);
     // In a draft, several names share one module.
-    await once(exports.default, exports.default);
+    await once(exports.default, exports.default).catch(fail);
     // Only the modules with diagrams have hints.
     exports.set_touch?.(byPointer(false, true));
     return exports;

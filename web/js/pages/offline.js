@@ -1,9 +1,9 @@
-// Has the service worker registered, which stores the site for offline use. Every page loads this script.
+// Has the service worker registered, which stores pages for offline use. Every page loads this script.
 
 /** The time between two checks whether the page's figure has loaded, in milliseconds. */
 const POLL_INTERVAL = 250;
 
-// An embedded figure must not download the whole site.
+// An embedded figure must not store anything.
 if (!new URLSearchParams(location.search).has("embed")) {
   if (document.readyState === "complete") registerWhenLive();
   else addEventListener("load", registerWhenLive);

@@ -28,7 +28,7 @@ const part = (id) => document.getElementById(id);
 /** @type {any} */
 const main = document.querySelector("main");
 const live = part("figure");
-const poster = live.querySelector("img");
+const poster = live.querySelector("picture");
 
 if (page) {
   const repairAddress = () => replaceAddress(location.pathname + restored(location));

@@ -1,25 +1,35 @@
 // Registers the service worker, and tells it which files the page has loaded.
 
-import { site, trusted } from "../site/basics.js";
+import { offerDownload } from "./download.js";
+import { pageLanguage, site, trusted } from "../site/basics.js";
 
 export async function register() {
   const { serviceWorker } = navigator;
-  await serviceWorker.register(trusted.createScriptURL(new URL("sw.js", site)));
-  /** @param {ServiceWorker | null} worker */
-  const requestDownloads = (worker) =>
-    worker?.postMessage({ loaded: [...performance.getEntriesByType("resource").map(({ name }) => name), ...loadedByWorkers(performance)] });
-  serviceWorker.addEventListener("controllerchange", () => requestDownloads(serviceWorker.controller));
-  const registration = await serviceWorker.ready;
-  requestDownloads(registration.active);
-  // A Web Worker that started before the service worker took control may finish a download later.
-  new PerformanceObserver((list) => registration.active?.postMessage({ used: loadedByWorkers(list) })).observe({ type: "mark" });
+  const [registration] = await Promise.all([serviceWorker.register(trusted.createScriptURL(new URL("sw.js", site))), pageLanguage()]);
+  /** @param {object} message */
+  const send = (message) => registration.active?.postMessage(message);
+  const showStatus = offerDownload((download) => send({ download }));
+  serviceWorker.addEventListener("message", ({ data }) => data?.download && showStatus(data.download));
+  // The browser's own list has a limited length.
+  const loaded = new Set(loadedFiles(performance));
+  // A download that began before the worker took control may end later.
+  const observer = new PerformanceObserver((list) => {
+    const used = loadedFiles(list).filter((address) => !loaded.has(address));
+    for (const address of used) loaded.add(address);
+    if (used.length) send({ used });
+  });
+  observer.observe({ entryTypes: ["resource", "mark"] });
+  const reportVisit = () => send({ loaded: [...loaded] });
+  serviceWorker.addEventListener("controllerchange", reportVisit);
+  reportVisit();
 }
 
 /**
- * Returns the addresses of the files that the page's Web Workers have loaded. `Job` records them in marks.
+ * Returns the addresses of the files that the page and its Web Workers have loaded. `Job` records the workers' files in marks.
  * @param {Performance | PerformanceObserverEntryList} timeline
  * @returns {string[]}
  */
-function loadedByWorkers(timeline) {
-  return /** @type {PerformanceMark[]} */ (timeline.getEntriesByName("bivalent:loaded")).flatMap(({ detail }) => detail);
+function loadedFiles(timeline) {
+  const marks = /** @type {PerformanceMark[]} */ (timeline.getEntriesByName("bivalent:loaded"));
+  return [...timeline.getEntriesByType("resource").map(({ name }) => name), ...marks.flatMap(({ detail }) => detail)];
 }

@@ -7,12 +7,20 @@
 import { closeMenuAfterUse, keepPlaceAcrossLanguages } from "./header.js";
 import { replaceAddress } from "./history.js";
 import { loadImagesForPrint, offerDarkImages } from "./images.js";
+import { MODULE_MISSING } from "./missing.js";
 import { isOutdated } from "./release.js";
 import { isSupportedBrowser, supportedBrowsers } from "./support.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 const script = /** @type {HTMLScriptElement} */ (document.currentScript);
 const isFile = location.protocol === "file:";
+
+/** The time after which a host that does not answer counts as unreachable, in milliseconds. */
+const HOST_TIMEOUT = 5000;
+
+/** The page's message about its scripts. */
+const failure = document.createElement("p");
+failure.className = "failed";
 
 const openedAsFile = () =>
   tr(
@@ -27,6 +35,7 @@ loadImagesForPrint();
 offerDarkImages(document);
 if (isSupportedBrowser()) {
   addEventListener("error", reportFailure, true);
+  addEventListener(MODULE_MISSING, async () => (await isDisconnected()) && askForConnection());
   closeMenuAfterUse();
   keepPlaceAcrossLanguages();
   // The page's poster shows the diagram's own example, which a story's reader has not asked for.
@@ -54,33 +63,61 @@ async function reloadIfOutdated() {
 }
 
 /**
- * Explains why no figure appears, and has the service worker discard damaged files.
+ * Explains why the page does not start, and has the service worker discard damaged files.
  * @param {Event} event
  */
-function reportFailure({ target }) {
-  if (target !== window && !(target instanceof HTMLScriptElement)) return;
+async function reportFailure({ target }) {
+  // A host or an extension may add scripts of its own.
+  const isScriptMissing = target instanceof HTMLScriptElement && target.src.includes(`/${script.dataset.build}/`);
+  if (target !== window && !isScriptMissing) return;
   try {
     navigator.serviceWorker?.controller?.postMessage("check");
   } catch {
     // A sandboxed frame has no service worker.
   }
+  if (isScriptMissing && (await isDisconnected())) {
+    document.documentElement.classList.add("script-missing");
+    return askForConnection();
+  }
+  const format = isFile ? openedAsFile : () => tr("The scripts of this page could not be loaded. Try reloading the page.");
   whenParsed(() => {
     const status = document.querySelector(".loading p");
-    if (status) showText(status, isFile ? openedAsFile : () => tr("The scripts of this page could not be loaded. Try reloading the page."));
+    if (status) showText(status, format);
+    // Any other error may come from a page that works.
+    else if (isScriptMissing) showFailure(format);
   });
 }
 
+/** Returns true if the host does not answer. `navigator.onLine` misses a network that leads nowhere. */
+async function isDisconnected() {
+  if (isFile) return false;
+  const request = fetch(new URL("build.json", script.src), {
+    mode: "no-cors",
+    cache: "no-store",
+    signal: AbortSignal.timeout(HOST_TIMEOUT),
+  });
+  return !(await request.catch(() => null));
+}
+
+/** Shows the message that every page holds, because its translation could not be downloaded now. */
+function askForConnection() {
+  whenParsed(() => document.querySelector(".disconnected")?.removeAttribute("hidden"));
+}
+
 function explainOldBrowser() {
-  const message = document.createElement("p");
-  message.className = "failed";
-  showText(message, () =>
+  showFailure(() =>
     tr("This browser is too old for the interactive figures, so the page shows static pictures. The figures need {browsers}.", {
       browsers: supportedBrowsers(),
     }),
   );
+}
+
+/** @param {() => string} format */
+function showFailure(format) {
+  showText(failure, format);
   const status = document.querySelector(".loading p");
-  if (status) status.replaceWith(message);
-  else document.querySelector("main")?.prepend(message);
+  if (status) status.replaceWith(failure);
+  else document.querySelector("main")?.prepend(failure);
 }
 
 /**

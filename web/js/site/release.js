@@ -51,5 +51,6 @@ export const updatedReason = () => tr("its site has been updated, so please relo
  * @returns {never}
  */
 export function askToReload(error) {
+  if (navigator.onLine === false) throw new Error(tr("it needs a connection the first time"), { cause: error });
   throw new Error(tr("a download failed ({reason}), so please reload this page", { reason: error.message }), { cause: error });
 }

@@ -6,6 +6,7 @@
 import { jobModule } from "./job-module.js";
 import { trusted } from "../figure/shell.js";
 import { asset, isStandalone } from "../site/addresses.js";
+import { reportMissingModule } from "../site/missing.js";
 import { currentLanguage, selectLanguage, tr } from "../i18n.js";
 
 /** A worker may start from its page's own site alone: elsewhere a script of that page's loads ours. */
@@ -146,11 +147,12 @@ export class Job {
     });
   }
 
-  /** @param {{ number: number, answer?: any, error?: string, field?: string, loaded?: string[] }} message */
-  answered({ number, answer, error, field, loaded }) {
+  /** @param {{ number: number, answer?: any, error?: string, field?: string, loaded?: string[], isModuleMissing?: boolean }} message */
+  answered({ number, answer, error, field, loaded, isModuleMissing }) {
     this.#canFallBack = false;
     // pages/registration.js reads this mark, even if it starts later.
     if (loaded) return void performance.mark("bivalent:loaded", { detail: loaded });
+    if (isModuleMissing) return void reportMissingModule();
     selectLanguage(this.#language);
     const { resolve, reject } = this.waiting.get(number) ?? NOBODY;
     this.waiting.delete(number);

@@ -1,21 +1,20 @@
-// The service worker, which stores the site so that its pages open offline.
+// The service worker, which stores the pages that a reader visits, so that they open offline. sw-download.js stores the others.
 //
 // A page comes from the host whenever the host answers, so a link always opens in the newest release.
 // The page names its other files by their build, and those come from the cache. A new worker can
 // therefore take over at once, and never needs to reload a page.
-//
-// `bivalent site` writes the lists of files before this script. web/types/sw.d.ts describes them.
 
+import { CACHE, cached, discardDamagedFiles, fetchListed, isListed, listedName, olderCaches, put, SCOPE, store } from "./sw-cache.js";
+import { continueDownload, recordChoice, recordFirstVisit, recordVisit } from "./sw-download.js";
 import { legacyCaches, reopenLegacyPage, restoredAddress } from "./sw-legacy.js";
 
-const SCOPE = registration.scope;
-const PREFIX = `bivalent-site ${SCOPE} `;
-const CACHE = PREFIX + VERSION;
-/** @type {Record<string, string>} */
-const DIGESTS = Object.assign({}, FILES, EXTRAS, ON_DEMAND, ...Object.values(TRANSLATIONS));
+/** @import { DownloadRequest } from "../../types/download.d.ts" */
 
 /** The time for which a stored file waits for the host's answer, in milliseconds. */
 const HOST_TIMEOUT = 3000;
+
+/** The page that appears offline in place of a page that is not stored. Each language has one. */
+const FALLBACK_PAGE = "offline.html";
 
 addEventListener("install", (event) => event.waitUntil(install()));
 addEventListener("activate", (event) => event.waitUntil(activate()));
@@ -24,29 +23,29 @@ addEventListener("fetch", (event) => {
   if (response) event.respondWith(response);
 });
 addEventListener("message", (event) => {
+  const page = /** @type {Client} */ (event.source);
   if (event.data === "check") event.waitUntil(discardDamagedFiles());
-  else if (event.data?.loaded) event.waitUntil(storeExtras(event.data.loaded, /** @type {Client} */ (event.source).url));
+  else if (event.data?.loaded) event.waitUntil(storeVisit(page.url, event.data.loaded).then(() => answer(page, "status")));
   else if (event.data?.used) event.waitUntil(storeUsed(event.data.used));
+  else if (event.data?.download) event.waitUntil(answer(page, event.data.download));
 });
 
 /** Stores all of FILES, or fails if one is missing or differs from its digest. */
 async function install() {
-  const requests = Object.keys(FILES).map((file) => new Request(SCOPE + file, { cache: "no-cache", integrity: integrityOf(file) }));
   const existed = await caches.has(CACHE);
-  try {
-    await (await caches.open(CACHE)).addAll(requests);
-  } catch (error) {
-    if (!existed) await caches.delete(CACHE);
-    throw error;
-  }
+  const results = await Promise.allSettled(Object.keys(FILES).map((file) => store(file)));
+  const failure = results.find((result) => result.status === "rejected");
+  if (failure && !existed) await caches.delete(CACHE);
+  if (failure) throw failure.reason;
+  await recordFirstVisit([...(await olderCaches()), ...(await legacyCaches())].length > 0);
   await skipWaiting();
 }
 
 /** Deletes the older caches. The previous one stays, because an open page may still load its files. */
 async function activate() {
   await reopenLegacyPage();
-  const older = (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== CACHE);
-  await Promise.all([...older.slice(0, -1), ...(await legacyCaches())].map((name) => caches.delete(name)));
+  const [older, legacy] = await Promise.all([olderCaches(), legacyCaches()]);
+  await Promise.all([...older.slice(0, -1), ...legacy].map((name) => caches.delete(name)));
   await clients.claim();
 }
 
@@ -56,17 +55,22 @@ async function activate() {
  * @returns {Response | Promise<Response> | null}
  */
 function respond(request) {
-  const { origin, pathname, search, searchParams } = new URL(request.url);
+  const { origin, pathname, search } = new URL(request.url);
   const address = origin + pathname;
   if (!address.startsWith(SCOPE)) return null;
   const restored = restoredAddress(request);
   if (restored) return Response.redirect(restored);
   const file = listedName(address);
-  const isAsset = file.startsWith("assets/");
-  if (Object.hasOwn(DIGESTS, file)) return isAsset || searchParams.get("build") === BUILD ? stored(file) : newest(request, file);
-  if (Object.hasOwn(DIGESTS, `${file}/`)) return withSlash(request, `${address}/${search}`);
-  return isAsset ? caches.match(address).then((response) => response ?? fetch(request)) : null;
+  if (isListed(file)) return namesThisBuild(request.url) ? fromCache(request, file) : newest(request, file);
+  if (isListed(`${file}/`)) return withSlash(request, `${address}/${search}`);
+  return file.startsWith("assets/") ? caches.match(address).then((response) => response ?? fetch(request)) : null;
 }
+
+/**
+ * Returns true if an address belongs to this build, so that its file can never change.
+ * @param {string} address
+ */
+const namesThisBuild = (address) => address.startsWith(`${SCOPE}assets/${BUILD}/`) || new URL(address).searchParams.get("build") === BUILD;
 
 /**
  * Redirects to a page's address with the final slash, which its relative addresses need. If the host removes that slash,
@@ -77,14 +81,6 @@ function respond(request) {
 async function withSlash(request, address) {
   const answer = await fetch(address, { method: "HEAD", redirect: "manual", signal: AbortSignal.timeout(HOST_TIMEOUT) }).catch(() => null);
   return answer?.type === "opaqueredirect" ? fetch(request) : Response.redirect(address);
-}
-
-/**
- * Returns the name of a file in the lists, which name a page by its folder.
- * @param {string} address an address within the site, without a query or a fragment
- */
-function listedName(address) {
-  return address.slice(SCOPE.length).replace(/(^|\/)index\.html$/, "$1");
 }
 
 /**
@@ -100,37 +96,59 @@ async function newest(request, file) {
   });
   const response = await Promise.race([fetched.catch(() => null), timeout]);
   if (response?.ok || response?.type === "opaqueredirect") return response;
-  return (await caches.match(SCOPE + file, { cacheName: CACHE })) ?? fetched;
+  // The previous release's cache has the pages that this release has not stored yet.
+  const copy = (await cached(file)) ?? (await caches.match(SCOPE + file));
+  return copy ?? (request.mode === "navigate" ? fetched.catch(() => fallbackPage(file)) : fetched);
 }
 
 /**
- * Returns a listed file from the cache. It downloads and stores a file that is not there yet.
+ * Returns the page that asks for a connection, in the language of the missing page if that version is stored.
+ * @param {string} file the missing page
+ */
+async function fallbackPage(file) {
+  const language = languageOf(file);
+  const folder = language && (await cached(`${language}/${FALLBACK_PAGE}`)) ? `${language}/` : "";
+  const page = await cached(folder + FALLBACK_PAGE);
+  if (!page) return Response.error();
+  // The page's relative addresses start at its own folder.
+  const base = `<base href="${(SCOPE + folder).replaceAll("&", "&amp;")}">`;
+  const html = (await page.text()).replace("<head>", (head) => head + base);
+  return new Response(html, { status: 503, headers: { "Content-Type": "text/html; charset=utf-8" } });
+}
+
+/**
+ * Returns the tag of a page's language, unless it is English.
  * @param {string} file
  */
-async function stored(file) {
-  const cache = await caches.open(CACHE);
-  const cached = await cache.match(SCOPE + file);
-  if (cached) return cached;
-  /** @param {RequestCache} mode */
-  const download = (mode) => fetch(SCOPE + file, { cache: mode, integrity: integrityOf(file) });
-  const response = await download("default").catch(() => download("reload"));
-  // A full disk must not stop the page.
-  await cache.put(SCOPE + file, response.clone()).catch(() => {});
+const languageOf = (file) => Object.keys(TRANSLATIONS).find((tag) => file.startsWith(`${tag}/`));
+
+/**
+ * Returns a listed file from the cache. It downloads and stores a file that is not there yet.
+ * @param {Request} request
+ * @param {string} file
+ */
+async function fromCache(request, file) {
+  const copy = await cached(file);
+  if (copy) return copy;
+  const response = await fetchListed(file, { address: request.url }).catch(() => null);
+  // Neither a host that alters the file nor a full disk must stop the page.
+  if (!response) return fetch(request);
+  await put(file, response.clone()).catch(() => {});
   return response;
 }
 
 /**
- * Stores the open page and the files that it has loaded. Unless the reader saves data, it then stores the other files in
- * the page's language, and EXTRAS.
- * @param {string[]} loaded the addresses of the page's files
+ * Stores an open page and the files that it has loaded.
  * @param {string} address the address of the page
+ * @param {string[]} loaded the addresses of the page's files
  */
-async function storeExtras(loaded, address) {
-  const page = listedName(address.split(/[?#]/)[0]);
-  await storeUsed([SCOPE + page, ...loaded]);
-  const { connection } = /** @type {{ connection?: { saveData: boolean } }} */ (navigator);
-  if (connection?.saveData) return;
-  for (const file of Object.keys({ ...TRANSLATIONS[page.split("/")[0]], ...EXTRAS })) await stored(file).catch(() => {});
+async function storeVisit(address, loaded) {
+  const page = listedName(address);
+  const language = languageOf(page);
+  await recordVisit(language);
+  // A page of another release has not loaded the files that this release's page needs.
+  if (!loaded.some(namesThisBuild)) return;
+  await storeUsed([...loaded, SCOPE + page, ...(language ? [`${SCOPE}${language}/${FALLBACK_PAGE}`] : [])]);
 }
 
 /**
@@ -138,30 +156,18 @@ async function storeExtras(loaded, address) {
  * @param {string[]} addresses
  */
 async function storeUsed(addresses) {
-  for (const file of Object.keys(DIGESTS)) if (addresses.includes(SCOPE + file)) await stored(file).catch(() => {});
-}
-
-/** Deletes each stored file that differs from its digest, so that the next request downloads it again. */
-async function discardDamagedFiles() {
-  const cache = await caches.open(CACHE);
-  /** @param {[string, string]} entry */
-  const check = async ([file, digest]) => {
-    const response = await cache.match(SCOPE + file);
-    if (response && (await digestOf(response)) !== digest) await cache.delete(SCOPE + file);
-  };
-  await Promise.all(Object.entries(DIGESTS).map(check));
-}
-
-/** @param {string} file */
-function integrityOf(file) {
-  return `sha256-${DIGESTS[file]}`;
+  for (const address of new Set(addresses)) {
+    const file = listedName(address);
+    if (address.startsWith(SCOPE) && isListed(file)) await store(file, { address }).catch(() => {});
+  }
 }
 
 /**
- * Returns the SHA-256 digest of a response's body, in Base64.
- * @param {Response} response
+ * Carries out a request of a page's footer, and reports the state of the download to that page.
+ * @param {Client} page
+ * @param {DownloadRequest} request
  */
-async function digestOf(response) {
-  const bytes = await crypto.subtle.digest("SHA-256", await response.arrayBuffer());
-  return btoa(String.fromCharCode(...new Uint8Array(bytes)));
+async function answer(page, request) {
+  if (request !== "status") await recordChoice(request === "start");
+  await continueDownload((download) => page.postMessage({ download }));
 }

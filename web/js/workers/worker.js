@@ -1,6 +1,7 @@
 // A worker: one object of a module, whose methods are called by message, in order.
 
 import { jobModule } from "./job-module.js";
+import { MODULE_MISSING } from "../site/missing.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 /** @type {any} */
@@ -16,6 +17,7 @@ function missing(error) {
 
 // The page cannot see a worker's downloads, but needs them for offline use.
 new PerformanceObserver((list) => postMessage({ loaded: list.getEntries().map(({ name }) => name) })).observe({ type: "resource" });
+addEventListener(MODULE_MISSING, () => postMessage({ isModuleMissing: true }));
 
 addEventListener("message", async ({ data: { number, from, language, kind, method, args } }) => {
   try {

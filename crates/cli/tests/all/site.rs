@@ -56,7 +56,7 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
         assert!(texts["errata"][0]["said"].is_string(), "{texts}");
         let preload = format!("href=\"../assets/b1/modules/{id}_bg.wasm\"");
         assert!(head.contains(&preload), "the module is not preloaded: {head}");
-        for text in [entry.purpose, &lessons::of(entry.id).prompt, "./poster.svg", "<caption>"] {
+        for text in [entry.purpose, &lessons::of(entry.id).prompt, "/poster.svg", "<caption>"] {
             assert!(page.contains(text), "{text} is not in {page}");
         }
         // The policy forbids inline scripts and styles. Their files are one folder up.
@@ -68,7 +68,8 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
         assert!(poster.contains("<desc>"), "{poster}");
         assert!(worker.contains(&format!("\"{id}/poster.svg\"")), "not cached: {worker}");
     }
-    assert!(!worker.contains("\"docs/"), "the manual is not cached: {worker}");
+    let (in_advance, _) = worker.split_once(",ON_DEMAND=").expect("the lists");
+    assert!(!in_advance.contains("\"docs/"), "the manual is stored in advance: {worker}");
     // The gallery has a social card, and shows each diagram once.
     let gallery = fs::read_to_string(dir.join("index.html")).expect("the gallery");
     assert_eq!(value_after(&gallery, "property=\"og:title\""), "Bivalent");

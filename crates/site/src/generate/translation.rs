@@ -50,6 +50,7 @@ impl Builder<'_> {
         self.write_example_images()?;
         self.write_incidents()?;
         self.write_page("index.html", pages::gallery::render(site)?)?;
+        self.write_page(pages::fallback::FILE, pages::fallback::render(site)?)?;
         self.write_page(&pages::attempt::PAGE.file(), pages::attempt::render(site)?)?;
         self.write_page(&pages::write::PAGE.file(), pages::write::render(site)?)?;
         self.write_databases()?;
