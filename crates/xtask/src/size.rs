@@ -9,6 +9,7 @@ mod requested;
 use anyhow::{Context, Result, ensure};
 use flate2::{Compression, write::GzEncoder};
 use record::{Record, Size};
+use requested::Window;
 use std::collections::BTreeSet;
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -18,13 +19,16 @@ use xtask::site;
 /// The maximum size of a page, in bytes, unless it has [its own](OWN_LIMITS).
 const LIMIT: usize = 750_000;
 
-/// The pages with another limit. A browser test limits the chapter.
-const OWN_LIMITS: [(&str, Option<usize>); 5] = [
-    ("databases/", Some(1_200_000)),
-    ("write/", Some(1_200_000)),
-    ("try/", Some(1_200_000)),
-    ("compare/", Some(1_200_000)),
-    ("read/", None),
+/// The chapter. Its first figure is below the first screen, so its size depends on the window.
+const CHAPTER: &str = "read/";
+
+/// The pages with another limit. A browser test also limits the whole chapter.
+const OWN_LIMITS: [(&str, usize); 5] = [
+    ("databases/", 1_200_000),
+    ("write/", 1_200_000),
+    ("try/", 1_200_000),
+    ("compare/", 1_200_000),
+    (CHAPTER, 900_000),
 ];
 
 /// The share by which a translated page may exceed the English page's limit, in per cent.
@@ -34,7 +38,7 @@ const TRANSLATION_ALLOWANCE: usize = 10;
 const FRONT_PAGE: &str = "./";
 
 /// A page of the site.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct Page {
     /// The page's address, such as `zh-Hans/cap/`.
     address: String,
@@ -43,12 +47,12 @@ struct Page {
 }
 
 impl Page {
-    /// Returns the most bytes that the page may request, if this check limits them.
-    fn limit(&self) -> Option<usize> {
+    /// Returns the most bytes that the page may request.
+    fn limit(&self) -> usize {
         let own = OWN_LIMITS.iter().find(|it| it.0 == self.english);
-        let limit = own.map_or(Some(LIMIT), |it| it.1)?;
+        let limit = own.map_or(LIMIT, |it| it.1);
         let allowance = if self.address == self.english { 0 } else { TRANSLATION_ALLOWANCE };
-        Some(limit * (100 + allowance) / 100)
+        limit * (100 + allowance) / 100
     }
 }
 
@@ -68,14 +72,17 @@ pub(crate) fn check(site: &Path) -> Result<()> {
     let is_production = site::has_module(&site.join(site::assets_path(site)?), "all");
     ensure!(is_production, "{} holds a draft; run `cargo xtask build`", site.display());
     let file = xtask::root().join(record::FILE);
-    let downloads = measure(site, pages)?;
+    let chapters = pages.iter().filter(|page| page.english == CHAPTER).cloned().collect();
+    let downloads = measure(site, pages, requested::DESKTOP)?;
+    // The record has only the desktop's sizes.
+    let on_phone = measure(site, chapters, requested::PHONE)?;
     let measured: Record =
         downloads.iter().map(|it| (it.page.address.clone(), it.portable)).collect();
     if env::var_os("UPDATE").is_some() {
         fs::write(&file, record::format(&measured)).with_context(|| file.display().to_string())?;
     }
     let recorded = record::parse(&fs::read_to_string(&file).unwrap_or_default());
-    let mut failures: Vec<_> = downloads.iter().filter_map(broken_limit).collect();
+    let mut failures: Vec<_> = downloads.iter().chain(&on_phone).filter_map(broken_limit).collect();
     failures.extend(record::compare(&recorded, &measured).err().map(|error| error.to_string()));
     ensure!(failures.is_empty(), "{}", failures.join("\n"));
     Ok(())
@@ -114,9 +121,9 @@ fn is_language(site: &Path, address: &str) -> Result<bool> {
 }
 
 /// Measures the pages, and prints a row for each.
-fn measure(site: &Path, pages: BTreeSet<Page>) -> Result<Vec<Download>> {
-    let browser = requested::Browser::start()?;
-    println!("{:>9}  page, and its largest file", "requested");
+fn measure(site: &Path, pages: BTreeSet<Page>, window: Window) -> Result<Vec<Download>> {
+    let browser = requested::Browser::start(window)?;
+    println!("{:>9}  page at {} px, and its largest file", "requested", window.width);
     let measure_page = |page: Page| {
         let address = &page.address;
         let files =
@@ -136,7 +143,7 @@ fn measure(site: &Path, pages: BTreeSet<Page>) -> Result<Vec<Download>> {
 /// Describes the page's hard limit if the page exceeds it. The record has no effect on this limit.
 fn broken_limit(download: &Download) -> Option<String> {
     let Download { page, requested, .. } = download;
-    let (address, limit) = (&page.address, page.limit()?);
+    let (address, limit) = (&page.address, page.limit());
     (*requested > limit)
         .then(|| format!("{address} requests {requested} bytes, over its hard limit of {limit}"))
 }
@@ -177,16 +184,16 @@ mod tests {
         let pages = sample_pages();
         let limits: Vec<_> = pages.iter().map(|it| (it.address.as_str(), it.limit())).collect();
         let expected = [
-            ("./", Some(750_000)),
-            ("cap/", Some(750_000)),
-            ("compare/", Some(1_200_000)),
-            ("databases/", Some(1_200_000)),
-            ("docs/", Some(750_000)),
-            ("try/", Some(1_200_000)),
-            ("zh-Hans/", Some(825_000)),
-            ("zh-Hans/cap/", Some(825_000)),
-            ("zh-Hans/read/", None),
-            ("zh-Hans/try/", Some(1_320_000)),
+            ("./", 750_000),
+            ("cap/", 750_000),
+            ("compare/", 1_200_000),
+            ("databases/", 1_200_000),
+            ("docs/", 750_000),
+            ("try/", 1_200_000),
+            ("zh-Hans/", 825_000),
+            ("zh-Hans/cap/", 825_000),
+            ("zh-Hans/read/", 990_000),
+            ("zh-Hans/try/", 1_320_000),
         ];
         assert_eq!(limits, expected);
     }
@@ -202,6 +209,6 @@ mod tests {
             assert_eq!(failure(page, limit), None);
             assert!(failure(page, limit + 1).is_some_and(|it| it.starts_with(page)));
         }
-        assert_eq!(failure("read/", 4_000_000), None);
+        assert!(failure("read/", 900_001).is_some());
     }
 }

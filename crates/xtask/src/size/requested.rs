@@ -20,14 +20,24 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// browser still has an import, a prefetch or a lazy image in its queue.
 const QUIET_POLLS: usize = 10;
 
-/// A browser with a desktop's window and the light theme.
+/// The size of a browser's window, in CSS pixels.
+#[derive(Clone, Copy)]
+pub(super) struct Window {
+    pub(super) width: u32,
+    height: u32,
+}
+
+pub(super) const DESKTOP: Window = Window { width: 1280, height: 800 };
+pub(super) const PHONE: Window = Window { width: 390, height: 844 };
+
+/// A browser with the light theme.
 pub(super) struct Browser(Session);
 
 impl Browser {
-    pub(super) fn start() -> Result<Self> {
+    pub(super) fn start(Window { width, height }: Window) -> Result<Self> {
         let session = Session::start()?;
         let screen =
-            json!({ "width": 1280, "height": 800, "deviceScaleFactor": 1, "mobile": false });
+            json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false });
         session.devtools("Emulation.setDeviceMetricsOverride", &screen)?;
         let theme = json!({ "features": [{ "name": "prefers-color-scheme", "value": "light" }] });
         session.devtools("Emulation.setEmulatedMedia", &theme)?;
