@@ -42,7 +42,7 @@ const LISTED: &[(Place, Condition, &[&str])] = &[
     (Place::Buttons, Condition::Result, &["Why?"]),
     (Place::Buttons, Condition::Verdicts, &["Why?"]),
     (Place::Buttons, Condition::Whole, &["Controls", "button\u{4}Share"]),
-    (Place::Buttons, Condition::Always, &["Open the full page", "Interactive figure"]),
+    (Place::Buttons, Condition::Always, &["Open the full page", "Interactive figure", "Loading…"]),
     (Place::Print, Condition::Question, &["Answer to step {number}: {answer}"]),
     (
         Place::Print,
@@ -80,6 +80,7 @@ const EXPLORED: &[(Condition, &[&str])] = &[
     (
         Condition::Always,
         &[
+            "element/announcement.js",
             "element/placeholder.js",
             "element/reset.js",
             "figure/canvas.js",
