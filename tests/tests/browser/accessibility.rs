@@ -23,7 +23,7 @@ const PAGES: [(&str, &str); 13] = [
     ("write/", "#picture[aria-busy=false]"),
     ("databases/", "#actions button"),
     ("check/", ".findings section"),
-    ("compare/", ".differs td"),
+    ("compare/?a=cap?w=3&b=cap?w=1", ".differs td"),
     ("tours/", "h1"),
     ("tours/#hang", "#hang details"),
     ("docs/", "h1"),
@@ -141,6 +141,10 @@ fn the_keyboard_drops_a_message_in_flight_in_each_view() {
     for view in ["cluster", "lanes"] {
         reader.open_page(&format!("cap/?mode=cp&t=0.21&view={view}"));
         reader.wait_for_alt_text("The cluster at 0.21 s");
+        reader.wait_until("the list's button", || reader.count(".objects:not([hidden])") == 1);
+        if view == "cluster" {
+            reader.wait_until("replicas with menus", || reader.count(".hits [aria-haspopup]") >= 5);
+        }
         reader.run("document.querySelector('.area .objects').focus()", &[]);
         reader.press(key::ENTER);
         reader.wait_for_text(".menu :focus", "due");

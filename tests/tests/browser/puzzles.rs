@@ -32,6 +32,9 @@ fn a_click_a_tap_and_a_key_each_paint_a_cell_at_once() {
             let link = format!("bivalence/?proof={proof}&paint={before}&view=why");
             reader.open_run(&link);
             reader.wait_for_targets();
+            let has_no_menus = "return document.querySelector('.area .objects').hidden";
+            reader.wait_for("the list of objects to disappear", has_no_menus);
+            assert_eq!(reader.count(".hits [aria-haspopup]"), 0, "{proof}");
             let picture = reader.picture_hash();
             if screen.touch {
                 reader.tap(CELL);

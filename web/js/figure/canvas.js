@@ -4,6 +4,7 @@
 
 import { AltText } from "./alt-text.js";
 import { button, clamp, h, list, s, show, text, wheeled, zoomButtons } from "./dom.js";
+import { Menus } from "./menus.js";
 import { drawsSketch } from "./sketch-views.js";
 import { FINGER, joinStops, spaceStops } from "./tab-stops.js";
 import { ALL_VIEWS, Tabs } from "./tabs.js";
@@ -53,7 +54,9 @@ export class Stage {
     this.loop = s("polyline", {});
     this.overlay = s("svg", { class: "loop", "aria-hidden": "true" }, this.loop);
     this.progress = h("div.computing", { hidden: true, role: "progressbar", "aria-label": tr("Computing the runs…") });
-    this.area = h("div.area", {}, this.canvas, this.overlay, this.hits, this.makeObjectsButton(), this.progress, this.tip);
+    const objects = this.makeObjectsButton();
+    this.menus = new Menus(figure, this.hits, objects);
+    this.area = h("div.area", {}, this.canvas, this.overlay, this.hits, objects, this.progress, this.tip);
     this.tabs = new Tabs(figure.entry, (view) => this.openTab(view));
     this.part = button(tr("Draw a partition"), () => this.setDrawing(!this.drawing));
     this.part.setAttribute("aria-pressed", "false");
@@ -235,7 +238,6 @@ export class Stage {
     if (!this.width) return;
     const narrow = this.width < SIDE_BY_SIDE;
     const view = narrow && this.view === ALL_VIEWS ? 0 : this.view;
-    show(this.tabs.all, !narrow);
     this.tabs.select(view);
     this.ratio = ratio;
     const [width, height] = this.pixels;
@@ -296,7 +298,7 @@ export class Stage {
 
   hitButton(target) {
     const label = () => el.getAttribute("aria-label");
-    const el = h("button", { type: "button", "aria-haspopup": "menu" });
+    const el = h("button", { type: "button" });
     const tell = () => this.point({ target, label: label(), rect: el.getBoundingClientRect() });
     el.addEventListener("click", (event) => {
       if (event.shiftKey && this.pick(target)) return;

@@ -28,15 +28,11 @@ export function objects(figure) {
  * @returns {Hit[]}
  */
 function objectsWithMenus(figure) {
-  /** @type {Map<string, Hit>} */
-  const byTarget = new Map((figure.call("objects") ?? []).map((hit) => [hit.target, hit]));
   /** @type {[Hit[], Hit[], Hit[]]} */
   const [messages, changeable, others] = [[], [], []];
-  for (const [target, hit] of byTarget) {
-    if (figure.stage.hits.kept?.get(target)?.tabIndex === 0) continue;
-    const choices = figure.call("menu", target);
-    if (choices.some(({ action }) => action.kind === "intervene")) (isMessage(target) ? messages : changeable).push(hit);
-    else if (choices.length || figure.notes?.why(target).length) others.push(hit);
+  for (const { hit, choices } of figure.stage.menus.withoutTabStop()) {
+    if (choices.some(({ action }) => action.kind === "intervene")) (isMessage(hit.target) ? messages : changeable).push(hit);
+    else others.push(hit);
   }
   return [...messages, ...changeable, ...others];
 }

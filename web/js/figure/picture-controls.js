@@ -48,7 +48,6 @@ export class PictureControls {
       if (!("setting" in el)) el.setting = this.#settingOf(figure.call("menu", target)?.find(({ direct }) => direct)?.action);
       if (!el.setting) continue;
       const { row, value } = el.setting;
-      el.removeAttribute("aria-haspopup");
       el.dataset.see = row.el.dataset.see;
       el.classList.toggle("lit", highlights.of("guide").includes(el.dataset.see));
       // The label of a switch already gives its state.
