@@ -46,8 +46,9 @@
 ///
 /// Each line has an id, a field, a kind and a default, followed by options in any order. Each
 /// option is a method of [`Spec`](crate::Spec): `in RANGE`, `link MAX`, `step STEP`, `log`,
-/// `label TEXT`, `when (ID, VALUE)`, `or_when LIST`, `unless (ID, VALUE)`, `group TEXT`, `fault`,
-/// `factor`, `auto`. [`check`](crate::check) rejects an invalid declaration at compile time.
+/// `label TEXT`, `when (ID, VALUE)`, `or_when LIST`, `unless (ID, VALUE)`, `idle LIST`, `advanced`,
+/// `group TEXT`, `fault`, `factor`, `auto`. [`check`](crate::check) rejects an invalid declaration
+/// at compile time.
 ///
 /// The kinds are the variants of [`Kind`](crate::Kind). A `Switch` field is a `bool`, and a
 /// `Choice` field is the given enum. `Duration` and `Share` fields use the types `Time` and `Ratio`

@@ -48,5 +48,9 @@ fn help(spec: &Spec) -> String {
     if let Some(exception) = &spec.unless {
         help.push_str(&format!(" Not with {}.", condition(exception)));
     }
+    if !spec.idle.is_empty() {
+        let conditions: Vec<_> = spec.idle.iter().map(condition).collect();
+        help.push_str(&format!(" No effect on the run with {}.", conditions.join(", and ")));
+    }
     help
 }

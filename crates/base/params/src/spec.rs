@@ -53,6 +53,12 @@ pub struct Spec {
     pub or_when: &'static [(&'static str, &'static str)],
     /// A parameter and its value that hide the control even if another condition is met.
     pub unless: Option<(&'static str, &'static str)>,
+    /// Conditions that together make the parameter *idle*: it cannot affect the run, like the start
+    /// of a partition that is not scheduled. Unlike `when`, they only shorten a page's list of
+    /// settings. An author can still show the control.
+    pub idle: &'static [(&'static str, &'static str)],
+    /// True if a page lists the parameter under "Advanced settings".
+    pub advanced: bool,
     /// The heading that the control appears under. Empty for the diagram's own parameters.
     pub group: &'static str,
     /// True if the struct that embeds the group hides this parameter. A hidden parameter has no
@@ -159,6 +165,8 @@ impl Spec {
             when: None,
             or_when: &[],
             unless: None,
+            idle: &[],
+            advanced: false,
             group: "",
             hidden: false,
             fault: false,
@@ -235,11 +243,31 @@ impl Spec {
     /// `value_of` returns the value of another parameter in link form.
     #[must_use]
     pub fn applies(&self, value_of: impl Fn(&str) -> Option<String>) -> bool {
-        let is_met = |(id, allowed): &(&str, &str)| {
-            value_of(id).is_some_and(|value| allowed.split('|').any(|option| option == value))
-        };
+        let is_met = |condition: &(&str, &str)| is_met(*condition, &value_of);
         (self.when.is_none() || self.when.iter().chain(self.or_when).any(is_met))
             && !self.unless.iter().any(is_met)
+    }
+
+    /// Declares that the parameter cannot affect the run while all these conditions are met
+    /// (`idle &[("part", "none")]`). A condition may also name a number's value 0.
+    #[must_use]
+    pub const fn idle(mut self, conditions: &'static [(&'static str, &'static str)]) -> Self {
+        self.idle = conditions;
+        self
+    }
+
+    /// Returns true if the parameter has `idle` conditions, and all of them are met.
+    /// `value_of` returns the value of another parameter in link form.
+    #[must_use]
+    pub fn is_idle(&self, value_of: impl Fn(&str) -> Option<String>) -> bool {
+        !self.idle.is_empty() && self.idle.iter().all(|condition| is_met(*condition, &value_of))
+    }
+
+    /// Marks a parameter that serves authors, or whose effect is hard to find (`advanced`).
+    #[must_use]
+    pub const fn advanced(mut self) -> Self {
+        self.advanced = true;
+        self
     }
 
     /// Sets the heading that the control appears under (`group "Network"`).
@@ -318,6 +346,11 @@ impl Spec {
     }
 }
 
+/// Returns true if the parameter that a condition names has one of the condition's values.
+fn is_met((id, allowed): (&str, &str), value_of: &dyn Fn(&str) -> Option<String>) -> bool {
+    value_of(id).is_some_and(|value| allowed.split('|').any(|option| option == value))
+}
+
 /// Returns the duration value for `count` microseconds.
 #[must_use]
 pub const fn us(count: u64) -> u64 {
@@ -390,6 +423,14 @@ pub const fn check(specs: &[Spec]) {
             assert!(accepts_all(specs, id, value), "or_when has the same form as when");
             alternatives = rest;
         }
+        let mut conditions = spec.idle;
+        while let [(id, value), rest @ ..] = conditions {
+            assert!(
+                accepts_all(specs, id, value) || is_zero_of(specs, id, value),
+                "idle has the same form as when, or names a number's 0 in link form"
+            );
+            conditions = rest;
+        }
         let mut earlier = 0;
         while earlier < index {
             assert!(!str_eq(specs[earlier].id, spec.id), "two parameters have the same id");
@@ -440,6 +481,23 @@ const fn accepts(specs: &[Spec], id: &str, value: &str) -> bool {
             return match specs[index].kind {
                 Kind::Switch => is_one_of(value, &["on", "off"]),
                 Kind::Choice(options) => has_option(options, value),
+                _ => false,
+            };
+        }
+        index += 1;
+    }
+    false
+}
+
+/// Returns true if the parameter `id` is a number that can be 0, and `text` is that 0 in link form.
+const fn is_zero_of(specs: &[Spec], id: &str, text: &str) -> bool {
+    let mut index = 0;
+    while index < specs.len() {
+        if str_eq(specs[index].id, id) && specs[index].min == 0 {
+            return match specs[index].kind {
+                Kind::Count { .. } | Kind::Rate { .. } => str_eq(text, "0"),
+                Kind::Duration => str_eq(text, "0ms"),
+                Kind::Share => str_eq(text, "0%"),
                 _ => false,
             };
         }

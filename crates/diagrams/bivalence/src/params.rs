@@ -109,11 +109,11 @@ params! {
         /// The number of deliveries after which no failure detector suspects the first running process. No process knows this number. Any other suspicion is possible at any time, and counts as a delivery. [Chandra & Toueg 1996, section 2.4, class ◇S]
         "accurate" accurate: Count("deliveries") = 12, in 1..=100, link 2_000, label "time until the detector is accurate", when ("protocol", "chandra-toueg");
         /// The number of deliveries that the adversary or the random scheduler makes.
-        "len" length: Count("deliveries") = 24, in 1..=200, link 2_000, label "run length", group "Run";
+        "len" length: Count("deliveries") = 24, in 1..=200, link 2_000, label "run length", group "Run", idle &[("player", "hand")];
         /// The number of other deliveries before the message m, in the picture that a link with proof=moments shows. It does not change the run.
-        "wait" wait: Count("deliveries") = 0, in 0..=WAIT_MAX, label "delay of m", when ("player", "hand"), group "Run";
+        "wait" wait: Count("deliveries") = 0, in 0..=WAIT_MAX, label "delay of m", when ("player", "hand"), group "Run", advanced;
         /// The seed of all random choices in the run.
-        "seed" seed: Seed = 7, label "seed", group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run", idle &[("player", "adversary|hand"), ("coin", "zero|parity|own|pid")];
     }
 }
 

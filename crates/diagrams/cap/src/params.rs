@@ -48,7 +48,7 @@ params! {
         /// Number of replicas, named A, B, C and so on.
         "n" replicas: Count("replicas") = 5, in 3..=9, link 101, label "replicas", when ("nodes", "n");
         /// Number of replicas that store each key. They follow the key's position on the hash ring. [DeCandia 2007, sec. 4.3]
-        "copies" replication: Count("copies") = 3, in 1..=9, link 101, label "replication N", when ("mode", "ap");
+        "copies" replication: Count("copies") = 3, in 1..=9, link 101, label "replication factor N", when ("mode", "ap");
         /// Number of replicas that must answer a read. If R + W > N, hinted handoff is off and no replica loses its disk, every read quorum overlaps the quorum of every completed write. Even then the store is not linearizable. [DeCandia 2007, sec. 4.5]
         "r" read_quorum: Count("copies") = 2, in 1..=9, link 101, label "read quorum R", when ("mode", "ap");
         /// Number of replicas that must acknowledge a write.
@@ -60,41 +60,41 @@ params! {
         /// The faults.
         faults: Group(Faults);
         /// The clients and their workload.
-        clients: Group(Clients) { "values", when ("stored", "off"); };
+        clients: Group(Clients) { "timeout", advanced; "values", when ("stored", "off"); };
         /// Time between two heartbeats of a leader. [Ongaro 2014, sec. 3.4]
         "hb" heartbeat: Duration = ms(40), in ms(5)..=secs(1), link secs(60), log, label "heartbeat interval", when ("mode", "cp");
         /// A replica checks that it could win before it starts an election. [Ongaro 2014, sec. 9.6]
         "prevote" pre_vote: Switch = false, label "pre-vote", when ("mode", "cp");
         /// A leader steps down if it has not heard from a majority for an election timeout. [Ongaro 2014, sec. 6.2]
-        "checkquorum" check_quorum: Switch = true, label "CheckQuorum", when ("mode", "cp");
+        "checkquorum" check_quorum: Switch = true, label "CheckQuorum", when ("mode", "cp"), advanced;
         /// Number of replicas, counted from the last, that start outside the cluster. Select one to add it as a learner, and then to promote it to voter. [Ongaro 2014, sec. 4.2.1]
-        "spare" spare: Count("replicas") = 0, in 0..=4, link 15, label "spare replicas", when ("mode", "cp");
+        "spare" spare: Count("replicas") = 0, in 0..=4, link 15, label "spare replicas", when ("mode", "cp"), advanced;
         /// The rule that resolves two concurrent writes to a key.
-        "merge" conflict: Choice(Conflict) = Conflict::Siblings, label "conflicts", when ("mode", "ap");
+        "merge" conflict: Choice(Conflict) = Conflict::Siblings, label "conflicts", when ("mode", "ap"), advanced;
         /// A read updates the stale replicas that it finds. [DeCandia 2007, sec. 5]
-        "repair" read_repair: Switch = true, label "read repair", when ("mode", "ap");
+        "repair" read_repair: Switch = true, label "read repair", when ("mode", "ap"), advanced;
         /// If a replica is unreachable, another one stores its writes and hands them over later. Without hinted handoff, a request that cannot reach its quorum fails. [DeCandia 2007, sec. 4.6]
-        "sloppy" sloppy: Switch = true, label "hinted handoff", when ("mode", "ap");
+        "sloppy" sloppy: Switch = true, label "hinted handoff", when ("mode", "ap"), advanced;
         /// Time between two comparisons of Merkle trees with another replica; 0 turns anti-entropy off. [DeCandia 2007, sec. 4.7]
-        "sync" anti_entropy: Duration = ms(200), in 0..=secs(10), link secs(60), label "anti-entropy interval", when ("mode", "ap");
+        "sync" anti_entropy: Duration = ms(200), in 0..=secs(10), link secs(60), label "anti-entropy interval (0 for off)", when ("mode", "ap");
         /// The length of the run.
         "len" length: Duration = secs(4), in secs(1)..=secs(60), link secs(3600), log, label "run length", group "Run";
         /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run";
         /// The rule that chooses the replica to which each client sends its requests. A list such as `A.B.A` names each client's replica, and sets the number of clients.
-        "homes" homes: ChoiceOrServers(Homes) = Homes::Ring, label "client placement", group "Run";
+        "homes" homes: ChoiceOrServers(Homes) = Homes::Ring, label "replica of each client", group "Run", advanced;
         /// A cluster of one or two replicas, in place of the three or more that `n` allows.
-        "nodes" size: Choice(Size) = Size::Many, label "cluster size", group "Run";
+        "nodes" size: Choice(Size) = Size::Many, label "cluster size", group "Run", advanced;
         /// The first client writes the value 1 as soon as the clients start, and a sketch begins after that write. Later writes have the values 2, 3 and so on. It is an ordinary write, so let it finish before your own requests and faults.
-        "stored" is_stored: Switch = false, label "start with a stored value", group "Run";
+        "stored" is_stored: Switch = false, label "initial write of the value 1", group "Run", advanced;
         /// The time by which A's clock is ahead of the other clocks.
         "skew" skew: Duration = 0, in 0..=secs(5), link secs(60), label "clock skew of A", when ("merge", "clock"), group "Faults";
         /// With manual elections, a Raft replica's election timer expires only when you fire it.
-        "elections" elections: Choice(Elections) = Elections::Automatic, label "elections", when ("mode", "cp"), group "Run";
+        "elections" elections: Choice(Elections) = Elections::Automatic, label "start of elections", when ("mode", "cp"), group "Run", advanced;
         /// Time for which the leader collects writes, before it sends them to each follower in one message; 0 turns batching off. A batch of 64 writes is sent at once. [Ongaro 2014, sec. 10.2.2]
-        "flush" flush: Duration = 0, in 0..=ms(200), link secs(60), label "batching delay", when ("mode", "cp"), group "Run";
+        "flush" flush: Duration = 0, in 0..=ms(200), link secs(60), label "batching delay (0 for off)", when ("mode", "cp"), group "Run", advanced;
         /// The sketch and the sequence show the version vector of x on each replica and each update. It counts the writes that A, B, C and so on have coordinated. [DeCandia 2007, sec. 4.4]
-        "vectors" shows_vectors: Switch = false, label "version vectors in sketches", when ("merge", "siblings"), group "Run";
+        "vectors" shows_vectors: Switch = false, label "labels with version vectors", when ("merge", "siblings"), group "Run", advanced;
     }
 }
 

@@ -50,19 +50,18 @@ params! {
         /// The cost of one false suspicion, such as a needless failover. The default is only an
         /// illustration.
         "alarm" suspicion_price: Count("$") = 1, in 0..=100, link 1_000_000, label "cost of a \
-            false suspicion", group "Your costs";
+            false suspicion", group "Your costs", advanced;
         /// The network.
         network: Group(Network) { "dup", hide; };
         /// The faults, none of which is scheduled.
         faults: Group(Faults) { "part" = 0, hide; "at", hide; "for", hide; "crash", hide; "down", hide; };
         /// The clients and their workload.
-        clients: Group(Clients) { "keys", hide; };
+        clients: Group(Clients) { "keys", hide; }, advanced;
         /// The shortest length of the run in the views of the cluster. The run lasts at least four
         /// lifetimes anyway.
-        "least" length_min: Duration = 0, in 0..=secs(60), link secs(600), label "shortest run \
-            length", group "Run";
+        "least" length_min: Duration = 0, in 0..=secs(60), link secs(600), label "minimum run length", group "Run", advanced;
         /// The seed of all random choices in the run.
-        "seed" seed: Seed = 7, label "seed", group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run", advanced;
     }
 }
 

@@ -53,7 +53,7 @@ params! {
             when ("check", "holder|storage");
         /// The holder sends a buffered write again after each write buffer delay, until the storage
         /// answers it.
-        "resend" resends: Switch = false, label "resend buffered writes", when ("check", "holder|storage");
+        "resend" resends: Switch = false, label "resend buffered writes", when ("check", "holder|storage"), advanced;
         /// The time for which the lock service grants the lock to no other replica. Chubby uses 12
         /// s and Kubernetes 15 s. With a majority check, it is the longest time for which a
         /// leader's heartbeat is trusted.
@@ -69,16 +69,16 @@ params! {
         /// The clock drift that the holder allows for by giving up the lock early. [Ongaro 2014,
         /// sec. 6.4.1]
         "rho" assumed: Share = percent(1), in 0..=percent(40), link percent(90),
-            label "assumed drift", when ("check", "holder|storage|leader");
+            label "assumed drift of the clocks", when ("check", "holder|storage|leader");
         /// The actual error of the clock rates. The replicas' clocks run slow, and the lock
         /// service's clock runs fast. With a Raft leader lease, A's clock runs slow and the others
         /// run fast.
-        "drift" drift: Share = 0, in 0..=percent(40), link percent(90), label "actual drift", fault;
+        "drift" drift: Share = 0, in 0..=percent(40), link percent(90), label "actual drift of the clocks", fault;
         /// The longest time for which a follower waits for the leader before it starts an election.
         /// With 0, it follows the lease duration. A follower never starts an election before its
         /// promise has expired.
         "detect" detector: Duration = 0, in 0..=secs(20), link secs(600),
-            label "election timeout", when ("check", "majority|leader");
+            label "election timeout (0 follows the lease)", when ("check", "majority|leader");
         /// The number of replicas that serve clients. Two more servers are the lock service and the
         /// storage. Raft needs neither.
         "n" replicas: Count("replicas") = 3, in 2..=7, link 20, label "replicas";
@@ -87,16 +87,16 @@ params! {
         /// The faults.
         faults: Group(Faults) { "part" = 0; };
         /// The clients and their workload.
-        clients: Group(Clients) { "keys", hide; };
+        clients: Group(Clients) { "keys", hide; "timeout", advanced; };
         /// The length of the run.
         "len" length: Duration = secs(6), in secs(1)..=secs(60), link secs(600), log,
             label "run length", group "Run";
         /// The seed of all random choices.
-        "seed" seed: Seed = 7, label "seed", group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run", advanced;
         /// The rule that chooses the replica to which each client sends its requests. A list such as `A.B.A` names each client's replica, and sets the number of clients.
-        "homes" homes: ChoiceOrServers(Homes) = Homes::Turns, label "client placement", group "Run";
+        "homes" homes: ChoiceOrServers(Homes) = Homes::Turns, label "replica of each client", group "Run", advanced;
         /// With manual elections, a Raft replica's election timer expires only when you fire it.
-        "elections" elections: Choice(Elections) = Elections::Automatic, label "elections", when ("check", "majority|leader"), group "Run";
+        "elections" elections: Choice(Elections) = Elections::Automatic, label "start of elections", when ("check", "majority|leader"), group "Run", advanced;
     }
 }
 

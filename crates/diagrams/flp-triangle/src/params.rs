@@ -115,9 +115,9 @@ params! {
         /// The one-way delay of a message: the mean if delays are unbounded, and otherwise the bound.
         "lat" latency: Duration = ms(20), in ms(2)..=ms(200), link secs(1), log, label "latency", group "Network";
         /// The process that crashes to show that the protocol tolerates a crash. The adversary's endless run has no such crash.
-        "who" victim: Choice(Victim) = Victim::WorstCase, label "crashing process", when ("crash", "on"), group "Faults";
+        "who" victim: Choice(Victim) = Victim::WorstCase, label "crashing process", when ("crash", "on"), group "Faults", advanced;
         /// The time of the crash.
-        "at" crash_at: Duration = ms(10), in 0..=secs(1), link secs(60), label "crash time", when ("crash", "on"), group "Faults";
+        "at" crash_at: Duration = ms(10), in 0..=secs(1), link secs(60), label "crash time", when ("crash", "on"), group "Faults", advanced;
         /// The global stabilization time (GST), after which message delays are bounded. [Dwork, Lynch & Stockmeyer 1988]
         "gst" gst: Duration = ms(300), in 0..=secs(2), link secs(60), label "stabilization time", when ("async", "off"), group "Network";
         /// How far below the bound a message's delay can be.
@@ -125,26 +125,26 @@ params! {
         /// The length of the run.
         "len" length: Duration = secs(1), in ms(200)..=secs(10), link secs(60), log, label "run length", group "Run";
         /// The seed of all random choices in the run.
-        "seed" seed: Seed = 7, label "seed", group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run", advanced;
         /// The one property to give up. If several are switched off, this shows the one that determines the protocol.
         "give" given_up: Choice(GivenUp) = GivenUp::Nothing, label "property to give up", when ("protocol", "auto"), group "Properties";
         /// The share of messages that are lost. Any loss is outside the theorem's model, in which every message arrives.
         "loss" loss: Share = 0, in 0..=percent(50), label "message loss", group "Faults", fault;
         /// Processes that crash in addition to the example's own crash, if it has one. The theorem's model allows one crash in total.
-        "down" extra_crashes: Count("") = 0, in 0..=2, label "additional crashes", when ("protocol", "auto"), group "Faults";
+        "down" extra_crashes: Count("") = 0, in 0..=2, label "additional crashes", when ("protocol", "auto"), group "Faults", advanced;
         /// The additional crashes happen at the start, before those processes have sent a message.
-        "silent" silent_crashes: Switch = false, label "crash before sending", when ("protocol", "auto"), group "Faults";
+        "silent" silent_crashes: Switch = false, label "crash before sending", when ("protocol", "auto"), group "Faults", advanced;
         /// The total number of processes that crash, including the example's own crash. It sets the other crash settings. In a link, it can only add crashes to them.
         "crashes" crashes: Count("") = 0, in 0..=2, link 3, label "node crashes", when ("protocol", "auto"), group "Faults";
         /// Runs Paxos without a leader, so that the proposers A and C compete. This gives up liveness, and needs three processes.
         "paxos" competition: Choice(Competition) = Competition::Off, label "competing Paxos proposers", when ("protocol", "auto"), group "Protocol";
         /// Giving up a property keeps the adversary, and adds no crash. Without asynchrony, the processes keep their rules of voting, and wait for a timeout that exceeds every delay.
-        "same" keeps_adversary: Switch = false, label "same adversary for every choice", when ("protocol", "auto"), group "Protocol";
+        "same" keeps_adversary: Switch = false, label "same adversary whichever property is given up", when ("protocol", "auto"), group "Protocol", advanced;
         /// If delays are bounded only eventually, the main picture shows the states of the network before and after its stabilization time.
-        "states" shows_stabilization: Switch = false, label "states of stabilization", when ("async", "off"), group "Network";
+        "states" shows_stabilization: Switch = false, label "states of stabilization", when ("async", "off"), group "Network", advanced;
         /// Disables one rule of Paxos, so that some schedules choose two values. [Lamport 2001]
         "without" missing_rule: Choice(MissingRule) = MissingRule::None, label "disabled Paxos rule", when ("paxos", "adopt|duel|turns"), or_when &[("protocol", "paxos")], group "Protocol";
         /// With `paxos`, three or five processes run Paxos without an adversary, and every message takes one latency. A process starts a ballot only at an intervention such as `iA-1`, in which A proposes 1. The properties and the built-in crashes have no effect.
-        "protocol" selection: Choice(Selection) = Selection::Auto, label "protocol", group "Protocol";
+        "protocol" selection: Choice(Selection) = Selection::Auto, label "choice of the protocol", group "Protocol", advanced;
     }
 }

@@ -116,15 +116,15 @@ params! {
         network: Group(Conditions) { "loss", in 0..=percent(1), step percent(1) / 10; };
         /// A partition in the main run, and random crashes in the runs of every design.
         faults: Group(Faults) {
-            "part" = 0;
-            "at" = secs(4);
-            "for" = secs(4);
+            "part" = 0, advanced;
+            "at" = secs(4), advanced;
+            "for" = secs(4), advanced;
             "crash", in 0..=rate(6);
         };
         /// The clients, one in each region with users.
         clients: Group(Clients) {
             "clients", hide;
-            "pace" = 1;
+            "pace" = 1, advanced;
             "rate" = rate(10);
             "reads" = percent(50);
             "keys" = 2;
@@ -133,7 +133,7 @@ params! {
         };
         /// The length of your own run.
         "len" length: Duration = secs(10), in secs(2)..=secs(60), link secs(600), log, label "run \
-         length", group "Run";
+         length", group "Run", advanced;
         /// The seed of all random choices.
         "seed" seed: Seed = 7, label "seed", group "Run";
     }

@@ -38,9 +38,9 @@ params! {
         "cache" cache_lifetime: Duration = ms(500), in 0..=secs(5), link secs(60), label "cache lifetime";
         /// The lifetime of a second cache behind the first, or 0 for none. It affects an edited
         /// chain only if that chain already has the second cache.
-        "behind" second_cache_lifetime: Duration = 0, in 0..=secs(5), link secs(60), label "second cache lifetime";
+        "behind" second_cache_lifetime: Duration = 0, in 0..=secs(5), link secs(60), label "second cache lifetime", advanced;
         /// The effect of a write on the caches.
-        "writes" writes: Choice(WritePolicy) = WritePolicy::Around, label "cache write policy";
+        "writes" writes: Choice(WritePolicy) = WritePolicy::Around, label "cache write policy", advanced;
         /// The number of replicas. Each replica runs every service.
         "n" replicas: Count("replicas") = 3, in 2..=7, link 20, label "replicas";
         /// The network.
@@ -53,7 +53,7 @@ params! {
         "len" length: Duration = secs(4), in secs(1)..=secs(20), link secs(600), log,
             label "run length", group "Run";
         /// The seed of all random choices in the run.
-        "seed" seed: Seed = 7, label "seed", group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run", advanced;
     }
 }
 

@@ -79,31 +79,31 @@ params! {
         /// In protocols with a leader, a server starts an election after hearing from no leader for
         /// between one and two times this duration. With `auto`, it is 150 ms up to a latency
         /// of 40 ms, and five latencies on a slower network. [Ongaro 2014, sec. 3.4]
-        "et" election: Duration = ms(150), in ms(20)..=secs(2), link secs(60), log, auto, label "election timeout";
+        "et" election: Duration = ms(150), in ms(20)..=secs(2), link secs(60), log, auto, label "election timeout", advanced;
         /// The network.
         network: Group(Network);
         /// The faults.
         faults: Group(Faults) { "part" = 0; };
         /// The clients and their workload.
-        clients: Group(Clients);
+        clients: Group(Clients) { "timeout", advanced; };
         /// Number of seeds that the counterexample search tries under faults, each with and without
         /// the mechanism.
-        "seeds" seeds: Count("seeds") = 200, in 100..=10_000, log, label "seeds searched", group "Run";
+        "seeds" seeds: Count("seeds") = 200, in 100..=10_000, log, label "seeds in the search for a counterexample", group "Run", advanced;
         /// The length of the run.
         "len" length: Duration = secs(3), in secs(1)..=secs(20), link secs(600), log, label "run length", group "Run";
         /// The seed of all random choices in the run.
-        "seed" seed: Seed = 7, label "seed", group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run", advanced;
         /// A Byzantine replica keeps its forged version above every write that it has seen. When
         /// off, the forged version is fixed, and one write can outrank it for the rest of the run.
-        "adaptive" adaptive_forgery: Switch = false, label "adaptive forgery", when ("guard", "masking"), group "Faults";
+        "adaptive" adaptive_forgery: Switch = false, label "adaptive forgery (outranks every write)", when ("guard", "masking"), group "Faults", advanced;
         /// A replica applies updates that depend on each other together. When off, a replica that
         /// has missed two such updates keeps rejecting each for lack of the other.
-        "joint" joint_merge: Switch = false, label "apply dependent updates together", when ("guard", "causes|commit-wait|tombstones"), group "Run";
+        "joint" joint_merge: Switch = false, label "apply dependent updates together", when ("guard", "causes|commit-wait|tombstones"), group "Run", advanced;
         /// The rule that chooses the replica to which each client sends its requests. A list such as `A.B.A` names each client's replica, and sets the number of clients.
-        "homes" homes: ChoiceOrServers(Homes) = Homes::Ring, label "client placement", group "Run";
+        "homes" homes: ChoiceOrServers(Homes) = Homes::Ring, label "replica of each client", group "Run", advanced;
         /// With manual elections, a Raft replica's election timer expires only when you fire it.
-        "elections" elections: Choice(Elections) = Elections::Automatic, label "elections", group "Run";
+        "elections" elections: Choice(Elections) = Elections::Automatic, label "start of elections", group "Run", advanced;
         /// When off, the sketch and the sequence show only the clients and their replicas, and label each retry and idempotency key. The run is the same.
-        "replication" shows_replication: Switch = true, label "replication in sketches", when ("guard", "dedup"), group "Run";
+        "replication" shows_replication: Switch = true, label "replication in sketches", when ("guard", "dedup"), group "Run", advanced;
     }
 }

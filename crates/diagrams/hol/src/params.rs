@@ -68,7 +68,7 @@ params! {
         /// the same numbers.
         "loss" loss: Share = percent(2), in 0..=percent(30), label "message loss", fault;
         /// The mean number of packets lost in a row. At 1, losses are independent. [Gilbert 1960]
-        "burst" burst: Count("packets") = 1, in 1..=20, label "burst length", group "Network";
+        "burst" burst: Count("packets") = 1, in 1..=20, label "burst length", group "Network", idle &[("loss", "0%")];
         /// The time until a lost packet is retransmitted, as a multiple of the time between two
         /// packets. It is the round-trip time plus half a packet interval.
         "d" resend_after: Count("packets per round trip") = 12, in 1..=60,
@@ -83,21 +83,21 @@ params! {
         /// that travelled with the previous stream's headers, and the receiver allows that many
         /// blocked streams. An encoder may avoid all such references. [RFC 9204, secs. 2.1.2,
         /// 2.2.1]
-        "qpack" qpack: Switch = false, label "header compression (QPACK)", group "Protocol";
+        "qpack" qpack: Switch = false, label "header compression (QPACK)", group "Protocol", advanced;
         /// The number of unread packets that the receiver can hold: TCP's receive window, and
         /// QUIC's credit for the connection. [RFC 9293, sec. 3.8.6; RFC 9000, sec. 4.1]
         "rwnd" buffer: Count("packets") = 2_000, in 4..=2_000, log,
-            label "connection window", when ("mode", "window"), group "Protocol";
+            label "connection window", when ("mode", "window"), group "Protocol", advanced;
         /// The number of unread packets that the receiver can hold for each QUIC stream. [RFC 9000,
         /// sec. 4.1]
         "swnd" stream_buffer: Count("packets") = 2_000, in 1..=2_000, log,
-            label "QUIC stream window", when ("mode", "window"), group "Protocol";
+            label "QUIC stream window", when ("mode", "window"), group "Protocol", advanced;
         /// The share of packets that are delayed and arrive after later packets.
         "reorder" reorder: Share = 0, in 0..=percent(30),
             label "reordering", group "Network", fault;
         /// The extra delay of a reordered packet.
         "by" reorder_distance: Count("packet intervals") = 4, in 1..=60,
-            label "reordering delay", group "Network";
+            label "reordering delay", group "Network", idle &[("reorder", "0%")];
         /// The amount of data to send, in packets of 1200 bytes.
         "n" packets: Count("packets") = 60, in 8..=400, link 4_000, log,
             label "data to send", group "Run";
@@ -114,7 +114,7 @@ params! {
         "compete" competes: Switch = false,
             label "shared link", when ("versus", "newreno|cubic|bbr"), group "Network";
         /// The seed of all random choices in the run.
-        "seed" seed: Seed = 3, label "seed", group "Run";
+        "seed" seed: Seed = 3, label "seed", group "Run", idle &[("loss", "0%"), ("reorder", "0%")];
     }
 }
 

@@ -100,9 +100,9 @@ params! {
         /// The available regions. Measured round-trip times are Azure medians over the 30 days to 9 April 2024. Select a region on the map to place a replica.
         "net" spread: Choice(Spread) = Spread::Planet, label "regions";
         /// The path of a write at four levels: eventual, monotonic reads, read your writes and causal.
-        "writes" writes: Choice(WritePath) = WritePath::Raft, label "writes at weak levels";
+        "writes" writes: Choice(WritePath) = WritePath::Raft, label "writes at weak levels", idle &[("level", "prefix|snapshot|bounded|primary|lease|index|log|abd|epaxos|sequential")];
         /// The replicas that must store a write before a leader acknowledges it.
-        "ack" acknowledge: Choice(AckPolicy) = AckPolicy::Majority, label "write acknowledgement";
+        "ack" acknowledge: Choice(AckPolicy) = AckPolicy::Majority, label "write acknowledgement", advanced;
         /// The random variation of each delay, as a share of that delay.
         "jitter" jitter: Share = 0, in 0..=percent(50), label "jitter";
         /// The longest time that a read may miss an acknowledged write.
@@ -112,9 +112,9 @@ params! {
         "refuse" refuses: Switch = false, label "refusal of stale reads", when ("level", "bounded");
         /// The bound on clock error in the transaction rows. As in Spanner, a commit waits for twice this bound, and the wait overlaps with replication. Strict serializability itself needs no clocks. [Corbett 2012]
         "eps" uncertainty: Duration = ms(4), in 0..=ms(250), link secs(10), label "clock \
-         uncertainty";
+         uncertainty", advanced;
         /// A client switches to the next replica after each operation.
-        "move" clients_move: Switch = false, label "moving clients";
+        "move" clients_move: Switch = false, label "moving clients", advanced;
         /// The latency and the message loss. Shorter round trips could be faster than light.
         network: Group(Conditions) { "scale" = rate(100), in rate(100)..=rate(400); };
         /// The partition and the crashes.
@@ -125,14 +125,14 @@ params! {
             "pace" = 1;
             "rate" = rate(5);
             "reads" = percent(50);
-            "timeout" = secs(2);
+            "timeout" = secs(2), advanced;
             "tries" = 1;
         };
         /// The length of the run.
         "len" length: Duration = secs(12), in secs(2)..=secs(60), link secs(600), log, label "run \
          length", group "Run";
         /// The seed of all random choices in the run.
-        "seed" seed: Seed = 7, label "seed", group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run", advanced;
         /// The longest acceptable median latency, or 0 for no target. The picture shows which levels meet the target. It does not change the run.
         "sla" sla: Duration = 0, in 0..=ms(500), link secs(60), label "latency target";
     }

@@ -53,7 +53,7 @@ params! {
             label "detection timeout", when ("system", "replicas");
         /// The time for which a replica must hear from a majority before it returns to normal mode.
         /// With 0, it skips recovery mode unless it must catch up.
-        "hold" hold: Duration = ms(300), in 0..=secs(5), link secs(60), label "hysteresis",
+        "hold" hold: Duration = ms(300), in 0..=secs(5), link secs(60), label "hysteresis (wait before normal mode)",
             when ("system", "replicas");
         /// A replica stays in recovery mode until it has caught up with the replicas that it hears
         /// from. Without this setting, recovery ends after the hysteresis time alone.
@@ -65,26 +65,28 @@ params! {
         /// The number of services in the chain between the clients and each replica. Each has a
         /// circuit breaker, which refuses calls for a while after too many failures. [Nygard 2007]
         "callers" callers: Count("services") = 0, in 0..=3, link 6, label "calling services",
-            group "Calling services", when ("system", "replicas");
+            group "Calling services", when ("system", "replicas"), advanced;
         /// The circuit breakers' settings: custom values, or the defaults of a library.
         "breaker" breaker: Choice(Breaker) = Breaker::Own, label "circuit breaker",
-            group "Calling services", when ("system", "replicas");
+            group "Calling services", when ("system", "replicas"),
+            advanced, idle &[("callers", "0")];
         /// The number of consecutive failures that opens the breaker next to the replica. Each
         /// service farther away needs one more. Hystrix opens at half of 20 requests in 10 s.
-        "trips" trips: Count("failures") = 2, in 1..=10, link 100, label "failure threshold",
-            group "Calling services", when ("breaker", "own");
+        "trips" trips: Count("failures") = 2, in 1..=10, link 100, label "failures that open the breaker",
+            group "Calling services", when ("breaker", "own"), advanced, idle &[("callers", "0")];
         /// The time for which a breaker stays open before a trial call. Hystrix uses 5 s, and
         /// resilience4j 60 s.
         "rest" rest: Duration = ms(600), in ms(50)..=secs(5), link secs(600), log,
-            label "open duration", group "Calling services", when ("breaker", "own");
+            label "time until the breaker's trial call", group "Calling services", when ("breaker", "own"),
+            advanced, idle &[("callers", "0")];
         /// The largest number of calls in flight at a replica. Further calls are refused
         /// immediately. With 0, there is no limit.
-        "admit" admits: Count("calls") = 0, in 0..=8, link 20, label "admission limit",
-            group "Calling services", when ("system", "replicas");
+        "admit" admits: Count("calls") = 0, in 0..=8, link 20, label "limit on calls in flight (0 for none)",
+            group "Calling services", when ("system", "replicas"), advanced;
         /// The retries that may reach a replica, as a share of first attempts. With 100 %, there is
         /// no limit. Google uses 10 %. [Beyer 2016, ch. 21]
         "budget" budget: Share = percent(100), in 0..=percent(100), label "retry budget",
-            group "Calling services", when ("system", "replicas");
+            group "Calling services", when ("system", "replicas"), advanced;
         /// The network.
         network: Group(Network), when ("system", "replicas");
         /// The faults.
@@ -100,8 +102,8 @@ params! {
         /// The seed of all random choices.
         "seed" seed: Seed = 7, label "seed", group "Run";
         /// The first client writes the value 1 as soon as the clients start, and a sketch begins after that write. Later writes have the values 2, 3 and so on. It is an ordinary write, so let it finish before your own requests and faults.
-        "stored" is_stored: Switch = false, label "start with a stored value", group "Run",
-            when ("system", "replicas");
+        "stored" is_stored: Switch = false, label "initial write of the value 1", group "Run",
+            when ("system", "replicas"), advanced;
     }
 }
 

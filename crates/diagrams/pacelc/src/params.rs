@@ -37,19 +37,22 @@ params! {
         /// The product and its settings.
         product: Group(ProductSettings), group "Database";
         /// The settings of the store with an in-sync replica set.
-        in_sync: Group(InSync), when ("store", "kafka"), or_when &[("db", "kafka")], group "Kafka";
+        in_sync: Group(InSync) { "unclean", advanced; }, when ("store", "kafka"), or_when &[("db", "kafka")], group "Kafka";
         /// The bound on clock error. A write waits for twice this bound, and the wait overlaps with replication. Spanner's authors report 1 to 7 ms. [Corbett 2012]
         "eps" uncertainty: Duration = ms(4), in 0..=ms(250), link secs(10), label "clock uncertainty", when ("store", "spanner"), or_when &[("db", "spanner")];
         /// The available regions. Measured round-trip times are Azure medians over the 30 days to 9 April 2024. Select a region on the map to place a replica.
         "net" spread: Choice(Spread) = Spread::Continents, label "regions";
         /// The random variation of each delay, as a share of that delay.
-        "jitter" jitter: Share = percent(5), in 0..=percent(50), label "jitter";
+        "jitter" jitter: Share = percent(5), in 0..=percent(50), label "jitter", advanced;
         /// The latency and the message loss.
         network: Group(Conditions);
         /// The faults. By default, the partition isolates a minority of the replicas with their clients.
-        faults: Group(Faults) { "at" = secs(4); "for" = secs(4); };
+        faults: Group(Faults) {
+            "at" = secs(4), idle &[("part", "none"), ("short", "off")];
+            "for" = secs(4), idle &[("part", "none"), ("short", "off")];
+        };
         /// Every store faces the same random crashes, and a higher rate only adds to them.
-        "fixed-crashes" has_fixed_crashes: Switch = false, label "fixed crash schedule";
+        "fixed-crashes" has_fixed_crashes: Switch = false, label "same crashes for every store", advanced, idle &[("crash", "0")];
         /// The clients, one in each region with a replica.
         clients: Group(Clients) {
             "clients", hide;
@@ -57,41 +60,41 @@ params! {
             "rate" = rate(5);
             "reads" = percent(60);
             "keys" = 2;
-            "timeout" = secs(1);
+            "timeout" = secs(1), advanced;
             "tries" = 1;
         };
         /// The yearly revenue of the service, in million dollars. Illustrative.
-        "revenue" revenue: Rate("M$") = rate(100), in rate(1)..=rate(100_000), log, label "yearly revenue", when ("db", "none"), group "Your costs";
+        "revenue" revenue: Rate("M$") = rate(100), in rate(1)..=rate(100_000), log, label "yearly revenue", when ("db", "none"), group "Your costs", advanced;
         /// The share of revenue that is lost if every request takes 100 ms longer. Illustrative: measure your own.
-        "slow" revenue_loss: Share = percent(1), in 0..=percent(20), label "revenue lost per 100 ms", when ("db", "none"), group "Your costs";
+        "slow" revenue_loss: Share = percent(1), in 0..=percent(20), label "revenue lost per 100 ms", when ("db", "none"), group "Your costs", advanced;
         /// The cost of one refused request. Illustrative.
-        "refusal" refusal_price: Rate("$") = 50, in 0..=rate(100), label "price of a refused request", when ("db", "none"), group "Your costs";
+        "refusal" refusal_price: Rate("$") = 50, in 0..=rate(100), label "price of a refused request", when ("db", "none"), group "Your costs", advanced;
         /// The cost of one stale read. Illustrative.
-        "wrong" stale_read_price: Rate("$") = 500, in 0..=rate(1_000), label "price of a stale read", when ("db", "none"), group "Your costs";
+        "wrong" stale_read_price: Rate("$") = 500, in 0..=rate(1_000), label "price of a stale read", when ("db", "none"), group "Your costs", advanced;
         /// The cost of losing one acknowledged write. Illustrative.
-        "lost-write" lost_write_price: Rate("$") = rate(5), in 0..=rate(10_000), label "price of a lost write", when ("db", "none"), group "Your costs";
+        "lost-write" lost_write_price: Rate("$") = rate(5), in 0..=rate(10_000), label "price of a lost write", when ("db", "none"), group "Your costs", advanced;
         /// The request rate of all users together. Illustrative.
-        "load" load: Count("requests/s") = 1_000, in 1..=1_000_000, log, label "total request rate", when ("db", "none"), group "Your costs";
+        "load" load: Count("requests/s") = 1_000, in 1..=1_000_000, log, label "total request rate", when ("db", "none"), group "Your costs", advanced;
         /// The number of partitions in a year. Illustrative.
-        "cuts" partitions_per_year: Count("partitions") = 12, in 0..=1_000, label "partitions per year", when ("db", "none"), group "Your costs";
+        "cuts" partitions_per_year: Count("partitions") = 12, in 0..=1_000, label "partitions per year", when ("db", "none"), group "Your costs", advanced;
         /// The typical duration of a partition. Illustrative.
-        "cut" partition_duration: Duration = secs(600), in secs(1)..=secs(86_400), log, label "typical partition duration", when ("db", "none"), group "Your costs";
+        "cut" partition_duration: Duration = secs(600), in secs(1)..=secs(86_400), log, label "typical partition duration", when ("db", "none"), group "Your costs", advanced;
         /// The length of the run.
         "len" length: Duration = secs(12), in secs(2)..=secs(60), link secs(600), log, label "run length", group "Run";
         /// The seed of all random choices in the run.
-        "seed" seed: Seed = 7, label "seed", group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run", advanced;
         /// The number of replicas, which take the first regions. With 0, every selected region has a replica.
-        "n" replicas: Count("replicas") = 0, in 0..=7, label "replicas", group "Run";
+        "n" replicas: Count("replicas") = 0, in 0..=7, label "replicas (0 for one in each region)", group "Run", advanced;
         /// The first client writes the value 1 as soon as the clients start, and a sketch begins after that write. Later writes have the values 2, 3 and so on. It is an ordinary write, so let it finish before your own requests and faults.
-        "stored" is_stored: Switch = false, label "start with a stored value", group "Run";
+        "stored" is_stored: Switch = false, label "initial write of the value 1", group "Run", advanced;
         /// The time by which A's clock is ahead of the other clocks.
         "skew" skew: Duration = 0, in 0..=secs(5), link secs(60), label "clock skew of A", when ("store", "cassandra-one|wall-clock"), or_when &[("db", conditions::WITH_SKEW), ("dynamo-table", "global-eventual")], group "Faults";
         /// The regions of the clients. A list such as `A.B.A` puts each client beside a replica, and sets the number of clients.
-        "homes" homes: ChoiceOrServers(Homes) = Homes::Regions, label "client placement", group "Run";
+        "homes" homes: ChoiceOrServers(Homes) = Homes::Regions, label "location of the clients", group "Run", advanced;
         /// With manual elections, a Raft replica's election timer expires only when you fire it. The initial leader is still elected.
-        "elections" elections: Choice(Elections) = Elections::Automatic, label "elections", when ("db", conditions::WITH_MANUAL_ELECTIONS), group "Run";
+        "elections" elections: Choice(Elections) = Elections::Automatic, label "start of elections", when ("db", conditions::WITH_MANUAL_ELECTIONS), group "Run", advanced;
         /// One write and one distant read, before the partition and again during it, replace the steady traffic. A database and a manual workload ignore this setting.
-        "short" prefers_short: Switch = false, label "only two writes and two reads", group "Run";
+        "short" prefers_short: Switch = false, label "only two writes and two reads", group "Run", advanced;
     }
 }
 

@@ -135,17 +135,20 @@ choice! {
     }
 }
 
+/// The settings under which the faulty links neither lose nor delay a message.
+const HEALTHY: &[(&str, &str)] = &[("loss", "0%"), ("slow", "0ms"), ("jit", "0ms")];
+
 params! {
     /// Kinds of partition, and the detectors that watch.
     pub struct Params {
         /// The links that the fault affects.
-        "on" faulty_links: Choice(FaultyLinks) = FaultyLinks::Node, label "faulty links";
+        "on" faulty_links: Choice(FaultyLinks) = FaultyLinks::Node, label "faulty links", idle HEALTHY;
         /// The direction in which the faulty links fail.
-        "way" direction: Choice(Direction) = Direction::In, label "direction";
+        "way" direction: Choice(Direction) = Direction::In, label "direction", idle HEALTHY;
         /// The probability that a faulty link loses a message. At 100 %, the link is down.
         "loss" loss: Share = percent(100), in 0..=percent(100), label "loss on faulty links", fault;
         /// Makes the faulty links alternate between failing and working.
-        "flap" flap: Switch = false, label "flapping";
+        "flap" flap: Switch = false, label "flapping", idle HEALTHY;
         /// The time between two heartbeats.
         "hb" heartbeat: Duration = ms(100), in ms(10)..=secs(5), link secs(60), log,
             label "heartbeat interval";
@@ -157,55 +160,55 @@ params! {
         "det" detector: Choice(SelectedDetector) = SelectedDetector::Normal,
             label "failure detector";
         /// The chart in the Detectors view.
-        "show" panel: Choice(DetectorPanel) = DetectorPanel::Levels, label "chart under Detectors";
+        "show" panel: Choice(DetectorPanel) = DetectorPanel::Levels, label "chart in the view Detectors", advanced;
         /// The number of nodes. They are named A, B, C and so on.
         "n" many_nodes: Count("nodes") = 5, in 3..=9,
             label "nodes", when ("nodes", "n"), group "Run";
         /// Time from the start of one faulty phase to the start of the next.
         "per" period: Duration = secs(2), in ms(50)..=secs(20), log,
-            label "flapping period", when ("flap", "on"), group "Faults";
+            label "flapping period", when ("flap", "on"), group "Faults", advanced;
         /// The share of each period in which the links are faulty.
         "duty" duty: Share = percent(50), in percent(1)..=percent(99),
-            label "faulty share of a period", when ("flap", "on"), group "Faults";
+            label "faulty share of a period", when ("flap", "on"), group "Faults", advanced;
         /// The extra delay of a message on a faulty link.
         "slow" extra_delay: Duration = 0, in 0..=secs(2), link secs(60),
-            label "extra delay", group "Faults", fault;
+            label "extra delay", group "Faults", fault, advanced;
         /// Mean of a further, exponentially distributed delay on a faulty link.
         "jit" jitter: Duration = 0, in 0..=secs(2), link secs(60),
-            label "extra jitter", group "Faults", fault;
+            label "extra jitter", group "Faults", fault, advanced;
         /// The time at which the fault starts.
-        "at" fault_start: Duration = secs(4), in 0..=secs(60), label "fault start", group "Faults";
+        "at" fault_start: Duration = secs(4), in 0..=secs(60), label "fault start", group "Faults", idle HEALTHY;
         /// The duration of the fault.
         "for" fault_duration: Duration = secs(8), in 0..=secs(60), link secs(600),
-            label "fault duration", group "Faults";
+            label "fault duration", group "Faults", idle HEALTHY;
         /// The time at which the last node crashes. At 0, it does not crash.
         "crash" crash_at: Duration = 0, in 0..=secs(60), link secs(600),
-            label "crash time of the last node", group "Faults", fault;
+            label "crash time of the last node (0 for no crash)", group "Faults", fault, advanced;
         /// A phi detector suspects a node when the probability of so long a silence falls to 10 to
         /// the power of minus this threshold. [Akka, Cassandra: 8]
         "phi" phi: Rate("of phi") = rate(8), in 500..=rate(16),
-            label "phi threshold", group "Detectors";
+            label "suspicion threshold of the phi detectors", group "Detectors", advanced;
         /// A suspected node is trusted again only after its heartbeats have arrived steadily for
         /// this long.
         "hold" hold: Duration = 0, in 0..=secs(10), link secs(60),
-            label "hysteresis", group "Detectors";
+            label "hysteresis (wait before renewed trust)", group "Detectors", advanced;
         /// The recipients of heartbeats.
         "hbto" topology: Choice(HeartbeatChoice) = HeartbeatChoice::All,
-            label "heartbeats", group "Detectors";
+            label "recipients of heartbeats", group "Detectors", advanced;
         /// SWIM's protocol period, in which each node sends one probe. [Das, Gupta & Motivala 2002,
         /// sec. 3.1]
         "sp" swim_period: Duration = ms(200), in ms(20)..=secs(10), log,
-            label "SWIM period", group "Detectors";
+            label "SWIM period", group "Detectors", advanced;
         /// The time that a SWIM suspect has to refute the suspicion before it is declared dead.
         "so" suspicion_timeout: Duration = ms(400), in 0..=secs(30),
-            label "SWIM suspicion timeout", group "Detectors";
+            label "SWIM suspicion timeout", group "Detectors", advanced;
         /// Median delay of a message on a link without a fault.
         "p50" p50: Duration = ms(5), in 100..=ms(500), link secs(10), log,
             label "latency", group "Network";
         /// The 99th percentile of the delay. Together with the median, it defines a log-normal
         /// distribution.
         "p99" p99: Duration = ms(20), in 100..=secs(5), link secs(60), log,
-            label "99th percentile latency", group "Network";
+            label "99th percentile latency", group "Network", advanced;
         /// The probability that a message is lost on any link, faulty or not.
         "base" background_loss: Share = 0, in 0..=percent(50), link percent(100),
             label "message loss", group "Network", fault;
@@ -219,13 +222,13 @@ params! {
         /// 2014, sec. 9.6]
         "prevote" pre_vote: Switch = false, label "pre-vote", when ("raft", "on"), group "Raft";
         /// The node whose view is shown over time: 1 is A, 2 is B, and so on.
-        "by" by: Count("node number") = 1, in 1..=9, label "monitoring node", group "Picture";
+        "by" by: Count("node number") = 1, in 1..=9, label "monitoring node", group "Picture", advanced;
         /// The node that it monitors: 1 is A, 2 is B, and so on.
-        "of" of: Count("node number") = 2, in 1..=9, label "monitored node", group "Picture";
+        "of" of: Count("node number") = 2, in 1..=9, label "monitored node", group "Picture", advanced;
         /// The probability that the monitored node was up before its first missed heartbeat. The
         /// chart of the meaning of silence uses it.
         "prior" prior: Share = 999_000, in percent(1)..=percent(100),
-            label "prior probability of being up", group "Picture";
+            label "prior probability that the node is up", group "Picture", advanced;
         /// The length of the run.
         "len" length: Duration = secs(16), in secs(1)..=secs(120), link secs(600), log,
             label "run length", group "Run";
@@ -238,12 +241,12 @@ params! {
         "crashes" crashes: Rate("/min") = 0, in 0..=rate(60),
             label "node crashes", group "Faults", fault;
         /// A cluster of two nodes, in place of the three or more that `n` allows.
-        "nodes" size: Choice(Size) = Size::Many, label "cluster size", group "Run";
+        "nodes" size: Choice(Size) = Size::Many, label "cluster size", group "Run", advanced;
         /// The nodes to which a node of a ring reports its suspicions. SWIM ignores this setting.
         "share" sharing: Choice(Sharing) = Sharing::Next,
-            label "sharing of suspicions", when ("hbto", "ring"), group "Detectors";
+            label "sharing of suspicions", when ("hbto", "ring"), group "Detectors", advanced;
         /// The subject of the main picture and of the result.
-        "topic" topic: Choice(Topic) = Topic::Faults, label "topic", group "Picture";
+        "topic" topic: Choice(Topic) = Topic::Faults, label "subject of the picture", group "Picture", advanced;
     }
 }
 

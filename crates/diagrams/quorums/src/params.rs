@@ -102,12 +102,12 @@ params! {
         "net" placement: Choice(ReplicaPlacement) = ReplicaPlacement::Even, label "replica placement";
         /// The probability that a replica is down, independently of the others. It affects only the
         /// computed availability.
-        "down" failure_probability: Share = percent(1), in 0..=percent(50), link percent(100), label "failure probability";
+        "down" failure_probability: Share = percent(1), in 0..=percent(50), link percent(100), label "failure probability", advanced;
         /// Only replica A accepts writes. It knows the latest version, so a write takes one round
         /// trip.
         "single" single_writer: Switch = false, label "single writer";
         /// The measured delays from which the staleness chart is computed.
-        "fit" delay_profile: Choice(DelayProfile) = DelayProfile::Disk, label "delay profile", when ("system", "counts");
+        "fit" delay_profile: Choice(DelayProfile) = DelayProfile::Disk, label "measured delays for the staleness chart", when ("system", "counts"), advanced;
         /// The network.
         network: Group(Network) {
             "lat", when ("net", "even");
@@ -124,14 +124,14 @@ params! {
         "seed" seed: Seed = 7, label "seed", group "Run";
         /// A Byzantine replica keeps its forged version above every write that it has seen. When
         /// off, the forged version is fixed, and one write can outrank it for the rest of the run.
-        "adaptive" adaptive_forgery: Switch = false, label "adaptive forgery", group "Faults";
+        "adaptive" adaptive_forgery: Switch = false, label "adaptive forgery (outranks every write)", group "Faults", advanced, idle &[("liars", "0")];
         /// A request goes only to the quorum next to its client, and to all replicas on a retry. The
         /// clients then connect from one end of the row to the other, where quorums overlap least.
-        "thrifty" thrifty: Switch = false, label "contact only one quorum", when ("net", "even");
+        "thrifty" thrifty: Switch = false, label "contact only one quorum", when ("net", "even"), advanced;
         /// The first client writes the value 1 as soon as the clients start, and a sketch begins after that write. Later writes have the values 2, 3 and so on. It is an ordinary write, so let it finish before your own requests and faults.
-        "stored" is_stored: Switch = false, label "start with a stored value", group "Run";
+        "stored" is_stored: Switch = false, label "initial write of the value 1", group "Run", advanced;
         /// The rule that chooses the replica to which each client sends its requests. A list such as `A.B.A` names each client's replica, and sets the number of clients.
-        "homes" homes: ChoiceOrServers(Homes) = Homes::Ring, label "client placement", when ("net", "even"), group "Run";
+        "homes" homes: ChoiceOrServers(Homes) = Homes::Ring, label "replica of each client", when ("net", "even"), group "Run", advanced;
     }
 }
 

@@ -21,6 +21,17 @@ fn a_parameter_applies_under_each_alternative_of_its_condition() {
 }
 
 #[test]
+fn a_parameter_is_idle_only_while_all_its_conditions_are_met() {
+    assert!(!COUNT.is_idle(|_| None));
+    let spec = COUNT.idle(&[("loss", "0%"), ("mode", "cp|ap")]);
+    let is_idle = |(loss, mode): (&str, &str)| {
+        spec.is_idle(|id| Some(if id == "loss" { loss } else { mode }.to_owned()))
+    };
+    assert_eq!([("0%", "ap"), ("1%", "ap"), ("0%", "ca")].map(is_idle), [true, false, false]);
+    assert!(spec.applies(|_| None));
+}
+
+#[test]
 fn a_declaration_line_fills_the_spec() {
     let [mode, n, r, lat, _, _, _, seed] = Store::SPECS else { panic!("eight lines") };
     assert_eq!((n.id, n.label, n.default), ("n", "replicas", 5));
@@ -182,5 +193,11 @@ fn unsound_declarations_panic() {
         let spec = Spec { id: "m", ..COUNT.when(when) };
         let message = "when names a switch or a choice, and a value of it";
         assert_eq!(fails(&[COUNT, SWITCH, spec]), message);
+    }
+    let loss = Spec::new("loss", "Help.", Kind::Share, 0);
+    check(&[loss, SWITCH.idle(&[("loss", "0%")])]);
+    for idle in [&[("loss", "0")], &[("loss", "1%")], &[("n", "0")]] {
+        let message = "idle has the same form as when, or names a number's 0 in link form";
+        assert_eq!(fails(&[COUNT, loss, SWITCH.idle(idle)]), message);
     }
 }

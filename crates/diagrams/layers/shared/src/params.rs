@@ -47,7 +47,7 @@ params! {
     /// The assumptions of the map and the configuration of the workbench.
     pub struct Params {
         /// The subject of the picture: the map, or a running protocol.
-        "show" show: Choice(Subject) = Subject::Map, label "subject";
+        "show" show: Choice(Subject) = Subject::Map, label "map or protocol to show";
         /// The limit on which the result reports. The path leads from it to design patterns and
         /// their implementations.
         "from" from: Choice(RouteStart) = RouteStart::Flp, label "limit", when ("show", "map");
@@ -62,7 +62,7 @@ params! {
             label "Byzantine faults", when ("show", "map"), group "Assumptions";
         /// Messages can be signed, and signatures cannot be forged.
         "sign" signatures: Switch = false,
-            label "signatures", when ("show", "map"), group "Assumptions";
+            label "signatures", when ("show", "map"), group "Assumptions", advanced;
         /// Protocols make no random choices.
         "det" determinism: Switch = true,
             label "determinism", when ("show", "map"), group "Assumptions";
@@ -72,7 +72,7 @@ params! {
             label "message loss", when ("show", "map"), group "Assumptions";
         /// Clock drift has a known bound.
         "clock" clocks: Switch = false,
-            label "bounded clock drift", when ("show", "map"), group "Assumptions";
+            label "bounded clock drift", when ("show", "map"), group "Assumptions", advanced;
         /// More than half of all processes are correct, or more than two thirds if there are
         /// Byzantine nodes. Off: all processes but one may be faulty.
         "most" majority: Switch = true,
@@ -80,7 +80,7 @@ params! {
         /// The bound on the share of faulty processes. Some protocols need more than a correct
         /// majority. The bound applies only if a majority is correct.
         "faulty" faulty: Choice(FaultBound) = FaultBound::Usual,
-            label "bound on the faulty share", when ("show", "map"), group "Assumptions";
+            label "bound on the faulty share", when ("show", "map"), group "Assumptions", advanced;
         /// The number of processes, named A, B, C and so on. You can type up to 100. A bare
         /// majority proposes 1, and the others propose 0. In two-phase commit, the first
         /// process is the coordinator, and the others are participants.
@@ -182,17 +182,17 @@ params! {
             label "timeout", when ("show", "pbft|hotstuff|commit"), unless MANUAL_START, group "Time";
         /// The moment at which a replica starts the timer of a view that it has requested.
         "timer" timer: Choice(TimerStart) = TimerStart::Request,
-            label "view-change timer start", when ("show", "pbft"), group "Time";
+            label "view-change timer start", when ("show", "pbft"), group "Time", advanced;
         /// The share of a step by which a message may arrive early.
         "spread" spread: Share = percent(0), in 0..=percent(90),
-            label "delay spread", when ANY_PROTOCOL, group "Time";
+            label "delay spread", when ANY_PROTOCOL, group "Time", advanced;
         /// The global stabilization time, in steps. Before it, messages may take any time. [Dwork,
         /// Lynch & Stockmeyer 1988]
         "gst" gst: Count("steps") = 0, in 0..=60,
             label "stabilization time (GST)", when ANY_PROTOCOL, unless MANUAL_START, group "Time";
         /// The maximum length of the run in steps. Most runs end once all processes have decided.
         "len" length: Count("steps") = 60, in 10..=400,
-            label "run length", when ANY_PROTOCOL, unless MANUAL_START, group "Time";
+            label "run length", when ANY_PROTOCOL, unless MANUAL_START, group "Time", advanced;
         /// The seed for all random choices in the run.
         "seed" seed: Seed = 7, label "seed", when ANY_PROTOCOL, group "Time";
         /// The number of participants that cannot commit and vote no, starting with the last. One

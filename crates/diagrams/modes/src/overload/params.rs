@@ -83,7 +83,7 @@ params! {
             label "retry backoff";
         /// The share of each backoff delay that is random. With 100 %, the delay is uniform between
         /// zero and its full length.
-        "backoff-jitter" jitter: Share = percent(100), in 0..=percent(100), label "backoff jitter";
+        "backoff-jitter" jitter: Share = percent(100), in 0..=percent(100), label "backoff jitter", idle &[("backoff", "0ms")];
         /// The retries that the clients may send, as a share of new requests. With 100 %, there is
         /// no limit. Google uses 10 %. [Beyer 2016, ch. 21]
         "retry-budget" budget: Share = percent(100), in 0..=percent(100), label "retry budget";
@@ -97,14 +97,14 @@ params! {
             label "outage duration", fault;
         /// The time at which the scheduled outage starts.
         "outage-at" outage_start: Duration = secs(10), in 0..=secs(60), link secs(3_600),
-            step ms(100), label "outage start";
+            step ms(100), label "outage start", idle &[("outage", "0ms")];
         /// The length of the run.
         "duration" length: Duration = secs(60), in secs(5)..=secs(300), link secs(3_600), log,
             label "run length";
         /// The number of clients. Each starts a new request only after its last request has
         /// succeeded or run out of retries. With 0, there is no limit.
         "population" population: Count("clients") = 0, in 0..=5_000, link 1_000_000, step 100,
-            label "client population";
+            label "clients (0 for unlimited)", advanced;
         /// The order in which the server takes requests from its queue.
         "queue-order" order: Choice(QueueOrder) = QueueOrder::Oldest, label "queue order";
         /// The treatment of a request for which the queue has no room.
@@ -112,7 +112,7 @@ params! {
         /// The share by which each waiting request lengthens the service time, as if all requests
         /// competed for a lock. With 5 %, twenty waiting requests halve the capacity.
         "contention" contention: Share = 0, in 0..=percent(20), link percent(100),
-            label "contention";
+            label "contention", advanced;
     }
 }
 

@@ -5,12 +5,14 @@
 
 use super::Figure;
 use super::any_params::Params;
-use crate::Action;
 use crate::diagram::Preserved;
+use crate::fault::Fault;
 use crate::link_inputs::{removal_warning, unmarked};
 use crate::names::Names;
+use crate::{Action, FaultKind, FaultSetting};
+use i18n::tr;
 use machine::Time;
-use params::{Link, Warning};
+use params::{Link, Spec, Warning};
 
 /// Undoes the changes of mail and chat programs. `params` are any parameters of the link's diagram.
 pub fn repaired(link: &Link, params: &Params, events: u64) -> Link {
@@ -30,6 +32,21 @@ pub fn replaces_inputs(query: &str) -> bool {
 }
 
 impl Figure {
+    /// Returns a remark for a setting whose value alone would mislead the reader about this run.
+    pub fn setting_note(&self, spec: &Spec) -> Option<&'static str> {
+        if spec.is_idle(|id| self.params.text(id)) {
+            return Some(tr!("This setting has no effect on the present run."));
+        }
+        let is_partition = |kind| kind == FaultKind::Partition;
+        let is_own = |it: &FaultSetting| it.key == spec.id && is_partition(it.kind);
+        if !self.entry.faults.iter().any(is_own) {
+            return None;
+        }
+        let (inputs, _) = self.params.node_names()?.read_inputs(&self.instance.ev());
+        let has_partition = Fault::among(&inputs).iter().any(|fault| is_partition(fault.kind));
+        has_partition.then(|| tr!("The run already has a partition. This setting adds another."))
+    }
+
     /// Computes the run again with other parameters, and keeps the playhead's time. If `ev` replaces
     /// the interventions, the playhead returns to the start.
     ///

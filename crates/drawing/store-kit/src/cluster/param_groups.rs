@@ -100,11 +100,11 @@ params! {
         /// Share of messages that are lost, between replicas and to clients alike.
         "loss" loss: Share = 0, in 0..=percent(50), link percent(100), label "message loss", fault;
         /// Distribution of message delays.
-        "shape" shape: Choice(Shape) = Shape::Uniform, label "delay distribution";
+        "shape" shape: Choice(Shape) = Shape::Uniform, label "delay distribution", advanced;
         /// Spread of the delays, as a share of the latency. Jitter can reorder messages.
         "jitter" jitter: Share = percent(25), in 0..=percent(100), label "jitter";
         /// Share of messages that arrive twice.
-        "dup" duplication: Share = 0, in 0..=percent(50), link percent(100), label "duplication", fault;
+        "dup" duplication: Share = 0, in 0..=percent(50), link percent(100), label "duplication", fault, advanced;
     }
 }
 
@@ -114,15 +114,15 @@ params! {
         /// The shape of the scheduled partition. You can also partition the network in the picture.
         "part" partition: Choice(Partition) = Partition::Minority, label "scheduled partition", fault;
         /// The time at which the partition starts.
-        "at" cut_at: Duration = secs(1), in 0..=secs(60), link secs(3600), label "partition start";
+        "at" cut_at: Duration = secs(1), in 0..=secs(60), link secs(3600), label "partition start", idle &[("part", "none")];
         /// The time until the partition heals.
-        "for" cut_for: Duration = ms(1500), in ms(10)..=secs(60), link secs(3600), log, label "partition duration";
+        "for" cut_for: Duration = ms(1500), in ms(10)..=secs(60), link secs(3600), log, label "partition duration", idle &[("part", "none")];
         /// Random crashes per minute, across all replicas.
         "crash" crashes: Rate("/min") = 0, in 0..=rate(60), link rate(6_000), label "node crashes", fault;
         /// The time until a crashed replica restarts.
-        "down" down: Duration = ms(500), in ms(10)..=secs(30), link secs(3600), log, label "downtime";
+        "down" down: Duration = ms(500), in ms(10)..=secs(30), link secs(3600), log, label "downtime", idle &[("crash", "0")];
         /// Every store faces the same random crashes, and a higher rate only adds to them.
-        "crash-schedule" has_fixed_crashes: Switch = false, label "fixed crash schedule", hide;
+        "crash-schedule" has_fixed_crashes: Switch = false, label "same crashes for every store", hide;
     }
 }
 
@@ -130,20 +130,20 @@ params! {
     /// The clients of a store and their workload.
     pub struct Clients {
         /// Operations per second that each client starts.
-        "rate" rate: Rate("op/s") = rate(10), in 100..=rate(100), link rate(10_000), log, label "request rate";
+        "rate" rate: Rate("op/s") = rate(10), in 100..=rate(100), link rate(10_000), log, label "request rate", idle &[("pace", "manual")];
         /// Share of the operations that are reads.
-        "reads" reads: Share = percent(60), in 0..=percent(100), label "read share";
+        "reads" reads: Share = percent(60), in 0..=percent(100), label "read share", idle &[("pace", "manual")];
         /// Number of clients. Each talks to one replica, and is on its side of every partition.
-        "clients" count: Count("clients") = 3, in 1..=8, link 20, label "clients";
+        "clients" count: Count("clients") = 3, in 1..=8, link 20, label "clients", advanced;
         /// Registers that the clients read and write: x, y, z and so on.
-        "keys" keys: Count("keys") = 1, in 1..=6, link 64, label "keys";
+        "keys" keys: Count("keys") = 1, in 1..=6, link 64, label "keys", advanced;
         /// The rule by which a client starts its next operation.
-        "pace" pace: Choice(Pace) = Pace::Rate, label "workload";
+        "pace" pace: Choice(Pace) = Pace::Rate, label "timing of requests";
         /// The time that a client waits for an answer before it retries the operation.
         "timeout" timeout: Duration = ms(400), in ms(10)..=secs(10), link secs(60), log, label "request timeout";
         /// Number of attempts before the client gives up. The outcome of the operation is then unknown.
-        "tries" tries: Count("tries") = 2, in 1..=5, link 20, label "attempts";
+        "tries" tries: Count("tries") = 2, in 1..=5, link 20, label "tries per request", advanced;
         /// The rule that chooses the values of writes. No value is ever written twice.
-        "values" values: Choice(Values) = Values::PerClient, label "written values";
+        "values" values: Choice(Values) = Values::PerClient, label "numbering of written values", advanced;
     }
 }
