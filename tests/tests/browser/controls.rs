@@ -48,6 +48,36 @@ fn the_advanced_controls_depend_on_the_selected_store() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn more_settings_follow_the_run_and_keep_the_result_in_view() {
+    let row = |id: &str| format!("[data-see=\"control:{id}\"]");
+    let reader = Reader::without_motion("cap/");
+    reader.open_page("cap/?part=none&for=2s&ev=pDE@1");
+    reader.expand_sections();
+    assert!(!reader.is_shown(&row("at")), "no partition is scheduled");
+    reader.wait_for_text(&format!(".advanced {}", row("for")), "no effect");
+    reader.wait_for_text(&row("part"), "adds another");
+
+    let schedule = "const menu = document.querySelector(arguments[0] + ' select'); \
+                    menu.value = 'minority'; menu.dispatchEvent(new Event('change'))";
+    reader.run(schedule, &[row("part").into()]);
+    for id in ["at", "for"] {
+        assert!(reader.is_shown(&format!(".listed {}", row(id))), "{id}");
+    }
+    reader.wait_for(
+        "link syntax as code",
+        "return document.querySelector('[data-see=\"control:homes\"] code')?.textContent === 'A.B.A'",
+    );
+    reader.wait_for(
+        "the result above the end of the list",
+        "const [side, result] = ['.side', '.headline'].map(css => document.querySelector(css)); \
+         side.scrollTop = side.scrollHeight; \
+         return side.scrollTop > 500 && \
+           result.getBoundingClientRect().top >= side.getBoundingClientRect().top - 1",
+    );
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_picture_changes_before_a_dragged_slider_is_released() {
     let reader = Reader::on_desktop("cap/?t=2");
     let before = reader.picture_hash();

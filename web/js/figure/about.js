@@ -16,8 +16,7 @@ export async function about(figure) {
   const legend = new Legend(figure, texts.legend);
   figure.addEventListener("report", () => legend.show());
   if (figure.page) remember(figure);
-  for (const { spec, help, label } of /** @type {any[]} */ (figure.controls.rows))
-    label.title = help.textContent = texts.helps[spec.id] ?? "";
+  figure.controls.setHelps(texts.helps);
   defineMeasures(figure, texts.measures);
 }
 

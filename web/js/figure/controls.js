@@ -4,6 +4,7 @@ import { adjustParameter } from "./changes.js";
 import { assign, attribute, button, h, show, slide, text } from "./dom.js";
 import { Origin } from "./origin.js";
 import { PictureControls } from "./picture-controls.js";
+import { SettingsList } from "./settings-list.js";
 import { scaleOf, shareOf } from "./slider-scale.js";
 import { lengthOf, tr } from "../i18n.js";
 
@@ -13,14 +14,7 @@ const WRITE = { duration: (raw) => `${raw}us`, share: (raw) => `${raw / 1e4}%`, 
 const ROOMY_ROWS = 4;
 
 /** The unit of a whole number, where its label does not name it; other values come with theirs. */
-const unit = ({ shows_unit, unit }) => (shows_unit ? h("small", {}, ` ${unit}`) : null);
-
-/** Rows under the headings of their groups. */
-function groups(rows) {
-  const names = [...new Set(rows.map(({ spec }) => spec.group))];
-  const of = (name) => rows.filter(({ spec }) => spec.group === name).map(({ el }) => el);
-  return names.flatMap((name) => (name ? [h("fieldset", {}, h("legend", {}, name), ...of(name))] : of(name)));
-}
+const unit = ({ shows_unit, unit }) => (shows_unit ? h("small", {}, ` (${unit})`) : null);
 
 /** @import { Parameter, Player, Value } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
@@ -50,6 +44,8 @@ export class Controls {
   /** @type {Origin} */
   #origin;
 
+  #list = new SettingsList();
+
   /** @param {Figure} figure */
   constructor(figure) {
     this.figure = figure;
@@ -67,7 +63,8 @@ export class Controls {
     /** The controls that are always visible. */
     this.el = h("div.controls");
     /** The controls under "More settings". */
-    this.more = h("div.controls");
+    this.more = this.#list.el;
+    this.more.append(this.end, this.help);
     this.arrange();
   }
 
@@ -89,24 +86,35 @@ export class Controls {
     const drawn = this.#showsMainPicture ? this.pictured.ids : [];
     const visible = this.#rowsOf(ids ?? this.figure.entry.controls.filter((id) => !drawn.includes(id)));
     this.el.replaceChildren(...visible.map(({ el }) => el));
-    this.more.replaceChildren(...groups(this.rows.filter((row) => !visible.includes(row))), this.end, this.help);
+    this.#list.fill(this.rows.filter((row) => !visible.includes(row)));
     if (this.values) this.show(this.values);
+  }
+
+  /** @param {Record<string, string>} helps the help texts by parameter id, with backticks around link syntax */
+  setHelps(helps) {
+    for (const { spec, help, label } of this.rows) {
+      const parts = (helps[spec.id] ?? "").split("`");
+      help.replaceChildren(...parts.map((part, index) => (index % 2 ? h("code", {}, part) : part)));
+      label.title = help.textContent;
+    }
   }
 
   /** @param {Parameter} spec */
   row(spec) {
     const id = `${this.figure.uid}-${spec.id}`;
+    /** @type {any} */
     const row = { spec, id, error: h("p.error", { id: `${id}-error`, role: "alert", hidden: true }) };
     row.help = h("span.hide", { id: `${id}-help` });
+    row.note = h("small.remark", { id: `${id}-note` });
     row.label = h("label", { htmlFor: id }, spec.label, unit(spec));
     const parts = (this[spec.kind] ?? this.amount).call(this, row);
-    for (const part of parts) part.setAttribute("aria-describedby", `${id}-help ${id}-error`);
-    row.el = h(`div.row.${spec.kind}`, {}, row.label, ...parts, row.help, row.error);
+    for (const part of parts) part.setAttribute("aria-describedby", `${id}-help ${id}-note ${id}-error`);
+    row.el = h(`div.row.${spec.kind}`, {}, row.label, ...parts, row.note, row.help, row.error);
     row.el.dataset.see = `control:${spec.id}`;
     // What it means stands in one line at the foot, so that nothing moves under the hand.
     const help = () => {
       this.helped = row;
-      text(this.help, row.help.textContent);
+      this.help.replaceChildren(...row.help.cloneNode(true).childNodes);
     };
     for (const type of ["pointerenter", "focusin"]) row.el.addEventListener(type, help);
     row.label.addEventListener("dblclick", () => this.resetRow(row));
@@ -277,6 +285,7 @@ export class Controls {
   setOrigin(moment, player = this.figure.player) {
     if (!player) return;
     this.#origin = new Origin(player, moment);
+    this.#list.forget();
     this.show(this.figure.call("values"));
   }
 
@@ -295,7 +304,7 @@ export class Controls {
     this.#origin.restore(this.figure);
   }
 
-  /** Shows the values the figure has, in the schema's order: `{ raw, text, display, default }`. */
+  /** Shows the values the figure has, in the schema's order: `{ raw, text, display, default, idle, note }`. */
   show(values) {
     this.values = values;
     const of = Object.fromEntries(this.rows.map((row, at) => [row.spec.id, values[at].text]));
@@ -304,10 +313,11 @@ export class Controls {
     show(this.end, this.#origin.differsFrom(values));
     this.rows.forEach((row, at) => {
       row.put(values[at]);
+      this.#list.show(row, values[at]);
       const { when, or_when: alternatives = [], unless } = row.spec;
       show(row.el, (!when || [when, ...alternatives].some(isMet)) && !(unless && isMet(unless)));
     });
     this.el.classList.toggle("crowded", this.el.querySelectorAll(".row:not([hidden])").length > ROOMY_ROWS);
-    if (this.helped?.el.hidden) text(this.help, "");
+    if (this.helped?.el.matches("[hidden], .advanced .unused")) text(this.help, "");
   }
 }
