@@ -20,6 +20,7 @@ pub use detail::{LeaderTitle, ProductSketch};
 
 use super::analysis::ClientOperation;
 use super::diagram::{ClusterAt, ClusterDiagram};
+use super::param_groups::Pace;
 use super::store::Cluster;
 use super::text;
 use detail::Detail;
@@ -59,7 +60,9 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
         let (report, initial) = (self.report, self.initial_write());
         let operations = report.analysis.operations();
         let mut detail = Detail::of(level, C::product_sketch(self.params));
-        let mut values = Values::new(operations, initial.is_some(), detail.is_brief_protocol());
+        let is_scripted = C::config(self.params).clients.pace == Pace::Manual;
+        let mut values =
+            Values::new(operations, initial.is_some(), is_scripted, detail.is_brief_protocol());
         let mut survey = Survey::of(&self.replay(), operations, &values, detail);
         let is_unconfirmed = |it: &ClientOperation| {
             matches!(it.op, Op::Write(..))

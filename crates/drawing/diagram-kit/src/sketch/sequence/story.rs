@@ -1,7 +1,7 @@
 //! The lanes of one run, and the changes that each lane shows.
 
 use super::cuts::{self, Order};
-use figure::sketch::{Actor, Ending, Look, Sheet, Sketch, Status, Value};
+use figure::sketch::{Actor, Ending, Fill, Look, Sheet, Sketch, Status, Value};
 use i18n::tr;
 use machine::Time;
 use scene::{TEXT, TextStyle, Token};
@@ -177,12 +177,20 @@ impl Change {
         let remark = new.remark.clone().filter(|(text, _)| !is_repeated(text) && !has_bars);
         notes.extend(remark.map(|(text, token)| (text, TEXT.bold().token(token))));
         notes.extend((new.state != old.state).then(|| (new.state.clone(), TEXT)));
-        let is_known = |value: &&Value| old.value == **value || old.other_values.contains(value);
+        // A value that has become outdated has a thinner lane, and no second symbol.
+        let is_outdated = |stale: &Value, fresh: &Value| {
+            fresh.fill == Fill::Solid && *stale == Value { fill: Fill::Hollow, ..fresh.clone() }
+        };
+        let is_known = |value: &&Value| {
+            old.value == **value
+                || is_outdated(&old.value, value)
+                || old.other_values.contains(value)
+        };
         let others = new.other_values.iter().filter(|value| !is_known(value));
         notes.extend(others.map(|value| (value.text.clone(), TEXT)));
         notes.retain(|(text, _)| !text.is_empty());
-        let is_new =
-            (old.value != new.value || old.version != new.version) && new.value != Value::default();
+        let is_same = old.value == new.value || is_outdated(&new.value, &old.value);
+        let is_new = (!is_same || old.version != new.version) && new.value != Value::default();
         let symbol = if is_new { Symbol::Value(new.value.clone()) } else { Symbol::Dot };
         (symbol != Symbol::Dot || !notes.is_empty()).then_some(Self {
             at,

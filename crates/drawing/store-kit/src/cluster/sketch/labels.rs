@@ -12,7 +12,7 @@ use diagram_kit::sketch::Labels;
 use figure::sketch::{self, Look};
 use i18n::tr;
 use machine::{NodeId, Time};
-use protocols::store::client::{Op, Outcome, WireMessage};
+use protocols::store::client::{Op, Outcome, Value, WireMessage};
 use scene::Token;
 use sim::{InFlightMessage, MsgId};
 
@@ -20,8 +20,8 @@ use sim::{InFlightMessage, MsgId};
 pub struct StoreLabels<'a, S> {
     store: &'a S,
     pub wording: Wording<'a>,
-    /// The looks of each process, each with the time at which it begins.
-    looks: Vec<Vec<(Time, Look)>>,
+    /// The looks of each process, each with the time at which it begins and the value in its circle.
+    looks: Vec<Vec<(Time, Look, Option<Value>)>>,
     /// The visible messages, in the order of their ids.
     visible: Vec<(MsgId, Payload)>,
 }
@@ -44,7 +44,7 @@ impl<'a, S> StoreLabels<'a, S> {
                     Some((remark, token))
                 }
             };
-            (at, Look { remark, ..Look::default() })
+            (at, Look { remark, ..Look::default() }, None)
         };
         let looks = survey.processes.into_iter().map(|Past { mut looks, activities, .. }| {
             looks.extend(activities.into_iter().map(client_look));
@@ -63,12 +63,16 @@ impl<S: SketchedStore> Labels<Cluster<S>> for StoreLabels<'_, S> {
     fn look(&self, world: &World<S>, node: NodeId) -> Look {
         let looks = &self.looks[node.index()];
         let now = look_time(world.now(), world.state(node).is_none());
-        let begun = &looks[..looks.partition_point(|(since, _)| *since <= now)];
-        begun.last().map(|(_, look)| look.clone()).unwrap_or_default()
+        let begun = &looks[..looks.partition_point(|(since, ..)| *since <= now)];
+        let Some((_, look, value)) = begun.last() else { return Look::default() };
+        let mut look = look.clone();
+        look.value = self.wording.values.faded(look.value, *value, world.now());
+        look
     }
 
     fn value(&self, message: &InFlightMessage<Msg<S>>) -> Option<sketch::Value> {
-        Some(self.payload(message.id)?.circle(&self.wording.values))
+        let (payload, values) = (self.payload(message.id)?, &self.wording.values);
+        Some(values.faded(payload.circle(values), payload.kind.value(), message.sent))
     }
 
     fn contents(&self, message: &InFlightMessage<Msg<S>>) -> String {

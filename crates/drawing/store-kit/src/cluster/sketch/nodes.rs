@@ -273,6 +273,11 @@ impl Node {
         self.state.log.is_none() && self.state.held(key).iter().any(is_unconfirmed)
     }
 
+    /// Returns the value in the server's circle, if it has one.
+    pub fn shown_value(&self, values: &Values) -> Option<Value> {
+        values.latest(&self.state.held(self.latest_key))
+    }
+
     fn circle(&self, key: Key, values: &Values, detail: Detail) -> sketch::Value {
         if let Some(bit) = self.state.decision {
             let tint = Some(if bit == 0 { Token::Green } else { Token::Orange });

@@ -95,7 +95,7 @@ impl Wording<'_> {
                     }
                     None => [request, tr!("wrote {value}")],
                 };
-                (words, self.token(written))
+                (words, self.token(operation, written))
             }
             (_, Some(Outcome::Refused)) => {
                 ([self.refusal(operation, &request), tr!("refused").into()], Token::Red)
@@ -147,9 +147,12 @@ impl Wording<'_> {
         } else if operation.inversion.is_some() {
             ([tr!("reads {value}: older"), tr!("got {value}: older")], Token::Red)
         } else if let Some(time) = self.duration(operation) {
-            ([tr!("reads {value} in {time}"), tr!("got {value} in {time}")], self.token(result))
+            (
+                [tr!("reads {value} in {time}"), tr!("got {value} in {time}")],
+                self.token(operation, result),
+            )
         } else {
-            ([tr!("reads {value}"), tr!("got {value}")], self.token(result))
+            ([tr!("reads {value}"), tr!("got {value}")], self.token(operation, result))
         }
     }
 
@@ -171,8 +174,9 @@ impl Wording<'_> {
     }
 
     /// Returns the colour of the words about a value. The other tints are too light for text.
-    fn token(&self, value: Value) -> Token {
-        let circle = self.values.circle(value);
+    fn token(&self, operation: &ClientOperation, value: Value) -> Token {
+        let ended = operation.ended.unwrap_or(operation.invoked);
+        let circle = self.values.faded(self.values.circle(value), Some(value), ended);
         if circle.fill == Fill::Solid && circle.tint.is_none() { Token::Blue } else { Token::Ink }
     }
 }

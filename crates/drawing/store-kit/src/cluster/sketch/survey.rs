@@ -34,8 +34,8 @@ pub enum Activity<'a> {
 /// The past of one process.
 #[derive(Clone, Default)]
 pub struct Past<'a> {
-    /// A server's looks, each with the time at which it begins.
-    pub looks: Vec<(Time, Look)>,
+    /// A server's looks, each with the time at which it begins and the value in its circle.
+    pub looks: Vec<(Time, Look, Option<Value>)>,
     /// A client's activities, likewise.
     pub activities: Vec<(Time, Activity<'a>)>,
     node: Node,
@@ -392,7 +392,7 @@ impl<S: SketchedStore> Observer<Cluster<S>> for Surveyor<'_, '_, S> {
         past.drawn = Some(past.node.clone());
         let clock = self.setup.clocks.get(node.index()).filter(|_| store.reads_clock());
         let look = past.node.look(self.values, clock.map_or(0, |it| it.offset_us), self.detail);
-        let previous = past.looks.last().map(|(_, look)| look);
+        let previous = past.looks.last().map(|(_, look, _)| look);
         if let Some((index, previous)) = input.zip(previous.filter(|it| **it != look)) {
             let message = &mut self.survey.traffic.messages[index];
             message.has_effect = true;
@@ -409,7 +409,8 @@ impl<S: SketchedStore> Observer<Cluster<S>> for Surveyor<'_, '_, S> {
         // A tally is final once the server looks different for another reason.
         past.before_tally.take_if(|count| *count < past.looks.len() && previous != Some(&look));
         let at = look_time(world.now(), world.state(node).is_none());
-        past.looks.push((past.looks.last().map_or(at, |(last, _)| at.max(*last)), look));
+        let at = past.looks.last().map_or(at, |(last, ..)| at.max(*last));
+        past.looks.push((at, look, past.node.shown_value(self.values)));
     }
 }
 

@@ -1,13 +1,17 @@
 //! The words and colours of a run's values.
 //!
-//! A value keeps its colour throughout the run, so a write elsewhere never changes a node's look.
-//! A register's last value is blue, the value that it starts with is hollow, and those between take
-//! turns with other colours.
+//! In a short script, a value keeps its colour, so that a text can refer to it, and a write elsewhere
+//! never changes a node's look. A register's last value is blue, the value that it starts with is
+//! hollow, and those between have other colours.
+//!
+//! Without a script, or with more values than colours, a register's values *fade* as in the main
+//! pictures. Each is blue until a replica stores a later write, and hollow from then on.
 
 use crate::cluster::store::{NEVER_WRITTEN, SHOWN_KEY};
 use crate::cluster::{ClientOperation, text};
 use figure::sketch::{self, Fill};
 use i18n::tr;
+use machine::Time;
 use protocols::store::client::{Key, Op, Outcome, Value};
 use scene::Token;
 use std::collections::BTreeMap;
@@ -23,6 +27,8 @@ struct Position {
     rank: usize,
     /// True if the register starts with this value, provided that a later write replaces it.
     is_first: bool,
+    /// The time at which a replica first stores a later write to the register.
+    replaced_at: Time,
 }
 
 /// The written values of one run, which are all different.
@@ -30,6 +36,8 @@ pub struct Values {
     positions: BTreeMap<Value, Position>,
     /// The number of writes to each register.
     counts: Vec<usize>,
+    /// The registers whose values fade.
+    fading_keys: Vec<Key>,
     has_initial_write: bool,
     /// The values that a minority stores at the end, and that no server has confirmed. Each copy of
     /// such a value is pale throughout the run.
@@ -38,16 +46,39 @@ pub struct Values {
 
 impl Values {
     /// In a brief sketch, no register starts with the value of a write that has not succeeded.
-    pub fn new(operations: &[ClientOperation], has_initial_write: bool, is_brief: bool) -> Self {
+    pub fn new(
+        operations: &[ClientOperation],
+        has_initial_write: bool,
+        is_scripted: bool,
+        is_brief: bool,
+    ) -> Self {
         let (mut positions, mut counts) = (BTreeMap::new(), vec![0; usize::from(Key::MAX) + 1]);
         for operation in operations {
             let Op::Write(key, value) = operation.op else { continue };
             let rank = counts[usize::from(key)];
             let is_first = rank == 0 && (!is_brief || operation.outcome == Some(Outcome::Written));
-            positions.insert(value, Position { key, rank, is_first });
+            positions.insert(value, Position { key, rank, is_first, replaced_at: Time::MAX });
             counts[usize::from(key)] += 1;
         }
-        Self { positions, counts, has_initial_write, stranded: Vec::new() }
+        let (mut replacements, mut fading_keys) = (vec![Time::MAX; counts.len()], Vec::new());
+        for operation in operations.iter().rev() {
+            let Op::Write(key, value) = operation.op else { continue };
+            let Some(position) = positions.get_mut(&value) else { continue };
+            let (count, next) = (counts[usize::from(key)], &mut replacements[usize::from(key)]);
+            position.replaced_at = *next;
+            let stored = match operation.outcome {
+                Some(Outcome::Refused) => None,
+                Some(Outcome::Written) => operation.stored.or(operation.ended),
+                _ => operation.stored,
+            };
+            *next = stored.map_or(*next, |at| at.min(*next));
+            let starts_hollow = position.is_first || (has_initial_write && key == SHOWN_KEY);
+            let has_few_values = count - usize::from(starts_hollow) <= TINTS.len();
+            if position.rank == 0 && !(is_scripted && has_few_values) {
+                fading_keys.push(key);
+            }
+        }
+        Self { positions, counts, fading_keys, has_initial_write, stranded: Vec::new() }
     }
 
     /// Returns true if no client has written the value.
@@ -89,17 +120,35 @@ impl Values {
         values.iter().map(|value| self.word(*value)).collect::<Vec<_>>().join(" | ")
     }
 
-    /// Returns the circle of a node or a message that holds the value.
+    /// Returns the circle of a node or a message that holds the value, before any [fading](Self::faded).
     pub fn circle(&self, value: Value) -> sketch::Value {
-        let Some(&Position { key, rank, is_first }) = self.positions.get(&value) else {
+        let Some(&Position { key, rank, is_first, .. }) = self.positions.get(&value) else {
             return sketch::Value::new(text::value_or(value, "\u{2013}"), Fill::Hollow);
         };
         let later = self.counts[usize::from(key)] - rank - 1;
-        if (is_first && later > 0) || self.is_initial(value) {
+        let fades = self.fading_keys.contains(&key);
+        if (is_first && later > 0 && !fades) || self.is_initial(value) {
             return sketch::Value::new(self.word(value), Fill::Hollow);
         }
-        let tint = TINTS[later % TINTS.len()];
+        let tint = TINTS.get(later).copied().flatten().filter(|_| !fades);
         sketch::Value { tint, ..sketch::Value::new(self.word(value), Fill::Solid) }
+    }
+
+    /// Returns the circle of a value at a time. It is hollow once the value has faded.
+    pub fn faded(
+        &self,
+        mut circle: sketch::Value,
+        value: Option<Value>,
+        now: Time,
+    ) -> sketch::Value {
+        let is_outdated =
+            |it: &Position| self.fading_keys.contains(&it.key) && it.replaced_at <= now;
+        if circle.fill == Fill::Solid
+            && value.and_then(|value| self.positions.get(&value)).is_some_and(is_outdated)
+        {
+            circle.fill = Fill::Hollow;
+        }
+        circle
     }
 
     /// Returns the value that was written last.
