@@ -14,6 +14,7 @@ pub mod grid;
 mod measure;
 mod plot;
 pub mod sampling;
+mod scale;
 mod summary;
 mod text;
 

@@ -6,10 +6,10 @@
 //! dashed line marks the present value.
 
 use super::plot::outline;
+use super::scale::Scale;
 use super::text::TOO_LONG;
 use super::{CurvePoint, Curves, Progress, RUNS, Sample, Series, SliderCurve, Unit};
 use i18n::{tr, translate};
-use scene::chart::Axis;
 use scene::metrics::{text_width, wrap};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, targets};
 
@@ -153,8 +153,7 @@ struct Panel<'a> {
     /// The indices of the quantities.
     series: &'a [usize],
     is_stacked: bool,
-    /// The vertical axis.
-    axis: Axis,
+    scale: Scale,
     plot: Rect,
 }
 
@@ -168,10 +167,22 @@ impl<'a> Panel<'a> {
     ) -> Self {
         let (series, is_stacked) = (&content.series[..], content.is_stacked);
         let all_series = &curves.plan.measure.series;
+        let values = series.iter().flat_map(|index| {
+            curve.points.iter().flat_map(|point| curves.values(&point.link, *index)).flatten()
+        });
+        let values: Vec<f64> = values.collect();
+        let scale_for = |ticks_max| match all_series[series[0]].unit.is_percent() {
+            true => Scale::linear(100.0, ticks_max),
+            false => Scale::fitting(&values, ticks_max),
+        };
         let mut cursor = Point::new(bounds.x, bounds.y + LINE_HEIGHT / 2.0);
         for &index in series {
             let Series { label, unit, colour, .. } = all_series[index];
-            let text = format!("{} ({})", translate(label), unit.label());
+            let (quantity, unit) = (translate(label), unit.label());
+            let text = match scale_for(1).is_logarithmic() {
+                true => tr!("{quantity} ({unit}, log scale)"),
+                false => format!("{quantity} ({unit})"),
+            };
             let width = text_width(&text, TEXT.font) + 2.0 * LEGEND_INDENT;
             let overflows_line = cursor.x + width - LEGEND_INDENT > bounds.right();
             if overflows_line && cursor.x > bounds.x {
@@ -195,20 +206,8 @@ impl<'a> Panel<'a> {
             bounds.w - LEFT_MARGIN - PLOT_RIGHT_PADDING,
             (bounds.bottom() - top - PLOT_BOTTOM_PADDING).max(1.0),
         );
-        let values = series.iter().flat_map(|index| {
-            curve.points.iter().flat_map(|point| curves.values(&point.link, *index)).flatten()
-        });
-        let is_share = all_series[series[0]].unit.is_percent();
-        let y_max = if is_share { 100.0 } else { values.fold(0.0, f64::max) };
-        let ticks = ((plot.h / TICK_SPACING) as usize).clamp(1, TICKS_MAX);
-        Self {
-            curves,
-            curve,
-            series,
-            is_stacked,
-            axis: Axis::linear("", (0.0, y_max), ticks),
-            plot,
-        }
+        let scale = scale_for(((plot.h / TICK_SPACING) as usize).clamp(1, TICKS_MAX));
+        Self { curves, curve, series, is_stacked, scale, plot }
     }
 
     /// Returns the width of the column in which the dots of one point are spread.
@@ -227,12 +226,16 @@ impl<'a> Panel<'a> {
     }
 
     fn y(&self, value: f64) -> f32 {
-        self.plot.bottom() - self.plot.h * (value / self.axis.range().end).min(1.0) as f32
+        self.plot.bottom() - self.plot.h * self.scale.share(value)
     }
 
     fn draw(&self, scene: &mut Scene) {
         let plot = self.plot;
-        for tick in self.axis.ticks() {
+        if self.scale.is_logarithmic() {
+            let corner = Point::new(plot.x, plot.bottom());
+            scene.line(corner, corner.offset(plot.w, 0.0), AXIS);
+        }
+        for tick in &self.scale.ticks {
             let at = Point::new(plot.x, self.y(tick.value));
             let style = if tick.value > 0.0 { Style::stroke(Token::Line, 0.75) } else { AXIS };
             scene.line(at, at.offset(plot.w, 0.0), style);
