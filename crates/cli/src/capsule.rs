@@ -131,7 +131,8 @@ mod tests {
         while figure.work(10_000) {}
         figure.seek(figure.end());
         let mut scene = Scene::default();
-        figure.draw(Frame { width: 900.0, height: 480.0, view: None, zoom: 4.0 }, &mut scene);
+        let view = entry.view_index(Some("modes")).expect("the timeline");
+        figure.draw(Frame { width: 900.0, height: 480.0, view, zoom: 4.0 }, &mut scene);
         let capsules = scene.hits.iter().filter(|hit| hit.symbol == "call");
         let capsules: Vec<&str> = capsules.map(|hit| hit.label.as_ref()).collect();
         assert!(

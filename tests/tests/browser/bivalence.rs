@@ -116,7 +116,7 @@ fn a_tap_delivers_a_message_but_a_swipe_does_not() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn dragging_scrolls_the_path_and_pans_the_zoomed_graph() {
-    let reader = Reader::without_motion("bivalence/?t=12&view=all");
+    let reader = Reader::without_motion("bivalence/?t=12&view=schedule");
     reader.wait_for_targets();
     reader.wait_for_text(".time", "delivery 12");
     let point_in_picture = |x_fraction: f64, y_fraction: f64| {
@@ -136,6 +136,8 @@ fn dragging_scrolls_the_path_and_pans_the_zoomed_graph() {
     reader.wait_for_text(".time", "delivery 12");
 
     // A drag pans the graph only while it is zoomed in.
+    reader.open_run("bivalence/?t=12&view=graph");
+    reader.wait_for_targets();
     let graph_hash = "const canvas = document.querySelector('.area canvas'), { width, height } = canvas; \
                   const all = canvas.getContext('2d').getImageData(width * 0.81, height * 0.2, width * 0.18, height * 0.5).data; \
                   let sum = 0; for (const [at, value] of all.entries()) sum = (sum * 31 + value + at) % 1000003; return sum";

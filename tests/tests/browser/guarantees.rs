@@ -19,7 +19,7 @@ fn a_cache_violates_linearizability_and_can_be_upgraded_with_session_tokens() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn services_are_edited_by_drag_and_by_menu_and_a_badge_opens_its_run() {
-    let reader = Reader::on_desktop("guarantees/?chain=causal&view=all");
+    let reader = Reader::on_desktop("guarantees/?chain=causal&view=chain");
     reader.pause();
     let wait_for_chain = |chain: &str, button: &str| {
         let script = format!(
@@ -36,6 +36,7 @@ fn services_are_edited_by_drag_and_by_menu_and_a_badge_opens_its_run() {
     reader.choose_from_menu("Add a shard beside a service", "Add a shard beside store 1");
     wait_for_chain("router:2:3,causal,causal", "Store 2");
     reader.assert_no_errors("with two shards");
+    reader.open_run("guarantees/?chain=router:2:3,causal,causal&view=vector");
     reader.press_named("Open the counterexample: scope is below the upper bound");
     reader.wait_for("the counterexample", "return location.search.includes('ev=')");
 }

@@ -15,14 +15,16 @@ fn a_dropped_packet_blocks_only_tcp_streams_and_is_stored_in_the_link() {
     reader.seek(0.7);
     reader.wait_for_verdict("TCP: streams block each other");
     reader.wait_for_verdict("QUIC: no stream blocks another");
-    // Blocked frames already count as late, and the chart has a tooltip for them.
+    // Blocked frames already count as late.
     reader.wait_for_metric("TCP, late frames", "Number(value) > 10");
-    reader.hover_over("Stream 2 over TCP:").expect("a point of the chart");
     reader.assert_no_errors("with a packet dropped");
 
     reader.reload();
     reader.wait_for_figure();
     assert_eq!(reader.interventions(), ["drop packet 21"]);
+
+    reader.open_run("hol/?loss=0%&ev=d20@0.45&t=0.7&view=charts");
+    reader.hover_over("Stream 2 over TCP:").expect("a point of the chart");
 }
 
 #[test]
@@ -75,7 +77,7 @@ fn a_sweep_charts_measurements_beside_the_closed_form_and_can_be_cancelled() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn hovering_over_or_focusing_a_legend_entry_highlights_its_series() {
-    let reader = Reader::on_desktop("hol/?loss=0%&ev=d20@0&t=0.7&view=all");
+    let reader = Reader::on_desktop("hol/?loss=0%&ev=d20@0&t=0.7&view=charts");
     let unhighlighted = reader.picture_hash();
     reader.hover_over("TCP: ").expect("a legend entry");
     reader.wait_for_picture_change(&unhighlighted);

@@ -106,7 +106,7 @@ fn the_picture_has_a_text_alternative() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_matrix_is_one_tab_stop_with_arrow_key_navigation() {
-    let reader = Reader::on_desktop("partitions/?t=2&view=all");
+    let reader = Reader::on_desktop("partitions/?t=2&view=matrix");
     let has_one_tab_stop = "const cells = [...document.querySelectorAll('.hits button')].filter(el => el.others?.length > 12); \
                  return cells.length > 12 && cells.filter(el => el.tabIndex === 0).length === 1";
     reader.wait_for("a single tab stop", has_one_tab_stop);

@@ -31,13 +31,14 @@ fn a_lease_read_waits_only_for_the_leader() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn regions_are_picked_on_the_map_and_the_copied_link_has_them() {
-    let sender = Reader::on_desktop("latency/?level=index&view=all");
+    let sender = Reader::on_desktop("latency/?level=index&view=map");
     sender.wait_for_targets();
     sender.pause();
     sender.choose_from_menu("Tokyo: no replica", "Add a replica in Tokyo");
     sender.wait_for("four regions", "return location.search.includes('in=iad.dub.sin.tyo')");
     sender.choose_from_menu("Replica A", "Remove the replica from Virginia");
     sender.wait_for("three regions", "return location.search.includes('in=dub.sin.tyo')");
+    sender.press_named("All levels");
     // The colon selects the row of the chart. A metric has the same name without it.
     sender.press_named("linearizable by quorums:");
     sender.seek(3.0);

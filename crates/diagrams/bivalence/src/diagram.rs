@@ -266,6 +266,11 @@ impl Diagram for Bivalence {
         text::choice(input.choice)
     }
 
+    fn side_views(at: RunAt<'_, Self>) -> &'static [&'static str] {
+        // A puzzle takes the place of every view.
+        if puzzle(at).is_some() { &[] } else { &["why"] }
+    }
+
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
         if let Some(puzzle) = puzzle(at) {
             into.rect(into.bounds(), 0.0, Style::fill(Token::Surface));

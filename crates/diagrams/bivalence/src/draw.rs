@@ -117,18 +117,17 @@ impl ExplanationTab {
 }
 
 impl Picture<'_> {
-    /// Draws the views that `frame` asks for. Returns the regions that can be dragged.
+    /// Draws the view that `frame` asks for. Returns the regions that can be dragged.
     pub fn draw(&self, frame: Frame, scene: &mut Scene) -> DragRegions {
         let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(canvas, 0.0, Style::fill(Token::Surface));
         let mut drag_regions = DragRegions::default();
         match ViewId::of(frame) {
-            Some(ViewId::Path) => self.draw_main(canvas, scene),
-            Some(ViewId::Branches) => drag_regions.tree = Some(tree::draw(self, canvas, scene)),
-            Some(ViewId::Processes) => processes::draw(self, canvas, scene),
-            Some(ViewId::Proof) => explanation::draw(self, canvas, scene),
-            Some(ViewId::Graph) => drag_regions.graph = Some(graph::draw(self, canvas, scene)),
-            None => drag_regions = self.draw_side_by_side(canvas, scene),
+            ViewId::Path => self.draw_main(canvas, scene),
+            ViewId::Branches => drag_regions.tree = Some(tree::draw(self, canvas, scene)),
+            ViewId::Processes => processes::draw(self, canvas, scene),
+            ViewId::Proof => explanation::draw(self, canvas, scene),
+            ViewId::Graph => drag_regions.graph = Some(graph::draw(self, canvas, scene)),
         }
         drag_regions
     }
@@ -191,23 +190,6 @@ impl Picture<'_> {
             && self.status(now).valency == Valency::Bivalent
             && (0..now).any(|step| run.state(step) == run.state(now))
             && run.turns[now as usize - 1].by == Chooser::Adversary
-    }
-
-    fn draw_side_by_side(&self, canvas: Rect, scene: &mut Scene) -> DragRegions {
-        let (tree_share, middle_share, processes_share) = (0.42, 0.36, 0.53);
-        let (left, rest) = canvas.split_left((canvas.w * tree_share).round());
-        let (middle, right) = rest.split_left((canvas.w * middle_share).round());
-        let (top, bottom) = middle.split_top((canvas.h * processes_share).round());
-        let tree = Some(tree::draw(self, left, scene));
-        processes::draw(self, top, scene);
-        explanation::draw(self, bottom, scene);
-        let graph = Some(graph::draw(self, right, scene));
-        let hairline = Style::stroke(Token::Line, 1.25);
-        for x in [middle.x, right.x] {
-            scene.line(Point::new(x, 0.0), Point::new(x, canvas.h), hairline);
-        }
-        scene.line(Point::new(middle.x, bottom.y), Point::new(middle.right(), bottom.y), hairline);
-        DragRegions { tree, graph }
     }
 }
 

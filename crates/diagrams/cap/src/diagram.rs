@@ -46,20 +46,24 @@ impl ClusterDiagram for Cap {
         config_for(params, params.mode)
     }
 
+    fn side_views() -> &'static [&'static str] {
+        &["instants", "lanes"]
+    }
+
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let bounds = scene.bounds();
         let area = bounds.inset(if scene.is_narrow() { 8.0 } else { 20.0 }, 8.0);
         match ViewId::of(frame) {
-            Some(ViewId::Logs) => context.monitor.draw(
+            ViewId::Logs => context.monitor.draw(
                 context.run,
                 Frame { view: Some(shared_view::LOGS), ..frame },
                 scene,
             ),
-            Some(ViewId::Comparison) => {
+            ViewId::Comparison => {
                 scene.rect(bounds, 0.0, Style::fill(Token::Surface));
                 compare::draw(&mut self.other, &mut context, area, scene);
             }
-            Some(ViewId::Instants) => {
+            ViewId::Instants => {
                 scene.rect(bounds, 0.0, Style::fill(Token::Surface));
                 let report = context.monitor.report(context.run, Time::ZERO);
                 instants::draw(&report, context.params.is_stored, area, scene);

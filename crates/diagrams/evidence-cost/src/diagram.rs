@@ -100,6 +100,10 @@ impl ClusterDiagram for EvidenceCost {
         self.costs.work(params)
     }
 
+    fn side_views() -> &'static [&'static str] {
+        &["methods"]
+    }
+
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         self.drag_handle =
             Charts { costs: &self.costs, playhead: context.run.now(), context }.draw(frame, scene);

@@ -13,7 +13,7 @@ use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use figure::{Frame, LegendSymbol};
 use i18n::tr;
 use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle};
-use scene::{Point, Rect, Scene, Shape, Style, Token};
+use scene::{Rect, Scene, Shape, Style, Token};
 use store_kit::cluster::{DrawContext, shared_view};
 
 /// The legend symbols that this diagram adds to those of the cluster.
@@ -50,34 +50,10 @@ pub struct Charts<'a> {
 }
 
 impl Charts<'_> {
-    /// Draws the view that `frame` requests, or else the trade-off beside the cluster and the
-    /// message rates. Returns the draggable point if it is drawn.
-    pub fn draw(mut self, frame: Frame, scene: &mut Scene) -> Option<DragHandle> {
-        let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(bounds, 0.0, Style::fill(Token::Surface));
-        let Some(view) = ViewId::of(frame) else {
-            let (trade_off_width, cluster_height) = (bounds.w * 0.58, bounds.h * 0.62);
-            let (left, right) = bounds.split_left(trade_off_width.round());
-            let (cluster, rates) = right.split_top(cluster_height.round());
-            let drag_handle = self.draw_view(ViewId::TradeOff, left, frame.zoom, scene);
-            for (view, area) in [(ViewId::Rate, rates), (ViewId::Cluster, cluster)] {
-                self.draw_view(view, area, frame.zoom, scene);
-            }
-            let hairline = Style::stroke(Token::Line, 1.25);
-            scene.line(Point::new(right.x, 0.0), Point::new(right.x, bounds.h), hairline);
-            scene.line(Point::new(rates.x, rates.y), Point::new(bounds.w, rates.y), hairline);
-            return drag_handle;
-        };
-        self.draw_view(view, bounds, frame.zoom, scene)
-    }
-
-    fn draw_view(
-        &mut self,
-        view: ViewId,
-        area: Rect,
-        zoom: f32,
-        scene: &mut Scene,
-    ) -> Option<DragHandle> {
+    /// Draws the view that `frame` requests. Returns the draggable point if it is drawn.
+    pub fn draw(self, frame: Frame, scene: &mut Scene) -> Option<DragHandle> {
+        let (view, area, zoom) = (ViewId::of(frame), scene.bounds(), frame.zoom);
+        scene.rect(area, 0.0, Style::fill(Token::Surface));
         let (params, run) = (self.context.params, self.context.run);
         if view != ViewId::TradeOff {
             // The emphasis belongs to the measured run, which only the main picture shows.
@@ -122,7 +98,8 @@ impl Charts<'_> {
         let range = values.fold((0.1, 30.0), |(low, high), y| (y.min(low), y.max(high)));
         let x = Axis::log(tr!("Lifetime (s)"), (0.1, 30.0), 6);
         let y = Axis::log(title, range, 5);
-        let chart = LineChart { x: &x, y: &y, note: "", series: &series, rules: &[] };
+        let selected = EvidenceKind::ALL.iter().position(|it| *it == self.context.params.kind);
+        let chart = LineChart { x: &x, y: &y, note: "", series: &series, rules: &[], selected };
         chart.draw(scene, area.inset(14.0, 10.0));
     }
 

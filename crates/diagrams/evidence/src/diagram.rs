@@ -184,6 +184,10 @@ impl ClusterDiagram for Evidence {
         self.ledger = run.record().record.evidence_at(self.now);
     }
 
+    fn side_views() -> &'static [&'static str] {
+        &["states"]
+    }
+
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let record = &context.run.record().record;
         let version = (record.rewinds, record.evidence.len());

@@ -25,7 +25,7 @@ use i18n::tr;
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
-use store_kit::cluster::{DrawContext, Outage, shared_view, zoom_for_window};
+use store_kit::cluster::{DrawContext, Outage, shared_view};
 
 /// The legend symbols that this diagram adds to those of a cluster.
 pub const LEGEND: &[LegendSymbol] = &[
@@ -151,30 +151,11 @@ const MESSAGE_ZOOM: f32 = 4.0;
 const ACTIONS_MAX: usize = 400;
 
 impl Picture<'_> {
-    /// Draws the views that `frame` asks for.
+    /// Draws the view that `frame` asks for.
     pub fn draw(mut self, frame: Frame, scene: &mut Scene) {
         let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(bounds, 0.0, Style::fill(Token::Surface));
-        match ViewId::of(frame) {
-            Some(view) => self.draw_view(view, bounds, frame.zoom, scene),
-            None => self.draw_side_by_side(bounds, frame.zoom, scene),
-        }
-    }
-
-    /// Draws the cluster on the left, and the leases above the client history on the right.
-    fn draw_side_by_side(&mut self, bounds: Rect, zoom: f32, scene: &mut Scene) {
-        let (cluster_width, leases_height) = (bounds.w * 0.38, bounds.h * 0.6);
-        let (left, right) = bounds.split_left(cluster_width.round());
-        let (top, bottom) = right.split_top(leases_height.round());
-        self.draw_view(ViewId::Leases, top, zoom, scene);
-        self.draw_view(ViewId::Cluster, left, zoom, scene);
-        // The history shares the time axis of the leases.
-        let run = self.context.run;
-        let history_zoom = zoom_for_window(run, self.window(zoom));
-        self.context.monitor.draw_view(run, (shared_view::HISTORY, bottom, history_zoom), scene);
-        let hairline = Style::stroke(Token::Line, 1.25);
-        scene.line(Point::new(left.right(), 0.0), Point::new(left.right(), bounds.h), hairline);
-        scene.line(Point::new(right.x, bottom.y), Point::new(bounds.w, bottom.y), hairline);
+        self.draw_view(ViewId::of(frame), bounds, frame.zoom, scene);
     }
 
     /// Returns the length of the period in the lanes.

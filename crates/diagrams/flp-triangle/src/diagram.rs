@@ -161,6 +161,10 @@ impl Diagram for Triangle {
         tr!("let {name} propose {value}", name = common::name(names, node), value = bit(code as u8))
     }
 
+    fn side_views(_: RunAt<'_, Self>) -> &'static [&'static str] {
+        &["run"]
+    }
+
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
         let picture = Picture {
             params: at.params,

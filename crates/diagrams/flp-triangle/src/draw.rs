@@ -56,23 +56,15 @@ pub struct Picture<'a> {
 }
 
 impl Picture<'_> {
-    /// Draws the views that `frame` asks for. Returns the triangle's layout if it is drawn.
+    /// Draws the view that `frame` asks for. Returns the triangle's layout if it is drawn.
     pub fn draw(&self, frame: Frame, scene: &mut Scene) -> Option<TriangleLayout> {
         let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(canvas, 0.0, Style::fill(Token::Surface));
         match ViewId::of(frame) {
-            Some(ViewId::Triangle) => Some(self.draw_main(canvas, scene)),
-            Some(ViewId::Messages) => {
+            ViewId::Triangle => Some(self.draw_main(canvas, scene)),
+            ViewId::Messages => {
                 self.draw_run(canvas, scene);
                 None
-            }
-            None => {
-                let [left, right] = canvas.columns([Share(1.0); 2], 0.0);
-                let layout = self.draw_main(left, scene);
-                self.draw_run(right, scene);
-                let (top, bottom) = (Point::new(right.x, 0.0), Point::new(right.x, canvas.h));
-                scene.line(top, bottom, Style::stroke(Token::Line, 1.25));
-                Some(layout)
             }
         }
     }

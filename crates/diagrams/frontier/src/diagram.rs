@@ -34,14 +34,11 @@ use sim::Input;
 use store_kit::cluster::{
     ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, shared_view,
 };
-use store_kit::geography::{ChartPosition, ClientPlacement, Map, draw_map, draw_views};
+use store_kit::geography::{ClientPlacement, Map, draw_map};
 use store_kit::setups;
 
 /// The verdict that no other design beats the user's.
 pub const ON_FRONTIER: Claim = ("frontier", tr!(const "on the frontier"));
-
-/// The chart's share of the width when all views are drawn together.
-const CHART_SHARE: f32 = 0.54;
 
 /// The frontier diagram.
 #[derive(Default)]
@@ -145,26 +142,29 @@ impl ClusterDiagram for Frontier {
         Some(self.designs.get_mut(params))
     }
 
+    fn side_views() -> &'static [&'static str] {
+        &["products"]
+    }
+
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let (params, run, area) = (context.params, context.run, scene.bounds());
         let (designs, view) = (self.designs.get(params), ViewId::of(frame));
         let user_values = user_values(params, &designs, &context.monitor.report(run, Time::MAX));
-        scene.is_provisional = view != Some(ViewId::Messages) && !designs.are_all_measured();
-        let is_detailed = view != Some(ViewId::Frontier);
+        scene.is_provisional = view != ViewId::Messages && !designs.are_all_measured();
+        let is_detailed = view != ViewId::Frontier;
         let chart = Chart { params, designs: &designs, user_values, is_detailed };
-        let draw = |area, scene: &mut Scene| _ = chart.draw(area, scene);
         if is_detailed {
             // Other views have no replica to drag.
-            self.picture = Picture::default();
+            self.picture.forget_places();
         }
         scene.rect(area, 0.0, Style::fill(Token::Surface));
         match view {
-            Some(ViewId::Frontier) => {
+            ViewId::Frontier => {
                 let (live, story) = (Live::new(run, context.monitor), self.stories.shown(params));
                 self.picture.draw(&chart, live, story, &self.map, scene);
             }
-            Some(ViewId::AllDesigns) => draw(area, scene),
-            Some(ViewId::Map) => {
+            ViewId::AllDesigns => _ = chart.draw(area, scene),
+            ViewId::Map => {
                 let (sites, better) = (params.texts.sites(), designs.better(params.values.axes()));
                 let better_leader = better
                     .filter(|design| design.plan.store.has_leader() && designs.are_all_measured())
@@ -172,12 +172,8 @@ impl ClusterDiagram for Frontier {
                     .filter(|region| *region != sites.servers[sites.leader]);
                 draw_map(&mut context, &self.map, better_leader, (area, frame.zoom), scene);
             }
-            Some(ViewId::Messages) => {
+            ViewId::Messages => {
                 context.monitor.draw_view(run, (shared_view::MESSAGES, area, frame.zoom), scene);
-            }
-            None => {
-                let layout = (frame, ChartPosition::Left(CHART_SHARE));
-                draw_views(context, &self.map, layout, scene, &draw);
             }
         }
     }

@@ -52,6 +52,11 @@ pub struct Picture {
 }
 
 impl Picture {
+    /// Makes drags do nothing until the picture is drawn again.
+    pub fn forget_places(&mut self) {
+        self.places = None;
+    }
+
     /// Draws the picture into an empty scene.
     pub fn draw(
         &mut self,

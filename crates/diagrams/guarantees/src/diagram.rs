@@ -240,6 +240,10 @@ impl ClusterDiagram for Guarantees {
         }
     }
 
+    fn side_views() -> &'static [&'static str] {
+        &["ages", "vector"]
+    }
+
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         self.rects = draw::draw(self, context, frame, scene);
     }

@@ -17,7 +17,7 @@ use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
 use scene::layout::Span::Share;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
-use store_kit::cluster::shared_view::{CLUSTER, HISTORY, MESSAGES};
+use store_kit::cluster::shared_view::{CLUSTER, MESSAGES};
 use store_kit::cluster::{ClusterReport, DrawContext, Narrator};
 
 /// The legend symbols that this diagram adds to those of a cluster.
@@ -62,8 +62,6 @@ pub const SYMBOLS: &[LegendSymbol] = &[
 const BOX: Rect =
     Rect { x: 2.0, y: 2.0, w: LEGEND_SAMPLE_SIZE.0 - 4.0, h: LEGEND_SAMPLE_SIZE.1 - 4.0 };
 
-/// The width that the table needs when all views are drawn together.
-const TABLE_WIDTH: f32 = 300.0;
 const HEADER_HEIGHT: f32 = 36.0;
 const BOTTOM_MARGIN: f32 = 8.0;
 
@@ -136,7 +134,7 @@ fn draw_badge(scene: &mut Scene, at: Point) {
     scene.text_middle(at, "!", TextStyle::new(12.0).bold().middle().token(Token::Surface));
 }
 
-/// Draws the views that `frame` requests. Returns the rectangles of the tools and the services.
+/// Draws the view that `frame` requests. Returns the rectangles of the tools and the services.
 pub fn draw(
     diagram: &Guarantees,
     context: DrawContext<'_, Guarantees>,
@@ -149,44 +147,26 @@ pub fn draw(
     scene.rect(bounds, 0.0, Style::fill(Token::Surface));
     let now = run.playhead().now();
     let canvas = Canvas { graph, composed, run };
-    if let Some(view) = ViewId::of(frame) {
-        match view {
-            ViewId::Lanes => {
-                let report = &monitor.report(run, now);
-                let trips = trips::followed(params, graph, &Narrator::new(run, report), report);
-                let trip = trips::shown(params, &trips, now);
-                Lanes { diagram, canvas, report, trips: &trips, trip }.draw(monitor, scene);
-            }
-            ViewId::Ages => {
-                let report = &monitor.report(run, now);
-                let trips = trips::followed(params, graph, &Narrator::new(run, report), report);
-                ages::draw(&canvas, report, &trips, &mut diagram.holdings.borrow_mut(), scene);
-            }
-            ViewId::Editor => return canvas.draw(bounds, scene),
-            ViewId::Table => {
-                draw_table(diagram, &composed[0], &monitor.report(run, now), bounds, scene);
-            }
-            ViewId::Cluster => monitor.draw_view(run, (CLUSTER, bounds, frame.zoom), scene),
-            ViewId::Messages => monitor.draw_view(run, (MESSAGES, bounds, frame.zoom), scene),
+    match ViewId::of(frame) {
+        ViewId::Lanes => {
+            let report = &monitor.report(run, now);
+            let trips = trips::followed(params, graph, &Narrator::new(run, report), report);
+            let trip = trips::shown(params, &trips, now);
+            Lanes { diagram, canvas, report, trips: &trips, trip }.draw(monitor, scene);
         }
-        return Vec::new();
+        ViewId::Ages => {
+            let report = &monitor.report(run, now);
+            let trips = trips::followed(params, graph, &Narrator::new(run, report), report);
+            ages::draw(&canvas, report, &trips, &mut diagram.holdings.borrow_mut(), scene);
+        }
+        ViewId::Editor => return canvas.draw(bounds, scene),
+        ViewId::Table => {
+            draw_table(diagram, &composed[0], &monitor.report(run, now), bounds, scene);
+        }
+        ViewId::Cluster => monitor.draw_view(run, (CLUSTER, bounds, frame.zoom), scene),
+        ViewId::Messages => monitor.draw_view(run, (MESSAGES, bounds, frame.zoom), scene),
     }
-    // Without a requested view, four views share the frame in two columns.
-    let editor_width = (bounds.w * 0.6).min(bounds.w - TABLE_WIDTH).max(bounds.w / 2.0);
-    let (editor_height, table_height) = (bounds.h * 0.6, bounds.h * 0.46);
-    let (left, right) = bounds.split_left(editor_width.round());
-    let (editor, history) = left.split_top(editor_height.round());
-    let (table, cluster) = right.split_top(table_height.round());
-    let rects = canvas.draw(editor, scene);
-    draw_table(diagram, &composed[0], &monitor.report(run, now), table, scene);
-    monitor.draw_view(run, (CLUSTER, cluster, frame.zoom), scene);
-    monitor.draw_view(run, (HISTORY, history, frame.zoom), scene);
-    let hairline = Style::stroke(Token::Line, 1.25);
-    for area in [history, cluster] {
-        scene.line(Point::new(area.x, area.y), Point::new(area.right(), area.y), hairline);
-    }
-    scene.line(Point::new(cluster.x, 0.0), Point::new(cluster.x, bounds.h), hairline);
-    rects
+    Vec::new()
 }
 
 fn draw_table(

@@ -184,13 +184,17 @@ impl ClusterDiagram for Guardian {
         self.search.as_mut().is_some_and(|search| search.work(params.seeds))
     }
 
+    fn side_views() -> &'static [&'static str] {
+        &["twin"]
+    }
+
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let pair = &mut *Pair::cached(&self.pair, context.params, context.run.inputs());
         let now = context.run.now();
         pair.is_narrated = true;
         pair.control.catch_up(now);
         pair.control.seek(now);
-        if ViewId::of(frame) == Some(ViewId::Comparison) {
+        if ViewId::of(frame) == ViewId::Comparison {
             scene.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
             let report = context.monitor.report(context.run, now);
             self.initial = Story::of(context.params, context.run.inputs(), &report).initial;

@@ -1,5 +1,6 @@
 //! Lays out the views other than the main picture, and draws the two runs' histories.
 
+use super::ViewId;
 use super::attempt::draw_slot;
 use super::diagram::Guardian;
 use super::evidence::Worth;
@@ -7,8 +8,6 @@ use super::finding::{Finding, invariant_verdict};
 use super::pair::{Pair, retarget};
 use super::params::Guard;
 use super::target::GuardianTarget;
-use super::violation::subject;
-use super::{ViewId, cards, chain};
 use diagram_kit::parts::label::first_fit;
 use diagram_kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use figure::{Frame, LegendSymbol, Verdict};
@@ -37,8 +36,6 @@ const TEXT: TextStyle = TextStyle::new(13.0);
 const HAIRLINE: Style = Style::stroke(Token::Line, 1.25);
 /// The width that the heading of a view takes, with margins.
 const HEADING_WIDTH: f32 = 140.0;
-/// The cluster's share of the width when all views are shown together.
-const CLUSTER_SHARE: f32 = 0.42;
 
 fn draw_prevented_mark(scene: &mut Scene, at: Point) {
     scene.mark(at, Shape::Triangle, 5.0, Style::fill(Token::Red));
@@ -55,31 +52,17 @@ pub struct Picture<'a> {
 }
 
 impl Picture<'_> {
-    /// Draws the views that `frame` asks for, other than the main picture.
+    /// Draws the view that `frame` asks for, other than the main picture.
     pub fn draw(mut self, frame: Frame, scene: &mut Scene) {
         let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(bounds, 0.0, Style::fill(Token::Surface));
-        let (view, area) = match ViewId::of(frame) {
-            Some(ViewId::Cluster) => (CLUSTER, bounds),
-            Some(ViewId::Messages) => (MESSAGES, bounds),
-            Some(ViewId::Logs) => (LOGS, bounds),
-            Some(_) => return self.draw_both_runs(bounds, frame.zoom, scene),
-            None => {
-                let (top, rest) = bounds.split_top(3.0 * cards::HEIGHT);
-                let (left, right) = rest.split_left((bounds.w * CLUSTER_SHARE).round());
-                let guard = self.context.params.guard;
-                let report = self.context.monitor.report(self.context.run, self.now);
-                let [threat, invariant] = subject(guard, &[Some(report)]);
-                let mechanism = chain::of(guard).mechanism_wording();
-                for (index, wording) in [invariant, threat, mechanism].into_iter().enumerate() {
-                    cards::draw(index, wording, top.row(index, 3, 0.0), scene);
-                }
-                self.draw_both_runs(right, frame.zoom, scene);
-                scene.line(Point::new(right.x, right.y), Point::new(right.x, bounds.h), HAIRLINE);
-                (CLUSTER, left)
-            }
+        let view = match ViewId::of(frame) {
+            ViewId::Cluster => CLUSTER,
+            ViewId::Messages => MESSAGES,
+            ViewId::Logs => LOGS,
+            _ => return self.draw_both_runs(bounds, frame.zoom, scene),
         };
-        self.context.monitor.draw_view(self.context.run, (view, area, frame.zoom), scene);
+        self.context.monitor.draw_view(self.context.run, (view, bounds, frame.zoom), scene);
     }
 
     /// Draws the run without the mechanism above the run with it.

@@ -63,7 +63,6 @@ pub struct Picture<'a> {
 }
 
 /// The line that separates the parts of the picture.
-const HAIRLINE: Style = Style::stroke(Token::Line, 1.25);
 /// The width of the row labels.
 const LABELS_WIDTH: f32 = 112.0;
 /// The space to the right of the rows.
@@ -114,38 +113,22 @@ fn sample_for_hits<T>(items: &[T]) -> impl Iterator<Item = &T> {
 }
 
 impl Picture<'_> {
-    /// Draws the lanes that `frame` asks for.
+    /// Draws the view that `frame` asks for.
     pub fn draw(&self, frame: Frame, scene: &mut Scene) {
         let area = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(area, 0.0, Style::fill(Token::Surface));
         match ViewId::of(frame) {
-            Some(ViewId::Streams) => streams::draw(self, area, scene),
-            Some(ViewId::Charts) => self.draw_charts(area, scene),
-            Some(ViewId::Tcp) => self.draw_lanes(area, &[TCP], scene),
-            Some(ViewId::Quic) => self.draw_lanes(area, &[QUIC], scene),
-            None => {
-                let charts_width = (area.w * 0.29).min(300.0);
-                let (lanes, charts) = area.split_left(area.w - charts_width);
-                self.draw_lanes(lanes, &[TCP, QUIC], scene);
-                scene.line(Point::new(charts.x, 0.0), Point::new(charts.x, area.h), HAIRLINE);
-                self.draw_charts(charts, scene);
-            }
+            ViewId::Streams => streams::draw(self, area, scene),
+            ViewId::Charts => self.draw_charts(area, scene),
+            ViewId::Tcp => self.draw_packets(TCP, area, scene),
+            ViewId::Quic => self.draw_packets(QUIC, area, scene),
         }
     }
 
-    /// Draws the lanes in `transports` above a shared time axis.
-    fn draw_lanes(&self, area: Rect, transports: &[usize], scene: &mut Scene) {
-        let (mut rest, axis) = area.split_top(area.h - AXIS_HEIGHT);
-        let lane_height = (rest.h / transports.len() as f32).round();
-        for transport in transports {
-            let (lane, below) = rest.split_top(lane_height.min(rest.h));
-            self.draw_lane(*transport, lane, scene);
-            if below.h > 1.0 {
-                let y = below.y;
-                scene.line(Point::new(area.x, y), Point::new(area.right(), y), HAIRLINE);
-            }
-            rest = below;
-        }
+    /// Draws the lane of one transport above its time axis.
+    fn draw_packets(&self, transport: usize, area: Rect, scene: &mut Scene) {
+        let (lane, axis) = area.split_top(area.h - AXIS_HEIGHT);
+        self.draw_lane(transport, lane, scene);
         let edge =
             Rect::new(axis.x + LABELS_WIDTH, axis.y, axis.w - LABELS_WIDTH - RIGHT_MARGIN, 0.0);
         lanes::draw_axis(scene, &self.window(edge), axis, None);
@@ -209,6 +192,7 @@ impl Picture<'_> {
         let x = plot.x(self.now);
         let ends = (Point::new(x, rect.y), Point::new(x, rect.bottom()));
         scene.line(ends.0, ends.1, PLAYHEAD);
+        plot.draw_labels(wire, scene);
         self.add_playhead_hit(ends, scene);
     }
 

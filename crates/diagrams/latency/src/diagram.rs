@@ -40,9 +40,7 @@ use store_kit::cluster::{
     ClientOperation, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
     newest_value, sample, shared_view,
 };
-use store_kit::geography::{
-    ChartPosition, ClientPlacement, Map, Sites, Spread, draw_map, draw_views,
-};
+use store_kit::geography::{ClientPlacement, Map, Sites, Spread, draw_map};
 use store_kit::setups;
 
 /// The latency diagram.
@@ -69,9 +67,6 @@ one_of! {
 
 /// The number of operations that read the same state with [`ConsistencyLevel::Snapshot`].
 pub const SNAPSHOT_OPERATIONS: u8 = 4;
-
-/// The chart's share of the width when all views are shown together.
-const CHART_SHARE: f32 = 0.47;
 
 /// Returns the store for these settings.
 pub fn store(settings: &Settings, sites: &Sites) -> Store {
@@ -258,13 +253,17 @@ impl ClusterDiagram for Latency {
         Some(self.costs.update(params))
     }
 
+    fn side_views() -> &'static [&'static str] {
+        &["costs"]
+    }
+
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let (params, run, area) = (context.params, context.run, scene.bounds());
         let costs = &*self.costs.update(params);
         scene.rect(area, 0.0, Style::fill(Token::Surface));
         self.scale = None;
         match ViewId::of(frame) {
-            Some(ViewId::TradeOff) => {
+            ViewId::TradeOff => {
                 let monitor = &*context.monitor;
                 let report = monitor.report(run, monitor.snapshot().at);
                 let (traced, now) = (self.races.get(params, run), report.now);
@@ -285,18 +284,12 @@ impl ClusterDiagram for Latency {
                 let newest = newest_value(report.operations(), now);
                 Track { params, run, monitor, map: &self.map, race, newest }.draw(map_area, scene);
             }
-            Some(ViewId::AllLevels) => {
+            ViewId::AllLevels => {
                 self.scale = Some(all_levels::draw(params, costs, area, scene));
             }
-            Some(ViewId::Map) => draw_map(&mut context, &self.map, None, (area, frame.zoom), scene),
-            Some(ViewId::Messages) => {
+            ViewId::Map => draw_map(&mut context, &self.map, None, (area, frame.zoom), scene),
+            ViewId::Messages => {
                 context.monitor.draw_view(run, (shared_view::MESSAGES, area, frame.zoom), scene);
-            }
-            None => {
-                let draw =
-                    |area, scene: &mut Scene| _ = all_levels::draw(params, costs, area, scene);
-                let layout = (frame, ChartPosition::Left(CHART_SHARE));
-                draw_views(context, &self.map, layout, scene, &draw);
             }
         }
     }

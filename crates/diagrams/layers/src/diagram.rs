@@ -208,15 +208,19 @@ impl Diagram for Layers {
         }
     }
 
+    fn side_views(_: RunAt<'_, Self>) -> &'static [&'static str] {
+        &["map"]
+    }
+
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, scene: &mut Scene) {
         let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(bounds, 0.0, Style::fill(Token::Surface));
         match (current_view(at), ViewId::of(frame)) {
-            (CurrentView::Map(map), Some(ViewId::Overview)) => {
+            (CurrentView::Map(map), ViewId::Overview) => {
                 map.draw_main(&self.settings[0], scene);
             }
             (CurrentView::Map(map), _) => map.draw_full_map(self.navigation.tab, scene),
-            (_, Some(ViewId::FullMap)) => {
+            (_, ViewId::FullMap) => {
                 let (params, route) = (at.params, &Route::new(at.params));
                 MapView { params, route, now: Time::ZERO }
                     .draw_full_map(self.navigation.tab, scene);

@@ -22,9 +22,9 @@ use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Point, Rect, Scene, Style, Token, number};
+use scene::{Rect, Scene, Style, Token, number};
 use store_kit::cluster::{
-    ClusterDiagram, ClusterMonitor, ClusterReport, DrawContext, Run, shared_view, zoom_for_window,
+    ClusterDiagram, ClusterMonitor, ClusterReport, DrawContext, Run, shared_view,
 };
 
 /// The legend symbols that this diagram adds to those of a cluster.
@@ -103,30 +103,17 @@ fn draw_mode_bar(scene: &mut Scene, rect: Rect, mode: usize, is_wrong: bool) {
     }
 }
 
-/// Draws the views that `frame` selects. All views together are the cluster on the left, and the
-/// timeline above the history on the right.
+/// Draws the view that `frame` selects.
 pub fn draw(context: &mut DrawContext<'_, OperatingModes>, frame: Frame, scene: &mut Scene) {
     let (bounds, zoom) = (scene.bounds(), frame.zoom);
     scene.rect(bounds, 0.0, Style::fill(Token::Surface));
     let shared = match ViewId::of(frame) {
-        Some(ViewId::Modes) => return Picture::of(context).draw_main(bounds, zoom, scene),
-        Some(ViewId::Timeline) => return Picture::of(context).draw_timeline(bounds, zoom, scene),
-        Some(ViewId::Heartbeats) => return board::draw(context, bounds, scene),
-        Some(ViewId::Promises) => return promises::draw(&Picture::of(context), bounds, scene),
-        Some(ViewId::Cluster) => (shared_view::CLUSTER, bounds, zoom),
-        Some(ViewId::Messages) => (shared_view::MESSAGES, bounds, zoom),
-        None => {
-            let [left, right] = bounds.columns([Share(0.4), Share(0.6)], 0.0);
-            let [top, bottom] = right.rows([Share(0.7), Share(0.3)], 0.0);
-            let picture = Picture::of(context);
-            picture.draw_timeline(top, zoom, scene);
-            let history_zoom = zoom_for_window(context.run, picture.overview_length(zoom));
-            context.monitor.draw_view(context.run, (shared_view::CLUSTER, left, zoom), scene);
-            let hairline = Style::stroke(Token::Line, 1.25);
-            scene.line(Point::new(right.x, 0.0), Point::new(right.x, bounds.h), hairline);
-            scene.line(Point::new(right.x, bottom.y), Point::new(bounds.w, bottom.y), hairline);
-            (shared_view::HISTORY, bottom, history_zoom)
-        }
+        ViewId::Modes => return Picture::of(context).draw_main(bounds, zoom, scene),
+        ViewId::Timeline => return Picture::of(context).draw_timeline(bounds, zoom, scene),
+        ViewId::Heartbeats => return board::draw(context, bounds, scene),
+        ViewId::Promises => return promises::draw(&Picture::of(context), bounds, scene),
+        ViewId::Cluster => (shared_view::CLUSTER, bounds, zoom),
+        ViewId::Messages => (shared_view::MESSAGES, bounds, zoom),
     };
     context.monitor.draw_view(context.run, shared, scene);
 }

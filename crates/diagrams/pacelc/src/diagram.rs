@@ -30,18 +30,15 @@ use figure::{
 use i18n::tr;
 use machine::{NodeId, Ratio, Time};
 use params::{ChoiceOrServers, Warning};
-use scene::{Scene, Target};
+use scene::{Scene, Style, Target, Token};
 use sim::Input;
 use std::cell::OnceCell;
 use store_kit::cluster::{
     ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, ObservableStore,
-    ProductSketch, Run, sample,
+    ProductSketch, Run, sample, shared_view,
 };
-use store_kit::geography::{ChartPosition, ClientPlacement, Map, Sites, draw_views};
+use store_kit::geography::{ClientPlacement, Map, Sites, draw_map};
 use store_kit::setups::{self, ProductStore, Setup};
-
-/// The table's share of the height when all views are shown together.
-const TABLE_SHARE: f32 = 0.63;
 
 /// The PACELC diagram.
 #[derive(Default)]
@@ -212,7 +209,7 @@ impl ClusterDiagram for Pacelc {
             id: "read",
             label: tr!(const "median read without a partition"),
             unit: Unit::Milliseconds,
-            colour: scene::Token::Blue,
+            colour: Token::Blue,
         });
         measure.plots[0].note = tr!(
             const "These shares cover whole runs. A card counts only the requests of its own \
@@ -283,19 +280,25 @@ impl ClusterDiagram for Pacelc {
         Some(self.auxiliary.update(params))
     }
 
+    fn side_views() -> &'static [&'static str] {
+        &["costs", "map"]
+    }
+
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
-        if ViewId::of(frame) == Some(ViewId::Cluster) {
-            return cluster_view::draw(&mut context, frame.zoom, scene);
-        }
-        let settings = &context.params.values;
+        let (view, area, zoom) = (ViewId::of(frame), scene.bounds(), frame.zoom);
         let auxiliary = &*self.auxiliary.update(context.params);
-        if ViewId::of(frame) == Some(ViewId::Tree) {
-            return self.draw_tree(&context, scene);
+        if !matches!(view, ViewId::Tree | ViewId::Cluster) {
+            scene.rect(area, 0.0, Style::fill(Token::Surface));
         }
-        // `draw_views` numbers the views without the tree.
-        let frame = Frame { view: frame.view.map(|view| view - 1), ..frame };
-        let draw = |area, scene: &mut Scene| table::draw(settings, auxiliary, area, scene);
-        draw_views(context, &self.map, (frame, ChartPosition::Above(TABLE_SHARE)), scene, &draw);
+        match view {
+            ViewId::Tree => self.draw_tree(&context, scene),
+            ViewId::Stores => table::draw(&context.params.values, auxiliary, area, scene),
+            ViewId::Map => draw_map(&mut context, &self.map, None, (area, zoom), scene),
+            ViewId::Messages => {
+                context.monitor.draw_view(context.run, (shared_view::MESSAGES, area, zoom), scene);
+            }
+            ViewId::Cluster => cluster_view::draw(&mut context, zoom, scene),
+        }
     }
 
     fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn Outcome + 'a> {

@@ -140,6 +140,10 @@ impl Diagram for Partitions {
         common::intervention(params.names(), &input.intervention)
     }
 
+    fn side_views(_: RunAt<'_, Self>) -> &'static [&'static str] {
+        &["detectors"]
+    }
+
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
         self.picture(at).draw(frame, into);
     }

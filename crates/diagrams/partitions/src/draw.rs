@@ -48,33 +48,21 @@ pub struct Picture<'a> {
 }
 
 impl Picture<'_> {
-    /// Draws the views that `frame` asks for.
+    /// Draws the view that `frame` asks for.
     pub fn draw(&self, frame: Frame, scene: &mut Scene) {
         let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(canvas, 0.0, Style::fill(Token::Surface));
         match ViewId::of(frame) {
-            Some(ViewId::Faults) => match self.params.topic {
+            ViewId::Faults => match self.params.topic {
                 Topic::Faults => overview::draw(self, canvas, frame.zoom, scene),
                 Topic::Classes => matrix::draw(self, canvas, scene),
                 Topic::Heartbeat | Topic::Timeout => {
                     lifecycle::diagram(&self.report_input()).draw(canvas, scene);
                 }
             },
-            Some(ViewId::Cluster) => cluster::draw(self, canvas, scene),
-            Some(ViewId::Suspicions) => matrix::draw(self, canvas, scene),
-            Some(ViewId::Detectors) => self.draw_detector_panel(canvas, frame.zoom, scene),
-            None => {
-                let (left_share, cluster_share) = (0.42, 0.56);
-                let (left, right) = canvas.split_left((canvas.w * left_share).round());
-                let (top, bottom) = left.split_top((canvas.h * cluster_share).round());
-                cluster::draw(self, top, scene);
-                matrix::draw(self, bottom, scene);
-                self.draw_detector_panel(right, frame.zoom, scene);
-                let hairline = Style::stroke(Token::Line, 1.25);
-                let x = right.x;
-                scene.line(Point::new(x, 0.0), Point::new(x, canvas.h), hairline);
-                scene.line(Point::new(0.0, bottom.y), Point::new(x, bottom.y), hairline);
-            }
+            ViewId::Cluster => cluster::draw(self, canvas, scene),
+            ViewId::Suspicions => matrix::draw(self, canvas, scene),
+            ViewId::Detectors => self.draw_detector_panel(canvas, frame.zoom, scene),
         }
     }
 

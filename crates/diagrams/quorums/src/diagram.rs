@@ -8,7 +8,7 @@ use super::inversions::{self, InversionSearch};
 use super::params::{Params, QuorumKind, Settings, WriteBack};
 use super::staleness::Staleness;
 use super::system::{self, QuorumAnalysis};
-use super::{ENTRY, ViewId, draw, narration, overlap};
+use super::{ENTRY, ViewId, narration, overlap};
 use consistency::analysis::statistics::percentile;
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::metric::us;
@@ -116,10 +116,14 @@ impl ClusterDiagram for Register {
         self.search.work(params, events)
     }
 
-    fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
+    fn side_views() -> &'static [&'static str] {
+        &["staleness"]
+    }
+
+    fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let (bounds, view) = (scene.bounds(), ViewId::of(frame));
         scene.rect(bounds, 0.0, Style::fill(Token::Surface));
-        if matches!(view, Some(ViewId::Staleness) | None) {
+        if view == ViewId::Staleness {
             // The chart must not show the trials of the previous settings.
             self.staleness.work(&context.params.values);
         }
@@ -127,11 +131,10 @@ impl ClusterDiagram for Register {
         let mut shared =
             |view| context.monitor.draw_view(context.run, (view, bounds, frame.zoom), scene);
         match view {
-            Some(ViewId::Overlap) => self.row = Some(overlap::draw(&context, scene)),
-            Some(ViewId::Cluster) => shared(shared_view::CLUSTER),
-            Some(ViewId::Messages) => shared(shared_view::MESSAGES),
-            Some(ViewId::Staleness) => self.staleness.draw(&context.params.values, bounds, scene),
-            None => draw::all_views(&mut context, &self.staleness, frame.zoom, scene),
+            ViewId::Overlap => self.row = Some(overlap::draw(&context, scene)),
+            ViewId::Cluster => shared(shared_view::CLUSTER),
+            ViewId::Messages => shared(shared_view::MESSAGES),
+            ViewId::Staleness => self.staleness.draw(&context.params.values, bounds, scene),
         }
     }
 

@@ -21,9 +21,10 @@ macro_rules! views {
         }
 
         impl ViewId {
-            /// Returns the view that `frame` asks for, or `None` for all views together.
-            fn of(frame: figure::Frame) -> Option<Self> {
-                [$(Self::$name),+].get(frame.view?).copied()
+            /// Returns the view that `frame` asks for.
+            fn of(frame: figure::Frame) -> Self {
+                let all = [$(Self::$name),+];
+                frame.view.and_then(|index| all.get(index).copied()).unwrap_or(all[0])
             }
         }
     };

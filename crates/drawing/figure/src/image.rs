@@ -2,7 +2,6 @@
 //!
 //! Live figures do not use this module. They compute one slice per frame and paint on a canvas.
 
-mod compose;
 mod excerpt;
 mod footer;
 mod print;
@@ -14,10 +13,10 @@ use params::Warning;
 use scene::Scene;
 use svg::Coloring;
 
-pub use compose::append_scene;
 pub use excerpt::{Excerpt, excerpt};
 pub use footer::{PrintedLink, append_footers};
 pub use print::{BOOK_SIZE, PrintOptions, print_scene, render_print};
+pub use scene::append_scene;
 pub use span::{Span, span_from};
 
 /// The number of events to compute in one call.

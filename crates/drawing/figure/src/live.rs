@@ -8,6 +8,7 @@
 //! the interventions, such as crashes, which a link lists under the key `ev`.
 
 mod adjust;
+mod all_views;
 mod any_params;
 mod chosen_metric;
 mod comparison;

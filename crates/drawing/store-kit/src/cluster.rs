@@ -76,7 +76,7 @@ pub use sketch::{LeaderTitle, ProductSketch};
 pub use snapshot::EndedMessage;
 pub use story::token as message_token;
 
-pub use monitor::{ClusterMonitor, VIEWS, zoom_for_window};
+pub use monitor::{ClusterMonitor, VIEWS};
 #[doc(hidden)]
 pub use store::forwarding;
 pub use store::{Cluster, MessageKind, NEVER_WRITTEN, ObservableStore, Role, SHOWN_KEY, server};

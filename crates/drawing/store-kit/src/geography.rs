@@ -13,7 +13,7 @@ mod trip;
 pub use conditions::{Conditions, UNSCALED};
 pub use map::{Map, Projection};
 pub use map_view::{LEGEND, MapView};
-pub use panes::{ChartPosition, MAP_VIEW, MESSAGES_VIEW, draw_map, draw_views};
+pub use panes::{MAP_VIEW, MESSAGES_VIEW, draw_map};
 pub use pins::{Pins, ROUTE, move_apart};
 pub use regions::{ClientPlacement, Regions, Spread};
 pub use sites::{SERVERS_MAX, Sites};

@@ -264,7 +264,8 @@ fn draw_line_chart(scene: &mut Scene, data: &PlotData<'_>, width: f32) {
     };
     scene.clear(width, (width * 0.5).clamp(HEIGHT_MIN, HEIGHT_MAX));
     let bounds = scene.bounds();
-    LineChart { x: &x_axis, y: &y_axis, note, series: &series, rules: &[] }.draw(scene, bounds);
+    LineChart { x: &x_axis, y: &y_axis, note, series: &series, rules: &[], selected: None }
+        .draw(scene, bounds);
 }
 
 /// Draws a heat map whose rows are the first parameter and whose columns are the second.

@@ -49,7 +49,7 @@ pub(super) fn draw(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
             &curves.adversary,
         ),
     ];
-    LineChart { x: &x, y: &y, note: "", series: &series, rules: &[] }
+    LineChart { x: &x, y: &y, note: "", series: &series, rules: &[], selected: None }
         .draw_beside_a_table(scene, chart.inset(14.0, 6.0));
     draw_caption(scene, area, text::probability_caption(curves));
 }

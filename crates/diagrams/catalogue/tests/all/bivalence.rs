@@ -39,7 +39,8 @@ fn is_completed(report: &Report, task: &str) -> bool {
 /// Returns the intervention code and the label of each event that is deliverable at the playhead.
 fn pending_events(figure: &mut Figure) -> Vec<(String, String)> {
     let mut scene = Scene::default();
-    figure.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
+    let view = figure.entry().view_index(Some("schedule")).expect("a view");
+    figure.draw(Frame { width: 915.0, height: 472.0, view, zoom: 1.0 }, &mut scene);
     assert_eq!(scene.validate(), Ok(()));
     let events = scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("e:"));
     events.map(|hit| (hit.target.as_str()[2..].to_owned(), hit.label.clone())).collect()

@@ -62,7 +62,7 @@ fn pre_vote_without_check_quorum_keeps_a_leader_that_cannot_commit() {
 fn the_sides_of_a_partition_count_only_voters() {
     let mut figure = run("cap?mode=cp&spare=2&part=none&ev=pAB@1");
     figure.seek(Time::s(3));
-    let sides = labels(&mut figure, "side");
+    let sides = labels(&mut figure, "cluster", "side");
     for title in ["Majority: 2 of 3 voters", "Minority: 1 of 3"] {
         assert!(sides.iter().any(|side| side.starts_with(title)), "{sides:?}");
     }

@@ -22,7 +22,7 @@ fn a_late_write_is_accepted_despite_a_running_clock_unless_it_is_fenced() {
     assert!(link.contains("clock=monotonic"));
     let mut figure = run(&link);
     assert_eq!(violated(&figure), ["in-time", "one-holder", "ascending", "available"]);
-    let late = labels(&mut figure, "late");
+    let late = labels(&mut figure, "evidence", "late");
     assert!(matches!(&late[..], [only] if only.starts_with("A write was stored")), "{late:?}");
 
     assert_eq!(example_link("fenced-write"), link.replace('?', "?check=storage&"));
@@ -93,7 +93,7 @@ fn a_paused_leader_reads_on_an_expired_lease_unless_a_majority_checks() {
     assert_eq!(violated(&figure), ["in-time", "linearizable", "one-holder"]);
     let mut figure = run(&format!("evidence?check=majority&{PAUSE}"));
     assert!(violated(&figure).iter().all(|id| *id == "available"));
-    assert_eq!(labels(&mut figure, "superseded"), ["Votes for A, term 1, superseded"]);
+    assert_eq!(labels(&mut figure, "evidence", "superseded"), ["Votes for A, term 1, superseded"]);
 }
 
 #[test]
@@ -124,7 +124,7 @@ fn drift_gives_two_holders_just_beyond_the_bound_and_not_at_it() {
 #[test]
 fn a_lease_can_be_revoked_manually_and_a_late_read_reports_missed_writes() {
     let mut figure = run("evidence?len=2s&ev=iD-0@0.8");
-    assert_eq!(labels(&mut figure, "revoked"), ["Lease of A, token 1, revoked"]);
+    assert_eq!(labels(&mut figure, "evidence", "revoked"), ["Lease of A, token 1, revoked"]);
     let description = figure.describe(&Target::parse("lease:0")).expect("the lease");
     assert!(
         description.contains("granted by D") && description.contains("is transferable"),

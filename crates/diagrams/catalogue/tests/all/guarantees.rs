@@ -234,7 +234,8 @@ fn an_invalid_chain_is_replaced_by_the_nearest_valid_chain_with_a_warning() {
 
 fn drawn(figure: &mut Figure) -> Scene {
     let mut scene = Scene::default();
-    figure.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
+    let view = figure.entry().view_index(Some("chain")).expect("the editor");
+    figure.draw(Frame { width: 915.0, height: 472.0, view, zoom: 1.0 }, &mut scene);
     assert_eq!(scene.validate(), Ok(()));
     scene
 }

@@ -65,7 +65,7 @@ fn the_smallest_violation_replays_by_link_and_needs_each_intervention() {
         let mut figure = measured(&format!("guardian?guard={mechanism}"));
         open_smallest(&mut figure);
         let link = figure.link(false).to_string();
-        let stopped = labels(&mut figure, "stopped");
+        let stopped = labels(&mut figure, "twin", "stopped");
         assert_eq!(stopped.len(), 1, "{link}");
         assert!(!achieved(&figure, "shorter"), "{link}");
         assert!(violates_safety(&run(&link)), "{link}");
@@ -87,11 +87,11 @@ fn the_step_that_is_named_is_the_cause_and_not_the_symptom() {
         ("own-term", "B handles \"log matches up to entry 2\" from A"),
         ("commit-wait", "0.102 s: A handles \"w x=1\" from c1"),
     ] {
-        let stopped = labels(&mut measured(&example_link(id)), "stopped");
+        let stopped = labels(&mut measured(&example_link(id)), "twin", "stopped");
         assert!(stopped[0].contains(step), "{id}: {stopped:?}");
     }
     for link in ["guardian?guard=vote", "guardian?guard=pbft&n=4&f=2"] {
-        assert_eq!(labels(&mut measured(link), "stopped"), [""; 0], "{link}");
+        assert_eq!(labels(&mut measured(link), "twin", "stopped"), [""; 0], "{link}");
     }
 }
 

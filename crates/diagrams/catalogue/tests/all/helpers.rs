@@ -119,9 +119,10 @@ pub fn achieved(figure: &Figure, task: &str) -> bool {
     figure.report().tasks.contains(&(task, true))
 }
 
-/// Draws the figure, and returns the labels of the hit regions that have this legend symbol.
-pub fn labels(figure: &mut Figure, symbol: &str) -> Vec<String> {
+/// Draws a view, and returns the labels of the hit regions that have this legend symbol.
+pub fn labels(figure: &mut Figure, view: &str, symbol: &str) -> Vec<String> {
+    let view = figure.entry().view_index(Some(view)).expect(view);
     let mut scene = Scene::default();
-    figure.draw(Frame { width: 960.0, height: 520.0, view: None, zoom: 4.0 }, &mut scene);
+    figure.draw(Frame { width: 960.0, height: 520.0, view, zoom: 4.0 }, &mut scene);
     scene.hits.into_iter().filter(|hit| hit.symbol == symbol).map(|hit| hit.label).collect()
 }

@@ -44,10 +44,10 @@ impl Page {
         self.0.report().tasks.contains(&(task, true))
     }
 
-    /// Draws the figure, and returns the targets whose text starts with `kind`.
-    fn targets(&mut self, (width, height): (f32, f32), kind: &str) -> Vec<String> {
+    /// Draws a view, and returns the targets whose text starts with `kind`.
+    fn targets(&mut self, view: usize, (width, height): (f32, f32), kind: &str) -> Vec<String> {
         let mut scene = Scene::default();
-        self.0.draw(Frame { width, height, view: None, zoom: 1.0 }, &mut scene);
+        self.0.draw(Frame { width, height, view: Some(view), zoom: 1.0 }, &mut scene);
         assert_eq!(scene.validate(), Ok(()), "{}", self.0.link(false));
         scene
             .hits
@@ -58,6 +58,8 @@ impl Page {
     }
 }
 
+const OVERVIEW: usize = 0;
+const FULL_MAP: usize = 1;
 const DESKTOP: (f32, f32) = (915.0, 460.0);
 const PHONE: (f32, f32) = (296.0, 330.0);
 
@@ -102,7 +104,7 @@ fn faults_and_schedulers_cost_time_but_not_agreement() {
         );
     }
     assert_eq!(page("show=pbft&f=0&down=2").status("termination"), Unknown);
-    assert_eq!(page("show=pbft").targets(DESKTOP, "band:"), ["band:0", "band:1"]);
+    assert_eq!(page("show=pbft").targets(OVERVIEW, DESKTOP, "band:"), ["band:0", "band:1"]);
 }
 
 #[test]
@@ -126,9 +128,9 @@ fn every_protocol_runs_outside_its_model() {
     let all = "pbft hotstuff bracha coin rabin local flood chain close gossip data data&by=ops bank commit";
     for (show, seed) in all.split(' ').flat_map(|show| (0..5).map(move |seed| (show, seed))) {
         let faults = "n=7&drop=10%&down=1&gst=5&ev=zC@1,pD@2,aC@6,h@7,rB@8";
-        page(&format!("show={show}&seed={seed}&{faults}")).targets(PHONE, "");
+        page(&format!("show={show}&seed={seed}&{faults}")).targets(OVERVIEW, PHONE, "");
     }
-    page("show=pbft&n=100&f=33").targets(PHONE, "");
+    page("show=pbft&n=100&f=33").targets(OVERVIEW, PHONE, "");
 }
 
 #[test]
@@ -231,7 +233,7 @@ fn the_card_of_every_node_offers_its_run_and_its_table_rows() {
     for node in NODES {
         let mut page = page(&format!("at={}&f=3&how=deny", node.id));
         for size in [DESKTOP, PHONE] {
-            let offered = page.targets(size, &format!("choice:{}:", node.id));
+            let offered = page.targets(FULL_MAP, size, &format!("choice:{}:", node.id));
             assert_eq!(offered.len(), 1 + node.mentions().count(), "{}, {size:?}", node.id);
         }
         page.tap(&format!("choice:{}:0", node.id));
@@ -244,14 +246,18 @@ fn the_full_map_lists_every_node_under_its_layer() {
     let mut page = page("");
     for size in [DESKTOP, PHONE] {
         let list = |layer| {
-            assert!(page.targets(size, "layer:").contains(&"layer:2".to_owned()));
+            assert!(page.targets(FULL_MAP, size, "layer:").contains(&"layer:2".to_owned()));
             page.tap(&format!("layer:{layer}"));
-            page.targets(size, "place:")
+            page.targets(FULL_MAP, size, "place:")
         };
         assert_eq!([0, 1, 2].map(list).concat(), all);
     }
     page.tap("layer:3");
-    assert_eq!(page.targets(DESKTOP, "place:").len(), all.len(), "folded nodes keep their targets");
+    assert_eq!(
+        page.targets(FULL_MAP, DESKTOP, "place:").len(),
+        all.len(),
+        "folded nodes keep their targets"
+    );
 }
 
 #[test]

@@ -42,7 +42,7 @@ fn a_crash_of_the_coordinator_after_the_votes_blocks_the_participants() {
     assert_eq!(states(&figure), ["crashed", "prepared", "prepared", "prepared"]);
     assert_eq!(violated(&figure), ["termination"]);
     assert_eq!(figure.report().headline.title, "Blocked");
-    assert!(labels(&mut figure, "blocked").iter().any(|it| it.starts_with("D: blocked")));
+    assert!(labels(&mut figure, "path", "blocked").iter().any(|it| it.starts_with("D: blocked")));
     let cues = figure.narration().cues;
     assert!(cues.iter().any(|cue| cue.text.contains("B, C and D are blocked")), "{cues:?}");
     figure.seek(Time::ms(1_400));

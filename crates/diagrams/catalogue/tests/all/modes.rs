@@ -110,7 +110,7 @@ fn a_partition_is_detected_within_the_timeout_and_a_heal_within_a_heartbeat_plus
 #[test]
 fn replicas_reach_the_floor_only_if_no_side_has_a_majority() {
     for (part, replicas) in [("middle", 5), ("minority", 0)] {
-        let bars = labels(&mut run(&format!("modes?part={part}")), "floor");
+        let bars = labels(&mut run(&format!("modes?part={part}")), "modes", "floor");
         assert_eq!(bars.iter().filter(|bar| bar.contains("was in")).count(), replicas, "{part}");
     }
 }

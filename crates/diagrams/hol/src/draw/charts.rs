@@ -77,7 +77,8 @@ impl Picture<'_> {
                     (last.label, last.target) = (curve.name.clone(), target.into());
                 }
             }
-            LineChart { x: &x, y: &y, note: "", series: &series, rules: &[] }.draw(scene, area);
+            LineChart { x: &x, y: &y, note: "", series: &series, rules: &[], selected: None }
+                .draw(scene, area);
         }
     }
 
@@ -104,7 +105,7 @@ impl Picture<'_> {
             (1..=self.workload.streams).map(|stream| stream.to_string()),
         );
         let y = axis(tr!("Time stalled (ms)"), &series, 5);
-        LineChart { x: &x, y: &y, note: "", series: &series, rules: &[] }
+        LineChart { x: &x, y: &y, note: "", series: &series, rules: &[], selected: None }
             .draw_beside_a_table(scene, area);
     }
 
@@ -142,7 +143,8 @@ impl Picture<'_> {
         let y = axis(tr!("Data delivered (kB)"), &series, 5);
         let now = self.now.as_s_f64();
         let rules = [Rule::Moment(now, String::new())];
-        let lines = LineChart { x: &x, y: &y, note: "", series: &series, rules: &rules };
+        let lines =
+            LineChart { x: &x, y: &y, note: "", series: &series, rules: &rules, selected: None };
         let ends = (lines.point(area, now, 0.0), lines.point(area, now, y.range().end));
         self.add_playhead_hit(ends, scene);
         lines.draw_beside_a_table(scene, area);

@@ -48,7 +48,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let x = Axis::linear(tr!("missed heartbeats in a row"), (0.0, f64::from(MISSED_MAX)), 10);
     let y = Axis::linear(tr!("probability that the node is up, %"), (0.0, 100.0), 5);
     let note = tr!("prior probability: {share} %", share = percent(params.prior.into()));
-    let chart = LineChart { x: &x, y: &y, note: &note, series: &series, rules: &[] };
+    let chart =
+        LineChart { x: &x, y: &y, note: &note, series: &series, rules: &[], selected: None };
     let inside_margins = Rect::new(area.x + 14.0, area.y + 12.0, area.w - 28.0, area.h - 22.0);
     chart.draw_beside_a_table(scene, inside_margins);
 }

@@ -58,7 +58,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
         series.iter_mut().for_each(|line| line.name.clear());
     }
     let rules = [Rule::Level(100.0, String::new()), Rule::Moment(now.as_s_f64(), String::new())];
-    let chart = LineChart { x: &x, y: &y, note: "", series: &series, rules: &rules };
+    let selected = Method::ALL.iter().position(|it| *it == picture.params.method());
+    let chart = LineChart { x: &x, y: &y, note: "", series: &series, rules: &rules, selected };
     chart.draw_beside_a_table(scene, rect);
     let rows = Rows { picture, chart: &chart, rect, from };
     rows.draw_link_row(scene);

@@ -4,6 +4,7 @@
 //! The methods forward to the methods of the same name in [`Run`] and [`Diagram`]. A query without
 //! the argument `now` refers to the playhead.
 
+use super::all_views;
 use super::any_params::{AnyParams, TypedParams};
 use crate::diagram::{Diagram, RunAt, RunPlan};
 use crate::link_inputs::valid_inputs;
@@ -231,11 +232,14 @@ impl<D: Diagram> Instance for TypedInstance<D> {
     }
 
     fn draw(&mut self, frame: Frame, into: &mut Scene) {
-        self.diagram.draw(
-            RunAt { params: &self.params, run: &self.run, now: self.run.now() },
-            frame,
-            into,
-        );
+        let at = RunAt { params: &self.params, run: &self.run, now: self.run.now() };
+        if frame.view.is_some() {
+            return self.diagram.draw(at, frame, into);
+        }
+        let index = |id: &&str| D::ENTRY.views.iter().position(|view| view.id == *id);
+        let side_views: Vec<usize> = D::side_views(at).iter().filter_map(index).collect();
+        let mut draw_view = |frame, scene: &mut Scene| self.diagram.draw(at, frame, scene);
+        all_views::draw(&side_views, frame, into, &mut draw_view);
     }
 
     fn milestones(&self, now: Time) -> Vec<Milestone> {

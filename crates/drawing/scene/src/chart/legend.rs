@@ -1,7 +1,8 @@
 //! The legend of a chart. Pointing at an entry, or focusing it, dims the other series.
 
-use super::series::{Sample, Series};
+use super::series::{Emphasis, Sample, Series};
 use super::{SMALL, format_short, glyph};
+use crate::builder::TextStyle;
 use crate::item::{Hit, Point, Rect, Scene, SeriesId};
 use crate::metrics::{ellipsize, text_width};
 use i18n::tr;
@@ -14,6 +15,8 @@ pub struct LegendEntry<'a> {
     pub series: &'a Series,
     /// The name of the quantity, with its unit.
     pub unit: &'a str,
+    /// The weight of the series.
+    pub emphasis: Emphasis,
 }
 
 /// The height of a line. Each entry is a button, so it needs the minimum target size. [WCAG 2.2,
@@ -39,7 +42,8 @@ fn layout(width: f32, entries: &[LegendEntry<'_>]) -> Vec<Rect> {
     let (mut x, mut y) = (0.0, 0.0);
     let slot = |entry: &LegendEntry<'_>| {
         let entry_width =
-            (SAMPLE_WIDTH + text_width(&entry.series.name, SMALL.font) + NAME_PADDING).min(width);
+            (SAMPLE_WIDTH + text_width(&entry.series.name, entry.style().font) + NAME_PADDING)
+                .min(width);
         if x > 0.0 && x + entry_width > width {
             (x, y) = (0.0, y + LINE_HEIGHT);
         }
@@ -60,19 +64,23 @@ pub fn draw(scene: &mut Scene, from: Point, width: f32, entries: &[LegendEntry<'
 }
 
 impl LegendEntry<'_> {
+    fn style(&self) -> TextStyle {
+        if self.emphasis == Emphasis::Selected { SMALL.bold() } else { SMALL }
+    }
+
     fn draw(&self, scene: &mut Scene, rect: Rect) {
         let Series { name, trace, shape, token, .. } = self.series;
         let left = Point::new(rect.x, rect.center().y);
         let length = SAMPLE_WIDTH - SAMPLE_GAP;
-        if let Some(line) = trace.line(*token) {
+        if let Some(line) = trace.line(*token, self.emphasis) {
             scene.line(left, left.offset(length, 0.0), line);
         }
         if trace.has_glyphs() {
             scene.mark(left.offset(length / 2.0, 0.0), *shape, GLYPH_RADIUS, glyph(*shape, *token));
         }
-        let name = ellipsize(name, SMALL.font, rect.w - SAMPLE_WIDTH);
+        let name = ellipsize(name, self.style().font, rect.w - SAMPLE_WIDTH);
         if !name.is_empty() {
-            scene.text_middle(left.offset(SAMPLE_WIDTH, 0.0), name, SMALL);
+            scene.text_middle(left.offset(SAMPLE_WIDTH, 0.0), name, self.style());
         }
     }
 

@@ -8,7 +8,7 @@
 use super::backend::{draw_text, encode_style, point, units};
 use super::legend::{self, LegendEntry};
 use super::plane::{AxisCoord, Mesh, MeshLine, Plane};
-use super::series::{PlacedSeries, Series};
+use super::series::{Emphasis, PlacedSeries, Series, SeriesStyle};
 use super::{Axis, NOTE_OFFSET, SMALL, TITLE};
 use crate::item::{Point, Rect, Scene, SeriesId, Style, Token};
 use crate::metrics::{ellipsize, text_width};
@@ -30,6 +30,9 @@ pub struct LineChart<'a> {
     pub series: &'a [Series],
     /// The reference lines.
     pub rules: &'a [Rule],
+    /// The index of the series that the reader has selected. Its line is the thickest, and no other
+    /// line covers it.
+    pub selected: Option<usize>,
 }
 
 /// A labelled reference line across a chart.
@@ -93,7 +96,14 @@ impl LineChart<'_> {
         let placed: Vec<_> =
             (0..self.series.len()).map(|index| self.place_series(area, &plane, index)).collect();
         let hit_points: Vec<_> = placed.iter().flat_map(PlacedSeries::targets).collect();
-        for (series, placed) in (0..).zip(&placed) {
+        let mut order: Vec<_> = (0..).zip(&placed).collect();
+        if let Some(selected) = self.selected.filter(|index| *index < order.len()) {
+            // A cloud has no line, and its glyphs would vanish under a thick one.
+            let is_line = |series: &Series| series.trace != SeriesStyle::Cloud;
+            let last_line = self.series.iter().rposition(is_line).unwrap_or(0);
+            order[selected..=last_line.max(selected)].rotate_left(1);
+        }
+        for (series, placed) in order {
             let draw = |scene: &mut Scene| placed.draw(scene, &hit_points);
             let id = SeriesId { chart, series };
             // Only a series with a legend entry is grouped, so that the other entries can dim it.
@@ -120,10 +130,11 @@ impl LineChart<'_> {
 
     fn legend_entries(&self, chart: u8) -> Vec<LegendEntry<'_>> {
         let named = (0..).zip(self.series).filter(|(_, series)| !series.name.is_empty());
-        let entry = |(index, series)| LegendEntry {
+        let entry = |(index, series): (u8, _)| LegendEntry {
             id: SeriesId { chart, series: index },
             series,
             unit: &self.y.title,
+            emphasis: self.emphasis(usize::from(index)),
         };
         named.map(entry).collect()
     }
@@ -171,6 +182,15 @@ impl LineChart<'_> {
             x_offset,
             is_categorical,
             starts_at_zero,
+            emphasis: self.emphasis(index),
+        }
+    }
+
+    fn emphasis(&self, index: usize) -> Emphasis {
+        match self.selected {
+            None => Emphasis::Equal,
+            Some(selected) if selected == index => Emphasis::Selected,
+            Some(_) => Emphasis::Unselected,
         }
     }
 

@@ -42,14 +42,27 @@ pub enum SeriesStyle {
     Expected,
 }
 
+/// The weight of a series among the others in its chart.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Emphasis {
+    /// The chart has no selected series.
+    Equal,
+    Selected,
+    Unselected,
+}
+
 impl SeriesStyle {
     /// Returns the style of the line that joins the points, if there is one.
-    pub(super) fn line(self, token: Token) -> Option<Style> {
+    pub(super) fn line(self, token: Token, emphasis: Emphasis) -> Option<Style> {
+        let width = match emphasis {
+            Emphasis::Selected => 3.5,
+            Emphasis::Equal if self != Self::Thin => 2.0,
+            Emphasis::Equal | Emphasis::Unselected => 1.25,
+        };
         match self {
             Self::Cloud => None,
-            Self::Points | Self::Curve => Some(Style::stroke(token, 2.0)),
-            Self::Thin => Some(Style::stroke(token, 1.25)),
-            Self::Expected => Some(Style::stroke(token, 2.0).dashed()),
+            Self::Points | Self::Curve | Self::Thin => Some(Style::stroke(token, width)),
+            Self::Expected => Some(Style::stroke(token, width).dashed()),
         }
     }
 
@@ -121,6 +134,8 @@ pub struct PlacedSeries<'a> {
     pub is_categorical: bool,
     /// True if the y axis starts at zero.
     pub starts_at_zero: bool,
+    /// The weight of the series.
+    pub emphasis: Emphasis,
 }
 
 impl PlacedSeries<'_> {
@@ -134,7 +149,8 @@ impl PlacedSeries<'_> {
     pub fn draw(&self, scene: &mut Scene, hit_points: &[Point]) {
         let samples = &self.series.samples;
         let is_connected = !self.is_categorical && samples.len() > 1;
-        let line = self.series.trace.line(self.series.token).filter(|_| is_connected);
+        let line =
+            self.series.trace.line(self.series.token, self.emphasis).filter(|_| is_connected);
         for stretch in
             samples.split(|sample| sample.value().is_none()).filter(|stretch| !stretch.is_empty())
         {

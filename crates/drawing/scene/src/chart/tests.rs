@@ -24,7 +24,8 @@ fn drawn(x: &Axis, ys: &[Option<f64>]) -> Scene {
     let series = [Series::points(samples)];
     let note = "mean and 95 % confidence interval";
     let bounds = scene.bounds();
-    LineChart { x, y: &y, note, series: &series, rules: &[] }.draw(&mut scene, bounds);
+    LineChart { x, y: &y, note, series: &series, rules: &[], selected: None }
+        .draw(&mut scene, bounds);
     assert_eq!(scene.validate(), Ok(()));
     scene
 }
@@ -86,7 +87,8 @@ fn categories_are_not_joined_by_a_line() {
     }
     let series = [Series::points(samples)];
     let bounds = scene.bounds();
-    LineChart { x: &x, y: &y, note: "", series: &series, rules: &[] }.draw(&mut scene, bounds);
+    LineChart { x: &x, y: &y, note: "", series: &series, rules: &[], selected: None }
+        .draw(&mut scene, bounds);
     assert_eq!(scene.validate(), Ok(()));
     assert_eq!(count(&scene, |item| matches!(item, Item::Path { .. })), 0);
 }
@@ -123,7 +125,8 @@ fn comparison_chart(width: f32) -> Scene {
     ];
     let rules = [Rule::Level(300.0, "the link".to_owned()), Rule::Moment(4.0, String::new())];
     let bounds = scene.bounds();
-    LineChart { x: &x, y: &y, note: "", series: &series, rules: &rules }.draw(&mut scene, bounds);
+    LineChart { x: &x, y: &y, note: "", series: &series, rules: &rules, selected: None }
+        .draw(&mut scene, bounds);
     assert_eq!(scene.validate(), Ok(()));
     scene
 }
@@ -199,7 +202,8 @@ fn a_rule_outside_of_the_axes_is_not_drawn() {
         scene.clear(390.0, 260.0);
         let axis = Axis::linear("a share, %", (0.0, 10.0), 5);
         let bounds = scene.bounds();
-        LineChart { x: &axis, y: &axis, note: "", series: &[], rules }.draw(&mut scene, bounds);
+        LineChart { x: &axis, y: &axis, note: "", series: &[], rules, selected: None }
+            .draw(&mut scene, bounds);
         assert_eq!(scene.validate(), Ok(()));
         count(&scene, |item| matches!(item, Item::Line { .. }))
     };
@@ -215,7 +219,7 @@ fn chart(axes: (&Axis, &Axis), samples: Vec<Sample>, width: f32) -> Scene {
     scene.clear(width, 260.0);
     let series = [Series::points(samples)];
     let bounds = scene.bounds();
-    LineChart { x: axes.0, y: axes.1, note: "", series: &series, rules: &[] }
+    LineChart { x: axes.0, y: axes.1, note: "", series: &series, rules: &[], selected: None }
         .draw(&mut scene, bounds);
     assert_eq!(scene.validate(), Ok(()));
     scene

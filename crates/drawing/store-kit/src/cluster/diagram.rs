@@ -201,7 +201,12 @@ pub trait ClusterDiagram: Default + 'static {
         None
     }
 
-    /// Draws the views that `frame` requests.
+    /// Returns the ids of the views beside the main picture. See [`Diagram::side_views`].
+    fn side_views() -> &'static [&'static str] {
+        &[]
+    }
+
+    /// Draws the view that `frame` requests.
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         context.monitor.draw(context.run, frame, scene);
     }

@@ -16,6 +16,7 @@ mod two_sides;
 mod zones;
 
 use super::analysis::{HistoryAnalysis, PartitionSide};
+use super::client_box::latest_operation;
 use super::record::Record;
 use super::shared_view;
 use super::snapshot::{ProcessStatus, ProcessView, Snapshot};
@@ -26,6 +27,7 @@ use figure::{Frame, RunTarget};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::Value;
+use protocols::store::reason::Source;
 use scene::{Point, Rect, Scene, Shape, Style, Target, Token};
 use sim::NodeNames;
 
@@ -99,31 +101,18 @@ impl ViewInput<'_> {
         large_cluster::draw(self, top, scene)
     }
 
-    /// Draws the views that `frame` requests. Returns the layout if the cluster was drawn.
+    /// Draws the view that `frame` requests. Returns the layout if that is the cluster.
     pub fn draw(&self, frame: Frame, scene: &mut Scene) -> Option<Layout> {
         let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(canvas, 0.0, Style::fill(Token::Surface));
-        match frame.view {
-            Some(view) => self.draw_view(view, canvas, scene),
-            None => self.draw_side_by_side(canvas, scene),
-        }
+        self.draw_view(frame.view.unwrap_or(shared_view::CLUSTER), canvas, scene)
     }
 
-    /// Draws the cluster on the left, and the messages above the client history on the right.
-    fn draw_side_by_side(&self, canvas: Rect, scene: &mut Scene) -> Option<Layout> {
-        let (left, right) = canvas.split_left((canvas.w * 0.5).round());
-        let rows = self.snapshot.nodes.len() - self.snapshot.servers;
-        let (history_margins, row_height) = (76.0, 44.0);
-        let needed_height = history_margins + row_height * rows as f32;
-        let history_height = needed_height.max(canvas.h * 0.3).min(canvas.h * 0.5);
-        let (top, bottom) = right.split_top((canvas.h - history_height).round());
-        let layout = self.draw_view(shared_view::CLUSTER, left, scene);
-        self.draw_view(shared_view::MESSAGES, top, scene);
-        self.draw_view(shared_view::HISTORY, bottom, scene);
-        let hairline = Style::stroke(Token::Line, 1.25);
-        scene.line(Point::new(left.right(), 0.0), Point::new(left.right(), canvas.h), hairline);
-        scene.line(Point::new(left.right(), bottom.y), Point::new(canvas.w, bottom.y), hairline);
-        layout
+    /// Returns the time at which a cache answered a client's latest request up to `now`, if one did.
+    fn cache_hit_time(&self, client: NodeId, now: Time) -> Option<Time> {
+        let read = latest_operation(self.analysis.operations(), client, now)?;
+        let origin = self.record.origin(read.id, read.ended?)?;
+        (origin.source == Source::Cache).then_some(origin.at)
     }
 
     /// Returns the period that the reader has chosen by zooming.

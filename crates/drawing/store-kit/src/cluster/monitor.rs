@@ -18,7 +18,7 @@ use i18n::tr;
 use machine::{NodeSet, Time};
 use scene::{Point, Target};
 
-pub use views::{VIEWS, zoom_for_window};
+pub use views::VIEWS;
 
 /// The state that accompanies a cluster's run: the analysis of its history, the snapshot at the
 /// playhead, the last layout and the reader's selection.

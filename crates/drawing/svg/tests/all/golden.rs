@@ -55,8 +55,15 @@ fn a_line_chart() {
     scene.clear(640.0, 320.0);
     let note = "mean with its 95 % confidence interval";
     let bounds = scene.bounds();
-    LineChart { x: &x, y: &y, note, series: &[measured, closed_form], rules: &rules }
-        .draw(&mut scene, bounds);
+    LineChart {
+        x: &x,
+        y: &y,
+        note,
+        series: &[measured, closed_form],
+        rules: &rules,
+        selected: None,
+    }
+    .draw(&mut scene, bounds);
     scene.validate().unwrap();
     golden("lines.svg", &to_svg(&scene, &options(Coloring::Auto, true)));
 }

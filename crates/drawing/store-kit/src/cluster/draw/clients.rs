@@ -3,8 +3,8 @@
 use super::large_cluster::LargeCluster;
 use super::{ViewInput, target};
 use crate::cluster::client_box::{ClientBox, latest_operation};
-use crate::cluster::text;
 use crate::cluster::text_alternative::situation;
+use crate::cluster::{ClientOperation, text};
 use diagram_kit::lanes::HAIRLINE;
 use diagram_kit::parts::label::{extent, try_fit};
 use diagram_kit::parts::pill::pill;
@@ -41,29 +41,39 @@ impl LargeCluster<'_> {
         scene.add_hit(Hit::new(target(*names, id), label, rect).symbol("client"));
     }
 
-    /// Notes the value that a script's stale read should have returned, if there is only one such
-    /// value and the note has room.
-    pub fn draw_expected_value(&self, scene: &mut Scene, id: NodeId) -> Option<Rect> {
+    /// Explains the answer to a client's read in a note above the client, if that has room.
+    pub fn draw_read_note(&self, scene: &mut Scene, id: NodeId) -> Option<Rect> {
         let (operations, now) = (self.input.analysis.operations(), self.input.snapshot.at);
-        let read = latest_operation(operations, id, now).filter(|it| {
-            self.input.is_scripted
-                && it.answered_by(now)
-                && it.stale.as_ref().is_some_and(|it| it.versions == 1)
-        })?;
-        let (write, text) = operations.iter().rev().find_map(|it| match it.op {
-            Op::Write(key, value) if read.op == Op::Read(key) && !read.answered_by(it.invoked) => {
-                Some((it, tr!("expected {assignment}", assignment = text::value(value))))
-            }
-            _ => None,
-        })?;
+        let read = latest_operation(operations, id, now).filter(|it| it.answered_by(now))?;
+        let (text, token) = match self.input.cache_hit_time(id, now) {
+            Some(_) => (tr!("from the cache").to_owned(), Token::Ink),
+            None => (self.expected_value(read)?, Token::Blue),
+        };
         let client = self.layout.clients[id.index() - self.input.snapshot.servers];
-        let style = TextStyle::new(13.0).middle().token(Token::Blue);
-        let at = Point::new(client.center().x, client.y - 8.0);
+        let style = TextStyle::new(13.0).middle().token(token);
+        let half_width = metrics::text_width(&text, style.font) / 2.0;
+        let x = client.center().x.min(self.area.right() - half_width - 1.0);
+        let at = Point::new(x.max(self.area.x + half_width + 1.0), client.y - 8.0);
         // The link of a client that is below its replica would cross the note.
         let is_beside = self.position(self.node(id).home).y >= client.y;
         let has_room = is_beside && self.has_room(scene, extent(at, &text, style), None);
-        (has_room && write.answered_by(read.invoked))
-            .then(|| try_fit(scene, self.area, at, &[&text], style))?
+        has_room.then(|| try_fit(scene, self.area, at, &[&text], style))?
+    }
+
+    /// Names the value that a script's stale read should have returned, if there is only one.
+    fn expected_value(&self, read: &ClientOperation) -> Option<String> {
+        read.stale.as_ref().filter(|it| self.input.is_scripted && it.versions == 1)?;
+        let (write, value) =
+            self.input.analysis.operations().iter().rev().find_map(|it| match it.op {
+                Op::Write(key, value)
+                    if read.op == Op::Read(key) && !read.answered_by(it.invoked) =>
+                {
+                    Some((it, value))
+                }
+                _ => None,
+            })?;
+        let assignment = text::value(value);
+        write.answered_by(read.invoked).then(|| tr!("expected {assignment}"))
     }
 
     /// Marks a client with the number of its acknowledged writes that no replica stores any more.

@@ -81,13 +81,19 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
             && !snapshot.has_logs
             && message.style == message_style(MessageKind::Append)
     };
-    // The band of a client's request already describes its two messages.
+    // The band of a client's request already describes its two messages, but not a cache's part.
     let label = |message: &Message, is_first: bool| {
         let (sender, receiver) = message.ends;
         let is_between_servers =
             sender.index() < snapshot.servers && receiver.index() < snapshot.servers;
         let is_due = is_between_servers && comes_first(message) == is_first;
-        if is_due { (input.label)(message.id) } else { String::new() }
+        if is_due {
+            (input.label)(message.id)
+        } else if is_first && input.cache_hit_time(receiver, message.sent) == Some(message.sent) {
+            tr!("from the cache").to_owned()
+        } else {
+            String::new()
+        }
     };
     let occupied = drawing.draw_labels(scene, Vec::new(), &|message| label(message, true));
     drawing.draw_labels(scene, occupied, &|message| label(message, false));

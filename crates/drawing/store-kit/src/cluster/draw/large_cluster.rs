@@ -72,7 +72,7 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) -> Layout {
     clients.iter().for_each(|client| view.draw_lost_writes(scene, client));
     view.draw_replicas(scene);
     for client in clients.iter() {
-        view.draw_expected_value(scene, client);
+        view.draw_read_note(scene, client);
     }
     let losses = view.losses();
     let flights = view.flights(scene, &losses);

@@ -81,7 +81,7 @@ impl LargeCluster<'_> {
             for id in all.iter().filter(|_| !self.input.is_scripted) {
                 server::draw_state_mark(scene, circle(id), self.node(id));
             }
-            return;
+            return all.iter().for_each(|id| self.draw_cache(scene, id));
         }
         let running = || all.iter().filter(|id| self.node(*id).status == ProcessStatus::Running);
         // Only the timer that expires first starts an election.
@@ -91,6 +91,7 @@ impl LargeCluster<'_> {
             self.draw_timer(scene, id, remaining);
         }
         all.iter().for_each(|id| self.draw_role(scene, id));
+        all.iter().for_each(|id| self.draw_cache(scene, id));
         for id in all.iter() {
             let shows_log = self.layout.has_logs && self.draw_log(scene, id);
             if !shows_log && self.layout.radius >= UNCOMMITTED_RADIUS_MIN {
@@ -238,6 +239,15 @@ impl LargeCluster<'_> {
         let hit =
             Hit::pointer_only(target(self.input.names, id), server::label(self.input, id), rect);
         scene.add_hit(hit.symbol(state_symbol(node)));
+    }
+
+    /// Tags a replica with the value in its cache.
+    fn draw_cache(&self, scene: &mut Scene, id: NodeId) {
+        let Some(text) = server::cache_label(self.node(id)) else { return };
+        if let Some(rect) = self.draw_tag(scene, (id, ABOVE), &text, Token::Ink) {
+            let hit = Hit::pointer_only(target(self.input.names, id), text, rect);
+            scene.add_hit(hit.symbol(state_symbol(self.node(id))));
+        }
     }
 
     /// Draws the latest entries of a replica's log, except the empty ones. Returns false if there

@@ -47,13 +47,13 @@ fn message_zoom<S: ObservableStore>(run: &Run<S>) -> f32 {
 }
 
 /// Returns the zoom factor at which the views of a run show `window` of time.
-pub fn zoom_for_window<S: ObservableStore>(run: &Run<S>, window: Time) -> f32 {
+fn zoom_for_window<S: ObservableStore>(run: &Run<S>, window: Time) -> f32 {
     let default_us = run.trail().span().as_us() / config::TRAIL_WINDOWS;
     window.as_us() as f32 / default_us.max(1) as f32
 }
 
 impl ClusterMonitor {
-    /// Draws the views that `frame` requests.
+    /// Draws the view that `frame` requests.
     pub fn draw<S: ObservableStore>(&mut self, run: &Run<S>, frame: Frame, scene: &mut Scene) {
         if let Some(layout) =
             self.with_view_input(run, frame.zoom, |input| input.draw(frame, scene))

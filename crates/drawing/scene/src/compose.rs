@@ -1,6 +1,6 @@
 //! Places one scene inside another.
 
-use scene::{Item, Path, Point, Rect, Scene, Segment};
+use crate::item::{Item, Path, Point, Rect, Scene, Segment};
 
 /// Draws `part` on top of `scene`, with its top left corner at `corner`.
 pub fn append_scene(scene: &mut Scene, part: Scene, corner: Point) {
