@@ -131,7 +131,7 @@ fn availability_waits_while_a_request_is_overdue() {
     let link = "quorums?n=3&r=2&w=2&pace=manual&jitter=0%&len=2s&ev=ic1-1@0.05,pA@0.3,ic1-1@0.4";
     assert_ticked(&run_at(link, 450), "available");
     let why = assert_waiting(&run_at(link, 700), "available");
-    assert!(why.starts_with("c1's write x=4 has been open since 0.400 s"), "{why}");
+    assert!(why.starts_with("Client 1's write x=4 has been open since 0.400 s"), "{why}");
     assert_eq!(verdict(&run(link), "available").status, VerdictStatus::Violated);
     // A crashed replica owes no answer.
     assert_ticked(&run_at(&link.replace("pA", "xA"), 700), "available");

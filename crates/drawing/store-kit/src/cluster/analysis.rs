@@ -374,7 +374,7 @@ impl HistoryAnalysis {
         }
     }
 
-    /// Describes an operation with its client and start time: `c1's read x=4 (1.20 s)`.
+    /// Describes an operation with its client and start time: `Client 1's read x=4 (1.20 s)`.
     fn describe(&self, key: Key, op: &HistoryOp<RegisterOp>) -> String {
         let request = match op.data {
             RegisterOp::Write(value) => text::request(Op::Write(key, value)),
@@ -384,8 +384,8 @@ impl HistoryAnalysis {
             // The simulated clients never issue a compare-and-set.
             RegisterOp::Cas(..) => text::request(Op::Read(key)),
         };
-        // Clients have the process ids after the servers, and are named from c1.
-        let client = figure::names::node::marked(format!("c{}", op.process + 1 - self.servers));
+        // Clients have the process ids after the servers, and are numbered from 1.
+        let client = tr!("Client {number}", number = op.process + 1 - self.servers);
         tr!("{client}'s {request} ({at} s)", at = number::seconds(op.invoked.as_us(), 2))
     }
 

@@ -91,7 +91,7 @@ impl ClusterReport<'_> {
                 None => verdict,
             };
         };
-        let (request, client) = (text::request(first.op), name(self.names, first.id.client));
+        let (request, client) = (text::request(first.op), self.name(first.id.client));
         let example = if first.outcome == Some(Outcome::Refused) {
             tr!("The first, {request} by {client}, was refused.")
         } else {
@@ -146,7 +146,7 @@ impl ClusterReport<'_> {
         Some(tr!(
             "{client}'s {request} has been open since {time} s, which is unusually long. It may \
              still be answered.",
-            client = name(self.names, overdue.id.client),
+            client = self.name(overdue.id.client),
             request = text::request(overdue.op),
             time = number::seconds(overdue.invoked.as_us(), 3),
         ))
