@@ -39,7 +39,7 @@ pub struct RttTable {
 
 impl RttTable {
     /// Reads a full or triangular matrix, or one pair of regions per line. Times without a unit are
-    /// milliseconds. `docs/your-data.md` describes the accepted forms.
+    /// milliseconds. `docs/histories.md` describes the accepted forms.
     ///
     /// # Errors
     /// The text is not such a table, or it is ambiguous. The message names the line or cell.

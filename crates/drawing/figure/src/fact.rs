@@ -4,7 +4,7 @@ use crate::FactKind;
 use std::fmt::{self, Display};
 
 /// An event as a kind and named values, such as `leader node=B term=1`. The kinds and the field
-/// names are part of the public interface, and `docs/lessons.md` lists them.
+/// names are part of the public interface, and `docs/stories.md` lists them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fact {
     /// The kind of event.
