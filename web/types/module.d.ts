@@ -333,6 +333,10 @@ export class Player {
      */
     objects(): wire.Hit[];
     /**
+     * Returns the ids of the views that the menu "Inspect" offers for the present run.
+     */
+    offered_views(): string[];
+    /**
      * Draws the run at the playhead.
      */
     paint(context: CanvasRenderingContext2D, dark: boolean): void;

@@ -87,6 +87,10 @@ hint: string,
  */
 gesture?: Gesture, views: Array<View>,
 /**
+ * The views that the menu "Inspect" can have, in order.
+ */
+offers: Array<Offer>,
+/**
  * The ids of former views, each with the id of the view that it opens.
  */
 retired: Array<[string, string]>,
@@ -193,7 +197,11 @@ or_when?: Array<[string, string]>,
 /**
  * The condition that hides the control in any case.
  */
-unless?: [string, string], options?: Array<Opt>, };
+unless?: [string, string],
+/**
+ * True if the control belongs under "Advanced settings".
+ */
+advanced: boolean, options?: Array<Opt>, };
 
 /**
  * The name of a parameter's [`Kind`].
@@ -817,18 +825,26 @@ about: string,
  */
 timeless: boolean,
 /**
- * True if the view has a tab beside that of the main picture. The others are in the menu "Inspect".
+ * True if the view has a tab beside that of the main picture. The menu "Inspect" offers some of the others.
  */
 tab: boolean, };
 
 /**
- * The value of a parameter in three forms: raw, in link syntax, and for display.
+ * The value of a parameter in three forms (raw, in link syntax and for display), and its state.
  */
 export type Value = { raw: number, text: string, display: string,
 /**
  * The default in link syntax, which can depend on other parameters.
  */
-default: string, };
+default: string,
+/**
+ * True if the other settings leave this one without an effect on the run.
+ */
+idle: boolean,
+/**
+ * A remark on the setting's part in this run, or an empty string.
+ */
+note: string, };
 
 /**
  * A warning that a value from a link or a control was adjusted or ignored.

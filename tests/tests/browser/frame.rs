@@ -45,11 +45,12 @@ fn a_page_shows_little_and_keeps_the_rest_one_click_away() {
     reader.run("document.querySelector('.inspect > button').focus()", &[]);
     reader.press(key::ENTER);
     reader.wait_for_labels(
-        ".inspect > div button",
-        &["Messages", "Logs", "Linearization", "Many runs", "Sketch", "Sequence", "All views"],
+        ".inspect > div button span",
+        &["Sequence", "Linearization", "Logs", "Many runs"],
     );
+    reader.wait_for_text(".inspect small", "The writes that each replica has stored");
     reader.assert_no_errors("with the menu of views");
-    [key::DOWN, key::DOWN, key::ENTER].into_iter().for_each(|key| reader.press(key));
+    [key::DOWN, key::DOWN, key::DOWN, key::ENTER].into_iter().for_each(|key| reader.press(key));
     reader.wait_for_view("Logs");
     reader.wait_for_labels(".inspect > div button, [role=tab][aria-selected=true]", &[]);
     assert_eq!(reader.count(".inspect > button:focus"), 1);

@@ -1,6 +1,6 @@
-// The row above the picture: up to three tabs, and the menu "Inspect" with every other view.
+// The row above the picture: up to three tabs, and the menu "Inspect" with the views that suit the run.
 
-import { h, text } from "./dom.js";
+import { h, show, text } from "./dom.js";
 import { Dropdown } from "./dropdown.js";
 import { tr } from "../i18n.js";
 
@@ -18,28 +18,36 @@ export class Tabs {
   #inspected = h("b");
   /** @type {number | undefined} */
   #selected;
+  /** @type {string[]} the ids of the views that the menu offers for the present run */
+  #offered = [];
+  /** @type {Set<number>} the views that a link, a guide or an answer has opened although the menu did not offer them */
+  #extra = new Set();
 
   /**
-   * @param {Pick<Schema, "views" | "retired">} diagram
+   * @param {Pick<Schema, "views" | "offers" | "retired">} diagram
    * @param {(view: number) => void} choose called with the index of the view that the reader selects
    */
-  constructor({ views, retired }, choose) {
+  constructor({ views, offers = [], retired }, choose) {
     /** The ids of former views, with the ids of the views that they open. */
     this.retired = new Map(retired);
     this.views = views;
-    /** @param {string} label @param {number} view @returns {ViewButton} */
-    const make = (label, view) => {
+    /** @param {number} view @param {string} [summary] @returns {ViewButton} */
+    const make = (view, summary) => {
       const onclick = () => {
         inspect.close();
         choose(view);
       };
-      return Object.assign(h("button", { type: "button", onclick }, label), { view });
+      return Object.assign(
+        h("button", { type: "button", onclick }, h("span", {}, this.#labelOf(view)), ...(summary ? [" ", h("small", {}, summary)] : [])),
+        { view },
+      );
     };
-    const buttons = views.map(({ label }, view) => make(label, view));
-    this.all = make(tr("All views"), ALL_VIEWS);
-    this.tabs = buttons.filter(({ view }) => view === 0 || views[view].tab);
-    /** The items of the menu. */
-    this.items = [...buttons.filter((el) => !this.tabs.includes(el)), this.all];
+    this.tabs = [...views.keys()].filter((view) => view === 0 || views[view].tab).map((view) => make(view));
+    const offered = offers.map(({ view, summary }) => make(this.indexOf(view) ?? 0, summary));
+    const others = [...views.keys(), ALL_VIEWS].filter((view) => ![...this.tabs, ...offered].some((el) => el.view === view));
+    /** The items of the menu. Only those of the offered views and of the extra ones are visible. */
+    this.items = [...offered, ...others.map((view) => make(view))];
+    this.#showItems();
     for (const tab of this.tabs) tab.setAttribute("role", "tab");
     const inspect = new Dropdown(
       h("button", { type: "button" }, h("span", {}, tr("Inspect", {}, "menu of views")), this.#inspected),
@@ -72,17 +80,35 @@ export class Tabs {
     return this.views[view]?.id ?? ALL_ID;
   }
 
+  /** @param {number} view */
+  #labelOf(view) {
+    return this.views[view]?.label ?? tr("All views");
+  }
+
+  /** @param {string[]} ids the ids of the views that suit the present run */
+  offer(ids) {
+    this.#offered = ids;
+    this.#showItems();
+  }
+
+  #showItems() {
+    for (const el of this.items) show(el, el.view === this.#selected || this.#extra.has(el.view) || this.#offered.includes(this.idOf(el.view)));
+  }
+
   /** @param {number} view the view that is shown */
   select(view) {
     if (view === this.#selected) return;
     this.#selected = view;
     const item = this.items.find((el) => el.view === view);
+    // The reader must be able to return to that view.
+    if (item?.hidden) this.#extra.add(view);
     for (const tab of this.tabs) {
       tab.setAttribute("aria-selected", String(tab.view === view));
       tab.tabIndex = tab.view === (item ? 0 : view) ? 0 : -1;
     }
     for (const el of this.items) el.setAttribute("aria-current", String(el === item));
-    text(this.#inspected, item?.textContent ?? "");
+    text(this.#inspected, item ? this.#labelOf(view) : "");
+    this.#showItems();
   }
 }
 

@@ -51,6 +51,12 @@ impl Player {
         }
     }
 
+    /// Returns the ids of the views that the menu "Inspect" offers for the present run.
+    #[must_use]
+    pub fn offered_views(&self) -> Vec<String> {
+        self.figure.offered_views().into_iter().map(str::to_owned).collect()
+    }
+
     /// Returns the reason why the run has no sketch, or why a pair cannot be compared.
     #[must_use]
     pub fn sketch_error(&self) -> Option<String> {

@@ -75,7 +75,7 @@ pub use replay::replay;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Clock, Entry, FaultKind, FaultSetting, Gesture, View, page_text};
+use figure::{Clock, Entry, FaultKind, FaultSetting, Gesture, Offer, View, page_text};
 use i18n::tr;
 
 views! {
@@ -98,6 +98,16 @@ views! {
     )),
 }
 
+const OFFERS: &[Offer] = &[
+    Offer::new("schedule", tr!(const "Every message that could arrive next")).when(shows_run),
+    Offer::new("why", tr!(const "The facts on which the proof rests")).when(shows_run),
+];
+
+/// Returns true unless the link selects a part of the proof, such as a puzzle, in place of the run.
+fn shows_run(figure: &figure::Figure) -> bool {
+    figure.param_value("proof").is_none_or(|part| part.is_empty())
+}
+
 /// The diagram's catalogue entry: its title, controls, legend and views.
 pub static ENTRY: Entry = Entry {
     title: tr!(const "Bivalence: the run that never decides"),
@@ -113,6 +123,7 @@ pub static ENTRY: Entry = Entry {
     process: game::name,
     models: &["ben-or", "wait-all", "wait-one", "always-zero", "paxos"],
     views: VIEWS,
+    offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     claims: &[("decided", tr!(const "a process has decided")), ("validity", tr!(const "validity"))],
     gesture: Gesture::Pan,

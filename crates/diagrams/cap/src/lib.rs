@@ -14,7 +14,7 @@ mod vectors;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, View, page_text};
+use figure::{Entry, Offer, View, page_text};
 use i18n::tr;
 use store_kit::cluster;
 
@@ -35,6 +35,7 @@ pub static ENTRY: Entry = Entry {
     charted: Some("lat"),
     controls: &["mode", "lat", "loss", "crash"],
     views: VIEWS,
+    offers: OFFERS,
     faults: store_kit::setups::FAULTS_WITH_SKEW,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     retired: &[("history", "cluster")],
@@ -59,3 +60,12 @@ views! {
                have taken effect."
     )),
 }
+
+const OFFERS: &[Offer] = &[
+    Offer::SEQUENCE,
+    Offer::new("lanes", tr!(const "The latest messages, on a time axis"))
+        .when(|figure| !figure.has_short_sequence()),
+    Offer::new("instants", tr!(const "One order that explains all responses, if any")),
+    Offer::new("logs", tr!(const "The writes that each replica has stored")),
+    Offer::new("runs", tr!(const "Stale reads and failures, across a slider")),
+];

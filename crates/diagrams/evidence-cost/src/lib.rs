@@ -39,7 +39,7 @@ mod transit;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, LegendSymbol, View, concat_legends, page_text};
+use figure::{Entry, LegendSymbol, Offer, View, concat_legends, page_text};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 
@@ -54,6 +54,7 @@ pub static ENTRY: Entry = Entry {
     controls: &["kind", "life", "harm", "lat", "loss", "crashes"],
     choices: 2,
     views: VIEWS,
+    offers: OFFERS,
     retired: &[("history", "cluster")],
     legend: &FULL_LEGEND,
     faults: &[figure::FaultSetting::LOSS],
@@ -63,7 +64,7 @@ pub static ENTRY: Entry = Entry {
 views! {
     TradeOff => View::new("trade-off", tr!(const "Yearly cost")).about(tr!(
         const "The black line adds messages (blue) and downtime (red). The event log belongs to \
-               another run, which the Cluster view shows."
+               another run, in which clients use a lease."
     )),
     Rate => View::new("cost", tr!(const "Message rate")).timeless().about(tr!(
         const "Each line is one method of detecting a crash. With every method, a lifetime ten \
@@ -89,6 +90,12 @@ views! {
         const "Each bar is one method of detecting a crash, at the lifetime that makes it cheapest."
     )),
 }
+
+const OFFERS: &[Offer] = &[
+    Offer::new("methods", tr!(const "The lowest yearly cost of each method")),
+    Offer::new("cost", tr!(const "Each method’s messages per second")),
+    Offer::new("dead", tr!(const "Each method’s downtime after a crash")),
+];
 
 static FULL_LEGEND: [LegendSymbol; LEGEND.len() + draw::SYMBOLS.len()] =
     concat_legends(LEGEND, draw::SYMBOLS);

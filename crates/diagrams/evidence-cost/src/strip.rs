@@ -73,7 +73,7 @@ fn draw_title(story: Story<'_>, mut room: Rect, scene: &mut Scene) {
     let (mark, rest) = room.split_left(18.0);
     draw_selected(scene, mark.center().offset(-3.0, 0.0), 5.0);
     scene.fit_text(rest, &wordings[usize::from(shown as u64 == all)..], SMALL.muted());
-    let tooltip = tr!("The event log belongs to another run, which the Cluster view shows.");
+    let tooltip = tr!("The event log belongs to another run, in which clients use a lease.");
     scene.add_hit(Hit::pointer_only(CostTarget::Title, tooltip, room));
 }
 

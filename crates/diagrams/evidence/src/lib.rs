@@ -40,7 +40,8 @@ mod values;
 use diagram_kit::base_entry;
 use diagram_kit::views;
 use figure::{
-    Chart, Curve, Entry, FaultKind, FaultSetting, LegendSymbol, View, concat_legends, page_text,
+    Chart, Curve, Entry, FaultKind, FaultSetting, LegendSymbol, Offer, View, concat_legends,
+    page_text,
 };
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
@@ -52,19 +53,14 @@ pub static ENTRY: Entry = Entry {
         const "A lease can expire while its holder is paused. The storage needs a fencing token to \
                reject the holder's late write."
     )),
-    hint: tr!(
-        const "Click a replica to pause or crash it. The view Cluster, under Inspect, has all \
-               servers and links."
-    ),
-    touch_hint: Some(tr!(
-        const "Tap a replica to pause or crash it. The view Cluster, under Inspect, has all \
-               servers and links."
-    )),
+    hint: tr!(const "Click a replica to pause or crash it."),
+    touch_hint: Some(tr!(const "Tap a replica to pause or crash it.")),
     charted: Some("pause"),
     controls: &["check", "lease", "pause", "lat", "loss", "crash"],
     charts: CHARTS,
     claims: &[diagram::IN_TIME],
     views: VIEWS,
+    offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     bare_shows_sketch: false,
     retired: &[("life", "evidence"), ("history", "cluster")],
@@ -105,6 +101,8 @@ views! {
                keep a lease active, and an expired lease never returns."
     )),
 }
+
+const OFFERS: &[Offer] = &[Offer::SEQUENCE];
 
 static FULL_LEGEND: [LegendSymbol; LEGEND.len() + draw::LEGEND.len()] =
     concat_legends(LEGEND, draw::LEGEND);

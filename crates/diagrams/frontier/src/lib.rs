@@ -48,7 +48,7 @@ mod text_alternative;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
+use figure::{Entry, LegendSymbol, Offer, PasteBox, View, concat_legends, page_text};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 use store_kit::geography;
@@ -69,6 +69,7 @@ pub static ENTRY: Entry = Entry {
     controls: &["store", "x", "y", "scale", "loss", "crash"],
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,
+    offers: OFFERS,
     retired: &[("history", "lanes")],
     legend: &FULL_LEGEND,
     claims: &[diagram::ON_FRONTIER],
@@ -87,6 +88,11 @@ views! {
                Only they can cross the yellow frontier."
     )),
 }
+
+const OFFERS: &[Offer] = &[
+    Offer::new("products", tr!(const "Also the designs that allow stale reads")),
+    Offer::new("runs", tr!(const "Latency and failures, across a slider")),
+];
 
 const ADDED_SYMBOLS: [LegendSymbol; draw::SYMBOLS.len() + geography::LEGEND.len()] =
     concat_legends(draw::SYMBOLS, geography::LEGEND);

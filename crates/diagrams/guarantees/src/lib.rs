@@ -56,7 +56,7 @@ pub use compose::{Composition, Graph};
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, LegendSymbol, View, concat_legends, page_text};
+use figure::{Entry, LegendSymbol, Offer, View, concat_legends, page_text};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 
@@ -78,6 +78,7 @@ pub static ENTRY: Entry = Entry {
     controls: &["store", "cache", "lat", "loss", "crash"],
     claims: &[diagram::UPPER_BOUND, diagram::COMPOSED, diagram::OWN_WRITES],
     views: VIEWS,
+    offers: OFFERS,
     keeps_violations: true,
     retired: &[("history", "cluster")],
     legend: &FULL_LEGEND,
@@ -103,6 +104,12 @@ views! {
                reader. Writes go up, and reads come down."
     )),
 }
+
+const OFFERS: &[Offer] = &[
+    Offer::new("ages", tr!(const "The time for which each cache keeps a value")),
+    Offer::new("vector", tr!(const "Each guarantee, as promised and as observed")),
+    Offer::new("runs", tr!(const "Stale reads and failures, across a slider")),
+];
 
 static FULL_LEGEND: [LegendSymbol; LEGEND.len() + draw::SYMBOLS.len()] =
     concat_legends(LEGEND, draw::SYMBOLS);

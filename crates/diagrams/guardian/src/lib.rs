@@ -52,7 +52,7 @@ pub use probe::EVENTS_MAX;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, LegendSymbol, View, concat_legends, page_text};
+use figure::{Entry, LegendSymbol, Offer, View, concat_legends, page_text};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 
@@ -76,6 +76,7 @@ pub static ENTRY: Entry = Entry {
     subject: Some("guard"),
     models: &["paxos", "register", "levels", "pbft"],
     views: VIEWS,
+    offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     bare_shows_sketch: false,
     keeps_violations: true,
@@ -96,6 +97,31 @@ views! {
         const "The same scenario runs without the mechanism (top) and with it (bottom). Time runs \
                from left to right."
     )),
+}
+
+const OFFERS: &[Offer] = &[
+    // PBFT has no clients, so this view would show its all-to-all messages instead.
+    Offer::new("twin", tr!(const "The requests with and without the mechanism"))
+        .when(|figure| !tests_one_of(figure, &["pbft"])),
+    Offer::new("logs", tr!(const "The writes that each replica has stored"))
+        .when(|figure| tests_one_of(figure, RAFT_MECHANISMS)),
+];
+
+/// The values of `guard` whose store is Raft, and therefore has logs.
+const RAFT_MECHANISMS: &[&str] = &[
+    "majority",
+    "vote",
+    "flush",
+    "own-term",
+    "read-index",
+    "dedup",
+    "dedup-atomic",
+    "membership",
+    "up-to-date",
+];
+
+fn tests_one_of(figure: &figure::Figure, mechanisms: &[&str]) -> bool {
+    figure.param_value("guard").is_some_and(|guard| mechanisms.contains(&guard.as_str()))
 }
 
 static SYMBOLS: [LegendSymbol; LEGEND.len() + draw::SYMBOLS.len()] =

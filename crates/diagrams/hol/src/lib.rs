@@ -46,7 +46,7 @@ pub use run::END;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Chart, Curve, Entry, FaultSetting, View, page_text};
+use figure::{Chart, Curve, Entry, FaultSetting, Offer, View, page_text};
 use i18n::tr;
 
 /// The diagram's catalogue entry: its title, controls, legend, views and charts.
@@ -62,6 +62,7 @@ pub static ENTRY: Entry = Entry {
     controls: &["k", "mode", "d", "rtt", "loss"],
     legend: legend::LEGEND,
     views: VIEWS,
+    offers: OFFERS,
     charts: CHARTS,
     causal: &["p", "s", "m", "w", "d"],
     faults: &[FaultSetting::LOSS],
@@ -84,6 +85,13 @@ views! {
                or, with a second flow, the queueing delay."
     )),
 }
+
+const OFFERS: &[Offer] = &[
+    Offer::new("tcp", tr!(const "Every packet, and the data that TCP delays")),
+    Offer::new("quic", tr!(const "Every packet, and the data that QUIC delays")),
+    Offer::new("charts", tr!(const "Stalls and throughput of both transports")),
+    Offer::new("runs", tr!(const "The mean delay, across a slider")),
+];
 
 const fn curve(metric: &'static str, name: &'static str) -> Curve {
     Curve { metric, name, is_closed_form: false }

@@ -40,7 +40,8 @@ use diagram_kit::views;
 use figure::Figure;
 use figure::curves::sampling;
 use figure::{
-    Chart, Curve, Entry, FaultKind, FaultSetting, LegendSymbol, View, concat_legends, page_text,
+    Chart, Curve, Entry, FaultKind, FaultSetting, LegendSymbol, Offer, View, concat_legends,
+    page_text,
 };
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
@@ -81,6 +82,7 @@ pub static ENTRY: Entry = Entry {
     charts: CHARTS,
     claims: &[diagram::PROMISES_KEPT, overload::report::SERVING],
     views: VIEWS,
+    offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     bare_shows_sketch: false,
     retired: &[("history", "cluster")],
@@ -128,6 +130,17 @@ views! {
         const "Each row compares a mode's promise with the responses that clients got. The floor \
                is degraded mode while no side has a majority."
     )),
+}
+
+const OFFERS: &[Offer] = &[
+    Offer::SEQUENCE,
+    Offer::new("board", tr!(const "Each replica’s timers for its peers")).when(has_replicas),
+    Offer::new("promises", tr!(const "Each mode’s promise, and the responses")).when(has_replicas),
+    Offer::new("runs", tr!(const "The time in a wrong mode, across a slider")).when(has_replicas),
+];
+
+fn has_replicas(figure: &Figure) -> bool {
+    figure.param_value("system").is_some_and(|system| system == "replicas")
 }
 
 static SYMBOLS: [LegendSymbol; LEGEND.len() + draw::SYMBOLS.len()] =

@@ -53,7 +53,7 @@ mod tree;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
+use figure::{Entry, LegendSymbol, Offer, PasteBox, View, concat_legends, page_text};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 use store_kit::geography;
@@ -110,6 +110,7 @@ pub static ENTRY: Entry = Entry {
     choices: 2,
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,
+    offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     bare_shows_sketch: false,
     retired: &[("history", "cluster")],
@@ -135,6 +136,11 @@ views! {
                    them."
         )),
 }
+
+const OFFERS: &[Offer] = &[
+    Offer::new("cluster", tr!(const "The replicas, and each client’s requests")),
+    Offer::new("runs", tr!(const "Latency and failures, across a slider")),
+];
 
 const REPLICA_SYMBOLS: [LegendSymbol; geography::LEGEND.len() + cluster_view::SYMBOLS.len()] =
     concat_legends(geography::LEGEND, cluster_view::SYMBOLS);

@@ -57,7 +57,7 @@ mod text_alternative;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Chart, Curve, Entry, FaultKind, FaultSetting, PasteBox, View, page_text};
+use figure::{Chart, Curve, Entry, FaultKind, FaultSetting, Offer, PasteBox, View, page_text};
 use i18n::tr;
 
 /// The diagram's entry.
@@ -75,6 +75,7 @@ pub static ENTRY: Entry = Entry {
     controls: &["kind", "det", "to", "p50", "base", "crashes"],
     legend: legend::LEGEND,
     views: VIEWS,
+    offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     claims: &[
         report::COMPLETE,
@@ -110,6 +111,12 @@ views! {
                of the silence reaches its threshold."
     )),
 }
+
+const OFFERS: &[Offer] = &[
+    Offer::new("cluster", tr!(const "The heartbeats on every link")),
+    Offer::new("detectors", tr!(const "Six failure detectors that watch one node")),
+    Offer::new("runs", tr!(const "Errors and detection time, across a slider")),
+];
 
 /// The sweep chart. A run without a crash has no detection time, and a run without false suspicions
 /// has no recurrence time.

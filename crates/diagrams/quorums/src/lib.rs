@@ -41,7 +41,7 @@ pub use system::{REPLICAS_MAX, TypedQuorums};
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Chart, Curve, Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
+use figure::{Chart, Curve, Entry, LegendSymbol, Offer, PasteBox, View, concat_legends, page_text};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 
@@ -68,6 +68,7 @@ pub static ENTRY: Entry = Entry {
     models: &["register"],
     claims: &[diagram::OVERLAP],
     views: VIEWS,
+    offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     retired: &[("history", "cluster")],
     legend: &FULL_LEGEND,
@@ -98,6 +99,9 @@ views! {
         ))
         .timeless(),
 }
+
+const OFFERS: &[Offer] =
+    &[Offer::SEQUENCE, Offer::new("runs", tr!(const "Stale reads and failures, across a slider"))];
 
 static FULL_LEGEND: [LegendSymbol; LEGEND.len() + draw::SYMBOLS.len()] =
     concat_legends(LEGEND, draw::SYMBOLS);

@@ -7,7 +7,7 @@ use crate::curves::{Sample, SampledRun, sampling};
 use crate::diagram::Diagram;
 use crate::legend::LegendSymbol;
 use crate::sketch::{self, Sketcher};
-use crate::{Figure, View};
+use crate::{Figure, Offer, View};
 use consistency::analysis::statistics::Summary;
 use i18n::tr;
 use machine::NodeId;
@@ -71,8 +71,10 @@ pub struct Entry {
     /// A parameter and its value with which a diagram that counts steps uses virtual time instead.
     /// [`Figure::clock`] returns the unit of a run.
     pub timed_when: Option<(&'static str, &'static str)>,
-    /// The views, in the order of their tabs and of the menu "Inspect". The first is the main picture.
+    /// The views, in the order of their tabs. The first is the main picture.
     pub views: &'static [View],
+    /// The items of the menu "Inspect", in order.
+    pub offers: &'static [Offer],
     /// The code that draws the views `sketch` and `sequence`, if the diagram offers them.
     pub sketcher: Option<Sketcher>,
     /// False if a bare figure that names no view shows the main picture, although there is a sketch.
@@ -136,6 +138,7 @@ impl Entry {
             clock: Clock::Time,
             timed_when: None,
             views: &[],
+            offers: &[],
             sketcher: None,
             bare_shows_sketch: true,
             retired: &[],

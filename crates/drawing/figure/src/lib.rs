@@ -31,6 +31,7 @@ pub mod metric;
 mod milestone;
 pub mod names;
 pub mod narration;
+mod offer;
 mod outcome_kind;
 pub mod performer;
 mod queries;
@@ -74,6 +75,7 @@ pub use crate::live::{
 };
 pub use crate::milestone::{Milestone, MilestoneId, MilestoneResult};
 pub use crate::narration::{Cue, KeyMessage, Narration, Reason, sentences};
+pub use crate::offer::Offer;
 pub use crate::outcome_kind::OutcomeKind;
 pub use crate::queries::{Account, Objects, Outcome};
 pub use crate::report::{

@@ -15,7 +15,7 @@ pub struct View {
     pub about: &'static str,
     /// True if the picture does not depend on the playhead, so that it has no playback bar.
     pub timeless: bool,
-    /// True if the view has a tab beside that of the main picture. The others are in the menu "Inspect".
+    /// True if the view has a tab beside that of the main picture. The menu "Inspect" offers some of the others.
     pub tab: bool,
 }
 

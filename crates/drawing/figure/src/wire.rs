@@ -89,6 +89,8 @@ pub struct Schema {
     #[cfg_attr(feature = "types", ts(optional))]
     gesture: Option<Gesture>,
     views: Vec<View>,
+    /// The views that the menu "Inspect" can have, in order.
+    offers: Vec<crate::Offer>,
     /// The ids of former views, each with the id of the view that it opens.
     retired: &'static [(&'static str, &'static str)],
     /// True if the sliders have curves. The last view is then "Many runs".
@@ -131,6 +133,7 @@ impl Schema {
             hint: entry.shown_hint(),
             gesture: Some(entry.gesture).filter(|gesture| *gesture != Gesture::Idle),
             views: entry.tabs().map(View::translated).collect(),
+            offers: entry.offers.iter().map(crate::Offer::translated).collect(),
             retired: entry.retired,
             curves: entry.sampler.is_some(),
             charted: entry.charted,
@@ -183,6 +186,8 @@ pub struct Parameter {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     unless: Option<(&'static str, &'static str)>,
+    /// True if the control belongs under "Advanced settings".
+    advanced: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     options: Option<Vec<Opt>>,
@@ -220,6 +225,7 @@ impl Parameter {
             when,
             or_when: (!spec.or_when.is_empty()).then(|| spec.or_when.to_vec()),
             unless: spec.unless,
+            advanced: spec.advanced,
             options,
         }
     }
@@ -254,7 +260,7 @@ impl KindName {
     }
 }
 
-/// The value of a parameter in three forms: raw, in link syntax, and for display.
+/// The value of a parameter in three forms (raw, in link syntax and for display), and its state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Value {
@@ -263,6 +269,10 @@ pub struct Value {
     display: String,
     /// The default in link syntax, which can depend on other parameters.
     default: String,
+    /// True if the other settings leave this one without an effect on the run.
+    idle: bool,
+    /// A remark on the setting's part in this run, or an empty string.
+    note: &'static str,
 }
 
 /// Returns the values of all parameters, in the schema's order.
@@ -271,7 +281,9 @@ pub fn values(figure: &Figure) -> Vec<Value> {
     let value = |spec: &Spec| {
         let text = figure.param_value(spec.id).unwrap_or_else(|| spec.text(spec.default));
         let (raw, _) = spec.parse(&text, spec.default);
-        Value { raw, text, display: spec.display(raw), default: spec.text(spec.default) }
+        let (display, default) = (spec.display(raw), spec.text(spec.default));
+        let idle = spec.is_idle(|id| figure.param_value(id));
+        Value { raw, text, display, default, idle, note: figure.setting_note(spec).unwrap_or("") }
     };
     figure.current_specs().iter().map(value).collect()
 }

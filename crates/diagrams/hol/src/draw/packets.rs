@@ -42,7 +42,6 @@ impl Plot<'_> {
             symbols::lost_at(self.loss_point(record, wire), scene);
         }
         self.draw_boxes(sender, scene);
-        self.draw_labels(wire, scene);
         self.add_hits(sender, wire, scene);
         for (index, record) in sample_for_hits(&losses) {
             let rect = Rect::around(self.loss_point(record, wire), 6.0, 6.0);
@@ -51,7 +50,7 @@ impl Plot<'_> {
     }
 
     /// Names the first visible loss and the first visible retransmission.
-    fn draw_labels(&self, wire: Rect, scene: &mut Scene) {
+    pub fn draw_labels(&self, wire: Rect, scene: &mut Scene) {
         let packets = || self.visible_packets.iter().map(|(_, packet)| *packet);
         let (lost_label_drop, resent_label_drop) = (20.0, 16.0);
         let lost =

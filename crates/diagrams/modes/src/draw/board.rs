@@ -62,7 +62,7 @@ pub fn draw(context: &DrawContext<'_, OperatingModes>, area: Rect, scene: &mut S
         for at in [Point::new(names_x, middle.y), Point::new(middle.x, header_y)] {
             first_fit(scene, area, at, &[&text::server(row)], SMALL.bold().middle());
         }
-        first_fit(scene, cell(row, row), middle, &[tr!("itself")], SMALL.muted().middle());
+        first_fit(scene, cell(row, row), middle, &[tr!("itself"), "–"], SMALL.muted().middle());
         for column in (0..count).filter(|column| *column != row) {
             draw_peer_timer(context, (replica, NodeId(column)), cell(row, column), scene);
         }

@@ -29,7 +29,10 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let view = ClusterView { picture, ring: ring(field.inset(44.0, 14.0), nodes) };
     view.draw_links(scene);
     view.draw_nodes(area, scene);
-    view.draw_labels(area, scene);
+    // A narrow picture has no room beside the ring, so only the badges show the suspicions.
+    if !area.is_narrow() {
+        view.draw_labels(area, scene);
+    }
     view.draw_messages(scene);
 }
 

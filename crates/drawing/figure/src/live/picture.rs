@@ -77,6 +77,18 @@ impl Figure {
         }
     }
 
+    /// Returns the ids of the views that the menu "Inspect" offers for the present run.
+    pub fn offered_views(&self) -> Vec<&'static str> {
+        self.entry.offers.iter().filter(|it| (it.suits)(self)).map(|it| it.view).collect()
+    }
+
+    /// Returns true if all requests come from a script, and a sequence has room for all servers.
+    /// The answer needs no computed run.
+    pub fn has_short_sequence(&self) -> bool {
+        let fits = |names: sim::NodeNames| usize::from(names.servers) <= NODES_MAX;
+        self.params.is_scripted() && self.params.node_names().is_some_and(fits)
+    }
+
     /// Returns the code that draws a view, if that is the sketch or the sequence.
     pub(crate) fn drawing(&self, view: Option<usize>) -> Option<Drawing> {
         let sketcher = self.entry.sketcher.filter(|_| self.entry.is_sketch(view))?;

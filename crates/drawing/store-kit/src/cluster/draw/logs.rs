@@ -232,8 +232,11 @@ impl Table<'_> {
         Self::draw_lines(scene, rect, rect.center(), lines);
     }
 
-    /// Writes a remark to the right of a row's cells.
+    /// Writes a remark to the right of a row's cells. A narrow table has no column for remarks.
     fn draw_remark(&self, scene: &mut Scene, row: usize, lines: [(&[&str], TextStyle); 2]) {
+        if self.area.is_narrow() {
+            return;
+        }
         let rect = self.row(row);
         Self::draw_lines(
             scene,
@@ -483,6 +486,9 @@ impl Table<'_> {
                 older
             };
             self.draw_placeholder(scene, row, &[&text]);
+        }
+        if self.area.is_narrow() {
+            return;
         }
         let at = Point::new(self.grid.right() + REMARK_GAP, self.row(row).center().y);
         let texts = [&*tr!("version {version}", version = server.version), &server.version];
