@@ -32,10 +32,12 @@ pub enum Capability {
     CacheCorruption,
     /// Running a script before the page's own scripts.
     EarlyScripts,
+    /// An HTTP cache that keeps the test server's responses.
+    HttpCache,
 }
 
 /// The capabilities that each engine lacks, with the reasons.
-const MISSING: [(Engine, Capability, &str); 6] = [
+const MISSING: [(Engine, Capability, &str); 7] = [
     (Engine::Firefox, Capability::EarlyScripts, "WebDriver runs no script before the page's own"),
     (Engine::WebKit, Capability::EarlyScripts, "WebDriver runs no script before the page's own"),
     (
@@ -48,6 +50,7 @@ const MISSING: [(Engine, Capability, &str); 6] = [
         Capability::PrintMedia,
         "WebKitWebDriver neither prints nor changes the medium",
     ),
+    (Engine::WebKit, Capability::HttpCache, "WebKit keeps no response that it cannot revalidate"),
     (Engine::WebKit, Capability::Touch, "WebKitWebDriver has no touch screen"),
     (Engine::WebKit, Capability::Focus, "no window manager gives WebKit's window the focus"),
 ];

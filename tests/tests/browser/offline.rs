@@ -56,12 +56,13 @@ fn a_first_visit_to_the_front_page_is_small_and_stores_only_that_page() {
     println!("The first visit downloads {size} bytes in {} requests.", sent.len());
     assert!(sent.contains(&host.site.join("sw.js")), "{sent:#?}");
     // A draft's only module is larger than the limit.
-    if xtask::site::has_module(&host.asset(""), "all") {
+    if xtask::site::has_module(&host.asset(""), "all") && Capability::HttpCache.is_supported() {
         assert!(size <= FIRST_VISIT_LIMIT, "{size} bytes: {sent:#?}");
     }
 
     host.disconnect();
-    browser.reload();
+    // A reload by Firefox's driver would bypass the service worker.
+    browser.open(&host.url);
     browser.wait_for("a figure", LIVE);
     browser.press_named("Legend and keyboard shortcuts");
     browser.wait_for("the help", "return document.querySelector('dialog')?.open");
@@ -122,7 +123,7 @@ fn a_page_whose_script_or_module_is_not_stored_asks_for_a_connection() {
     for page in pages {
         browser.open(&format!("{}{page}", host.url));
         browser.run("document.querySelector('bivalent-figure')?.scrollIntoView()", &[]);
-        let message = "return document.querySelector('.disconnected:not([hidden])')?.innerText";
+        let message = "return document.querySelector('.disconnected:not([hidden])')?.textContent";
         assert_eq!(browser.wait_for(page, message), NEEDS_CONNECTION);
         let text = browser.run("return document.body.innerText", &[]).to_string();
         let is_misleading = ["Loading the", "Try reloading"].iter().any(|it| text.contains(it));

@@ -24,7 +24,7 @@ fn on_a_phone_the_challenges_are_legible_and_work_offline_after_one_visit() {
     }
     reader.wait_for("the service worker", "return navigator.serviceWorker.controller !== null");
     host.disconnect();
-    reader.reload();
+    reader.open(&format!("{}try/", host.url));
     reader.wait_for_text("#headline", "The adversary is ready");
     reader.press_named("Find a run that breaks it");
     reader.wait_for_text("#headline", "The adversary wins in 5 steps");
