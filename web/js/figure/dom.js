@@ -195,3 +195,11 @@ export const stored = {
     }
   },
 };
+
+/** @param {HTMLElement} root an element that is about to be removed, and whose memory the browser must be able to free */
+export function releaseElements(root) {
+  // A removed dialog does not close by itself, so its worker would keep running.
+  for (const dialog of root.querySelectorAll("dialog")) dialog.close();
+  // Chromium keeps the groups of removed radio buttons, and with them the whole figure.
+  for (const choice of root.querySelectorAll("[type=radio]")) choice.removeAttribute("name");
+}

@@ -6,7 +6,7 @@ import { Stage } from "./canvas.js";
 import { perform, setParameter } from "./changes.js";
 import { Controls } from "./controls.js";
 import { Cycle } from "./cycle.js";
-import { clamp, h, section } from "./dom.js";
+import { clamp, h, releaseElements, section } from "./dom.js";
 import { loadCurves, openFeature } from "./features.js";
 import { Guide } from "./guide.js";
 import { Highlights } from "./highlights.js";
@@ -15,13 +15,13 @@ import { forgetLoop } from "./loop-switch.js";
 import { Narrator } from "./narrator.js";
 import { Notice } from "./notice.js";
 import { openPlayback } from "./opening-playback.js";
+import { arrangeForPage } from "./page-layout.js";
 import { Panel } from "./panel.js";
-import { pinOnPhone } from "./pin.js";
 import { Playback } from "./playback.js";
 import { runOf } from "./playback-run.js";
 import { Replay } from "./replay.js";
 import { Results } from "./results.js";
-import { followHeight, stepThroughSketch } from "./sketch-views.js";
+import { stepThroughSketch } from "./sketch-views.js";
 import { follow, stillness } from "./surroundings.js";
 import { loadTexts, requestPrecomputed, startTexts } from "./texts.js";
 import { failureAlert, momentText, stepName } from "./wording.js";
@@ -127,10 +127,7 @@ export class Figure extends EventTarget {
     /** The row under the caption, with the playback bar and the button that starts the guide. */
     this.playbackRow = h("div.playback", {}, this.transport.el, this.guide.starter);
     root.replaceChildren(this.notice.el, h("div.plate", {}, this.stage.el, this.playbackRow, this.side), this.voice.el);
-    // Nothing in a picture suggests that the reader can draw in it.
-    if (page && this.entry.gesture === "loop") this.voice.showHint();
-    if (page) pinOnPhone(this);
-    if (page) followHeight(this, root);
+    if (page) arrangeForPage(this);
     this.#start(link);
     follow(this);
     this.voice.listen(root);
@@ -289,10 +286,7 @@ export class Figure extends EventTarget {
   close() {
     this.until.abort();
     this.asked?.close();
-    // A dialog that is removed with its figure does not close by itself: its worker would stay.
-    for (const dialog of this.root.querySelectorAll("dialog")) dialog.close();
-    // Chromium keeps what is gone for the groups of its radio buttons, and with them the whole figure.
-    for (const choice of this.root.querySelectorAll("[type=radio]")) choice.removeAttribute("name");
+    releaseElements(this.root);
     this.loop.cancel();
     this.#player?.free();
     this.#player = null;
