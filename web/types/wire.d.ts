@@ -89,7 +89,7 @@ gesture?: Gesture, views: Array<View>,
 /**
  * The views that the menu "Inspect" can have, in order.
  */
-offers: Array<Offer>,
+offers: Array<ViewOffer>,
 /**
  * The ids of former views, each with the id of the view that it opens.
  */

@@ -49,7 +49,7 @@ export class Results {
     const report = figure.call("report");
     if (report) {
       panel.show(report);
-      if (figure.entry.offers) stage.tabs.offer(figure.call("offered_views"));
+      stage.tabs.offer(figure.call("offered_views"));
       this.#report = report;
       this.#explain(report);
       panel.headline.showAside(report.earlier_result, report.harmless_faults);

@@ -27,7 +27,7 @@ export class Tabs {
    * @param {Pick<Schema, "views" | "offers" | "retired">} diagram
    * @param {(view: number) => void} choose called with the index of the view that the reader selects
    */
-  constructor({ views, offers = [], retired }, choose) {
+  constructor({ views, offers, retired }, choose) {
     /** The ids of former views, with the ids of the views that they open. */
     this.retired = new Map(retired);
     this.views = views;
@@ -92,7 +92,8 @@ export class Tabs {
   }
 
   #showItems() {
-    for (const el of this.items) show(el, el.view === this.#selected || this.#extra.has(el.view) || this.#offered.includes(this.idOf(el.view)));
+    for (const el of this.items)
+      show(el, el.view === this.#selected || this.#extra.has(el.view) || this.#offered.includes(this.idOf(el.view)));
   }
 
   /** @param {number} view the view that is shown */

@@ -7,7 +7,7 @@ use serde::Serialize;
 
 /// A view in the menu "Inspect".
 #[derive(Clone, Copy, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ViewOffer"))]
 pub struct Offer {
     /// The view's id.
     pub view: &'static str,
