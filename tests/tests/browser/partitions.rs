@@ -167,9 +167,14 @@ fn a_sweep_summarizes_false_suspicions_and_detection_time() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_phone_shows_one_view_at_a_time() {
     let reader = Reader::new(Screen::PHONE, Theme::Dark, "partitions/?t=7");
-    for view in ["Suspicions", "Detectors", "Cluster"] {
+    let offered = "return [...document.querySelectorAll('.inspect > div > :not([hidden]) span')] \
+                   .map(el => el.textContent).join()";
+    assert_eq!(reader.run(offered, &[]), "Many runs", "the dense views are not offered");
+    for (id, view) in [("matrix", "Suspicions"), ("detectors", "Detectors"), ("cluster", "Cluster")]
+    {
         let before = reader.picture_hash();
-        reader.press_named(view);
+        reader.run(&format!("location.hash = '{id}'"), &[]);
+        reader.wait_for_view(view);
         reader.wait_for_picture_change(&before);
         let overflow = "return document.documentElement.scrollWidth - innerWidth";
         assert!(reader.number(overflow) <= 0.0, "the page scrolls sideways");
@@ -179,6 +184,7 @@ fn a_phone_shows_one_view_at_a_time() {
     assert_eq!(reader.interventions(), ["crash C"]);
     // A click in the matrix of suspicions selects the observer and the observed node.
     reader.press_named("Suspicions");
+    assert_eq!(reader.run(offered, &[]), "Cluster,Detectors,Many runs", "opened views stay");
     reader.press_named("B of C");
     reader.wait_for("the link", "return /by=2&of=3/.test(location.search)");
 }

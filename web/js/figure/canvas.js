@@ -238,6 +238,7 @@ export class Stage {
     if (!this.width) return;
     const narrow = this.width < SIDE_BY_SIDE;
     const view = narrow && this.view === ALL_VIEWS ? 0 : this.view;
+    this.tabs.followWidth(narrow);
     this.tabs.select(view);
     this.ratio = ratio;
     const [width, height] = this.pixels;

@@ -22,6 +22,9 @@ export class Tabs {
   #offered = [];
   /** @type {Set<number>} the views that a link, a guide or an answer has opened although the menu did not offer them */
   #extra = new Set();
+  /** @type {string[]} the ids of the views that are too dense for a narrow figure */
+  #dense;
+  #isNarrow = false;
 
   /**
    * @param {Pick<Schema, "views" | "offers" | "retired">} diagram
@@ -31,6 +34,7 @@ export class Tabs {
     /** The ids of former views, with the ids of the views that they open. */
     this.retired = new Map(retired);
     this.views = views;
+    this.#dense = offers.filter((offer) => offer.needs_width).map(({ view }) => view);
     /** @param {number} view @param {string} [summary] @returns {ViewButton} */
     const make = (view, summary) => {
       const onclick = () => {
@@ -91,9 +95,15 @@ export class Tabs {
     this.#showItems();
   }
 
+  /** @param {boolean} isNarrow true if the picture is about as narrow as a phone */
+  followWidth(isNarrow) {
+    this.#isNarrow = isNarrow;
+    this.#showItems();
+  }
+
   #showItems() {
-    for (const el of this.items)
-      show(el, el.view === this.#selected || this.#extra.has(el.view) || this.#offered.includes(this.idOf(el.view)));
+    const offered = this.#offered.filter((id) => !this.#isNarrow || !this.#dense.includes(id));
+    for (const el of this.items) show(el, el.view === this.#selected || this.#extra.has(el.view) || offered.includes(this.idOf(el.view)));
   }
 
   /** @param {number} view the view that is shown */

@@ -65,7 +65,7 @@ const OFFERS: &[Offer] = &[
     Offer::SEQUENCE,
     Offer::new("lanes", tr!(const "The latest messages, on a time axis"))
         .when(|figure| !figure.has_short_sequence()),
-    Offer::new("instants", tr!(const "One order that explains all responses, if any")),
+    Offer::new("instants", tr!(const "The requests, compared with a single copy")),
     Offer::new("logs", tr!(const "The writes that each replica has stored")),
-    Offer::new("runs", tr!(const "Stale reads and failures, across a slider")),
+    Offer::new("runs", tr!(const "Stale reads at each value of a slider")),
 ];

@@ -93,8 +93,8 @@ views! {
 
 const OFFERS: &[Offer] = &[
     Offer::new("methods", tr!(const "The lowest yearly cost of each method")),
-    Offer::new("cost", tr!(const "Each method’s messages per second")),
-    Offer::new("dead", tr!(const "Each method’s downtime after a crash")),
+    Offer::new("cost", tr!(const "Each method’s messages per second")).when_wide(),
+    Offer::new("dead", tr!(const "Each method’s downtime after a crash")).when_wide(),
 ];
 
 static FULL_LEGEND: [LegendSymbol; LEGEND.len() + draw::SYMBOLS.len()] =

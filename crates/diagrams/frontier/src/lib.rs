@@ -90,8 +90,8 @@ views! {
 }
 
 const OFFERS: &[Offer] = &[
-    Offer::new("products", tr!(const "Also the designs that allow stale reads")),
-    Offer::new("runs", tr!(const "Latency and failures, across a slider")),
+    Offer::new("products", tr!(const "Also the designs that allow stale reads")).when_wide(),
+    Offer::new("runs", tr!(const "Read latency at each value of a slider")),
 ];
 
 const ADDED_SYMBOLS: [LegendSymbol; draw::SYMBOLS.len() + geography::LEGEND.len()] =

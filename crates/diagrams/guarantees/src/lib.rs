@@ -107,8 +107,7 @@ views! {
 
 const OFFERS: &[Offer] = &[
     Offer::new("ages", tr!(const "The time for which each cache keeps a value")),
-    Offer::new("vector", tr!(const "Each guarantee, as promised and as observed")),
-    Offer::new("runs", tr!(const "Stale reads and failures, across a slider")),
+    Offer::new("runs", tr!(const "Stale reads at each value of a slider")),
 ];
 
 static FULL_LEGEND: [LegendSymbol; LEGEND.len() + draw::SYMBOLS.len()] =

@@ -90,7 +90,7 @@ const OFFERS: &[Offer] = &[
     Offer::new("tcp", tr!(const "Every packet, and the data that TCP delays")),
     Offer::new("quic", tr!(const "Every packet, and the data that QUIC delays")),
     Offer::new("charts", tr!(const "Stalls and throughput of both transports")),
-    Offer::new("runs", tr!(const "The mean delay, across a slider")),
+    Offer::new("runs", tr!(const "Extra delay at each value of a slider")),
 ];
 
 const fn curve(metric: &'static str, name: &'static str) -> Curve {

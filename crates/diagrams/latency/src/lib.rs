@@ -46,7 +46,7 @@ mod transactions;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, LegendSymbol, Offer, PasteBox, View, concat_legends, page_text};
+use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 use store_kit::geography;
@@ -72,7 +72,6 @@ pub static ENTRY: Entry = Entry {
     controls: &["level", "sla", "net", "scale", "loss", "crash"],
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,
-    offers: OFFERS,
     retired: &[("history", "lanes")],
     legend: &SYMBOLS,
     claims: &[("promise", tr!(const "guarantee of the level"))],
@@ -88,8 +87,6 @@ views! {
     Map => geography::MAP_VIEW,
     Messages => geography::MESSAGES_VIEW,
 }
-
-const OFFERS: &[Offer] = &[Offer::new("runs", tr!(const "Latency and failures, across a slider"))];
 
 const EXTRA_SYMBOLS: [LegendSymbol; bars::SYMBOLS.len() + geography::LEGEND.len()] =
     concat_legends(bars::SYMBOLS, geography::LEGEND);

@@ -123,8 +123,8 @@ views! {
     Cluster => cluster::VIEWS[0],
     Messages => cluster::VIEWS[1],
     Heartbeats => View::new("board", tr!(const "Heartbeats")).about(tr!(
-        const "Each heartbeat refills its sender's timer. A replica that hears from no majority, \
-               counting itself, enters degraded mode."
+        const "A heartbeat restarts the receiver's timer for its sender. A replica that hears from \
+               no majority, counting itself, enters degraded mode."
     )),
     Promises => View::new("promises", tr!(const "Promises")).about(tr!(
         const "Each row compares a mode's promise with the responses that clients got. The floor \
@@ -133,10 +133,11 @@ views! {
 }
 
 const OFFERS: &[Offer] = &[
-    Offer::SEQUENCE,
+    Offer::SEQUENCE.when_wide(),
     Offer::new("board", tr!(const "Each replica’s timers for its peers")).when(has_replicas),
     Offer::new("promises", tr!(const "Each mode’s promise, and the responses")).when(has_replicas),
-    Offer::new("runs", tr!(const "The time in a wrong mode, across a slider")).when(has_replicas),
+    Offer::new("runs", tr!(const "Time in a wrong mode at each value of a slider"))
+        .when(has_replicas),
 ];
 
 fn has_replicas(figure: &Figure) -> bool {

@@ -137,10 +137,7 @@ views! {
         )),
 }
 
-const OFFERS: &[Offer] = &[
-    Offer::new("cluster", tr!(const "The replicas, and each client’s requests")),
-    Offer::new("runs", tr!(const "Latency and failures, across a slider")),
-];
+const OFFERS: &[Offer] = &[Offer::new("runs", tr!(const "Read latency at each value of a slider"))];
 
 const REPLICA_SYMBOLS: [LegendSymbol; geography::LEGEND.len() + cluster_view::SYMBOLS.len()] =
     concat_legends(geography::LEGEND, cluster_view::SYMBOLS);

@@ -113,9 +113,9 @@ views! {
 }
 
 const OFFERS: &[Offer] = &[
-    Offer::new("cluster", tr!(const "The heartbeats on every link")),
-    Offer::new("detectors", tr!(const "Six failure detectors that watch one node")),
-    Offer::new("runs", tr!(const "Errors and detection time, across a slider")),
+    Offer::new("cluster", tr!(const "The heartbeats on every link")).when_wide(),
+    Offer::new("detectors", tr!(const "Six failure detectors that watch one node")).when_wide(),
+    Offer::new("runs", tr!(const "False suspicions at each value of a slider")),
 ];
 
 /// The sweep chart. A run without a crash has no detection time, and a run without false suspicions

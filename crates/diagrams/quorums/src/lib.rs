@@ -100,8 +100,7 @@ views! {
         .timeless(),
 }
 
-const OFFERS: &[Offer] =
-    &[Offer::SEQUENCE, Offer::new("runs", tr!(const "Stale reads and failures, across a slider"))];
+const OFFERS: &[Offer] = &[Offer::SEQUENCE];
 
 static FULL_LEGEND: [LegendSymbol; LEGEND.len() + draw::SYMBOLS.len()] =
     concat_legends(LEGEND, draw::SYMBOLS);

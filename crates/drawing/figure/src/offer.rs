@@ -13,6 +13,8 @@ pub struct Offer {
     pub view: &'static str,
     /// One line that says what the view shows.
     pub summary: &'static str,
+    /// True if the view is too dense for a phone, so that only a wide figure offers it.
+    pub needs_width: bool,
     /// The test of a figure's settings that decides if the menu has the view.
     #[serde(skip)]
     pub suits: fn(&Figure) -> bool,
@@ -27,13 +29,19 @@ impl Offer {
     /// Creates an offer that suits every run.
     #[must_use]
     pub const fn new(view: &'static str, summary: &'static str) -> Self {
-        Self { view, summary, suits: |_| true }
+        Self { view, summary, needs_width: false, suits: |_| true }
     }
 
     /// Limits the offer to the runs that it [suits](Self::suits).
     #[must_use]
     pub const fn when(self, suits: fn(&Figure) -> bool) -> Self {
         Self { suits, ..self }
+    }
+
+    /// Limits the offer to [wide figures](Self::needs_width).
+    #[must_use]
+    pub const fn when_wide(self) -> Self {
+        Self { needs_width: true, ..self }
     }
 
     /// Returns the offer with its summary, which is a message key, in the reader's language.

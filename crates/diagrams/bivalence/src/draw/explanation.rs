@@ -266,7 +266,9 @@ fn draw_commuting(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         (right, down, &names[0]),
     ] {
         let style = Style::stroke(Token::Gray, 1.75);
-        scene.line(from.toward(to, radius + EDGE_GAP), to.toward(from, radius + EDGE_GAP), style);
+        let tip = to.toward(from, radius + EDGE_GAP);
+        scene.line(from.toward(to, radius + EDGE_GAP), tip, style);
+        scene.arrow_head(from, tip, 4.5, style);
         let at = from.lerp(to, 0.5);
         let outside = if at.x < x { -9.0 } else { 9.0 };
         let text_style = TextStyle::new(13.0);

@@ -59,7 +59,7 @@ fn the_checks_find_the_known_flaws_of_other_views() {
         ("bivalence", "processes", Flaw::IllegibleText),
         ("layers", "sketch", Flaw::Empty),
         ("modes", "lanes", Flaw::MissesFinding),
-        // Unlike its page, a new figure charts the latency target, which changes no run.
+        // Without a chosen slider, the chart varies the latency target, which changes no run.
         ("latency", "runs", Flaw::FlatChart),
         ("evidence", "lanes", Flaw::OtherName),
     ];
@@ -93,10 +93,9 @@ fn the_offers_follow_the_run() {
     let offered = |link| open(link).offered_views();
     assert_eq!(offered("cap?pace=manual"), ["sequence", "instants", "logs", "runs"]);
     assert_eq!(offered("cap"), ["lanes", "instants", "logs", "runs"]);
-    assert_eq!(offered("quorums?pace=manual&n=7"), ["sequence", "runs"]);
-    assert_eq!(offered("quorums?pace=manual&n=8"), ["runs"]);
+    assert_eq!(offered("quorums?pace=manual&n=7"), ["sequence"]);
     assert_eq!(offered("bivalence"), ["schedule", "why"]);
-    for link in ["bivalence?proof=exchange", "modes?system=server", "layers"] {
+    for link in ["bivalence?proof=exchange", "modes?system=server", "quorums?pace=manual&n=8"] {
         assert_eq!(offered(link), [""; 0], "{link}");
     }
 }
