@@ -101,11 +101,11 @@ fn assert_front_page_is_a_short_way_to_every_page(dir: &Path, html: &str) {
     let values = |name: &'static str| tags(html).filter_map(move |tag| attribute(tag, name));
     assert!(["figure", "diagrams"].iter().all(|id| values("id").any(|it| it == *id)), "{html}");
     assert!(html.matches("<a ").count() <= 35, "{html}");
-    for page in "read databases try write check compare incidents chapter docs".split(' ') {
+    for page in "read databases try write check compare incidents tours chapter docs".split(' ') {
         assert!(values("href").any(|it| it == format!("./{page}/")), "{page} in {html}");
     }
     let chapter = fs::read_to_string(dir.join("read/index.html")).expect("the chapter");
-    assert!(!html.contains("tours/") && chapter.contains("href=\"../tours/"));
+    assert!(chapter.contains("href=\"../tours/"));
 }
 
 /// Checks that the reference page has no inline code and no broken links.
