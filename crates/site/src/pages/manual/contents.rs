@@ -53,8 +53,8 @@ macro_rules! topics {
 pub(super) const GUIDE: &[Topic] = topics![
     "getting-started": "Run the site, play and change a run, and install the command.",
     "diagrams": "Find the diagram for a subject.",
-    "databases": "The anomalies, availability and latency of twelve database products.",
     "making-figures": "Write a run in words, and explain it in small steps.",
+    "databases": "The anomalies, availability and latency of twelve database products.",
     "challenges": "Write a protocol for an adversary to break, set a challenge, and grade a class.",
     "deploying": "Build the site and publish it on a static host.",
     "accessibility": "Keyboard use, alt text, the checks that were made and the known gaps.",
