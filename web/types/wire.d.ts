@@ -830,6 +830,23 @@ timeless: boolean,
 tab: boolean, };
 
 /**
+ * A view in the menu "Inspect".
+ */
+export type ViewOffer = {
+/**
+ * The view's id.
+ */
+view: string,
+/**
+ * One line that says what the view shows.
+ */
+summary: string,
+/**
+ * True if the view is too dense for a phone, so that only a wide figure offers it.
+ */
+needs_width: boolean, };
+
+/**
  * The value of a parameter in three forms (raw, in link syntax and for display), and its state.
  */
 export type Value = { raw: number, text: string, display: string,

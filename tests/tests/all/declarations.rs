@@ -118,6 +118,7 @@ fn page_types() -> String {
         declared::<figure::curves::SampledRun>(),
         declared::<figure::Gesture>(),
         declared::<figure::View>(),
+        declared::<figure::Offer>(),
         declared::<wire::Value>(),
         declared::<params::Warning>(),
         declared::<figure::InterventionRecord>(),
