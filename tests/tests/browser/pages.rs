@@ -169,6 +169,8 @@ fn assert_controls_stay_in_place(browser: &Browser, page: &str) {
                const help = document.querySelector('.controls .help'); \
                const about = el.getAttribute('aria-describedby')?.split(' ')[0]; \
                if (about && help.textContent !== document.getElementById(about).textContent) moved.push(`no help: ${about}`); \
+               if (about && !el.closest('.row').textContent.toLowerCase().includes(help.dataset.setting.toLowerCase())) \
+                 moved.push(`no name: ${about}`); \
                el.blur(); \
              } \
              return moved";

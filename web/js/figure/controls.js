@@ -114,6 +114,7 @@ export class Controls {
     // What it means stands in one line at the foot, so that nothing moves under the hand.
     const help = () => {
       this.helped = row;
+      this.help.dataset.setting = spec.label.replace(/^./, (first) => first.toUpperCase());
       this.help.replaceChildren(...row.help.cloneNode(true).childNodes);
     };
     for (const type of ["pointerenter", "focusin"]) row.el.addEventListener(type, help);

@@ -48,10 +48,13 @@ function keySwitch(figure) {
   return h("label.check", {}, box, " ", tr("Enable single-key shortcuts"));
 }
 
+/** @param {string} keys a key or a combination, or two single characters such as "[ ]", which get a cap each */
+const keycaps = (keys) => (/^\S \S$/.test(keys) ? keys.split(" ") : [keys]).map((key) => h("kbd", {}, key));
+
 /** A table of keys and what they do. */
 const keyTable = (keys) =>
   h(
     "table.keys",
     {},
-    h("tbody", {}, ...keys.map(([key, does]) => h("tr", {}, h("th", { scope: "row" }, h("kbd", {}, key)), h("td", {}, does)))),
+    h("tbody", {}, ...keys.map(([key, does]) => h("tr", {}, h("th", { scope: "row" }, ...keycaps(key)), h("td", {}, does)))),
   );
