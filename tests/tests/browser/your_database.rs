@@ -221,7 +221,7 @@ fn a_phone_brings_the_chosen_picture_into_view_in_both_languages() {
 fn the_front_page_the_search_and_the_table_lead_to_the_products() {
     let reader = Reader::without_motion("cap/");
     reader.open_page("");
-    reader.wait_for_text(".products a", "What does your database do?");
+    reader.wait_for_text("a[href$=\"databases/\"]", "Your database");
     for product in &catalogue().products {
         let search = "const field = document.querySelector('.search input'); \
                       field.value = arguments[0]; field.dispatchEvent(new Event('input'))";
