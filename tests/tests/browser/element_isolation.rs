@@ -261,12 +261,12 @@ fn a_full_page_runs_in_a_sandboxed_frame_without_storage() {
     let frame = format!("<iframe sandbox=allow-scripts src='{}cap/?t=1'></iframe>", site::url());
     let browser = open_host_page(&frame);
     let shown = || {
-        let script = "return document.querySelector('.failed')?.textContent ?? \
+        let script = "return document.querySelector(':not([hidden]) > .failed')?.textContent ?? \
                       (document.querySelector('.chip') ? 'live' : '')";
         browser.in_frame("iframe", script)
     };
     // The legend is the last part of a page to load.
-    let loaded = "return document.querySelector('.failed, .legend') !== null";
+    let loaded = "return document.querySelector(':not([hidden]) > .failed, .legend') !== null";
     browser.wait_until("a figure in the frame", || browser.in_frame("iframe", loaded) == true);
     assert_eq!(shown(), json!("live"));
 }

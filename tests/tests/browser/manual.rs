@@ -47,7 +47,7 @@ fn without_scripts_links_lead_to_the_new_place_and_through_the_guide() {
     assert_eq!(browser.run(notes, &[]), "This section has moved to Databases: Use the page.");
     for (link, address) in [
         (".moved:target a", "databases/#use-the-page"),
-        ("[rel=prev]", "diagrams/"),
+        ("[rel=prev]", "making-figures/"),
         ("[rel=next]", "databases/"),
     ] {
         browser.click(link);

@@ -238,7 +238,11 @@ fn a_corrupt_cached_file_is_discarded_and_downloaded_again() {
            if (await cache.match(file)) await cache.put(file, new Response('bad(', { headers })); \
          }";
     let files = [
-        ("modules/cap_bg.wasm", "application/wasm", "return document.querySelector('.failed')"),
+        (
+            "modules/cap_bg.wasm",
+            "application/wasm",
+            "return document.querySelector(':not([hidden]) > .failed')",
+        ),
         (
             "page.js",
             "text/javascript",
