@@ -26,7 +26,7 @@ pub struct PictureArgs {
     /// pixels per side and 67 million pixels in total [default: 1]
     #[arg(long, verbatim_doc_comment, value_name = "N", value_parser = parse_scale)]
     pub scale: Option<f32>,
-    /// The view to draw, or all for all views side by side. The default is the
+    /// The view to draw, or all for several side by side. The default is the
     /// view in the link, or else the main picture
     #[arg(long, verbatim_doc_comment, value_name = "ID")]
     pub view: Option<String>,
@@ -101,7 +101,7 @@ impl PictureArgs {
     }
 
     /// Returns the index of the view that `--view` names, or else of the view with the id
-    /// `fallback`. `None` means all views side by side.
+    /// `fallback`. `None` means the main picture beside other views.
     pub fn view_index(&self, entry: &Entry, fallback: Option<&str>) -> Result<Option<usize>> {
         let Some(id) = &self.view else {
             return Ok(entry.view_index(fallback).unwrap_or(MAIN_VIEW));

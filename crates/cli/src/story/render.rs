@@ -38,7 +38,7 @@ PNG or GIF pixels per CSS pixel, from 0.1 to 10 [default: 2 for a step,
 and 1 for the animation]";
 
 const VIEW_HELP: &str = "\
-The view of the steps that name none, or all for all views side by side.
+The view of the steps that name none, or all for several side by side.
 The default is the main picture";
 
 #[derive(clap::Args)]
