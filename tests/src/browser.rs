@@ -25,6 +25,7 @@ use xtask::tools;
 
 mod driver;
 mod engines;
+mod firefox_profile;
 mod waits;
 
 use driver::Driver;
@@ -96,7 +97,7 @@ pub struct BrowserConfig {
     pub scripts: bool,
     /// True if WebAssembly is available.
     pub wasm: bool,
-    /// True if workers compute the sliders' curves. Only Chromium can switch this off.
+    /// True if workers compute the sliders' curves.
     pub curves: bool,
 }
 
@@ -118,6 +119,8 @@ pub struct Browser {
     context: Option<Value>,
     /// True if JavaScript is enabled. Otherwise, a page has no animation frames.
     scripts: bool,
+    /// True if workers compute the sliders' curves.
+    curves: bool,
 }
 
 /// A running browser.
@@ -126,7 +129,7 @@ struct Session {
     initial_window: WindowHandle,
     /// The runtime that waits for WebDriver responses.
     runtime: Runtime,
-    /// The driver process, which is stopped after the browser.
+    /// The driver process. Dropping it also kills the browser.
     driver: Driver,
 }
 
@@ -137,6 +140,13 @@ static IDLE_SESSIONS: Mutex<Vec<Arc<Session>>> = Mutex::new(Vec::new());
 impl Session {
     fn start(engine: Engine, config: &BrowserConfig) -> Self {
         let driver = Driver::start(engine, config);
+        if engine == Engine::Firefox {
+            firefox_profile::write(driver.profile());
+        }
+        Self::with_driver(driver, engine, config)
+    }
+
+    fn with_driver(driver: Driver, engine: Engine, config: &BrowserConfig) -> Self {
         let runtime = runtime::Builder::new_current_thread().enable_all().build();
         let runtime = runtime.expect("a Tokio runtime");
         let capabilities = engines::capabilities(engine, config, driver.profile());
@@ -179,7 +189,8 @@ impl Browser {
         let idle = IDLE_SESSIONS.lock().expect("the idle sessions").pop();
         let session = idle.unwrap_or_else(|| Arc::new(Session::start(engine, config)));
         let client = session.client.clone();
-        let mut browser = Self { engine, client, session, context: None, scripts: config.scripts };
+        let BrowserConfig { scripts, curves, .. } = *config;
+        let mut browser = Self { engine, client, session, context: None, scripts, curves };
         browser.context = (engine == Engine::Chromium).then(|| browser.open_context(config.screen));
         let page_load_timeout = TIMEOUT * 3;
         let timeouts =
@@ -204,13 +215,13 @@ impl Browser {
     /// Opens a URL and waits until the page has loaded.
     pub fn open(&self, url: &str) {
         self.await_response(self.client.goto(url), url);
-        self.collect_errors();
+        self.prepare_loaded_page();
     }
 
     /// Reloads the page and waits until it has loaded.
     pub fn reload(&self) {
         self.await_response(self.client.refresh(), "reload");
-        self.collect_errors();
+        self.prepare_loaded_page();
     }
 
     /// Returns the current URL.
@@ -424,12 +435,6 @@ impl Drop for Browser {
             self.close_context(context);
             IDLE_SESSIONS.lock().expect("the idle sessions").push(self.session.clone());
         }
-    }
-}
-
-impl Drop for Session {
-    fn drop(&mut self) {
-        drop(self.runtime.block_on(self.client.clone().close()));
     }
 }
 

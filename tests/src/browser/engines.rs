@@ -107,7 +107,7 @@ pub(super) fn capabilities(engine: Engine, config: &BrowserConfig, profile: &Pat
             "browserName": "firefox",
             "moz:firefoxOptions": {
                 "binary": program,
-                "args": ["-headless"],
+                "args": ["-headless", "-profile", profile],
                 "prefs": firefox_preferences(config),
             },
         }),
@@ -147,6 +147,11 @@ fn firefox_preferences(config: &BrowserConfig) -> Value {
         "ui.primaryPointerCapabilities": pointer,
         // Lets a test read what the page has put on the clipboard.
         "dom.events.testing.asyncClipboard": true,
+        // No test needs these processes and built-in extensions, which slow down every start.
+        "dom.ipc.processPrelaunch.enabled": false,
+        "browser.newtab.preload": false,
+        "extensions.webextensions.remote": false,
+        "extensions.enabledScopes": 0,
     })
 }
 
@@ -388,10 +393,13 @@ impl Browser {
         }
     }
 
-    /// Starts collecting the errors of an opened page, if the driver does not collect them.
-    pub(super) fn collect_errors(&self) {
+    /// Makes up for the error log and the early scripts that a driver lacks.
+    pub(super) fn prepare_loaded_page(&self) {
         if self.engine == Engine::WebKit {
             self.run(COLLECT_ERRORS, &[]);
+        }
+        if self.engine != Engine::Chromium && self.scripts && !self.curves {
+            self.run(SKIP_SAMPLED_RUNS, &[]);
         }
     }
 
