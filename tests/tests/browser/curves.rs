@@ -3,7 +3,7 @@
 use crate::host_page::{eval_on_figure, show_in_column, wait_until_true};
 use crate::reader::Reader;
 use content::lessons;
-use suite::browser::{Browser, BrowserConfig, Screen, Theme};
+use suite::browser::{Browser, BrowserConfig, Capability, Screen, Theme};
 
 const ARE_FINAL: &str =
     "return document.querySelector('.runs-chart[data-progress=final] .series path')";
@@ -12,10 +12,13 @@ const ARE_FINAL: &str =
 const COUNT_WORKERS: &str = "window.workers = 0;
     window.Worker = class extends Worker { constructor(...args) { super(...args); window.workers++; } };";
 
-fn open_with_early_script(script: &str, link: &str) -> Reader {
+/// Opens a page that computes its curves. A script requires [`Capability::EarlyScripts`].
+fn open_with_curves(early_script: Option<&str>, link: &str) -> Reader {
     let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
     let reader = Reader::blank(&BrowserConfig { curves: true, ..config });
-    reader.before_each_page(script);
+    if let Some(script) = early_script {
+        reader.before_each_page(script);
+    }
     reader.open_page(link);
     reader
 }
@@ -41,7 +44,10 @@ fn wait_for_native_texts(reader: &Reader, link: &str, id: &str) {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn initial_curves_are_precomputed_and_workers_match_the_native_results() {
-    let reader = open_with_early_script(COUNT_WORKERS, "cap/");
+    if !Capability::EarlyScripts.is_supported() {
+        return;
+    }
+    let reader = open_with_curves(Some(COUNT_WORKERS), "cap/");
     let link = &lessons::of("cap").first_example().link;
     reader.wait_for("final curves", ARE_FINAL);
     wait_for_native_texts(&reader, link, "lat");
@@ -56,15 +62,21 @@ fn initial_curves_are_precomputed_and_workers_match_the_native_results() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn curves_are_computed_without_workers_too() {
-    let reader = open_with_early_script("window.Worker = undefined", "cap/?len=1s&t=1");
+    if !Capability::EarlyScripts.is_supported() {
+        return;
+    }
+    let reader = open_with_curves(Some("window.Worker = undefined"), "cap/?len=1s&t=1");
     wait_for_native_texts(&reader, "cap?len=1s", "lat");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_curve_looks_out_of_date_until_its_runs_arrive() {
+    if !Capability::EarlyScripts.is_supported() {
+        return;
+    }
     let drop_worker_messages = "Worker.prototype.postMessage = () => {}";
-    let reader = open_with_early_script(drop_worker_messages, "cap/");
+    let reader = open_with_curves(Some(drop_worker_messages), "cap/");
     reader.wait_for("final curves", ARE_FINAL);
     let chart = "document.querySelector('.runs-chart')";
     reader.wait_for_text(".runs-chart", "correct: 85");
@@ -94,7 +106,7 @@ fn a_curve_looks_out_of_date_until_its_runs_arrive() {
 fn a_slider_that_breaks_the_example_names_the_cause_and_offers_a_fix() {
     // Unlike the page's own start, the opening has a fixed election timeout.
     let page = format!("cap/?{}", lessons::opening_link("cap").query());
-    let reader = open_with_early_script("", &page);
+    let reader = open_with_curves(None, &page);
     reader.press_named("consistent (CP)");
     reader.type_param("latency", "200ms");
     reader.wait_for_text(".caption", "A vote takes 400 ms to come back");
@@ -109,7 +121,7 @@ fn a_slider_that_breaks_the_example_names_the_cause_and_offers_a_fix() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn many_runs_enlarges_the_last_slider_and_a_dot_opens_its_run() {
-    let reader = open_with_early_script("", "cap/");
+    let reader = open_with_curves(None, "cap/");
     reader.type_param("message loss", "4%");
     reader.wait_for_text(".runs-chart", "by message loss");
     reader.run("document.querySelector('.runs-chart button').focus()", &[]);
@@ -127,7 +139,7 @@ fn many_runs_enlarges_the_last_slider_and_a_dot_opens_its_run() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_mechanism_opens_its_own_example() {
-    let reader = open_with_early_script("", "guardian/");
+    let reader = open_with_curves(None, "guardian/");
     let choose = "const menu = document.querySelector('[data-see=\"control:guard\"] select');
                   menu.value = 'flush';
                   menu.dispatchEvent(new Event('change'))";
@@ -158,7 +170,10 @@ fn an_embed_charts_its_own_sliders_and_keeps_its_script() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_page_without_the_chart_samples_only_for_many_runs_and_its_embed_keeps_the_chart() {
-    let reader = open_with_early_script(COUNT_WORKERS, "pacelc/");
+    if !Capability::EarlyScripts.is_supported() {
+        return;
+    }
+    let reader = open_with_curves(Some(COUNT_WORKERS), "pacelc/");
     for id in ["pacelc", "latency", "partitions", "modes"] {
         reader.open_page(&format!("{id}/"));
         assert!(!reader.is_shown(".chart-slot"), "{id}");

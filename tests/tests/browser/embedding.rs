@@ -306,7 +306,7 @@ fn a_frame_reports_its_height_and_accepts_only_valid_commands() {
         json!({ "type": "bivalent:set", "id": "n", "value": "3" }),
     ];
     // The frame's own listener comes first, so a counted message has been handled.
-    in_frame("window.received = 0; addEventListener('message', () => received++)");
+    in_frame("window.received = 0; addEventListener('message', () => window.received++)");
     let all_received = format!("return received === {}", garbage.len());
     garbage.into_iter().for_each(send);
     let wait_in_frame = |description: &str, script: &str| {
