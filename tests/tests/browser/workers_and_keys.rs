@@ -47,6 +47,7 @@ fn a_sandboxed_frame_compares_two_runs_like_a_frame_with_workers() {
         browser.in_frame(frame, script)
     });
     assert!(plain[0].to_string().contains("The runs have different events"), "{plain}");
+    assert!(plain[0].to_string().contains("Second run: "), "an author's pair names the events");
     assert_eq!(sandboxed, plain);
 }
 

@@ -349,7 +349,7 @@ class BivalentFigure extends HTMLElement {
    */
   #openPair({ Pair }, links) {
     const shared = SHARED.filter((name) => this.hasAttribute(name)).map((name) => [name, this.getAttribute(name)]);
-    const pair = (this.#pair = new Pair(links, Object.fromEntries(shared)));
+    const pair = (this.#pair = new Pair(links, Object.fromEntries(shared), { isDetailed: true }));
     for (const el of pair.elements) el.#inheritedChoice = this.#language?.choice;
     this.#applyLayout();
     this.#live.replaceChildren(pair.el);

@@ -25,13 +25,15 @@ export class Pair {
   /**
    * @param {string[]} links
    * @param {Record<string, string>} [attributes] of both elements
-   * @param {{ names?: string[], isDeferred?: boolean }} [options] `names` are the captions of the runs. With
-   *   `isDeferred`, the comparison and its large module wait until the reader opens the section that `fold` makes.
+   * @param {{ names?: string[], isDeferred?: boolean, isDetailed?: boolean }} [options] `names` are the captions of the
+   *   runs. With `isDeferred`, the comparison and its large module wait until the reader opens the section that `fold` makes.
+   *   `isDetailed` adds the first events that differ, and a slider for a choice of two values.
    */
-  constructor(links, attributes = {}, { names = [tr("First run"), tr("Second run")], isDeferred = false } = {}) {
+  constructor(links, attributes = {}, { names = [tr("First run"), tr("Second run")], isDeferred = false, isDetailed = false } = {}) {
     const clock = (this.clock = `pair ${++pairs}`);
     this.names = names;
     this.isDeferred = isDeferred;
+    this.isDetailed = isDetailed;
     this.elements = links.map((src, at) => {
       const el = h("bivalent-figure", { src, clock }, h("b", { slot: "caption" }, names[at]));
       for (const [name, value] of Object.entries(attributes)) el.setAttribute(name, value);
@@ -158,6 +160,11 @@ export class Pair {
     });
     const marks = h("label.check", {}, this.marks, " ", tr("Mark the differences in the pictures"));
     this.says.replaceChildren(h("p", {}, tr("The runs have different events."), " ", go), marks);
+    if (!this.isDetailed) return;
+    const events = parting.events.map((event, at) =>
+      h("li", {}, event ? `${this.names[at]}: ${event}` : tr("{run}: the run has ended.", { run: this.names[at] })),
+    );
+    marks.before(h("ul", {}, ...events));
   }
 
   /**
@@ -168,7 +175,7 @@ export class Pair {
     this.outdated = false;
     this.between.replaceChildren();
     // Without a value between the ends, the slider could only make the runs equal.
-    if (!between || between.values.length < 3) return;
+    if (!between || (between.values.length < 3 && !this.isDetailed)) return;
     const { id, label, values } = between;
     const last = values.length - 1;
     const range = h("input", { type: "range", min: 0, max: last, step: 1 });
