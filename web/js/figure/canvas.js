@@ -10,7 +10,7 @@ import { FINGER, joinStops, spaceStops } from "./tab-stops.js";
 import { ALL_VIEWS, Tabs } from "./tabs.js";
 import { byPointer, tr } from "../i18n.js";
 
-/** The smallest width at which all views fit side by side, in CSS pixels. */
+/** The smallest width at which all views fit side by side, in CSS pixels. crates/drawing/figure/src/live/all_views.rs has it too. */
 const SIDE_BY_SIDE = 620;
 
 /** A page's picture is magnified if it is wider than the first length, in a window that is higher than the second. */
@@ -240,6 +240,7 @@ export class Stage {
     const view = narrow && this.view === ALL_VIEWS ? 0 : this.view;
     this.tabs.followWidth(narrow);
     this.tabs.select(view);
+    this.area.classList.toggle("all-views", view === ALL_VIEWS);
     this.ratio = ratio;
     const [width, height] = this.pixels;
     if (this.canvas.width !== width) this.canvas.width = width;

@@ -268,7 +268,7 @@ impl Diagram for Bivalence {
 
     fn side_views(at: RunAt<'_, Self>) -> &'static [&'static str] {
         // A puzzle takes the place of every view.
-        if puzzle(at).is_some() { &[] } else { &["why"] }
+        if puzzle(at).is_some() { &[] } else { &["graph", "schedule", "processes", "why"] }
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {

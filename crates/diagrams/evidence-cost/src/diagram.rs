@@ -101,7 +101,7 @@ impl ClusterDiagram for EvidenceCost {
     }
 
     fn side_views() -> &'static [&'static str] {
-        &["methods"]
+        &["cluster", "cost"]
     }
 
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {

@@ -185,7 +185,7 @@ impl ClusterDiagram for Evidence {
     }
 
     fn side_views() -> &'static [&'static str] {
-        &["states"]
+        &["evidence", "cluster"]
     }
 
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {

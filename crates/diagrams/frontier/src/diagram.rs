@@ -143,7 +143,7 @@ impl ClusterDiagram for Frontier {
     }
 
     fn side_views() -> &'static [&'static str] {
-        &["products"]
+        &["products", "map", "lanes"]
     }
 
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {

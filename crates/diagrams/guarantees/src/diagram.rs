@@ -241,7 +241,7 @@ impl ClusterDiagram for Guarantees {
     }
 
     fn side_views() -> &'static [&'static str] {
-        &["ages", "vector"]
+        &["vector", "chain", "cluster"]
     }
 
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {

@@ -185,7 +185,7 @@ impl ClusterDiagram for Guardian {
     }
 
     fn side_views() -> &'static [&'static str] {
-        &["twin"]
+        &["twin", "cluster"]
     }
 
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {

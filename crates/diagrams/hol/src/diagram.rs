@@ -128,7 +128,7 @@ impl Diagram for Hol {
     }
 
     fn side_views(_: RunAt<'_, Self>) -> &'static [&'static str] {
-        &["tcp", "quic"]
+        &["charts", "tcp", "quic"]
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {

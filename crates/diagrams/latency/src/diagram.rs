@@ -254,7 +254,7 @@ impl ClusterDiagram for Latency {
     }
 
     fn side_views() -> &'static [&'static str] {
-        &["costs"]
+        &["costs", "map", "lanes"]
     }
 
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {

@@ -118,7 +118,7 @@ impl ClusterDiagram for OperatingModes {
     }
 
     fn side_views() -> &'static [&'static str] {
-        &["modes", "promises"]
+        &["modes", "cluster"]
     }
 
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {

@@ -281,7 +281,7 @@ impl ClusterDiagram for Pacelc {
     }
 
     fn side_views() -> &'static [&'static str] {
-        &["costs", "map"]
+        &["costs", "map", "lanes"]
     }
 
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {

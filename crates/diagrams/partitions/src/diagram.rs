@@ -141,7 +141,7 @@ impl Diagram for Partitions {
     }
 
     fn side_views(_: RunAt<'_, Self>) -> &'static [&'static str] {
-        &["detectors"]
+        &["detectors", "cluster", "matrix"]
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {

@@ -117,7 +117,7 @@ impl ClusterDiagram for Register {
     }
 
     fn side_views() -> &'static [&'static str] {
-        &["staleness"]
+        &["cluster", "lanes", "staleness"]
     }
 
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {

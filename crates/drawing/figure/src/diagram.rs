@@ -153,8 +153,8 @@ pub trait Diagram: Sized + 'static {
     /// Returns a short description of an intervention, such as `crash A`.
     fn intervention_label(params: &Self::Params, input: &InputOf<Self::Run>) -> String;
 
-    /// Returns the ids of the views that "All views" shows beside the main picture. Two views must
-    /// each be legible at half the picture's height. A side view receives no drags.
+    /// Returns the ids of the views that "All views" shows beside the main picture. An author's text
+    /// may refer to any of them, so a released id stays. A side view receives no drags.
     fn side_views(at: RunAt<'_, Self>) -> &'static [&'static str] {
         let _ = at;
         &[]

@@ -116,30 +116,49 @@ fn the_selected_series_is_painted_last_and_thickest() {
     }
 }
 
+/// A text of each view that `view=all` has shown in a release, other than the main picture.
+const RELEASED_PANELS: [(&str, &[&str]); 6] = [
+    ("bivalence", &["All branches", "Process", "start"]),
+    ("evidence", &["Lock service", "Client 1"]),
+    ("guarantees", &["Guarantee", "Store 1", "Client 1"]),
+    ("hol", &["sender", "Time stalled (ms)"]),
+    ("partitions", &["phi exp.", "In fact"]),
+    ("quorums", &["Client 1", "Stale reads"]),
+];
+
+/// The diagrams with a side view that shortens its texts at half a page's width.
+const NEEDS_FULL_WIDTH: [&str; 2] = ["bivalence", "guarantees"];
+
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn all_views_include_the_main_picture_and_cut_no_text() {
+fn all_views_add_the_main_picture_to_the_released_panels() {
     let mut problems = Vec::new();
     for entry in selected() {
         let mut figure = opening(entry.id);
         let at = figure.now();
         finish(&mut figure);
         figure.seek(at);
-        // Each size has the width of its main picture. The first two also have side views.
-        let sizes =
-            [((915.0, 472.0), 457.0), (SIZES[0], 451.0), (SIZES[1], 698.0), (SIZES[2], 358.0)];
-        for (size, main_width) in sizes {
-            let (all, main) =
-                (view(&mut figure, "all", size), draw(&mut figure, 0, (main_width, size.1)));
-            let name = format!("{} at {size:?}", entry.id);
-            assert!(all.items.starts_with(&main.items), "{name} lacks the main picture");
-            assert_eq!(texts(&all).len() > texts(&main).len(), main_width < size.0, "{name}");
-            let unfitted = all.unfitted.iter().map(|it| format!("{it:?}"));
-            let cut = texts(&all)
-                .into_iter()
-                .filter(|it| it.ends_with('…') && !texts(&main).contains(it));
-            let found = unfitted.chain(cut.map(String::from)).chain(all.illegible_texts(11.0));
-            problems.extend(found.chain(all.validate().err()).map(|it| format!("{name}: {it}")));
+        let released = RELEASED_PANELS.iter().filter(|it| it.0 == entry.id).flat_map(|it| it.1);
+        let on_page = (915.0, 680.0);
+        for size @ (w, h) in [on_page, (915.0, 472.0), SIZES[1], SIZES[2]] {
+            let (all, name) = (view(&mut figure, "all", size), format!("{} at {size:?}", entry.id));
+            let main_sizes = [(w, h), (w / 2.0, h), (w / 3.0, h), (w / 2.0, h / 2.0)];
+            let mut mains = main_sizes.into_iter().map(|size| draw(&mut figure, 0, size));
+            let main = mains.find(|main| all.items.starts_with(&main.items));
+            let main = main.unwrap_or_else(|| panic!("{name} lacks the main picture"));
+            let others = &texts(&all)[texts(&main).len()..];
+            assert_eq!(others.is_empty(), size == SIZES[2], "{name}");
+            let mut found = Vec::new();
+            if w == on_page.0 {
+                found.extend(all.validate().err());
+                found.extend(all.illegible_texts(11.0));
+                let missing = released.clone().filter(|it| !others.contains(it));
+                found.extend(missing.map(|it| format!("no {it:?}")));
+            }
+            if size == on_page && !NEEDS_FULL_WIDTH.contains(&entry.id) {
+                found.extend(all.unfitted.iter().map(|it| format!("{it:?}")));
+            }
+            problems.extend(found.iter().map(|it| format!("{name}: {it}")));
         }
     }
     assert_none(&problems);

@@ -1,15 +1,14 @@
-//! The layout "All views": the main picture on the left, and one or two *side views* on the right.
+//! The layout "All views": the main picture in the upper left corner, and a diagram's *side views*.
 //!
-//! Each view is drawn as if it were alone in a smaller picture. A side view that would have less
-//! room than it needs is left out, so a narrow picture shows only the main picture.
+//! Each view is drawn as if it were alone in a smaller picture.
 
 use crate::Frame;
 use scene::{Item, Point, Rect, Scene, Style, Token, append_scene};
 
-/// The smallest width of a view, which is that of a picture on a phone.
-const WIDTH_MIN: f32 = 358.0;
-/// The smallest height of a side view that shares its column with another.
-const HEIGHT_MIN: f32 = 228.0;
+/// A narrower picture shows only the main picture. web/js/figure/canvas.js has the same number.
+const WIDTH_MIN: f32 = 620.0;
+/// The smallest height that a main picture needs.
+const MAIN_HEIGHT_MIN: f32 = 330.0;
 
 const DIVIDER: Style = Style::stroke(Token::Line, 1.25);
 
@@ -20,25 +19,44 @@ pub fn draw(
     scene: &mut Scene,
     draw_view: &mut dyn FnMut(Frame, &mut Scene),
 ) {
-    let rows_max = ((frame.height / HEIGHT_MIN) as usize).max(1);
-    let rows = if frame.width < 2.0 * WIDTH_MIN { 0 } else { side_views.len().min(rows_max) };
-    let main_width = if rows == 0 { frame.width } else { (frame.width / 2.0).floor() };
-    let (_, column) = scene.bounds().split_left(main_width);
+    let count = if frame.width < WIDTH_MIN { 0 } else { side_views.len() };
+    let areas = areas(scene.bounds(), count);
+    let frame_of =
+        |view, area: Rect| Frame { width: area.w, height: area.h, view: Some(view), ..frame };
     let mut parts = Vec::new();
-    for (row, view) in side_views[..rows].iter().enumerate() {
-        let area = column.row(row, rows, 0.0);
-        let (width, height) = (area.w, area.h);
-        let mut part = Scene { width, height, ..scene.clone() };
-        draw_view(Frame { width, height, view: Some(*view), ..frame }, &mut part);
-        parts.push((part, area));
+    for (view, area) in side_views.iter().zip(&areas[1..]) {
+        let mut part = Scene { width: area.w, height: area.h, ..scene.clone() };
+        draw_view(frame_of(*view, *area), &mut part);
+        parts.push((part, *area));
     }
     // A drag refers to the view that a diagram has drawn last, and to that view's coordinates.
-    scene.width = main_width;
-    draw_view(Frame { width: main_width, view: Some(0), ..frame }, scene);
-    scene.width = frame.width;
+    (scene.width, scene.height) = (areas[0].w, areas[0].h);
+    draw_view(frame_of(0, areas[0]), scene);
+    (scene.width, scene.height) = (frame.width, frame.height);
     for (part, area) in parts {
         append_side_view(scene, part, area);
     }
+}
+
+/// Returns the area of the main picture, followed by those of `count` side views. The first side
+/// view is never smaller than a later one.
+fn areas(bounds: Rect, count: usize) -> Vec<Rect> {
+    let column = |index, count| bounds.column(index, count, 0.0);
+    match count {
+        0 => vec![bounds],
+        1 => vec![column(0, 2), column(1, 2)],
+        2 => [vec![column(0, 2)], two_rows(column(1, 2), 2)].concat(),
+        _ if bounds.h >= 2.0 * MAIN_HEIGHT_MIN => two_rows(bounds, count + 1),
+        3 => [vec![column(0, 3), column(1, 3)], two_rows(column(2, 3), 2)].concat(),
+        _ => [vec![column(0, 3)], two_rows(bounds.split_left(bounds.w / 3.0).1, count)].concat(),
+    }
+}
+
+/// Divides an area among two or more views. The lower row takes an odd one.
+fn two_rows(area: Rect, count: usize) -> Vec<Rect> {
+    let columns =
+        |(row, count)| (0..count).map(move |it| area.row(row, 2, 0.0).column(it, count, 0.0));
+    [count / 2, count.div_ceil(2)].into_iter().enumerate().flat_map(columns).collect()
 }
 
 /// Adds a side view in `area`, with the dividers on its left and above it.
@@ -61,7 +79,9 @@ fn append_side_view(scene: &mut Scene, mut part: Scene, area: Rect) {
     scene.abbreviations.extend(part.abbreviations.drain(..).map(|(at, text)| (first + at, text)));
     append_scene(scene, part, corner);
     scene.items.push(Item::EndClip);
-    scene.line(corner, corner.offset(0.0, area.h), DIVIDER);
+    if area.x > 0.0 {
+        scene.line(corner, corner.offset(0.0, area.h), DIVIDER);
+    }
     if area.y > 0.0 {
         scene.line(corner, corner.offset(area.w, 0.0), DIVIDER);
     }
