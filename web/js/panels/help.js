@@ -12,7 +12,12 @@ export async function help(figure) {
   const signs = samples(figure, names);
   const legend = h("div.legend", {}, ...part(tr("Symbols in the picture"), signs));
   const keyboard = [keyTable([...keys(figure), ["?", tr("Open this help")]]), keySwitch(figure)];
-  return openDialog(document.body, tr("Legend and keyboard shortcuts"), legend, ...keyboard);
+  const dialog = openDialog(document.body, tr("Legend and keyboard shortcuts"), legend, ...keyboard);
+  // The lists are longer than a phone's screen, so the button that closes them comes first.
+  const close = dialog.lastElementChild;
+  dialog.prepend(close);
+  close.focus();
+  return dialog;
 }
 
 /** A list with its title, if there is anything in it. */
@@ -48,8 +53,8 @@ function keySwitch(figure) {
   return h("label.check", {}, box, " ", tr("Enable single-key shortcuts"));
 }
 
-/** @param {string} keys a key or a combination, or two single characters such as "[ ]", which get a cap each */
-const keycaps = (keys) => (/^\S \S$/.test(keys) ? keys.split(" ") : [keys]).map((key) => h("kbd", {}, key));
+/** @param {string} keys the names of keys, or a range such as "1 to 9", which gets a single cap */
+const keycaps = (keys) => (/^\d/.test(keys) ? [keys] : keys.split(" ")).map((key) => h("kbd", {}, key));
 
 /** A table of keys and what they do. */
 const keyTable = (keys) =>
