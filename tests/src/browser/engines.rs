@@ -26,6 +26,8 @@ pub enum Capability {
     PrintMedia,
     /// A touch screen, for which targets are larger.
     Touch,
+    /// A finger that scrolls the page.
+    TouchScrolling,
     /// A focused window. Without one, no element of the page receives focus events.
     Focus,
     /// Loading a script that was corrupted in the cache after its last use.
@@ -37,7 +39,7 @@ pub enum Capability {
 }
 
 /// The capabilities that each engine lacks, with the reasons.
-const MISSING: [(Engine, Capability, &str); 7] = [
+const MISSING: [(Engine, Capability, &str); 9] = [
     (Engine::Firefox, Capability::EarlyScripts, "WebDriver runs no script before the page's own"),
     (Engine::WebKit, Capability::EarlyScripts, "WebDriver runs no script before the page's own"),
     (
@@ -52,6 +54,8 @@ const MISSING: [(Engine, Capability, &str); 7] = [
     ),
     (Engine::WebKit, Capability::HttpCache, "WebKit keeps no response that it cannot revalidate"),
     (Engine::WebKit, Capability::Touch, "WebKitWebDriver has no touch screen"),
+    (Engine::WebKit, Capability::TouchScrolling, "WebKitWebDriver has no touch screen"),
+    (Engine::Firefox, Capability::TouchScrolling, "geckodriver's touches never scroll"),
     (Engine::WebKit, Capability::Focus, "no window manager gives WebKit's window the focus"),
 ];
 

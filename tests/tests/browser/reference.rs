@@ -50,8 +50,10 @@ fn the_page_fits_and_is_accessible_on_every_screen() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_phone_labels_each_cell_with_its_column_header() {
     let browser = open(Screen::PHONE, Theme::Light);
+    // Firefox leaves `attr()` unresolved in a computed style.
     let label = "const cell = document.querySelector('#results-flp td'); \
-                 return getComputedStyle(cell, '::before').content";
+                 return getComputedStyle(cell, '::before').content \
+                   .replace('attr(data-of)', JSON.stringify(cell.dataset.of))";
     assert_eq!(browser.run(label, &[]), json!("\"Statement\""));
 }
 

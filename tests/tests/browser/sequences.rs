@@ -2,7 +2,7 @@
 
 use crate::host_page::{eval_on_figure, open_host_page, wait_until_true};
 use crate::sketches::{STORE, open, step};
-use suite::browser::{Browser, Screen, Theme};
+use suite::browser::{Browser, Capability, Screen, Theme};
 use suite::site;
 
 const SCRIPT: &str = "&ev=ic1-1@1,ic2-0@1.1";
@@ -103,6 +103,9 @@ fn a_finger_drags_the_time_sideways_and_scrolls_the_page_vertically() {
     wait_until_true(&browser, "live() && alt().includes('got 2')");
     browser.swipe(&movement(&browser, ".pin", (-80.0, 0.0)));
     wait_until_true(&browser, "!alt().includes('got 2')");
+    if !Capability::TouchScrolling.is_supported() {
+        return;
+    }
     let moment = eval_on_figure(&browser, "live().moment");
     browser.swipe(&movement(&browser, ".progress input", (0.0, -80.0)));
     wait_until_true(&browser, &format!("scrollY > 0 && live().moment === {moment}"));
