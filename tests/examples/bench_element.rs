@@ -5,7 +5,7 @@ use flate2::{Compression, read::GzEncoder};
 use serde_json::{Value, json};
 use std::fs;
 use std::io;
-use suite::book::{BuiltBook, LOAD_ALL_FIGURES, OPEN_FOLDS, folder};
+use suite::book::{BuiltBook, OPEN_FOLDS, folder};
 use suite::browser::{Browser, Screen, Theme};
 use suite::site;
 use xtask::server::Server;
@@ -93,7 +93,7 @@ fn sketches(browser: &Browser) {
         )
     };
     browser.open(&write_html("sketches", &(0..40).map(figure).collect::<String>()));
-    browser.run_async(LOAD_ALL_FIGURES, &[]);
+    browser.load_all_figures();
     let watched = numbers(&browser.run_async(WATCH_SKETCHES, &[]));
     print("40 sketches: frame rate", watched[0], "frames/s");
     print("40 sketches: in view", watched[1], "figures");
@@ -107,7 +107,8 @@ fn sketches(browser: &Browser) {
 fn book(browser: &Browser) {
     let server = Server::start(&xtask::site::dist(), 0).expect("a free port");
     browser.open(&BuiltBook::chapter(folder("bench"), &server.url()).single_page_url());
-    browser.run_async(&format!("{OPEN_FOLDS} {LOAD_ALL_FIGURES}"), &[]);
+    browser.run(OPEN_FOLDS, &[]);
+    browser.load_all_figures();
     let gzipped_size = |file| {
         io::copy(&mut GzEncoder::new(fs::File::open(file)?, Compression::best()), &mut io::sink())
     };
@@ -216,7 +217,7 @@ fn frames(browser: &Browser, page: &str) {
     let scroll_to_top = "scrollTo(0, 0);";
     let mut computing = costs(scroll_to_top);
     print("element: script in a frame p95, computing", quantile(&mut computing, 0.95), "ms");
-    browser.run_async(LOAD_ALL_FIGURES, &[]);
+    browser.load_all_figures();
     let mut playing = costs(scroll_to_top);
     print("element: script in a frame, playing", quantile(&mut playing, 0.5), "ms");
     print("element: script in a frame p95, playing", quantile(&mut playing, 0.95), "ms");
@@ -234,7 +235,7 @@ fn frames(browser: &Browser, page: &str) {
 fn memory(browser: &Browser, single: &str, many: &str) {
     let usage = |page: &str| {
         browser.open(page);
-        browser.run_async(LOAD_ALL_FIGURES, &[]);
+        browser.load_all_figures();
         browser.devtools("HeapProfiler.collectGarbage", &json!({}));
         browser.devtools("Performance.enable", &json!({}));
         let metrics = browser.devtools("Performance.getMetrics", &json!({}));

@@ -15,16 +15,6 @@ use std::path::{Path, PathBuf};
 use xtask::engine::Engine;
 use xtask::tools;
 
-/// A script that scrolls to each figure that starts automatically, and waits until the figure is
-/// interactive and fully computed. It skips the figures in closed folds.
-pub const LOAD_ALL_FIGURES: &str = "
-    const frame = () => new Promise(requestAnimationFrame);
-    for (const figure of document.querySelectorAll('bivalent-figure:not([reveal=interaction])')) {
-        if (!figure.checkVisibility()) continue;
-        do figure.scrollIntoView(), await frame();
-        while (!figure.figure?.player || figure.figure.working || figure.shadowRoot.querySelector('.held'));
-    }";
-
 /// A script that opens all folds of the chapter.
 pub const OPEN_FOLDS: &str =
     "for (const fold of document.querySelectorAll('main details')) fold.open = true;";

@@ -68,7 +68,7 @@ impl Engine {
                 "fonts-liberation",
             ],
             Self::Firefox => &["firefox-esr"],
-            Self::WebKit => &["webkit2gtk-driver", "xvfb", "dbus-x11"],
+            Self::WebKit => &["webkit2gtk-driver", "xvfb", "dbus-x11", "evilwm"],
         }
     }
 
@@ -110,7 +110,7 @@ impl Engine {
         match self {
             Self::Chromium => &["chromedriver", "chromium"],
             Self::Firefox => &["geckodriver", "firefox"],
-            Self::WebKit => &["WebKitWebDriver", "MiniBrowser", "Xvfb", "dbus-daemon"],
+            Self::WebKit => &["WebKitWebDriver", "MiniBrowser", "Xvfb", "dbus-daemon", "evilwm"],
         }
     }
 

@@ -77,8 +77,8 @@ impl Drop for Driver {
     }
 }
 
-/// Starts a private X server and D-Bus daemon for WebKit, and returns their processes. Configures
-/// `driver` to use them, and to keep its settings in `profile`.
+/// Starts a private X server, window manager and D-Bus daemon for WebKit, and returns their
+/// processes. Configures `driver` to use them, and to keep its settings in `profile`.
 fn start_webkit_services(
     driver: &mut Command,
     config: &BrowserConfig,
@@ -92,12 +92,17 @@ fn start_webkit_services(
     bus.args(["--session", "--nofork", "--nopidfile", "--print-address=1"]);
     let (screen, display) = spawn_and_read_address(&mut screen);
     let (bus, address) = spawn_and_read_address(&mut bus);
-    driver.env("DISPLAY", format!(":{display}")).env("DBUS_SESSION_BUS_ADDRESS", address);
+    let display = format!(":{display}");
+    // Without a window manager, no window has the focus, and no element matches `:focus`.
+    let mut manager = Command::new("evilwm");
+    manager.args(["-bw", "0", "-fn", "fixed"]).env("DISPLAY", &display).stdout(Stdio::null());
+    let manager = spawn(&mut manager);
+    driver.env("DISPLAY", display).env("DBUS_SESSION_BUS_ADDRESS", address);
     for (name, folder) in [("CONFIG", "config"), ("CACHE", "cache"), ("DATA", "data")] {
         driver.env(format!("XDG_{name}_HOME"), profile.join(folder));
     }
     engines::webkit_settings(driver, config, &profile.join("config"));
-    vec![screen, bus]
+    vec![manager, screen, bus]
 }
 
 fn spawn(command: &mut Command) -> Child {

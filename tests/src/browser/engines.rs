@@ -28,8 +28,6 @@ pub enum Capability {
     Touch,
     /// A finger that scrolls the page.
     TouchScrolling,
-    /// A focused window. Without one, no element of the page receives focus events.
-    Focus,
     /// Loading a script that was corrupted in the cache after its last use.
     CacheCorruption,
     /// Running a script before the page's own scripts.
@@ -39,7 +37,7 @@ pub enum Capability {
 }
 
 /// The capabilities that each engine lacks, with the reasons.
-const MISSING: [(Engine, Capability, &str); 9] = [
+const MISSING: [(Engine, Capability, &str); 8] = [
     (Engine::Firefox, Capability::EarlyScripts, "WebDriver runs no script before the page's own"),
     (Engine::WebKit, Capability::EarlyScripts, "WebDriver runs no script before the page's own"),
     (
@@ -56,7 +54,6 @@ const MISSING: [(Engine, Capability, &str); 9] = [
     (Engine::WebKit, Capability::Touch, "WebKitWebDriver has no touch screen"),
     (Engine::WebKit, Capability::TouchScrolling, "WebKitWebDriver has no touch screen"),
     (Engine::Firefox, Capability::TouchScrolling, "geckodriver's touches never scroll"),
-    (Engine::WebKit, Capability::Focus, "no window manager gives WebKit's window the focus"),
 ];
 
 /// A script that collects errors in WebKit, whose driver has no log. It sees content security

@@ -81,6 +81,22 @@ impl Browser {
         );
     }
 
+    /// Scrolls to each figure that starts automatically, and waits until the figure is interactive
+    /// and fully computed. It skips the figures in closed folds. Each figure gets a script of its
+    /// own, because a whole chapter can take longer than the driver allows for one.
+    pub fn load_all_figures(&self) {
+        const LOAD: &str = "
+            const figure = document.querySelectorAll('bivalent-figure:not([reveal=interaction])')[arguments[0]];
+            if (!figure?.checkVisibility()) return Boolean(figure);
+            do figure.scrollIntoView(), await new Promise(requestAnimationFrame);
+            while (!figure.figure?.player || figure.figure.working || figure.shadowRoot.querySelector('.held'));
+            return true";
+        let mut index = 0;
+        while self.run_async(LOAD, &[json!(index)]) == true {
+            index += 1;
+        }
+    }
+
     /// Clicks an element. The driver locates the element first and clicks a moment later, so it
     /// refuses the click if the page has moved in between. A covered element is refused every time.
     pub(super) fn click_element(&self, element: &Element, description: &str) {

@@ -9,9 +9,7 @@ use serde_json::json;
 use std::collections::BTreeSet;
 use std::fs;
 use std::sync::OnceLock;
-use suite::book::{
-    BuiltBook, LOAD_ALL_FIGURES, OPEN_FOLDS, chapter_files, chapter_redirects, folder,
-};
+use suite::book::{BuiltBook, OPEN_FOLDS, chapter_files, chapter_redirects, folder};
 use suite::browser::{Browser, BrowserConfig, Capability, Screen, Theme};
 use xtask::server::Server;
 
@@ -254,7 +252,8 @@ fn a_whole_chapter_runs_from_one_module_within_its_budget() {
     let (book, server) = chapter();
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     browser.open(&book.single_page_url());
-    browser.run_async(&format!("{OPEN_FOLDS} {LOAD_ALL_FIGURES}"), &[]);
+    browser.run(OPEN_FOLDS, &[]);
+    browser.load_all_figures();
     let overflowing = "return [...document.querySelectorAll('[slot=poster]')].filter(still => still.checkVisibility() \
                        && still.getBoundingClientRect().bottom > still.parentNode.getBoundingClientRect().bottom).length";
     assert_eq!(browser.run(overflowing, &[]), 0, "static images cover the text after them");

@@ -5,7 +5,7 @@ use flate2::{Compression, read::GzEncoder};
 use serde_json::json;
 use std::path::Path;
 use std::{fs, io};
-use suite::book::{LOAD_ALL_FIGURES, OPEN_FOLDS};
+use suite::book::OPEN_FOLDS;
 use suite::browser::{Browser, BrowserConfig, Screen, Theme, key};
 use suite::site;
 use xtask::engine::Engine;
@@ -62,13 +62,14 @@ fn the_page_loads_its_figures_on_demand_within_its_budget_and_resizes_them() {
         assert_eq!(browser.run(last_poster, &[]), 0, "the last poster loaded too early");
     }
 
-    browser.run_async(LOAD_ALL_FIGURES, &[]);
+    browser.load_all_figures();
     assert_folds_have_loaded_nothing(&browser);
     let poster = fs::read_to_string(site::folder().join("read/stills/1.svg")).expect("a poster");
     let parts = ["<text", "<desc", "aria-label"].map(|part| poster.contains(part));
     assert_eq!(parts, [true, false, false], "a poster holds only its picture");
 
-    browser.run_async(&format!("{OPEN_FOLDS} {LOAD_ALL_FIGURES}"), &[]);
+    browser.run(OPEN_FOLDS, &[]);
+    browser.load_all_figures();
     let idle = "return [...document.querySelectorAll('bivalent-figure')]
         .filter((it) => !it.figure?.player || it.matches('.static')).map((it) => it.src)";
     assert_eq!(strings(&browser.run(idle, &[])), [""; 0], "these figures are not live");
@@ -87,7 +88,7 @@ fn the_page_loads_its_figures_on_demand_within_its_budget_and_resizes_them() {
 fn the_text_stays_in_place_when_the_figures_load() {
     for (screen, theme) in [(Screen::DESKTOP, Theme::Dark), (Screen::PHONE, Theme::Light)] {
         let browser = open(&BrowserConfig::new(screen, theme));
-        let moved = format!(
+        let observe = format!(
             "await customElements.whenDefined('bivalent-figure');
              {OPEN_FOLDS}
              const figures = [...document.querySelectorAll('bivalent-figure')];
@@ -98,11 +99,11 @@ fn the_text_stays_in_place_when_the_figures_load() {
                  .forEach((it) => moved.add(it.src));
              const sizes = new ResizeObserver(compare);
              figures.forEach((it) => sizes.observe(it));
-             {LOAD_ALL_FIGURES}
-             compare();
-             return [...moved]"
+             window.movedFigures = () => (compare(), [...moved])"
         );
-        assert_eq!(strings(&browser.run_async(&moved, &[])), [""; 0], "{screen:?}");
+        browser.run_async(&observe, &[]);
+        browser.load_all_figures();
+        assert_eq!(strings(&browser.run("return movedFigures()", &[])), [""; 0], "{screen:?}");
         let overflow = "return document.documentElement.scrollWidth - innerWidth";
         assert!(browser.number(overflow) <= 0.0, "{screen:?} scrolls sideways");
         assert_eq!(browser.accessibility_violations(), [""; 0], "{screen:?}");

@@ -5,7 +5,7 @@ use sampling::cases;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
-use suite::book::{LOAD_ALL_FIGURES, OPEN_FOLDS};
+use suite::book::OPEN_FOLDS;
 use suite::browser::{BrowserConfig, Screen, Theme};
 use suite::site;
 use xtask::site::tested_draft;
@@ -62,7 +62,8 @@ impl Visit {
         for page in ["incidents/", "tours/", "chapter/", "docs/", "docs/links/", "read/"] {
             self.open(page, "h1");
         }
-        self.reader.run_async(&format!("{OPEN_FOLDS} {LOAD_ALL_FIGURES}"), &[]);
+        self.reader.run(OPEN_FOLDS, &[]);
+        self.reader.load_all_figures();
         self.wait_for_element("canvas", "reading the chapter");
     }
 

@@ -1,7 +1,7 @@
 //! The `hol` diagram: dropping a packet, typing values and running a sweep.
 
 use crate::reader::Reader;
-use suite::browser::{Capability, Screen, Theme};
+use suite::browser::{Screen, Theme};
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
@@ -51,13 +51,11 @@ fn a_sweep_charts_measurements_beside_the_closed_form_and_can_be_cancelled() {
     reader.wait_for("a plot", "return document.querySelectorAll('.sweep svg a').length === 10");
     reader.wait_for_text(".sweep caption", "completion time, s");
     reader.wait_for_text(".sweep thead", "completion time, predicted: mean");
-    if Capability::Focus.is_supported() {
-        // Focusing a legend entry dims the other series.
-        let opacities = "const plot = document.querySelector('.sweep svg.bv'); \
-                   plot.querySelector('[data-target=\"key:0:0\"]').focus(); \
-                   return [0, 1].map(at => getComputedStyle(plot.querySelector(`.k0-${at}`)).opacity)";
-        assert_eq!(reader.run(opacities, &[]), serde_json::json!(["1", "0.2"]));
-    }
+    // Focusing a legend entry dims the other series.
+    let opacities = "const plot = document.querySelector('.sweep svg.bv'); \
+               plot.querySelector('[data-target=\"key:0:0\"]').focus(); \
+               return [0, 1].map(at => getComputedStyle(plot.querySelector(`.k0-${at}`)).opacity)";
+    assert_eq!(reader.run(opacities, &[]), serde_json::json!(["1", "0.2"]));
     reader.assert_no_errors("with a chart of the diagram");
     reader.set_field("Show", "stalled");
     reader.wait_for_text(".sweep caption", "late frames, %");
@@ -85,9 +83,6 @@ fn hovering_over_or_focusing_a_legend_entry_highlights_its_series() {
         "document.querySelector('.area').dispatchEvent(new PointerEvent('pointerleave'))";
     reader.run(leave_picture, &[]);
     reader.wait_for_picture(&unhighlighted);
-    if !Capability::Focus.is_supported() {
-        return;
-    }
     // The picture's first target is TCP's entry in the first legend.
     reader.press('1');
     reader.wait_for_text(".tip", "TCP: ");

@@ -7,7 +7,7 @@ use serde_json::json;
 use std::fs;
 use std::io::Write;
 use std::path::PathBuf;
-use suite::book::{LOAD_ALL_FIGURES, OPEN_FOLDS};
+use suite::book::OPEN_FOLDS;
 use suite::browser::{Browser, Capability, Screen, Theme};
 
 /// The most bytes that the host may send for a first visit to the front page, after gzip.
@@ -178,7 +178,8 @@ fn after_a_visit_on_a_later_day_every_page_opens_without_a_network() {
     }
     for page in ["read/", "incidents/kafka-2013/"] {
         browser.open(&format!("{}{page}", host.url));
-        browser.run_async(&format!("{OPEN_FOLDS} {LOAD_ALL_FIGURES}"), &[]);
+        browser.run(OPEN_FOLDS, &[]);
+        browser.load_all_figures();
         let failures = "const figures = [...document.querySelectorAll('bivalent-figure')];
             const images = [...document.querySelectorAll('bivalent-figure img')];
             const stored = await Promise.all(images.map(async (it) => (await fetch(it.src)).ok));

@@ -160,7 +160,7 @@ fn the_sketches_pairs_and_linked_words_of_0_5_0_work() {
         Screen::DESKTOP,
         &format!("<script nonce=test>{RECORD_WARNINGS}</script>{page}"),
     );
-    browser.run_async(suite::book::LOAD_ALL_FIGURES, &[]);
+    browser.load_all_figures();
     wait_for_live_figures(&browser, 6);
     let pair = "document.querySelector('[observer]').shadowRoot.querySelector('canvas')";
     wait_until_true(
