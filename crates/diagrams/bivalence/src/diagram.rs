@@ -15,7 +15,7 @@ use super::play::{self, ScheduleInput, UserChoice};
 use super::probability::UndecidedCurves;
 use super::puzzle::Puzzle;
 use super::report::ReportInput;
-use super::rival::{self, Chain};
+use super::rival::{self, Chain, Orders};
 use super::schedule::{Schedule, ScheduleNotation, step_of};
 use super::snapshot::{Endpoints, Snapshot};
 use super::target::BivalenceTarget;
@@ -71,6 +71,7 @@ fn puzzle<'a>(at: RunAt<'a, Bivalence>) -> Option<Box<dyn Puzzle + 'a>> {
     match at.params.texts.proof? {
         ExplanationTab::Starts => Some(rival::puzzle(Chain::Starts, paintings)),
         ExplanationTab::Column => Some(rival::puzzle(Chain::Column, paintings)),
+        ExplanationTab::Orders => Some(Box::new(Orders::new()?)),
         ExplanationTab::Wall(_) => {
             Some(Box::new(PaintedWall::new(at.run.wall.as_ref()?, paintings)))
         }

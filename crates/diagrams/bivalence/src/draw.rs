@@ -96,6 +96,8 @@ pub enum ExplanationTab {
     Starts,
     /// The puzzle in which the reader claims the decision that m forces at each moment of a run.
     Column,
+    /// Two runs in which one node gets m and k in opposite orders, and then stays silent.
+    Orders,
     /// A wall of runs, which the reader paints.
     Wall(WallKind),
 }

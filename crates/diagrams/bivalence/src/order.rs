@@ -19,7 +19,7 @@ const ORDER: usize = 0;
 const PAINT: usize = 2;
 
 /// The values of the key `proof`.
-const PROOF_STEPS: [(&str, ExplanationTab); 14] = [
+const PROOF_STEPS: [(&str, ExplanationTab); 15] = [
     ("inputs", ExplanationTab::Inputs),
     ("reorder", ExplanationTab::Diamond),
     ("delay", ExplanationTab::Delay),
@@ -30,6 +30,7 @@ const PROOF_STEPS: [(&str, ExplanationTab); 14] = [
     ("flip", ExplanationTab::Flip),
     ("starts", ExplanationTab::Starts),
     ("column", ExplanationTab::Column),
+    ("orders", ExplanationTab::Orders),
     ("bricks", ExplanationTab::Wall(WallKind::Bricks)),
     ("exchange", ExplanationTab::Wall(WallKind::Exchange)),
     ("one-round", ExplanationTab::Wall(WallKind::OneRound)),
@@ -112,8 +113,8 @@ impl TextParams for Staging {
             help: page_text(tr!(
                 const "the only step in the view of the proof: `inputs`, `reorder`, `delay`, \
                        `round`, `futures`, `chain`, `moments` or `flip`. The puzzles `starts`, \
-                       `column`, `bricks`, `exchange`, `one-round` and `two-rounds` replace the \
-                       run."
+                       `column`, `orders`, `bricks`, `exchange`, `one-round` and `two-rounds` \
+                       replace the run."
             )),
         },
         TextSpec {

@@ -4,16 +4,19 @@
 //! The reader paints the decision that each state of a chain forces. A *jump* is a pair of
 //! neighbours with opposite decisions. Two real runs refute it, because the nodes that matter have
 //! the same knowledge in both. A painting without a jump is not refuted, but neither is it proved.
+//! [`Orders`] shows the decisive jump alone.
 
 mod chain;
 mod claims;
 mod inboxes;
+mod orders;
 mod runs;
 
 pub use claims::Chain;
+pub use orders::Orders;
 
 use self::claims::{Claims, Jump};
-use self::runs::nodes;
+use self::runs::{Comparison, nodes};
 use super::painting::{Paint, Paintings, PuzzleTarget};
 use super::puzzle::Puzzle;
 use super::sketch::name;
@@ -46,12 +49,7 @@ fn refutation(claims: &Claims<'_>, jump: &Jump) -> String {
             tr!("The starts {first} and {second} differ only in {node}. If it stays silent, the \
                  others decide the same from both, so these two claims cannot both hold.")
         }
-        (_, Some(node)) => {
-            tr!(
-                "Only {node} knows the order of m and k. If it stays silent, the others decide the \
-                 same in both runs, so these two claims cannot both hold."
-            )
-        }
+        (_, Some(node)) => order_refutation(&node),
         (_, None) => tr!(
             "{first} gets m and {second} gets k, so no node knows the order. Both runs end in the \
              same state, which cannot force both 0 and 1.",
@@ -59,6 +57,35 @@ fn refutation(claims: &Claims<'_>, jump: &Jump) -> String {
             second = receiver(1)
         ),
     }
+}
+
+/// Explains why two orders of m and k cannot force opposite decisions, if one node gets both.
+fn order_refutation(node: &str) -> String {
+    tr!(
+        "Only {node} knows the order of m and k. If it stays silent, the others decide the same in \
+         both runs, so these two claims cannot both hold."
+    )
+}
+
+/// Counts the nodes that cannot tell two runs apart.
+fn alike_metric(comparison: Option<&Comparison>) -> Metric {
+    let alike = comparison.map(|it| nodes().filter(|node| it.is_alike(*node)).count() as f64);
+    Metric::new("alike", tr!("nodes that cannot tell the two runs apart"), alike)
+}
+
+/// Returns a table of each node's inboxes in the two runs with these titles.
+fn inbox_table(
+    comparison: &Comparison,
+    [first, second]: [String; 2],
+    caption: String,
+) -> TextAlternative {
+    let row = |node: machine::NodeId| {
+        let [first, second] = &comparison.observations[node.index()].records;
+        let sign = inboxes::sign_label(comparison.is_alike(node));
+        vec![name(node), inbox_text(first), inbox_text(second), sign.to_owned()]
+    };
+    let header = vec![tr!("node").to_owned(), first, second, tr!("comparison").to_owned()];
+    TextAlternative { caption, header, rows: nodes().map(row).collect() }
 }
 
 /// Lists a node's proposal, and its inputs after the two runs diverge.
@@ -108,11 +135,9 @@ impl Puzzle for Claims<'_> {
     }
 
     fn metrics(&self) -> Vec<Metric> {
-        let alike = |jump: &Jump| nodes().filter(|node| jump.comparison.is_alike(*node)).count();
-        let alike = self.jumps.first().map(|jump| alike(jump) as f64);
         vec![
             Metric::count("jumps", tr!("refuted jumps"), self.jumps.len() as u64),
-            Metric::new("alike", tr!("nodes that cannot tell the two runs apart"), alike),
+            alike_metric(self.jumps.first().map(|jump| &jump.comparison)),
         ]
     }
 
@@ -123,14 +148,7 @@ impl Puzzle for Claims<'_> {
         let Some(jump) = self.jumps.first() else {
             return TextAlternative { caption, ..TextAlternative::default() };
         };
-        let [first, second] = self.titles(jump);
-        let row = |node: machine::NodeId| {
-            let [first, second] = &jump.comparison.observations[node.index()].records;
-            let sign = inboxes::sign_label(jump.comparison.is_alike(node));
-            vec![name(node), inbox_text(first), inbox_text(second), sign.to_owned()]
-        };
-        let header = vec![tr!("node").to_owned(), first, second, tr!("comparison").to_owned()];
-        TextAlternative { caption, header, rows: nodes().map(row).collect() }
+        inbox_table(&jump.comparison, self.titles(jump), caption)
     }
 
     fn click(&self, target: &Target) -> Option<MenuItem> {

@@ -60,7 +60,10 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         ExplanationTab::Moments => super::futures::draw_moments(picture, scene, body),
         ExplanationTab::Flip => super::futures::draw_flip(scene, body),
         // A puzzle draws itself, in place of every view.
-        ExplanationTab::Starts | ExplanationTab::Column | ExplanationTab::Wall(_) => {}
+        ExplanationTab::Starts
+        | ExplanationTab::Column
+        | ExplanationTab::Orders
+        | ExplanationTab::Wall(_) => {}
     }
 }
 

@@ -1,7 +1,7 @@
 //! Draws a wall: a column for each run, and across the columns a row of bricks for each node.
 //!
-//! The *head* of a column shows the run's number, and the run as a triangle of nodes. If the wall
-//! is too narrow or too low for legible arrows, it shows only the proposals.
+//! The *head* of a column shows the run's number, and the run as a triangle of nodes, or as a
+//! stack if the wall is narrow. If the wall is too low for either, it shows only the proposals.
 
 mod footer;
 mod nodes;
@@ -19,9 +19,9 @@ use scene::{Hit, Rect, Scene, Shape, Style, TEXT, TextStyle, Token};
 const TITLE: f32 = 20.0;
 const NUMBER: f32 = 20.0;
 const RESULTS: f32 = 22.0;
-/// The heights of a run as a triangle, as a stack of proposals, and as a line of proposals.
+/// The heights of a run as a triangle, as a stack, and as a line of proposals.
 const TRIANGLE: f32 = 86.0;
-const STACK: f32 = 80.0;
+const STACK: f32 = 100.0;
 const LINE: f32 = 18.0;
 /// The smallest width of a column with a triangle.
 const TRIANGLE_WIDTH: f32 = 72.0;
@@ -91,7 +91,7 @@ pub fn draw(painted: &PaintedWall<'_>, area: Rect, scene: &mut Scene) {
     let spare = area.h - (NUMBER + RESULTS + footer);
     let (title, head) = match spare - 3.0 * ROW_MIN {
         room if is_wide && room >= TRIANGLE => (0.0, Head::Triangle),
-        room if room >= TITLE + STACK => (TITLE, Head::Stack),
+        room if room >= STACK => (0.0, Head::Stack),
         _ => (TITLE, Head::Line),
     };
     let rows = 3.0 * ((spare - title - head.height()) / 3.0).clamp(ROW_MIN, ROW_MAX);
@@ -101,7 +101,7 @@ pub fn draw(painted: &PaintedWall<'_>, area: Rect, scene: &mut Scene) {
     let frame = Rect::new(area.center().x - width / 2.0, top, width, height);
     let rect = Rect::new(frame.x + names, top + above, width - names, rows);
     let grid = Grid { rect, runs: wall.runs.len(), joint: JOINT };
-    if head != Head::Triangle {
+    if head == Head::Line {
         let [a, b, c] = NODES.map(marked);
         let title = tr!("The proposals of {a}, {b} and {c} in each run");
         scene.fit_text(Rect { y: top, h: TITLE - 2.0, ..rect }, &[&title], TEXT.muted().middle());
@@ -156,7 +156,10 @@ fn draw_column(
     let ((title, picture), number) = (head.split_top(NUMBER), index + 1);
     scene.fit_text(title, &[&tr!("run {number}"), &number.to_string()], TEXT.muted().middle());
     match kind {
-        Head::Triangle => nodes::triangle(run, picture.inset(2.0, HEAD_PADDING), None, scene),
+        Head::Triangle => {
+            let area = picture.inset(2.0, HEAD_PADDING);
+            nodes::triangle(run, area, None, index == 0, scene);
+        }
         Head::Stack => nodes::stack(run, picture.inset(0.0, HEAD_PADDING), scene),
         Head::Line => {
             let proposals = text::digits(run.proposals.map(Some), " ");
@@ -195,7 +198,7 @@ fn draw_introduction(wall: &Wall, area: Rect, scene: &mut Scene) {
             TextStyle::new(15.0).bold().middle(),
         );
         let head = head.centered(head.w.min(180.0), (head.h - 8.0).min(150.0));
-        nodes::triangle(run, head.inset(4.0, 0.0), Some(node), scene);
+        nodes::triangle(run, head.inset(4.0, 0.0), Some(node), true, scene);
     }
     for brick in &wall.bricks {
         let (place, is_shared) = (grid.brick(brick), brick.runs.len() > 1);

@@ -107,9 +107,14 @@ impl<'a> Claims<'a> {
     pub fn titles(&self, jump: &Jump) -> [String; 2] {
         match self.chain {
             Chain::Starts => [0, 1].map(|side| text::inputs(STARTS[jump.index + side])),
-            Chain::Column => [tr!("m, then k"), tr!("k, then m")].map(str::to_owned),
+            Chain::Column => order_titles(),
         }
     }
+}
+
+/// Returns the titles of the two runs that deliver m and k in opposite orders.
+pub fn order_titles() -> [String; 2] {
+    [tr!("m, then k"), tr!("k, then m")].map(str::to_owned)
 }
 
 /// Returns the words for a claim.

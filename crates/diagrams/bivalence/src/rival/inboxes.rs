@@ -5,6 +5,7 @@ use super::claims::{Claims, Jump};
 use super::runs::{Comparison, nodes};
 use crate::draw::cell;
 use crate::execution::PendingMessage;
+use crate::painting::Paint;
 use crate::protocol::Msg;
 use crate::sketch::name;
 use diagram_kit::agreement::notation::{self, bit};
@@ -43,6 +44,12 @@ fn columns(row: Rect) -> [Rect; 4] {
     row.columns([Fixed(name), Share(1.0), Fixed(sign), Share(1.0)], 0.0)
 }
 
+/// Returns the parts of a row that belong to the two runs.
+pub fn sides(row: Rect) -> [Rect; 2] {
+    let [_, first, _, second] = columns(row);
+    [first, second]
+}
+
 /// Draws the runs of a jump into `area`.
 pub fn draw(claims: &Claims<'_>, jump: &Jump, scene: &mut Scene, area: Rect) {
     let area = area.centered(area.w.min(480.0), area.h);
@@ -51,23 +58,31 @@ pub fn draw(claims: &Claims<'_>, jump: &Jump, scene: &mut Scene, area: Rect) {
     let [heading, titles, body, foot] = area.rows(spans, 2.0);
     let headings = [tr!("Real inboxes, from our voting protocol"), tr!("Real inboxes")];
     scene.fit_text(heading, &headings, TEXT.bold().middle());
-    let ([_, first, _, second], [_, left, middle, right]) = (columns(titles), columns(foot));
     for (side, title) in claims.titles(jump).iter().enumerate() {
-        scene.fit_text([first, second][side], &[title], TEXT.middle());
-        let (chip, paint) = ([left, right][side].inset(0.0, 2.0), claims.paints[jump.index + side]);
-        let (token, value) = cell::look(paint);
-        cell::shape(scene, chip, paint, 0.0);
-        let wordings = [&*tr!("claim: forces {value}"), &tr!("claim: {value}")];
-        scene.fit_text(chip, &wordings, TEXT.bold().middle().token(tokens::text_on(token)));
+        scene.fit_text(sides(titles)[side], &[title], TEXT.middle());
+        draw_claim(scene, sides(foot)[side].inset(0.0, 2.0), claims.paints[jump.index + side]);
     }
-    draw_cross(scene, middle.center());
+    draw_cross(scene, columns(foot)[2].center());
     for (node, row) in nodes().zip(body.rows([Share(1.0); 3], 3.0)) {
-        let [label, first, sign, second] = columns(row.centered(row.w, row.h.min(56.0)));
-        scene.fit_text(label, &[&name(node)], TEXT.bold());
-        draw_inbox(&jump.comparison, scene, first, (node, 0));
-        draw_inbox(&jump.comparison, scene, second, (node, 1));
-        draw_equality(scene, sign.center(), 0.7, jump.comparison.is_alike(node));
+        draw_row(&jump.comparison, scene, row, node);
     }
+}
+
+/// Draws the claim that a run's first state forces a decision.
+pub fn draw_claim(scene: &mut Scene, chip: Rect, paint: Option<Paint>) {
+    let (token, value) = cell::look(paint);
+    cell::shape(scene, chip, paint, 0.0);
+    let wordings = [&*tr!("claim: forces {value}"), &tr!("claim: {value}")];
+    scene.fit_text(chip, &wordings, TEXT.bold().middle().token(tokens::text_on(token)));
+}
+
+/// Draws a node's name and its two inboxes, with the sign between them.
+pub fn draw_row(comparison: &Comparison, scene: &mut Scene, row: Rect, node: NodeId) {
+    let [label, first, sign, second] = columns(row.centered(row.w, row.h.min(56.0)));
+    scene.fit_text(label, &[&name(node)], TEXT.bold());
+    draw_inbox(comparison, scene, first, (node, 0));
+    draw_inbox(comparison, scene, second, (node, 1));
+    draw_equality(scene, sign.center(), 0.7, comparison.is_alike(node));
 }
 
 /// Draws the messages that a node receives in one of the runs, and its outcome.

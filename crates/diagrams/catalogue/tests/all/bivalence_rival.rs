@@ -117,6 +117,22 @@ fn the_inboxes_are_those_of_runs_with_the_same_order() {
 }
 
 #[test]
+fn the_picture_of_two_orders_has_the_inboxes_of_the_first_jump_and_nothing_to_paint() {
+    let mut figure = staged("proof=orders");
+    let jump = staged("proof=column&paint=111");
+    assert_eq!(figure.text_alternative().rows, jump.text_alternative().rows);
+    assert_eq!(signs(&figure), [true, true, false]);
+    let scene = picture(&mut figure, "why", (640.0, 340.0));
+    let shown = texts(&scene);
+    let letters: String = shown.iter().copied().filter(|it| ["m", "k"].contains(it)).collect();
+    assert_eq!(letters, "mkkm");
+    for (text, count) in [("silent", 2), ("decides 0", 4)] {
+        assert_eq!(shown.iter().filter(|it| **it == text).count(), count, "{shown:?}");
+    }
+    assert!(scene.hits.iter().all(|hit| !hit.focusable));
+}
+
+#[test]
 fn both_ends_of_the_column_are_true_of_the_voting_protocol() {
     let top = staged(&format!("order={BEFORE_COLUMN},AC"));
     assert!(top.text_alternative().caption.contains("only 0 possible"));

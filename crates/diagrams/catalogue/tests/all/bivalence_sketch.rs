@@ -11,6 +11,7 @@ use scene::{Item, Target};
 const M_FIRST: &str = "order=CA,AB,BC,CA,start,AC:m,BC:k:late,C:silent,rest";
 const K_FIRST: &str = "order=CA,AB,BC,CA,start,BC:k,AC:m:late,C:silent,rest";
 const ROUND: &str = "proof=round&order=BA,CB,AC,BA,AB,BC";
+const COIN: &str = "proof=round&coin=local&seed=3&order=BA,CB,BC,BA,AB,BC,BA,CB,BC,BA,AB,BC";
 const MOMENTS: &str = "proof=moments&order=CA,AB,BC,CA,start,AB,BC:k,AC:m:late,CB,BC";
 
 fn staged(keys: &str) -> Figure {
@@ -218,8 +219,11 @@ fn the_tree_of_futures_and_the_round_follow_the_run() {
     for (keys, prefix, expected) in [
         ("proof=futures", "forces ", "01"),
         ("proof=futures&inputs=111", "forces ", "1111111"),
-        (ROUND, "heard ", "1?011?"),
-        ("proof=round&order=CA,BA:late", "heard ", "0"),
+        (ROUND, "default: ", "0"),
+        (ROUND, "Same ", "votes"),
+        ("proof=round&order=CA,BA:late", "Same ", ""),
+        (COIN, "coin: ", "1"),
+        (COIN, "Deci", "sion"),
     ] {
         let shown = texts(&mut staged(keys), "why");
         let found: String = shown.iter().filter_map(|it| it.strip_prefix(prefix)).collect();
@@ -230,8 +234,9 @@ fn the_tree_of_futures_and_the_round_follow_the_run() {
 #[test]
 fn the_authors_pictures_are_legible_on_a_phone() {
     let notices = ["proof=moments", "proof=round&protocol=wait-all"];
-    for keys in
-        [ROUND, MOMENTS, "proof=futures", "proof=chain", "proof=flip"].into_iter().chain(notices)
+    for keys in [ROUND, COIN, MOMENTS, "proof=futures", "proof=chain", "proof=flip", "proof=orders"]
+        .into_iter()
+        .chain(notices)
     {
         let mut figure = staged(keys);
         let view = figure.entry().view_ids().position(|id| id == "why").expect("a view");

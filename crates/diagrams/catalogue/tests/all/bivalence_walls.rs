@@ -228,6 +228,29 @@ fn a_phone_shows_the_numbers_of_the_runs_and_the_own_proposal_in_each_brick() {
 }
 
 #[test]
+fn on_a_phone_the_head_of_each_run_differs_from_the_next() {
+    for (proof, paint) in [("exchange", "00"), ("one-round", "00000")] {
+        let scene = draw(&mut wall(proof, paint), (340.0, 400.0), false);
+        let is_head =
+            |hit: &&scene::Hit| hit.focusable && hit.target.as_str().starts_with("column");
+        // The digits of the proposals and the tips of the arrows, relative to the head.
+        let contents = |hit: &scene::Hit| -> Vec<String> {
+            let body = hit.rect.split_top(20.0).1;
+            let content = |item: &Item| match item {
+                Item::Text { at, text, .. } if body.contains(*at) => Some(text.clone()),
+                Item::Mark { at, .. } if body.contains(*at) => {
+                    Some(format!("{:.0} {:.0}", at.x - body.x, at.y))
+                }
+                _ => None,
+            };
+            scene.items.iter().filter_map(content).collect()
+        };
+        let heads: Vec<_> = scene.hits.iter().filter(is_head).map(contents).collect();
+        assert!(heads.len() >= 7 && heads.windows(2).all(|it| it[0] != it[1]), "{heads:?}");
+    }
+}
+
+#[test]
 fn an_invalid_painting_is_ignored_with_a_warning() {
     for (query, kept, words) in [
         ("proof=exchange&paint=01,2x,10", "01", "item 2 and all later items"),

@@ -1,7 +1,7 @@
 //! Draws one run of a wall: as a triangle or a stack of nodes, or as lanes along which it plays.
 
 use crate::draw::cell;
-use crate::wall::run::{NODES, WallRun};
+use crate::wall::run::{NODES, Network, WallRun};
 use crate::wall::{PaintedWall, text};
 use figure::names::node::marked;
 use i18n::tr;
@@ -26,13 +26,43 @@ fn arrow(from: Point, to: Point, (token, width): (Token, f32), scene: &mut Scene
     scene.arrow_head(from, to, 2.0 + width, Style::fill(token));
 }
 
-/// Returns the place of a node in a stack, which has one row for each node.
-pub fn stack_place(area: Rect, node: NodeId) -> Point {
-    Point::new(area.center().x, area.y + area.h * (f32::from(node.0) + 0.5) / 3.0)
+/// Returns the colour and the width of a small arrow. In a synchronous round, only the messages of a
+/// crashing node are in doubt, so all others are faint.
+fn small_arrow_style(run: &WallRun, sender: NodeId) -> (Token, f32) {
+    match run.network {
+        Network::Hears(_) => (Token::Muted, 1.25),
+        network if network.crashes(sender) => (Token::Ink, 2.0),
+        _ => (Token::Gray, 1.0),
+    }
 }
 
-/// Draws the nodes of a run below each other, without their names and messages.
+/// Returns the place of a node in a stack, which has one row for each node.
+pub fn stack_place(area: Rect, node: NodeId) -> Point {
+    let inner = area.inset(0.0, RADIUS);
+    Point::new(inner.center().x, inner.y + inner.h * f32::from(node.0) / 2.0)
+}
+
+/// Draws the nodes of a run below each other, without their names, and an arrow for each message of
+/// its first round that arrives. Arrows run down on the right, and up on the left.
 pub fn stack(run: &WallRun, area: Rect, scene: &mut Scene) {
+    for delivery in run.deliveries.iter().filter(|it| it.round == 0) {
+        let (from, to) = (stack_place(area, delivery.from), stack_place(area, delivery.to));
+        let (sign, (token, width)) =
+            ((to.y - from.y).signum(), small_arrow_style(run, delivery.from));
+        let ends = |dx: f32, dy: f32| {
+            (from.offset(sign * dx, sign * dy), to.offset(sign * dx, -sign * dy))
+        };
+        if delivery.from.0.abs_diff(delivery.to.0) == 1 {
+            let (start, tip) = ends(3.5, RADIUS + 0.5);
+            arrow(start, tip, (token, width), scene);
+            continue;
+        }
+        // The arrow bends around the middle node.
+        let ((start, tip), (first, second)) = (ends(9.0, 6.0), ends(16.5, 24.0));
+        let path = scene.path().move_to(start).cubic_to(first, second, tip.toward(second, 3.0));
+        path.draw(Style::stroke(token, width));
+        scene.arrow_head(second, tip, 2.0 + width, Style::fill(token));
+    }
     for node in NODES {
         disc(run, node, (stack_place(area, node), RADIUS), scene);
     }
@@ -41,8 +71,14 @@ pub fn stack(run: &WallRun, area: Rect, scene: &mut Scene) {
 /// Draws the nodes of a run, and an arrow for each message of its first round that arrives.
 ///
 /// With a `focus`, the triangle is large. The messages to that node stand out, and the other nodes
-/// have an observer's ring.
-pub fn triangle(run: &WallRun, area: Rect, focus: Option<NodeId>, scene: &mut Scene) {
+/// have an observer's ring. In a row of triangles, only the first needs the nodes' names.
+pub fn triangle(
+    run: &WallRun,
+    area: Rect,
+    focus: Option<NodeId>,
+    has_names: bool,
+    scene: &mut Scene,
+) {
     let radius = if focus.is_some() { 17.0 } else { RADIUS };
     let (ring, label) = (if focus.is_some() { 5.0 } else { 0.0 }, 14.0);
     let inner = area.inset(radius + ring + 1.0, radius + ring);
@@ -55,8 +91,11 @@ pub fn triangle(run: &WallRun, area: Rect, focus: Option<NodeId>, scene: &mut Sc
         let side = 0.33 * radius / from.distance(to).max(1.0);
         let shifted = |point: Point| point.offset((to.y - from.y) * side, (from.x - to.x) * side);
         let gap = radius + ring + 1.0;
-        let style =
-            if focus == Some(delivery.to) { (Token::Ink, 2.6) } else { (Token::Muted, 1.25) };
+        let style = if focus == Some(delivery.to) {
+            (Token::Ink, 2.6)
+        } else {
+            small_arrow_style(run, delivery.from)
+        };
         arrow(shifted(from.toward(to, gap)), shifted(to.toward(from, gap)), style, scene);
     }
     for (node, at) in NODES.into_iter().zip(places) {
@@ -64,6 +103,9 @@ pub fn triangle(run: &WallRun, area: Rect, focus: Option<NodeId>, scene: &mut Sc
             scene.circle(at, radius + ring, Style::fill(Token::Yellow));
         }
         disc(run, node, (at, radius), scene);
+        if !has_names {
+            continue;
+        }
         let distance = radius + ring + 9.0;
         let at =
             if node == NODES[0] { at.offset(-distance, 0.0) } else { at.offset(0.0, distance) };
@@ -81,7 +123,7 @@ pub fn lanes(painted: &PaintedWall<'_>, index: usize, area: Rect, scene: &mut Sc
     let rounds = f32::from(wall.rounds);
     let place = |node: NodeId, round: u8| {
         let x = start + RADIUS + (end - start - RADIUS) * f32::from(round) / rounds;
-        Point::new(x, stack_place(area, node).y)
+        Point::new(x, area.row(node.index(), NODES.len(), 0.0).center().y)
     };
     for node in NODES {
         let y = place(node, 0).y;
