@@ -7,7 +7,7 @@ use crate::block::{Block, BlockOption};
 use crate::error::BlockError;
 use crate::markdown::{self, Edit, edited};
 use crate::markup::Embedding;
-use crate::output::{OutputTarget, Site};
+use crate::output::OutputTarget;
 use crate::pictures::Pictures;
 use crate::reference::ReferenceWriter;
 use crate::words::Words;
@@ -163,7 +163,7 @@ impl Writer<'_> {
             block.number = Some(count.get());
         }
         if !self.book.html {
-            let base = self.book.site.map(Site::url);
+            let base = self.book.pages_url();
             let printed = markup::print(block, &pictures, base.as_deref(), &mut self.reference);
             // The caption of a step may have linked words too.
             return Ok(edited(&printed, Words::find(&printed, self.book).edits(self.book.html)));
@@ -313,12 +313,14 @@ mod option_tests;
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::output::Site;
     use catalogue::ENTRIES;
 
     pub(super) const HTML: OutputTarget<'static> = OutputTarget {
         html: true,
         site: Some(Site { from_root: "https://example.org/atlas/", depth: 0 }),
         folder: None,
+        site_has_pages: true,
         site_links: false,
         switches: &[],
         figure_count: None,
@@ -326,6 +328,7 @@ mod tests {
         warnings: None,
         highlight_warnings: None,
         notes: None,
+        hints: None,
         chapter_number: 1,
         definition_lists: true,
     };

@@ -19,6 +19,7 @@ mod block;
 mod caption;
 mod claim;
 mod comparison;
+mod controls;
 mod error;
 mod expansion;
 mod former_openings;
@@ -33,6 +34,8 @@ pub mod preprocessor;
 mod ranges;
 mod reference;
 mod run;
+#[cfg(feature = "command")]
+mod site_copy;
 mod source_map;
 mod statements;
 mod steps;

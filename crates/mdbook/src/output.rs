@@ -12,6 +12,8 @@ pub struct OutputTarget<'a> {
     pub html: bool,
     /// The Bivalent site, if book.toml names it.
     pub site: Option<Site<'a>>,
+    /// False if the site is a partial copy, which has no pages to link to.
+    pub site_has_pages: bool,
     /// The folder of the chapter's source file, if the chapter has one.
     pub folder: Option<&'a Path>,
     /// A number that no other chapter of the book has. It makes the ids of figures unique.
@@ -33,9 +35,16 @@ pub struct OutputTarget<'a> {
     /// Collects the problems that an earlier release accepted even in a strict book. Without a
     /// collector, they are errors.
     pub notes: Option<&'a RefCell<Vec<BlockError>>>,
+    /// Collects the problems that fail no book. Without a collector, they are ignored.
+    pub hints: Option<&'a RefCell<Vec<BlockError>>>,
 }
 
 impl OutputTarget<'_> {
+    /// Returns the site's URL for links in the chapter, unless there are no pages to link to.
+    pub(crate) fn pages_url(self) -> Option<String> {
+        self.site.filter(|_| self.site_has_pages).map(Site::url)
+    }
+
     /// Adds problems to the notes. Without a collector, returns the first as an error.
     pub(crate) fn note(
         self,
@@ -50,8 +59,9 @@ impl OutputTarget<'_> {
 
     /// Returns a function that restores the present warnings and figure count, for another attempt.
     pub(crate) fn checkpoint(self) -> impl Fn() {
-        let lists = [self.warnings, self.highlight_warnings, self.notes].into_iter().flatten();
-        let lists: Vec<_> = lists.map(|list| (list, list.borrow().clone())).collect();
+        let lists = [self.warnings, self.highlight_warnings, self.notes, self.hints];
+        let lists: Vec<_> =
+            lists.into_iter().flatten().map(|list| (list, list.borrow().clone())).collect();
         let count = self.figure_count.map(|cell| (cell, cell.get()));
         move || {
             for (list, saved) in &lists {

@@ -2,10 +2,12 @@
 //!
 //! This module reads and writes the book. The rest of the library expands its chapters.
 
+use crate::site_copy::{Demand, SiteCopy};
 use crate::{BOOK_SWITCHES, BlockError, OutputTarget, Site, SourceMap, expand_in};
 use anyhow::{Context, Result, bail};
 use clap::Subcommand;
 use content::languages;
+use mdbook_preprocessor::book::Book;
 use mdbook_preprocessor::{PreprocessorContext, parse_input};
 use std::cell::{Cell, RefCell};
 use std::io::{self, Write};
@@ -50,6 +52,8 @@ pub fn log(message: &str) {
 struct Settings {
     /// The URL of the Bivalent site, which serves the live figures. It ends with a slash.
     base: Option<String>,
+    /// The folder of the built site from which the figures' files are copied to `base`.
+    copy_from: Option<String>,
     /// True if a relative link that leaves the book leads to the site.
     site_links: bool,
     number_figures: bool,
@@ -96,6 +100,14 @@ impl Settings {
         if site_links && base.is_none() {
             bail!("book.toml: site-links needs base under [preprocessor.bivalent]");
         }
+        let copy_from = context.config.get::<String>("preprocessor.bivalent.copy-from");
+        let copy_from = copy_from.context("book.toml: invalid copy-from")?;
+        if copy_from.is_some() && base.is_none() {
+            bail!("book.toml: copy-from needs base under [preprocessor.bivalent]");
+        }
+        if copy_from.is_some() && site_links {
+            bail!("book.toml: copy-from copies no pages, so it cannot be combined with site-links");
+        }
         let language = context.config.get::<String>("preprocessor.bivalent.language");
         let language = language.context("book.toml: invalid language")?;
         let language = match language.as_deref().map(po_files::tag::parse).transpose() {
@@ -104,6 +116,7 @@ impl Settings {
         };
         Ok(Self {
             base,
+            copy_from,
             site_links,
             number_figures,
             switches,
@@ -121,7 +134,31 @@ fn expand_book() -> Result<()> {
     let (context, mut book) =
         input.context("invalid input: expected a book from mdBook 0.5 on standard input")?;
     let settings = Settings::read(&context)?;
-    let Settings { base, language, .. } = &settings;
+    let source_dir = context.root.join(&context.config.book.src);
+    // Only HTML has live figures.
+    let from = settings.copy_from.as_ref().filter(|_| context.renderer == "html");
+    let folders = from.zip(settings.base.as_ref());
+    let copy =
+        folders.map(|(from, base)| SiteCopy::new(&context.root.join(from), &source_dir, base));
+    let copy = copy.transpose().context("book.toml: copy-from")?;
+    expand_chapters(&context, &settings, &mut book)?;
+    if let Some(copy) = copy {
+        let mut demand = Demand::default();
+        book.for_each_chapter_mut(|it| demand.add_chapter(&it.content, settings.definition_lists));
+        if let Some(report) = copy.update(&demand).context("copy-from")? {
+            log(&report);
+        }
+    }
+    serde_json::to_writer(io::stdout(), &book).context("cannot write the book to standard output")
+}
+
+fn expand_chapters(
+    context: &PreprocessorContext,
+    settings: &Settings,
+    book: &mut Book,
+) -> Result<()> {
+    let Settings { base, language, .. } = settings;
+    let site_has_pages = settings.copy_from.is_none();
     if let Some(built_in) = language.as_deref().and_then(languages::find) {
         // Tours and reference tables are translated once, when they are first read.
         i18n::set_process_catalogue(built_in.whole().catalogue());
@@ -136,11 +173,18 @@ fn expand_book() -> Result<()> {
         let path_in_book = context.config.book.src.join(file_name);
         let path_on_disk = context.root.join(&path_in_book);
         let folders = chapter.path.as_deref().map(parent_folders).unwrap_or_default();
-        let site_url = base.as_deref().map(|base| base_from_root(base, &source_dir, &folders));
+        let site_url = base.as_deref().map(|base| {
+            if site_has_pages {
+                base_from_root(base, &source_dir, &folders)
+            } else {
+                base.to_owned()
+            }
+        });
         chapter_number += 1;
         let target = OutputTarget {
             html: context.renderer == "html",
             site: site_url.as_deref().map(|from_root| Site { from_root, depth: folders.len() }),
+            site_has_pages,
             folder: path_on_disk.parent(),
             chapter_number,
             definition_lists: settings.definition_lists,
@@ -152,6 +196,7 @@ fn expand_book() -> Result<()> {
             warnings: (!settings.strict).then_some(&warnings),
             highlight_warnings: (!settings.strict_highlights).then_some(&warnings),
             notes: (!settings.strict_all).then_some(&warnings),
+            hints: Some(&warnings),
         };
         let expanded = expand_in(language.as_deref(), &chapter.content, target);
         let with_location = |BlockError { line, message, .. }: &BlockError| {
@@ -179,7 +224,7 @@ fn expand_book() -> Result<()> {
     if !failures.is_empty() {
         bail!("{}", failures.join("\n"));
     }
-    serde_json::to_writer(io::stdout(), &book).context("cannot write the book to standard output")
+    Ok(())
 }
 
 /// Returns true if the text has an mdBook `{{#include}}` that no backslash escapes.

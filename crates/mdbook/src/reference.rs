@@ -4,7 +4,7 @@
 //! A tour is a sequence of steps, each of which asks the reader to predict a run. The keyword for a
 //! single step is `stop`. A duality is a trade-off whose two sides, or poles, each have a run.
 
-use crate::output::{OutputTarget, Site};
+use crate::output::OutputTarget;
 use content::lessons;
 use content::reference::{
     Duality, Insight, Row, Run, Source, Table, all_tables, dualities, insights,
@@ -123,8 +123,8 @@ impl<'a> ReferenceWriter<'a> {
         .map(|text| literal(text));
         let choices: String =
             question.answers.iter().map(|answer| format!("- {}\n", literal(answer))).collect();
-        let link = self.book.site.map(|site| {
-            format!("[{}](<{}{}>). ", label_text(print::link_label()), site.url(), tour_step.page())
+        let link = self.book.pages_url().map(|base| {
+            format!("[{}](<{base}{}>). ", label_text(print::link_label()), tour_step.page())
         });
         let link = link.unwrap_or_default();
         let answer = self.answer(format!("**{correct}.** {explanation} {link}({source})"));
@@ -168,7 +168,7 @@ impl<'a> ReferenceWriter<'a> {
 
     /// Returns links to the runs, followed by the names of the sources.
     fn runs_and_sources(&self, runs: &[&Run], sources: &[&Source]) -> String {
-        let run = |run: &&Run| match self.book.site.map(Site::url) {
+        let run = |run: &&Run| match self.book.pages_url() {
             Some(base) => format!("[{}](<{base}{}>). ", literal(&run.description), run.page()),
             None => format!("{}. ", literal(&run.description)),
         };

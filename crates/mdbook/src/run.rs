@@ -2,6 +2,7 @@
 
 use crate::block::{Block, BlockOption, link_from_address};
 use crate::claim::{self, Claim};
+use crate::controls;
 use crate::error::BlockError;
 use crate::output::OutputTarget;
 use crate::ranges;
@@ -81,6 +82,9 @@ impl Runs {
         for (run, line) in [(&self.first, block.line)].into_iter().chain(second) {
             let located = |it: &Warning| BlockError::new(line, &it.message);
             book.note(run.warnings.iter().map(located))?;
+        }
+        if let Some(hints) = book.hints {
+            hints.borrow_mut().extend(controls::hidden(block, self));
         }
         let mut variants = BTreeMap::new();
         for option in &block.options {

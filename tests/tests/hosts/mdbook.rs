@@ -6,6 +6,9 @@ use mdbook_driver::MDBook;
 use mdbook_driver::config::Config;
 use suite::browser::{Browser, Screen, Theme, key};
 
+/// The most bytes that "A first book" may publish from the production site.
+const FIRST_BOOK_MAX: u64 = 6_000_000;
+
 /// Returns a book with the manual's three blocks as three chapters, two of them in a folder.
 fn project(name: &str) -> Project {
     let project = Project::new("mdbook", name);
@@ -33,21 +36,51 @@ fn build(project: &Project, base: Option<&str>) {
 
 #[test]
 #[ignore = "needs the hosts: cargo xtask test --hosts"]
-fn the_first_book_has_a_live_scenario() {
+fn the_first_book_is_small_and_lacks_no_file() {
     let project = Project { dir: suite::book::folder("mdbook-first") };
-    let site = xtask::site::dist();
+    let site = suite::site::folder();
     project.run(&format!(
         "SITE='{}'\n{}",
         site.display(),
         snippets("A first book", "sh no-run")[1]
     ));
     build(&project, None);
+    let size: u64 =
+        project.run("find book -type f -exec cat {} + | wc -c").trim().parse().expect("bytes");
+    let is_production = xtask::site::has_module(&site.join(suite::site::assets_path(&site)), "all");
+    assert!(!is_production || size <= FIRST_BOOK_MAX, "the book has {size} bytes");
+
     let served = project.serve("book");
     let reader = Reader { browser: Browser::start(Screen::DESKTOP, Theme::Light) };
-    reader.browser.open(&format!("{}replication.html", served.url));
-    reader.wait_for("a live figure", "shown('canvas')[0].width > 300");
-    let link = reader.eval("figure.link()");
-    assert!(link.as_str().is_some_and(|it| it.contains("c2:Bob")), "{link}");
+    let open = |page: &str| {
+        reader.browser.open(&format!("{}{page}", served.url));
+        reader.wait_for("a live figure", "shown('canvas')[0].width > 300");
+    };
+    open("replication.html");
+    reader.wait_for("the scenario", "figure.link().includes('c2:Bob')");
+    for slider in 0..2 {
+        let link = reader.eval("figure.link()");
+        reader.eval(&format!("shown('.params input[type=range]')[{slider}].focus()"));
+        reader.browser.press(key::END);
+        reader.wait_for("another run", &format!("figure.link() !== {link}"));
+    }
+    reader.wait_for("the figure's own sentence", "shown('figcaption > .sentence').length");
+    assert_eq!(reader.eval("figure.shadowRoot.querySelectorAll('a[href]').length"), 0);
+
+    // A whole figure has the menus and the chart that a bare figure hides.
+    project.append("src/SUMMARY.md", "- [Whole](whole.md)\n");
+    project.append("src/whole.md", "```bivalent\ncap\nopening\ncontrols\n```\n");
+    build(&project, None);
+    open("whole.html");
+    reader.click_button("Why?");
+    reader.click_button("Close");
+    reader.wait_for("a node", "(shown('.hits [aria-haspopup=menu]')[0].click(), true)");
+    reader.wait_for("its menu", "shown('.menu [role=menuitem]').length");
+    let tools = "[...figure.shadowRoot.querySelectorAll('a[href], button')].filter(el => \
+                 el.href || ['Share', 'Show the causes'].includes(el.textContent)).length";
+    assert_eq!(reader.eval(tools), 0);
+    assert!(served.requests_with_status(200).iter().any(|line| line.contains("/menu-")));
+    assert_eq!(served.requests_with_status(404), Vec::<String>::new());
 }
 
 #[test]

@@ -121,8 +121,10 @@ impl Project {
     pub fn serve(&self, folder: &str) -> StaticServer {
         let mut python = self.command("python3");
         python.args(["-u", "-m", "http.server", "0", "--bind", "127.0.0.1", "--directory", folder]);
-        let server = python.stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
-        let mut served = StaticServer { server: server.expect("python3"), url: String::new() };
+        let log = self.dir.with_extension("log");
+        let requests = fs::File::create(&log).expect("a log");
+        let server = python.stdout(Stdio::piped()).stderr(requests).spawn().expect("python3");
+        let mut served = StaticServer { server, log, url: String::new() };
         let mut greeting = String::new();
         let stdout = served.server.stdout.as_mut().expect("a pipe");
         BufReader::new(stdout).read_line(&mut greeting).expect("a line");
@@ -143,8 +145,18 @@ impl Project {
 /// A web server, which stops when it is dropped.
 pub struct StaticServer {
     server: Child,
+    log: PathBuf,
     /// The address, with a trailing slash.
     pub url: String,
+}
+
+impl StaticServer {
+    /// Returns the log's line for each request so far that had this status, including those of workers.
+    pub fn requests_with_status(&self, status: u16) -> Vec<String> {
+        let log = fs::read_to_string(&self.log).expect("the log");
+        let status = format!("\" {status} ");
+        log.lines().filter(|line| line.contains(&status)).map(str::to_owned).collect()
+    }
 }
 
 impl Drop for StaticServer {

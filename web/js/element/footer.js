@@ -2,7 +2,7 @@
 
 import { withKey } from "./attributes.js";
 import { lineIcon, make } from "./markup.js";
-import { isStandalone } from "../site/addresses.js";
+import { hasWholeSite } from "../site/addresses.js";
 import { tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -37,7 +37,7 @@ export function makeFooter(figure, reset, toggleControls) {
   const corner = make("span", { className: "foot-end" }, reset.announcement.el, reset.button);
   // Among the actions, Undo would change the figure's height after every first move of a control.
   figure.texts?.then(() => figure.notes && figure.replay.isAllowed && corner.prepend(figure.notes.edits.button)).catch(() => {});
-  if (isStandalone) return make("div", props, controls, figure.voice.el, corner);
+  if (!hasWholeSite) return make("div", props, controls, figure.voice.el, corner);
   const share = make("button", { type: "button", onclick: () => figure.share() }, tr("Share", {}, "button"));
   const label = (corner.dataset.label = tr("Open the full page"));
   const page = make("a", { target: "_blank", rel: "noopener", title: label, ariaLabel: label });

@@ -4,7 +4,7 @@ import { hasOnlyKeys, diagramOf, fragmentOf, isOn, linkIn, sourceOf } from "./at
 import { withOpening } from "./opening.js";
 import { hasStory } from "./story-source.js";
 import { compilerModule, showsText } from "../figure/scenario-text.js";
-import { asset, build, importAsset, isInlined, site } from "../site/addresses.js";
+import { asset, build, importAsset, isInlined, isPartial, site } from "../site/addresses.js";
 import { askToReload, checkRelease, updatedReason } from "../site/release.js";
 import { isSupportedBrowser, supportedBrowsers } from "../site/support.js";
 import { tr } from "../i18n.js";
@@ -127,7 +127,7 @@ export async function picture(link, folder) {
     (catalogue) => Object.entries(catalogue.stills),
     () => [],
   );
-  const path = stills.find(([known]) => run(known) === run(link))?.[1];
+  const path = isPartial ? undefined : stills.find(([known]) => run(known) === run(link))?.[1];
   return { src: new URL(`${folder}${path ?? `${id}/cover.svg`}?build=${build}`, site).href, showsRun: Boolean(path) };
 }
 
@@ -146,8 +146,10 @@ const ownModule = (id, hasText, weights) => (hasText && (compilerModule(id) in w
 /**
  * Chooses a figure's own module, or ALL if that is smaller than the modules that the page still needs. The first module of a
  * page is always a figure's own, because the reader would otherwise wait about four times as long for any live figure.
+ * A partial copy of the site does not have ALL.
  */
 function chosen(id, weights) {
+  if (isPartial) return id;
   const all = [...document.querySelectorAll(NAME)];
   const others = all.filter((figure) => figure.getAttribute("reveal") !== "interaction");
   const modules = others.map((figure) => ownModule(diagramOf(sourceOf(figure)), linksOf(figure).some(showsText), weights));

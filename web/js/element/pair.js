@@ -4,7 +4,7 @@
 import { Job } from "../workers/job.js";
 import { fillTable } from "../figure/notes.js";
 import { button, h, slide, text } from "../figure/shell.js";
-import { site } from "../site/addresses.js";
+import { hasWholeSite, site } from "../site/addresses.js";
 import { currentLanguage, selectLanguage, tr } from "../i18n.js";
 
 /** @import { Between, Parting } from "../../types/page.d.ts" */
@@ -141,6 +141,7 @@ export class Pair {
   async refuse(error) {
     text(this.says, `${tr("{reason}.", { reason: error.message })} `);
     this.el.prepend(this.says);
+    if (!hasWholeSite) return;
     const figures = await Promise.all(this.elements.map((el) => el.start()));
     const at = figures.findIndex((figure) => figure?.player);
     if (at < 0 || figures[0]?.entry?.id === figures[1]?.entry?.id) return;

@@ -5,7 +5,7 @@ import { picture, shownLink } from "./loading.js";
 import { ENGLISH, make } from "./markup.js";
 import { overridden } from "./overrides.js";
 import { hasStory, stepElements, storyFragment } from "./story-source.js";
-import { isInlined, site } from "../site/addresses.js";
+import { hasWholeSite, isInlined, site } from "../site/addresses.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -123,6 +123,7 @@ export class Placeholder {
 
   /** @param {string[]} links */
   #showAddresses(links) {
+    if (!hasWholeSite) return;
     const host = this.#host;
     const addresses = links.map((link) => {
       // Without a query, a diagram's page would show its opening instead of the default run.

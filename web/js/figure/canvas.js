@@ -37,7 +37,7 @@ export class Stage {
     /** The index of the view that is shown. The main picture has the index 0. */
     this.view = 0;
     /** @type {() => Choice[]} returns the actions that have buttons */
-    this.actions = () => figure.call("menu", "") ?? [];
+    this.actions = () => figure.menu("");
     /** How much more time the picture shows than by itself. */
     this.zoom = 1;
     /** The size of the scene. */
@@ -319,14 +319,14 @@ export class Stage {
   }
 
   take(target, own) {
-    const choice = this.figure.call("menu", target)?.find(own);
+    const choice = this.figure.menu(target).find(own);
     if (choice) this.figure.act(choice.action);
     return Boolean(choice);
   }
 
   open({ target, label, rect }) {
     if (this.take(target, ({ direct }) => direct)) return;
-    const choices = (this.figure.call("menu", target) ?? []).map((one) => ({
+    const choices = this.figure.menu(target).map((one) => ({
       label: one.label,
       level: one.level,
       pick: () => this.figure.act(one.action),

@@ -2,7 +2,7 @@
 
 import { h } from "./shell.js";
 import { tr } from "../i18n.js";
-import { isStandalone } from "../site/addresses.js";
+import { hasWholeSite } from "../site/addresses.js";
 
 /** @import { Figure } from "./figure.js" */
 /** @import { Removal, SufficientFault } from "../../types/wire.d.ts" */
@@ -45,10 +45,10 @@ function isUntranslated({ language }) {
 }
 
 /**
- * Returns the sentence about a run, as a link to that run. An offline file has no page to link to.
+ * Returns the sentence about a run, as a link to that run if there is a page to link to.
  * @param {Figure} figure
  * @param {Removal | SufficientFault} run
  */
 function runLine(figure, { text, link }) {
-  return h("p", {}, isStandalone ? text : h("a", { href: figure.address(link), target: figure.page ? "_self" : "_blank" }, text));
+  return h("p", {}, hasWholeSite ? h("a", { href: figure.address(link), target: figure.page ? "_self" : "_blank" }, text) : text);
 }

@@ -17,7 +17,7 @@ import { stepName } from "./wording.js";
 export function acts(figure) {
   /** @type {Record<string, Choice>} */
   const found = {};
-  for (const choice of figure.call("menu", "") ?? []) {
+  for (const choice of figure.menu("")) {
     const key = [...(choice.id ?? "")].find((letter) => /[a-z]/.test(letter) && !found[letter]);
     if (key) found[key] = choice;
   }

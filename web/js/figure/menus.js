@@ -39,7 +39,7 @@ export class Menus {
     const byTarget = new Map((figure.call("objects") ?? []).map((hit) => [hit.target, hit]));
     for (const [target, hit] of byTarget) {
       if (figure.stage.hits.kept?.get(target)?.tabIndex === 0) continue;
-      const choices = figure.call("menu", target) ?? [];
+      const choices = figure.menu(target);
       if (choices.length || figure.notes?.why(target).length) yield { hit, choices };
     }
   }
@@ -61,7 +61,7 @@ export class Menus {
   /** @param {string} target an object, which opens no menu if it has a choice that is made at once */
   #opensMenu(target) {
     const figure = this.#figure;
-    const choices = figure.call("menu", target) ?? [];
+    const choices = figure.menu(target);
     return !choices.some(({ direct }) => direct) && Boolean(choices.length || figure.notes?.why(target).length);
   }
 }

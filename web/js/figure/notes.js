@@ -7,7 +7,7 @@ import { invite } from "./invitation.js";
 import { pressed } from "./keys.js";
 import { offerPanels } from "./offers.js";
 import { lateStyles } from "./late-styles.js";
-import { isStandalone } from "../site/addresses.js";
+import { hasWholeSite } from "../site/addresses.js";
 import { button, h, list, show } from "./shell.js";
 import { Tasks } from "./tasks.js";
 import { ValueColors } from "./value-colors.js";
@@ -36,7 +36,7 @@ export class Notes {
     this.edits = new Edits(figure);
     this.deeds = h("ol.deeds");
     this.beside = h("a", {}, tr("Compare with the run without interventions"));
-    this.mine = fold(tr("Interventions in this run"), this.deeds, h("p", {}, this.beside));
+    this.mine = fold(tr("Interventions in this run"), this.deeds, hasWholeSite ? h("p", {}, this.beside) : null);
     this.mine.hidden = true;
     this.table = h("table");
     this.alternative = h(
@@ -49,7 +49,7 @@ export class Notes {
     /** The buttons that open the page's tools. */
     this.tools = h("section.presets");
     this.el = h("div.notes", {}, this.mine, this.alternative);
-    if (figure.entry.samples && !isStandalone) figure.later("samples");
+    if (figure.entry.samples && hasWholeSite) figure.later("samples");
     /** @type {any} */
     const keyed = figure.page ? document : figure.root;
     keyed.addEventListener("keydown", (event) => pressed(figure, event));
@@ -81,7 +81,7 @@ export class Notes {
   why(target) {
     const { figure } = this;
     const pick = () => figure.later("why", `${target}@${Math.round(figure.moment) / 1e6}`);
-    return !isStandalone && this.causal.includes(target?.split(":")[0])
+    return hasWholeSite && this.causal.includes(target?.split(":")[0])
       ? [{ label: tr("Show the causes"), level: /** @type {const} */ ("more"), pick }]
       : [];
   }

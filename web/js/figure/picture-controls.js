@@ -45,7 +45,7 @@ export class PictureControls {
     const figure = this.#figure;
     const { stage, controls, highlights } = figure;
     for (const [target, el] of stage.hits.kept ?? []) {
-      if (!("setting" in el)) el.setting = this.#settingOf(figure.call("menu", target)?.find(({ direct }) => direct)?.action);
+      if (!("setting" in el)) el.setting = this.#settingOf(figure.menu(target).find(({ direct }) => direct)?.action);
       if (!el.setting) continue;
       const { row, value } = el.setting;
       el.dataset.see = row.el.dataset.see;

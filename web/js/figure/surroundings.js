@@ -3,6 +3,7 @@
 import { permalink } from "./address.js";
 
 import { onTheme } from "./theme.js";
+import { hasWholeSite } from "../site/addresses.js";
 
 /** @import { Figure } from "./figure.js" */
 
@@ -55,7 +56,7 @@ function plate(figure) {
   // An element cancels this event if it prints a static image instead.
   if (!figure.dispatchEvent(new Event("print", { cancelable: true }))) return;
   figure.loop.finish();
-  figure.status(figure.address(permalink(figure, true)));
+  if (hasWholeSite) figure.status(figure.address(permalink(figure, true)));
   figure.call("set_print", true);
   figure.stage.paint(false);
 }

@@ -1,7 +1,7 @@
 // The texts that a figure words for itself: a moment of its run, and its failure.
 
 import { h, seconds } from "./dom.js";
-import { isStandalone } from "../site/addresses.js";
+import { hasWholeSite } from "../site/addresses.js";
 import { tr } from "../i18n.js";
 
 /**
@@ -30,8 +30,8 @@ export function stepName({ entry, controls }) {
  */
 export function failureAlert(reason, address) {
   const reload = () => h("a", { href: address() }, tr("reload with this link", {}, "link in: You can {link}."));
-  const parts = isStandalone
-    ? [tr("This figure stopped: {reason}. You can reload this page.", { reason })]
-    : tr("This figure stopped: {reason}. You can {link}.", { reason, link: reload() });
+  const parts = hasWholeSite
+    ? tr("This figure stopped: {reason}. You can {link}.", { reason, link: reload() })
+    : [tr("This figure stopped: {reason}. You can reload this page.", { reason })];
   return h("p.failed", { role: "alert" }, ...parts);
 }

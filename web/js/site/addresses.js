@@ -24,6 +24,12 @@ export const asset = (path) => new URL(path, assets);
 /** True in a story's offline file, which has neither a site to link to nor workers. */
 export const isStandalone = build === "standalone";
 
+/** True in a book's partial copy of the site, which has only the files that crates/mdbook/src/site_copy/source.rs selects. */
+export const isPartial = build.endsWith("-partial");
+
+/** False if there are no pages to link to, and no modules for the tools that analyse a run or read a user's data. */
+export const hasWholeSite = !isStandalone && !isPartial;
+
 /** @type {Map<string, unknown>} the exports of the scripts that an offline file holds, by their paths */
 export const inlinedScripts = new Map();
 

@@ -4,6 +4,7 @@ mod notes;
 mod ranges;
 mod released_chapter;
 mod scenarios;
+mod site_copy;
 mod sketches;
 mod source_map;
 mod steps;

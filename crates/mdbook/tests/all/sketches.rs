@@ -9,6 +9,7 @@ pub const HTML: OutputTarget<'static> = OutputTarget {
     html: true,
     site: Some(Site { from_root: "https://example.org/", depth: 0 }),
     folder: None,
+    site_has_pages: true,
     site_links: false,
     switches: &[],
     figure_count: None,
@@ -16,6 +17,7 @@ pub const HTML: OutputTarget<'static> = OutputTarget {
     warnings: None,
     highlight_warnings: None,
     notes: None,
+    hints: None,
     chapter_number: 1,
     definition_lists: true,
 };

@@ -12,6 +12,7 @@ fn strict_book(html: bool) -> OutputTarget<'static> {
         html,
         site: Some(Site { from_root: "https://example.org/atlas/", depth: 0 }),
         folder: Some(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests").as_ref()),
+        site_has_pages: true,
         site_links: false,
         switches: &[],
         figure_count: None,
@@ -19,6 +20,7 @@ fn strict_book(html: bool) -> OutputTarget<'static> {
         warnings: None,
         highlight_warnings: None,
         notes: None,
+        hints: None,
         chapter_number: 1,
         definition_lists: true,
     }

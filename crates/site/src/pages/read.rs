@@ -139,6 +139,7 @@ pub fn files(site: &Site<'_>, selection: Selection<'_>) -> Result<Vec<(String, S
         folder: None,
         chapter_number: 0,
         definition_lists: false,
+        site_has_pages: true,
         site_links: false,
         switches: &SWITCHES,
         figure_count: Some(&figure_count),
@@ -147,6 +148,7 @@ pub fn files(site: &Site<'_>, selection: Selection<'_>) -> Result<Vec<(String, S
         warnings: None,
         highlight_warnings: None,
         notes: None,
+        hints: None,
     };
     let (mut html, mut ids) = (String::new(), BTreeSet::new());
     for (chapter_number, (name, text)) in (1..).zip(sources()) {

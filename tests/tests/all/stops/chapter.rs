@@ -26,12 +26,14 @@ const TARGET: OutputTarget<'static> = OutputTarget {
     folder: None,
     chapter_number: 1,
     definition_lists: false,
+    site_has_pages: true,
     site_links: false,
     figure_count: None,
     page: Some(&PlainPage),
     warnings: None,
     highlight_warnings: None,
     notes: None,
+    hints: None,
     // The chapter turns on all of them, and `perform` decides what a move does.
     switches: &mdbook_bivalent::BOOK_SWITCHES,
 };
