@@ -51,6 +51,35 @@ test("only the words that can come next are offered", () => {
   assert.deepEqual(offered("s", { isLink: true }), ["store"]);
 });
 
+test("a note's server or client is completed, and its text is not", () => {
+  const vocabulary = { ...VOCABULARY, forms: [...VOCABULARY.forms, { syntax: "note at NAME: TEXT", example: "" }] };
+  const cases = {
+    no: ["note "],
+    "note at ": ["A: ", "B: ", "Alice: ", "小明: ", '"Ann Lee": '],
+    "note at Al": ["Alice: "],
+    "note at A: ": [],
+    "- note at A: Alice r": [],
+  };
+  for (const [line, expected] of Object.entries(cases)) {
+    const applied = completions(line, vocabulary).options.map(({ apply }) => apply);
+    assert.deepEqual(applied, expected, line);
+  }
+});
+
+test("an expectation is completed with the verbs of its subject", () => {
+  const forms = ["expect CLIENT is waiting", "expect SERVER stores VALUE [in KEY]"].map((syntax) => ({ syntax, example: "" }));
+  const vocabulary = { ...VOCABULARY, forms: [...VOCABULARY.forms, ...forms] };
+  const cases = {
+    "expect Alice ": ["reads", "is"],
+    "expect Alice is ": ["waiting"],
+    "expect A ": ["stores"],
+    "expect A stores ": ["1"],
+    "expect A stores 1 in ": ["y"],
+  };
+  const labels = (line) => completions(line, vocabulary).options.map(({ label }) => label);
+  for (const [line, expected] of Object.entries(cases)) assert.deepEqual(labels(line), expected, line);
+});
+
 test("the kinds of message and the events come from the protocol", () => {
   const vocabulary = { ...VOCABULARY, kinds: [["promise", "promises"]], events: VOCABULARY.events.slice(1) };
   const labels = (line) => completions(line, vocabulary).options.map(({ label }) => label);

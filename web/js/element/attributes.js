@@ -44,6 +44,12 @@ export const isOn = (el, name) => el.hasAttribute(name) && el.getAttribute(name)
 export const isSmall = (el) => isOn(el, "bare") || PARTS.some((name) => el.hasAttribute(name));
 
 /**
+ * Returns the ids of the parameters that have a control, or null for the diagram's usual ones.
+ * @param {Element} el
+ */
+export const controlsOf = (el) => wordsOf(el, "params") ?? (isSmall(el) ? [] : null);
+
+/**
  * Returns true if the element draws two runs in one sketch.
  * @param {Element} el
  */
@@ -133,14 +139,14 @@ export function transportOf(el) {
 
 /**
  * Returns a link in which a key has a new value. The value null removes the key. Other interventions are no longer those
- * of the link's scenario, so they also remove its text.
+ * of the link's scenario, so they also remove its text and its notes.
  * @param {string} link
  * @param {string} key
  * @param {string | null} value
  */
 export function withKey(link, key, value) {
   const [id, query = ""] = link.split(/\?(.*)/s);
-  const removed = keyIn(key) === "ev" ? ["ev", "scenario"] : [keyIn(key)];
+  const removed = keyIn(key) === "ev" ? ["ev", "scenario", "notes"] : [keyIn(key)];
   const pairs = query.split("&").filter((pair) => pair && !removed.includes(keyIn(pair)));
   if (value != null) pairs.push(`${key}=${encodeURIComponent(value).replace(/%3A|%2C/g, decodeURIComponent)}`);
   return pairs.length ? `${id}?${pairs.join("&")}` : id;

@@ -18,7 +18,7 @@ const PAUSE_AFTER = 8;
  * @returns {number | undefined}
  */
 export function exampleMoment(figure) {
-  const run = ["names", "detail", "scenario"].reduce((link, key) => withKey(link, key, null), figure.plain).replace(/\?v=1$/, "");
+  const run = ["names", "notes", "detail", "scenario"].reduce((link, key) => withKey(link, key, null), figure.plain).replace(/\?v=1$/, "");
   return figure.examples.find(({ steps }) => steps[0].link === run)?.steps[0].at ?? figure.openings[run];
 }
 

@@ -26,8 +26,8 @@ export const queryOf = (link) => link.split(/\?(.*)/s)[1] ?? "";
  */
 export function overridden(link, overrides) {
   const replaced = ["fp", ...overrides.split("&").map(keyIn)];
-  // Other interventions are no longer those of the link's scenario.
-  if (replaced.includes("ev")) replaced.push("scenario");
+  // Other interventions are no longer those of the link's scenario and notes.
+  if (replaced.includes("ev")) replaced.push("scenario", "notes");
   const kept = queryOf(link)
     .split("&")
     .filter((pair) => !replaced.includes(keyIn(pair)));

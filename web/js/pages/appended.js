@@ -19,8 +19,8 @@ const MISTYPED = /^[，、；：．。～—]\s*[a-z0-9]/i;
 /** The link's own keys whose valid values never contain a `#` or a full-width mark. */
 const PLAIN_KEYS = ["v", "t", "play", "view", "curve", "metric", "detail", "since", "fp", "why", "zoom"];
 
-/** A name may end in any character, and compressed data in an underscore. */
-const FREE = /^(?:amp;)*(?:names|story|z)(?:=|%3D)/i;
+/** A name or a note may end in any character, and compressed data in an underscore. */
+const FREE = /^(?:amp;)*(?:names|notes|story|z)(?:=|%3D)/i;
 
 /**
  * Returns the query and the fragment of an address as its sender wrote them.

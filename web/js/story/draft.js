@@ -200,5 +200,5 @@ function pastOf(link, at) {
   const past = valueIn(link, "ev")
     .split(",")
     .filter((item) => item && Math.round(Number(item.split("@")[1]) * 1e6) <= at);
-  return `${without(without(link, "ev"), "scenario").replace(/\?v=1$/, "")} ${past}`;
+  return `${["ev", "scenario", "notes"].reduce((rest, key) => without(rest, key), link).replace(/\?v=1$/, "")} ${past}`;
 }

@@ -18,10 +18,13 @@ const phrasesOf = ({ kinds, events }) => ({
 });
 
 /** The settings that every first line can have. */
-const SETTINGS = ["detail=brief", "detail=logs", "detail=full"];
+const SETTINGS = ["detail=brief", "detail=logs", "detail=full", "detail=all"];
+
+/** A note up to its colon. The rest of its line is the author's own text. */
+export const NOTE = /^(note\s+at)\s+(?:"[^"]*"|[^:："])+[:：]/i;
 
 /** @param {string} part */
-const isPlaceholder = (part) => /^[A-Z]+$/.test(part);
+const isPlaceholder = (part) => /^[A-Z]+:?$/.test(part);
 
 /**
  * @param {string} syntax
@@ -77,7 +80,7 @@ export function completions(before, vocabulary, { isLink = false, isRequested = 
   /** @type {string[]} */
   const words = before.replace(/^\s*(?:[-*+•]|\d+[.)])\s/, "").match(/"[^"]*"?|\S+/g) ?? [];
   const typed = before.endsWith(words.at(-1) ?? "\n") ? (words.pop() ?? "") : "";
-  if (/^\s*#/.test(before) || words.includes("#")) return { typed, options: [] };
+  if (/^\s*#/.test(before) || words.includes("#") || NOTE.test([...words, typed].join(" "))) return { typed, options: [] };
   const setting = isLink && /[?&]([^?&]*)$/.exec(typed);
   if (setting) {
     const labels = SETTINGS.filter((it) => it.startsWith(setting[1]) && (isRequested || (setting[1].length > 2 && it !== setting[1])));
@@ -89,6 +92,7 @@ export function completions(before, vocabulary, { isLink = false, isRequested = 
   // A written value must be new, so only an expectation repeats one.
   const expected = words[0]?.toLowerCase() === "expect" ? values : [];
   const names = { CLIENT: clients, SERVER: servers, SERVERS: servers, KEY: keys, VALUE: expected, DIAGRAM: diagrams };
+  names["NAME:"] = [...servers, ...clients].map((name) => `${name}:`);
   /** @type {Map<string, Completion>} */
   const found = new Map();
   let canEnd = !words.length;

@@ -6,13 +6,14 @@ import { EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, keymap } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { moduleFor } from "./compiler-module.js";
-import { completions } from "./completion.js";
+import { NOTE, completions } from "./completion.js";
 import { tr } from "../i18n.js";
 
 /** @import { CompiledLine, Module } from "../../types/page.d.ts" */
 
 const COLOURS = HighlightStyle.define([
   { tag: tags.keyword, fontWeight: "700" },
+  { tag: tags.string, fontStyle: "italic" },
   { tag: tags.meta, color: "var(--muted)" },
   { tag: tags.comment, color: "var(--muted)", fontStyle: "italic" },
 ]);
@@ -41,9 +42,9 @@ const RESULTS = StateField.define({
 
 /** @param {string[]} keywords */
 const tokenizer = (keywords) => ({
-  startState: () => ({ hasLink: false, hasKeyword: false }),
+  startState: () => ({ hasLink: false, hasKeyword: false, noteStart: Infinity }),
   token(stream, state) {
-    if (stream.sol()) state.hasKeyword = false;
+    if (stream.sol()) Object.assign(state, { hasKeyword: false, noteStart: Infinity });
     if (stream.sol() && stream.match(/^\s*#.*/)) return "comment";
     if (stream.eatSpace()) return null;
     if (!state.hasLink) {
@@ -51,6 +52,19 @@ const tokenizer = (keywords) => ({
       stream.skipToEnd();
       return "meta";
     }
+    const note = !state.hasKeyword && stream.match(NOTE, false);
+    if (note) {
+      Object.assign(state, { hasKeyword: true, noteStart: stream.pos + note[0].length });
+      stream.pos += note[1].length;
+      return "keyword";
+    }
+    if (state.noteStart < Infinity) {
+      const isText = stream.pos >= state.noteStart;
+      stream.pos = isText ? stream.string.length : state.noteStart;
+      return isText ? "string" : null;
+    }
+    // Without "at", the word is a client's name.
+    if (stream.match(/^note(?=\s+(?:reads|writes)\b)/i)) return null;
     if (state.hasKeyword && stream.match(/^#\s.*/)) return "comment";
     const word = stream.match(/^(?:"[^"]*"|\S+)/)[0].replace(/\.$/, "");
     if (state.hasKeyword || !keywords.includes(word.toLowerCase())) return null;

@@ -49,7 +49,7 @@ impl Form {
 }
 
 /// The forms of all statements.
-pub const FORMS: [Form; 28] = [
+pub const FORMS: [Form; 33] = [
     Form {
         keyword: "writes",
         syntax: "CLIENT writes VALUE [to KEY] [at SERVER]",
@@ -212,6 +212,13 @@ pub const FORMS: [Form; 28] = [
         help: tr!(const "The earlier lines are preparation, and the picture shows only their result."),
     },
     Form {
+        keyword: "note",
+        syntax: "note at NAME: TEXT",
+        example: "note at B: not replicated yet",
+        scope: ALL,
+        help: tr!(const "The picture shows your text at this point of a server's or a client's line."),
+    },
+    Form {
         keyword: "show",
         syntax: "show",
         example: "show",
@@ -238,6 +245,34 @@ pub const FORMS: [Form; 28] = [
         example: "expect no decision",
         scope: CONSENSUS,
         help: tr!(const "Every node must still be undecided."),
+    },
+    Form {
+        keyword: "expect",
+        syntax: "expect CLIENT is waiting",
+        example: "expect Alice is waiting",
+        scope: STORE,
+        help: tr!(const "The client's latest request must not have ended yet."),
+    },
+    Form {
+        keyword: "expect",
+        syntax: "expect SERVER is waiting",
+        example: "expect B is waiting",
+        scope: COMMIT,
+        help: tr!(const "The node must be waiting for the votes or for the decision."),
+    },
+    Form {
+        keyword: "expect",
+        syntax: "expect SERVER stores VALUE [in KEY]",
+        example: "expect A stores 2",
+        scope: STORE,
+        help: tr!(const "The server must have this value now, committed or not."),
+    },
+    Form {
+        keyword: "expect",
+        syntax: "expect SERVER stores VALUE",
+        example: "expect B stores X",
+        scope: PAXOS,
+        help: tr!(const "The node's latest accepted value must be this value."),
     },
     Form {
         keyword: "expect",
@@ -279,7 +314,7 @@ pub fn keywords() -> Vec<&'static str> {
 pub fn words() -> Vec<&'static str> {
     let classes = CLASSES.iter().flat_map(|([singular, plural], ..)| [*plural, *singular]);
     let others = "the next a an empty leads acquires lock receives nothing event leader follower other \
-                  old another node is done of runs decides no transaction picture";
+                  old another node is done of runs decides stores in no transaction picture";
     let others = others.split(' ');
     CONNECTIVES.into_iter().chain(classes).chain(others).chain(figure::claim::STATUSES).collect()
 }

@@ -3,6 +3,7 @@
 mod first_line;
 mod grammar;
 mod lookalikes;
+mod note;
 mod punctuation;
 mod suggestion;
 mod tokens;
@@ -121,10 +122,11 @@ fn statements<'a>(
     (statements, invalid)
 }
 
-/// Returns a line without its bullet and its full stop. A comment gives an empty text.
+/// Returns a line without its bullet and, unless it is a note, its full stop. A comment gives an empty text.
 fn content(line: &str) -> &str {
     let line = without_bullet(line.trim_start_matches('\u{feff}').trim());
-    let line = line.strip_suffix(['.', '。']).unwrap_or(line).trim();
+    let line =
+        line.strip_suffix(['.', '。']).filter(|_| !note::is_note(line)).unwrap_or(line).trim();
     if line.starts_with('#') { "" } else { line }
 }
 
@@ -143,6 +145,10 @@ pub fn without_comment_lines(text: &str) -> String {
 fn visible_lines(text: &str, ambiguities: &mut Ambiguities) -> Vec<(usize, String)> {
     let mut lines = Vec::new();
     for (number, typed) in (1..).zip(text.lines()).filter(|(_, it)| !content(it).is_empty()) {
+        if note::is_note(content(typed)) {
+            lines.push((number, content(typed).to_owned()));
+            continue;
+        }
         let (visible, strays) = without_strays(typed.trim_start_matches('\u{feff}'));
         ambiguities.extend(strays.into_iter().map(|it| (number, Ambiguity::Invisible(it))));
         let visible = content(&visible);
@@ -156,6 +162,9 @@ fn visible_lines(text: &str, ambiguities: &mut Ambiguities) -> Vec<(usize, Strin
 
 /// Parses the content of a line that has only the grammar's own punctuation.
 fn line((number, text): (usize, &str)) -> Option<Line> {
+    if let Some(note) = note::line(number, text) {
+        return Some(note);
+    }
     let statement = grammar::statement(&tokens::split(text)?)?;
     Some(Line { number, text: text.to_owned(), comment: String::new(), statement })
 }
@@ -193,6 +202,11 @@ fn start(link_line: usize, address: &str) -> Result<Scenario, ScenarioError> {
     }
     if !link.ev.is_empty() {
         return error(tr!("The link cannot have the key ev, because the statements replace it."));
+    }
+    if !link.notes.is_empty() {
+        return error(tr!(
+            "The link cannot have the key notes. Write a line such as \"note at A: your text\"."
+        ));
     }
     let zoom = address.split(['?', '&', '#']).find_map(|pair| pair.strip_prefix("zoom="));
     Ok(Scenario { link, zoom: zoom.map(str::to_owned), link_line, statements: Vec::new() })

@@ -8,12 +8,14 @@ use crate::deviation;
 use crate::error::ScenarioError;
 use crate::parse;
 use crate::performance::Performance;
-use crate::resolve::{Extent, resolve};
-use crate::settings::{DEFAULTS, MANUAL, RoleHomes, Settings};
-use crate::statement::Scenario;
+use crate::protocol;
+use crate::resolve::{Extent, Losses, resolve};
+use crate::settings::{DEFAULTS, LOSS_START, MANUAL, RoleHomes, Settings};
+use crate::statement::{Scenario, Statement};
 use figure::performer::{Performed, Performer};
 use figure::{Entry, sentences};
 use i18n::tr;
+use machine::Time;
 use params::Link;
 use std::cell::OnceCell;
 
@@ -21,7 +23,7 @@ use std::cell::OnceCell;
 const ELECTION_TIMEOUT: &str = "et";
 
 /// The settings that depend on the run, unless the author or the reader has set them.
-const DERIVED: [&str; 3] = [ELECTION_TIMEOUT, "homes", "len"];
+const DERIVED: [&str; 4] = [ELECTION_TIMEOUT, "homes", "len", LOSS_START];
 
 /// The largest number of ever shorter parts of a scenario that are tried after the whole has failed.
 const RETRIES_MAX: usize = 3;
@@ -62,11 +64,16 @@ impl Performer for Repetition {
         let original = self.original()?;
         let is_fixed = |key: &str| original.fixed.contains(&key) || own.iter().any(|it| it == key);
         let scenario = self.with_settings(&original.scenario, wanted, &is_fixed);
-        let (run, stop) = self.perform_possible(&scenario);
+        let spares = !is_fixed(LOSS_START) && self.has_readers_loss(&original.scenario, wanted);
+        let losses = if spares { Losses::AfterPreparation } else { Losses::AsWritten };
+        let (run, stop) = self.perform_possible(scenario.clone(), losses, &original.performance);
         let outcome = run.as_ref().and_then(|it| deviation::describe(it, &original.performance));
-        let parts = [outcome, stop.map(|error| stop_sentences(&scenario, &error))];
-        let deviation = parts.into_iter().flatten().reduce(|a, b| sentences(&a, &b));
-        let empty = || Link { ev: String::new(), moment: None, ..wanted.clone() };
+        let deviation = match stop {
+            Some(error) => Some(with_stop(outcome, &error, &scenario, run.as_ref())),
+            None => outcome,
+        };
+        let empty =
+            || Link { ev: String::new(), notes: String::new(), moment: None, ..wanted.clone() };
         let link = run.map_or_else(empty, |it| Link::parse(&it.compiled.link).0);
         Some(Performed { link, deviation })
     }
@@ -103,6 +110,21 @@ impl Repetition {
         Some(Original { scenario, performance, fixed })
     }
 
+    /// Returns true if a reader has chosen the message loss of `wanted`, either in this figure or in
+    /// the one from which the opened link was shared.
+    fn has_readers_loss(&self, written: &Scenario, wanted: &Link) -> bool {
+        let key = protocol::loss_key(protocol::of_diagram(self.entry.id));
+        let spec = self.entry.specs.iter().find(|it| it.id == key);
+        let loss = |link: &Link| {
+            let pair = link.pairs.iter().rfind(|(id, _)| id.trim().eq_ignore_ascii_case(key));
+            spec.zip(pair).map_or(0, |(spec, (_, text))| spec.parse(text, 0).0)
+        };
+        // A link that has message loss without the key must keep its run.
+        let was_spared = self.opened.pairs.iter().any(|(id, _)| id == LOSS_START);
+        ![0, loss(&written.link)].contains(&loss(wanted))
+            && (was_spared || loss(wanted) != loss(&self.opened))
+    }
+
     /// Returns a scenario with the settings of a link, except for the derived ones that are not fixed.
     fn with_settings(
         &self,
@@ -130,35 +152,57 @@ impl Repetition {
     /// Returns the run of the statements that can be performed, and the error that ends them.
     fn perform_possible(
         &self,
-        scenario: &Scenario,
+        mut scenario: Scenario,
+        losses: Losses,
+        original: &Performance,
     ) -> (Option<Performance>, Option<ScenarioError>) {
-        let (mut count, mut stop) = (scenario.statements.len(), None);
+        let (mut count, mut stop) = (scenario.statements.len(), None::<ScenarioError>);
         for retries in 0.. {
             let extent = if stop.is_none() { Extent::Fitted } else { Extent::First(count) };
-            match resolve(scenario, &[self.entry], extent) {
+            let error = match resolve(&scenario, &[self.entry], extent, losses) {
                 Ok(run) => return (Some(run), stop),
                 Err(_) if count == 0 && stop.is_some() => break,
-                Err(error) => {
-                    let before = scenario.statements.partition_point(|it| it.number < error.line);
-                    count =
-                        if retries < RETRIES_MAX { before.min(count.saturating_sub(1)) } else { 0 };
-                    stop = Some(error);
+                Err(error) => error,
+            };
+            let before = scenario.statements.partition_point(|it| it.number < error.line);
+            let failed = scenario.statements.get_mut(before).filter(|it| it.number == error.line);
+            count = match failed.filter(|_| stop.is_none()).map(|it| &mut it.statement) {
+                // The later statements are possible even if a `lose` finds no message.
+                Some(Statement::Lose(_)) => count,
+                // The picture goes on for a while, and so shows what happens in place of the event.
+                Some(statement @ Statement::Until(_)) => {
+                    let line = &original.compiled.lines[before];
+                    *statement = Statement::Wait(Time::us(2 * (line.end_us - line.start_us)));
+                    before + 1
                 }
+                _ if retries < RETRIES_MAX => before.min(count.saturating_sub(1)),
+                _ => 0,
+            };
+            // The first error remains the reason if only the replacement of its line has failed.
+            if stop.as_ref().is_none_or(|it| it.line != error.line) {
+                stop = Some(error);
             }
         }
         (None, stop)
     }
 }
 
-/// Tells a reader that the run has ended early, and why.
-fn stop_sentences(scenario: &Scenario, error: &ScenarioError) -> String {
-    let line = scenario.statements.iter().find(|line| line.number == error.line);
-    let reason = match (&error.obstacle, line) {
-        (Some(obstacle), _) => obstacle.clone(),
-        (None, Some(line)) => {
-            tr!("Its step \"{step}\" is not possible with these settings.", step = line.text)
+/// Adds the reason why a statement has failed to the sentences about the `outcome` of a run.
+fn with_stop(
+    outcome: Option<String>,
+    error: &ScenarioError,
+    scenario: &Scenario,
+    run: Option<&Performance>,
+) -> String {
+    let reason = match &error.obstacle {
+        Some(obstacle) => obstacle.as_str(),
+        None if error.line == scenario.link_line => {
+            return tr!("The story cannot start with these settings.").to_owned();
         }
-        (None, None) => return tr!("The scenario cannot start with these settings.").to_owned(),
+        None => tr!("The next step is not possible with these settings."),
     };
-    sentences(tr!("The scenario stops early."), &reason)
+    let outcome = outcome.unwrap_or_default();
+    let facts = sentences(&outcome, if outcome.contains(reason) { "" } else { reason });
+    let is_whole = run.is_some_and(|it| it.compiled.lines.len() == scenario.statements.len());
+    sentences(&facts, if is_whole { "" } else { tr!("The story stops there.") })
 }

@@ -8,6 +8,8 @@ mod actions;
 mod consensus;
 mod elections;
 mod events;
+mod expectations;
+mod notes;
 mod run;
 
 use self::run::{EVENTS_MAX, Filter, Limit, Run};
@@ -18,10 +20,11 @@ use crate::compiled::{Actual, Compiled, CompiledLine, ExpectationResult};
 use crate::error::ScenarioError;
 use crate::performance::Performance;
 use crate::roles::Roles;
-use crate::settings::{RoleHomes, Settings};
+use crate::settings::{LOSS_START, RoleHomes, Settings};
 use crate::statement::{Action, Line, Messages, Scenario, Statement};
 use crate::stores::Entries;
 use figure::RunTarget;
+use figure::notes::LinkedNote;
 use figure::stepper::{Layout, Message, Protocol, Reply};
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -47,13 +50,35 @@ pub enum Extent {
     First(usize),
 }
 
+/// The part of a run in which the network loses messages at random.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Losses {
+    /// The part that the link sets, which is usually the whole run.
+    AsWritten,
+    /// The part after the store's start and after `start the picture`.
+    AfterPreparation,
+}
+
 type Outcome<T = ()> = Result<T, ScenarioError>;
 
 /// Performs a parsed scenario.
 ///
 /// A client's home is a setting of the run, but only the run can tell which server has a role. The
 /// homes are therefore guessed, and the run starts again after each wrong guess.
-pub fn resolve(scenario: &Scenario, entries: Entries<'_>, extent: Extent) -> Outcome<Performance> {
+pub fn resolve(
+    scenario: &Scenario,
+    entries: Entries<'_>,
+    extent: Extent,
+    losses: Losses,
+) -> Outcome<Performance> {
+    let scenario = &mut scenario.clone();
+    if losses == Losses::AfterPreparation {
+        // This time is after the end of any scenario. The end of the preparation replaces it.
+        scenario.link.pairs.push((LOSS_START.to_owned(), "3600s".to_owned()));
+    }
+    let scenario = &*scenario;
+    let has_picture_start =
+        scenario.statements.iter().any(|it| it.statement == Statement::StartPicture);
     let (mut homes, mut restarts) = (RoleHomes::new(), 0);
     loop {
         let statements = match extent {
@@ -72,17 +97,19 @@ pub fn resolve(scenario: &Scenario, entries: Entries<'_>, extent: Extent) -> Out
         let mut resolver = Resolver {
             statements,
             extent,
+            losses,
             settings,
             cast,
             run: Run::new(stepper, statements.len()),
             lines: statements.iter().map(blank).collect(),
             roles: Vec::new(),
+            notes: Vec::new(),
             role_homes: homes.clone(),
             term: None,
             index: 0,
             next_action: Time::ZERO,
         };
-        match resolver.perform_all() {
+        match resolver.perform_all(has_picture_start) {
             Ok(()) => return resolver.into_performance(scenario),
             Err(_) if resolver.role_homes != homes && restarts < RESTARTS_MAX => {
                 (homes, restarts) = (resolver.role_homes, restarts + 1);
@@ -107,12 +134,15 @@ fn unmet_read(expected: Option<&str>, got: Option<Option<&str>>, result: &str) -
 struct Resolver<'a> {
     statements: &'a [Line],
     extent: Extent,
+    losses: Losses,
     settings: Settings,
     cast: Cast,
     run: Run,
     lines: Vec<CompiledLine>,
     /// The roles after each statement so far.
     roles: Vec<Roles>,
+    /// The notes so far.
+    notes: Vec<LinkedNote>,
     role_homes: RoleHomes,
     /// The term in which `the leader` got that role, or `None` if no server has led yet.
     term: Option<u32>,
@@ -123,16 +153,29 @@ struct Resolver<'a> {
 }
 
 impl Resolver<'_> {
-    fn perform_all(&mut self) -> Outcome {
+    fn perform_all(&mut self, has_picture_start: bool) -> Outcome {
+        self.run.counts_random_losses = self.settings.has_loss_start();
         self.start_up()?;
+        if !has_picture_start {
+            self.end_preparation(self.next_action);
+        }
         while self.index < self.statements.len() {
             self.perform_next()?;
         }
         Ok(())
     }
 
+    /// Lets the network lose messages from a later time on, if it has spared the preparation.
+    fn end_preparation(&mut self, at: Time) {
+        if self.losses == Losses::AfterPreparation {
+            self.run.stepper.set_loss_start(at);
+            self.settings.set_loss_start(at);
+        }
+    }
+
     fn into_performance(mut self, scenario: &Scenario) -> Outcome<Performance> {
         self.finish(self.statements.last().map_or(scenario.link_line, |line| line.number))?;
+        self.report_late_values();
         let Self { statements, settings, cast, run, mut lines, roles, .. } = self;
         let link = settings.address(scenario.zoom.as_deref())?;
         let warnings = claims::check(&settings, &cast, &run.operations, statements, &mut lines)?;
@@ -149,10 +192,11 @@ impl Resolver<'_> {
     /// Waits until the store is ready: it has a leader if it elects one by itself, and its stored value.
     fn start_up(&mut self) -> Outcome {
         let layout = self.run.layout.clone();
-        let starts_with_election = self.statements.first().is_some_and(Line::is_timeout);
+        let first = self.statements.iter().take_while(|it| it.is_note()).count();
+        let starts_with_election = self.statements.get(first).is_some_and(Line::is_timeout);
         // The stored value is written at a fixed time, and needs a leader by then.
         if layout.has_initial_write && starts_with_election && self.run.is_silent() {
-            self.perform_next()?;
+            (0..=first).try_for_each(|_| self.perform_next())?;
         }
         self.run.advance_to(layout.begin);
         if layout.elects_by_itself {
@@ -167,7 +211,10 @@ impl Resolver<'_> {
                 return Err(self.settings.error(tr!(
                     "The store was not ready for the value of stored=on. Remove that setting, and \
                      write the first value with a statement."
-                )).for_readers(tr!("The store cannot confirm its first value.")));
+                )).for_readers(tr!(
+                    "{client}'s first write is not confirmed.",
+                    client = self.marked(NodeId(layout.names.servers))
+                )));
             }
         }
         if let Some(leader) = self.run.stepper.leader() {
@@ -185,9 +232,14 @@ impl Resolver<'_> {
         }
         self.check_limits(line.number)?;
         self.lines[self.index].start_us = self.run.now().as_us();
-        let outcome = self.perform(line);
+        let outcome = self.perform(line).map_err(|error| self.with_role_obstacle(line, error));
         // A limit stops the run, and is then the real reason for any other error.
-        self.check_limits(line.number).and(outcome)?;
+        // A reader needs only the missing fact.
+        let obstacle = outcome.as_ref().err().and_then(|it| it.obstacle.clone());
+        let limits = self.check_limits(line.number);
+        limits
+            .map_err(|it| ScenarioError { obstacle: obstacle.or(it.obstacle), ..it })
+            .and(outcome)?;
         if line.is_wait() {
             self.next_action = self.run.now();
         }
@@ -195,6 +247,16 @@ impl Resolver<'_> {
         self.roles.push(self.cast.roles);
         self.index += 1;
         Ok(())
+    }
+
+    /// Explains the error of a line with a role, which may now mean another server than its author's.
+    fn with_role_obstacle(&self, line: &Line, error: ScenarioError) -> ScenarioError {
+        let mut statement = line.statement.clone();
+        let has_role = statement.names_mut().iter().any(|(_, it)| self.cast.role(it).is_some());
+        match self.run.stepper.leader().filter(|_| has_role && error.obstacle.is_none()) {
+            Some(it) => error.for_readers(tr!("Now {name} is the leader.", name = self.marked(it))),
+            None => error,
+        }
     }
 
     fn perform(&mut self, line: &Line) -> Outcome {
@@ -226,6 +288,7 @@ impl Resolver<'_> {
                 self.settings.link.moment = Some(self.run.now().as_us());
             }
             Statement::StartPicture => self.start_picture(line)?,
+            Statement::Note { process, text } => self.note(line, process, text)?,
             Statement::ExpectDecision { server, value } => {
                 let result = self.check_decision(line, server, value.as_deref())?;
                 self.lines[self.index].expectation = Some(result);
@@ -235,6 +298,13 @@ impl Resolver<'_> {
             }
             Statement::ExpectRead { client, value } => {
                 let result = self.check_read(self.cast.client(line, client)?, value.as_deref());
+                self.lines[self.index].expectation = Some(result);
+            }
+            Statement::ExpectWaiting(name) => {
+                self.lines[self.index].expectation = Some(self.check_waiting(line, name)?);
+            }
+            Statement::ExpectStored { server, value, key } => {
+                let result = self.check_stored(line, server, value.as_deref(), key.as_deref())?;
                 self.lines[self.index].expectation = Some(result);
             }
             // Claims are checked against the finished link.
@@ -249,7 +319,7 @@ impl Resolver<'_> {
             self.run.begin_action();
         }
         self.act(line, action)?;
-        let next = self.statements.get(self.index + 1);
+        let next = self.statements[self.index + 1..].iter().find(|it| !it.is_note());
         if matches!(action, Action::StartTransaction(_) | Action::VoteNo(_))
             && next.is_some_and(Line::is_vote)
         {
@@ -282,6 +352,7 @@ impl Resolver<'_> {
                 return Err(line.error(tr!("The picture must start before the line with show.")));
             }
         }
+        self.end_preparation(self.run.now() + Time::us(1));
         // A part of a scenario may end here, and then shows its preparation.
         let goes_on = |it: &Line| it.is_wait() || matches!(it.statement, Statement::Act(_));
         if self.statements[self.index..].iter().any(goes_on) {
@@ -362,6 +433,7 @@ impl Resolver<'_> {
             }
         }
         self.settings.link.ev = self.run.layout.names.write_inputs(&self.run.inputs);
+        self.settings.link.notes = figure::notes::to_link_value(&self.notes);
         self.settings.link.names = self.cast.names.to_link_value();
         Ok(())
     }
@@ -376,6 +448,7 @@ impl Resolver<'_> {
             let link = &mut self.settings.link;
             link.moment = link.moment.map(|it| it.min(end.as_us()));
             link.since = link.since.filter(|it| *it < end.as_us());
+            self.notes.iter_mut().for_each(|note| note.at = note.at.min(end));
         }
         if protocol == Protocol::TwoPhaseCommit {
             return Ok(end);
@@ -389,18 +462,12 @@ impl Resolver<'_> {
     /// Waits until each `lose` has lost its message.
     fn await_losses(&mut self) -> Outcome {
         self.wait_for(Run::has_lost_all);
-        for (line, effects) in self.statements.iter().zip(&self.run.effects) {
-            if matches!(line.statement, Statement::Lose(_)) && effects.lost.is_none() {
-                let error = line.error(tr!(
-                    "No such message is sent after this line. Put the line before the action that \
-                     sends the message."
-                ));
-                return Err(
-                    error.for_readers(tr!("The message that should be lost is never sent."))
-                );
-            }
-        }
-        Ok(())
+        let Some(&(filter, index)) = self.run.losses.first() else { return Ok(()) };
+        let error = self.statements[index].error(tr!(
+            "No such message is sent after this line. Put the line before the action that sends the \
+             message."
+        ));
+        Err(error.for_readers(self.missing_loss(filter)))
     }
 
     fn check_limits(&self, mut line: usize) -> Outcome {
@@ -423,7 +490,7 @@ impl Resolver<'_> {
             }
         };
         Err(ScenarioError::new(line, message)
-            .for_readers(tr!("Its next step would take too long.")))
+            .for_readers(tr!("The next step would take too long.")))
     }
 
     /// Adds a target to the present line.

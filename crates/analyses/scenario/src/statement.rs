@@ -52,6 +52,13 @@ pub enum Statement {
     Show,
     /// `start the picture`
     StartPicture,
+    /// `note at A: not replicated yet`
+    Note {
+        /// The server or the client.
+        process: String,
+        /// The author's words, exactly as typed.
+        text: String,
+    },
     /// `expect B decides X`
     ExpectDecision {
         /// The node.
@@ -67,6 +74,17 @@ pub enum Statement {
         client: String,
         /// The expected value, or `None` for `nothing`.
         value: Option<String>,
+    },
+    /// `expect Alice is waiting`. In two-phase commit, the name is that of a node.
+    ExpectWaiting(String),
+    /// `expect A stores 2 in y`
+    ExpectStored {
+        /// The server.
+        server: String,
+        /// The expected value, or `None` for `nothing`.
+        value: Option<String>,
+        /// The key, if the line names one.
+        key: Option<String>,
     },
     /// `expect linearizable: violated`
     Expect(Claim),
@@ -218,6 +236,11 @@ impl Statement {
                 names.extend(value.iter_mut().map(|it| (NameUse::Value, it)));
                 vec![name]
             }
+            Self::ExpectStored { server, value, key } => {
+                names.extend(value.iter_mut().map(|it| (NameUse::Value, it)));
+                names.extend(key.iter_mut().map(|it| (NameUse::Key, it)));
+                vec![server]
+            }
             Self::Act(Action::Propose { server, value }) => {
                 names.push((NameUse::Value, value));
                 vec![server]
@@ -240,6 +263,7 @@ impl Statement {
                 | Action::VoteNo(name)
                 | Action::ClockRate { server: name, .. },
             )
+            | Self::ExpectWaiting(name)
             | Self::Until(
                 Event::Leads(name)
                 | Event::AcquiresLock(name)
@@ -248,6 +272,7 @@ impl Statement {
             ) => {
                 vec![name]
             }
+            Self::Note { process, .. } => vec![process],
             Self::Act(Action::Partition(groups)) => groups.iter_mut().flatten().collect(),
             Self::Act(Action::Cut { from, to, .. }) => [from].into_iter().chain(to).collect(),
             Self::Act(Action::Release(Some(messages)))
@@ -281,6 +306,10 @@ impl Line {
 
     pub(crate) fn is_timeout(&self) -> bool {
         matches!(self.statement, Statement::Act(Action::TimeOut(_)))
+    }
+
+    pub(crate) fn is_note(&self) -> bool {
+        matches!(self.statement, Statement::Note { .. })
     }
 
     pub(crate) fn is_vote(&self) -> bool {

@@ -52,6 +52,8 @@ pub struct Link {
     pub since: Option<u64>,
     /// The author's own names for nodes, clients and keys, as in `A:Oslo,c1:Alice`.
     pub names: String,
+    /// The author's notes on the run, as in `A@0.5:stale`. A caller that replaces `ev` must remove them.
+    pub notes: String,
     /// The text of the scenario that has given `ev`. A caller that replaces `ev` must remove it.
     pub scenario: Option<ScenarioText>,
     /// The fingerprint of the run when the link was shared. An edited link has none.
@@ -59,7 +61,7 @@ pub struct Link {
 }
 
 /// The keys of the link itself, which no parameter may use as its id.
-pub(crate) const RESERVED: [&str; 13] = [
+pub(crate) const RESERVED: [&str; 14] = [
     "v",
     "ev",
     "t",
@@ -70,6 +72,7 @@ pub(crate) const RESERVED: [&str; 13] = [
     "detail",
     "since",
     "names",
+    "notes",
     "fp",
     scenario_text::KEY,
     compression::KEY,
@@ -90,6 +93,8 @@ pub const PAIRS: usize = 256;
 const IN_PATH: &[u8] = b"._~-";
 const IN_KEY: &[u8] = b"._~-,:;@!*()'/?$";
 const IN_VALUE: &[u8] = b"._~-,:;@!*()'/?$=";
+/// A note is free text, so it escapes more. Otherwise, a part of it could look like a tracking key.
+const IN_NOTES: &[u8] = b"._~-,:@";
 
 impl Link {
     /// Parses a link: a full URL, `cap?n=5`, `/x/cap/?n=5#part`, `?n=5`, `n=5`, `cap` or an empty
@@ -124,13 +129,16 @@ impl Link {
 
     /// Returns the query in which the pairs of `overrides` replace those with the same keys. They
     /// stay as written, so that parsing the result reports their mistakes. Other interventions are
-    /// no longer those of the link's scenario, so they also remove its text.
+    /// no longer those of the link's scenario, so they also remove its text and its notes.
     /// `web/js/element/overrides.js` follows the same rule.
     #[must_use]
     pub fn query_with(&self, overrides: &str) -> String {
         let replaced: Vec<String> = Self::keys_in(overrides).collect();
-        let scenario = self.scenario.clone().filter(|_| replaced.iter().all(|key| key != "ev"));
-        let query = Self { fingerprint: None, scenario, ..self.clone() }.query();
+        let mut link = Self { fingerprint: None, ..self.clone() };
+        if replaced.iter().any(|key| key == "ev") {
+            (link.scenario, link.notes) = (None, String::new());
+        }
+        let query = link.query();
         let kept = query.split('&').filter(|pair| !replaced.contains(&key_in(pair)));
         let parts = kept.chain([overrides.trim_start_matches('&')]);
         parts.filter(|part| !part.is_empty()).collect::<Vec<_>>().join("&")
@@ -194,6 +202,10 @@ impl Link {
             out.push_str("&names=");
             encode(&self.names, IN_VALUE, &mut out);
         }
+        if !self.notes.is_empty() {
+            out.push_str("&notes=");
+            encode(&self.notes, IN_NOTES, &mut out);
+        }
         if let Some(metric) = &self.metric {
             out.push_str("&metric=");
             encode(metric, IN_VALUE, &mut out);
@@ -254,6 +266,10 @@ impl Link {
             }
             "names" => {
                 self.names = value;
+                None
+            }
+            "notes" => {
+                self.notes = value;
                 None
             }
             scenario_text::KEY => {

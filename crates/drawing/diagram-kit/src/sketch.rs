@@ -10,7 +10,9 @@ mod layout;
 #[cfg(feature = "files")]
 mod legend;
 mod links;
+mod log_row;
 mod messages;
+mod notes;
 mod replay;
 mod route;
 mod sequence;
@@ -69,7 +71,7 @@ impl PairSizes {
         let (mut title, mut picture) = (0.0_f32, 0.0_f32);
         for (text, sketch) in &sheet.runs {
             title = title.max(TITLE.font.wrapped_height(text, run_width) + 2.0);
-            picture = picture.max(layout::height(sketch, run_width));
+            picture = picture.max(run_height(sketch, run_width));
         }
         let (run, middle) = if is_beside {
             ((title + picture).max(inbox::height(sheet, INBOX_WIDTH)), SIGN_SIZE)
@@ -80,10 +82,14 @@ impl PairSizes {
     }
 }
 
+fn run_height(sketch: &Sketch, width: f32) -> f32 {
+    layout::height(sketch, width) + notes::strip_height(sketch, width)
+}
+
 fn height(sheet: &Sheet, width: f32) -> f32 {
     let width = width.min(WIDTH_MAX);
     if let [(_, sketch)] = &sheet.runs[..] {
-        return layout::height(sketch, width);
+        return run_height(sketch, width);
     }
     let sizes = PairSizes::new(sheet, width - 2.0 * MARGIN);
     2.0 * sizes.run + sizes.middle
@@ -120,6 +126,8 @@ fn draw(sheet: &Sheet, now: Time, scene: &mut Scene) {
 }
 
 fn draw_run(scene: &mut Scene, area: Rect, (sheet, sketch): (&Sheet, &Sketch), now: Time) {
+    let (area, strip) = area.split_top((area.h - notes::strip_height(sketch, area.w)).max(0.0));
+    notes::draw_strip(scene, strip, sketch, now);
     let layout = Layout::new(sketch, area);
     let visible = visibility::visible(sketch, now);
     let mut texts = Vec::new();

@@ -31,6 +31,7 @@ pub mod metric;
 mod milestone;
 pub mod names;
 pub mod narration;
+pub mod notes;
 mod offer;
 mod outcome_kind;
 pub mod performer;

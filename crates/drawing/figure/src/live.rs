@@ -16,6 +16,7 @@ mod experiment;
 mod fault_test;
 mod harmless_faults;
 mod instance;
+mod notes;
 mod pair;
 mod pending_seek;
 mod picture;
@@ -36,6 +37,7 @@ pub use self::reaction::{Change, PlaybackCommand, PlaybackState, Reaction};
 use self::any_params::{Params, TypedParams};
 use self::comparison::Comparison;
 use self::instance::Instance;
+use self::notes::NotedRun;
 use self::script::Plan;
 use self::sliders::Sliders;
 use self::timing::Timing;
@@ -106,12 +108,16 @@ pub struct Figure {
     link_fingerprint: Option<ShortHash>,
     /// The author's names, which replace the ids in every text for the reader.
     names: Names,
+    /// The author's notes, if the link has any.
+    noted_run: Option<NotedRun>,
     /// The id of the metric that the link has chosen as the title of the result.
     chosen_metric: Option<String>,
     /// The link's level of detail for the sketch and the sequence.
     detail: Option<Detail>,
     /// True if the sketch leaves out the clients without a request.
     hides_idle_clients: bool,
+    /// True if the figure has a latency slider, so that the sketch states durations.
+    shows_durations: bool,
     /// The time at which the link starts the sketch and the sequence.
     since: Option<Time>,
     /// The effect of a change of settings on the times of the interventions.
@@ -153,6 +159,7 @@ impl Figure {
         warnings.extend(entry.view_index(link.view.as_deref()).err());
         let instance = params.start(&link.ev, events, &mut warnings);
         let names = Names::parse(&link.names, &mut warnings).with_aliases(entry.process);
+        let notes = crate::notes::parse(&link.notes, &mut warnings);
         let is_late = link.moment.is_some_and(|moment| link.since > Some(moment));
         if is_late {
             let message = tr!("since is later than t, so it was ignored.").to_owned();
@@ -179,6 +186,7 @@ impl Figure {
             is_checked: false,
             link_fingerprint: link.fingerprint,
             names,
+            noted_run: None,
             chosen_metric: link.metric.clone(),
             detail: link.detail,
             hides_idle_clients: link.scenario.is_some()
@@ -194,10 +202,12 @@ impl Figure {
             is_adjusted: false,
             shows_curve: false,
             shows_sketch: false,
+            shows_durations: false,
             sheet: OnceCell::new(),
             beats: OnceCell::new(),
             earlier_outcomes: None,
         };
+        live.set_notes(notes);
         live.sliders.enlarged.clone_from(&link.curve);
         live.instance.sync_to_playhead();
         live.request_seek(live.link_time.or(since).unwrap_or(Time::ZERO));
@@ -333,6 +343,7 @@ impl Figure {
             pairs: self.params.to_pairs(),
             ev: self.instance.ev(),
             names: self.names.to_link_value(),
+            notes: crate::notes::to_link_value(self.notes()),
             metric: self.chosen_metric.clone(),
             detail: self.detail,
             since: self.since.map(Time::as_us),
@@ -383,6 +394,7 @@ impl Figure {
         if !running && !self.is_complete {
             self.is_complete = true;
             self.warnings.extend(self.instance.warnings().into_iter().map(unmarked));
+            self.warnings.extend(self.note_warnings());
             let compare = |link_fingerprint| self.instance.fingerprint().compare(link_fingerprint);
             self.warnings.extend(self.link_fingerprint.and_then(compare));
         }

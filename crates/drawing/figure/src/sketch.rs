@@ -2,10 +2,15 @@
 //! diagrams share. It contains no protocol types, so one piece of code can draw it at any time.
 
 mod description;
+mod durations;
+mod log;
 mod pace;
 mod start;
 mod titles;
+mod violations;
 
+pub use durations::{LATENCY_KEYS, duration_text};
+pub use log::{Log, LogEntry};
 pub use params::Detail;
 pub use titles::split_titles;
 
@@ -115,6 +120,8 @@ pub struct Look {
     pub state: String,
     /// A number that changes when the node stores the same value again, such as a ballot.
     pub version: u32,
+    /// The end of a node's log, if the picture shows logs.
+    pub log: Log,
 }
 
 impl Look {
@@ -249,6 +256,17 @@ pub struct RequestResult {
     pub token: Token,
 }
 
+/// An author's note on an actor.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Note {
+    /// The time at which the note appears.
+    pub at: Time,
+    /// The actor's index.
+    pub actor: usize,
+    /// The author's words.
+    pub text: String,
+}
+
 /// The links that are cut at one time, each as its sender and its receiver. A client's link is
 /// listed only if the same link of the client's own node works.
 pub type Cuts = Vec<(usize, usize)>;
@@ -262,11 +280,17 @@ pub struct Sketch {
     pub messages: Vec<Message>,
     /// The clients' requests, in the order of invocation.
     pub requests: Vec<Request>,
+    /// The author's notes, in order.
+    pub notes: Vec<Note>,
     /// Each set of cut links with the time at which it begins, in order.
     pub cuts: Vec<(Time, Cuts)>,
     /// Each change of a node's state that the messages imply, with the node's index, in order. A
     /// picture shows such a state only if it [starts](Self::start_at) after those messages.
     pub implied_states: Vec<(Time, usize, String)>,
+    /// The node and the time of each event that violates a guarantee.
+    pub violations: Vec<(usize, Time)>,
+    /// The target of each client that is drawn as a part of a node, with that node's index.
+    pub merged_clients: Vec<(Target, usize)>,
     /// The time at which a repeating figure starts.
     pub start: Time,
     /// The time at which a repeating figure rests. The default is the time of the last new remark.

@@ -21,7 +21,7 @@ pub fn render(site: &Site<'_>) -> Result<String> {
     let examples: Vec<_> = content::scenarios::all()
         .map(|it| json!({ "id": it.id, "title": translate_content(it.title), "script": it.text }))
         .collect();
-    let keywords = scenario::FORMS.map(|form| form.keyword);
+    let keywords = scenario::FORMS.map(|form| form.keyword).to_vec();
     let diagrams = scenario::DIAGRAMS;
     let content =
         json!({ "examples": examples, "keywords": keywords, "diagrams": diagrams }).to_string();

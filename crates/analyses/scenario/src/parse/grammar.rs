@@ -10,12 +10,18 @@ use machine::Time;
 
 /// Parses a whole line. The rule with a subject comes first, so a client may be called "Show".
 pub fn statement(tokens: &[Token<'_>]) -> Option<Statement> {
-    [Words::with_subject, Words::expected_read, Words::expected_decision, Words::imperative]
+    [Words::with_subject, Words::expected_read, Words::expected_state, Words::imperative]
         .into_iter()
         .find_map(|rule| {
             let mut words = Words(tokens);
             rule(&mut words).filter(|_| words.0.is_empty())
         })
+}
+
+/// Parses words that are exactly one role, or one name of a server or a client.
+pub fn process(tokens: &[Token<'_>]) -> Option<String> {
+    let mut words = Words(tokens);
+    words.process().filter(|_| words.0.is_empty())
 }
 
 /// The words that remain to be read.
@@ -59,13 +65,24 @@ impl Words<'_> {
         Some(Statement::ExpectRead { client, value })
     }
 
-    fn expected_decision(&mut self) -> Option<Statement> {
+    fn expected_state(&mut self) -> Option<Statement> {
         if self.after("expect")?.skip_phrase("no decision") {
             return Some(Statement::ExpectNoDecision);
         }
         let server = self.process()?;
-        let value = if self.after("decides")?.skip("nothing") { None } else { Some(self.name()?) };
-        Some(Statement::ExpectDecision { server, value })
+        if self.skip_phrase("is waiting") {
+            return Some(Statement::ExpectWaiting(server));
+        }
+        let verb = self.keyword()?;
+        let value = if self.skip("nothing") { None } else { Some(self.name()?) };
+        match verb.as_str() {
+            "decides" => Some(Statement::ExpectDecision { server, value }),
+            "stores" => {
+                let key = if self.skip("in") { Some(self.name()?) } else { None };
+                Some(Statement::ExpectStored { server, value, key })
+            }
+            _ => None,
+        }
     }
 
     fn imperative(&mut self) -> Option<Statement> {

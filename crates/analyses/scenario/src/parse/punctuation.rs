@@ -4,7 +4,7 @@
 //! would be invalid otherwise.
 
 use super::lookalikes::{Kind, appearance, is_server_id, names_in};
-use super::{content, line};
+use super::{content, line, note};
 use crate::characters::narrow;
 use crate::roles::Role;
 use crate::statement::{Line, NameUse};
@@ -65,6 +65,9 @@ pub fn read(
     (number, text): (usize, &str),
     processes: &Processes,
 ) -> Option<(Line, Vec<Quotation>)> {
+    if let Some(note) = note::line(number, text) {
+        return Some((note, Vec::new()));
+    }
     let is_allowed = |(line, _): &(Line, _)| processes.allow(line);
     let readings = |text: &str| {
         let texts = [(text.to_owned(), Vec::new()), plain(text, false), plain(text, true)];

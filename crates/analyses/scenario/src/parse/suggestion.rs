@@ -5,8 +5,8 @@
 
 use super::grammar::statement;
 use super::lookalikes::is_server_id;
-use super::punctuation;
 use super::tokens::{self, Token};
+use super::{note, punctuation};
 use crate::characters::excerpt;
 use crate::error::{ScenarioError, distance, is_misspelling};
 use crate::forms::{self, CLASSES, FORMS, Form};
@@ -60,11 +60,11 @@ const SYNONYMS: [(&str, &str); 35] = [
 /// The verbs with which authors try to send a message of their own.
 const SENDING: [&str; 5] = ["sends", "send", "broadcasts", "forwards", "replies"];
 
-/// The words with which authors try to add a note to the picture.
-const NOTING: [&str; 3] = ["note", "note:", "annotate"];
-
 /// Returns the error for a line that is not a statement.
 pub fn error((number, typed): (usize, &str), protocol: Protocol) -> ScenarioError {
+    if let Some(repaired) = note::repaired(typed).filter(|it| !it.contains(char::is_control)) {
+        return ScenarioError::new(number, note_advice(&excerpt(typed))).suggesting(repaired);
+    }
     let (text, comment) = punctuation::normalized(typed);
     let Some(mut words) = tokens::split(&text) else {
         return ScenarioError::new(number, tr!("A quotation mark in this line is not closed."));
@@ -121,12 +121,9 @@ fn advice(words: &[Token<'_>], text: &str, protocol: Protocol) -> Option<String>
     let has = |tried: &[&str]| words.iter().any(|word| tried.iter().any(|it| word.is(it)));
     let is_about_leader = has(&["leads", "elected"])
         || (has(&["is", "becomes"]) && words.last().is_some_and(|it| it.is("leader")));
-    let is_note = words.first().is_some_and(|it| NOTING.iter().any(|verb| it.is(verb)));
+    let is_note = note::is_attempt(text) && !has(&["reads", "writes"]);
     Some(match protocol {
-        _ if is_note => tr!(
-            "\"{text}\" is not a statement, because a picture has no notes of your own. Put the \
-             note in the caption."
-        ),
+        _ if is_note => note_advice(text),
         Protocol::Store if is_about_leader => tr!(
             "\"{text}\" is not a statement. \"A times out\" starts an election, \"until A leads\" \
              waits for its result, and \"expect event: leader node=A\" checks that result."
@@ -143,6 +140,13 @@ fn advice(words: &[Token<'_>], text: &str, protocol: Protocol) -> Option<String>
         ),
         _ => return None,
     })
+}
+
+fn note_advice(text: &str) -> String {
+    tr!(
+        "\"{text}\" is not a statement. A note has one server or client, a colon and a text, as in \
+         \"note at B: not replicated yet\"."
+    )
 }
 
 /// Returns true if the line's first verb is one of [`SENDING`].
@@ -210,6 +214,7 @@ fn replacements(words: &[Token<'_>], at: usize) -> Vec<(usize, usize, &'static s
         () if word.is("done") => Some((at, 1, "is done")),
         () => None,
     });
+    found.extend(expected_state(words, at).map(|(removed, phrase)| (at, removed, phrase)));
     // A connective in place of a word would split a name, as in `writes big top hat`.
     let fixed = [forms::keywords(), forms::words()].concat();
     if let Some(text) = word.keyword().filter(|_| !is_any(&fixed)) {
@@ -217,6 +222,30 @@ fn replacements(words: &[Token<'_>], at: usize) -> Vec<(usize, usize, &'static s
         found.extend(near.map(|it| (at, 1, it)));
     }
     found
+}
+
+/// Returns the edit that gives `expect Alice is waiting` or `expect A stores 2 in y`: the number of
+/// words to remove at a position, and their replacement.
+fn expected_state(words: &[Token<'_>], at: usize) -> Option<(usize, &'static str)> {
+    let is = |at: usize, tried: &[&str]| {
+        words.get(at).is_some_and(|word| tried.iter().any(|it| word.is(it)))
+    };
+    // In `expect A has crashed`, the last word is not a value.
+    let precedes_value = is(at + 1, &["nothing"])
+        || words.get(at + 1).is_some_and(|it| it.to_string().parse::<u64>().is_ok());
+    // In `expect available waiting`, the subject is a verdict.
+    let follows_name = at == 2 && !words[1].to_string().starts_with(char::is_lowercase);
+    match () {
+        () if !is(0, &["expect"]) || at < 2 => None,
+        () if is(at, &["waits"]) || (follows_name && is(at, &["waiting"])) => {
+            Some((1, "is waiting"))
+        }
+        () if is(at, &["still"]) && is(at + 1, &["waiting"]) => Some((2, "waiting")),
+        () if is(at, &["pending"]) => Some((1, "waiting")),
+        () if is(at, &["has", "holds", "contains"]) && precedes_value => Some((1, "stores")),
+        () if is(at - 2, &["stores"]) && is(at, &["to", "for", "under"]) => Some((1, "in")),
+        () => None,
+    }
 }
 
 /// Returns the line with a percent sign, without a possessive, with a claim's colon or its verb
@@ -252,11 +281,12 @@ fn nearest_form(words: &[Token<'_>], protocol: Option<Protocol>) -> Form {
         let relative = distances.map(|mistakes| 100 * mistakes / form.keyword.len());
         let shared = form.syntax.split(' ').filter(|it| words.iter().any(|word| word.is(it)));
         // Of the forms of `until`, the general one wins unless another shares two more words, or
-        // a word for a decision.
-        let is_specific =
-            shared.clone().count() > 2 || shared.into_iter().any(|it| it.starts_with("deci"));
+        // the word for a decision, a stored value or a wait.
+        let is_telling = |it: &str| it.starts_with("deci") || ["stores", "waiting"].contains(&it);
+        let is_specific = shared.clone().count() > 2 || shared.into_iter().any(is_telling);
         (relative.zip(0..).min(), form.example.contains(':') != has_colon, !is_specific)
     };
     let forms = FORMS.into_iter().filter(|form| protocol.is_none_or(|it| form.scope.contains(&it)));
-    forms.min_by_key(rank).unwrap_or(FORMS[0])
+    // A note has its own advice, and its keyword is close to common words such as "node".
+    forms.filter(|form| form.keyword != "note").min_by_key(rank).unwrap_or(FORMS[0])
 }

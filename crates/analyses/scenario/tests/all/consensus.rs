@@ -114,7 +114,7 @@ fn an_impossible_last_line_names_the_alternative() {
         (PAXOS, &format!("{values}; A proposes 1; A proposes 6"), "at most 5 different values"),
         (PAXOS, "expect X is chosen", "expect B decides X"),
         (PAXOS, "expect X is chosen", "expect event: accepted node=B ballot=1 value=X"),
-        (COMMIT, "note B holds locks", "no notes"),
+        (COMMIT, "note B holds locks", "Try: note at B: holds locks"),
         ("cap?mode=cp", "until A steps down", "B leads, another node leads"),
         ("cap?n=3", "lose the next read from B to A", "\"message\" matches every message"),
         (PAXOS, "expect B wins", "expect SERVER decides VALUE"),
@@ -229,7 +229,10 @@ fn the_vocabulary_is_that_of_the_protocol() {
             let result =
                 scenario::compile(&format!("{start}\n{}", form.example), catalogue::ENTRIES);
             let is_refused = result.is_err_and(|it| it.message.contains("has no statement"));
-            let is_offered = vocabulary.forms.iter().any(|it| it.syntax == form.syntax);
+            // Two protocols may have forms of their own for the same words.
+            let shape = |syntax: &str| syntax.replace("CLIENT", "SERVER").replace(" [in KEY]", "");
+            let is_offered =
+                vocabulary.forms.iter().any(|it| shape(it.syntax) == shape(form.syntax));
             assert_ne!(is_offered, is_refused, "{start}: {}", form.syntax);
         }
     }

@@ -1,10 +1,18 @@
 //! Scenarios from their text to the run of their link.
 
+mod all_messages;
+mod broken_stories;
 mod characters;
+mod colours;
 mod consensus;
+mod durations;
 mod errors;
 mod examples;
+mod exercises;
 mod explanations;
+mod labels;
+mod log_boxes;
+mod notes;
 mod performance;
 mod pictures;
 mod properties;
@@ -13,7 +21,9 @@ mod reading;
 mod roles;
 mod sliders;
 mod statements;
+mod states;
 mod stored;
+mod violations;
 
 use figure::Figure;
 use params::Link;

@@ -51,7 +51,7 @@ fn steps(figure: &Figure) -> [Vec<String>; 2] {
 }
 
 /// Returns the scenarios of the editor, of the manual and of the folder `texts`.
-fn all_texts() -> Vec<String> {
+pub fn all_texts() -> Vec<String> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let files = |folder| {
         let mut paths: Vec<_> =
@@ -144,7 +144,7 @@ fn a_false_expectation_about_a_decision_gives_the_actual_decision() {
         (
             format!("{paxos}; partition A B; A proposes X; until B decides"),
             ("n", "5"),
-            "The scenario stops early. B does not decide.",
+            "B does not decide.",
         ),
     ] {
         let deviation = moved(&mut opened(&text), id, value).unwrap_or_default();
@@ -188,16 +188,13 @@ fn a_text_without_expectations_expects_its_original_outcomes() {
 fn an_impossible_statement_ends_the_run() {
     let mut figure = opened(&ELECTION.replace("A times out", "B crashes; A times out"));
     let deviation = moved(&mut figure, "loss", "100%");
-    assert_eq!(
-        deviation.as_deref(),
-        Some("The scenario stops early. A does not become the leader.")
-    );
+    assert_eq!(deviation.as_deref(), Some("A does not become the leader. The story stops there."));
     assert_eq!(figure.interventions().len(), 2);
     assert_eq!(moved(&mut figure, "loss", "0%"), None);
 
     let mut figure = opened("cap?n=5&mode=cp; A times out; Alice writes 1 at A; Bob reads at E");
     let deviation = moved(&mut figure, "n", "3").expect("a sentence");
-    assert!(deviation.ends_with("\"Bob reads at E\" is not possible with these settings."));
+    assert_eq!(deviation, "The next step needs more servers. The story stops there.");
     assert_eq!(steps(&figure)[0].len(), 1);
 }
 
@@ -206,7 +203,7 @@ fn paxos_is_shown_up_to_the_statement_that_exceeds_its_time_limit() {
     let mut figure =
         opened("flp-triangle?protocol=paxos&n=3; A proposes X; wait 59s; B proposes Y");
     let deviation = moved(&mut figure, "lat", "200ms");
-    let expected = "The scenario stops early. Its next step would take too long.";
+    let expected = "The next step would take too long. The story stops there.";
     assert_eq!(deviation.as_deref(), Some(expected));
     assert_eq!(figure.interventions().len(), 1);
     assert_eq!(figure.conclusion(figure.end()), "Every running process has decided X.");

@@ -87,8 +87,9 @@ fn removed(text: &str) -> String {
         &pair[..tracking_start.unwrap_or(pair.len())]
     });
     let mut pairs: Vec<&str> = pairs.collect();
-    // A name may end in any character, and compressed data in an underscore.
-    let keeps_ending = |pair: &str| ["names=", "z="].iter().any(|key| pair.starts_with(key));
+    // A name or a note may end in any character, and compressed data in an underscore.
+    let keeps_ending =
+        |pair: &str| ["names=", "notes=", "z="].iter().any(|key| pair.starts_with(key));
     if let Some(last) = pairs.last_mut().filter(|last| !keeps_ending(super::strip_ampersands(last)))
     {
         *last = without_punctuation(last);

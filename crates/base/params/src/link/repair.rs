@@ -46,7 +46,8 @@ impl Link {
 
     /// Returns the values that only a diagram can check.
     fn values_mut(&mut self) -> impl Iterator<Item = &mut String> {
-        self.pairs.iter_mut().map(|(_, value)| value).chain([&mut self.ev, &mut self.names])
+        let own = [&mut self.ev, &mut self.names, &mut self.notes];
+        self.pairs.iter_mut().map(|(_, value)| value).chain(own)
     }
 }
 

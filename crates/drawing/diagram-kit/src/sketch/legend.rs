@@ -4,6 +4,7 @@
 
 use super::actors::draw_disc;
 use super::links::draw_barrier;
+use super::notes::draw_box;
 use super::sequence::styles;
 use crate::cast;
 use crate::lanes::{HAIRLINE, draw_arrow_end};
@@ -23,12 +24,14 @@ const LOST: &str = tr!(const "Lost message");
 const CRASH: &str = tr!(const "Crash");
 
 /// The symbols. Of two with the same name, a legend has the first that its picture shows.
-pub const SYMBOLS: [LegendSymbol; 21] = [
+pub const SYMBOLS: [LegendSymbol; 24] = [
     symbol(tr!(const "New or decided value"), |it| disc(it, Fill::Solid)),
     symbol(tr!(const "Value that is not yet known to be confirmed or decided"), |it| {
         disc(it, Fill::Pale);
     }),
     symbol(tr!(const "Older or undecided value, or none"), |it| disc(it, Fill::Hollow)),
+    symbol(tr!(const "Committed log entry, with its value and its term"), |it| entry(it, true)),
+    symbol(tr!(const "Log entry that is not known to be committed"), |it| entry(it, false)),
     symbol(tr!(const "Client"), |it| cast::person(it, CENTER, 7.0, Status::Running)),
     symbol(tr!(const "Message"), |it| arrow(it, styles::arrow(Token::Muted))),
     symbol(tr!(const "Message with a new value"), |it| arrow(it, styles::arrow(Token::Blue))),
@@ -51,6 +54,7 @@ pub const SYMBOLS: [LegendSymbol; 21] = [
     symbol(PARTITION, |it| styles::draw_cut(it, Rect::around(CENTER, 12.0, 4.0))),
     symbol(PARTITION, |it| draw_barrier(it, (LEFT, RIGHT), &[])),
     symbol(tr!(const "Observer"), |it| it.line(LEFT, RIGHT, styles::OBSERVER)),
+    symbol(tr!(const "Author's note"), |it| draw_box(it, Rect::around(CENTER, 12.0, 6.0))),
 ];
 
 const fn symbol(name: &'static str, draw: fn(&mut Scene)) -> LegendSymbol {
@@ -59,6 +63,10 @@ const fn symbol(name: &'static str, draw: fn(&mut Scene)) -> LegendSymbol {
 
 fn disc(scene: &mut Scene, fill: Fill) {
     draw_disc(scene, Rect::around(CENTER, 7.0, 7.0), &Value::new("", fill));
+}
+
+fn entry(scene: &mut Scene, is_committed: bool) {
+    cast::entry_box(scene, Rect::around(CENTER, 9.0, 7.0), Token::Blue, is_committed);
 }
 
 fn arrow(scene: &mut Scene, style: Style) {

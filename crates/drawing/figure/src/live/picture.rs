@@ -4,7 +4,7 @@ use super::Figure;
 use crate::curves::draw_chart;
 use crate::highlight::highlight;
 use crate::knowledge::Incomparable;
-use crate::sketch::{CLIENTS_MAX, Drawing, Medium, NODES_MAX, Sheet, Sketch};
+use crate::sketch::{CLIENTS_MAX, Drawing, LATENCY_KEYS, Medium, NODES_MAX, Sheet, Sketch};
 use crate::target::FocusTarget;
 use crate::{Frame, Narration, RunTarget};
 use i18n::tr;
@@ -87,6 +87,16 @@ impl Figure {
     pub fn has_short_sequence(&self) -> bool {
         let fits = |names: sim::NodeNames| usize::from(names.servers) <= NODES_MAX;
         self.params.is_scripted() && self.params.node_names().is_some_and(fits)
+    }
+
+    /// Names the parameters that have a control. With a latency slider, the sketch and the sequence
+    /// state durations.
+    pub fn set_controls(&mut self, ids: &[&str]) {
+        let is_shown = |key: &&str| ids.contains(key) && self.params.text(key).is_some();
+        let shows_durations = LATENCY_KEYS.iter().any(is_shown);
+        if std::mem::replace(&mut self.shows_durations, shows_durations) != shows_durations {
+            self.sheet.take();
+        }
     }
 
     /// Returns the code that draws a view, if that is the sketch or the sequence.
@@ -173,8 +183,13 @@ impl Figure {
         let detail = run.detail.or(self.detail).unwrap_or_default();
         let sketch = run.instance.account(run.recorded_until()).sketch(detail);
         let mut sketch = sketch.ok_or(tr!("A sketch needs a run of a protocol."))?;
-        if let Some(since) = run.since.or(self.since).filter(|since| *since < sketch.end) {
+        let since = run.since.or(self.since).filter(|since| *since < sketch.end);
+        if let Some(since) = since {
             sketch.start_at(since);
+        }
+        run.add_notes(&mut sketch, since);
+        if self.shows_durations {
+            sketch.show_durations();
         }
         // The runs of a pair keep the same actors.
         if self.timing.pair().is_none() && self.hides_idle_clients {
@@ -196,6 +211,7 @@ impl Figure {
             for (_, look) in &mut actor.looks {
                 self.names.apply(&mut look.value.text);
                 look.other_values.iter_mut().for_each(|it| self.names.apply(&mut it.text));
+                look.log.entries.iter_mut().for_each(|it| self.names.apply(&mut it.value.text));
                 self.names.apply(&mut look.state);
                 look.remark.iter_mut().for_each(|(text, _)| self.names.apply(text));
                 // An author may have named a node after its role, such as "Coordinator".

@@ -182,7 +182,7 @@ impl Figure {
     pub fn text_alternative(&self) -> TextAlternative {
         match self.sliders.enlarged_curve().filter(|_| self.shows_curve) {
             Some((curves, curve)) => curves.table(curve, &curves.enlarged_series(curve)),
-            None => self.names.in_table(self.account().text_alternative()),
+            None => self.with_notes(self.names.in_table(self.account().text_alternative())),
         }
     }
 

@@ -7,11 +7,13 @@ use super::any_params::Params;
 use super::experiment::resting_time;
 use super::pending_seek::EAGER_SLICES;
 use super::{Figure, SLICE};
+use crate::names::node;
 use crate::performer::{Compiler, Performed, Performer};
-use crate::{ScenarioStatus, sentences};
+use crate::{RunTarget, ScenarioStatus, sentences};
 use i18n::tr;
 use machine::Time;
 use params::{Link, ScenarioText, Warning};
+use scene::Target;
 
 /// The scenario of a figure, until the reader intervenes in its run.
 pub struct Scenario {
@@ -90,6 +92,8 @@ impl Figure {
         // The opened run returns exactly, even if another release or an attribute has timed it.
         let is_as_opened = *scenario.wanted == *scenario.opened.0;
         let shown = if is_as_opened { &scenario.opened.1 } else { &link };
+        // A note is withdrawn together with the caption, because it may no longer be true.
+        let notes = if is_as_opened || deviation.is_none() { &*shown.notes } else { "" };
         scenario.status = (shown.ev == link.ev).then(|| scenario.status_with(deviation));
         let (mut params, _) = self.params.read_pairs(&shown.pairs);
         params.normalize();
@@ -97,6 +101,7 @@ impl Figure {
         let warning = warning.filter(|it| params.text(&it.key) == scenario.wanted.text(&it.key));
         self.rerun(params, Some(shown.ev.clone()));
         self.since = shown.since.or(scenario.opened.1.since).map(Time::us);
+        self.set_notes(crate::notes::parse(notes, &mut Vec::new()));
         self.link_time = shown.moment.map(Time::us);
         self.timing.set_scenario(scenario);
         let is_computed = (0..EAGER_SLICES).any(|_| !self.work(SLICE));
@@ -121,9 +126,13 @@ impl Figure {
 
     /// Returns the status of the figure's scenario, or of both scenarios of a pair.
     pub(super) fn scenario_status(&self) -> Option<ScenarioStatus> {
-        let of = |run: &Self| run.timing.scenario()?.status.clone();
-        let Some(pair) = self.timing.pair() else { return of(self) };
-        let statuses = [of(self), of(&pair.figure)];
+        let of = |run: &Self, index| {
+            let status = run.timing.scenario()?.status.clone()?;
+            let deviation = status.deviation.map(|it| self.with_actors(it, index));
+            Some(ScenarioStatus { deviation, ..status })
+        };
+        let Some(pair) = self.timing.pair() else { return of(self, 0) };
+        let statuses = [of(self, 0), of(&pair.figure, 1)];
         let titled = statuses.iter().zip(pair.shown_titles()).filter_map(|(status, name)| {
             let meaning = status.as_ref()?.deviation.as_ref()?;
             Some(tr!("{name}: {meaning}"))
@@ -132,5 +141,22 @@ impl Figure {
         let fails_as_written = statuses.iter().flatten().any(|it| it.fails_as_written);
         (deviation.is_some() || statuses.iter().all(Option::is_some))
             .then_some(ScenarioStatus { deviation, fails_as_written })
+    }
+
+    /// Returns a text in which the marked ids are those of the shown sketch of a run. A sketch may
+    /// draw a client as a part of its node, and gives a service a name such as "Storage".
+    fn with_actors(&self, text: String, run: usize) -> String {
+        let sheet = self.shows_sketch.then(|| self.sheet().ok()).flatten();
+        let Some((_, sketch)) = sheet.and_then(|it| it.runs.get(run)) else { return text };
+        node::replaced(&text, |id| {
+            let target = Target::from(RunTarget::Process(id));
+            let host = sketch.merged_clients.iter().find(|(client, _)| *client == target);
+            let own = || sketch.actors.iter().find(|it| it.target == target);
+            let actor = host.map(|(_, node)| &sketch.actors[*node]).or_else(own)?;
+            let Some(RunTarget::Process(id)) = actor.target.decode() else { return None };
+            // The report applies the author's names, and would replace any id within such a name.
+            let is_id = actor.name == id || self.names.name_of(id).is_some();
+            Some(if is_id { node::marked(id) } else { actor.name.clone() })
+        })
     }
 }

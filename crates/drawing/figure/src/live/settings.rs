@@ -21,6 +21,7 @@ pub fn repaired(link: &Link, params: &Params, events: u64) -> Link {
         warnings.extend(params.normalize());
         params.start(&link.ev, events, &mut warnings);
         Names::parse(&link.names, &mut warnings);
+        crate::notes::parse(&link.notes, &mut warnings);
         warnings.len()
     })
 }

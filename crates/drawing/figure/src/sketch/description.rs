@@ -21,10 +21,9 @@ impl Actor {
             Status::Running if value.is_empty() => name.clone(),
             Status::Running => tr!("{name}: {value}"),
         };
-        let state = match look.details() {
-            details if details.is_empty() => state,
-            details => tr!("{node}, {details}", node = state),
-        };
+        let parts = [look.details(), look.log.description()];
+        let parts = parts.iter().filter(|part| !part.is_empty());
+        let state = parts.fold(state, |node, details| tr!("{node}, {details}"));
         match &look.remark {
             Some((remark, _)) => tr!("{state} ({remark})"),
             None => state,
@@ -104,6 +103,10 @@ impl Sheet {
         for (title, sketch) in &self.runs {
             parts.extend((!title.is_empty()).then(|| sentence(title)));
             parts.extend(describe_run(sketch, now));
+            for note in sketch.notes.iter().filter(|it| it.at <= now) {
+                let (name, text) = (&sketch.actors[note.actor].name, &note.text);
+                parts.push(tr!("Note at {name}: \"{text}\"."));
+            }
             if !sketch.cuts_at(now).is_empty() {
                 parts.push(tr!("At least one link is cut.").to_owned());
             }

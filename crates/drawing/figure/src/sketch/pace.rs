@@ -32,7 +32,8 @@ impl Sketch {
             .requests
             .iter()
             .flat_map(|it| [it.begun, it.result.as_ref().map_or(it.begun, |result| result.at)]);
-        looks.chain(motions).chain(requests).chain(self.cuts.iter().map(|(at, _)| *at))
+        let others = self.cuts.iter().map(|(at, _)| *at).chain(self.notes.iter().map(|it| it.at));
+        looks.chain(motions).chain(requests).chain(others)
     }
 
     fn has_clients(&self) -> bool {
@@ -87,7 +88,7 @@ impl Sheet {
         self.sketches().map(|sketch| sketch.end).min().unwrap_or(Time::ZERO)
     }
 
-    /// Returns the time at which all runs show their outcomes, and any first difference.
+    /// Returns the time at which all runs show their outcomes, their notes and any first difference.
     #[must_use]
     pub fn outcome_time(&self) -> Time {
         let outcomes = self.sketches().map(|it| it.outcome.unwrap_or_else(|| it.outcome_time()));
@@ -95,7 +96,8 @@ impl Sheet {
             self.observations.iter().filter_map(|it| Some(it.difference.as_ref()?.at));
         let differences =
             differences.filter(|_| !self.sketches().all(|it| it.ignores_later_difference));
-        outcomes.chain(differences).max().unwrap_or(Time::ZERO).min(self.end())
+        let notes = self.sketches().flat_map(|it| &it.notes).map(|note| note.at);
+        outcomes.chain(differences).chain(notes).max().unwrap_or(Time::ZERO).min(self.end())
     }
 
     /// Returns the time at which the sequence is complete, which is its last visible event. Nodes

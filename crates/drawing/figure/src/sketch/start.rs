@@ -31,7 +31,7 @@ impl Sketch {
         }
     }
 
-    /// Removes the clients that have no request and no message from the start on.
+    /// Removes the clients that have no request, no message and no note from the start on.
     pub fn remove_idle_clients(&mut self) {
         let start = self.start;
         for index in (self.node_count()..self.actors.len()).rev() {
@@ -39,10 +39,12 @@ impl Sketch {
             let mut messages = self.messages.iter().filter(|it| [it.from, it.to].contains(&index));
             if requests.any(|it| it.result.as_ref().is_none_or(|result| result.at > start))
                 || messages.any(|it| it.ended > start)
+                || self.notes.iter().any(|it| it.actor == index)
             {
                 continue;
             }
             self.actors.remove(index);
+            self.notes.iter_mut().for_each(|it| it.actor -= usize::from(it.actor > index));
             self.requests.retain(|it| it.client != index);
             self.messages.retain(|it| it.from != index && it.to != index);
             let ends = self.messages.iter_mut().flat_map(|it| [&mut it.from, &mut it.to]);

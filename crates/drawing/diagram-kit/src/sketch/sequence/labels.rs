@@ -3,6 +3,9 @@
 //! A label never overlaps a symbol or another label. It avoids lines as far as it can, and the
 //! painter leaves a gap in any line that still crosses it.
 
+mod callouts;
+mod ownership;
+
 use super::arrows::Arrow;
 use super::barriers::Barrier;
 use super::grid::Grid;
@@ -31,10 +34,14 @@ const INTERRUPTION: f32 = 4.0 * CROSSING;
 const SHARES: [f32; 11] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.25, 0.17, 0.8, 0.125, 0.07, 0.9];
 /// The cost of a place beside another symbol or arrow, which the label might seem to name.
 const AMBIGUITY: f32 = 3.0;
+/// The cost of a place below an arrow. Of two arrows above each other, each then has its own label.
+const BELOW: f32 = 1.5;
 /// The largest share of its arrow that a clear label covers.
 const HIDDEN_MAX: f32 = 0.25;
 /// The cost from which a place is not clear.
 const UNCLEAR: f32 = 6.0;
+/// The cost of a place at which a label is [astray](ownership).
+const STRAYING: f32 = 2.0 * CROSSING;
 
 /// A text in a panel.
 pub struct Label {
@@ -53,6 +60,10 @@ pub struct Label {
     pub rect: Option<Rect>,
     /// True if the label has a place close to its subject, which no other line crosses.
     pub is_clear: bool,
+    /// True if the label is [astray](ownership), or is a note that covers something.
+    pub is_astray: bool,
+    /// True for an author's note.
+    pub is_note: bool,
     /// The symbol or the bar that the label names.
     pub owner: Option<Rect>,
 }
@@ -69,8 +80,20 @@ impl Label {
             wrap_width: WIDTH_MAX,
             rect: None,
             is_clear: false,
+            is_astray: false,
+            is_note: false,
             owner: None,
         }
+    }
+
+    /// Returns a label whose place has room for any other duration in this label's texts.
+    fn with_widest_durations(&self) -> Self {
+        let mut label = Self::new(&self.text, self.style, self.times);
+        label.result.clone_from(&self.result);
+        for text in label.result.iter_mut().map(|it| &mut it.text).chain([&mut label.text]) {
+            *text = super::reserve::with_widest_durations(text);
+        }
+        label
     }
 
     /// Returns half the size in the scene that the label's texts need if they are wrapped.
@@ -141,24 +164,68 @@ impl<'a> Placer<'a> {
     }
 
     /// Gives a label the cheapest free place, if there is one.
-    pub fn place(&mut self, mut label: Label, subject: &Subject<'_>) {
-        let own = if let Subject::Lines(lines) = subject { *lines } else { &[] };
-        label.owner = if let Subject::Symbol(rect) = subject { Some(*rect) } else { None };
+    pub fn place(&mut self, label: Label, subject: &Subject<'_>) {
+        let mut stack = [label];
+        self.find_place(&mut stack, subject);
+        self.add(stack);
+    }
+
+    /// Places the labels of one symbol. If time runs downwards, they form one stack, in their order.
+    pub fn place_in_order(&mut self, mut labels: Vec<Label>, symbol: Rect) {
+        let subject = Subject::Symbol(symbol);
+        let needs_stack = self.grid.is_upright && labels.len() > 1;
+        if needs_stack && self.find_place(&mut labels, &subject) {
+            return self.add(labels);
+        }
+        for label in labels {
+            self.place(Label { is_astray: needs_stack, ..label }, &subject);
+        }
+    }
+
+    fn add(&mut self, labels: impl IntoIterator<Item = Label>) {
+        for mut label in labels {
+            label.is_clear &= !label.is_astray;
+            self.solids.extend(label.rect);
+            self.labels.push(label);
+        }
+    }
+
+    /// Returns the width to which a label is wrapped so that it has about this share of its full width.
+    fn wrap_width(&self, label: &Label, share: f32) -> f32 {
+        if share >= 1.0 {
+            return WIDTH_MAX;
+        }
         let words = label.text.split(' ').map(|it| text_width(it, label.style.font) + 1.0);
         let least = if self.grid.is_upright && label.result.is_none() { 44.0 } else { 62.0 };
-        let mut narrow = words.fold(1.3 * label.half_size(WIDTH_MAX).x, f32::max).max(least);
+        let mut narrow =
+            words.fold(2.0 * share * label.half_size(WIDTH_MAX).x, f32::max).max(least);
         // A digit or a one-letter name stays on the line of the word before it.
         let is_orphan = |line: &String| {
-            line.len() < 3 || matches!(line.as_bytes(), [b'0'..=b'9', b' ' | b',', ..])
+            line.len() < 3 || matches!(line.as_bytes(), [b'0'..=b'9', b' ' | b',' | b':', ..])
         };
         while narrow < WIDTH_MAX
             && wrap(&label.text, label.style.font, narrow).iter().skip(1).any(is_orphan)
         {
             narrow += LINE_HEIGHT;
         }
-        let mut best = f32::MAX;
-        for (width, base) in [(WIDTH_MAX, 0.0), (narrow, WRAPPING)] {
-            let half = self.grid.turn(label.half_size(width));
+        narrow
+    }
+
+    /// Gives a stack of labels the cheapest free place, and returns true if there is one. Only an
+    /// upright panel has stacks of several labels.
+    fn find_place(&self, stack: &mut [Label], subject: &Subject<'_>) -> bool {
+        let own = if let Subject::Lines(lines) = subject { *lines } else { &[] };
+        let owner = if let Subject::Symbol(rect) = subject { Some(*rect) } else { None };
+        stack.iter_mut().for_each(|label| label.owner = owner);
+        let (mut best, was_astray) = (f32::MAX, stack[0].is_astray);
+        let widest = Vec::from_iter(stack.iter().map(Label::with_widest_durations));
+        let wrappings = [(1.0, 0.0), (0.65, WRAPPING), (0.4, 2.0 * WRAPPING)];
+        for &(share, base) in &wrappings[..if self.grid.is_upright { 3 } else { 2 }] {
+            let widths = Vec::from_iter(widest.iter().map(|it| self.wrap_width(it, share)));
+            let halves = widest.iter().zip(&widths).map(|(it, width)| it.half_size(*width));
+            let halves = Vec::from_iter(halves.map(|it| self.grid.turn(it)));
+            let joined = |all: Point, it: &Point| Point::new(all.x + it.x, all.y.max(it.y));
+            let half = halves.iter().fold(Point::default(), joined);
             let spots = match subject {
                 Subject::Symbol(rect) => self.beside_symbol(*rect, half),
                 Subject::Lines(lines) => self.beside_lines(lines, half),
@@ -172,20 +239,27 @@ impl<'a> Placer<'a> {
                     continue;
                 }
                 let (lines, is_uncrossed) = self.crossings(rect, own);
-                let lines = lines + label.owner.map_or(0.0, |it| self.intrusion(rect, it));
-                let extra = lines + self.ambiguity(rect, subject);
-                if cost + extra < best {
-                    best = cost + extra;
-                    label.rect = Some(rect);
-                    // Upright labels always cross some lanes.
-                    let doubt = best - base - if self.grid.is_upright { lines } else { 0.0 };
+                let lines = lines + owner.map_or(0.0, |it| self.intrusion(rect, it));
+                let is_astray = self.is_astray(&stack[0], rect, subject);
+                let straying = if is_astray { STRAYING } else { 0.0 };
+                let extra = lines + self.ambiguity(rect, subject) + straying;
+                if cost + extra >= best {
+                    continue;
+                }
+                best = cost + extra;
+                // Upright labels always cross some lanes.
+                let doubt = best - base - if self.grid.is_upright { lines } else { 0.0 };
+                let mut at = center.offset(-half.x, 0.0);
+                for ((label, width), part) in stack.iter_mut().zip(&widths).zip(&halves) {
+                    label.rect = Some(Rect::new(at.x, at.y - part.y, 2.0 * part.x, 2.0 * part.y));
                     label.is_clear = is_uncrossed && doubt < UNCLEAR;
-                    (label.wrap_width, label.from_x) = (width, spot.from_x);
+                    label.is_astray = was_astray || is_astray;
+                    (label.wrap_width, label.from_x) = (*width, spot.from_x);
+                    at.x += 2.0 * part.x;
                 }
             }
         }
-        self.solids.extend(label.rect);
-        self.labels.push(label);
+        best < f32::MAX
     }
 
     /// Returns the cost of a place at which a label might seem to name something else.
@@ -334,13 +408,21 @@ impl<'a> Placer<'a> {
                             (center.y - from.y.max(to.y)).max(from.y.min(to.y) - center.y);
                         let cost =
                             4.0 * (share - best).abs() + if overhang > 0.0 { 2.0 } else { 0.0 };
-                        spots.push(Spot { center, cost: base + cost, from_x: at.x });
+                        let is_below = self.grid.is_upright && is_after((from, to), center);
+                        let cost = base + cost + if is_below { BELOW } else { 0.0 };
+                        spots.push(Spot { center, cost, from_x: at.x });
                     }
                 }
             }
         }
         spots
     }
+}
+
+/// Returns true if a point is on the later side of a line.
+fn is_after((from, to): Line, at: Point) -> bool {
+    let (dx, dy) = (to.x - from.x, to.y - from.y);
+    ((at.x - from.x) * dy - (at.y - from.y) * dx) * dy > 0.0
 }
 
 /// Returns the shares of a line between which it is inside a rectangle.

@@ -8,6 +8,7 @@ use super::story::{Change, Place, Story, Symbol};
 use super::styles;
 use crate::lanes::{HAIRLINE, draw_arrow_end};
 use crate::sketch::actors::draw_disc;
+use crate::sketch::notes;
 use crate::target::{ClusterTarget, SketchTarget};
 use figure::sketch::{Ending, Fill, Sketch, Status};
 use i18n::tr;
@@ -48,6 +49,11 @@ impl Painter<'_> {
             panel.bars.iter().for_each(|(index, bar)| self.draw_bar(scene, *index, *bar));
             for (change, rect) in panel.changes.iter().filter(|(it, _)| it.at <= self.now) {
                 self.draw_change(scene, change, self.rect(*rect));
+            }
+        }
+        for label in labels.clone().filter(|it| it.is_note) {
+            if let Some((rect, subject)) = label.rect.zip(label.owner) {
+                notes::draw_tail(scene, self.rect(rect), self.rect(subject));
             }
         }
         labels.for_each(|label| self.draw_label(scene, label));
@@ -216,6 +222,14 @@ impl Painter<'_> {
 
     fn draw_change(&self, scene: &mut Scene, change: &Change, rect: Rect) {
         let center = rect.center();
+        if change.place == Place::Column
+            && self.sketch.violations.contains(&(change.actor, change.at))
+        {
+            let ring = rect.inset(-2.0, -2.0);
+            let is_round = matches!(change.symbol, Symbol::Value(_) | Symbol::Dot);
+            let radius = if is_round { ring.w.min(ring.h) / 2.0 } else { 3.0 };
+            scene.rect(ring, radius, Style::stroke(Token::Red, 2.5));
+        }
         match &change.symbol {
             Symbol::Dot => scene.circle(center, rect.w / 2.0, Style::fill(Token::Ink)),
             Symbol::Crash => scene.mark(center, Shape::Cross, 6.0, styles::CRASH),
@@ -227,6 +241,7 @@ impl Painter<'_> {
                     rect,
                 ));
             }
+            Symbol::Log(log) => _ = self.grid.log(log).draw(scene, center),
             Symbol::Value(value) => {
                 let ink = draw_disc(scene, rect, value);
                 let lines = self.grid.disc(value).1;
@@ -245,6 +260,9 @@ impl Painter<'_> {
             None => (&label.text, label.style),
         };
         let Some(rect) = label.rect else { return scene.report_dropped(&[text]) };
+        if label.is_note {
+            return notes::draw(scene, self.rect(rect), text, label.wrap_width);
+        }
         let lines = wrap(text, style.font, label.wrap_width);
         let mut at = self.point(rect.center());
         at.y -= (lines.len() as f32 - 1.0) * LINE_HEIGHT / 2.0 + 0.5;

@@ -49,6 +49,10 @@ pub struct Builder<'a> {
 pub fn symbol_size(grid: &Grid, symbol: &Symbol) -> Point {
     match symbol {
         Symbol::Value(value) => grid.disc(value).0,
+        Symbol::Log(log) => {
+            let size = grid.log(log).size;
+            grid.turn(Point::new(size.x / 2.0, size.y / 2.0))
+        }
         Symbol::Crash => Point::new(7.0, 7.0),
         Symbol::Cut => grid.turn(Point::new(11.0, 4.0)),
         Symbol::Dot => Point::new(3.0, 3.0),
@@ -79,6 +83,9 @@ impl Builder<'_> {
         let solids = changes.iter().map(|it| it.1).chain(bars.iter().map(|it| it.1));
         let solids: Vec<Rect> = solids.collect();
         let (mut ends, mut relays) = (solids.clone(), Vec::new());
+        // Arrows stop at round outlines, so a log needs a larger one that includes its corners.
+        let logs = changes.iter().filter(|(it, _)| matches!(it.symbol, Symbol::Log(_)));
+        ends.extend(logs.map(|(_, rect)| rect.inset(-3.0, -3.0)));
         for message in &self.sketch.messages {
             if let Some(at) =
                 self.relay(message).filter(|at| !ends.iter().any(|it| it.contains(*at)))
@@ -103,13 +110,15 @@ impl Builder<'_> {
             };
             // An initial state gets more room from the first column.
             let at = self.axis.stops.first().map_or(change.at, |(first, _)| change.at.max(*first));
-            for (text, style) in overflow.iter().chain(&change.notes) {
-                let label = Label { since: change.at, ..Label::new(text, *style, [at; 2]) };
-                placer.place(label, &Subject::Symbol(*rect));
-            }
+            let labels = overflow.iter().chain(&change.notes).map(|(text, style)| Label {
+                since: change.at,
+                ..Label::new(text, *style, [at; 2])
+            });
+            placer.place_in_order(labels.collect(), *rect);
         }
         self.label_arrows(&arrows, &mut placer);
         Self::label_barriers(&barriers, &mut placer);
+        self.add_notes(&changes, &mut placer);
         let labels = placer.labels;
         // A label on a relay already separates its two arrows.
         let is_covered =

@@ -6,7 +6,7 @@
 use super::grid::Grid;
 use super::labels::{LINE_HEIGHT, Label};
 use super::panel::{Builder, CUT_LEAD, Panel, shift, symbol_size};
-use super::story::{Change, Place};
+use super::story::{Change, Place, Symbol};
 use super::{HEIGHT_MAX, Layouts};
 use figure::sketch::{Ending, Message, PRINT_HEIGHT_MAX, Sheet};
 use machine::Time;
@@ -25,6 +25,8 @@ const TOUCH: f32 = 4.0;
 const PAUSE: f32 = 12.0;
 /// The room that each attempt adds on both sides of a crowded column.
 const WIDENING: f32 = 4.5;
+/// The room that each attempt adds after the column of a note that has no clear place.
+const NOTE_WIDENING: f32 = 16.0;
 /// The largest room in a level row for a label that has a place. More would mostly add rows.
 const MARGIN_MAX: f32 = 27.0;
 /// The number of attempts for a run that is shown whole, and for a part of a longer one.
@@ -70,6 +72,7 @@ impl Plan {
             let unclear = |plan: &Self| plan.labels().filter(|it| !it.is_clear).count();
             if single.rows.len() == 1
                 && single.has_all_labels()
+                && single.labels().all(|it| !it.is_astray)
                 && unclear(&single) <= unclear(&plan) + LABELS_FOR_SINGLE_ROW
             {
                 return Self { grid, ..single };
@@ -89,37 +92,37 @@ impl Plan {
 
     fn spaced(sheet: &Sheet, layouts: &Layouts, grid: Grid, part: Range<usize>) -> Self {
         let mut spacing = Spacing::new(sheet, layouts, &grid, part.clone());
-        let mut best = ([usize::MAX; 2], Vec::new());
+        let mut best = ([usize::MAX; 3], Vec::new());
         for _ in 0..if part.start == 0 { ATTEMPTS } else { ATTEMPTS_FOR_PART } {
             let rows = spacing.rows();
-            let (mut dropped, mut crossed) = (Vec::new(), Vec::new());
+            let (mut dropped, mut crossed, mut strays) = (Vec::new(), Vec::new(), Vec::new());
+            let mut notes = Vec::new();
             for (run, panel) in rows.iter().flat_map(|row| row.panels.iter().enumerate()) {
                 for label in panel.labels.iter().filter(|label| !label.is_clear) {
                     let columns = label.times.map(|at| spacing.index(run, at));
+                    strays.extend(label.is_astray.then_some(columns));
+                    notes.extend(columns[0].filter(|_| label.is_note));
                     if label.rect.is_some() { &mut crossed } else { &mut dropped }.push(columns);
                 }
             }
-            let faults = [dropped.len(), rows.len() * LABELS_PER_ROW + crossed.len()];
+            let faults = [dropped.len(), strays.len(), rows.len() * LABELS_PER_ROW + crossed.len()];
             let height = height(&grid, &rows);
             if height > grid.height_max && !best.1.is_empty() {
                 break;
             }
-            if best.0[0] == 0 && (height > HEIGHT_MAX || rows.len() * LABELS_PER_ROW >= best.0[1]) {
+            let cannot_improve = best.0[1] == 0 && rows.len() * LABELS_PER_ROW >= best.0[2];
+            if best.0[0] == 0 && (height > HEIGHT_MAX || cannot_improve) {
                 break;
             }
             if faults < best.0 {
                 best = (faults, rows);
             }
             let limit = if dropped.is_empty() && !grid.is_upright { MARGIN_MAX } else { f32::MAX };
-            let crowded = if dropped.is_empty() { crossed } else { dropped };
-            let mut has_widened = false;
-            for (index, column) in spacing.columns.iter_mut().enumerate() {
-                if column.margin < limit && crowded.as_flattened().contains(&Some(index)) {
-                    column.margin += WIDENING;
-                    has_widened = true;
-                }
-            }
-            if !has_widened || height > PRINT_HEIGHT_MAX {
+            // A tall plan spends its remaining height on the worse faults.
+            let others =
+                if strays.is_empty() || height < HEIGHT_MAX / 2.0 { crossed } else { strays };
+            let crowded = if dropped.is_empty() { others } else { dropped };
+            if !spacing.widen(crowded.as_flattened(), limit, &notes) || height > PRINT_HEIGHT_MAX {
                 break;
             }
         }
@@ -349,7 +352,10 @@ impl<'a> Spacing<'a> {
             for (index, change) in later.take_while(|(_, it)| it.at == at) {
                 let lane = story.lane(change.actor);
                 if lanes[0].min(lanes[1]) < lane && lane < lanes[0].max(lanes[1]) {
-                    let mut room = symbol_size(self.grid, &change.symbol).x + 4.0;
+                    let half = symbol_size(self.grid, &change.symbol);
+                    // An arrow needs more room to pass the corner of a box than to pass a circle.
+                    let corner = if matches!(change.symbol, Symbol::Log(_)) { half.y } else { 0.0 };
+                    let mut room = half.x + corner / 2.0 + 4.0;
                     if end == lanes[0] && change.place != Place::Column {
                         room += shift(self.grid, &story.changes, index) + TOUCH;
                     }
@@ -360,6 +366,23 @@ impl<'a> Spacing<'a> {
             }
         }
         slant
+    }
+
+    /// Adds room around each crowded column whose margin is below `limit`, and after the column of
+    /// each of some notes. Returns false if nothing has changed.
+    fn widen(&mut self, crowded: &[Option<usize>], limit: f32, notes: &[usize]) -> bool {
+        let mut has_widened = !notes.is_empty();
+        for (index, column) in self.columns.iter_mut().enumerate() {
+            if column.margin < limit && crowded.contains(&Some(index)) {
+                column.margin += WIDENING;
+                has_widened = true;
+            }
+            for note in notes {
+                column.trail += if index == *note { NOTE_WIDENING } else { 0.0 };
+                column.step += if index == note + 1 { NOTE_WIDENING } else { 0.0 };
+            }
+        }
+        has_widened
     }
 
     fn rows(&self) -> Vec<Row> {

@@ -1,8 +1,7 @@
 //! Draws a panel to scale if its bars state durations, so that their lengths agree with the numbers.
 
 use super::panel::{Builder, Panel};
-use figure::sketch::Request;
-use scene::number;
+use figure::sketch::{Request, duration_text};
 
 impl Builder<'_> {
     /// Returns the panel to scale, if it compares durations and is about as legible as `ordered`.
@@ -23,7 +22,7 @@ impl Builder<'_> {
         }
         let panel = self.build();
         let unclear = |panel: &Panel| panel.labels.iter().filter(|it| !it.is_clear).count();
-        let has_all_labels = panel.labels.iter().all(|it| it.rect.is_some());
+        let has_all_labels = panel.labels.iter().all(|it| it.rect.is_some() && !it.is_astray);
         (has_all_labels && unclear(&panel) <= unclear(ordered) + 1 && !has_overlap(&panel))
             .then_some(panel)
     }
@@ -32,8 +31,8 @@ impl Builder<'_> {
 /// Returns the duration of a request in microseconds, if its label states it.
 fn stated_duration(request: &Request) -> Option<u64> {
     let result = request.result.as_ref()?;
-    let duration = (result.at - request.begun).as_us();
-    result.text.contains(&*number::duration(duration).replace(' ', "\u{a0}")).then_some(duration)
+    let duration = result.at - request.begun;
+    result.text.contains(&duration_text(duration)).then_some(duration.as_us())
 }
 
 /// Returns true if two symbols or bars overlap.

@@ -1,7 +1,7 @@
 //! The lanes of one run, and the changes that each lane shows.
 
 use super::cuts::{self, Order};
-use figure::sketch::{Actor, Ending, Fill, Look, Sheet, Sketch, Status, Value};
+use figure::sketch::{Actor, Ending, Fill, Log, Look, Sheet, Sketch, Status, Value};
 use i18n::tr;
 use machine::Time;
 use scene::{TEXT, TextStyle, Token};
@@ -10,6 +10,8 @@ use scene::{TEXT, TextStyle, Token};
 #[derive(Clone, PartialEq)]
 pub enum Symbol {
     Value(Value),
+    /// A log, which replaces the circle of its last value.
+    Log(Log),
     Crash,
     /// The start of a cut that has no wall.
     Cut,
@@ -94,6 +96,13 @@ impl Story {
                     change.place = Place::Later;
                 }
                 changes.push(change);
+            }
+        }
+        // An author's note points to a symbol of its time.
+        for note in &sketch.notes {
+            let dot = Change::dot(note.at, note.actor, Vec::new());
+            if !changes.iter().any(|it| dot.meets(it)) {
+                changes.push(dot);
             }
         }
         machine::sort_by_key(&mut changes, |change| change.at);
@@ -191,7 +200,13 @@ impl Change {
         notes.retain(|(text, _)| !text.is_empty());
         let is_same = old.value == new.value || is_outdated(&new.value, &old.value);
         let is_new = (!is_same || old.version != new.version) && new.value != Value::default();
-        let symbol = if is_new { Symbol::Value(new.value.clone()) } else { Symbol::Dot };
+        let symbol = if old.log != new.log && !new.log.is_empty() {
+            Symbol::Log(new.log.after(&old.log))
+        } else if is_new || (old.log != new.log && new.value != Value::default()) {
+            Symbol::Value(new.value.clone())
+        } else {
+            Symbol::Dot
+        };
         (symbol != Symbol::Dot || !notes.is_empty()).then_some(Self {
             at,
             actor,
@@ -229,13 +244,14 @@ fn align_with_fault(sketch: &Sketch, changes: &mut [Change]) {
     }
 }
 
-/// Returns true if a client has a request or a message in a sketch.
+/// Returns true if a client has a request, a message or a note in a sketch.
 fn is_active(sketch: &Sketch, client: &Actor) -> bool {
     let is_client = |index: usize| sketch.actors[index].target == client.target;
     let mut messages = sketch.messages.iter().filter(|it| it.ended > sketch.start);
     let mut requests = sketch.requests.iter().filter(|it| is_client(it.client));
     requests.any(|it| it.result.as_ref().is_none_or(|result| result.at > sketch.start))
         || messages.any(|it| is_client(it.from) || is_client(it.to))
+        || sketch.notes.iter().any(|it| is_client(it.actor))
 }
 
 /// Returns the position of a client's lane. It is outside the nodes' lanes, so that their messages
