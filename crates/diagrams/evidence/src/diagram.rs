@@ -33,7 +33,8 @@ use scene::{Scene, Target};
 use sim::{Clock, Input, Intervention};
 use store_kit::cluster::sample::add_steady_traffic;
 use store_kit::cluster::{
-    ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
+    ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, StoredValues,
+    stored_values,
 };
 
 /// The claim that no action took effect on an expired lease.
@@ -132,14 +133,17 @@ impl ClusterDiagram for Evidence {
     type Params = Params;
     type Store = Store;
     const TAKES_SCENARIOS: bool = true;
+    const STORED_VALUES: StoredValues<Self::Store> = stored_values;
     /// The main picture shows only some of the servers.
     const HAS_PARTITION_BUTTON: bool = false;
 
     fn sketch(at: ClusterAt<'_, Self>, detail: Detail) -> Option<Sketch> {
         let mut sketch = at.sketch(detail);
-        if detail.is_brief() && at.params.checks != Validator::Leader {
+        if detail.is_brief() && !detail.has_all_messages() && at.params.checks != Validator::Leader
+        {
             super::holders::merge_clients(&mut sketch, !at.params.is_raft());
         }
+        super::violations::mark(&mut sketch, at.params, &at.report);
         Some(sketch)
     }
 

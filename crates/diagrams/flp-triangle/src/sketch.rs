@@ -136,7 +136,9 @@ impl ReportInput<'_> {
         let style = SketchStyle { detail, timely, decisions_max: 1, refine: &refine };
         let mut sketch = text::narrator(params, self.run).sketch(self.now, &style);
         if self.witness().is_competition() && self.is_undisturbed() {
-            hide_slow_link(&mut sketch);
+            if !detail.has_all_messages() {
+                hide_slow_link(&mut sketch);
+            }
             hide_ballots_of_nodes(&mut sketch);
         }
         if witness.is_manual() || witness.is_competition() && detail.is_brief() {
@@ -144,6 +146,8 @@ impl ReportInput<'_> {
         } else if witness.is_paxos() && detail.is_brief() {
             hide_ballots_of_nodes(&mut sketch);
         }
+        sketch.mark_verdict(&self.agreement());
+        sketch.mark_verdict(&self.validity());
         Sketch { outcome: self.endless_recurrence().map(|it| it.at).or(sketch.outcome), ..sketch }
     }
 

@@ -22,12 +22,12 @@ pub fn duration(request: &ClientOperation, now: Time) -> Time {
     request.ended.map_or(now, |ended| ended.min(now)).saturating_sub(request.invoked)
 }
 
-/// Draws the duration of a request as a bar below its `note`.
+/// Draws the duration of a request as a bar below its `note`, in the colour of that note.
 pub fn draw_duration(took: Time, note: Rect, scene: &mut Scene) {
     let share = (took.as_s_f64() / (took + HALF_BAR).as_s_f64()) as f32;
     let track = Rect { y: note.bottom() + 2.0, h: BAR_HEIGHT, ..note };
     scene.rect(track, 1.0, Style::fill(Token::Line).alpha(110));
-    scene.rect(Rect { w: track.w * share, ..track }, 1.0, Style::fill(Token::Orange));
+    scene.rect(Rect { w: track.w * share, ..track }, 1.0, Style::fill(Token::Muted));
 }
 
 /// Draws the lane of random crashes at the bottom of `area`, if they are switched on. Returns the

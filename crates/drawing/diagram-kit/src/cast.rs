@@ -9,17 +9,20 @@
 //! | Lost message | [`Message::draw_lost`] | It stops at a red cross. |
 //! | Partition | [`zigzag`] | A red zigzag |
 //! | Timer | [`timer`] | A ring around its node, which drains |
+//! | Log entry | [`entry_box`] | A box that is dashed until the entry is committed |
 //! | Awaited replies | [`slots`] | Slots that fill as the replies arrive |
 //!
 //! The painters take their emphasis from the scene's [`Beat`](scene::Beat). They know no protocol,
 //! choose no layout, and leave the hit regions to their callers.
 
 mod client;
+mod entry;
 mod marks;
 mod message;
 mod node;
 
 pub use client::{Client, person};
+pub use entry::entry_box;
 pub use figure::sketch::{Fill, Status, Value};
 pub use marks::{Line, aside, slots, slots_width, timer, zigzag};
 pub use message::{MESSAGE_RADIUS, Message, cross, faint_dot, half_width, progress, token, trail};

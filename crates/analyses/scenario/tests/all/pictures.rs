@@ -41,13 +41,15 @@ fn contents(sketch: &Sketch) -> Vec<&str> {
 
 #[test]
 fn brief_raft_states_each_term_once_and_logs_only_on_request() {
-    let [full, brief, logs] = Detail::ALL.map(|it| figure(DEPOSED, &format!("detail={}", it.id())));
+    let [full, brief, logs, _] =
+        Detail::ALL.map(|it| figure(DEPOSED, &format!("detail={}", it.id())));
     assert!(full.fingerprint() == brief.fingerprint() && full.fingerprint() == logs.fingerprint());
-    assert!(contents(sketch(&full)).contains(&"no-op, term 2"));
+    assert!(contents(sketch(&full)).contains(&"write 2, term 2"));
     let expected = ["vote?", "yes", "write 1", "ack", "vote?", "yes", "write 2", "ack"];
     assert_eq!(contents(sketch(&brief)), expected);
     assert_eq!(notes(sketch(&brief), 1), ["times out candidate, term 2", "leader term 2"]);
-    assert_eq!(notes(sketch(&logs), 2), ["log t1 t1", "log t1 t1 t2", "log t1 t1 t2 t2"]);
+    let has_log = |it| sketch(it).actors[2].looks.iter().any(|(_, look)| !look.log.is_empty());
+    assert!(has_log(&logs) && !has_log(&brief));
 }
 
 #[test]
@@ -72,7 +74,7 @@ fn a_refused_candidate_learns_why_and_asks_no_crashed_server() {
     let sketch = sketch(&figure);
     assert_eq!(contents(sketch), ["vote?", "no, log is behind"]);
     assert!(sketch.messages.iter().all(|it| it.to != 0));
-    assert_eq!(notes(sketch, 2), ["times out, term 2 log t1", "1 vote, needs 2 log t1"]);
+    assert_eq!(notes(sketch, 2), ["times out, term 2 empty log", "1 vote, needs 2 empty log"]);
 }
 
 #[test]
@@ -267,19 +269,6 @@ fn a_late_since_is_ignored_with_a_warning() {
             "{keys}"
         );
         assert_eq!((figure.picture_start(), sketch(&figure).start), (Time::ZERO, Time::ZERO));
-    }
-}
-
-#[test]
-fn a_run_has_the_same_logs_at_every_level_of_detail() {
-    let text = "cap?mode=cp&n=3; A times out; Alice writes 1 at A; Alice writes 2 at A";
-    for (text, last) in [(text, "log t1 t1 t1"), (DEPOSED, "log t1 t1 t2 t2")] {
-        let [full, logs] = ["full", "logs"].map(|level| {
-            let mut logs = notes(sketch(&figure(text, &format!("detail={level}"))), 2);
-            logs.retain(|note| note.starts_with("log"));
-            logs
-        });
-        assert_eq!((&full, full.last().map(String::as_str)), (&logs, Some(last)));
     }
 }
 

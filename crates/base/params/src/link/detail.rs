@@ -15,11 +15,13 @@ pub enum Detail {
     Brief,
     /// The same as [`Self::Brief`], with the logs.
     Logs,
+    /// The same as [`Self::Logs`], with every message except routine heartbeats.
+    All,
 }
 
 impl Detail {
     /// All levels.
-    pub const ALL: [Self; 3] = [Self::Full, Self::Brief, Self::Logs];
+    pub const ALL: [Self; 4] = [Self::Full, Self::Brief, Self::Logs, Self::All];
 
     /// Returns the value in a link.
     #[must_use]
@@ -28,20 +30,30 @@ impl Detail {
             Self::Full => "full",
             Self::Brief => "brief",
             Self::Logs => "logs",
+            Self::All => "all",
         }
     }
 
-    /// Returns true for `brief` and for `logs`.
+    /// Returns true for the levels that have the wording of `brief`, which are all but `full`.
     #[must_use]
     pub const fn is_brief(self) -> bool {
         !matches!(self, Self::Full)
+    }
+
+    /// Returns true for `all`, at which a sketch hides only routine heartbeats.
+    #[must_use]
+    pub const fn has_all_messages(self) -> bool {
+        matches!(self, Self::All)
     }
 
     pub(super) fn parse(value: &str) -> Result<Self, Warning> {
         let id = normalize(value);
         Self::ALL.into_iter().find(|it| it.id() == id).ok_or_else(|| {
             let text = quote(value);
-            warning("detail", tr!("detail: {text} is not full, brief or logs; it was ignored."))
+            warning(
+                "detail",
+                tr!("detail: {text} is not full, brief, logs or all; it was ignored."),
+            )
         })
     }
 }

@@ -200,5 +200,5 @@ fn the_keys_of_a_picture_are_read_and_printed() {
     let (parsed, warnings) = Link::parse("cap?detail=short&since=soon");
     assert_eq!(parsed, link("cap", &[]));
     assert_eq!(Vec::from_iter(warnings.iter().map(|it| &*it.key)), ["detail", "since"]);
-    assert!(warnings[0].message.contains("full, brief or logs"), "{warnings:?}");
+    assert!(warnings[0].message.contains("full, brief, logs or all"), "{warnings:?}");
 }

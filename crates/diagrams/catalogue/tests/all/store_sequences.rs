@@ -123,7 +123,8 @@ fn fencing_shows_tokens_but_no_renewals() {
          BD write 2, token 2; DB ack; AD write 1, token 1; DA refused"
     );
     assert!(
-        has_remark(&sketch, 2, "old lease expired") && has_remark(&sketch, 3, "refuses token 1")
+        has_remark(&sketch, 2, "old lease expired")
+            && has_remark(&sketch, 3, "refuses token 1, keeps 2")
     );
     assert_eq!(requests(&sketch), ["writes 1: refused", "writes 2"]);
 }
@@ -135,7 +136,8 @@ fn figure_8_shows_the_log_of_a_crashed_server_and_the_overwritten_entry() {
          pE@0.802,xE@0.812,rA@0.812,h@1.122,pAB@1.122,rE@1.122"
     ));
     assert_eq!(sketch.actors[4].look(Time::s(1)).expect("a look").status, Status::Crashed);
-    assert_eq!(state(&sketch, 4, 1_000), "log t1 t2");
+    let log = &sketch.actors[4].look(Time::s(1)).expect("a look").log;
+    assert_eq!(log.description(), "log no-op (term 2, not known to be committed)");
     assert!(has_remark(&sketch, 2, "1 overwritten"));
 }
 

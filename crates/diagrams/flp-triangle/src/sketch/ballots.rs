@@ -76,8 +76,10 @@ pub fn redraw(sketch: &mut Sketch, run: &Run, detail: Detail) {
         }
     }
     if detail.is_brief() {
-        hide_idle_decisions(sketch);
-        hide_doomed_copies(sketch);
+        if !detail.has_all_messages() {
+            hide_idle_decisions(sketch);
+            hide_doomed_copies(sketch);
+        }
         name_ballots(sketch, steps);
     }
     let changes = sketch.actors.iter().flat_map(|actor| &actor.looks).map(|(at, _)| *at);

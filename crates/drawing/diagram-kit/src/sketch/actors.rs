@@ -2,13 +2,14 @@
 
 use super::LABEL;
 use super::layout::{HALO, Layout, NAME_HEIGHT, Place, REMARK_HEIGHT};
+use super::log_row::{BOX_HEIGHT, LogRow};
 use super::space::{FAR, Space};
 use crate::cast;
 use crate::target::SketchTarget;
-use figure::sketch::{Look, Value};
+use figure::sketch::{Log, Look, Value};
 use machine::Time;
 use scene::metrics::{text_width, wrap};
-use scene::{Hit, Rect, Scene, Style, TextStyle, Token};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The height that a state and a remark of one line each take from the space around them.
 const STACK_EXTRA: f32 = 2.0;
@@ -50,6 +51,10 @@ pub fn draw(
     let details = look.details();
     let state = has_room_for_state(place, look).then_some((&*details, LABEL));
     let mut offset = if state.is_some() { -STACK_EXTRA } else { 0.0 };
+    if !look.log.is_empty() {
+        texts.extend(draw_log(scene, layout, place, &look.log));
+        offset += layout.log_height;
+    }
     for (text, style) in state.into_iter().chain(remark(look)) {
         let (room, style) = text_room(place, text, style);
         let h = room.h.min(REMARK_HEIGHT);
@@ -60,6 +65,20 @@ pub fn draw(
     }
     scene.add_hit(Hit::new(actor.target.clone(), actor.description(now), body));
     texts
+}
+
+/// Draws a node's log on the side of its remark, and returns its area if the layout has room for it.
+fn draw_log(scene: &mut Scene, layout: &Layout, place: &Place, log: &Log) -> Option<Rect> {
+    if layout.log_height < BOX_HEIGHT {
+        scene.report_dropped(&[&log.description()]);
+        return None;
+    }
+    let (left, right) = (place.room.0 + 2.0, place.room.1 - 2.0);
+    let row = LogRow::single_line(log, right - left);
+    let x = place.center.x.min(right - row.size.x / 2.0).max(left + row.size.x / 2.0);
+    let reach = place.radius + HALO + BOX_HEIGHT / 2.0;
+    let y = place.center.y + if place.has_remark_below { reach + NAME_HEIGHT } else { -reach };
+    Some(row.draw(scene, Point::new(x, y)))
 }
 
 fn remark(look: &Look) -> Option<(&str, TextStyle)> {
@@ -110,7 +129,8 @@ fn text_room(place: &Place, text: &str, mut style: TextStyle) -> (Rect, TextStyl
     (Rect::new(x, 0.0, w, lines.len() as f32 * style.font.line_height()), style)
 }
 
-fn add_value_hits(scene: &mut Scene, body: Rect, value: &Value) {
+/// Lets linked words find a value in an area.
+pub fn add_value_hits(scene: &mut Scene, body: Rect, value: &Value) {
     for name in value.names() {
         scene.add_hit(Hit::pointer_only(SketchTarget::Value(name), &value.text, body));
     }

@@ -3,6 +3,7 @@
 //! One or two nodes form a row. More form a ring, clockwise from the top left, so that A and B stay
 //! where the row had them. Each client is at the edge that is nearer to its own node.
 
+use super::log_row::BOX_HEIGHT;
 use figure::sketch::Sketch;
 use scene::{Point, Rect};
 
@@ -13,6 +14,8 @@ pub const REMARK_HEIGHT: f32 = 32.0;
 pub const HALO: f32 = 7.0;
 /// The height of a row without its circles.
 const ROW_EXTRA: f32 = NAME_HEIGHT + REMARK_HEIGHT + 2.0 * HALO;
+/// The additional height of each row in a sketch with logs.
+const LOG_HEIGHT: f32 = BOX_HEIGHT + 5.0;
 /// The additional height of a ring with two rows, which makes its links long enough for messages.
 const RING_EXTRA: f32 = 56.0;
 const RADIUS_MIN: f32 = 11.0;
@@ -55,6 +58,8 @@ pub struct Layout<'a> {
     pub sketch: &'a Sketch,
     pub area: Rect,
     pub places: Vec<Place>,
+    /// The room for a log between each node and its remark, which may be zero.
+    pub log_height: f32,
 }
 
 /// Returns a node's distance from the middle, from -1 to 1, and its row.
@@ -109,14 +114,22 @@ fn overlap(sketch: &Sketch) -> f32 {
     if (sketch.node_count(), sketch.actors.len()) == (3, 3) { 36.0 } else { 0.0 }
 }
 
+fn log_height(sketch: &Sketch) -> f32 {
+    let mut looks = sketch.actors.iter().flat_map(|actor| &actor.looks);
+    if looks.any(|(_, look)| !look.log.is_empty()) { LOG_HEIGHT } else { 0.0 }
+}
+
 /// Returns the height that a sketch needs at a width.
 pub fn height(sketch: &Sketch, width: f32) -> f32 {
     let extra = match sketch.node_count() {
         0..=2 => 0.0,
         3 | 4 => RING_EXTRA,
-        _ => REMARK_HEIGHT,
+        5 => REMARK_HEIGHT,
+        // The rows are evenly spaced, so each gap needs room for a log.
+        _ => REMARK_HEIGHT + log_height(sketch),
     };
-    row_count(sketch) * (2.0 * full_radius(sketch, width) + ROW_EXTRA) + extra - overlap(sketch)
+    let row = 2.0 * full_radius(sketch, width) + ROW_EXTRA + log_height(sketch);
+    row_count(sketch) * row + extra - overlap(sketch)
 }
 
 impl<'a> Layout<'a> {
@@ -125,12 +138,15 @@ impl<'a> Layout<'a> {
         let (nodes, columns) = (sketch.node_count(), client_columns(sketch));
         let (last_row, has_clients) = (nodes.saturating_sub(1) / 2, sketch.actors.len() > nodes);
         let height = area.h + overlap(sketch);
-        let fitting_radius = (height / row_count(sketch) - ROW_EXTRA) / 2.0;
+        let free = height / row_count(sketch) - ROW_EXTRA;
+        let log_height =
+            if free >= 2.0 * RADIUS_MIN + LOG_HEIGHT { log_height(sketch) } else { 0.0 };
+        let fitting_radius = (free - log_height) / 2.0;
         let radius = fitting_radius.max(RADIUS_MIN).min(full_radius(sketch, area.w));
-        let spare = height - row_count(sketch) * (2.0 * radius + ROW_EXTRA);
+        let spare = height - row_count(sketch) * (2.0 * radius + ROW_EXTRA + log_height);
         let has_room_below = nodes > 2 && spare >= REMARK_HEIGHT - 0.5;
-        let top = area.y + REMARK_HEIGHT + HALO + radius;
-        let below = if has_room_below { REMARK_HEIGHT } else { 0.0 };
+        let top = area.y + REMARK_HEIGHT + log_height + HALO + radius;
+        let below = if has_room_below { REMARK_HEIGHT + log_height } else { 0.0 };
         let bottom = (area.bottom() - below - NAME_HEIGHT - HALO - radius).max(top);
         let y = |row: usize, last: usize| {
             top + (bottom - top) * if last == 0 { 0.5 } else { row as f32 / last as f32 }
@@ -167,7 +183,7 @@ impl<'a> Layout<'a> {
         let mut places: Vec<Place> = (0..sketch.actors.len()).map(place).collect();
         let (servers, clients) = places.split_at_mut(nodes);
         servers.iter_mut().for_each(|it| it.widen_room(clients, area));
-        Self { sketch, area, places }
+        Self { sketch, area, places, log_height }
     }
 
     /// Returns the ends of the link between two actors, on their outlines.

@@ -8,6 +8,7 @@
 
 mod detail;
 mod labels;
+mod logs;
 pub(super) mod nodes;
 pub(super) mod payload;
 mod requests;
@@ -15,6 +16,7 @@ pub(super) mod stores;
 mod survey;
 mod traffic;
 mod values;
+mod violations;
 
 pub use detail::{LeaderTitle, ProductSketch};
 
@@ -75,7 +77,9 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
             detail.contested_terms = survey.contested_terms;
         }
         values.stranded = survey.stranded_values(report.servers());
-        if needs_commits || detail.contested_terms != 0 || !values.stranded.is_empty() {
+        detail.first_no_op = survey.first_no_op;
+        let needs_marks = detail.contested_terms != 0 || detail.first_no_op.is_some();
+        if needs_commits || needs_marks || !values.stranded.is_empty() {
             detail.shows_commits |= needs_commits;
             survey = Survey::of(&self.replay(), operations, &values, detail);
         }
@@ -90,7 +94,8 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
             has_wait && (is_slow || C::teaches_latency(self.params))
         };
         // In a run with a fault, the subject is that fault, and not the steps of a read.
-        if detail.is_brief_protocol() && has_fault && !shows_durations {
+        let is_about_latency = shows_durations && C::teaches_latency(self.params);
+        if detail.is_brief_protocol() && has_fault && !is_about_latency {
             survey.traffic.hide_successful_confirmations();
         }
         let wording = Wording { report, values, shows_durations, detail };
@@ -106,7 +111,9 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
                 name.clone_into(&mut actor.name);
             }
         }
+        logs::abbreviate_terms(&mut sketch);
         sketch.requests = labels.wording.requests(sketch.end);
+        violations::mark(&mut sketch, &self.report, &labels.wording.values);
         sketch.start = self.scene_start(&sketch, level).unwrap_or(Time::ZERO);
         let operations = &self.report.operations()[..sketch.requests.len()];
         let inversion = operations.iter().find(|it| it.inversion.is_some()).and_then(|it| it.ended);

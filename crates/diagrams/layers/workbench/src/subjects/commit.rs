@@ -48,7 +48,7 @@ const AUTOMATIC: Descriptor = Descriptor {
     lanes_title: |_| tr!("Two-phase commit with coordinator {name}", name = marked(COORDINATOR)),
     bands: |bench, _, _| bench.commit_bands(),
     sketch: |bench, detail| {
-        if detail.is_brief() { sketch::brief(bench) } else { sketch::full(bench) }
+        if detail.is_brief() { sketch::brief(bench, detail) } else { sketch::full(bench) }
     },
     describe_vote: Some(|bench, node| bench.describe_vote(node)),
     verdicts: |bench| bench.commit_verdicts(),

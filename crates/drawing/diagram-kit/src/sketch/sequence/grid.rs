@@ -2,7 +2,8 @@
 
 use super::story::Story;
 use super::{MARGIN, TITLE};
-use figure::sketch::{Sheet, Value};
+use crate::sketch::log_row::LogRow;
+use figure::sketch::{Log, Sheet, Value};
 use scene::metrics::{text_width, wrap};
 use scene::{Point, TEXT, TextStyle};
 
@@ -144,6 +145,15 @@ impl Grid {
     /// Converts a point or a size between the axes of the scene and those of a panel.
     pub fn turn(&self, point: Point) -> Point {
         if self.is_upright { Point::new(point.y, point.x) } else { point }
+    }
+
+    /// Lays out a log on a lane. It has several lines if it is too wide for an upright lane.
+    pub fn log<'a>(&self, log: &'a Log) -> LogRow<'a> {
+        if self.is_upright {
+            LogRow::new(log, (2.0 * self.margin).min(self.pitch) - 4.0, f32::MAX)
+        } else {
+            LogRow::new(log, f32::MAX, (self.pitch - 4.0).min(2.0 * self.margin))
+        }
     }
 
     /// Returns half the size of a value's circle, and the lines in it. It has none if the text does

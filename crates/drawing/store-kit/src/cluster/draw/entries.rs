@@ -1,24 +1,13 @@
-//! The symbol of a log entry, which the cluster and the view "Logs" share.
+//! The words and the legend symbol of log entries, which the cluster and the view "Logs" share.
 
 use crate::cluster::store::{EntryContent, LogView};
 use crate::cluster::text;
+use diagram_kit::cast::entry_box;
 use diagram_kit::parts::symbols::MIDDLE;
 use diagram_kit::parts::text::name;
 use i18n::tr;
-use scene::{Rect, Scene, Style, Token};
+use scene::{Rect, Scene, Token};
 use sim::NodeNames;
-
-const CORNER_RADIUS: f32 = 3.0;
-
-/// Draws the box of an entry, which is filled if the entry is committed and dashed otherwise.
-pub fn draw_entry_box(scene: &mut Scene, rect: Rect, token: Token, committed: bool) {
-    let outline = Style::stroke(token, 1.25);
-    let outline = if committed { outline } else { outline.dashed() };
-    scene.rect(rect, CORNER_RADIUS, outline.filled(Token::Surface));
-    if committed {
-        scene.rect(rect, CORNER_RADIUS, Style::fill(token).alpha(44));
-    }
-}
 
 /// Returns a long and a short label for the content of an entry.
 pub fn entry_labels(names: NodeNames, content: EntryContent) -> [String; 2] {
@@ -48,11 +37,6 @@ pub fn describe_log(log: &LogView) -> String {
 /// Draws the legend symbol of a log.
 pub fn draw_log_sample(scene: &mut Scene) {
     for (x, committed) in [(-7.0, true), (7.0, false)] {
-        draw_entry_box(
-            scene,
-            Rect::around(MIDDLE.offset(x, 0.0), 6.0, 5.0),
-            Token::Blue,
-            committed,
-        );
+        entry_box(scene, Rect::around(MIDDLE.offset(x, 0.0), 6.0, 5.0), Token::Blue, committed);
     }
 }

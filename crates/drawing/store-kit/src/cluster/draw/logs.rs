@@ -4,7 +4,7 @@
 //! A row has the replica's name and role, then its cells, then a remark such as its commit index.
 //! A legend below the table explains the cells. A list of texts has alternatives, longest first.
 
-use super::entries::{describe_log, draw_entry_box, entry_labels, term_label};
+use super::entries::{describe_log, entry_labels, term_label};
 use super::{ViewInput, server, state_symbol, target};
 use crate::cluster::record::EventKind;
 use crate::cluster::snapshot::{ProcessStatus, ProcessView};
@@ -128,7 +128,7 @@ fn conflicts(log: &LogView, entry: &LogEntry, leader: Option<&LogView>) -> bool 
 
 /// Draws the box of an entry that conflicts, and adds its kind to the legend.
 fn draw_conflict(scene: &mut Scene, rect: Rect, is_committed: bool, legend: &mut Legend) {
-    draw_entry_box(scene, rect, Token::Red, is_committed);
+    cast::entry_box(scene, rect, Token::Red, is_committed);
     let meaning =
         if is_committed { tr!(const "committed, but conflicts") } else { tr!(const "conflicts") };
     if !legend.contains(&(meaning, Token::Red, is_committed)) {
@@ -265,7 +265,7 @@ impl Table<'_> {
             }
             let text_at = at.offset(text_offset, 0.0);
             if first_fit(scene, self.area, text_at, &[meaning], SMALL.muted()).is_some() {
-                draw_entry_box(scene, Rect::around(at, 9.0, 6.0), token, filled);
+                cast::entry_box(scene, Rect::around(at, 9.0, 6.0), token, filled);
             }
             at.x += width + item_spacing;
         }
@@ -334,7 +334,7 @@ impl Table<'_> {
             if conflicts(log, entry, leader) {
                 draw_conflict(scene, rect, is_known || self.is_executed(entry), legend);
             } else {
-                draw_entry_box(scene, rect, Token::Blue, is_known);
+                cast::entry_box(scene, rect, Token::Blue, is_known);
             }
             let title = self.draw_entry_text(scene, rect, (log, entry), SMALL);
             let label = sentences(&title, &describe_log(log));

@@ -5,7 +5,7 @@
 //! "leader", and a *note* is two lines of text beside it. Each annotation tries several positions,
 //! and is left out if none is free.
 
-use super::entries::{describe_log, draw_entry_box, entry_labels, term_label};
+use super::entries::{describe_log, entry_labels, term_label};
 use super::large_cluster::LargeCluster;
 use super::zones::LOG_HEIGHT;
 use super::{elections, server, state_symbol, target};
@@ -280,7 +280,7 @@ impl LargeCluster<'_> {
         for (slot, entry) in writes.skip(skipped).enumerate() {
             let x = x + CAPTION_WIDTH + ENTRY_WIDTH * slot as f32;
             let rect = Rect { x, w: ENTRY_WIDTH - 2.0, ..row };
-            draw_entry_box(scene, rect, Token::Blue, entry.index <= log.commit);
+            cast::entry_box(scene, rect, Token::Blue, entry.index <= log.commit);
             let [long, short] = entry_labels(self.input.names, entry.content);
             try_fit(scene, rect, rect.center(), &[&long, &short], SMALL.middle());
         }

@@ -42,6 +42,8 @@ pub struct Detail {
     pub shows_commits: bool,
     /// The terms in which each voter names its candidate, as a union of [`term_bit`]s.
     pub contested_terms: u64,
+    /// The first term whose no-op has a box in the logs.
+    pub first_no_op: Option<u32>,
 }
 
 /// Returns the bit of a term in a set of terms, which holds only the first 64.
@@ -51,9 +53,10 @@ pub fn term_bit(term: u32) -> u64 {
 
 impl Detail {
     pub fn of(level: Level, product: Option<ProductSketch>) -> Self {
-        let shows_commits =
-            level == Level::Logs || product.map_or(level == Level::Full, |it| it.shows_commits);
-        Self { level, product: product.map(|it| it.leader), shows_commits, contested_terms: 0 }
+        let shows_commits = matches!(level, Level::Logs | Level::All)
+            || product.map_or(level == Level::Full, |it| it.shows_commits);
+        let product = product.map(|it| it.leader);
+        Self { level, product, shows_commits, contested_terms: 0, first_no_op: None }
     }
 
     pub fn is_brief(self) -> bool {
@@ -74,7 +77,11 @@ impl Detail {
     }
 
     pub fn lists_logs(self) -> bool {
-        self.level == Level::Logs
+        matches!(self.level, Level::Logs | Level::All)
+    }
+
+    pub fn has_all_messages(self) -> bool {
+        self.level.has_all_messages()
     }
 
     /// Returns the product's word for its first leader, or for a successor.
@@ -117,6 +124,10 @@ impl Detail {
     pub fn payload(self, mut payload: Payload) -> Payload {
         let is_grant = matches!(payload.kind, Kind::Control(_)) && !payload.is_essential;
         let is_refusal = matches!(payload.kind, Kind::Rejection(_));
+        if self.has_all_messages() {
+            // Only its term or its token tells a retry from the first attempt.
+            return payload;
+        }
         if self.is_concise() {
             payload.tag.take_if(|tag| match tag {
                 // A refusal's term is its reason.

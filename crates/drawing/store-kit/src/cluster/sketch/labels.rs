@@ -50,7 +50,8 @@ impl<'a, S> StoreLabels<'a, S> {
             looks.extend(activities.into_iter().map(client_look));
             looks
         });
-        Self { store, looks: looks.collect(), visible: survey.traffic.visible(), wording }
+        let visible = survey.traffic.visible(wording.detail.has_all_messages());
+        Self { store, looks: looks.collect(), visible, wording }
     }
 
     fn payload(&self, id: MsgId) -> Option<Payload> {

@@ -1,6 +1,7 @@
 //! The look of a server, which follows only from its own state and its own past.
 
 use super::detail::Detail;
+use super::logs;
 use super::payload::{Tag, skew_text};
 use super::values::Values;
 use crate::cluster::store::{EntryContent, LogEntry, LogView, NEVER_WRITTEN, SHOWN_KEY};
@@ -13,14 +14,14 @@ use protocols::consensus::Bit;
 use protocols::store::client::{Key, Value};
 use scene::Token;
 
-/// The number of log entries that a look lists.
-const ENTRIES_SHOWN: usize = 4;
-
 /// The role of a server that orders the writes.
 pub const LEADER: (&str, Token) = (tr!(const "leader"), Token::Ink);
 
 /// The role of a server that asks for votes.
 pub const CANDIDATE: (&str, Token) = (tr!(const "candidate"), Token::Muted);
+
+/// The role of a server that asks whether it would get the votes.
+pub const PRE_CANDIDATE: (&str, Token) = (tr!(const "pre-candidate"), Token::Muted);
 
 /// The registers that a sketch shows: x, y and z. Each key is its own index.
 pub const KEYS: [Key; 3] = [SHOWN_KEY, 1, 2];
@@ -46,7 +47,7 @@ pub struct NodeState {
     pub log: Option<LogView>,
     /// True if the server keeps a Raft log.
     pub has_raft_log: bool,
-    /// True if the look lists the terms of the log's entries.
+    /// True if the look has the boxes of the log.
     pub shows_log: bool,
     /// True if the server is Byzantine.
     pub is_byzantine: bool,
@@ -63,7 +64,7 @@ impl NodeState {
     }
 
     /// Returns the latest values of a register, of which only the first register can have several.
-    fn held(&self, key: Key) -> Vec<Value> {
+    pub fn held(&self, key: Key) -> Vec<Value> {
         let mut values = match (self.uncommitted(key), usize::from(key).checked_sub(1)) {
             (Some(value), _) => vec![value],
             (None, Some(index)) => vec![self.other_values[index]],
@@ -86,18 +87,10 @@ impl NodeState {
         })
     }
 
-    /// Lists the term of each of the last entries: `log t1 t3`. A log that has only its first no-op
-    /// gets no label, except at a candidate in a sketch about logs.
-    fn log_text(&self, detail: Detail) -> Option<String> {
-        let is_compared = detail.lists_logs() && self.role == Some(CANDIDATE);
-        let log = self.log.as_ref().filter(|it| self.shows_log && (it.last > 1 || is_compared))?;
-        let shown = &log.entries[log.entries.len().saturating_sub(ENTRIES_SHOWN)..];
-        let omission = (shown.first()?.index > 1).then(|| "…".to_owned());
-        let terms = shown.iter().map(|entry| format!("t{}", entry.term));
-        Some(tr!(
-            "log {entries}",
-            entries = Vec::from_iter(omission.into_iter().chain(terms)).join(" ")
-        ))
+    /// Returns the boxes of the log, if the sketch shows it.
+    fn boxes(&self, values: &Values, detail: Detail) -> Option<sketch::Log> {
+        let log = self.log.as_ref().filter(|_| self.shows_log)?;
+        Some(logs::boxes(log, detail.first_no_op, values))
     }
 }
 
@@ -243,6 +236,11 @@ impl Node {
         self.state.log.is_some()
     }
 
+    /// Returns the server's log, unless the server has crashed.
+    pub fn running_log(&self) -> Option<&LogView> {
+        self.state.log.as_ref().filter(|_| !self.is_down)
+    }
+
     /// Returns true if the server has crashed.
     pub fn is_down(&self) -> bool {
         self.is_down
@@ -333,14 +331,20 @@ impl Node {
                 (tr!("{value} overwritten", value = values.word(value)), Token::Red)
             }
             (Some(Incident::LeaseExpired), ..) => (tr!("old lease expired").into(), Token::Ink),
-            (Some(Incident::Fenced(epoch)), ..) => (tr!("refuses token {epoch}"), Token::Red),
+            (Some(Incident::Fenced(epoch)), ..) => match self.shown_value(values) {
+                Some(value) => (
+                    tr!("refuses token {epoch}, keeps {value}", value = values.word(value)),
+                    Token::Blue,
+                ),
+                None => (tr!("refuses token {epoch}"), Token::Blue),
+            },
             (Some(Incident::SteppedDown), ..) => (tr!("stepped down").into(), Token::Ink),
             (Some(Incident::Follows), ..) => (tr!("follower").into(), Token::Muted),
             (Some(Incident::Tally(votes, needed)), ..) => (
                 tr!("{count} vote, needs {needed}" | "{count} votes, needs {needed}" % votes),
                 Token::Red,
             ),
-            // The state has room only for the log.
+            // A sketch about logs has the term in the remark, which leaves room for the boxes.
             (Some(Incident::TimedOut(_)), _, Some(Tag::Term(term))) if detail.lists_logs() => {
                 (tr!("times out, term {term}"), Token::Ink)
             }
@@ -386,7 +390,14 @@ impl Node {
             }
             _ => tag.text(),
         });
-        let parts = tag.or_else(skew).into_iter().chain(state.log_text(detail));
+        let log = state.boxes(values, detail);
+        // After the first term, a candidate's log can cost it votes, even if it has no boxes.
+        let is_successor = matches!(state.tag, Some(Tag::Term(2..)));
+        let is_compared = detail.lists_logs() && state.role == Some(CANDIDATE) && is_successor;
+        let is_empty =
+            log.as_ref().is_some_and(sketch::Log::is_empty) && self.shown_value(values).is_none();
+        let empty_log = (is_compared && is_empty && !values.is_empty()).then(|| tr!("empty log"));
+        let parts = tag.or_else(skew).into_iter().chain(empty_log.map(str::to_owned));
         let others = KEYS.into_iter().filter(|it| *it != self.latest_key);
         let others = others.filter(|key| !state.held(*key).is_empty());
         Look {
@@ -398,6 +409,7 @@ impl Node {
                 .chain(local_change)
                 .fold(String::new(), |text, part| attributes(&[&text, &part])),
             version: 0,
+            log: log.unwrap_or_default(),
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::nodes::{KEYS, NodeState};
 use super::payload::{Kind, Payload};
-use crate::cluster::store::{Msg, ObservableStore};
+use crate::cluster::store::{self, Msg, ObservableStore, World};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::{Key, Value, WireMessage};
@@ -10,10 +10,17 @@ use protocols::store::client::{Key, Value, WireMessage};
 /// The rejection of entries that do not continue the receiver's log.
 pub const LOG_DIFFERS: Kind = Kind::Rejection(tr!(const "log differs"));
 
+/// The grant or the renewal of a lease.
+pub const GRANTED: Kind = Kind::Control(tr!(const "granted"));
+
 /// A store that has a sketch.
 pub trait SketchedStore: ObservableStore + PartialEq {
     /// Returns the visible part of a server's state.
     fn node_state(&self, node: NodeId, state: &Self::State) -> NodeState;
+    /// Returns a server's latest values of one of the first three keys, committed or not.
+    fn held_values(&self, node: NodeId, state: &Self::State, key: Key) -> Vec<Value> {
+        self.node_state(node, state).held(key)
+    }
     /// Returns the name of a server that is not a replica.
     fn service_name(&self, _node: NodeId) -> Option<&'static str> {
         None
@@ -35,6 +42,20 @@ pub trait SketchedStore: ObservableStore + PartialEq {
     fn tuned_timeout(&self, _timer: Self::Timer) -> Option<Time> {
         None
     }
+}
+
+/// The type of [`stored_values`].
+pub type StoredValues<S> = fn(&S, &World<S>, NodeId, Key) -> Option<Vec<Value>>;
+
+/// Returns the values of a key that a sketch shows in a server, unless the server has crashed.
+pub fn stored_values<S: SketchedStore>(
+    store: &S,
+    world: &World<S>,
+    server: NodeId,
+    key: Key,
+) -> Option<Vec<Value>> {
+    let state = store::server(world, server)?;
+    Some(if KEYS.contains(&key) { store.held_values(server, state, key) } else { Vec::new() })
 }
 
 /// Returns the contents of any message in a cluster.

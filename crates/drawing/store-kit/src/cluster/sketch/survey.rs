@@ -2,12 +2,13 @@
 //! server's looks. A sketch needs these before it can decide which messages to show.
 
 use super::detail::{Detail, term_bit};
-use super::nodes::{CANDIDATE, Incident, LEADER, LocalChange, Node, NodeState};
+use super::logs;
+use super::nodes::{CANDIDATE, Incident, LEADER, LocalChange, Node, NodeState, PRE_CANDIDATE};
 use super::payload::{Kind, Payload, Tag};
 use super::stores::{self, LOG_DIFFERS, SketchedStore};
 use super::traffic::{Traffic, Transmission};
 use super::values::Values;
-use crate::cluster::store::{Cluster, Msg, World};
+use crate::cluster::store::{Cluster, MessageKind, Msg, World};
 use crate::cluster::{ClientOperation, text};
 use consistency::analysis::evidence;
 use diagram_kit::sketch::{EVENTS_MAX, Replay};
@@ -62,6 +63,8 @@ pub struct Survey<'a> {
     pub has_rollback: bool,
     /// The terms with several candidates, as a union of [`term_bit`]s.
     pub contested_terms: u64,
+    /// The first term whose no-op matters, as [`logs`] defines it.
+    pub first_no_op: Option<u32>,
     /// Each candidate with its term.
     candidacies: Vec<(NodeId, u32)>,
 }
@@ -97,6 +100,21 @@ impl<'a> Survey<'a> {
         let copies = |value| nodes().filter(|it| it.stores_without_log(value)).count();
         let unconfirmed = nodes().flat_map(|it| it.unconfirmed.iter().copied());
         unconfirmed.filter(|value| (2..=servers / 2).contains(&copies(*value))).collect()
+    }
+
+    /// Records the no-ops that matter in a step in which the server `id` has sent messages.
+    fn note_no_ops(&mut self, id: NodeId, state: &NodeState) {
+        let Some(log) = state.log.as_ref().filter(|_| state.has_raft_log) else { return };
+        let others = self.processes.iter().enumerate().filter(|(index, _)| *index != id.index());
+        let voters = others.filter_map(|(_, it)| it.node.running_log());
+        let term = if state.role == Some(LEADER) {
+            logs::no_op_after_open_write(log)
+        } else if [Some(CANDIDATE), Some(PRE_CANDIDATE)].contains(&state.role) {
+            voters.filter_map(|voter| logs::no_op_in_election(log, voter)).min()
+        } else {
+            None
+        };
+        self.first_no_op = self.first_no_op.into_iter().chain(term).min();
     }
 
     /// Returns a request, unless its client has begun a later one.
@@ -185,6 +203,8 @@ impl<S: SketchedStore> Surveyor<'_, '_, S> {
             self.input.filter(|_| !(self.detail.is_product() && payload.kind == Kind::Ballot));
         let is_lost = flight.loss.is_some();
         let (has_effect, is_handled) = (false, false);
+        let is_heartbeat = matches!(&flight.msg, WireMessage::Peer(it)
+            if S::message_kind(it) == MessageKind::Heartbeat);
         let message = Transmission {
             id,
             from,
@@ -195,6 +215,7 @@ impl<S: SketchedStore> Surveyor<'_, '_, S> {
             is_lost,
             has_effect,
             is_handled,
+            is_heartbeat,
         };
         self.survey.traffic.add(message, request.map(|it| it.op));
     }
@@ -372,7 +393,11 @@ impl<S: SketchedStore> Observer<Cluster<S>> for Surveyor<'_, '_, S> {
             std::mem::replace(&mut self.step_start, self.survey.traffic.messages.len());
         match world.process_state(node) {
             ProcessState::Up(Process::Server(state)) => {
-                let state = self.detail.state(store.node_state(node, state));
+                let state = store.node_state(node, state);
+                if step_start < self.step_start {
+                    self.survey.note_no_ops(node, &state);
+                }
+                let state = self.detail.state(state);
                 self.survey.processes[node.index()].node.has_followed |=
                     state.role != Some(LEADER) && world.now() > self.setup.machine.workload.begin;
                 self.update_server(node, state, input, step_start);
@@ -396,7 +421,8 @@ impl<S: SketchedStore> Observer<Cluster<S>> for Surveyor<'_, '_, S> {
         if let Some((index, previous)) = input.zip(previous.filter(|it| **it != look)) {
             let message = &mut self.survey.traffic.messages[index];
             message.has_effect = true;
-            if message.payload.kind == Kind::Heartbeat && previous.value.fill != look.value.fill {
+            let is_commit = previous.value.fill != look.value.fill || previous.log != look.log;
+            if message.payload.kind == Kind::Heartbeat && is_commit {
                 message.payload = Kind::Control(tr!(const "commit")).routine();
             }
             let is_rollback = past.node.has_rolled_back() && previous.remark != look.remark;

@@ -7,8 +7,12 @@
 //! - The *cause* of a visible message, whose arrival made its sender send it, is visible too,
 //!   if it [`explains`] that message.
 //! - A comparison of Merkle trees is visible from its root on, if it ends in a visible repair.
+//!
+//! `detail=all` adds every other message, except *routine heartbeats*: the heartbeats and lease
+//! renewals that have no effect and that nobody rejects, with their acknowledgements.
 
 use super::payload::{Kind, Payload};
+use super::stores::GRANTED;
 use crate::cluster::store::NEVER_WRITTEN;
 use machine::NodeId;
 use protocols::store::client::{Op, OpId, Outcome, Value};
@@ -41,6 +45,8 @@ pub struct Transmission {
     pub has_effect: bool,
     /// True once the receiver has handled the message.
     pub is_handled: bool,
+    /// True if the store calls the message a heartbeat, even if a read waits for its answer.
+    pub is_heartbeat: bool,
 }
 
 /// All messages of a run.
@@ -134,7 +140,36 @@ impl Traffic {
     }
 
     /// Returns the visible messages, in the order of their ids.
-    pub fn visible(&self) -> Vec<(MsgId, Payload)> {
+    pub fn visible(&self, has_all_messages: bool) -> Vec<(MsgId, Payload)> {
+        let mut is_shown = self.explanatory();
+        if has_all_messages {
+            self.add_all_but_heartbeats(&mut is_shown);
+        }
+        let shown = self.messages.iter().zip(is_shown).filter(|(_, is_shown)| *is_shown);
+        shown.map(|(it, _)| (it.id, it.payload)).collect()
+    }
+
+    fn add_all_but_heartbeats(&self, is_shown: &mut [bool]) {
+        for (index, it) in self.messages.iter().enumerate() {
+            let kind = it.payload.kind;
+            let asked = it.cause.filter(|cause| self.messages[*cause].from == it.to);
+            let is_routine = match asked {
+                _ if it.is_heartbeat => kind != Kind::Confirmation,
+                Some(cause) if matches!(kind, Kind::Rejection(_)) => {
+                    is_shown[cause] = true;
+                    false
+                }
+                Some(cause) if [Kind::Ack, Kind::Fetch, GRANTED].contains(&kind) => {
+                    !is_shown[cause]
+                }
+                _ => false,
+            };
+            is_shown[index] |= !is_routine;
+        }
+    }
+
+    /// Returns true for each message that explains the run.
+    fn explanatory(&self) -> Vec<bool> {
         // The number of further causes to show for each visible message.
         let mut reach: Vec<Option<u8>> = Vec::new();
         let mut sent = BTreeSet::new();
@@ -164,7 +199,6 @@ impl Traffic {
                 reach[cause] = reach[cause].max(Some(further - 1));
             }
         }
-        let shown = self.messages.iter().zip(reach).filter(|(_, reach)| reach.is_some());
-        shown.map(|(it, _)| (it.id, it.payload)).collect()
+        reach.iter().map(Option::is_some).collect()
     }
 }

@@ -29,10 +29,10 @@ pub fn full(bench: Workbench<'_>) -> Sketch {
     })
 }
 
-/// Returns the brief sketch.
-pub fn brief(bench: Workbench<'_>) -> Sketch {
+/// Returns the sketch for a level of detail that has the brief wording.
+pub fn brief(bench: Workbench<'_>, detail: Detail) -> Sketch {
     let periods = periods(bench.run);
-    let mut sketch = with_looks(bench, Detail::Brief, &|period, now| {
+    let mut sketch = with_looks(bench, detail, &|period, now| {
         let value = match period.phase {
             Phase::Collecting => Value::default(),
             Phase::Prepared | Phase::Blocked => {
@@ -50,6 +50,9 @@ pub fn brief(bench: Workbench<'_>) -> Sketch {
         look.remark = role(COORDINATOR);
     }
     name_repeated_votes(&mut sketch, &periods);
+    if detail.has_all_messages() {
+        return sketch;
+    }
     if bench.params.is_manual() {
         remove_interrupted_sends(&mut sketch, bench);
     } else {

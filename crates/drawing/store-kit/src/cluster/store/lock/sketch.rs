@@ -3,7 +3,7 @@
 
 use crate::cluster::sketch::nodes::NodeState;
 use crate::cluster::sketch::payload::{Kind, Payload, Payloads, Tag};
-use crate::cluster::sketch::stores::{SketchedStore, replica};
+use crate::cluster::sketch::stores::{GRANTED, SketchedStore, replica};
 use crate::cluster::store::{NEVER_WRITTEN, SHOWN_KEY};
 use i18n::tr;
 use machine::NodeId;
@@ -20,9 +20,7 @@ impl Payloads for Lock {
         let with_token = |payload: Payload, epoch| payload.tagged(token(self, epoch));
         match *message {
             PeerMessage::Acquire(_) => Kind::Control(tr!(const "lock?")).routine(),
-            PeerMessage::Grant(epoch, _) => {
-                with_token(Kind::Control(tr!(const "granted")).routine(), epoch)
-            }
+            PeerMessage::Grant(epoch, _) => with_token(GRANTED.routine(), epoch),
             PeerMessage::Deny(..) => Kind::Rejection(tr!(const "denied")).routine(),
             PeerMessage::Recall(epoch) => {
                 with_token(Kind::Control(tr!(const "revoke")).essential(), epoch)

@@ -1,6 +1,6 @@
 //! The sketch of Raft.
 
-use crate::cluster::sketch::nodes::{CANDIDATE, LEADER, NodeState};
+use crate::cluster::sketch::nodes::{CANDIDATE, LEADER, NodeState, PRE_CANDIDATE};
 use crate::cluster::sketch::payload::{Kind, Payload, Payloads, Tag};
 use crate::cluster::sketch::stores::{LOG_DIFFERS, SketchedStore, replica};
 use crate::cluster::store::{NEVER_WRITTEN, ObservableStore, SHOWN_KEY};
@@ -66,7 +66,7 @@ impl SketchedStore for Raft {
     fn node_state(&self, node: NodeId, state: &Self::State) -> NodeState {
         let role = match (state.role(), state.membership()) {
             (Role::Leader, _) => Some(LEADER),
-            (Role::PreCandidate, _) => Some((tr!(const "pre-candidate"), Token::Muted)),
+            (Role::PreCandidate, _) => Some(PRE_CANDIDATE),
             (Role::Candidate, _) => Some(CANDIDATE),
             (_, Membership::Learner) => Some((tr!(const "learner"), Token::Muted)),
             (_, Membership::NonMember) => Some((tr!(const "non-member"), Token::Muted)),
