@@ -172,6 +172,15 @@ impl Cast {
         request.key.as_ref().and_then(|word| self.find_key(word)).unwrap_or(0) as u8
     }
 
+    /// Returns the number of a key that the store has.
+    pub fn used_key(&self, line: &Line, word: &str) -> Result<u8, ScenarioError> {
+        let key = self.find_key(word).filter(|it| *it < self.key_count());
+        key.map(|it| it as u8).ok_or_else(|| {
+            let message = tr!("No client reads or writes the key \"{key}\".", key = excerpt(word));
+            misspelled(line, message, word, &Vec::from_iter(self.keys.iter().flatten().cloned()))
+        })
+    }
+
     fn find_server(&self, word: &str) -> Option<NodeId> {
         let by_letter = Server::read(&word.to_ascii_uppercase()).map(|server| server.0);
         let by_name = || (0..self.ids.servers).map(NodeId).find(|node| self.name(*node) == word);
@@ -194,8 +203,8 @@ impl Cast {
             return self.roles.server(role).ok_or_else(|| match role {
                 Role::OldLeader => line.error(tr!(
                     "There is no old leader yet. Put \"until another node leads\" before this line."
-                )),
-                _ => line.error(tr!("The store has too few replicas for \"{role}\".", role = word)),
+                )).for_readers(tr!("No other server becomes the leader.")),
+                _ => line.error(tr!("The store has too few replicas for \"{role}\".", role = word)).for_more_servers(),
             });
         }
         self.find_server(word).ok_or_else(|| {
@@ -208,6 +217,7 @@ impl Cast {
                 None => misspelled(line, message, word, &all),
                 role => line.wrong_word(message, word, role),
             }
+            .for_more_servers()
         })
     }
 

@@ -4,7 +4,7 @@
 
 use crate::cast::Cast;
 use crate::characters::excerpt;
-use crate::compiled::{Actual, CompiledLine, ExpectationResult};
+use crate::compiled::{Actual, CompiledLine, ExpectationResult, Occurrence};
 use crate::deviation;
 use crate::error::{ScenarioError, intended};
 use crate::performance::Operation;
@@ -17,6 +17,7 @@ use figure::{Fact, FactKind, Verdict, sentences};
 use i18n::tr;
 use machine::Time;
 use std::cell::LazyCell;
+use std::cmp::Ordering;
 
 /// The id of the verdict that any answered request tests.
 const AVAILABLE: &str = "available";
@@ -46,15 +47,21 @@ pub fn check(
     let mut figure = settings.open()?;
     while figure.work(u32::MAX) {}
     let events = LazyCell::new(|| Events::of(&figure));
+    let final_verdicts = LazyCell::new(|| figure.verdicts_at(figure.end()));
     for (line, compiled) in statements.iter().zip(lines) {
         let Statement::Expect(claim) = &line.statement else { continue };
         let now = Time::us(compiled.end_us);
         let mut result = match claim {
             Claim::Verdict { id, status } => {
-                let result = check_verdict(line, id, status, &figure.verdicts_at(now))?;
+                let mut result = check_verdict(line, id, status, &figure.verdicts_at(now))?;
+                if !result.is_met
+                    && let Some(last) = final_verdicts.iter().find(|it| it.id == id)
+                {
+                    result.actual = Actual::Sentence(deviation::of_verdict(last, status));
+                }
                 let rests_on_answers = result.is_met && may_need_initial_write(&line.statement);
                 if rests_on_answers && cast.has_stored_value && !has_answer(history, now) {
-                    unanswered()
+                    unanswered(has_answer(history, Time::MAX))
                 } else {
                     result
                 }
@@ -84,10 +91,13 @@ fn has_answer(history: &[Operation], now: Time) -> bool {
 }
 
 /// Returns the result of expecting availability before the first answer.
-fn unanswered() -> ExpectationResult {
+fn unanswered(is_answered_later: bool) -> ExpectationResult {
     let message = tr!("No request has been answered before this line.").to_owned();
-    let actual = tr!("The scenario expects an answer, but no request has one at that point.");
-    let result = ExpectationResult::new(false, message, Actual::Sentence(actual.to_owned()));
+    let actual = match is_answered_later {
+        true => sentences(tr!("The store answers a request."), deviation::only_later()),
+        false => tr!("The store answers no request.").to_owned(),
+    };
+    let result = ExpectationResult::new(false, message, Actual::Sentence(actual));
     ExpectationResult { needs_initial_write: true, ..result }
 }
 
@@ -110,7 +120,8 @@ fn check_verdict(
     } else {
         tr!("Expected the status \"{expected}\" for {id}, got \"{status}\". {explanation}")
     };
-    Ok(ExpectationResult::new(status == expected, message, deviation::of_verdict(verdict)))
+    let actual = Actual::Sentence(deviation::of_verdict(verdict, expected));
+    Ok(ExpectationResult::new(status == expected, message, actual))
 }
 
 fn check_event(
@@ -149,11 +160,32 @@ fn check_event(
         ),
         (None, None, None) => tr!("No event of the kind \"{kind}\" has happened."),
     };
-    let actual = match later {
-        Some(_) => tr!("An event that the scenario expects happens too late."),
-        None => tr!("An event that the scenario expects does not happen."),
+    let hidden = preparatory.iter().find(|(at, it)| *at <= now && with_ids.matches(*at, it));
+    let actual = Actual::Event(occurrence(&with_ids, authored, now, hidden.map(|it| &it.1)));
+    let result = ExpectationResult::new(found.is_some(), message, actual);
+    Ok(ExpectationResult { needs_initial_write: hidden.is_some() && found.is_none(), ..result })
+}
+
+/// Finds the event that comes closest to one that is expected by `now`. `hidden` is a matching event
+/// of the write of `stored=on`.
+fn occurrence(
+    pattern: &EventPattern,
+    events: &[(Time, Fact)],
+    now: Time,
+    hidden: Option<&Fact>,
+) -> Occurrence {
+    let mut of_kind = Vec::new();
+    for (_, fact) in events.iter().filter(|(_, it)| it.kind.id() == pattern.kind) {
+        if !of_kind.contains(fact) {
+            of_kind.push(fact.clone());
+        }
+    }
+    let mut matching = events.iter().filter(|(_, it)| pattern.matches_at_any_time(it));
+    let best = matching.clone().find(|(at, it)| pattern.matches(*at, it)).or(matching.next());
+    let shift = match best {
+        Some((at, _)) if pattern.is_too_early(*at) => Ordering::Less,
+        Some((at, fact)) if *at > now || !pattern.matches(*at, fact) => Ordering::Greater,
+        _ => Ordering::Equal,
     };
-    let is_prepared = preparatory.iter().any(|(at, it)| *at <= now && with_ids.matches(*at, it));
-    let result = ExpectationResult::new(found.is_some(), message, Actual::Sentence(actual.into()));
-    Ok(ExpectationResult { needs_initial_write: is_prepared && found.is_none(), ..result })
+    Occurrence { fact: best.map(|it| &it.1).or(hidden).cloned(), shift, of_kind }
 }

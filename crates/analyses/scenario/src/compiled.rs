@@ -1,8 +1,10 @@
 //! The result of compiling a scenario.
 
 use crate::warning::ScenarioWarning;
+use figure::Fact;
 use machine::NodeId;
 use serde::Serialize;
+use std::cmp::Ordering;
 
 /// A scenario's link, and the part of the run that belongs to each statement.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -86,5 +88,19 @@ pub enum Actual {
     Request(usize),
     /// The decision of this node, which may come after the expectation's line, or never.
     Decision(NodeId),
+    /// The request with this index has ended before the expectation's line, unless that line holds.
+    Answer(usize),
+    Event(Occurrence),
     Sentence(String),
+}
+
+/// The occurrence of an expected event in a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Occurrence {
+    /// An event with the expected fields, even if it is hidden or happens at the wrong time.
+    pub fact: Option<Fact>,
+    /// The time of that event, compared with the expected time. It is `Equal` if there is none.
+    pub shift: Ordering,
+    /// The different events of the expected kind in the whole run.
+    pub of_kind: Vec<Fact>,
 }

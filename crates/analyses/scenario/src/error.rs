@@ -41,6 +41,11 @@ impl ScenarioError {
         Self { obstacle: Some(obstacle.into()), ..self }
     }
 
+    /// Marks an error that a reader can cause only by removing servers.
+    pub(crate) fn for_more_servers(self) -> Self {
+        self.for_readers(tr!("The next step needs more servers."))
+    }
+
     pub(crate) fn suggesting(self, line: impl Into<String>) -> Self {
         Self { suggestion: Some(line.into()), ..self }
     }

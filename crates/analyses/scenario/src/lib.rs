@@ -48,7 +48,7 @@ pub use stores::{DIAGRAMS, Entries};
 pub use vocabulary::{FormHelp, Vocabulary, vocabulary};
 pub use warning::ScenarioWarning;
 
-use resolve::Extent;
+use resolve::{Extent, Losses};
 use settings::Settings;
 use warning::Reading;
 
@@ -121,7 +121,8 @@ fn perform_parsed(
     scenario: &Scenario,
     entries: Entries<'_>,
 ) -> Result<(Scenario, Performance), ScenarioError> {
-    let performance = resolve::resolve(scenario, entries, Extent::AsWritten).map_err(|error| {
+    let performance = resolve::resolve(scenario, entries, Extent::AsWritten, Losses::AsWritten);
+    let performance = performance.map_err(|error| {
         let line = scenario.statements.iter().find(|line| line.number == error.line);
         error.with_comment(line.map_or("", |line| &line.comment))
     })?;

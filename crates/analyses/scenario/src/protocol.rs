@@ -24,6 +24,11 @@ pub fn kinds(protocol: Protocol) -> impl Iterator<Item = [&'static str; 2]> {
     CLASSES.into_iter().filter(move |(.., scope)| scope.contains(&protocol)).map(|it| it.0)
 }
 
+/// Returns the word for a class of messages, or `None` for all messages.
+pub fn kind(class: Option<MessageClass>) -> Option<&'static str> {
+    class.and(CLASSES.into_iter().find(|it| it.1 == class)).map(|([singular, _], ..)| singular)
+}
+
 /// Lists an example of each event for which `until` can wait, except a message's arrival.
 pub fn events(protocol: Protocol) -> &'static str {
     match protocol {
@@ -76,10 +81,16 @@ pub fn of_diagram(id: &str) -> Protocol {
     }
 }
 
+/// Returns the link key of the share of lost messages.
+pub fn loss_key(protocol: Protocol) -> &'static str {
+    if protocol == Protocol::TwoPhaseCommit { "drop" } else { "loss" }
+}
+
 fn scope(statement: &Statement) -> Scope {
     match statement {
         Statement::Act(Action::Request(_) | Action::ClockRate { .. })
         | Statement::ExpectRead { .. }
+        | Statement::ExpectStored { key: Some(_), .. }
         | Statement::Until(
             Event::Leads(_) | Event::AcquiresLock(_) | Event::AnotherLeads | Event::Done(_),
         ) => STORE,
@@ -88,8 +99,8 @@ fn scope(statement: &Statement) -> Scope {
         Statement::Until(Event::Decides(_))
         | Statement::ExpectDecision { .. }
         | Statement::ExpectNoDecision => CONSENSUS,
-        Statement::Act(Action::TimeOut(_)) => NOT_PAXOS,
-        Statement::Act(Action::Restart { is_empty: true, .. }) => {
+        Statement::Act(Action::TimeOut(_)) | Statement::ExpectWaiting(_) => NOT_PAXOS,
+        Statement::Act(Action::Restart { is_empty: true, .. }) | Statement::ExpectStored { .. } => {
             &[Protocol::Store, Protocol::Paxos]
         }
         _ => ALL,

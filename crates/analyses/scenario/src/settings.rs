@@ -32,6 +32,9 @@ pub const DEFAULTS: [(&str, &str); 8] = [
 pub const MANUAL: [(&str, &str, &str); 2] =
     [("flp-triangle", "protocol", "paxos"), ("layers", "start", "manual")];
 
+/// The link key of the time from which the network loses messages at random.
+pub const LOSS_START: &str = "loss-from";
+
 /// The shortest election timeout in latencies. With less, a slow network keeps deposing its leaders.
 const ELECTION_LATENCIES: u64 = 5;
 
@@ -162,6 +165,18 @@ impl Settings {
         if is_needed && !self.is_set(key) {
             self.link.pairs.push((key.to_owned(), value.to_owned()));
         }
+    }
+
+    /// Returns true if the link has the key [`LOSS_START`].
+    pub fn has_loss_start(&self) -> bool {
+        self.is_set(LOSS_START)
+    }
+
+    /// Replaces the time from which the network loses messages at random.
+    pub fn set_loss_start(&mut self, at: Time) {
+        let spec = self.spec(LOSS_START).expect("every diagram with scenarios has this key");
+        self.link.pairs.retain(|(key, _)| key != LOSS_START);
+        self.link.pairs.push((LOSS_START.to_owned(), spec.text(at.as_us())));
     }
 
     /// Returns an error in the link's line.
@@ -369,7 +384,9 @@ fn homes(
             }
             let server = cast.server(line, name)?;
             if !layout.serving.contains(server) {
-                return Err(line.error(tr!("{name} takes no requests from clients.")));
+                return Err(line
+                    .error(tr!("{name} takes no requests from clients."))
+                    .for_more_servers());
             }
             home.get_or_insert(server);
         }

@@ -20,8 +20,8 @@ use sim::{Input, Intervention, NodeNames};
 use store_kit::cluster::homes;
 use store_kit::cluster::param_groups::{Elections, Partition};
 use store_kit::cluster::{
-    ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, NetworkModel, Run, raft_admin, sample,
-    shared_view,
+    ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, NetworkModel, Run, StoredValues,
+    raft_admin, sample, shared_view, stored_values,
 };
 use store_kit::raft_or_dynamo::{Store, StoreState};
 
@@ -41,6 +41,7 @@ impl ClusterDiagram for Cap {
     type Params = Params;
     type Store = Store;
     const TAKES_SCENARIOS: bool = true;
+    const STORED_VALUES: StoredValues<Self::Store> = stored_values;
 
     fn config(params: &Params) -> ClusterConfig<'_, Store> {
         config_for(params, params.mode)

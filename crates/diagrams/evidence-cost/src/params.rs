@@ -52,7 +52,7 @@ params! {
         "alarm" suspicion_price: Count("$") = 1, in 0..=100, link 1_000_000, label "cost of a \
             false suspicion", group "Your costs", advanced;
         /// The network.
-        network: Group(Network) { "dup", hide; };
+        network: Group(Network) { "loss-from", hide; "dup", hide; };
         /// The faults, none of which is scheduled.
         faults: Group(Faults) { "part" = 0, hide; "at", hide; "for", hide; "crash", hide; "down", hide; };
         /// The clients and their workload.

@@ -9,7 +9,8 @@ use scene::Token;
 /// Turns the requests into remarks of the servers, and removes the clients with their messages. The
 /// sketch stays as it is if a client asks another machine, or shares its own with another client.
 pub fn merge_clients(sketch: &mut Sketch, has_leases: bool) {
-    let (nodes, Sketch { actors, messages, requests, cuts, .. }) = (sketch.node_count(), sketch);
+    let (nodes, Sketch { actors, messages, requests, cuts, merged_clients, .. }) =
+        (sketch.node_count(), sketch);
     let is_local = |client: usize, server| actors[client].home == Some(server);
     let mut between = messages.iter().map(|it| (it.from.max(it.to), it.from.min(it.to)));
     let is_alone =
@@ -47,7 +48,7 @@ pub fn merge_clients(sketch: &mut Sketch, has_leases: bool) {
             actor.show(at, Look { remark: shown.clone(), ..look.clone() });
         }
     }
-    actors.truncate(nodes);
+    *merged_clients = actors.drain(nodes..).filter_map(|it| Some((it.target, it.home?))).collect();
     messages.retain(|it| it.from.max(it.to) < nodes);
     requests.clear();
     for (_, links) in cuts {
@@ -93,8 +94,8 @@ fn add_remarks(
         // The result belongs to the step in which the server replies.
         let reply =
             messages.iter().rfind(|it| (it.from, it.to, it.ended) == (node, client, result.at));
-        let text =
-            if written.is_empty() || result.token == Token::Red { &*result.text } else { "" };
+        let has_failed = matches!(result.token, Token::Red | Token::Muted);
+        let text = if written.is_empty() || has_failed { &*result.text } else { "" };
         remarks.push((reply.map_or(result.at, |it| it.sent), text.to_owned(), result.token));
     }
 }

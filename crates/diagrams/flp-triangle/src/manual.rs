@@ -112,7 +112,7 @@ pub fn stepper(params: &Params, run: &Run) -> Box<dyn figure::stepper::Stepper> 
     use figure::stepper::{self, MessageClass};
     use protocols::consensus::paxos::Message;
 
-    diagram_kit::stepper::consensus(run.setup(), stepper::Protocol::Paxos, params.latency, |msg| {
+    let class = |msg: &Msg| {
         let Msg::Paxos(msg) = msg else { return None };
         Some(match msg {
             Message::Prepare(_) => MessageClass::Prepare,
@@ -123,5 +123,9 @@ pub fn stepper(params: &Params, run: &Run) -> Box<dyn figure::stepper::Stepper> 
             Message::Chosen(_) => MessageClass::Decision,
             Message::Query | Message::Alive => return None,
         })
+    };
+    let (setup, protocol) = (run.setup(), stepper::Protocol::Paxos);
+    diagram_kit::stepper::consensus(setup, protocol, params.latency, class, |state| {
+        paxos_state(state)?.vote().map(|(_, value)| value.into())
     })
 }

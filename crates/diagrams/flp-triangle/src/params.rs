@@ -130,6 +130,8 @@ params! {
         "give" given_up: Choice(GivenUp) = GivenUp::Nothing, label "property to give up", when ("protocol", "auto"), group "Properties";
         /// The share of messages that are lost. Any loss is outside the theorem's model, in which every message arrives.
         "loss" loss: Share = 0, in 0..=percent(50), label "message loss", group "Faults", fault;
+        /// No message that is sent before this time is lost at random. A scenario's figure sets it to spare its preparation.
+        "loss-from" loss_start: Duration = 0, in 0..=secs(60), link secs(3600), label "start of message loss", when ("protocol", "paxos"), group "Faults", advanced, idle &[("loss", "0%")];
         /// Processes that crash in addition to the example's own crash, if it has one. The theorem's model allows one crash in total.
         "down" extra_crashes: Count("") = 0, in 0..=2, label "additional crashes", when ("protocol", "auto"), group "Faults", advanced;
         /// The additional crashes happen at the start, before those processes have sent a message.

@@ -34,7 +34,8 @@ pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Run {
     let witness = Witness::of(params);
     let nodes = params.processes as usize;
     let protocol = protocol(witness, params);
-    let network = Network { loss: params.loss, ..network(witness, params) };
+    let (loss, loss_start) = (params.loss, params.loss_start);
+    let network = Network { loss, loss_start, ..network(witness, params) };
     let mut setup = Setup::new(protocol, nodes, params.seed, network);
     setup.inputs = inputs;
     setup.limits.events = events;

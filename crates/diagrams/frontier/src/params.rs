@@ -113,7 +113,7 @@ params! {
         /// The number of runs of each design. Each run has a different seed.
         "runs" runs: Count("runs") = 3, in 1..=9, label "runs of each design";
         /// The latency and the message loss, which apply to every design.
-        network: Group(Conditions) { "loss", in 0..=percent(1), step percent(1) / 10; };
+        network: Group(Conditions) { "loss", in 0..=percent(1), step percent(1) / 10; "loss-from", hide; };
         /// A partition in the main run, and random crashes in the runs of every design.
         faults: Group(Faults) {
             "part" = 0, advanced;

@@ -44,11 +44,14 @@ params! {
         /// The number of replicas. Each replica runs every service.
         "n" replicas: Count("replicas") = 3, in 2..=7, link 20, label "replicas";
         /// The network.
-        network: Group(Network);
+        network: Group(Network) { "loss-from", hide; };
         /// The faults.
         faults: Group(Faults) { "part" = 0; };
         /// The clients and their workload.
         clients: Group(Clients) { "reads" = percent(70); };
+        /// The clients make the requests that keep an old value in the caches for longest. Each
+        /// inner cache gets a client of its own, which calls it directly.
+        "worst-case" has_worst_case: Switch = false, label "worst case for the caches", when ("pace", "manual"), group "Run", advanced;
         /// The length of the run.
         "len" length: Duration = secs(4), in secs(1)..=secs(20), link secs(600), log,
             label "run length", group "Run";

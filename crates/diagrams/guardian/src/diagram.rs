@@ -39,8 +39,8 @@ use sim::{Input, Intervention, NodeNames};
 use std::cell::RefCell;
 use store_kit::cluster::param_groups::{Pace, Partition};
 use store_kit::cluster::{
-    CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, homes,
-    newest_value, raft_admin,
+    CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
+    StoredValues, homes, newest_value, raft_admin, stored_values,
 };
 use store_kit::cutting::cut_off;
 
@@ -116,6 +116,7 @@ impl ClusterDiagram for Guardian {
     type Params = Params;
     type Store = Store;
     const TAKES_SCENARIOS: bool = true;
+    const STORED_VALUES: StoredValues<Self::Store> = stored_values;
 
     fn sketch(at: ClusterAt<'_, Self>, detail: Detail) -> Option<Sketch> {
         let mut sketch = at.sketch(detail);

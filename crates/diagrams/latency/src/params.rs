@@ -116,7 +116,7 @@ params! {
         /// A client switches to the next replica after each operation.
         "move" clients_move: Switch = false, label "moving clients", advanced;
         /// The latency and the message loss. Shorter round trips could be faster than light.
-        network: Group(Conditions) { "scale" = rate(100), in rate(100)..=rate(400); };
+        network: Group(Conditions) { "scale" = rate(100), in rate(100)..=rate(400); "loss-from", hide; };
         /// The partition and the crashes.
         faults: Group(Faults) { "part" = 0; "at" = secs(3); "for" = secs(3); };
         /// The clients, one in each region with a replica.

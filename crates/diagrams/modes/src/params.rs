@@ -88,7 +88,7 @@ params! {
         "budget" budget: Share = percent(100), in 0..=percent(100), label "retry budget",
             group "Calling services", when ("system", "replicas"), advanced;
         /// The network.
-        network: Group(Network), when ("system", "replicas");
+        network: Group(Network) { "loss-from", hide; }, when ("system", "replicas");
         /// The faults.
         faults: Group(Faults), when ("system", "replicas");
         /// The clients and their workload.

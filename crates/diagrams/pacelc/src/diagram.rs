@@ -35,7 +35,7 @@ use sim::Input;
 use std::cell::OnceCell;
 use store_kit::cluster::{
     ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, ObservableStore,
-    ProductSketch, Run, sample, shared_view,
+    ProductSketch, Run, StoredValues, sample, shared_view, stored_values,
 };
 use store_kit::geography::{ClientPlacement, Map, Sites, draw_map};
 use store_kit::setups::{self, ProductStore, Setup};
@@ -113,6 +113,7 @@ impl ClusterDiagram for Pacelc {
     type Params = Params;
     type Store = ProductStore;
     const TAKES_SCENARIOS: bool = true;
+    const STORED_VALUES: StoredValues<Self::Store> = stored_values;
 
     fn sketch(at: ClusterAt<'_, Self>, detail: Detail) -> Option<Sketch> {
         Some(at.sketch(detail))

@@ -26,7 +26,7 @@ use sim::Intervention;
 use store_kit::cluster::text::server;
 use store_kit::cluster::{
     ClientOperation, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext,
-    shared_view,
+    StoredValues, shared_view, stored_values,
 };
 use store_kit::replica_row::ReplicaRow;
 
@@ -91,6 +91,7 @@ impl ClusterDiagram for Register {
     type Params = Params;
     type Store = Abd;
     const TAKES_SCENARIOS: bool = true;
+    const STORED_VALUES: StoredValues<Self::Store> = stored_values;
 
     fn config(params: &Params) -> ClusterConfig<'_, Abd> {
         cluster_config(params)

@@ -31,6 +31,8 @@ pub trait Adapter<M: Machine>: 'static {
     fn values(_world: &World<M>, _server: NodeId) -> Option<Vec<u32>> {
         None
     }
+    /// Returns the values of a key that a picture shows in a server.
+    fn stored(&self, machine: &M, world: &World<M>, server: NodeId, key: u8) -> Option<Vec<u32>>;
 }
 
 /// Starts a run without the interventions of its `setup`. `layout` receives the run at time zero.
@@ -48,14 +50,15 @@ pub fn start<M: Machine + 'static, A: Adapter<M>>(
 }
 
 /// Starts a run of a consensus protocol again, without its interventions. `latency` is the typical
-/// one-way delay, and `class` returns the class of a message.
+/// one-way delay, `class` returns the class of a message, and `accepted` a node's accepted value.
 pub fn consensus<P: SketchedConsensus>(
     setup: &Setup<P>,
     protocol: Protocol,
     latency: Time,
     class: fn(&P::Msg) -> Option<MessageClass>,
+    accepted: fn(&P::State) -> Option<u32>,
 ) -> Box<dyn Stepper> {
-    start(setup.clone(), ConsensusAdapter::<P>(class), |_, world| Layout {
+    start(setup.clone(), ConsensusAdapter::<P> { class, accepted }, |_, world| Layout {
         protocol,
         names: NodeNames { servers: world.size() as u8, nodes: world.size() as u8 },
         serving: NodeSet::default(),
@@ -69,11 +72,18 @@ pub fn consensus<P: SketchedConsensus>(
     })
 }
 
-struct ConsensusAdapter<P: Machine>(fn(&P::Msg) -> Option<MessageClass>);
+struct ConsensusAdapter<P: Machine> {
+    class: fn(&P::Msg) -> Option<MessageClass>,
+    accepted: fn(&P::State) -> Option<u32>,
+}
 
 impl<P: SketchedConsensus> Adapter<P> for ConsensusAdapter<P> {
     fn class(&self, msg: &P::Msg, _: &Layout) -> Option<MessageClass> {
-        self.0(msg)
+        (self.class)(msg)
+    }
+
+    fn stored(&self, _: &P, world: &World<P>, server: NodeId, _: u8) -> Option<Vec<u32>> {
+        world.state(server).map(|state| Vec::from_iter((self.accepted)(state)))
     }
 
     fn describe(msg: &P::Msg) -> String {
@@ -147,6 +157,15 @@ impl<M: Machine, A: Adapter<M>> Stepper for SimStepper<M, A> {
 
     fn values(&self, server: NodeId) -> Option<Vec<u32>> {
         A::values(&self.world, server)
+    }
+
+    fn stored_values(&self, server: NodeId, key: u8) -> Option<Vec<u32>> {
+        self.adapter.stored(&self.setup.machine, &self.world, server, key)
+    }
+
+    fn set_loss_start(&mut self, at: Time) {
+        debug_assert!(self.now() < at.min(self.setup.network.loss_start));
+        self.setup.network.loss_start = at;
     }
 
     fn blocked_links(&self) -> &BlockedLinks {

@@ -53,8 +53,20 @@ impl EventPattern {
     /// Returns true if the pattern matches an event that happened at time `at`.
     #[must_use]
     pub fn matches(&self, at: Time, fact: &Fact) -> bool {
+        self.at.contains(&at) && self.matches_at_any_time(fact)
+    }
+
+    /// Returns true if an event has the pattern's kind and fields.
+    #[must_use]
+    pub fn matches_at_any_time(&self, fact: &Fact) -> bool {
         let has = |(name, value): &(String, String)| fact.field(name) == Some(value);
-        fact.kind.id() == self.kind && self.at.contains(&at) && self.fields.iter().all(has)
+        fact.kind.id() == self.kind && self.fields.iter().all(has)
+    }
+
+    /// Returns true if a time is before the period in which the event must happen.
+    #[must_use]
+    pub fn is_too_early(&self, at: Time) -> bool {
+        at < *self.at.start()
     }
 }
 

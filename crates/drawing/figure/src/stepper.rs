@@ -31,6 +31,11 @@ pub trait Stepper {
     fn votes(&self, server: NodeId) -> usize;
     /// Returns a server's values of the first key, unless it has crashed or keeps no such value.
     fn values(&self, server: NodeId) -> Option<Vec<u32>>;
+    /// Returns the values of a key that a picture shows in a server, unless the server has crashed.
+    /// In Paxos, that is the node's accepted value.
+    fn stored_values(&self, server: NodeId, key: u8) -> Option<Vec<u32>>;
+    /// Lets the network lose messages at random from a later time on. It must have lost none so far.
+    fn set_loss_start(&mut self, at: Time);
     /// Returns the links that are cut.
     fn blocked_links(&self) -> &BlockedLinks;
     /// Describes the contents of a message that has been sent.

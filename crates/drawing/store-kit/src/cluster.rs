@@ -72,6 +72,7 @@ pub use record::{EventKind, HISTORY_MAX};
 pub use report::{CONVERGED, ClusterReport};
 pub use search::ViolationSearch;
 pub use sketch::payload::Kind as Purpose;
+pub use sketch::stores::{StoredValues, stored_values};
 pub use sketch::{LeaderTitle, ProductSketch};
 pub use snapshot::EndedMessage;
 pub use story::token as message_token;

@@ -68,6 +68,8 @@ pub struct Network {
     pub kinds: Vec<u8>,
     /// The probability that a message is lost.
     pub loss: Ratio,
+    /// The time from which `loss` applies.
+    pub loss_start: Time,
     /// The probability that a message is duplicated.
     pub duplication: Ratio,
     /// An optional initial period in which the delays above do not apply.
@@ -131,6 +133,7 @@ impl Network {
             delays: vec![delay],
             kinds: Vec::new(),
             loss: Ratio::ZERO,
+            loss_start: Time::ZERO,
             duplication: Ratio::ZERO,
             unstable: None,
             fault_windows: Vec::new(),
@@ -146,7 +149,8 @@ impl Network {
     /// Returns the loss probability of a message sent on `link` at `now`.
     #[must_use]
     pub fn loss(&self, link: (NodeId, NodeId), now: Time) -> Ratio {
-        self.fault(link, now).map_or(self.loss, |fault| fault.loss)
+        let usual = if now < self.loss_start { Ratio::ZERO } else { self.loss };
+        self.fault(link, now).map_or(usual, |fault| fault.loss)
     }
 
     /// Draws the delay of a message sent at `now` in a system of `nodes` processes.

@@ -2,6 +2,7 @@
 
 use super::run::Filter;
 use super::{Outcome, Resolver};
+use crate::error::ScenarioError;
 use crate::statement::{Action, Line, Messages, Request};
 use figure::stepper::Protocol;
 use figure::{RunTarget, ServerPair};
@@ -46,17 +47,36 @@ impl Resolver<'_> {
                 (Intervention::Timeout(node), self.timeout_obstacle(node, &name))
             }
         };
-        let reason = match intervention {
-            Intervention::Timeout(node) if self.run.stepper.leader() == Some(node) => {
-                tr!("{name} is already the leader.", name = self.marked(node))
-            }
-            Intervention::Timeout(node) if self.run.layout.protocol == Protocol::Store => {
-                tr!("{name} cannot start an election.", name = self.marked(node))
-            }
-            _ => obstacle.clone(),
-        };
+        let reason = self.reader_obstacle(&intervention);
         let has_effect = self.run.act(intervention, self.index);
-        if has_effect { Ok(()) } else { Err(line.error(obstacle).for_readers(reason)) }
+        if has_effect {
+            Ok(())
+        } else {
+            Err(ScenarioError { obstacle: reason, ..line.error(obstacle) })
+        }
+    }
+
+    /// Tells a reader why an intervention on a server would have no effect.
+    fn reader_obstacle(&self, intervention: &Intervention) -> Option<String> {
+        use Intervention::{Crash, Pause, Restart, Resume, Timeout};
+        let (Crash(node) | Restart { node, .. } | Pause(node) | Resume(node) | Timeout(node)) =
+            *intervention
+        else {
+            return None;
+        };
+        let (name, stepper) = (self.marked(node), &self.run.stepper);
+        Some(match intervention {
+            Restart { .. } => tr!("{name} is already running."),
+            _ if !stepper.is_up(node) => tr!("{name} has already crashed."),
+            Resume(_) => tr!("{name} is not paused."),
+            _ if stepper.is_paused(node) => tr!("{name} is paused."),
+            _ if stepper.leader() == Some(node) => tr!("{name} is already the leader."),
+            _ if self.run.decision(node).is_some() => tr!("{name} has already decided."),
+            _ if self.run.layout.protocol == Protocol::Store => {
+                tr!("{name} cannot start an election.")
+            }
+            _ => tr!("{name} is not waiting for a message."),
+        })
     }
 
     /// Looks up a server with its name, so that an error shows which server a role means.
@@ -164,7 +184,7 @@ impl Resolver<'_> {
         groups.truncate(groups.len() - usize::from(unlisted.is_empty()));
         if groups.is_empty() {
             let message = tr!("A partition needs at least two groups, as in partition A | B C.");
-            return Err(line.error(message));
+            return Err(line.error(message).for_more_servers());
         }
         // In a link, partitions accumulate.
         let heal = self.run.stepper.blocked_links().any().then_some(Intervention::Heal);

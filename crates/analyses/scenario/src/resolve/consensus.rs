@@ -47,7 +47,7 @@ impl Resolver<'_> {
         if self.run.voters.contains(node) || self.run.decision(node).is_some() {
             return Err(line.error(tr!(
                 "{name} has already voted or aborted. Put this line before the start of the transaction."
-            )));
+            )).for_readers(tr!("{name} has already voted or aborted.", name = self.marked(node))));
         }
         self.run.act(Intervention::Command { node, code: 0 }, self.index);
         Ok(())
@@ -120,7 +120,7 @@ impl Resolver<'_> {
         })
     }
 
-    fn describe_decision(&self, Decision { node, value, at }: Decision) -> String {
+    pub(super) fn describe_decision(&self, Decision { node, value, at }: Decision) -> String {
         let name = self.cast.name(node);
         match (self.run.layout.protocol, value) {
             (Protocol::TwoPhaseCommit, 0) => tr!("{name} decides to abort at {at} s."),

@@ -4,8 +4,9 @@ use super::run::{Filter, Run};
 use super::{Outcome, Resolver};
 use crate::roles::Role;
 use crate::statement::{Event, Line, Messages};
+use crate::{deviation, protocol};
 use figure::RunTarget;
-use figure::stepper::Message;
+use figure::stepper::{Message, Reply};
 use i18n::tr;
 use machine::NodeId;
 
@@ -33,12 +34,45 @@ impl Resolver<'_> {
             Event::AnotherLeads => tr!("No other server becomes the leader.").to_owned(),
             Event::Decides(name) => tr!("{name} does not decide.", name = marked(name)?),
             Event::Done(name) => tr!("{name} gets no answer.", name = marked(name)?),
-            Event::Receives(messages) => {
-                let Filter { from, to, .. } = self.filters(line, messages)?[0];
-                let (from, to) = (self.marked(from), self.marked(to));
-                tr!("{to} does not receive the expected message from {from}.")
-            }
+            Event::Receives(messages) => self.missing_arrival(self.filters(line, messages)?[0]),
         })
+    }
+
+    /// Tells a reader that a message does not arrive. A picture may draw a client and its server as
+    /// one, so no sentence names both.
+    fn missing_arrival(&self, filter: Filter) -> String {
+        let (ids, (from, to)) = (self.cast.ids, (self.marked(filter.from), self.marked(filter.to)));
+        let is_further = self.run.arrived.iter().any(|it| filter.covers(*it));
+        if filter.to.0 >= ids.servers {
+            let latest = self.run.latest_operation(filter.to).map(|(_, it)| it);
+            return match latest.filter(|it| matches!(it.reply, None | Some(Reply::Unknown))) {
+                Some(request) => deviation::of_request(request, ids),
+                None => tr!("{client} receives no further answer.", client = to),
+            };
+        }
+        match (filter.from.0 >= ids.servers, protocol::kind(filter.class), is_further) {
+            (true, _, true) => tr!("{client} sends no further request.", client = from),
+            (true, _, false) => tr!("{client}'s request does not arrive.", client = from),
+            (_, None, true) => tr!("{to} receives no further message from {from}."),
+            (_, None, false) => tr!("{to} receives no message from {from}."),
+            (_, Some(kind), true) => {
+                tr!("{to} receives no further \"{kind}\" message from {from}.")
+            }
+            (_, Some(kind), false) => tr!("{to} receives no \"{kind}\" message from {from}."),
+        }
+    }
+
+    /// Tells a reader that there is no message for a `lose`.
+    pub(super) fn missing_loss(&self, filter: Filter) -> String {
+        let has_client = filter.from.max(filter.to).0 >= self.cast.ids.servers;
+        if has_client || self.run.sent.iter().any(|it| filter.covers(*it)) {
+            return self.missing_arrival(filter);
+        }
+        let (from, to) = (self.marked(filter.from), self.marked(filter.to));
+        match protocol::kind(filter.class) {
+            Some(kind) => tr!("{from} sends no \"{kind}\" message to {to}."),
+            None => tr!("{from} sends no message to {to}."),
+        }
     }
 
     /// Gives a server the role of the leader.
@@ -69,9 +103,9 @@ impl Resolver<'_> {
             run.writable_leader().filter(|it| Some(*it) != known && run.stepper.term(*it) >= term)
         };
         if !self.wait_for(|run| successor(run).is_some()) && self.term.is_none() {
-            return Err(
-                line.error(tr!("This store has no leader that another node could replace."))
-            );
+            return Err(line
+                .error(tr!("This store has no leader that another node could replace."))
+                .for_readers(tr!("No server becomes the leader.")));
         }
         Ok(successor(&self.run).map(|node| {
             self.elect(node);

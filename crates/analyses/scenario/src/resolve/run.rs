@@ -38,13 +38,40 @@ impl Filter {
         (self.from, self.to)
     }
 
+    /// Returns the narrowest filter that matches a message.
+    fn of(message: &Message) -> Self {
+        Self { class: message.class, from: message.from, to: message.to }
+    }
+
     /// Returns true if the message is one of these.
     pub fn matches(self, message: &Message) -> bool {
-        let is_outcome = matches!(message.class, Some(MessageClass::Commit | MessageClass::Abort));
-        let selects =
-            |class| Some(class) == message.class || (class == MessageClass::Decision && is_outcome);
-        self.link() == (message.from, message.to) && self.class.is_none_or(selects)
+        self.covers(Self::of(message))
     }
+
+    /// Returns true if the messages of another filter are among these.
+    pub fn covers(self, other: Self) -> bool {
+        let is_outcome = matches!(other.class, Some(MessageClass::Commit | MessageClass::Abort));
+        let selects =
+            |class| Some(class) == other.class || (class == MessageClass::Decision && is_outcome);
+        self.link() == other.link() && self.class.is_none_or(selects)
+    }
+
+    fn add_to(self, filters: &mut Vec<Self>) {
+        if !filters.contains(&self) {
+            filters.push(self);
+        }
+    }
+}
+
+/// A value that a server lacked at the statement which expected it.
+pub struct Watch {
+    pub server: NodeId,
+    pub key: u8,
+    pub value: u32,
+    /// The index of the statement.
+    pub statement: usize,
+    /// True if the server has stored the value since then.
+    pub is_met: bool,
 }
 
 /// The part of the run that one statement is responsible for.
@@ -77,6 +104,13 @@ pub struct Run {
     pub operations: Vec<Operation>,
     /// The messages that arrived at the latest instant.
     pub arrivals: Vec<Message>,
+    /// The kinds of message that were sent on each link.
+    pub sent: Vec<Filter>,
+    /// The kinds of message that have arrived on each link. A client's earlier requests do not count.
+    pub arrived: Vec<Filter>,
+    pub watches: Vec<Watch>,
+    /// True if a `lose` is content with a message that the network loses at random.
+    pub counts_random_losses: bool,
     /// The servers that have ever acquired the lock.
     pub lock_holders: NodeSet,
     /// The decisions so far, in order.
@@ -90,7 +124,7 @@ pub struct Run {
     /// The holds in force, each with the index of its statement.
     pub holds: Vec<(Filter, usize)>,
     /// The losses that no message has matched yet, each with the index of its statement.
-    losses: Vec<(Filter, usize)>,
+    pub losses: Vec<(Filter, usize)>,
     flights: BTreeMap<MsgId, Flight>,
     /// The messages that have not been compared with the holds and the losses.
     unchecked: Vec<MsgId>,
@@ -112,6 +146,10 @@ impl Run {
             inputs: Vec::new(),
             operations: Vec::new(),
             arrivals: Vec::new(),
+            sent: Vec::new(),
+            arrived: Vec::new(),
+            watches: Vec::new(),
+            counts_random_losses: false,
             lock_holders: NodeSet::default(),
             decisions: Vec::new(),
             voters: NodeSet::default(),
@@ -284,7 +322,26 @@ impl Run {
         }
     }
 
+    /// Gives a new message that the network loses at random to the `lose` that waits for it.
+    fn count_random_loss(&mut self, id: MsgId) {
+        let Some(Flight { message, .. }) = self.flights.get(&id) else { return };
+        let is_taken = |it: &Effects| it.lost.as_ref().is_some_and(|it| it.id == id);
+        if message.is_doomed
+            && message.sent == self.now()
+            && !self.stepper.blocked_links().is_blocked(message.from, message.to)
+            && let Some(index) = self.losses.iter().position(|it| it.0.matches(message))
+            && !self.effects.iter().any(is_taken)
+        {
+            let effects = &mut self.effects[self.losses.remove(index).1];
+            effects.lost = Some(message.clone());
+            effects.messages.push(id);
+        }
+    }
+
     fn check(&mut self, id: MsgId) {
+        if self.counts_random_losses {
+            self.count_random_loss(id);
+        }
         let now = self.now();
         let Some(flight) = self.flights.get_mut(&id).filter(|it| !it.message.is_doomed) else {
             return;
@@ -327,10 +384,15 @@ impl Run {
         while self.event_count <= EVENTS_MAX && self.stepper.step(self.now()) {
             self.record(None);
         }
+        for watch in self.watches.iter_mut().filter(|it| !it.is_met) {
+            let stored = self.stepper.stored_values(watch.server, watch.key);
+            watch.is_met = stored.is_some_and(|it| it.contains(&watch.value));
+        }
     }
 
     /// Adds a request to the history. The resolver adds the parts that come from the text.
     fn record_invocation(&mut self, client: NodeId, key: u32, value: Option<u32>) {
+        self.arrived.retain(|it| it.from != client);
         self.operations.push(Operation {
             client,
             client_name: String::new(),
@@ -384,6 +446,7 @@ impl Run {
                     if message.class == Some(MessageClass::Vote) {
                         self.voters.insert(message.from);
                     }
+                    Filter::of(&message).add_to(&mut self.sent);
                     let id = message.id;
                     self.flights
                         .insert(id, Flight { message, cause, is_held: false, is_delayed: false });
@@ -402,6 +465,7 @@ impl Run {
                         self.elections.count(&*self.stepper, &flight.message);
                         voter = Some(flight.message.from);
                     }
+                    Filter::of(&flight.message).add_to(&mut self.arrived);
                     self.arrivals.push(flight.message);
                 }
                 StepEvent::Lost(id) => {

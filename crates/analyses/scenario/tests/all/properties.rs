@@ -30,7 +30,7 @@ fn statement() -> impl Strategy<Value = String> {
         "[ABC] (crashes|restarts|pauses|resumes|times out)",
         "(hold|hold|lose the next) (message|update|ack) from [AB] to [ABC]",
         "release|heal|partition [ABC]|cut A to [BC]|wait [0-3]?[0-9]ms",
-        "start the picture",
+        "start the picture|expect (Al is waiting|[ABC] stores nothing)",
     ]
 }
 
@@ -41,7 +41,7 @@ fn consensus_statement() -> impl Strategy<Value = String> {
         "[ABC] (crashes|restarts|pauses|resumes)",
         "(hold|lose the next) (message|prepare|promise|accept|vote|decision) from [ABC] to [ABC]",
         "until [ABC] (decides|receives a message from [ABC])",
-        "expect ([ABC] decides (X|commit|nothing)|no decision)",
+        "expect ([ABC] decides (X|commit|nothing)|[ABC] (is waiting|stores X)|no decision)",
         "release|heal|partition [ABC]|cut A to [BC]|wait [0-3]?[0-9]ms|start the picture|show",
     ]
 }

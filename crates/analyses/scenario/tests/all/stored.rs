@@ -54,8 +54,7 @@ fn the_events_of_the_statements_give_no_warning() {
 fn a_slider_that_blocks_the_visible_write_withdraws_the_caption() {
     let mut figure = opened(&format!("{ONE_DOWN}; expect event: written node=Alice"));
     assert_eq!(figure.report().scenario, None);
-    let expected = "Now Alice's write of 2 is not confirmed. An event that the scenario expects \
-                    does not happen.";
+    let expected = "Now Alice's write of 2 is not confirmed.";
     assert_eq!(moved(&mut figure, "w", "3").as_deref(), Some(expected));
     assert_eq!(moved(&mut figure, "w", "1"), None);
 }
@@ -63,6 +62,6 @@ fn a_slider_that_blocks_the_visible_write_withdraws_the_caption() {
 #[test]
 fn a_text_that_relies_on_the_hidden_write_opens_without_its_caption() {
     let status = opened(SLOPPY).report().scenario.expect("a status");
-    let expected = "An event that the scenario expects happens too late.";
+    let expected = "Alice's write succeeds. That happens only later.";
     assert_eq!((status.deviation.as_deref(), status.fails_as_written), (Some(expected), true));
 }

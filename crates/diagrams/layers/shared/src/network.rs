@@ -21,6 +21,6 @@ pub fn network(params: &Params) -> Network {
     let late = Delay::Exponential { floor: STEP / 2, mean: STEP * 3 };
     network.unstable = (params.gst > 0 && !params.is_manual())
         .then_some(UnstablePeriod { until: STEP * params.gst, delay: late });
-    network.loss = params.loss;
+    (network.loss, network.loss_start) = (params.loss, params.loss_start);
     network
 }

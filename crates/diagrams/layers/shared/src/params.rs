@@ -168,6 +168,8 @@ params! {
         /// aborts after a timeout. The other protocols assume reliable
         /// channels, and may stall or disagree.
         "drop" loss: Share = 0, in 0..=percent(50), label "message loss", when ANY_PROTOCOL, group "Faults", fault;
+        /// No message that is sent before this time is lost at random. A scenario's figure sets it to spare its preparation.
+        "loss-from" loss_start: Duration = 0, in 0..=secs(60), link secs(3600), label "start of message loss", when ("show", "commit"), group "Faults", advanced, idle &[("drop", "0%")];
         /// The number of honest processes that crash, starting with the first. They count against
         /// the same fault bound as Byzantine nodes.
         "down" down: Count("processes") = 0, in 0..=6, link 99,

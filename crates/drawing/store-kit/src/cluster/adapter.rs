@@ -272,7 +272,7 @@ impl<C: ClusterDiagram> Account for Query<'_, C> {
         if !C::TAKES_SCENARIOS {
             return None;
         }
-        Some(super::stepper::start(&C::config(self.at.params), self.at.run))
+        Some(super::stepper::start(&C::config(self.at.params), self.at.run, C::STORED_VALUES))
     }
 
     #[cfg(feature = "files")]

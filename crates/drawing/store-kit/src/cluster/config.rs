@@ -69,7 +69,7 @@ impl NetworkModel for Links {
     }
 
     fn network(&self, servers: usize, clients: usize) -> Network {
-        let Self { latency, jitter, shape, loss, duplication } = *self;
+        let Self { latency, jitter, shape, loss, loss_start, duplication } = *self;
         let spread = jitter.of(latency);
         let floor = latency - spread;
         let delay = match shape {
@@ -84,7 +84,7 @@ impl NetworkModel for Links {
         let is_client_link = |link: usize| link / nodes >= servers || link % nodes >= servers;
         let kinds = (0..nodes * nodes).map(|link| u8::from(is_client_link(link))).collect();
         let delays = vec![delay, client_delay];
-        Network { delays, kinds, loss, duplication, unstable: None, fault_windows: Vec::new() }
+        Network { delays, kinds, loss, loss_start, duplication, ..Network::uniform(client_delay) }
     }
 }
 

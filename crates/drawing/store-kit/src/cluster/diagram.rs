@@ -10,6 +10,7 @@ use super::narration::Narrator;
 use super::report::ClusterReport;
 use super::sample;
 use super::sketch::ProductSketch;
+use super::sketch::stores::StoredValues;
 use super::store::ObservableStore;
 use diagram_kit::parts::text;
 use figure::curves::{Measure, Sample};
@@ -43,6 +44,8 @@ pub trait ClusterDiagram: Default + 'static {
     const MAP_SHOWS_LATENCY: bool = true;
     /// True if a scenario can drive the store. Other diagrams have no stepper.
     const TAKES_SCENARIOS: bool = false;
+    /// A diagram that takes scenarios sets this to [`stored_values`](super::stored_values).
+    const STORED_VALUES: StoredValues<Self::Store> = |_, _, _, _| None;
 
     /// Returns the configuration of the run.
     fn config(params: &Self::Params) -> ClusterConfig<'_, Self::Store>;

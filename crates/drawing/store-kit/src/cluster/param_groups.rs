@@ -99,6 +99,8 @@ params! {
         "lat" latency: Duration = ms(20), in ms(1)..=ms(500), link secs(10), log, label "latency";
         /// Share of messages that are lost, between replicas and to clients alike.
         "loss" loss: Share = 0, in 0..=percent(50), link percent(100), label "message loss", fault;
+        /// No message that is sent before this time is lost at random. A scenario's figure sets it to spare its preparation.
+        "loss-from" loss_start: Duration = 0, in 0..=secs(60), link secs(3600), label "start of message loss", advanced, idle &[("loss", "0%")];
         /// Distribution of message delays.
         "shape" shape: Choice(Shape) = Shape::Uniform, label "delay distribution", advanced;
         /// Spread of the delays, as a share of the latency. Jitter can reorder messages.

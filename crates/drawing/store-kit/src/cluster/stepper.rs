@@ -1,6 +1,7 @@
 //! The [`Stepper`] of a cluster. It is not compiled into a diagram's page.
 
 use super::config::{self, ClusterConfig, Run};
+use super::sketch::stores::StoredValues;
 use super::store::{self, Cluster, MessageKind, Msg, ObservableStore, Role, World};
 use super::text;
 use diagram_kit::stepper::{self, Adapter};
@@ -10,13 +11,17 @@ use machine::{Machine, NodeId};
 use protocols::store::client::{ClientNote, Note, Op, Outcome};
 
 /// Starts a run again, without its reader's interventions.
-pub fn start<S: ObservableStore>(config: &ClusterConfig<'_, S>, run: &Run<S>) -> Box<dyn Stepper> {
+pub fn start<S: ObservableStore>(
+    config: &ClusterConfig<'_, S>,
+    run: &Run<S>,
+    stored_values: StoredValues<S>,
+) -> Box<dyn Stepper> {
     let mut setup = run.setup().clone();
     // The list of ordered writes is not known yet. Counting the writes gives the same values.
     setup.machine.workload.increasing_values |= config.orders_values();
     let (names, server) = (config::names(run), &config.server);
     let elects_by_itself = server.has_leaders() && !setup.has_manual_elections;
-    stepper::start(setup, StoreAdapter, |cluster, world| {
+    stepper::start(setup, StoreAdapter(stored_values), |cluster, world| {
         let (servers, clients) = ((0..names.servers).map(NodeId), names.servers..names.nodes);
         let mut states = servers.clone().filter_map(|node| store::server(world, node));
         let is_replica = |node: &NodeId| {
@@ -37,9 +42,9 @@ pub fn start<S: ObservableStore>(config: &ClusterConfig<'_, S>, run: &Run<S>) ->
     })
 }
 
-struct StoreAdapter;
+struct StoreAdapter<S: ObservableStore>(StoredValues<S>);
 
-impl<S: ObservableStore> Adapter<Cluster<S>> for StoreAdapter {
+impl<S: ObservableStore> Adapter<Cluster<S>> for StoreAdapter<S> {
     fn class(&self, msg: &Msg<S>, layout: &Layout) -> Option<MessageClass> {
         class(store::kind::<S>(msg), layout.has_election_timers)
     }
@@ -86,6 +91,16 @@ impl<S: ObservableStore> Adapter<Cluster<S>> for StoreAdapter {
         let candidate = state.filter(|it| S::server_view(it).role == Role::Candidate);
         let quorum = candidate.and_then(|it| cluster.server.log_view(it)?.quorum);
         quorum.map_or(0, |(votes, _)| votes)
+    }
+
+    fn stored(
+        &self,
+        cluster: &Cluster<S>,
+        world: &World<S>,
+        server: NodeId,
+        key: u8,
+    ) -> Option<Vec<u32>> {
+        self.0(&cluster.server, world, server, key)
     }
 
     fn values(world: &World<S>, server: NodeId) -> Option<Vec<u32>> {

@@ -232,6 +232,7 @@ impl Regions {
     /// Applies the latency and message loss sliders. Call this after [`Regions::normalize`].
     pub fn set_conditions(&mut self, conditions: &Conditions) {
         (self.sites.scale, self.sites.loss) = (conditions.scale, conditions.loss);
+        self.sites.loss_start = conditions.loss_start;
     }
 
     /// Replaces the clients with one beside each of these replicas, of which the last is the

@@ -49,6 +49,8 @@ pub struct Sites {
     pub(super) scale: u64,
     /// The share of messages that are lost.
     pub(super) loss: Ratio,
+    /// The time from which messages are lost.
+    pub(super) loss_start: Time,
     /// The rule by which elections start.
     pub elections: Elections,
     /// True if each client is tied to a replica, so that the reader cannot move it.
@@ -84,6 +86,7 @@ impl Sites {
             jitter,
             scale: UNSCALED,
             loss: Ratio::ZERO,
+            loss_start: Time::ZERO,
             elections: Elections::Automatic,
             has_fixed_clients: false,
         }
@@ -394,6 +397,7 @@ impl NetworkModel for Sites {
             delays: (0..site_count * site_count).map(one_way).collect(),
             kinds: (0..node_count * node_count).map(delay_index).collect(),
             loss: self.loss,
+            loss_start: self.loss_start,
             ..Network::uniform(Delay::Fixed(Time::ZERO))
         }
     }

@@ -147,7 +147,9 @@ pub fn stepper(bench: Workbench<'_>) -> Option<Box<dyn figure::stepper::Stepper>
         })
     };
     let (setup, latency) = (bench.run.setup(), bench.params.step());
-    let start = || diagram_kit::stepper::consensus(setup, Protocol::TwoPhaseCommit, latency, class);
+    let start = || {
+        diagram_kit::stepper::consensus(setup, Protocol::TwoPhaseCommit, latency, class, |_| None)
+    };
     bench.params.is_manual().then(start)
 }
 

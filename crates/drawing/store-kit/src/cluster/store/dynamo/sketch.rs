@@ -6,6 +6,7 @@ use crate::cluster::sketch::stores::{SketchedStore, replica};
 use crate::cluster::store::{NEVER_WRITTEN, ObservableStore, SHOWN_KEY};
 use i18n::tr;
 use machine::{NodeId, Time};
+use protocols::store::client::{Key, Value};
 use protocols::store::dynamo::{
     self, ConflictResolution, Dynamo, Heartbeats, Timestamps, Versions,
 };
@@ -96,6 +97,14 @@ impl SketchedStore for Dynamo {
             shown.role = Some((tr!(const "runs fallback vnodes"), Token::Ink));
         }
         NodeState { tag: versions(SHOWN_KEY).and_then(|it| timestamp(self, node, it)), ..shown }
+    }
+
+    /// A sketch has the siblings of the first key only.
+    fn held_values(&self, node: NodeId, state: &Self::State, key: Key) -> Vec<Value> {
+        match state.siblings(key) {
+            siblings @ [_, _, ..] => siblings.iter().map(|it| it.value).collect(),
+            _ => self.node_state(node, state).held(key),
+        }
     }
 
     fn reads_clock(&self) -> bool {

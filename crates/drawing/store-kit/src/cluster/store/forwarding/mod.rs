@@ -18,7 +18,7 @@ pub use crate::cluster::sketch::payload::{Kind, Payload, Payloads};
 pub use crate::cluster::sketch::stores::SketchedStore;
 pub use consistency::analysis::evidence::Event;
 pub use machine::{NodeId, Time};
-pub use protocols::store::client::{OpId, Value};
+pub use protocols::store::client::{Key, OpId, Value};
 #[cfg(feature = "stepping")]
 pub use {crate::cluster::trace::Traced, figure::Fact};
 

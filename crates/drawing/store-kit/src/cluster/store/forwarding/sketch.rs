@@ -17,6 +17,15 @@ macro_rules! forward_sketched_store {
                     }
                 }
 
+                fn held_values(&self, node: NodeId, state: &StoreState, key: Key) -> Vec<Value> {
+                    match (self, state) {
+                        $((Self::$variant(store), StoreState::$variant(state)) => {
+                            SketchedStore::held_values(store, node, state, key)
+                        })+
+                        _ => Vec::new(),
+                    }
+                }
+
                 fn service_name(&self, node: NodeId) -> Option<&'static str> {
                     match self {
                         $(Self::$variant(store) => SketchedStore::service_name(store, node),)+
