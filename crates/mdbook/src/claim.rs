@@ -94,6 +94,11 @@ impl<'a> Claim<'a> {
         Link::parse(self.overrides).0.moment.map(Time::us)
     }
 
+    /// Returns the time `t` if the claim overrides nothing else, and so is about the block's own runs.
+    pub fn only_moment(&self) -> Option<Time> {
+        self.moment().filter(|_| !self.overrides.contains('&'))
+    }
+
     /// Returns the time at which to check the claim: its own `t`, or else `default`.
     fn moment_within(&self, end: Time, default: Time) -> Result<Time, String> {
         match self.moment() {

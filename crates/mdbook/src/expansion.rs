@@ -76,7 +76,7 @@ fn expand_chapter(
         language,
         reference: ReferenceWriter::new(book),
         needs_script: true,
-        needs_ids: !words.is_empty(),
+        ids: words.figure_ids(book.chapter_number),
         labels: BTreeSet::new(),
         figures: Vec::new(),
     };
@@ -96,8 +96,8 @@ struct Writer<'a> {
     reference: ReferenceWriter<'a>,
     /// True until the `<script>` tag that loads the custom element has been written.
     needs_script: bool,
-    /// True if the chapter has linked words, which name their figures by id.
-    needs_ids: bool,
+    /// The ids for the remaining figures, by which the chapter's linked words name them.
+    ids: Box<dyn Iterator<Item = String>>,
     /// The labels of the chapter's figures so far.
     labels: BTreeSet<String>,
     /// The chapter's figures so far, to which its words may refer.
@@ -124,9 +124,8 @@ impl Writer<'_> {
         block.inherit(self.book.switches);
         let compiled = statements::compile(&mut block, line);
         compiled.and(self.book.note(block.notes.drain(..)))?;
-        if self.needs_ids {
+        if let Some(value) = self.ids.next() {
             // A label would not do, because mdBook's print page renames an id that two chapters use.
-            let value = format!("bivalent-{}-{}", self.book.chapter_number, self.figures.len() + 1);
             block.options.push(BlockOption { line, key: "id", value });
         }
         let story = story::load(&mut block, self.book.folder)?;
@@ -282,7 +281,7 @@ impl Spacing {
 
 /// Returns the byte range and the body of each `bivalent` block. A Markdown parser finds them, so
 /// that a block inside another code block is left alone.
-fn blocks(parser: Parser<'_>) -> Vec<(Range<usize>, String)> {
+pub fn blocks(parser: Parser<'_>) -> Vec<(Range<usize>, String)> {
     let mut blocks = Vec::new();
     let mut current_block: Option<(Range<usize>, String)> = None;
     for (event, range) in parser.into_offset_iter() {

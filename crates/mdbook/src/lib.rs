@@ -20,6 +20,7 @@ mod caption;
 mod claim;
 mod comparison;
 mod controls;
+mod ending;
 mod error;
 mod expansion;
 mod former_openings;
@@ -44,6 +45,7 @@ mod word_address;
 mod words;
 
 pub use block::BOOK_SWITCHES;
+pub use ending::unclaimed_endings;
 pub use error::BlockError;
 pub use expansion::{expand, expand_in};
 pub use output::{HostPage, OutputTarget, Site};

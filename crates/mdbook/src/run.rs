@@ -121,8 +121,15 @@ impl Runs {
         let check = |Self { first, second }: &mut Self| {
             claim.check(&mut first.figure, second.as_mut().map(|run| &mut run.figure), block)
         };
+        let with_keys = |unmet: Unmet| Unmet {
+            message: format!("with {}: {}", claim.overrides, unmet.message),
+            ..unmet
+        };
         if claim.overrides.is_empty() {
             return check(self);
+        }
+        if claim.only_moment().is_some() {
+            return check(self).map_err(with_keys);
         }
         let runs = match variants.entry(claim.overrides.to_owned()) {
             Entry::Occupied(cached) => cached.into_mut(),
@@ -134,10 +141,7 @@ impl Runs {
         if claim.needs_second_run() && runs.second.is_none() {
             runs.second = self.second.as_ref().map(|it| it.variant(claim.overrides)).transpose()?;
         }
-        check(runs).map_err(|unmet| Unmet {
-            message: format!("with {}: {}", claim.overrides, unmet.message),
-            ..unmet
-        })
+        check(runs).map_err(with_keys)
     }
 }
 

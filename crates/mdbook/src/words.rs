@@ -167,9 +167,13 @@ impl Words {
         Self { all, element_lines, ids }
     }
 
-    /// Returns true if the chapter has no linked word.
-    pub fn is_empty(&self) -> bool {
-        self.all.is_empty()
+    /// Returns the ids for the chapter's figures, or none if it has no linked word. They skip the
+    /// author's own ids, so an anchor can take the place of a removed figure.
+    pub fn figure_ids(&self, chapter_number: usize) -> Box<dyn Iterator<Item = String>> {
+        let last = if self.all.is_empty() { 0 } else { usize::MAX };
+        let ids = (1..=last).map(move |number| format!("bivalent-{chapter_number}-{number}"));
+        let taken = self.ids.clone();
+        Box::new(ids.filter(move |id| !taken.contains(id)))
     }
 
     /// Returns the edits that replace the links. Unless the figures are live, a word gets only a class.

@@ -32,6 +32,17 @@ fn a_word_names_its_figure_by_an_id_that_is_unique_in_the_book() {
 }
 
 #[test]
+fn an_anchor_in_place_of_a_removed_figure_keeps_the_ids_of_the_later_figures() {
+    let figure = block("");
+    let chapter = format!("{figure}\n<span id=\"bivalent-1-2\"></span>[B](fig:n:B)\n\n{figure}");
+    let html = expand(&chapter, HTML).expect("words");
+    assert!(html.contains("data-figure=\"bivalent-1-3\""));
+    for number in 1..=3 {
+        assert_eq!(html.matches(&format!(" id=\"bivalent-1-{number}\"")).count(), 1);
+    }
+}
+
+#[test]
 fn an_html_link_is_converted_and_checked() {
     for prose in [
         "é <a class=x href=\"fig:n:B\" title=\"node\">B</a>",
