@@ -53,6 +53,11 @@ fn option<'a>(block: &'a str, key: &str) -> Option<&'a str> {
     block.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(" = \"")?.strip_suffix('"'))
 }
 
+/// Returns true for a line of a block that gives the figure's caption, or a part of it.
+fn is_caption(line: &str) -> bool {
+    line.starts_with("caption = ") || line.starts_with("legend = ")
+}
+
 /// Removes each part of a text from `open` to `close`.
 fn without(text: &str, open: &str, close: &str) -> String {
     let mut parts = text.split(open);
@@ -221,10 +226,10 @@ fn every_figure_with_an_observer_checks_whether_the_runs_look_the_same() {
 }
 
 #[test]
-fn the_main_path_has_at_most_7_500_words_and_75_figures() {
+fn the_main_path_has_at_most_7_000_words_and_67_figures() {
     let gaps = gaps(&chapter());
     let (words, figures) = (gaps.iter().sum::<usize>(), gaps.len() - 1);
-    assert!((5_000..=7_500).contains(&words) && figures <= 75, "{words} words, {figures} figures");
+    assert!((5_000..=7_000).contains(&words) && figures <= 67, "{words} words, {figures} figures");
 }
 
 #[test]
@@ -269,6 +274,22 @@ fn every_released_anchor_exists_once() {
         wrong, [""; 0],
         "use each once, as a heading, a label or a <span id=\"...\"></span>"
     );
+}
+
+/// A section with linked words gives its figures the ids `bivalent-SECTION-1` and so on.
+#[test]
+fn every_released_id_of_a_figure_exists() {
+    let released_counts = [11, 11, 11, 15, 16, 9, 10, 10, 7, 12, 8];
+    for ((number, file), released) in (1..).zip(chapter_files()).zip(released_counts) {
+        let text = section(&file);
+        let removed = text.matches(&format!("<span id=\"bivalent-{number}-")).count();
+        let count = text.matches("```bivalent\n").count() + removed;
+        assert!(text.contains("](fig:"), "{file} has no linked word, and so no ids");
+        assert!(
+            count >= released,
+            "put a <span id=\"...\"> in place of a removed figure in {file}"
+        );
+    }
 }
 
 /// mdBook writes each source file as one page, in every language.
@@ -367,7 +388,7 @@ fn every_citation_has_a_reference_and_every_reference_is_cited() {
     assert!(!entries.is_empty(), "the chapter has no list under \"## References\"");
     assert_eq!(entries.len(), uncited.len(), "tell works apart as 1985a and 1985b: {entries:?}");
     let blocks: String = pieces().into_iter().skip(1).step_by(2).collect();
-    let captions: Vec<_> = blocks.lines().filter(|line| line.starts_with("caption = ")).collect();
+    let captions: Vec<_> = blocks.lines().filter(|line| is_caption(line)).collect();
     let mut unlisted = citations(&[prose, captions.join("\n")].concat());
     unlisted.retain(|Citation { surnames, year }| {
         let entry = surnames
@@ -405,12 +426,31 @@ fn the_chapter_uses_every_diagram_and_every_figure_has_an_expectation() {
     assert_eq!(used, catalogue::ENTRIES.iter().map(|entry| entry.id).collect());
 }
 
+/// The test `every_expectation_of_the_chapter_is_met` checks that these claims are true.
+#[test]
+fn every_figure_that_plays_ends_on_a_claim() {
+    // These figures play an auxiliary run, which no claim can see, next to a result that is constant.
+    let constant = ["evidence-cost?life=10s&", "layers?async=off&from=cap&"];
+    let mut unclaimed = Vec::new();
+    for file in chapter_files() {
+        let text = section(&file);
+        for error in mdbook_bivalent::unclaimed_endings(&text) {
+            let link = text.lines().nth(error.line - 1).unwrap_or_default();
+            let is_constant = constant.iter().any(|start| link.starts_with(start));
+            if !(is_constant && error.message.ends_with("already holds at the start")) {
+                unclaimed.push(format!("{file}:{}: {}", error.line, error.message));
+            }
+        }
+    }
+    assert!(unclaimed.is_empty(), "{}", unclaimed.join("\n"));
+}
+
 /// On paper, a figure may move to the next page, so the text names each one by its number.
 #[test]
 fn the_text_refers_to_every_figure_by_its_number() {
     let (prose, _) = prose_and_references();
     // A bare figure without a caption has no number, and stays in its place.
-    let has_number = |block: &String| !block.contains("\nbare\n") || block.contains("\ncaption = ");
+    let has_number = |block: &String| !block.contains("\nbare\n") || block.lines().any(is_caption);
     let blocks: String = pieces().into_iter().skip(1).step_by(2).filter(has_number).collect();
     let labels = blocks.lines().filter_map(|line| line.strip_prefix("label = "));
     let links = (1..)

@@ -9,7 +9,13 @@ use crate::markdown;
 pub(super) const START: &str = "<details>\n<summary>";
 
 const WORDS_PER_MINUTE: usize = 200;
-const SECONDS_PER_FIGURE: usize = 20;
+
+/// The time to watch a figure whose paragraph has explained it.
+const SKETCH_SECONDS: usize = 15;
+/// The time to study a figure with a caption, or a step of a proof.
+const STUDY_SECONDS: usize = 60;
+/// The time to solve a puzzle or an exercise.
+const PUZZLE_SECONDS: usize = 180;
 
 /// The source of a fold.
 pub(super) struct Source<'a> {
@@ -40,8 +46,21 @@ pub(super) fn main_path(section: &str) -> String {
 pub(super) fn minutes(source: &str) -> usize {
     let prose = markdown::prose(source);
     let words = prose.split_whitespace().filter(|word| word.contains(char::is_alphanumeric));
-    let figures = source.matches("```bivalent\n").count();
-    (words.count() * 60 / WORDS_PER_MINUTE + figures * SECONDS_PER_FIGURE + 30) / 60
+    let blocks = source.split("```").filter_map(|piece| piece.strip_prefix("bivalent\n"));
+    let figures: usize = blocks.map(figure_seconds).sum();
+    (words.count() * 60 / WORDS_PER_MINUTE + figures + 30) / 60
+}
+
+/// Returns the time that a reader spends on the figure of a block.
+fn figure_seconds(block: &str) -> usize {
+    let has = |text: &str| block.contains(text);
+    if has("\ngoal = ") || (has("paint=") && has("\ninstruction = ")) {
+        PUZZLE_SECONDS
+    } else if has("\ncaption = ") || has("\nlegend = ") || has("\nview = \"why\"") {
+        STUDY_SECONDS
+    } else {
+        SKETCH_SECONDS
+    }
 }
 
 #[cfg(test)]
@@ -51,11 +70,25 @@ mod tests {
     #[test]
     fn a_section_takes_the_time_of_its_main_path() {
         let three_minutes = "[word](a \"b c\") ".repeat(400) + "\n\n";
-        let three_minutes = three_minutes + &"```bivalent\ncap\nA crashes\n```\n\n".repeat(3);
+        let three_minutes = three_minutes + &"```bivalent\ncap\nA crashes\n```\n\n".repeat(4);
         let fold = format!("{START}More</summary>\n\n{}</details>\n\n", three_minutes.repeat(4));
         let section = format!("{three_minutes}{fold}{three_minutes}## References\n{three_minutes}");
         assert_eq!(minutes(&main_path(&section)), 6);
         let folds: Vec<_> = of(&section).map(|fold| (fold.title, minutes(fold.body))).collect();
         assert_eq!(folds, [("More", 12)]);
+    }
+
+    #[test]
+    fn a_puzzle_takes_longer_than_a_figure_to_study_and_that_longer_than_a_sketch() {
+        for (block, minutes_for_four) in [
+            ("cap\nbare", 1),
+            ("cap\ncaption = \"A read\"", 4),
+            ("bivalence?proof=column&paint=0\nbare\nview = \"why\"", 4),
+            ("bivalence?proof=column&paint=0\ninstruction = \"Paint a row.\"", 12),
+            ("cap\ncaption = \"A read\"\ngoal = \"available\"", 12),
+        ] {
+            let figures = format!("```bivalent\n{block}\n```\n\n").repeat(4);
+            assert_eq!(minutes(&figures), minutes_for_four, "{block}");
+        }
     }
 }
