@@ -439,6 +439,11 @@ export class Player {
      */
     set(id: string, text: string): wire.Issue | undefined;
     /**
+     * Names the parameters that have a control, or else selects the diagram's usual ones. See
+     * [`figure::Figure::set_controls`].
+     */
+    set_controls(ids?: string[] | null): void;
+    /**
      * Replaces the settings that the second run of a pair keeps after each change.
      */
     set_partner_overrides(query: string): void;
@@ -681,6 +686,12 @@ export class Whole {
      * Fails if the link names no known diagram.
      */
     constructor(link: string);
+    /**
+     * Renders the poster of a bare figure that shows the link's sketch or sequence. It is a
+     * standalone SVG file of this width, which follows the reader's theme. `control` is the id of
+     * the figure's control, or is empty.
+     */
+    poster(width: number, control: string): string;
     /**
      * Renders the composed picture as a standalone SVG file.
      */

@@ -50,11 +50,11 @@ pub struct BlockOption {
 }
 
 /// The options that the preprocessor itself uses. All others are attributes of the element.
-const PREPROCESSOR_OPTIONS: [&str; 7] =
-    ["caption", "instruction", "expect", "label", "story", "image-at", "perform"];
+const PREPROCESSOR_OPTIONS: [&str; 8] =
+    ["caption", "legend", "instruction", "expect", "label", "story", "image-at", "perform"];
 
 /// The options whose values are prose, in which a backslash may belong to a formula.
-const PROSE_OPTIONS: [&str; 4] = ["caption", "instruction", "alt", "titles"];
+const PROSE_OPTIONS: [&str; 5] = ["caption", "legend", "instruction", "alt", "titles"];
 
 /// The attributes that are on or off.
 const SWITCHES: [&str; 6] = ["autoplay", "controls", "compact", "opening", "bare", "repeat"];
@@ -63,7 +63,7 @@ const SWITCHES: [&str; 6] = ["autoplay", "controls", "compact", "opening", "bare
 pub const BOOK_SWITCHES: [&str; 3] = ["perform", "live-caption", "no-chart"];
 
 /// The keys that release 0.6.0 lacked. One of its statements may start with such a word, as a name.
-const LATER_KEYS: [&str; 4] = ["perform", "live-caption", "no-chart", "goal"];
+const LATER_KEYS: [&str; 5] = ["perform", "live-caption", "no-chart", "goal", "legend"];
 
 /// The attributes that take one of a few values.
 const CHOICES: [(&str, &[&str]); 3] = [
@@ -173,9 +173,9 @@ impl Block {
         self.option(key).filter(|option| option.value.is_empty())
     }
 
-    /// Returns false for a bare figure without a caption of its own. It has no number either.
+    /// Returns false for a bare figure without a caption or a legend of its own. It has no number either.
     pub fn has_caption(&self) -> bool {
-        self.switch("bare").is_none() || self.value("caption").is_some()
+        self.switch("bare").is_none() || self.value("caption").or(self.value("legend")).is_some()
     }
 
     /// Turns on each of the book's switches that affects this block, unless the block has set it.

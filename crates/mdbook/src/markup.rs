@@ -18,11 +18,19 @@ use std::fmt::Write;
 /// The script that loads the element from a relative `base`.
 const RELATIVE_LOADER: &str = include_str!("relative-loader.js");
 
+/// The styles of a figure whose script has not loaded yet.
+const BEFORE_SCRIPT: &str = include_str!("before-script.css");
+
 /// The screens that get the narrow image of a sketch.
 const NARROW_SCREEN: &str = "screen and (max-width:480px)";
 
-/// Returns the `<script>` that defines the element.
+/// Returns the `<script>` that defines the element, and the styles that apply until then.
 pub fn script(site: Site<'_>) -> String {
+    let rules: String = BEFORE_SCRIPT.rsplit("*/").take(1).flat_map(str::lines).collect();
+    format!("{}<style>{rules}</style>", script_tag(site))
+}
+
+fn script_tag(site: Site<'_>) -> String {
     if !site.is_relative() {
         let url = format!("{}bivalent.js", site.from_root);
         return format!("<script type=\"module\" src=\"{}\"></script>", escaped(&url));
@@ -53,7 +61,6 @@ pub fn element(
     embedding: Embedding<'_>,
 ) -> String {
     let id = block.value("label").map(|label| format!(" id=\"{label}\"")).unwrap_or_default();
-    let caption = caption(block, pictures);
     // A story's poster is its first step, because the run's own image might give an answer away.
     let posters = if pictures.steps.is_empty() { &pictures.runs[..] } else { &pictures.steps[..1] };
     let poster_images = |attributes: &str| -> String {
@@ -71,11 +78,9 @@ pub fn element(
     for option in block.attributes() {
         html += &attribute(option.key, &option.value);
     }
-    let label = block.number.map(markdown::figure_label);
-    let number = label.map(|label| format!("<b>{}</b> ", escaped(&label))).unwrap_or_default();
     _ = write!(html, ">{poster_html}");
     if block.has_caption() {
-        _ = write!(html, "<div slot=\"caption\">{number}{}</div>", escaped(caption));
+        _ = write!(html, "<div slot=\"caption\">{}</div>", caption_html(block, pictures));
     }
     if let Some(text) = block.value("instruction") {
         // The element reveals it, so that it stays hidden in print and without scripts.
@@ -123,7 +128,7 @@ pub fn print(
     base: Option<&str>,
     answers: &mut ReferenceWriter<'_>,
 ) -> String {
-    let caption = caption(block, pictures);
+    let caption = &(legend(block) + outcome(block, pictures));
     let anchor = block.value("label").map(|label| format!("<span id=\"{label}\"></span>"));
     let figure_prefix = block.number.map(|it| markdown::figure_label(it) + " ").unwrap_or_default();
     // A picture's parsed link has lost `zoom`, the span of the time axis, so copy the author's.
@@ -186,8 +191,30 @@ fn captioned_image(url: &str, alt: &str, caption: &str, address: Option<String>)
     }
 }
 
-fn caption<'a>(block: &'a Block, pictures: &'a Pictures) -> &'a str {
-    block.value("caption").unwrap_or(&pictures.title)
+/// Returns the caption. Its outcome is marked if a number or a legend must outlast a reader's change.
+fn caption_html(block: &Block, pictures: &Pictures) -> String {
+    let label = block.number.map(markdown::figure_label);
+    let number = label.map(|label| format!("<b>{}</b> ", escaped(&label))).unwrap_or_default();
+    let lasting = number + &escaped(&legend(block));
+    let outcome = escaped(outcome(block, pictures));
+    if lasting.is_empty() {
+        return outcome;
+    }
+    format!("{lasting}<span data-outcome=\"\">{outcome}</span>")
+}
+
+/// Returns the part of the caption that holds for every run, with any space before the next part.
+fn legend(block: &Block) -> String {
+    let legend = block.value("legend").unwrap_or_default();
+    let is_followed = !legend.is_empty() && block.value("caption").is_some();
+    // A full-width stop includes its own space.
+    format!("{legend}{}", if is_followed && !legend.ends_with('。') { " " } else { "" })
+}
+
+/// Returns the part of the caption that describes the author's run.
+fn outcome<'a>(block: &'a Block, pictures: &'a Pictures) -> &'a str {
+    let default = if block.value("legend").is_some() { "" } else { &pictures.title };
+    block.value("caption").unwrap_or(default)
 }
 
 fn attribute(name: &str, value: &str) -> String {

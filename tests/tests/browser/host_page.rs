@@ -18,7 +18,7 @@ const RECORD_EVENTS: &str = "\
 
 /// Serves a page with this body on its own origin, and returns its URL. The page's content
 /// security policy allows only the site and scripts with `nonce=test`, plus the directives in
-/// `extra_policy`.
+/// `extra_policy`, which take precedence.
 pub fn serve_host_page(extra_policy: &str, body: &str) -> String {
     let site = site::url();
     let page = format!(
@@ -26,8 +26,8 @@ pub fn serve_host_page(extra_policy: &str, body: &str) -> String {
          <script type=module src={site}bivalent.js></script><main><h1>A chapter</h1>{body}</main>"
     );
     let policy = format!(
-        "default-src 'none'; script-src {site} 'nonce-test' 'wasm-unsafe-eval'; connect-src {site}; \
-         img-src {site}; frame-src {site}; {extra_policy}"
+        "{extra_policy}; default-src 'none'; script-src {site} 'nonce-test' 'wasm-unsafe-eval'; connect-src {site}; \
+         img-src {site}; frame-src {site}"
     );
     let response = format!(
         "HTTP/1.1 200 OK\r\nContent-Type: text/html; charset=utf-8\r\nContent-Length: {}\r\n\

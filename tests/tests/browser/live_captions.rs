@@ -51,14 +51,42 @@ fn the_figures_sentence_takes_the_captions_space_until_reset() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn a_pair_has_one_live_caption_and_an_older_caption_is_only_dimmed() {
+fn a_pair_has_one_live_caption_and_an_older_caption_is_only_labelled() {
     let steps = [("0", "slow.ariaPressed"), ("slow.click()", "sentence() && isHidden()")];
     for kind in ["observer=B", ""] {
         follow(&store(&format!("bare live-caption against='&lat=90ms' {kind}")), &steps);
     }
     let background = "getComputedStyle(figure.firstChild).backgroundColor === 'rgba(0, 0, 0, 0)'";
-    let steps = [("slide('lat', '200ms')", "dimmed() && !sentence()"), ("0", background)];
-    follow(&store("bare"), &steps);
+    let label = "getComputedStyle(figure.firstChild, '::before').content";
+    let steps = [
+        ("window.height = figure.offsetHeight, slide('lat', '200ms')", "dimmed() && !sentence()"),
+        ("0", &format!("{label}.includes('Before your change') && {background}")),
+        ("0", "figure.offsetHeight === height"),
+    ];
+    let browser = follow(&store("bare"), &steps);
+    assert_eq!(browser.accessibility_violations(), [""; 0]);
+    step(&browser, "inside('.reset').click()", &format!("{label} === 'none'"));
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_change_affects_only_the_outcome_of_a_caption() {
+    let marked = |attributes: &str| {
+        let caption =
+            "<b>Figure 1.</b> A ring leads. <span id=outcome data-outcome>It is fresh.</span>";
+        store(attributes).replace("The read is fresh.", caption)
+    };
+    let change = "window.height = figure.offsetHeight, slide('lat', '200ms')";
+    let keeps_legend = ("0", "!isHidden() && figure.offsetHeight === height");
+    let steps = [
+        (change, "sentence() && !outcome.checkVisibility()"),
+        keeps_legend,
+        ("inside('.reset').click()", "!sentence() && outcome.checkVisibility()"),
+    ];
+    follow(&marked("bare live-caption"), &steps);
+    let is_labelled = "getComputedStyle(outcome, '::before').content.includes('Before your change') \
+        && getComputedStyle(figure.firstChild, '::before').content === 'none'";
+    follow(&marked("bare"), &[(change, is_labelled), keeps_legend]);
 }
 
 #[test]

@@ -79,6 +79,7 @@ mod sketches;
 mod small_figures;
 mod smoke;
 mod static_host;
+mod steady_embeds;
 mod story_editor;
 mod story_exports;
 mod story_playback;

@@ -155,7 +155,7 @@ fn every_example_meets_its_expectations_and_words_are_completed() {
 }
 
 /// Opens the editor with a text as its draft.
-fn open_text(text: &str) -> Reader {
+pub(crate) fn open_text(text: &str) -> Reader {
     let reader = open(Screen::DESKTOP, Theme::Light, "write/");
     reader.run("localStorage.setItem('bivalent-scenario', arguments[0])", &[json!(text)]);
     reader.reload();
@@ -265,7 +265,8 @@ fn a_link_shows_its_own_run_until_an_edit_and_exports_keep_the_text_inert() {
     reader.wait_for_picture_change(&saved);
 
     let element = shared(&reader, "HTML element");
-    assert!(element.matches("--").count() == 2 && !element.contains("<b>"), "{element}");
+    let (comment, _) = element.split_once("<style>").expect("the styles");
+    assert!(comment.matches("--").count() == 2 && !element.contains("<b>"), "{comment}");
     assert_eq!(
         shared(&reader, "mdBook block"),
         format!("````bivalent\n{text}bare\nperform\nlive-caption\n````")

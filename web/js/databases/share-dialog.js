@@ -3,24 +3,31 @@
 import { search } from "../figure/address.js";
 import { openDialog } from "../figure/menu.js";
 import { currentAddress, h } from "../figure/shell.js";
-import { CopyField, scriptTag } from "../panels/share-links.js";
+import { CopyField } from "../panels/share-links.js";
 import { site } from "../site/addresses.js";
-import { elementCode } from "../write/scenario-link.js";
+import { loadModule } from "../write/compiler-module.js";
+import { EmbedForm } from "../write/embed-form.js";
 import { currentLanguage, tr } from "../i18n.js";
 
 /** @param {import("../../types/page.d.ts").DatabaseRun} run */
-export function openShareDialog({ link, scenario }) {
+export async function openShareDialog({ link, scenario }) {
+  // A text that would make the link too long is left out.
+  const run = (await loadModule(link.split("?")[0])).with_scenario_text(link, scenario) || link;
+  if (document.querySelector("dialog")) return;
   const [folder, status] = [currentLanguage?.folder ?? "", h("p.hide", { role: "status" })];
   const { href } = new URL(`${folder}${link.split("?")[0]}/${search(link)}`, site);
   const fields = [
     [tr("Link to this answer"), currentAddress().href.split("#")[0]],
     [tr("Link to the run"), href],
-    [tr("HTML element"), `${scriptTag(site)}\n${elementCode({ text: scenario, run: link }, folder.slice(0, -1))}`],
   ].map(([label, value]) => {
     const field = new CopyField(label, status);
     field.show(value);
     return field.el;
   });
   const open = h("p", {}, h("a", { href, target: "_blank" }, tr("Open this run on the diagram's page")));
-  openDialog(document.body, tr("Share this answer"), h("section", {}, status, ...fields, open)).classList.add("share");
+  const closed = new AbortController();
+  const embed = new EmbedForm({ text: scenario, run }, status, closed.signal);
+  const dialog = openDialog(document.body, tr("Share this answer"), h("section", {}, status, ...fields, open), embed.el);
+  dialog.classList.add("share");
+  dialog.addEventListener("close", () => closed.abort());
 }

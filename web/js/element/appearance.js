@@ -1,11 +1,11 @@
 // Sets the classes and the attributes inside the element by which its style sheets select, and its accessible name.
 
 import { hasTwoFigures, isBare, isObserved, isOn, isSmall, keyOf, sourceOf, transportOf, viewOf, wordsOf } from "./attributes.js";
-import { controlRows, heightAt, narrowPoster, WIDTHS } from "./heights.js";
+import { controlRows, heightAt, isSized, sequencePoster, WIDTHS } from "./heights.js";
 import { STEP_PICTURE } from "./markup.js";
 import { hasStory, stepElements } from "./story-source.js";
 import { backgroundBehind, isAutoDark, isOnDark } from "./surroundings.js";
-import { isSketchView } from "../figure/sketch-views.js";
+import { isSketchView, LEVEL } from "../figure/sketch-views.js";
 import { tr } from "../i18n.js";
 
 /**
@@ -19,18 +19,23 @@ export function applyLayoutClasses(element, { classList, dataset, style }) {
   const hasOwnControls = ["params", "actions", "verdicts"].some((name) => wordsOf(element, name)?.length);
   classList.toggle("time-strip", hasOwnControls && transportOf(element) === "quiet");
   classList.toggle("spaced", hasOwnControls && isSketchView(viewOf(element)));
-  const hasSentence = element.querySelector(":scope>[slot=caption]") || keyOf(sourceOf(element), "scenario");
+  const replacesCaption = isOn(element, "live-caption") && element.querySelector(":scope>[slot=caption]");
+  const hasSentence = Boolean(replacesCaption || keyOf(sourceOf(element), "scenario"));
   const isAdjustable = !isBare(element) || ["params", "actions"].some((name) => wordsOf(element, name)?.length);
-  classList.toggle("live-caption", isOn(element, "live-caption") && Boolean(hasSentence) && isAdjustable);
+  classList.toggle("live-caption", hasSentence && isAdjustable);
+  classList.toggle("sized", isSized(element));
   classList.toggle("repeats", isOn(element, "repeat"));
   classList.toggle("observed", isObserved(element));
   classList.toggle("two", hasTwoFigures(element));
   classList.toggle("guided", hasStory(element));
   classList.toggle("illustrated", illustrated);
   for (const width of WIDTHS) style.setProperty(`--high-${width}`, `${heightAt(element, width)}px`);
+  style.setProperty("--further-controls", String(Math.max(0, (wordsOf(element, "params")?.length ?? 0) - 1)));
   style.setProperty("--rows", String(controlRows(element)));
-  const posterWidth = Number(narrowPoster(element)?.getAttribute("width"));
-  style.setProperty("--narrow-poster", posterWidth ? `${posterWidth}px` : "none");
+  for (const [name, width] of Object.entries({ "--narrow-poster": 0, "--wide-poster": LEVEL })) {
+    const posterWidth = sequencePoster(element, width)?.width;
+    style.setProperty(name, posterWidth ? `${posterWidth}px` : "none");
+  }
   dataset.transport = transportOf(element);
 }
 

@@ -1,10 +1,10 @@
 // The height of a figure for its attributes and its width. The placeholder reserves it, and the live figure stretches its
 // picture to fill it. The numbers are CSS pixels, measured in the layouts of css/embed.css.
 
-import { diagramOf, hasTwoFigures, isObserved, isOn, isSmall, keyOf, sourceOf, viewOf, wordsOf } from "./attributes.js";
+import { diagramOf, hasTwoFigures, isBare, isObserved, isOn, isSmall, keyOf, sourceOf, viewOf, wordsOf } from "./attributes.js";
 import { withOpening } from "./opening.js";
 import { SKETCHES } from "./sketch-sizes.js";
-import { isSketchView } from "../figure/sketch-views.js";
+import { isSketchView, LEVEL } from "../figure/sketch-views.js";
 
 /** The widths at which the layout of one run changes. Each list of heights below has an entry for each. */
 const LAYOUTS = [0, 480, 620, 760, 860];
@@ -14,9 +14,6 @@ const [SIDE_BY_SIDE, GAP] = [584, 24];
 
 /** The widths from which a sketch has large nodes, its inboxes beside its runs, and both. */
 const [LARGE, BESIDE, LARGE_BESIDE] = [440, 568, 604];
-
-/** The width from which the time of a sequence runs to the right. */
-const LEVEL = 480;
 
 /** @type {Record<string, number | undefined>} the typical length of a request and of an election in a sequence, by their codes */
 const LENGTHS = { i: 100, t: 260 };
@@ -90,10 +87,33 @@ function sequenceHeight(el, width) {
 }
 
 /**
- * Returns the `<source>` of an element's poster for phones, if it has one.
+ * Returns the size of an element's poster. A missing length is 0.
+ * @param {Element} el
+ * @param {boolean} isNarrow true to prefer the poster for phones
+ */
+function posterSize(el, isNarrow) {
+  const narrow = isNarrow ? el.querySelector(":scope>[slot=poster] source[height]") : null;
+  const poster = narrow ?? el.querySelector(":scope>img[slot=poster],:scope>[slot=poster] img");
+  const [width, height] = ["width", "height"].map((name) => Number(poster?.getAttribute(name)) || 0);
+  return { width, height };
+}
+
+/**
+ * Returns the size of a sequence's poster, if it has a height and if its time runs in the same direction as at this width.
+ * @param {Element} el
+ * @param {number} width
+ */
+export function sequencePoster(el, width) {
+  const size = posterSize(el, width < LEVEL);
+  const isUpright = size.width > 0 && size.width < LEVEL;
+  return viewOf(el) === "sequence" && size.height && isUpright === width < LEVEL ? size : undefined;
+}
+
+/**
+ * Returns true for a bare sketch or sequence whose poster has a height. Such a figure keeps the height that it reserves.
  * @param {Element} el
  */
-export const narrowPoster = (el) => el.querySelector(":scope>[slot=poster] source[height]");
+export const isSized = (el) => isBare(el) && isSketchView(viewOf(el)) && posterSize(el, false).height > 0;
 
 /**
  * Returns the height of a bare figure's picture. A poster has the exact height, but only for its own width.
@@ -102,17 +122,14 @@ export const narrowPoster = (el) => el.querySelector(":scope>[slot=poster] sourc
  */
 function bareHeight(el, width) {
   if (!isSketchView(viewOf(el)) || !SKETCHES[diagramOf(sourceOf(el))]) return BARE_PICTURE;
-  const isSequence = viewOf(el) === "sequence";
-  const narrow = width < (isSequence ? LEVEL : LARGE) ? narrowPoster(el) : null;
-  const poster = narrow ?? el.querySelector(":scope>img[slot=poster],:scope>[slot=poster] img");
-  const [posterWidth, posterHeight] = ["width", "height"].map((name) => Number(poster?.getAttribute(name)));
-  const hasSameDirection = width < LEVEL ? posterWidth > 0 && posterWidth < LEVEL : !posterWidth || posterWidth >= LEVEL;
-  if (isSequence) return (hasSameDirection && posterHeight) || sequenceHeight(el, width);
-  return sketchHeight(el, width) + (posterHeight ? posterHeight - sketchHeight(el, posterWidth || Infinity) : 0);
+  if (viewOf(el) === "sequence") return sequencePoster(el, width)?.height ?? sequenceHeight(el, width);
+  const poster = posterSize(el, width < LARGE);
+  return sketchHeight(el, width) + (poster.height ? poster.height - sketchHeight(el, poster.width || Infinity) : 0);
 }
 
 /**
- * Returns the number of rows that a bare figure reserves for its controls. Only a sketch's controls share one row.
+ * Returns the number of rows that a bare figure reserves for its controls. Only a sketch's controls share one row,
+ * and markup.js gives them more on a phone.
  * @param {Element} el
  */
 export function controlRows(el) {
@@ -137,13 +154,15 @@ function framedHeight(el, width) {
   const plain = at(width, isOpen ? [790, 710, 710, 540, 540] : [el.hasAttribute("params") ? 554 : 484, 440, 440, 440, 440]);
   // The picture has room to spare for one control.
   const count = wordsOf(el, "params")?.length ?? 0;
-  if (count < 2) return plain;
   const actions = wordsOf(el, "actions")?.length ?? (isOn(el, "compact") ? 0 : Infinity);
+  // On a phone, the chart, the actions and the playback controls each take rows that are high enough for a finger.
+  const stacked = count && actions && !isOpen && !isOn(el, "no-chart") ? at(width, [115, 0, 0, 0, 0]) : 0;
+  if (count < 2) return plain + stacked;
   const buttons = Math.min(34 * actions, at(width, [60, 75, 75, 35, 35]));
   // A list of verdicts replaces the box with the result.
   const verdicts = wordsOf(el, "verdicts");
   const rows = at(width, [15, 25, 25, 0, 0]) + (count - 2) * at(width, [50, 50, 50, 25, 25]);
-  return plain + Math.max(0, rows + buttons + (verdicts ? 28 * verdicts.length - 87 : 0));
+  return plain + stacked + Math.max(0, rows + buttons + (verdicts ? 28 * verdicts.length - 87 : 0));
 }
 
 /**

@@ -1,8 +1,9 @@
-// Puts the figure's own sentence in the place of an author's caption that no longer describes the run.
+// Replaces or labels an author's caption that no longer describes the run. If a part of the caption has the attribute
+// `data-outcome`, only that part is affected.
 
 import { isOn } from "./attributes.js";
 import { shortfalls } from "./goal.js";
-import { make } from "./markup.js";
+import { applyHostStyles, make } from "./markup.js";
 import { sentences } from "../sentences.js";
 import { tr } from "../i18n.js";
 
@@ -12,9 +13,12 @@ import { tr } from "../i18n.js";
  * The account of a figure whose run the reader has changed.
  * @typedef {object} Account
  * @property {boolean} holds true if the author's caption still describes the run
- * @property {string} sentence the text that replaces the caption, or "" if the caption is only dimmed
+ * @property {string} sentence the text that replaces the caption, or "" if the caption only gets a label
  * @property {boolean} isSolved true if the run meets the attribute `goal`
  */
+
+/** The height of the lowest caption that has any text, in CSS pixels. */
+const LINE = 16;
 
 /** @type {Account} */
 export const OUTDATED = { holds: false, sentence: "", isSolved: false };
@@ -61,38 +65,74 @@ export function ofRuns(texts, titles = []) {
 }
 
 /**
- * Shows a sentence in place of the caption, or the caption again.
- * @param {Element} root the outermost element of the shadow tree that has the caption
- * @param {Omit<Account, "holds"> & { lang: string }} account
+ * Returns the part of a caption that describes the author's run, unless it is empty. The rest holds for every run.
+ * @param {Element} owner
  */
-export function replaceCaption(root, { sentence, isSolved, lang }) {
-  const box = /** @type {HTMLElement} */ (root.querySelector(":scope>figcaption"));
-  const shown = box.querySelector(".sentence");
-  const mark = isSolved ? [make("b", { className: "solved" }, `✓ ${tr("Exercise solved")}`), " "] : [];
-  const el = make("span", { className: "sentence", lang }, ...mark, sentence);
-  if (el.textContent === (shown?.textContent ?? "")) return;
-  shown?.remove();
-  box.classList.remove("replaced", "crowded", "tight");
-  resizes.unobserve(box);
-  if (!el.textContent) return;
-  box.prepend(el);
-  fit(box);
-  resizes.observe(box);
+export function outcomeOf(owner) {
+  const caption = captionOf(owner);
+  const outcome = caption?.querySelector("[data-outcome]") ?? caption;
+  return outcome?.hasChildNodes() ? outcome : null;
 }
 
-const resizes = new ResizeObserver((entries) => entries.forEach(({ target }) => fit(target)));
+/** The styles of a marked outcome, which `::slotted` cannot select. css/reset.css sets their properties, and has the same label. */
+const OUTCOME_STYLE = [
+  ":where(bivalent-figure>[slot=caption] [data-outcome]){display:var(--outcome-display,revert)}",
+  ":where(bivalent-figure>[slot=caption] [data-outcome])::before{content:var(--outcome-label,none);margin-inline-end:.4em;",
+  "padding:0 8px;border-radius:10px;color:var(--night);background:var(--yellow);font-weight:700;white-space:nowrap}",
+].join("");
 
 /**
- * Fits the sentence into the caption's space. A long one also takes the space of the instruction, and then smaller type.
- * @param {Element} box
+ * Shows a sentence in place of the caption's outcome, or labels that outcome as outdated, or shows the caption as it was.
+ * Returns the text that replaces the outcome, if there is one.
+ * @param {Element} root the outermost element of the shadow tree that has the caption
+ * @param {Omit<Account, "holds"> & { isOutdated: boolean, lang: string }} account
+ */
+export function updateCaption(root, { sentence, isSolved, isOutdated, lang }) {
+  const box = /** @type {HTMLElement} */ (root.querySelector(":scope>figcaption"));
+  const owner = /** @type {ShadowRoot} */ (root.getRootNode()).host;
+  const mark = isSolved ? [make("b", { className: "solved" }, `✓ ${tr("Exercise solved")}`), " "] : [];
+  const el = make("span", { className: "sentence", lang }, ...mark, sentence);
+  const label = isOutdated && !el.textContent && outcomeOf(owner) ? JSON.stringify(tr("Before your change:")) : "";
+  const shown = box.querySelector(".sentence");
+  if (el.textContent === (shown?.textContent ?? "") && label === box.style.getPropertyValue("--label")) return el.textContent || undefined;
+  shown?.remove();
+  if (el.textContent) box.firstElementChild?.after(el);
+  box.style.setProperty("--label", label);
+  if (box.classList.toggle("has-legend", Boolean(captionOf(owner)?.querySelector("[data-outcome]")))) applyHostStyles(owner, OUTCOME_STYLE);
+  fit(box);
+  if (el.textContent || label) resizes.observe(box);
+  else resizes.unobserve(box);
+  return el.textContent || undefined;
+}
+
+/** @type {WeakMap<Element, number>} the width for which each caption was fitted */
+const widths = new WeakMap();
+
+const resizes = new ResizeObserver((entries) => {
+  // A new height in this callback would be reported as a loop.
+  for (const { target } of entries)
+    if (widths.get(target) !== target.clientWidth) requestAnimationFrame(() => fit(/** @type {HTMLElement} */ (target)));
+});
+
+/**
+ * Fits a changed caption into the height of the original. A long one takes the space of the instruction, and then smaller
+ * type. The instruction of an exercise stays, so its caption may grow. So does a sentence for which there is no space at all.
+ * @param {HTMLElement} box
  */
 function fit(box) {
-  const el = box.querySelector(".sentence");
-  box.classList.remove("crowded", "tight");
-  const caption = captionOf(/** @type {ShadowRoot} */ (box.getRootNode()).host)?.getBoundingClientRect();
-  box.classList.toggle("replaced", Boolean(caption?.height));
-  if (!el || !caption?.height) return;
-  // The box of an inline caption is a little lower than its lines.
-  box.classList.toggle("crowded", el.scrollHeight > caption.height + 8);
-  box.classList.toggle("tight", el.scrollHeight > el.clientHeight);
+  const { classList, style } = box;
+  const sentence = box.querySelector(".sentence");
+  const state = sentence ? "replaced" : style.getPropertyValue("--label") && "labelled";
+  classList.remove("original", "replaced", "labelled", "crowded", "tight", "limited");
+  widths.set(box, box.clientWidth);
+  if (!state) return;
+  classList.add("original");
+  const { height } = getComputedStyle(box);
+  style.setProperty("--room", height);
+  classList.replace("original", state);
+  const overflows = () => box.offsetHeight > parseFloat(height) + 1;
+  const isExercise = /** @type {ShadowRoot} */ (box.getRootNode()).host.hasAttribute("goal");
+  if (parseFloat(height) < LINE) return;
+  for (const remedy of isExercise ? ["tight"] : ["crowded", "tight", "limited"]) if (overflows()) classList.add(remedy);
+  if (isExercise && overflows()) classList.remove("tight");
 }

@@ -2,9 +2,10 @@
 
 import { isBare, isObserved, isOn, isSmall, keyOf, sourceOf, viewOf, withKey, wordsOf } from "./attributes.js";
 import { makeBare } from "./bare.js";
+import { anchorControls } from "./control-anchor.js";
 import { exposeParts } from "./footer.js";
 import { NAME } from "./loading.js";
-import { followSketch, pairedPlayer } from "./sketch.js";
+import { followSketch, pairedPlayer, playerWithControls } from "./sketch.js";
 import { hasStory } from "./story-source.js";
 import { site } from "../site/addresses.js";
 
@@ -71,7 +72,7 @@ export function openFigure(host, { Figure, Player, module, language }, { box, ro
   // A sequence opens at its own moment, so the figure must know its view from the start.
   if (viewOf(host) === "sequence") link = withKey(link, "view", "sequence");
   if (plays && !linkPlays) link += `${link.includes("?") ? "&" : "?"}play`;
-  const paired = pairedPlayer(host, Player, sources[1]);
+  const paired = pairedPlayer(host, playerWithControls(host, Player), sources[1]);
   const second = saved?.second;
   const figure = new Figure(box, link, {
     Player: paired,
@@ -94,6 +95,7 @@ export function openFigure(host, { Figure, Player, module, language }, { box, ro
   exposeParts(figure);
   if (wordsOf(host, "view")?.length || viewOf(host) === "sketch") figure.stage.lookAt(viewOf(host));
   followSketch(figure, root);
+  anchorControls(figure);
   if (isBare(host)) makeBare(figure);
   return figure;
 }

@@ -43,6 +43,8 @@ const BASE_STYLE = [
   ":host([hidden]),[hidden]{display:none!important}",
   ".root{--zero:calc(0*var(--bivalent-height));--full:calc(var(--zero) + 100%);--foot:64px;--guide:0px;",
   "box-sizing:border-box;margin:0;height:var(--full,auto);display:grid;grid-template:1fr/minmax(0,1fr) auto}",
+  // A caption that got its font only with the figure's styles would wrap differently then.
+  '.root{font-family:var(--bivalent-font,"Liberation Sans",Arial,system-ui,sans-serif)}',
   ".root>*{grid-column:1/-1}.body{display:flex;flex-direction:column;text-align:start}",
   ".root[data-theme=dark]{color-scheme:dark}.root[data-theme=light]{color-scheme:only light}",
   // appearance.js explains this class. The shadow widens the background, and takes no room.
@@ -54,15 +56,19 @@ const BASE_STYLE = [
   ...WIDTHS.map((width) => `@container (min-width:${width}px){.root{--high:var(--high-${width})}}`),
   // A figure with open controls has a caption whether or not it has a story.
   ".root.small,.root.two{--foot:0px}.root.open:not(.small){--guide:0px}",
-  "figcaption{font-size:14px;line-height:1.4;padding-top:4px}.small>figcaption{box-sizing:border-box;min-height:40px}",
+  "figcaption{box-sizing:border-box;font-size:14px;line-height:1.4;padding-top:4px}.small>figcaption{min-height:40px}",
+  // The link to the full page will share the caption's line, and must not make the caption wrap differently.
+  ".root.small:not(.bare,.two){grid-template-columns:minmax(0,1fr) minmax(124px,auto)}.small>figcaption{grid-column:1}",
   // The `--high` of a bare figure is that of its picture, and `--bar` is the height of its rows of controls.
-  ".root.bare{--button:30px;--gap:0px;--bar:calc(var(--rows)*(var(--button) + 4px) + var(--gap));--foot:var(--bar)}",
+  ".root.bare{--button:30px;--gap:0px;--more:0px;--bar:calc(var(--rows)*(var(--button) + 4px) + var(--gap) + var(--more));--foot:var(--bar)}",
   "@media (pointer:coarse){.root.bare{--button:44px}}",
+  // Two sliders do not fit side by side on a phone.
+  "@container (max-width:419.98px){.root.bare.sized{--more:calc(var(--further-controls)*42px)}}",
   // The labels of a sketch reach its lower edge, so the gap keeps the time strip and Reset away from them.
   ".root.bare.spaced{--gap:12px}",
   ".bare>.body{grid-row:1}.root.bare>figcaption{min-height:0;text-align:center}.bare .coming .stand{min-height:0;margin-bottom:var(--bar)}.bare .blank{min-height:0;border:0}",
   // The figure's own sentence may be longer than the caption that it replaces.
-  "@media screen{.root.root.live-caption>figcaption{box-sizing:border-box;min-height:calc(2.8em + 4px)}",
+  "@media screen{.root.root.live-caption>figcaption{min-height:calc(2.8em + 4px)}",
   "@container (max-width:479.98px){.root.root.live-caption>figcaption{min-height:calc(4.2em + 4px)}}}",
   ".stand{position:relative}img{aspect-ratio:16/9}",
   "img,::slotted([slot=poster]){display:block;width:100%;height:auto;max-height:calc(var(--bivalent-height) - 40px);object-fit:contain}",

@@ -3,7 +3,7 @@
 
 import { Announcement } from "./announcement.js";
 import { keyOf } from "./attributes.js";
-import { accountOf, captionOf, ofRuns, OUTDATED, replaceCaption } from "./live-caption.js";
+import { accountOf, ofRuns, outcomeOf, OUTDATED, updateCaption } from "./live-caption.js";
 import { NAME } from "./loading.js";
 import { lineIcon, make } from "./markup.js";
 import { tr } from "../i18n.js";
@@ -112,25 +112,24 @@ export class Reset {
   }
 
   /**
-   * Keeps, dims or replaces the caption.
+   * Keeps, labels or replaces the caption.
    * @param {import("./live-caption.js").Account | null} account
    * @param {string} [run] the run that it describes, if it is final
    */
   #showAccount(account, run = "") {
     [this.#account, this.#accounted] = [account, run];
-    const [root, caption] = [this.#outerRoot ?? this.#root, captionOf(this.#owner)];
+    const [root, outcome] = [this.#outerRoot ?? this.#root, outcomeOf(this.#owner)];
     const accounts = this.#group.map((one) => one.#account);
     const isOutdated = accounts.some((one) => one && !one.holds);
     this.#figure.useLanguage();
     const sentence = ofRuns(accounts.map((one) => one?.sentence ?? ""));
     const isSolved = accounts.some((one) => one?.isSolved);
     // A phrase in the caption is about to be hidden.
-    if (sentence && caption?.matches(":focus-within")) this.button.focus({ preventScroll: true });
+    if (sentence && outcome?.matches(":focus-within")) this.button.focus({ preventScroll: true });
     root.classList.toggle("changed", isOutdated);
-    replaceCaption(root, { sentence, isSolved, lang: this.#figure.root.lang });
-    const replacement = root.querySelector(":scope>figcaption>.sentence")?.textContent ?? undefined;
+    const replacement = updateCaption(root, { sentence, isSolved, isOutdated, lang: this.#figure.root.lang });
     const isOriginal = !accounts.some(Boolean);
-    this.#group[0]?.announcement.request({ isOriginal, isOutdated: Boolean(caption) && isOutdated, replacement });
+    this.#group[0]?.announcement.request({ isOriginal, isOutdated: Boolean(outcome) && isOutdated, replacement });
   }
 
   /** Updates the announcement after a report, once the outcomes of all runs are known. */

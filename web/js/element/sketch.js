@@ -1,10 +1,14 @@
 // A sketch or a sequence in an element: its second run, its height and its errors.
 
-import { hasOnlyKeys, isObserved, keyOf, linkIn, withKey } from "./attributes.js";
+import { controlsOf, hasOnlyKeys, isObserved, keyOf, linkIn, withKey } from "./attributes.js";
+import { isSized, sequencePoster } from "./heights.js";
 import { drawsSketch, followHeight } from "../figure/sketch-views.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
+
+/** The largest height of a whole live sequence, as in crates/drawing/diagram-kit/src/sketch/sequence.rs. A poster may be higher. */
+const HEIGHT_MAX = 1700;
 
 /**
  * Returns a class of players that also have the second run, if the element has an observer.
@@ -28,13 +32,44 @@ export function pairedPlayer(host, Player, against) {
 }
 
 /**
+ * Returns a class of players that know the element's controls, because a latency slider adds durations to a sketch.
+ * @param {HTMLElement} host
+ * @param {Figure["Player"]} Player
+ * @returns {Figure["Player"]}
+ */
+export function playerWithControls(host, Player) {
+  return class extends Player {
+    /** @param {ConstructorParameters<Figure["Player"]>} args */
+    constructor(...args) {
+      super(...args);
+      this.set_controls(controlsOf(host));
+    }
+  };
+}
+
+/**
+ * Returns the height that a poster has reserved for the picture, without any that the controls need too. Returns 0 if the
+ * reserved height is only an estimate.
+ * @param {Figure} figure
+ * @param {HTMLElement} root the outermost element of the shadow tree
+ */
+function reservedHeight({ host, stage }, root) {
+  if (!isSized(host) || (stage.showsSequence && !sequencePoster(host, host.clientWidth))) return 0;
+  root.style.removeProperty("--sketch");
+  const plate = stage.el.parentNode;
+  const whole = parseFloat(getComputedStyle(plate).minHeight);
+  const height = stage.area.offsetHeight - Math.max(0, plate.offsetHeight - whole);
+  return whole && height <= HEIGHT_MAX ? height : 0;
+}
+
+/**
  * Gives a sketch or a sequence its height, and reports why there is no sketch.
  * @param {Figure} figure
  * @param {HTMLElement} root the outermost element of the shadow tree
  */
 export function followSketch(figure, root) {
   let reported = "";
-  followHeight(figure, root, () => {
+  const onChange = () => {
     const isSketch = drawsSketch(figure.stage);
     root.classList.toggle("unsketched", !isSketch);
     const message = problem(figure, isSketch);
@@ -44,7 +79,8 @@ export function followSketch(figure, root) {
       figure.emit("error", { message });
     }
     reported = message;
-  });
+  };
+  followHeight(figure, root, { reserved: () => reservedHeight(figure, root), onChange });
   figure.until.signal.addEventListener("abort", () => root.classList.remove("unsketched"));
 }
 

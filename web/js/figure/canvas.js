@@ -45,6 +45,8 @@ export class Stage {
     this.height = 0;
     /** The CSS pixels of the picture for each pixel of the scene. It exceeds 1 on a large screen, so that labels grow too. */
     this.magnification = 1;
+    /** The factor by which a sketch or a sequence is made smaller, so that it fits its height. */
+    this.reduction = 1;
     /** The last value of `scale`, which is slow to read because it forces a layout. */
     this.enlarged = 1;
     this.canvas = h("canvas", { role: "img", "aria-label": figure.entry.title });
@@ -207,7 +209,7 @@ export class Stage {
     if (!clientWidth || !clientHeight) return false;
     // A sequence sets the picture's height from the result, so the window's height is used. An embed keeps its host's type size.
     const room = this.figure.host === this.figure.root ? Math.min(clientWidth / PLAIN_WIDTH, innerHeight / PLAIN_WINDOW_HEIGHT) : 1;
-    this.magnification = clamp(Math.floor(100 * room) / 100, 1, 4);
+    this.magnification = clamp(Math.floor(100 * room) / 100, 1, 4) * this.reduction;
     this.width = clientWidth / this.magnification;
     this.height = clientHeight / this.magnification;
     this.overlay.setAttribute("viewBox", `0 0 ${this.width} ${this.height}`);

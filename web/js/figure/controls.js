@@ -3,13 +3,12 @@
 import { adjustParameter } from "./changes.js";
 import { assign, attribute, button, h, show, slide, text } from "./dom.js";
 import { Origin } from "./origin.js";
+import { isShown, writeRaw } from "./parameters.js";
 import { PictureControls } from "./picture-controls.js";
 import { SettingsList } from "./settings-list.js";
 import { scaleOf, shareOf } from "./slider-scale.js";
 import { lengthOf, tr } from "../i18n.js";
 
-/** A raw value (an integer) as typed in a link. */
-const WRITE = { duration: (raw) => `${raw}us`, share: (raw) => `${raw / 1e4}%`, rate: (raw) => `${raw / 1e3}` };
 /** The number of visible controls that fit beside the picture at their full height. */
 const ROOMY_ROWS = 4;
 
@@ -138,7 +137,7 @@ export class Controls {
     // A value that the slider has not set may lie between its stops. Its position keeps that exact value.
     let home = { position: "", text: "" };
     let shown = "";
-    const chosen = () => (range.value === home.position ? home.text : (WRITE[spec.kind] ?? String)(raw()));
+    const chosen = () => (range.value === home.position ? home.text : writeRaw(spec, raw()));
     // All values of one drag share this object. A drag that returns to its first value ends without `change`.
     let drag = {};
     for (const type of ["change", "pointerdown"]) range.addEventListener(type, () => (drag = {}));
@@ -309,14 +308,11 @@ export class Controls {
   show(values) {
     this.values = values;
     const of = Object.fromEntries(this.rows.map((row, at) => [row.spec.id, values[at].text]));
-    /** @param {[string, string]} condition a parameter, and its values with `|` between them */
-    const isMet = ([id, allowed]) => allowed.split("|").includes(of[id]);
     show(this.end, this.#origin.differsFrom(values));
     this.rows.forEach((row, at) => {
       row.put(values[at]);
       this.#list.show(row, values[at]);
-      const { when, or_when: alternatives = [], unless } = row.spec;
-      show(row.el, (!when || [when, ...alternatives].some(isMet)) && !(unless && isMet(unless)));
+      show(row.el, isShown(row.spec, of));
     });
     this.el.classList.toggle("crowded", this.el.querySelectorAll(".row:not([hidden])").length > ROOMY_ROWS);
     if (this.helped?.el.matches("[hidden], .advanced .unused")) text(this.help, "");

@@ -237,8 +237,10 @@ export class CopyField {
   /**
    * @param {string} label
    * @param {HTMLElement} status announces the result to a screen reader
+   * @param {boolean} [isLong] true if the text will have many lines, although the first one that is shown may not
    */
-  constructor(label, status) {
+  constructor(label, status, isLong = false) {
+    this.isLong = isLong;
     this.label = label;
     this.status = status;
     this.button = button(tr("Copy"), () => this.copy());
@@ -249,7 +251,7 @@ export class CopyField {
   /** @param {string} value */
   show(value) {
     if (!this.box) {
-      const rows = Math.min(value.split("\n").length, ROWS_MAX);
+      const rows = this.isLong ? ROWS_MAX : Math.min(value.split("\n").length, ROWS_MAX);
       const box = (this.box = rows > 1 ? h("textarea", { rows }) : h("input", { type: "text" }));
       Object.assign(box, { readOnly: true, spellcheck: false });
       box.setAttribute("aria-label", this.label);

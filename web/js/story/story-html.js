@@ -15,7 +15,13 @@ export const escaped = (text) => text.replace(/[^\S\u00a0\u2007\u202f]+/g, " ").
  * Escapes a text between tags, where MDX and its plugins also read their own syntax.
  * @param {string} text
  */
-const literal = (text) => escaped(text).replace(/[{}*_`[\]\\~$]/g, (char) => `&#${char.charCodeAt(0)};`);
+export const literal = (text) => escaped(text).replace(/[{}*_`[\]\\~$]/g, (char) => `&#${char.charCodeAt(0)};`);
+
+/**
+ * Returns the value of an option in an mdBook block.
+ * @param {string} value
+ */
+export const quoted = (value) => `"${value.replace(/[^\S\u00a0\u2007\u202f]+/g, " ").replace(/["\\]/g, "\\$&")}"`;
 
 /** @param {[string, string | undefined][]} pairs the names and values; an empty value is left out */
 const attributes = (pairs) => pairs.map(([name, value]) => (value ? ` ${name}="${escaped(value)}"` : "")).join("");
@@ -129,7 +135,6 @@ export function storyHtml(story, base, start = 1) {
 export function storyBlock(story, start) {
   const { src, options, list } = partsOf(story, start);
   /** @param {string} value */
-  const quoted = (value) => `"${value.replace(/[^\S\u00a0\u2007\u202f]+/g, " ").replace(/["\\]/g, "\\$&")}"`;
   const lines = [...options, ["caption", story.title]].flatMap(([key, value]) => (value ? [`${key} = ${quoted(value)}`] : []));
   return ["```bivalent", src, ...lines, "compact", ...list, "```"].join("\n");
 }

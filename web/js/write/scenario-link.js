@@ -1,10 +1,9 @@
-// The forms in which a scenario leaves the editor: its link, its embed code and its mdBook block.
+// The link that opens a scenario in the editor.
 //
 // The link is `write/#scenario=DATA`. DATA is JSON, compressed with zlib and written in base64url. Shared links store
 // this form, so it must stay readable.
 
 import { compressed, decompressed } from "../figure/compression.js";
-import { escaped } from "../story/story-html.js";
 import { parsed } from "../story/story-link.js";
 import { tr } from "../i18n.js";
 
@@ -44,26 +43,4 @@ export async function scenarioIn(hash, examples) {
   if (v > VERSION) throw new Error(tr("The link was made with a newer version of Bivalent."));
   if (v !== VERSION || typeof text !== "string") throw new Error(tr("The link is incomplete or damaged. Ask for it again."));
   return { text, run: typeof run === "string" ? run : undefined };
-}
-
-/**
- * Returns the element that shows a run, with the scenario's text in a comment.
- * @param {Required<LinkedScenario>} scenario
- * @param {string} [tag] the figure's language, unless it is English
- */
-export function elementCode({ text, run }, tag) {
-  // XML forbids two hyphens in a comment. An `&` stays, so that the first line can be pasted back.
-  const comment = text.trim().replace(/[<>]|-(?=-)/g, (char) => `&#${char.charCodeAt(0)};`);
-  return `<!--\n${comment}\n-->\n<bivalent-figure bare live-caption src="${escaped(run)}"${tag ? ` language="${tag}"` : ""}></bivalent-figure>`;
-}
-
-/**
- * Returns the mdBook block of a scenario.
- * @param {string} text
- * @param {Record<string, string | undefined>} options
- */
-export function bookBlock(text, options) {
-  const fence = (text.match(/`{3,}/g) ?? []).reduce((longest, run) => (run.length < longest.length ? longest : `${run}\``), "```");
-  const lines = Object.entries(options).flatMap(([key, value]) => (value ? [`${key} = "${value}"`] : []));
-  return [`${fence}bivalent`, text.trim(), "bare", "perform", "live-caption", ...lines, fence].join("\n");
 }

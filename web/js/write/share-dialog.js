@@ -6,10 +6,11 @@ import { packed } from "../figure/compression.js";
 import { openDialog } from "../figure/menu.js";
 import { h } from "../figure/shell.js";
 import { Files } from "../panels/share.js";
-import { CopyField, scriptTag } from "../panels/share-links.js";
+import { CopyField } from "../panels/share-links.js";
 import { site } from "../site/addresses.js";
 import { loadModule } from "./compiler-module.js";
-import { bookBlock, elementCode, fragmentOf } from "./scenario-link.js";
+import { EmbedForm } from "./embed-form.js";
+import { fragmentOf } from "./scenario-link.js";
 import { currentLanguage, tr } from "../i18n.js";
 
 /**
@@ -26,32 +27,28 @@ export async function openShareDialog({ text, run }, player, hasUnmet) {
   const performed = (shown && entry && (await loadModule(entry.id)).with_scenario_text(shown, text)) || shown || "";
   const query = await packed(search(performed));
   if (document.querySelector("dialog")) return;
-  /** @param {string} label @param {string} value */
-  const field = (label, value) => {
-    const made = new CopyField(label, status);
-    made.show(value);
-    return made.el;
-  };
+  const link = new CopyField(tr("Link"), status);
+  link.show(new URL(fragment, location.href).href);
   const copy = h("section", {}, h("h3", {}, tr("Copy", {}, "heading")), status);
-  copy.append(
-    fragment ? field(tr("Link"), new URL(fragment, location.href).href) : h("p.failed", {}, tr("The text is too long for a link.")),
-  );
+  copy.append(fragment ? link.el : h("p.failed", {}, tr("The text is too long for a link.")));
   const dialog = openDialog(document.body, tr("Share this scenario"), copy);
   dialog.classList.add("share");
   if (!run || !shown || !entry) return copy.append(h("p.failed", {}, tr("Correct the error in the text to get embed code and pictures.")));
-  const tag = language?.folder.slice(0, -1);
   /** @param {string} rest the query and the fragment */
   const address = (rest) => new URL(`${language?.folder ?? ""}${entry.id}/${rest}`, site).href;
   const isDefaultView = view === "sequence" && keyOf(run, "view") === view;
-  copy.append(
-    field(tr("HTML element"), `${scriptTag(site)}\n${elementCode({ text, run: performed }, tag)}`),
-    field(tr("mdBook block"), bookBlock(text, { view: isDefaultView ? undefined : view, language: tag })),
+  const closed = new AbortController();
+  const embed = new EmbedForm({ text, run: performed, block: { view: isDefaultView ? undefined : view } }, status, closed.signal);
+  embed.el.append(
     hasUnmet ? h("p.failed", {}, tr("An expectation is false, so this block would fail a book's build.")) : "",
     h("p", {}, h("a", { href: address(query), target: "_blank" }, tr("Open this run on the diagram's page"))),
   );
   const files = new Files({ entry, language }, address(search(withKey(shown, "t", (moment / 1e6).toFixed(6)))), false);
   // A compiled link would take several lines under the picture.
   files.link.checked = false;
-  copy.after(files.el);
-  dialog.addEventListener("close", () => files.cancel());
+  copy.after(embed.el, files.el);
+  dialog.addEventListener("close", () => {
+    closed.abort();
+    files.cancel();
+  });
 }

@@ -112,6 +112,22 @@ impl Whole {
         image::render_print(&mut self.figure, &self.print_options)
     }
 
+    /// Renders the poster of a bare figure that shows the link's sketch or sequence. It is a
+    /// standalone SVG file of this width, which follows the reader's theme. `control` is the id of
+    /// the figure's control, or is empty.
+    pub fn poster(&mut self, width: f32, control: &str) -> String {
+        let figure = &mut self.figure;
+        figure.set_controls(&[control]);
+        let (link, _) = params::Link::parse(&self.original_link);
+        let view = figure.entry().view_index(link.view.as_deref()).unwrap_or(Some(0));
+        let outcome = figure.cycle(view).time_after(u32::MAX);
+        figure.seek(link.moment.map_or(outcome, Time::us));
+        let mut options = PrintOptions { view, theme: Coloring::Auto, ..PrintOptions::default() };
+        options.size.0 = width;
+        options.fit_height(figure);
+        image::render_print(figure, &options)
+    }
+
     /// Paints the composed picture with `scale` pixels per CSS pixel. It paints the scene, because
     /// a page's content security policy may forbid loading the SVG as an image. The tag `language`
     /// selects the fonts.

@@ -12,7 +12,7 @@ use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 use std::ops::Range;
 
 /// The options of a `bivalent` block that readers see.
-const TEXT_OPTIONS: [&str; 3] = ["caption", "instruction", "alt"];
+const TEXT_OPTIONS: [&str; 4] = ["caption", "legend", "instruction", "alt"];
 
 /// The options whose values are lists of such texts, each with its separator.
 const LIST_OPTIONS: [(&str, char); 2] = [("titles", '|'), ("names", ',')];

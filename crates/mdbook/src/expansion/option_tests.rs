@@ -162,8 +162,24 @@ fn figure_numbers_continue_across_chapters() {
     let count = Cell::new(0);
     let numbered = |book| OutputTarget { figure_count: Some(&count), ..book };
     let body = "cap?len=1s\ncaption = Five";
-    assert!(expanded(body, numbered(HTML)).contains("<b>Figure 1.</b> Five"));
+    assert!(
+        expanded(body, numbered(HTML)).contains("<b>Figure 1.</b> <span data-outcome=\"\">Five")
+    );
     assert!(expanded(body, numbered(PAPER)).contains("[*Figure 2. Five*]"));
+}
+
+#[test]
+fn a_legend_precedes_the_caption_and_is_not_part_of_the_outcome() {
+    let legend = "cap?len=1s\nbare\nlegend = \"A <ring> leads.\"";
+    let both = format!("{legend}\ncaption = \"B waits.\"");
+    for (body, rest) in [
+        (legend, "<span data-outcome=\"\"></span>"),
+        (both.as_str(), " <span data-outcome=\"\">B waits.</span>"),
+    ] {
+        let caption = format!("<div slot=\"caption\">A &lt;ring&gt; leads.{rest}</div>");
+        assert!(expanded(body, HTML).contains(&caption), "{caption}");
+    }
+    assert!(expanded(&both, PAPER).contains(" leads. B waits.*]"));
 }
 
 #[test]

@@ -173,7 +173,7 @@ fn perform_needs_a_usable_text() {
 
 #[test]
 fn a_statement_may_start_with_the_name_of_a_later_option() {
-    for name in ["perform", "live-caption", "no-chart", "goal"] {
+    for name in ["perform", "live-caption", "no-chart", "goal", "legend"] {
         let client = html(&[LINK, &format!("{name} writes 1 at A")]);
         let server = html(&[&format!("{LINK}&names=A:{name}"), &format!("{name} crashes")]);
         assert!(client.contains(&format!("c1:{name}")) && server.contains("ev=xA@"), "{name}");
