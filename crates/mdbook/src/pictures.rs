@@ -61,6 +61,7 @@ impl Picture {
         block: &Block,
     ) -> Self {
         let is_sketch = figure.entry().is_sketch(options.view);
+        figure.set_controls(&shown_controls(block, figure.entry()));
         // A poster reserves the height of its live figure, unless that would hide a scenario's start.
         let is_whole = !book.html || block.scenario.is_some() || link.scenario.is_some();
         let mut excerpt = None;
@@ -109,6 +110,19 @@ impl Picture {
         let has_title = style.has_title && block.switch("bare").is_none();
         let options = PrintOptions { view, has_title, ..style.clone() };
         Ok(Self::of(&mut run.figure, &options, link, book, block))
+    }
+}
+
+/// Returns the ids of the parameters that have a control in a block's live figure.
+/// `controlsOf` in `web/js/element/attributes.js` follows the same rule.
+fn shown_controls<'a>(block: &'a Block, entry: &figure::Entry) -> Vec<&'a str> {
+    let parts = ["view", "verdicts", "transport", "actions"];
+    let is_small =
+        block.switch("bare").is_some() || parts.iter().any(|key| block.option(key).is_some());
+    match block.option("params") {
+        Some(params) => params.ids().collect(),
+        None if is_small => Vec::new(),
+        None => entry.controls.to_vec(),
     }
 }
 

@@ -1,7 +1,7 @@
 // Reduces a live figure to the parts that the element's attributes or its story select, and reports invalid attributes.
 
 import { ACTION_IDS, DRAW, isActionAlias, namedActions } from "./actions.js";
-import { isBare, isOn, isSmall, wordsIn, wordsOf } from "./attributes.js";
+import { controlsOf, isBare, isOn, isSmall, wordsIn, wordsOf } from "./attributes.js";
 import { goalMistakes } from "./goal.js";
 import { readRanges } from "./ranges.js";
 import { selectLanguage, tr } from "../i18n.js";
@@ -33,6 +33,7 @@ export class Selection {
     const goal = this.#host.getAttribute("goal");
     if (!small && !verdicts && !controls && !ranges && !goal && !this.#undo.length) return;
     for (const undo of this.#undo.splice(0).reverse()) undo();
+    figure.call("set_controls", controlsOf(this.#host));
     const issues = ranges ? this.#narrowSliders(ranges) : [];
     if (small) {
       // The check updates the results, which would show the default actions if they were still selected.

@@ -32,6 +32,15 @@ impl Player {
         Ok(())
     }
 
+    /// Names the parameters that have a control, or else selects the diagram's usual ones. See
+    /// [`figure::Figure::set_controls`].
+    pub fn set_controls(&mut self, ids: Option<Vec<String>>) {
+        match ids {
+            Some(ids) => self.figure.set_controls(&Vec::from_iter(ids.iter().map(String::as_str))),
+            None => self.figure.set_controls(self.figure.entry().controls),
+        }
+    }
+
     /// Returns the link of the second run of a pair.
     #[must_use]
     pub fn partner_link(&self) -> Option<String> {

@@ -309,11 +309,17 @@ impl Account for Query<'_> {
     }
 
     fn sketch(&self, detail: Detail) -> Option<Sketch> {
-        match current_view(self.at) {
+        /// The properties that no single event violates.
+        const LIVENESS: [&str; 3] = ["termination", "totality", "convergence"];
+        let mut sketch = match current_view(self.at) {
             CurrentView::Map(_) => None,
             CurrentView::Scripted(run) => Picture::sketch(run, &self.at.params.values, self.at.now),
             CurrentView::Workbench(workbench) => Some(workbench.sketch(detail)),
+        }?;
+        for verdict in self.verdicts().iter().filter(|it| !LIVENESS.contains(&it.id)) {
+            sketch.mark_verdict(verdict);
         }
+        Some(sketch)
     }
 
     fn knowledge(&self, node: &str) -> Result<Knowledge, Incomparable> {

@@ -17,6 +17,7 @@ mod labels;
 mod paint;
 mod panel;
 mod plan;
+mod reserve;
 mod scale;
 mod story;
 pub mod styles;

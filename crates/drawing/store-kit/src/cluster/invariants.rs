@@ -54,8 +54,8 @@ impl ClusterReport<'_> {
             .record
             .violations
             .iter()
-            .find(|(at, violation)| violation.id == id && *at <= self.now);
-        if let Some((at, violation)) = found {
+            .find(|(at, _, violation)| violation.id == id && *at <= self.now);
+        if let Some((at, _, violation)) = found {
             let label = if is_election {
                 tr!("two leaders in a term").to_owned()
             } else {

@@ -21,6 +21,7 @@ use protocols::store::register::Forgery;
 
 pub use messages::{LoggedMessage, MessageLog};
 pub use requests::{Circumstance, Failure, Hop, Origin, Silence};
+pub(super) use writer::CHECK_INTERVAL;
 pub use writer::{HISTORY_MAX, RecordWriter};
 
 /// The data that checks and views need from a cluster's run, in time order.
@@ -65,8 +66,8 @@ pub struct Record {
     pub appends: Vec<(Time, u32)>,
     /// The time of the first lost or held message, crash or pause. Until then, silence means slowness.
     pub first_fault: Option<Time>,
-    /// The first violation of each invariant.
-    pub violations: Vec<(Time, InvariantViolation)>,
+    /// The first violation of each invariant, with the server whose step has caused it.
+    pub violations: Vec<(Time, NodeId, InvariantViolation)>,
     /// The number of times that the record was rewound. An incremental analysis starts again when
     /// this changes.
     pub rewinds: u32,

@@ -134,8 +134,8 @@ impl<'a> ClusterReport<'a> {
 
     /// Returns the first violation of the invariant `id` in the whole run.
     pub fn invariant_violation(&self, id: &str) -> Option<PropertyViolation> {
-        let (at, violation) =
-            self.record.violations.iter().find(|(_, violation)| violation.id == id)?;
+        let (at, _, violation) =
+            self.record.violations.iter().find(|(.., violation)| violation.id == id)?;
         Some(PropertyViolation { violated_at: *at, ops: Vec::new(), why: violation.why.clone() })
     }
 

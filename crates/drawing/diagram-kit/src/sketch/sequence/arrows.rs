@@ -73,6 +73,7 @@ impl Builder<'_> {
         let result = requests.filter_map(|it| it.result.as_ref()).find(|it| it.at == message.ended);
         let token = match result {
             Some(result) if result.token == Token::Red => Token::Red,
+            _ if self.sketch.violations.contains(&(message.to, message.ended)) => Token::Red,
             _ if message.value.fill == Fill::Hollow => Token::Muted,
             _ => message.value.token(),
         };

@@ -17,7 +17,7 @@ use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, WireMes
 use sim::{Observer, ProcessState, Recorder, SimEvent};
 
 /// The interval between the checks for convergence and for lost writes.
-const CHECK_INTERVAL: Time = Time::ms(5);
+pub const CHECK_INTERVAL: Time = Time::ms(5);
 
 /// The largest number of invocations and returns in a record. Together with their causes and the
 /// checker's data, they take about 250 MB.
@@ -437,8 +437,8 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
         let obstacle = |holder, id| self.store.obstacle(servers(holder)?, id);
         self.state.requests.after_step(world.now(), &obstacle, &mut self.record);
         for violation in self.store.check_invariants(&mut self.state.ghost, &servers, node) {
-            if self.record.violations.iter().all(|(_, before)| before.id != violation.id) {
-                self.record.violations.push((world.now(), violation));
+            if self.record.violations.iter().all(|(.., before)| before.id != violation.id) {
+                self.record.violations.push((world.now(), node, violation));
             }
         }
         let crashed = matches!(world.process_state(node), ProcessState::Down(_));

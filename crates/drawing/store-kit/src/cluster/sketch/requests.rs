@@ -7,7 +7,7 @@ use crate::cluster::record::Circumstance;
 use crate::cluster::store::{NEVER_WRITTEN, SHOWN_KEY};
 use crate::cluster::{ClientOperation, ClusterReport, text};
 use figure::RunTarget;
-use figure::sketch::{Fill, Request, RequestResult};
+use figure::sketch::{Fill, Request, RequestResult, duration_text};
 use i18n::tr;
 use machine::Time;
 use protocols::store::client::{Op, Outcome, Value};
@@ -98,7 +98,10 @@ impl Wording<'_> {
                 (words, self.token(operation, written))
             }
             (_, Some(Outcome::Refused)) => {
-                ([self.refusal(operation, &request), tr!("refused").into()], Token::Red)
+                // The rejection of an old token is the purpose of fencing, and no fault.
+                let is_fenced = matches!(self.obstacle(operation), Some(Obstacle::Fenced(_)));
+                let token = if is_fenced { Token::Muted } else { Token::Red };
+                ([self.refusal(operation, &request), tr!("refused").into()], token)
             }
             // A product's server can also end a write with an error, as when it steps down.
             (Op::Write(..), _) if self.detail.is_product() => {
@@ -109,11 +112,18 @@ impl Wording<'_> {
         Ended { label, remark, token }
     }
 
+    /// Returns the recorded obstacle at which a request has failed.
+    fn obstacle(&self, operation: &ClientOperation) -> Option<Obstacle> {
+        match self.report.record.failure(operation.id, operation.ended?)?.circumstance {
+            Circumstance::Obstacle(obstacle, _) => Some(obstacle),
+            _ => None,
+        }
+    }
+
     /// Returns the label of a refused request. A brief sketch adds the commonest recorded reasons.
     fn refusal(&self, operation: &ClientOperation, request: &str) -> String {
-        let ended = operation.ended.filter(|_| self.detail.is_brief_protocol());
-        let failure = ended.and_then(|at| self.report.record.failure(operation.id, at));
-        let Some(Circumstance::Obstacle(obstacle, _)) = failure.map(|it| it.circumstance) else {
+        let obstacle = self.obstacle(operation).filter(|_| self.detail.is_brief_protocol());
+        let Some(obstacle) = obstacle else {
             return tr!("{request}: refused");
         };
         match obstacle {
@@ -169,8 +179,7 @@ impl Wording<'_> {
     fn duration(&self, operation: &ClientOperation) -> Option<String> {
         let is_long = |ended| self.detail.is_product() && ended >= operation.invoked + LONG_WAIT;
         let ended = operation.ended.filter(|at| self.shows_durations || is_long(*at))?;
-        // A remark that wraps keeps the number with its unit.
-        Some(number::duration((ended - operation.invoked).as_us()).replace(' ', "\u{a0}"))
+        Some(duration_text(ended - operation.invoked))
     }
 
     /// Returns the colour of the words about a value. The other tints are too light for text.
