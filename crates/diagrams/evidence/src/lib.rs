@@ -12,6 +12,7 @@
 //! - `finding` decides what the run has shown, and `outcome` puts that into words.
 //! - `lifetime` finds the state of a lease at any time.
 //! - `narration` narrates the leases, and `beats` finds the messages that its cues show.
+//! - `late_append` finds a replaced leader's write, and `violations` marks late actions in a sketch.
 //! - `params` declares the parameters.
 //! - `pause` adds the scheduled pause to the run.
 //! - `draw` draws the main picture and the other views.
@@ -27,6 +28,7 @@ mod draw;
 mod finding;
 mod hindrance;
 mod holders;
+mod late_append;
 mod lifetime;
 mod measure;
 mod narration;
@@ -36,6 +38,7 @@ mod pause;
 mod target;
 mod text;
 mod values;
+mod violations;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;

@@ -4,6 +4,7 @@ use super::delay::{Delay, Stage};
 use super::diagram::{Evidence, IN_TIME};
 use super::finding::{Finding, Safeguard};
 use super::hindrance::Hindrance;
+use super::late_append::LateAppend;
 use super::params::{Params, Validator};
 use super::target::EvidenceTarget;
 use super::{cause, narration, pause};
@@ -199,6 +200,16 @@ impl<'a> LeaseOutcome<'a> {
 
     fn describe_safeguard(&self, safeguard: Safeguard) -> String {
         let params = self.at.params;
+        if safeguard == Safeguard::Majority
+            && let Some(LateAppend { term, .. }) = LateAppend::of(&self.at.report, &self.ledger)
+        {
+            return tr!(
+                "In Raft, the term is the fencing token. {holder}'s late write is rejected, because \
+                 it comes from the old term {term}.",
+                holder = marked(term.holder),
+                term = term.epoch
+            );
+        }
         match safeguard {
             Safeguard::ShortPause => tr!(
                 "{replica}'s pause of {pause} ends before its lease of {lease} expires. {replica} \

@@ -7,6 +7,7 @@ use super::canvas::{Canvas, draw_lines};
 use super::holdings::{Holding, Holdings};
 use super::target::ChainTarget;
 use super::trips::{Source, Trip};
+use super::worst_case;
 use diagram_kit::parts::label::try_fit;
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -18,6 +19,8 @@ use store_kit::cluster::{ClusterReport, NEVER_WRITTEN, text};
 
 const TEXT: TextStyle = TextStyle::new(13.0).middle();
 const LINE_HEIGHT: f32 = 18.0;
+/// The width from which a bar has room for a short name of its value.
+const LABELLED_WIDTH_MIN: f32 = 26.0;
 const ROW_HEIGHT_MAX: f32 = 96.0;
 /// The room for the clients' line, two lines of labels and the staleness of a read.
 const CLIENTS_HEIGHT: f32 = 96.0;
@@ -69,6 +72,12 @@ pub fn draw(
 
     let mut shown = Vec::from_iter(trips.iter().filter(|trip| trip.ended <= timeline.now));
     shown.retain(|trip| !is_read(trip) || report.receiver(trip.request) == replica);
+    // The worst case's first write only prepares it, and would crowd out the second.
+    let is_worst_case = !canvas.graph.services.direct_callers.is_empty();
+    shown.retain(|trip| !is_worst_case || trip.request.invoked > first);
+    if is_worst_case {
+        timeline.draw_total(names, scene);
+    }
     for trip in &shown {
         timeline.draw_arrow(trip, scene);
     }
@@ -137,6 +146,14 @@ impl Timeline<'_> {
         line(scene, self.clients_y());
     }
 
+    /// States the sum of the lifetimes below the names.
+    fn draw_total(&self, column: Rect, scene: &mut Scene) {
+        let total = duration(worst_case::total(self.canvas.graph).as_us());
+        let y = self.clients_y() + 2.0 * LINE_HEIGHT + 3.0;
+        let room = Rect { y, h: 2.0 * LINE_HEIGHT, ..column };
+        scene.fit_text(room, &[&tr!("Total lifetime: {total}")], TEXT.bold());
+    }
+
     /// Draws a value up to the playhead. A cache's bar states how long the copy stayed, once it
     /// is gone. Until then, its age would look like a second lifetime.
     fn draw_bar(&self, service: u8, holding: &Holding, is_last: bool, scene: &mut Scene) {
@@ -148,6 +165,9 @@ impl Timeline<'_> {
         let bar = Rect { x, w: right - x, ..track };
         let (body, ink) = box_styles(is_last);
         scene.rect(bar, 0.0, body);
+        if bar.w < LABELLED_WIDTH_MIN {
+            return;
+        }
         let value = text::assignment(self.canvas.key(service), holding.value);
         let age = duration((until - holding.from).as_us());
         let full = if holding.until <= self.now {

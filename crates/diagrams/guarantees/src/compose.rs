@@ -13,6 +13,7 @@ use super::lattice::{
     TRANSACTION, Vector, within,
 };
 use super::params::{ConsistencyLevel, Params, WritePolicy};
+use super::worst_case;
 use machine::{NodeId, Ratio, Time};
 use protocols::store::client::Key;
 use protocols::store::levels::{Level, Levels};
@@ -175,8 +176,12 @@ impl Graph {
                 Vector([scope, order, visibility, recency, idempotence, auth, availability]);
             standalone.push((kind, vector));
         }
-        let services =
-            Services { graph, stores, writes_through: settings.writes == WritePolicy::Through };
+        let writes_through = settings.writes == WritePolicy::Through;
+        let mut services = Services { graph, stores, writes_through, direct_callers: Vec::new() };
+        if worst_case::is_on(settings) {
+            services.direct_callers =
+                worst_case::direct_callers(&services, settings.replicas as u8);
+        }
         Self { chain, services, standalone, keys: settings.clients.keys as Key }
     }
 

@@ -14,7 +14,7 @@ use super::lattice::{Axis, CAUSAL};
 use super::params::{Params, chain};
 use super::target::{Call, ChainTarget};
 use super::violations::{Findings, Violations};
-use super::{ENTRY, draw, narration, text_alternative, trips};
+use super::{ENTRY, draw, narration, text_alternative, trips, worst_case};
 use figure::curves::{Measure, Sample};
 use figure::{
     Action, Claim, ColoredValue, Cue, Entry, Frame, MenuItem, Metric, Outcome, RunTarget,
@@ -180,11 +180,24 @@ impl ClusterDiagram for Guarantees {
         }
     }
 
-    /// Gives each branch of a router a key.
+    fn build_run(params: &Params, inputs: Vec<Input>, events: u64) -> Run<Services> {
+        let config = Self::config(params);
+        if !worst_case::is_on(&params.values) {
+            return config.run(inputs, events);
+        }
+        let plan = worst_case::plan(&config.server, config.begin);
+        config.run_with_plan(inputs, events, plan, Time::ZERO)
+    }
+
+    /// Gives each branch of a router a key, and the worst case its clients, values and time.
     fn normalize(params: &mut Params) -> Vec<Warning> {
         for service in chain(params).0.iter().filter(|service| service.kind == ServiceKind::Router)
         {
             params.values.clients.keys = params.values.clients.keys.max(service.calls.len() as u64);
+        }
+        if worst_case::is_on(&params.values) {
+            let ClusterConfig { server, begin, .. } = Self::config(params);
+            worst_case::make_room(&mut params.values, &server, begin);
         }
         Vec::new()
     }

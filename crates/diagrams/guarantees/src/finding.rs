@@ -8,7 +8,7 @@ use super::lattice::{Axis, FRESH, LINEARIZABLE, SEQUENTIAL};
 use super::narration::TripNarrator;
 use super::target::ChainTarget;
 use super::trips::{self, Trip};
-use super::{order, result};
+use super::{order, result, worst_case};
 use diagram_kit::parts::text::series;
 use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
 use i18n::tr;
@@ -332,6 +332,7 @@ impl Outcome for ChainOutcome<'_> {
         let at = match self.finding {
             Finding::Unchecked => return None,
             _ if !self.is_scripted() => length,
+            _ if worst_case::is_on(&self.at.params.values) => worst_case::end(&self.at.report)?,
             Finding::Violated { violation, .. } => violation.violated_at,
             Finding::Kept { stale: Some((_, read)), .. } => requests[read].ended?,
             Finding::Kept { .. } => requests.iter().map(|it| it.ended.unwrap_or(length)).max()?,
@@ -395,6 +396,11 @@ impl Outcome for ChainOutcome<'_> {
 
     fn caption(&self) -> String {
         let report = &self.at.report;
+        if worst_case::is_on(&self.at.params.values)
+            && let Some(caption) = worst_case::caption(self.graph, report)
+        {
+            return caption;
+        }
         let (answered, ended) = request_counts(report);
         let read = match self.finding {
             _ if !self.is_scripted() => None,

@@ -14,6 +14,7 @@
 //! - `stages` arranges the graph as a row, and `layout` places that row in the main picture.
 //! - `services`, `replicas` and `traffic` draw the run, and `lanes` draws the guarantees below it.
 //! - `trips` finds the service that answered a request, and `legs` finds the messages of that trip.
+//! - `worst_case` plans the requests that keep an old value for longest.
 //! - `narration` describes the trips.
 //! - `draw` lays out the views and draws the table of guarantees. `canvas` draws the editor.
 //! - `holdings` records the values of the stores and caches, and `ages` draws them over time.
@@ -49,6 +50,7 @@ mod text;
 mod text_alternative;
 mod traffic;
 mod trips;
+mod worst_case;
 
 pub use self::params::Params;
 pub use chain::PATHS_MAX;

@@ -170,7 +170,9 @@ pub fn service_failure(report: &ClusterReport<'_>, request: &ClientOperation) ->
 /// branches, it takes the first.
 pub fn path<'a>(graph: &'a Graph, request: &ClientOperation) -> impl Iterator<Item = u8> + use<'a> {
     let key = request.op.key();
-    std::iter::successors(Some(0), move |service| {
+    let mut callers = graph.services.direct_callers.iter();
+    let entry = callers.find(|(client, _)| *client == request.id.client).map_or(0, |it| it.1);
+    std::iter::successors(Some(entry), move |service| {
         graph.service(*service).callees(key).first().copied()
     })
 }

@@ -38,6 +38,8 @@ pub struct Services {
     pub stores: Vec<Levels>,
     /// True if caches are write-through: an acknowledged write updates the caches on its path.
     pub writes_through: bool,
+    /// The clients whose requests enter at another service than the first, each with that service.
+    pub direct_callers: Vec<(NodeId, u8)>,
 }
 
 /// A node of the graph.

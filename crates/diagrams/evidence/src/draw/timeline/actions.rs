@@ -7,6 +7,7 @@ use super::Timeline;
 use super::notes::Note;
 use crate::diagram::StoreMsg;
 use crate::draw::ACTIONS_MAX;
+use crate::late_append::LateAppend;
 use crate::params::Validator;
 use crate::target::EvidenceTarget;
 use crate::text;
@@ -47,6 +48,7 @@ impl Timeline<'_> {
         let late = self.draw_late_action(scene, &report, &writes);
         let rejected = self.draw_rejection(scene, &writes);
         self.draw_check(scene, late.into_iter().chain(rejected).max_by_key(|(_, at)| *at));
+        self.draw_late_append(scene, &report);
         self.draw_writes(scene, &writes);
         if context.params.clients.pace == Pace::Manual {
             self.draw_read(scene, &report);
@@ -250,6 +252,30 @@ impl Timeline<'_> {
         action.act.shared.then_some((holder, action.at))
     }
 
+    /// Draws a request that ends in a cross just short of the storage's bar, and returns its area.
+    fn draw_stopped_arrow(&mut self, scene: &mut Scene, from: Point) -> Rect {
+        let ([tail, tip], gap) = (self.way_to_storage(from), self.gap_at(from));
+        let cross = tip.toward(tail, 10.0);
+        scene.line(tail, cross, Style::stroke(Token::Red, 1.75).dashed());
+        scene.mark(cross, Shape::Cross, 6.0, Style::stroke(Token::Ink, 2.5));
+        self.taken.push(gap);
+        gap
+    }
+
+    /// Marks the last write that a replaced Raft leader has sent in vain.
+    fn draw_late_append(&mut self, scene: &mut Scene, report: &ClusterReport<'_>) -> Option<()> {
+        let ledger = Some(self.picture.ledger).filter(|_| self.picture.is_raft())?;
+        let LateAppend { term, value, at } = LateAppend::of(report, ledger)?;
+        let gap = self.draw_stopped_arrow(scene, self.point(term.holder, at)?);
+        let (value, term) = (value_text(value), term.epoch);
+        let wordings = [
+            tr!("{value} is rejected:\nterm {term} is over"),
+            tr!("request" => "rejected").to_owned(),
+        ];
+        self.notes.push(Note::new(gap.inset(-3.0, 0.0), wordings, self.text.bold(), None));
+        Some(())
+    }
+
     /// Marks the last request that the storage rejected. Returns its sender and its time if it is
     /// in view.
     fn draw_rejection(
@@ -261,12 +287,7 @@ impl Timeline<'_> {
         let &(time, epoch) = ledger.refused.last()?;
         let holder = ledger.evidence.iter().rfind(|evidence| evidence.epoch == epoch)?.holder;
         let from = self.point(holder, time)?;
-        // The cross stops just short of the storage's bar.
-        let ([tail, tip], gap) = (self.way_to_storage(from), self.gap_at(from));
-        let cross = tip.toward(tail, 10.0);
-        scene.line(tail, cross, Style::stroke(Token::Red, 1.75).dashed());
-        scene.mark(cross, Shape::Cross, 6.0, Style::stroke(Token::Ink, 2.5));
-        self.taken.push(gap);
+        let gap = self.draw_stopped_arrow(scene, from);
         let stored = ledger.actions.iter().filter(|action| action.act.shared && action.at <= time);
         let newest = stored.map(|action| ledger.evidence[action.evidence].epoch).max()?;
         let wordings = [

@@ -25,8 +25,8 @@ struct CallPath(u64);
 
 impl CallPath {
     const DIGIT_BITS: u32 = 4;
-    /// The path of a request at the first service.
-    const ENTRY: Self = Self(1);
+    /// The path of a request that has not entered a service.
+    const CLIENT: Self = Self(0);
 
     fn child(self, service: u8) -> Self {
         Self((self.0 << Self::DIGIT_BITS) | u64::from(service + 1))
@@ -151,8 +151,9 @@ impl<'a> StepContext<'a, Services> {
         }
         while self.take_call(&|_, call| call.key.client == id.client).is_some() {}
         let key = idempotency_key(id, 0);
+        let direct = self.server.direct_callers.iter().find(|(client, _)| *client == id.client);
         let call = Call {
-            path: CallPath::ENTRY,
+            path: CallPath::CLIENT.child(direct.map_or(0, |(_, service)| *service)),
             op,
             key,
             token,
