@@ -222,8 +222,12 @@ impl<'a> Placer<'a> {
         let wrappings = [(1.0, 0.0), (0.65, WRAPPING), (0.4, 2.0 * WRAPPING)];
         for &(share, base) in &wrappings[..if self.grid.is_upright { 3 } else { 2 }] {
             let widths = Vec::from_iter(widest.iter().map(|it| self.wrap_width(it, share)));
-            let halves = widest.iter().zip(&widths).map(|(it, width)| it.half_size(*width));
-            let halves = Vec::from_iter(halves.map(|it| self.grid.turn(it)));
+            // A shorter duration may fit on the previous line, which is then wider.
+            let half_of = |index: usize| {
+                let [a, b] = [&stack[index], &widest[index]].map(|it| it.half_size(widths[index]));
+                self.grid.turn(Point::new(a.x.max(b.x), a.y.max(b.y)))
+            };
+            let halves = Vec::from_iter((0..stack.len()).map(half_of));
             let joined = |all: Point, it: &Point| Point::new(all.x + it.x, all.y.max(it.y));
             let half = halves.iter().fold(Point::default(), joined);
             let spots = match subject {
