@@ -23,6 +23,8 @@ export function applyLayoutClasses(element, { classList, dataset, style }) {
   const hasSentence = Boolean(replacesCaption || keyOf(sourceOf(element), "scenario"));
   const isAdjustable = !isBare(element) || ["params", "actions"].some((name) => wordsOf(element, name)?.length);
   classList.toggle("live-caption", hasSentence && isAdjustable);
+  const hasOnlyLegend = replacesCaption && element.querySelector(":scope>[slot=caption] [data-outcome]:empty");
+  classList.toggle("spare-line", isAdjustable && (element.hasAttribute("goal") || Boolean(hasOnlyLegend)));
   classList.toggle("sized", isSized(element));
   classList.toggle("repeats", isOn(element, "repeat"));
   classList.toggle("observed", isObserved(element));

@@ -70,6 +70,8 @@ const BASE_STYLE = [
   // The figure's own sentence may be longer than the caption that it replaces.
   "@media screen{.root.root.live-caption>figcaption{min-height:calc(2.8em + 4px)}",
   "@container (max-width:479.98px){.root.root.live-caption>figcaption{min-height:calc(4.2em + 4px)}}}",
+  // The sentence of an exercise is long, and one that follows a legend without an outcome has no other space.
+  "@media screen{.spare-line>figcaption:not(.replaced){padding-bottom:1.4em}}",
   ".stand{position:relative}img{aspect-ratio:16/9}",
   "img,::slotted([slot=poster]){display:block;width:100%;height:auto;max-height:calc(var(--bivalent-height) - 40px);object-fit:contain}",
   ".blank{display:grid;place-items:center;box-sizing:border-box;height:100%;min-height:160px;border:1px solid #8886;border-radius:8px;font:14px system-ui}",
