@@ -1,8 +1,8 @@
-//! The colours of the chapter's values. A colour has a meaning within its figure, such as "the newest
+//! The colours of values. A colour has a meaning within its figure, such as "the newest
 //! value", so the chapter must give a word the same role in all of its figures.
 
 use crate::{compiled, replay};
-use figure::sketch::Fill;
+use figure::sketch::{Fill, Sketch};
 use params::Link;
 use scene::Token;
 use std::collections::BTreeMap;
@@ -41,6 +41,11 @@ fn a_named_value_has_one_colour_in_the_whole_chapter() {
             let figure = replay(&address(block));
             let sketch = &figure.sheet().expect(block).runs[0].1;
             let looks = sketch.actors.iter().flat_map(|it| &it.looks).map(|(_, it)| &it.value);
+            // Siblings are all newest values, whatever their words.
+            if looks.clone().any(|it| it.text.contains(" | ")) {
+                assert!(looks.clone().all(|it| it.tint.is_none()), "{block}");
+                continue;
+            }
             for word in WORDS {
                 let mut circles = looks.clone().filter(|it| it.text == word).peekable();
                 let Some(first) = circles.peek().copied() else { continue };
@@ -52,4 +57,75 @@ fn a_named_value_has_one_colour_in_the_whole_chapter() {
         }
     }
     assert_eq!(colours["tea"], Some(Token::Blue));
+}
+
+/// The example of Dynamo's paper, in which D3 and D4 are concurrent and D5 supersedes both.
+fn dynamo(keys: &str) -> Sketch {
+    sketch(&format!(
+        "cap?n=3&r=3&w=1&detail=brief&{keys}; Alice writes D1 at A; Alice writes D2 at A; \
+         partition A | B | C; Bob writes D3 at B; wait 0ms; Carol writes D4 at C; heal; \
+         Alice reads at A; Alice writes D5 at A"
+    ))
+}
+
+fn sketch(text: &str) -> Sketch {
+    replay(&compiled(text).link).sheet().expect("a sketch").runs[0].1.clone()
+}
+
+/// Returns the text and the fill of a node's circle, just before the request with an index begins.
+fn circle_before(sketch: &Sketch, request: usize, node: usize) -> (&str, Fill) {
+    let look = sketch.actors[node].look(sketch.requests[request].begun).expect("a look");
+    (&look.value.text, look.value.fill)
+}
+
+#[test]
+fn siblings_are_newest_values_until_a_write_supersedes_them() {
+    let sketch = dynamo("repair=off");
+    let circles = [0, 1, 2].map(|node| circle_before(&sketch, 5, node));
+    assert_eq!(circles, [("D2", Fill::Hollow), ("D3", Fill::Solid), ("D4", Fill::Solid)]);
+    let mut results = sketch.requests.iter().map(|it| it.result.as_ref().expect("a result"));
+    assert!(results.all(|it| it.token == Token::Blue));
+    for (node, text) in [(1, "D3"), (2, "D4")] {
+        let looks = &sketch.actors[node].looks;
+        let (_, last) = looks.iter().rfind(|it| it.1.value.text == text).expect("a look");
+        assert_eq!(last.value.fill, Fill::Hollow, "{text}");
+    }
+}
+
+#[test]
+fn two_siblings_look_alike_unless_the_last_writer_wins() {
+    for (keys, first) in [("", Fill::Solid), ("&merge=lww", Fill::Hollow)] {
+        let sketch = sketch(&format!(
+            "cap?nodes=2&r=1&w=1&detail=brief{keys}; partition A | B; Alice writes milk at A; \
+             Bob writes eggs at B; Carol reads at B"
+        ));
+        let circles = [0, 1].map(|node| circle_before(&sketch, 2, node));
+        assert_eq!(circles, [("milk", first), ("eggs", Fill::Solid)]);
+        assert!(sketch.actors.iter().flat_map(|it| &it.looks).all(|it| it.1.value.tint.is_none()));
+    }
+}
+
+#[test]
+fn a_message_names_all_its_siblings() {
+    let sketch = dynamo("repair=on");
+    let messages = sketch.messages.iter().filter(|it| it.value.text == "D3 | D4");
+    let labels = Vec::from_iter(messages.map(|it| &*it.contents));
+    // The answer to the client has no words beside its circle.
+    assert_eq!(labels.iter().filter(|it| it.is_empty()).count(), 1, "{labels:?}");
+    assert_eq!(labels.iter().filter(|it| **it == "repair: D3 | D4").count(), 2, "{labels:?}");
+}
+
+#[test]
+fn a_conflicting_no_op_has_a_box_at_its_mark() {
+    for detail in ["brief", "logs", "full"] {
+        let sketch = sketch(&format!(
+            "guardian?guard=up-to-date&n=3&detail={detail}; A times out; partition A B | C; \
+             Alice writes 1 at A; A crashes; heal; C times out; wait 200ms"
+        ));
+        let mut looks = sketch.actors.iter().flat_map(|it| &it.looks).map(|it| &it.1);
+        let marked = looks
+            .rfind(|it| it.remark.as_ref().is_some_and(|it| it.0 == "applies a conflicting entry"));
+        let entry = marked.expect(detail).log.entries.last().expect(detail);
+        assert_eq!((&*entry.value.text, entry.term), ("no-op", 2), "{detail}");
+    }
 }

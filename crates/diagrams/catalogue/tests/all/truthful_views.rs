@@ -41,15 +41,15 @@ fn the_sketch_of_pacelc_has_a_blue_majority_and_a_hollow_minority() {
 
 #[test]
 fn only_the_newest_value_of_a_long_run_is_blue() {
-    let mut figure = run("cap?mode=ap&keys=1&part=minority&len=2s");
+    // A store that keeps siblings has several newest values.
+    let mut figure = run("cap?mode=ap&merge=lww&keys=1&part=minority&len=2s");
     let mut counts = [0, 0];
     for now in (500..2_000).step_by(50).map(Time::ms) {
         figure.seek(now);
         let values = figure.report().values;
         let newest = values.iter().find(|it| it.role == ValueRole::Newest).expect("a write");
         for (value, colour) in sketched_values(&figure, now) {
-            let is_newest =
-                value.split(" | ").any(|sibling| newest.text == format!("x = {sibling}"));
+            let is_newest = newest.text == format!("x = {value}");
             assert_eq!(colour, is_newest.then_some(Token::Blue), "{value} at {now} s");
             counts[usize::from(is_newest)] += 1;
         }

@@ -12,6 +12,7 @@ mod logs;
 pub(super) mod nodes;
 pub(super) mod payload;
 mod requests;
+pub(super) mod siblings;
 pub(super) mod stores;
 mod survey;
 mod traffic;
@@ -78,8 +79,11 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
         }
         values.stranded = survey.stranded_values(report.servers());
         detail.first_no_op = survey.first_no_op;
+        detail.has_conflicting_no_op = survey.has_conflicting_no_op;
+        values.follow(&survey.succession);
+        let has_siblings = !survey.succession.concurrent_keys.is_empty();
         let needs_marks = detail.contested_terms != 0 || detail.first_no_op.is_some();
-        if needs_commits || needs_marks || !values.stranded.is_empty() {
+        if needs_commits || needs_marks || has_siblings || !values.stranded.is_empty() {
             detail.shows_commits |= needs_commits;
             survey = Survey::of(&self.replay(), operations, &values, detail);
         }

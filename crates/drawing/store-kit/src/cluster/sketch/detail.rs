@@ -44,6 +44,8 @@ pub struct Detail {
     pub contested_terms: u64,
     /// The first term whose no-op has a box in the logs.
     pub first_no_op: Option<u32>,
+    /// True if a no-op conflicts with another applied entry, which only the logs can show.
+    pub has_conflicting_no_op: bool,
 }
 
 /// Returns the bit of a term in a set of terms, which holds only the first 64.
@@ -56,7 +58,14 @@ impl Detail {
         let shows_commits = matches!(level, Level::Logs | Level::All)
             || product.map_or(level == Level::Full, |it| it.shows_commits);
         let product = product.map(|it| it.leader);
-        Self { level, product, shows_commits, contested_terms: 0, first_no_op: None }
+        Self {
+            level,
+            product,
+            shows_commits,
+            contested_terms: 0,
+            first_no_op: None,
+            has_conflicting_no_op: false,
+        }
     }
 
     pub fn is_brief(self) -> bool {
@@ -103,7 +112,8 @@ impl Detail {
             state.role.take_if(|(_, token)| *token == Token::Muted);
         }
         if self.level.is_brief() {
-            state.shows_log = self.lists_logs() && state.has_raft_log;
+            state.shows_log =
+                (self.lists_logs() || self.has_conflicting_no_op) && state.has_raft_log;
         }
         state.vote.take_if(|(term, _)| self.contested_terms & term_bit(*term) == 0);
         state

@@ -73,7 +73,7 @@ impl<S: SketchedStore> Labels<Cluster<S>> for StoreLabels<'_, S> {
 
     fn value(&self, message: &InFlightMessage<Msg<S>>) -> Option<sketch::Value> {
         let (payload, values) = (self.payload(message.id)?, &self.wording.values);
-        Some(values.faded(payload.circle(values), payload.kind.value(), message.sent))
+        Some(values.faded(payload.circle(values), payload.shown_value(values), message.sent))
     }
 
     fn contents(&self, message: &InFlightMessage<Msg<S>>) -> String {
@@ -100,9 +100,10 @@ impl<S: SketchedStore> Labels<Cluster<S>> for StoreLabels<'_, S> {
             }
             WireMessage::Peer(peer) => {
                 // The receiver decides only whether a message is essential, so any will do.
-                let kind = stores::payload(self.store, from, from, message).kind;
+                let payload = stores::payload(self.store, from, from, message);
+                let (kind, siblings) = (payload.kind, payload.sibling_text(&self.wording.values));
                 let value = kind.value().filter(|_| !matches!(kind, Kind::Write(_)));
-                value.map_or_else(|| S::message_label(peer), value_text)
+                siblings.or(value.map(value_text)).unwrap_or_else(|| S::message_label(peer))
             }
         };
         tr!("{contents}, from {sender}", sender = name(report.names, from))

@@ -1,15 +1,16 @@
 //! The boxes of a Raft log in a sketch.
 //!
 //! A leader begins its term with an empty entry, the *no-op*. A sketch hides the no-ops until one
-//! matters: it changes which log is more up to date in an election, or it follows a write that its
-//! leader has not committed. From that term on, all no-ops are visible. The run alone decides this,
-//! so its logs are the same at every level of detail.
+//! matters: it changes which log is more up to date in an election, it follows a write that its
+//! leader has not committed, or it conflicts with another applied entry. From that term on, all
+//! no-ops are visible. The run alone decides this, so its logs are the same at every level of detail.
 
 use super::values::Values;
 use crate::cluster::store::{EntryContent, LogEntry, LogView};
 use crate::cluster::text;
 use figure::sketch::{self, Fill, Log, Sketch};
 use i18n::tr;
+use std::collections::BTreeMap;
 
 /// The largest number of boxes in a log, and the largest number that spell out "term".
 const BOXES_MAX: usize = 3;
@@ -51,6 +52,21 @@ pub fn no_op_in_election(candidate: &LogView, voter: &LogView) -> Option<u32> {
 pub fn no_op_after_open_write(leader: &LogView) -> Option<u32> {
     let is_open = |it: &LogEntry| it.index > leader.commit && it.content != EntryContent::Empty;
     final_no_op(leader).filter(|_| leader.entries.iter().any(is_open))
+}
+
+/// The first entry that any server has applied at each index.
+#[derive(Default)]
+pub struct AppliedEntries(BTreeMap<u32, LogEntry>);
+
+impl AppliedEntries {
+    /// Records a log's committed entries. Returns the term of the first no-op on either side of a
+    /// conflict between those and the entries that were applied earlier.
+    pub fn conflicting_no_op(&mut self, log: &LogView) -> Option<u32> {
+        let applied = log.entries.iter().filter(|it| it.index <= log.commit);
+        let pairs = applied.map(|it| [*self.0.entry(it.index).or_insert(*it), *it]);
+        let conflicting = pairs.filter(|[first, own]| first != own).flatten();
+        conflicting.filter(|it| it.content == EntryContent::Empty).map(|it| it.term).min()
+    }
 }
 
 fn final_no_op(log: &LogView) -> Option<u32> {

@@ -12,6 +12,7 @@ use i18n::{tr, translate};
 use machine::NodeId;
 use protocols::consensus::Bit;
 use protocols::store::client::{Key, Value};
+use protocols::store::dynamo::Versions;
 use scene::Token;
 
 /// The role of a server that orders the writes.
@@ -33,6 +34,8 @@ pub struct NodeState {
     pub values: Vec<Value>,
     /// The values of the next registers.
     pub other_values: [Value; 2],
+    /// The versions of each register, if the store keeps siblings. They are no part of a look.
+    pub versions: Vec<Versions>,
     /// For each register, true if the server leads it. Most stores have one leader for all.
     pub led_keys: Option<[bool; 3]>,
     /// The term and the candidate of the server's vote for another server.
@@ -90,7 +93,8 @@ impl NodeState {
     /// Returns the boxes of the log, if the sketch shows it.
     fn boxes(&self, values: &Values, detail: Detail) -> Option<sketch::Log> {
         let log = self.log.as_ref().filter(|_| self.shows_log)?;
-        Some(logs::boxes(log, detail.first_no_op, values))
+        let boxes = logs::boxes(log, detail.first_no_op, values);
+        Some(sketch::Log { is_requested: detail.lists_logs() && !boxes.is_empty(), ..boxes })
     }
 }
 

@@ -1,5 +1,6 @@
 //! The meaning of a message in terms that all stores share, and its words.
 
+use super::siblings::Siblings;
 use super::values::Values;
 use crate::cluster::store::NEVER_WRITTEN;
 use crate::cluster::text;
@@ -118,7 +119,7 @@ impl Kind {
 
     /// Returns the payload of a message that a textbook draws even if it has no effect.
     pub fn essential(self) -> Payload {
-        Payload { kind: self, tag: None, is_essential: true }
+        Payload { kind: self, tag: None, siblings: Siblings::default(), is_essential: true }
     }
 
     /// Returns the payload of a message that is drawn only for its consequences.
@@ -184,6 +185,8 @@ pub struct Payload {
     pub kind: Kind,
     /// The state that the message carries to decide between leaders or between writes.
     pub tag: Option<Tag>,
+    /// All values of a message that carries several, of which the kind has only one.
+    pub siblings: Siblings,
     /// See [`Kind::essential`].
     pub is_essential: bool,
 }
@@ -194,10 +197,23 @@ impl Payload {
         Self { tag: tag.into(), ..self }
     }
 
+    /// Returns the carried value that determines the message's colour.
+    pub fn shown_value(self, values: &Values) -> Option<Value> {
+        values.latest(self.siblings.values()).or(self.kind.value())
+    }
+
+    /// Returns the siblings for a label, if the message carries several values: `2 | 3`.
+    pub fn sibling_text(self, values: &Values) -> Option<String> {
+        let text = Some(values.siblings(self.siblings.values())).filter(|it| !it.is_empty())?;
+        Some(if self.siblings.has_more { format!("{text} | …") } else { text })
+    }
+
     /// Returns the contents of the message's circle.
     pub fn circle(self, values: &Values) -> sketch::Value {
-        if let Some(value) = self.kind.value() {
-            return values.circle(value);
+        if let Some(value) = self.shown_value(values) {
+            let mut circle = values.circle(value);
+            circle.text = self.sibling_text(values).unwrap_or(circle.text);
+            return circle;
         }
         let word = match self.kind {
             Kind::Ack | Kind::Response(Outcome::Written) => tr!("message" => "ok").to_owned(),
@@ -217,7 +233,8 @@ impl Payload {
     }
 
     fn action(self, values: &Values) -> String {
-        self.kind.words(self.kind.value().map(|value| values.word(value)).unwrap_or_default())
+        let single = || self.kind.value().map(|value| values.word(value));
+        self.kind.words(self.sibling_text(values).or_else(single).unwrap_or_default())
     }
 }
 

@@ -185,6 +185,8 @@ impl Wording<'_> {
     /// Returns the colour of the words about a value. The other tints are too light for text.
     fn token(&self, operation: &ClientOperation, value: Value) -> Token {
         let ended = operation.ended.unwrap_or(operation.invoked);
+        let sibling = self.values.latest(&operation.siblings).filter(|it| *it != NEVER_WRITTEN);
+        let value = sibling.unwrap_or(value);
         let circle = self.values.faded(self.values.circle(value), Some(value), ended);
         if circle.fill == Fill::Solid && circle.tint.is_none() { Token::Blue } else { Token::Ink }
     }

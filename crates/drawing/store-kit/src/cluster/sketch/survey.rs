@@ -5,6 +5,7 @@ use super::detail::{Detail, term_bit};
 use super::logs;
 use super::nodes::{CANDIDATE, Incident, LEADER, LocalChange, Node, NodeState, PRE_CANDIDATE};
 use super::payload::{Kind, Payload, Tag};
+use super::siblings::{Siblings, Succession};
 use super::stores::{self, LOG_DIFFERS, SketchedStore};
 use super::traffic::{Traffic, Transmission};
 use super::values::Values;
@@ -65,6 +66,10 @@ pub struct Survey<'a> {
     pub contested_terms: u64,
     /// The first term whose no-op matters, as [`logs`] defines it.
     pub first_no_op: Option<u32>,
+    /// True if a no-op conflicts with another applied entry.
+    pub has_conflicting_no_op: bool,
+    pub succession: Succession,
+    applied: logs::AppliedEntries,
     /// Each candidate with its term.
     candidacies: Vec<(NodeId, u32)>,
 }
@@ -114,6 +119,14 @@ impl<'a> Survey<'a> {
         } else {
             None
         };
+        self.first_no_op = self.first_no_op.into_iter().chain(term).min();
+    }
+
+    /// Records a no-op that makes a server violate the safety of its state machine.
+    fn note_conflicts(&mut self, state: &NodeState) {
+        let log = state.log.as_ref().filter(|_| state.has_raft_log);
+        let term = log.and_then(|log| self.applied.conflicting_no_op(log));
+        self.has_conflicting_no_op |= term.is_some();
         self.first_no_op = self.first_no_op.into_iter().chain(term).min();
     }
 
@@ -182,9 +195,11 @@ impl<S: SketchedStore> Surveyor<'_, '_, S> {
                 self.survey.processes[from.index()].node.withholds(value);
         }
         // Of several siblings, the history has the one that was checked.
-        if let (Kind::Response(Outcome::Read(_, 2..)), Some(checked @ Outcome::Read(..))) =
-            (payload.kind, request.and_then(|it| it.outcome))
+        if let Kind::Response(Outcome::Read(_, count @ 2..)) = payload.kind
+            && let Some(read) = request
+            && let Some(checked @ Outcome::Read(..)) = read.outcome
         {
+            payload.siblings = Siblings::new(read.siblings.into_iter(), count);
             payload.kind = Kind::Response(checked);
         }
         // A heartbeat that lets a server confirm a write has announced its commit.
@@ -393,7 +408,9 @@ impl<S: SketchedStore> Observer<Cluster<S>> for Surveyor<'_, '_, S> {
             std::mem::replace(&mut self.step_start, self.survey.traffic.messages.len());
         match world.process_state(node) {
             ProcessState::Up(Process::Server(state)) => {
-                let state = store.node_state(node, state);
+                let mut state = store.node_state(node, state);
+                self.survey.succession.observe(world.now(), &std::mem::take(&mut state.versions));
+                self.survey.note_conflicts(&state);
                 if step_start < self.step_start {
                     self.survey.note_no_ops(node, &state);
                 }

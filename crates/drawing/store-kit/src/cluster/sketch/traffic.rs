@@ -69,7 +69,7 @@ impl Traffic {
         payload.kind = payload.kind.within(op);
         match (payload.kind, cause.map(|it| it.payload.kind)) {
             (Kind::Copy(value), Some(Kind::Gossip | Kind::Repair(_))) => {
-                *payload = Kind::Repair(value).routine().tagged(payload.tag);
+                (payload.kind, payload.is_essential) = (Kind::Repair(value), false);
             }
             (Kind::Heartbeat, Some(Kind::Query)) => {
                 *payload = Kind::Confirmation.essential().tagged(payload.tag);

@@ -6,7 +6,11 @@
 //!
 //! Without a script, or with more values than colours, a register's values *fade* as in the main
 //! pictures. Each is blue until a replica stores a later write, and hollow from then on.
+//!
+//! A register with concurrent values fades too, so that no sibling looks like the winner. Only a
+//! write that has seen a value replaces it there.
 
+use super::siblings::Succession;
 use crate::cluster::store::{NEVER_WRITTEN, SHOWN_KEY};
 use crate::cluster::{ClientOperation, text};
 use figure::sketch::{self, Fill};
@@ -27,7 +31,7 @@ struct Position {
     rank: usize,
     /// True if the register starts with this value, provided that a later write replaces it.
     is_first: bool,
-    /// The time at which a replica first stores a later write to the register.
+    /// The time at which a replica first stores a write that replaces this one.
     replaced_at: Time,
 }
 
@@ -79,6 +83,18 @@ impl Values {
             }
         }
         Self { positions, counts, fading_keys, has_initial_write, stranded: Vec::new() }
+    }
+
+    /// Makes the values of each register with siblings fade when they are superseded.
+    pub fn follow(&mut self, succession: &Succession) {
+        self.fading_keys.extend(&succession.concurrent_keys);
+        for (value, position) in &mut self.positions {
+            if succession.concurrent_keys.contains(&position.key)
+                && let Some(at) = succession.superseded_at.get(value)
+            {
+                position.replaced_at = *at;
+            }
+        }
     }
 
     /// Returns true if no client has written the value.
@@ -151,8 +167,9 @@ impl Values {
         circle
     }
 
-    /// Returns the value that was written last.
+    /// Returns the value that is replaced last, and of several the one that was written last.
     pub fn latest(&self, values: &[Value]) -> Option<Value> {
-        values.iter().copied().max_by_key(|value| self.positions.get(value).map(|it| it.rank))
+        let order = |value: &Value| self.positions.get(value).map(|it| (it.replaced_at, it.rank));
+        values.iter().copied().max_by_key(order)
     }
 }

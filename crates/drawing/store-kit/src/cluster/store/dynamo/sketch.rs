@@ -1,7 +1,8 @@
 //! The sketch of Dynamo.
 
-use crate::cluster::sketch::nodes::NodeState;
+use crate::cluster::sketch::nodes::{KEYS, NodeState};
 use crate::cluster::sketch::payload::{Kind, Payload, Payloads, Tag};
+use crate::cluster::sketch::siblings::Siblings;
 use crate::cluster::sketch::stores::{SketchedStore, replica};
 use crate::cluster::store::{NEVER_WRITTEN, ObservableStore, SHOWN_KEY};
 use i18n::tr;
@@ -47,6 +48,20 @@ fn comparison(store: &Dynamo, message: &dynamo::PeerMessage) -> Option<Kind> {
     Some(Kind::Comparison(words))
 }
 
+/// Returns the values of a message that carries several.
+fn siblings(message: &dynamo::PeerMessage) -> Siblings {
+    use dynamo::PeerMessage::{Exchange, Got, Handoff, Put, Repair};
+    let versions = match message {
+        Put { versions, .. }
+        | Got { versions, .. }
+        | Repair { versions, .. }
+        | Handoff { versions, .. } => versions,
+        Exchange { entries, .. } if !entries.is_empty() => &entries[0].1,
+        _ => return Siblings::default(),
+    };
+    Siblings::new(versions.siblings().iter().map(|it| it.value), versions.read().1)
+}
+
 impl Payloads for Dynamo {
     fn payload(&self, from: NodeId, to: NodeId, message: &Self::Peer) -> Payload {
         use dynamo::PeerMessage::{Exchange, Get, Got, Handoff, HandoffAck, Put, PutAck, Repair};
@@ -63,7 +78,7 @@ impl Payloads for Dynamo {
         };
         let repair =
             |it: &Versions| Kind::Repair(it.read().0).routine().tagged(timestamp(self, from, it));
-        match message {
+        let payload = match message {
             Put { versions, owner, .. } => {
                 let tag = owner.map(Tag::Hint).or_else(|| timestamp(self, from, versions));
                 Kind::Copy(versions.read().0).essential().tagged(tag)
@@ -79,7 +94,8 @@ impl Payloads for Dynamo {
                 _ => repair(&entries[0].1),
             },
             _ => Kind::Gossip.routine(),
-        }
+        };
+        Payload { siblings: siblings(message), ..payload }
     }
 }
 
@@ -92,6 +108,9 @@ impl SketchedStore for Dynamo {
         let mut shown = replica(&|key| versions(key).map_or(NEVER_WRITTEN, |it| it.read().0));
         if state.siblings(SHOWN_KEY).len() > 1 {
             shown.values = Self::sibling_values(state);
+        }
+        if self.conflict == ConflictResolution::Siblings {
+            shown.versions = KEYS.map(|key| versions(key).cloned().unwrap_or_default()).into();
         }
         if self.fallback_vnodes.is_some() && state.suspected().len() > 1 {
             shown.role = Some((tr!(const "runs fallback vnodes"), Token::Ink));
