@@ -22,6 +22,24 @@ function limitIn({ entry: { specs } }, condition) {
   }
 }
 
+/** @param {Figure} figure a figure whose run is computed. Its verdicts at the end of the run are returned. */
+function finalVerdicts(figure) {
+  const now = figure.call("now");
+  figure.call("seek", figure.call("end"));
+  const { verdicts } = figure.call("report") ?? figure.report;
+  figure.call("seek", now);
+  return verdicts;
+}
+
+/**
+ * Returns the explanation of a goal's first condition, or "" if that is no verdict.
+ * @param {Figure} figure
+ * @param {string | null} goal
+ */
+export function explanationOf(figure, goal) {
+  return finalVerdicts(figure).find(({ id }) => id === wordsIn(goal)?.[0])?.why ?? "";
+}
+
 /**
  * Returns a sentence for each condition that a computed run does not meet, or null if there is no goal.
  * A verdict must be tested, and hold at the end of the run. The sentence is empty if it is not violated either.
@@ -31,10 +49,7 @@ function limitIn({ entry: { specs } }, condition) {
 export function shortfalls(figure, goal) {
   const conditions = wordsIn(goal);
   if (!conditions?.length) return null;
-  const [now, values] = [figure.call("now"), figure.call("values")];
-  figure.call("seek", figure.call("end"));
-  const { verdicts } = figure.call("report") ?? figure.report;
-  figure.call("seek", now);
+  const [verdicts, values] = [finalVerdicts(figure), figure.call("values")];
   return conditions.flatMap((condition) => {
     const sum = limitIn(figure, condition);
     if (sum) {
@@ -44,7 +59,9 @@ export function shortfalls(figure, goal) {
     }
     const verdict = verdicts.find(({ id }) => id === condition);
     if (verdict?.standing === "holds" && !verdict.waiting) return [];
-    return verdict?.standing === "violated" ? tr("Not yet: {verdict}.", { verdict: verdict.label }) : "";
+    if (verdict?.standing !== "violated") return "";
+    // The label of this verdict would make a double negative.
+    return condition === "available" ? tr("Not yet: a request fails.") : tr("Not yet: {verdict}.", { verdict: verdict.label });
   });
 }
 

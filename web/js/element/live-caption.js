@@ -2,7 +2,7 @@
 // `data-outcome`, only that part is affected.
 
 import { isOn } from "./attributes.js";
-import { shortfalls } from "./goal.js";
+import { explanationOf, shortfalls } from "./goal.js";
 import { applyHostStyles, make } from "./markup.js";
 import { sentences } from "../sentences.js";
 import { tr } from "../i18n.js";
@@ -31,12 +31,18 @@ export const OUTDATED = { holds: false, sentence: "", isSolved: false };
  */
 export function accountOf(figure, owner) {
   const { scenario } = figure.report;
-  const unmet = figure.working ? null : shortfalls(figure, owner.getAttribute("goal"));
+  const goal = owner.getAttribute("goal");
+  const unmet = shortfalls(figure, goal);
   const [isSolved, reason] = [unmet?.length === 0, unmet?.find(Boolean)];
   // The caption of an exercise describes the faulty design, so it never holds for a solution.
   if (scenario && !scenario.deviation && !isSolved && !reason) return { ...OUTDATED, holds: true };
   const isReplaced = isSolved || (isOn(owner, "live-caption") && Boolean(captionOf(owner)));
-  const sentence = scenario?.deviation ?? (isReplaced ? conclusionOf(figure) : "");
+  // A scenario's deviation only says what has changed, and an exercise must say why.
+  if (isSolved && scenario?.deviation) {
+    return { holds: false, sentence: sentences(scenario.deviation, explanationOf(figure, goal)), isSolved };
+  }
+  const deviation = reason && isReplaced ? null : scenario?.deviation;
+  const sentence = deviation ?? (isReplaced ? conclusionOf(figure) : "");
   return { holds: false, sentence: reason && sentence ? sentences(reason, sentence) : (reason ?? sentence), isSolved };
 }
 

@@ -93,8 +93,11 @@ pub fn draw(
     if let Some(trip) = shown.iter().rfind(|trip| trip.request.stale.is_some()) {
         timeline.draw_staleness(trip, scene);
     }
-    for trip in &shown {
-        timeline.label_request(trip, scene);
+    // The worst case's earlier reads only fill the caches, whose bars show the same value.
+    for (index, trip) in shown.iter().enumerate() {
+        if !is_worst_case || !is_read(trip) || index + 1 == shown.len() {
+            timeline.label_request(trip, scene);
+        }
     }
 }
 

@@ -38,7 +38,7 @@ params! {
         "cache" cache_lifetime: Duration = ms(500), in 0..=secs(5), link secs(60), label "cache lifetime";
         /// The lifetime of a second cache behind the first, or 0 for none. It affects an edited
         /// chain only if that chain already has the second cache.
-        "behind" second_cache_lifetime: Duration = 0, in 0..=secs(5), link secs(60), label "second cache lifetime", advanced;
+        "behind" second_cache_lifetime: Duration = 0, in 0..=secs(5), link secs(60), label "cache 2 lifetime", advanced;
         /// The effect of a write on the caches.
         "writes" writes: Choice(WritePolicy) = WritePolicy::Around, label "cache write policy", advanced;
         /// The number of replicas. Each replica runs every service.

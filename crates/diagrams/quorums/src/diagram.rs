@@ -173,11 +173,8 @@ impl ClusterDiagram for Register {
 
     fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
         let report = &at.report;
-        let mut verdicts = vec![
-            overlap_verdict(at.params.texts.analysis()),
-            report.linearizability(),
-            report.availability(),
-        ];
+        let mut verdicts =
+            vec![overlap_verdict(at.params), report.linearizability(), report.availability()];
         verdicts.extend(report.invariants().map(|mut verdict| {
             let holds = verdict.status == VerdictStatus::Holds;
             verdict.label = match (verdict.id, holds) {
@@ -222,7 +219,7 @@ impl ClusterDiagram for Register {
         // Every read quorum contains the only writer, without simply containing all replicas.
         let reads_need_writer =
             settings.single_writer && reads_need(NodeId(0)) && !all.iter().all(reads_need);
-        let overlaps = overlap_verdict(analysis).status == VerdictStatus::Holds;
+        let overlaps = overlap_verdict(params).status == VerdictStatus::Holds;
         let read_count = report.latencies(|_, op| matches!(op, Op::Read(_))).len();
         let is_linearizable =
             read_count > 5 && report.linearizability().status == VerdictStatus::Holds;
@@ -329,7 +326,8 @@ fn system_metrics(analysis: &QuorumAnalysis) -> (Vec<Metric>, [Metric; 4]) {
 }
 
 /// Checks that every read quorum overlaps every write quorum.
-fn overlap_verdict(analysis: &QuorumAnalysis) -> Verdict {
+fn overlap_verdict(params: &Params) -> Verdict {
+    let (settings, analysis) = (&params.values, params.texts.analysis());
     let (id, holds_label) = (OVERLAP.0, translate(OVERLAP.1));
     let Some(pair) = analysis.smallest_overlap else {
         let explanation = tr!("There are too many quorums to compare.");
@@ -343,6 +341,11 @@ fn overlap_verdict(analysis: &QuorumAnalysis) -> Verdict {
         let explanation =
             tr!("The read quorum {read} misses a write that is stored only on {write}.");
         (tr!("a read can miss a write"), VerdictStatus::Violated, explanation)
+    } else if settings.system == QuorumKind::Counts {
+        let (w, r, n) = (settings.write_quorum, settings.read_quorum, settings.replicas);
+        let explanation =
+            tr!("Every read quorum overlaps every write quorum, because {w} + {r} > {n}.");
+        (holds_label, VerdictStatus::Holds, explanation)
     } else {
         let explanation = tr!(
             "Every read quorum overlaps every write quorum. The smallest overlap is {shared}, \

@@ -59,6 +59,8 @@ fn every_design_of_the_billing_server_meets_the_late_bill() {
             assert_eq!(is_solved, check != "holder", "{check}, {lease}");
             let shown = ["rejected", "overwrites"].map(|word| picture.contains(word));
             assert_eq!(shown, [is_solved, !is_solved], "{check}, {lease}: {picture}");
+            let successor = ["C holds the lock", "C is the leader"];
+            assert!(successor.iter().any(|it| picture.contains(it)), "{check}, {lease}: {picture}");
         }
     }
 }
@@ -80,6 +82,7 @@ fn the_shop_draws_a_read_that_is_too_stale_unless_the_total_is_small_enough() {
         };
         let (total, age) = (seconds_after("Total lifetime: "), seconds_after("stale by "));
         assert_eq!((total * 1e3) as u32, cache + behind + 2_000, "{picture}");
+        assert_eq!(picture.matches("read ").count(), 1, "{picture}");
         assert!(total - 0.25 < age && age < total, "{picture}");
         assert_eq!(age <= 6.0, cache + behind <= 4_000, "{picture}");
         if (cache, behind) == (1_000, 3_000) {
@@ -98,6 +101,9 @@ fn every_wrong_quorum_of_the_team_fails_in_the_picture() {
         choose(&mut figure, [("w", &w.to_string()), ("r", &r.to_string())]);
         let is_solved = meets(&figure, option(&block, "goal"));
         assert_eq!(is_solved, (w, r) == (2, 2), "W = {w}, R = {r}");
+        let verdicts = figure.verdicts_at(figure.end());
+        let has_sum = verdicts.iter().any(|it| it.explanation.contains(&format!("{w} + {r} > 3")));
+        assert_eq!(has_sum, w + r > 3, "W = {w}, R = {r}");
         let sketch = &figure.sheet().expect("a sketch").runs[0].1;
         let results = sketch.requests.iter().filter_map(|it| it.result.as_ref());
         let mut failures = results.filter(|it| it.token == Token::Red);
