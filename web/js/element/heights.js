@@ -24,6 +24,9 @@ const ROW_LENGTH = 570;
 /** The most nodes and clients of a sketch, and the height of the sentence that replaces a larger one. */
 const [NODES_MAX, CLIENTS_MAX, NOTICE] = [7, 6, 96];
 
+/** The additional height of each row of a sketch that draws logs as boxes. */
+const LOG = 37;
+
 /** The height of a bare picture that is not a sketch. css/bare.css has the same number. */
 const BARE_PICTURE = 340;
 
@@ -52,6 +55,15 @@ function actorsOf(el) {
 }
 
 /**
+ * Returns true if a link asks for the boxes of Raft's logs. Other protocols also take `detail=all`.
+ * @param {string} link
+ */
+function hasLogs(link) {
+  const isRaft = diagramOf(link) === "guardian" || keyOf(link, "mode") === "cp";
+  return keyOf(link, "detail") === "logs" || (isRaft && keyOf(link, "detail") === "all");
+}
+
+/**
  * Estimates the height of a sketch, as crates/drawing/diagram-kit/src/sketch/ lays it out. tests/sketch-heights.tsv has its results.
  * @param {Element} el
  * @param {number} width
@@ -61,10 +73,11 @@ function sketchHeight(el, width) {
   if (!actors || actors.nodes > NODES_MAX || actors.clients > CLIENTS_MAX) return NOTICE;
   const { nodes, clients } = actors;
   const isNarrow = width < LARGE || (isObserved(el) && width >= BESIDE && width < LARGE_BESIDE);
-  const row = [122, 110, 102][Number(isNarrow) + Number(nodes > 4)];
+  const log = hasLogs(sourceOf(el)) ? LOG : 0;
+  const row = [122, 110, 102][Number(isNarrow) + Number(nodes > 4)] + log;
   // A triangle without clients is flatter.
   const overlap = nodes === 3 && !clients ? 36 : 0;
-  const run = Math.ceil(Math.max(nodes, clients) / 2) * row + (nodes > 4 ? 32 : nodes > 2 ? 56 : 0) - overlap;
+  const run = Math.ceil(Math.max(nodes, clients) / 2) * row + (nodes > 5 ? 32 + log : nodes > 4 ? 32 : nodes > 2 ? 56 : 0) - overlap;
   const [title, between] = [20, width < BESIDE ? 90 : 30];
   return isObserved(el) ? 2 * (title + run) + between : run;
 }

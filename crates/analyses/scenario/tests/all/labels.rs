@@ -5,7 +5,7 @@ use figure::sketch::{Look, Sketch};
 use figure::{Figure, Frame};
 use machine::Time;
 use scene::metrics::text_width;
-use scene::{Item, Point, Rect, Scene};
+use scene::{Item, Point, Rect, Scene, Token};
 
 /// Returns a view at the moment on which its figure rests, at the height that it needs.
 pub fn resting_picture(figure: &mut Figure, view: Option<usize>, width: f32) -> Scene {
@@ -150,6 +150,41 @@ fn assert_clear_on_a_phone(texts: impl Iterator<Item = String>) {
 fn no_label_of_a_textbook_figure_is_astray() {
     let files = std::fs::read_dir("tests/figures").expect("the folder");
     assert_clear_on_a_phone(files.map(|it| std::fs::read_to_string(it.unwrap().path()).unwrap()));
+}
+
+#[test]
+fn a_remark_touches_its_circle_or_is_tied_to_it() {
+    let mut figure = replay(&compiled(include_str!("../figures/paxos-five.txt")).link);
+    for width in [360.0, 700.0] {
+        let view = figure.entry().sequence_view();
+        let scene = resting_picture(&mut figure, view, width);
+        let labels = labels(&scene);
+        for (remark, value) in [("accepts X", "X"), ("accepts Y", "Y"), ("Y is chosen", "Y")] {
+            let rect = labels.iter().find(|it| it.0 == remark).expect(remark).1;
+            let circles = || labels.iter().filter(|it| it.0 == value).map(|it| it.1.center());
+            let is_tie = |item: &Item| {
+                matches!(item, Item::Line { from, to, style } if style.stroke == Some(Token::Ink)
+                    && rect.distance(*from) < 5.0
+                    && circles().any(|it| it.distance(*to) < 14.0))
+            };
+            let touches = circles().any(|it| rect.distance(it) < 24.0);
+            assert!(touches || scene.items.iter().any(is_tie), "{remark} at {width}");
+        }
+    }
+}
+
+#[test]
+fn the_initial_logs_begin_at_the_same_place() {
+    let text = "cap?mode=cp&n=3&detail=logs; A times out; Alice writes 1 at A; wait 100ms; \
+        cut A to C; Alice writes 2 at A; wait 100ms; start the picture; C times out";
+    let mut figure = replay(&compiled(text).link);
+    let view = figure.entry().sequence_view();
+    let scene = resting_picture(&mut figure, view, 700.0);
+    let starts = Vec::from_iter(scene.items.iter().filter_map(|item| match item {
+        Item::Text { text, at, .. } if text == "1" => Some(at.x.round() as i32),
+        _ => None,
+    }));
+    assert_eq!(starts, [starts[0]; 3]);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use figure::notes::{self, LinkedNote, NOTE_LENGTH_MAX, NOTES_MAX};
 use figure::{Action, Figure};
 use machine::Time;
 use params::Link;
-use scene::{Item, Rect, Scene, Token};
+use scene::{Item, Point, Rect, Scene, Token};
 
 const STALE: &str = "cap?nodes=2&r=1&w=1&stored=on&detail=brief; hold messages from A to B; \
     Alice writes 2 at A; Bob reads at B; expect Bob reads 1; release";
@@ -179,6 +179,36 @@ fn the_resting_picture_has_every_note_and_no_note_covers_anything() {
             let scene = resting_picture(&mut figure, view, width);
             assert!(!boxes(&scene).is_empty(), "{width}: {text}");
             assert!(boxes(&scene).iter().all(|it| scene.bounds().covers(*it)), "{width}: {text}");
+        }
+    }
+}
+
+#[test]
+fn on_a_phone_a_note_is_at_its_own_lane_and_covers_no_arrow() {
+    let abort = "layers?show=commit&participants=3; C votes no; A starts the transaction";
+    for text in [
+        format!("{abort}; note at A: one no is enough"),
+        format!("{abort}; until A decides; note at A: one no is enough; wait 20ms"),
+        "cap?n=3&r=1&w=2&detail=brief; hold messages from A to C; Al writes me.jpg to photo at A; \
+         note at B: synchronous; note at C: asynchronous: still behind; release"
+            .to_owned(),
+    ] {
+        let mut figure = replay(&compiled(&text).link);
+        let view = figure.entry().sequence_view();
+        let scene = resting_picture(&mut figure, view, 360.0);
+        let sketch = &figure.sheet().expect("a sketch").runs[0].1;
+        assert_eq!(boxes(&scene).len(), sketch.notes.len(), "{text}");
+        for (note, rect) in sketch.notes.iter().zip(boxes(&scene)) {
+            let lane = scene.hits.iter().find(|it| it.target == sketch.actors[note.actor].target);
+            let x = lane.unwrap().rect.center().x;
+            assert!((rect.x - 10.0..rect.right() + 10.0).contains(&x), "{text}");
+            let band = scene.time_bands.iter().find(|it| it.0 == note.at.as_us()).unwrap().1;
+            assert!(rect.overlaps(band.inset(0.0, -20.0)), "{text}");
+            let reach = rect.union(Rect::around(Point::new(x, rect.center().y), 1.0, 1.0));
+            for (from, to) in scene.hits.iter().filter_map(|hit| hit.line) {
+                let mut points = (0..=100_u8).map(|it| from.lerp(to, f32::from(it) / 100.0));
+                assert!(!points.any(|at| reach.contains(at)), "{text}");
+            }
         }
     }
 }

@@ -23,8 +23,12 @@ export const SKETCHES = {
 ";
 
 /// Links whose heights `web/tests/heights.test.js` checks, besides the defaults and the openings.
-const CASES: [&str; 9] = [
+const CASES: [&str; 13] = [
     "cap?mode=cp",
+    "cap?mode=cp&detail=logs",
+    "cap?mode=cp&n=7&detail=logs",
+    "cap?mode=cp&n=3&detail=all",
+    "cap?detail=all",
     "cap?copies=2",
     "cap?nodes=2",
     "cap?nodes=2&clients=2",

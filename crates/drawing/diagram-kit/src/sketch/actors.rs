@@ -2,11 +2,12 @@
 
 use super::LABEL;
 use super::layout::{HALO, Layout, NAME_HEIGHT, Place, REMARK_HEIGHT};
-use super::log_row::{BOX_HEIGHT, LogRow};
+use super::log_row::{self, BOX_HEIGHT, LogRow};
 use super::space::{FAR, Space};
 use crate::cast;
 use crate::target::SketchTarget;
 use figure::sketch::{Log, Look, Value};
+use i18n::tr;
 use machine::Time;
 use scene::metrics::{text_width, wrap};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
@@ -48,11 +49,11 @@ pub fn draw(
         _ => room.x,
     };
     texts.push(scene.fit_text(Rect::new(x, name_top, room.w, NAME_HEIGHT), &[&actor.name], style));
-    let details = look.details();
-    let state = has_room_for_state(place, look).then_some((&*details, LABEL));
+    let details = details(layout, look);
+    let state = has_room_for_state(place, look, &details).then_some((&*details, LABEL));
     let mut offset = if state.is_some() { -STACK_EXTRA } else { 0.0 };
-    if !look.log.is_empty() {
-        texts.extend(draw_log(scene, layout, place, &look.log));
+    if !look.log.is_empty() && layout.log_height > 0.0 {
+        texts.push(draw_log(scene, place, &look.log));
         offset += layout.log_height;
     }
     for (text, style) in state.into_iter().chain(remark(look)) {
@@ -67,18 +68,24 @@ pub fn draw(
     texts
 }
 
-/// Draws a node's log on the side of its remark, and returns its area if the layout has room for it.
-fn draw_log(scene: &mut Scene, layout: &Layout, place: &Place, log: &Log) -> Option<Rect> {
-    if layout.log_height < BOX_HEIGHT {
-        scene.report_dropped(&[&log.description()]);
-        return None;
-    }
+/// Draws a node's log on the side of its remark, and returns its area.
+fn draw_log(scene: &mut Scene, place: &Place, log: &Log) -> Rect {
     let (left, right) = (place.room.0 + 2.0, place.room.1 - 2.0);
     let row = LogRow::single_line(log, right - left);
     let x = place.center.x.min(right - row.size.x / 2.0).max(left + row.size.x / 2.0);
     let reach = place.radius + HALO + BOX_HEIGHT / 2.0;
     let y = place.center.y + if place.has_remark_below { reach + NAME_HEIGHT } else { -reach };
-    Some(row.draw(scene, Point::new(x, y)))
+    row.draw(scene, Point::new(x, y))
+}
+
+/// Returns an actor's state, followed by its log if the layout has no room for boxes.
+fn details(layout: &Layout, look: &Look) -> String {
+    let state = look.details();
+    if look.log.is_empty() || layout.log_height > 0.0 {
+        return state;
+    }
+    let log = log_row::terms(&look.log);
+    if state.is_empty() { log } else { tr!("{node}, {details}", node = state, details = log) }
 }
 
 fn remark(look: &Look) -> Option<(&str, TextStyle)> {
@@ -87,9 +94,8 @@ fn remark(look: &Look) -> Option<(&str, TextStyle)> {
 }
 
 /// Returns true if an actor has a state that fits between it and its remark.
-fn has_room_for_state(place: &Place, look: &Look) -> bool {
-    let details = look.details();
-    let texts = remark(look).into_iter().chain([(&*details, LABEL)]);
+fn has_room_for_state(place: &Place, look: &Look, details: &str) -> bool {
+    let texts = remark(look).into_iter().chain([(details, LABEL)]);
     let heights = texts.map(|(text, style)| text_room(place, text, style).0.h);
     !details.is_empty() && heights.sum::<f32>() <= REMARK_HEIGHT + STACK_EXTRA
 }
@@ -99,9 +105,11 @@ fn has_room_for_state(place: &Place, look: &Look) -> bool {
 pub fn draw_long_states(scene: &mut Scene, space: &mut Space, now: Time) {
     for (actor, place) in space.layout.sketch.actors.iter().zip(&space.layout.places) {
         let body = Rect::around(place.center, place.radius, place.radius);
-        let is_long = |it: &&Look| !it.details().is_empty() && !has_room_for_state(place, it);
-        let Some(look) = actor.look(now).filter(is_long) else { continue };
-        let details = look.details();
+        let Some(look) = actor.look(now) else { continue };
+        let details = details(space.layout, look);
+        if details.is_empty() || has_room_for_state(place, look, &details) {
+            continue;
+        }
         let (mut room, style) = text_room(place, &details, LABEL);
         let (above, below) = (body.y - HALO - room.h, body.bottom() + HALO + NAME_HEIGHT);
         room.y = if place.has_remark_below { above } else { below };

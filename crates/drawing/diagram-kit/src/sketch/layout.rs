@@ -14,7 +14,7 @@ pub const REMARK_HEIGHT: f32 = 32.0;
 pub const HALO: f32 = 7.0;
 /// The height of a row without its circles.
 const ROW_EXTRA: f32 = NAME_HEIGHT + REMARK_HEIGHT + 2.0 * HALO;
-/// The additional height of each row in a sketch with logs.
+/// The additional height of each row in a sketch whose link asks for the logs.
 const LOG_HEIGHT: f32 = BOX_HEIGHT + 5.0;
 /// The additional height of a ring with two rows, which makes its links long enough for messages.
 const RING_EXTRA: f32 = 56.0;
@@ -116,7 +116,7 @@ fn overlap(sketch: &Sketch) -> f32 {
 
 fn log_height(sketch: &Sketch) -> f32 {
     let mut looks = sketch.actors.iter().flat_map(|actor| &actor.looks);
-    if looks.any(|(_, look)| !look.log.is_empty()) { LOG_HEIGHT } else { 0.0 }
+    if looks.any(|(_, look)| look.log.is_requested) { LOG_HEIGHT } else { 0.0 }
 }
 
 /// Returns the height that a sketch needs at a width.

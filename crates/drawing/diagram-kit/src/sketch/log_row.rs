@@ -35,6 +35,13 @@ fn term_text(log: &Log, term: u32) -> String {
     if log.has_short_terms { tr!("short for term" => "t{term}") } else { tr!("term {term}") }
 }
 
+/// Lists the terms of a log's entries, for a sketch that has no room for the boxes.
+pub fn terms(log: &Log) -> String {
+    let terms = log.entries.iter().map(|it| tr!("short for term" => "t{term}", term = it.term));
+    let words = log.has_earlier.then(|| "…".to_owned()).into_iter().chain(terms);
+    tr!("log {entries}", entries = Vec::from_iter(words).join(" "))
+}
+
 impl<'a> LogRow<'a> {
     /// Lays out a whole log in lines of at most `width`. If `height` is too low for a value above
     /// its term, the boxes have both on one line.

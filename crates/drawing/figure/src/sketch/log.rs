@@ -23,6 +23,8 @@ pub struct Log {
     pub has_earlier: bool,
     /// True if the boxes abbreviate "term 2" as "t2", as they do in a run with long logs.
     pub has_short_terms: bool,
+    /// True if the link asks for the logs. Only then does the view `sketch` grow to fit the boxes.
+    pub is_requested: bool,
 }
 
 impl Log {

@@ -4,6 +4,7 @@
 //! painter leaves a gap in any line that still crosses it.
 
 mod callouts;
+mod outline;
 mod ownership;
 
 use super::arrows::Arrow;
@@ -58,6 +59,8 @@ pub struct Label {
     pub wrap_width: f32,
     /// The label's place, if it has found one.
     pub rect: Option<Rect>,
+    /// The box of each line, if the label is a symbol's. An arrow may pass beside a short line.
+    pub line_boxes: Vec<Rect>,
     /// True if the label has a place close to its subject, which no other line crosses.
     pub is_clear: bool,
     /// True if the label is [astray](ownership), or is a note that covers something.
@@ -79,6 +82,7 @@ impl Label {
             from_x: 0.0,
             wrap_width: WIDTH_MAX,
             rect: None,
+            line_boxes: Vec::new(),
             is_clear: false,
             is_astray: false,
             is_note: false,
@@ -235,6 +239,7 @@ impl<'a> Placer<'a> {
                 Subject::Lines(lines) => self.beside_lines(lines, half),
             };
             let centers = self.bounds.inset(half.x, half.y);
+            let shape = Self::line_halves(stack, widths[0]);
             for spot in spots {
                 let center = centers.nearest(spot.center);
                 let rect = Rect::around(center, half.x, half.y);
@@ -242,7 +247,8 @@ impl<'a> Placer<'a> {
                 if cost >= best || !self.is_free(rect) {
                     continue;
                 }
-                let (lines, is_uncrossed) = self.crossings(rect, own);
+                let boxes = self.line_boxes(&shape, center);
+                let (lines, is_uncrossed) = self.crossings(rect, &boxes, own);
                 let lines = lines + owner.map_or(0.0, |it| self.intrusion(rect, it));
                 let is_astray = self.is_astray(&stack[0], rect, subject);
                 let straying = if is_astray { STRAYING } else { 0.0 };
@@ -256,6 +262,7 @@ impl<'a> Placer<'a> {
                 let mut at = center.offset(-half.x, 0.0);
                 for ((label, width), part) in stack.iter_mut().zip(&widths).zip(&halves) {
                     label.rect = Some(Rect::new(at.x, at.y - part.y, 2.0 * part.x, 2.0 * part.y));
+                    label.line_boxes.clone_from(&boxes);
                     label.is_clear = is_uncrossed && doubt < UNCLEAR;
                     label.is_astray = was_astray || is_astray;
                     (label.wrap_width, label.from_x) = (*width, spot.from_x);
@@ -332,14 +339,17 @@ impl<'a> Placer<'a> {
 
     /// Returns the cost of the lines through a rectangle, and true if it interrupts no arrow but
     /// the only one that it names.
-    fn crossings(&self, rect: Rect, own: &[Line]) -> (f32, bool) {
+    fn crossings(&self, rect: Rect, boxes: &[Rect], own: &[Line]) -> (f32, bool) {
         let lanes = (0..self.lanes).map(|lane| self.grid.y(lane));
         let lanes = lanes.filter(|y| (rect.y - 1.0..rect.bottom() + 1.0).contains(y)).count();
         // Most labels are wider than the space between two upright lanes.
         let mut cost = lanes as f32 * if self.grid.is_upright { 2.0 } else { 1.3 * CROSSING };
         let mut is_clear = true;
         for (line, distance) in &self.lines {
-            if let Some((enter, exit)) = inside(*line, rect.inset(-distance, -distance)) {
+            let through = |it: &Rect| inside(*line, it.inset(-distance, -distance));
+            let meets_text =
+                |_: &_| boxes.is_empty() || boxes.iter().any(|it| through(it).is_some());
+            if let Some((enter, exit)) = through(&rect).filter(meets_text) {
                 let is_own = own.contains(line);
                 let is_barrier = *distance > 0.0;
                 cost += match (is_barrier, is_own) {

@@ -38,7 +38,7 @@ impl Painter<'_> {
         let has_begun = self.now >= panel.axis.since || panel.axis.since == self.sketch.start;
         let is_shown = |it: &&Label| has_begun && it.since <= self.now && it.from_x <= head;
         let labels = panel.labels.iter().filter(is_shown);
-        let gaps: Vec<Rect> = labels.clone().filter_map(|label| label.rect).collect();
+        let gaps: Vec<Rect> = labels.clone().flat_map(Label::outline).copied().collect();
         for lane in 0..self.story.lanes.len() {
             self.draw_name(scene, lane);
             self.draw_lane(scene, lane, &gaps);
@@ -55,6 +55,11 @@ impl Painter<'_> {
             if let Some((rect, subject)) = label.rect.zip(label.owner) {
                 notes::draw_tail(scene, self.rect(rect), self.rect(subject));
             }
+        }
+        let is_symbol = |rect: Rect| panel.changes.iter().any(|it| it.1 == rect);
+        let remarks = labels.clone().filter(|it| it.owner.is_some_and(is_symbol));
+        for (from, to) in remarks.filter_map(|it| it.tie(panel.labels.iter())) {
+            scene.line(self.point(from), self.point(to), Style::stroke(Token::Ink, 1.0));
         }
         labels.for_each(|label| self.draw_label(scene, label));
         self.add_time_bands(scene);

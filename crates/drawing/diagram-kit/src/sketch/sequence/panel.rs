@@ -14,6 +14,8 @@ use scene::{Point, Rect, TEXT, Token};
 pub const BAR: f32 = 4.5;
 /// The length of the lanes that shows the cuts with which a row begins.
 pub const CUT_LEAD: f32 = 26.0;
+/// The length of the lanes before and after the longest initial state.
+pub const LEAD_PADDING: f32 = 4.0;
 /// The length of a lane between two symbols of the same time.
 const SYMBOL_GAP: f32 = 16.0;
 /// The radius of a relay's dot, and the gap between that dot and its arrows.
@@ -116,9 +118,15 @@ impl Builder<'_> {
             });
             placer.place_in_order(labels.collect(), *rect);
         }
+        // An upright lane has few places for a note, whereas a label can move along its arrow.
+        if self.grid.is_upright {
+            self.add_notes(&changes, &mut placer);
+        }
         self.label_arrows(&arrows, &mut placer);
         Self::label_barriers(&barriers, &mut placer);
-        self.add_notes(&changes, &mut placer);
+        if !self.grid.is_upright {
+            self.add_notes(&changes, &mut placer);
+        }
         let labels = placer.labels;
         // A label on a relay already separates its two arrows.
         let is_covered =
@@ -166,7 +174,12 @@ impl Builder<'_> {
         let cuts = self.story.initial_cuts(self.sketch, self.axis.since);
         let values = self.lead - if cuts.is_empty() { 0.0 } else { CUT_LEAD };
         let cuts = cuts.into_iter().map(|it| (values + CUT_LEAD / 2.0, it));
-        initial.map(|it| (values / 2.0, it)).chain(cuts).chain(later).map(with_rect).collect()
+        // The logs begin at the same place, so that their indices line up.
+        let center = |change: &Change| match change.symbol {
+            Symbol::Log(_) => LEAD_PADDING + symbol_size(self.grid, &change.symbol).x,
+            _ => values / 2.0,
+        };
+        initial.map(|it| (center(&it), it)).chain(cuts).chain(later).map(with_rect).collect()
     }
 
     fn bars(&self) -> Vec<(usize, Rect)> {

@@ -5,7 +5,7 @@
 
 use super::grid::Grid;
 use super::labels::{LINE_HEIGHT, Label};
-use super::panel::{Builder, CUT_LEAD, Panel, shift, symbol_size};
+use super::panel::{Builder, CUT_LEAD, LEAD_PADDING, Panel, shift, symbol_size};
 use super::story::{Change, Place, Symbol};
 use super::{HEIGHT_MAX, Layouts};
 use figure::sketch::{Ending, Message, PRINT_HEIGHT_MAX, Sheet};
@@ -27,6 +27,8 @@ const PAUSE: f32 = 12.0;
 const WIDENING: f32 = 4.5;
 /// The room that each attempt adds after the column of a note that has no clear place.
 const NOTE_WIDENING: f32 = 16.0;
+/// The room on both sides of an upright column that gives a note a row of its own.
+const NOTE_MARGIN: f32 = 22.0;
 /// The largest room in a level row for a label that has a place. More would mostly add rows.
 const MARGIN_MAX: f32 = 27.0;
 /// The number of attempts for a run that is shown whole, and for a part of a longer one.
@@ -260,6 +262,10 @@ impl<'a> Spacing<'a> {
             if let Some(column) = self.touch(run, (change.actor, change.at), half) {
                 let trail = &mut self.columns[column].trail;
                 *trail = trail.max(shift(self.grid, &story.changes, index));
+                // A dot without a label is the subject of an author's note.
+                if has_room && change.symbol == Symbol::Dot && change.notes.is_empty() {
+                    self.columns[column].margin = NOTE_MARGIN;
+                }
             }
         }
         for message in &sketch.messages {
@@ -407,7 +413,7 @@ impl<'a> Spacing<'a> {
             for change in
                 (0..sketch.node_count()).filter_map(|it| Change::initial(sketch, it, since))
             {
-                lead = lead.max(2.0 * symbol_size(self.grid, &change.symbol).x + 8.0);
+                lead = lead.max(2.0 * (symbol_size(self.grid, &change.symbol).x + LEAD_PADDING));
             }
         }
         lead + cuts

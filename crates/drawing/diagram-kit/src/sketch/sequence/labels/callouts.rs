@@ -1,17 +1,24 @@
 //! Finds a place for each of an author's notes.
 //!
-//! A note's tail points to its subject, so the note can be further away than a label. Notes
-//! therefore come last, and take the space that the labels have left.
+//! A note's tail points to its subject, so the note can be further away than a label. In an
+//! upright panel, the lanes grow until each note is at its own lane, with a short and free tail.
 
 use super::{Label, Placer, inside};
 use crate::sketch::links::crossing;
 use crate::sketch::notes::{self, WIDTH_MIN};
 use crate::sketch::sequence::panel::Builder;
 use crate::sketch::sequence::story::Change;
+use scene::metrics::{LINE_BREAK, text_width};
 use scene::{Point, Rect, TEXT};
 
 /// The widths to which a note may be wrapped, each with its cost.
 const WIDTHS: [(f32, f32); 4] = [(170.0, 0.0), (WIDTH_MIN, 1.0), (240.0, 1.0), (340.0, 3.0)];
+/// The width to which a note is wrapped so that it stays on one upright lane, and its cost.
+const NARROW: (f32, f32) = (68.0, 2.0);
+/// The longest tail of a note that is at its upright lane.
+const TAIL_SHORT: f32 = 26.0;
+/// The cost of a longer tail in an upright panel, and of a tail that crosses an arrow there.
+const DETACHMENT: f32 = 30.0;
 /// The shortest tail, and the longest in each direction.
 const TAIL_MIN: f32 = 8.0;
 const TAIL_MAX: f32 = 110.0;
@@ -21,7 +28,7 @@ const TAIL_PER_COST: f32 = 6.0;
 const STEP: f32 = 6.0;
 /// The space that a note keeps around itself.
 const CLEARANCE: f32 = 3.0;
-/// The cost of each line that a tail crosses, and of each upright lane that a note interrupts.
+/// The cost of each line that a tail crosses in a level panel. The costs of lanes derive from it.
 const CROSSING: f32 = 4.0;
 /// The cost of each other thing that a note or its tail covers.
 const OVERLAP: f32 = 100.0;
@@ -48,8 +55,10 @@ impl Builder<'_> {
 
 impl Placer<'_> {
     fn place_note(&mut self, mut label: Label, subject: Rect) {
-        let mut best = f32::MAX;
-        for (width, base) in WIDTHS {
+        let (mut best, mut is_attached) = (f32::MAX, false);
+        let words = label.text.split([' ', LINE_BREAK]).map(|it| text_width(it, TEXT.font) + 1.0);
+        let narrow = self.grid.is_upright.then(|| (words.fold(NARROW.0, f32::max), NARROW.1));
+        for (width, base) in WIDTHS.into_iter().chain(narrow) {
             let half = self.grid.turn(notes::half_size(&label.text, width));
             let centers = self.bounds.inset(half.x + 1.0, half.y + 1.0);
             for dx in offsets(half.x) {
@@ -63,9 +72,10 @@ impl Placer<'_> {
                     if tail < TAIL_MIN || cost >= best || !self.has_room(rect) {
                         continue;
                     }
-                    let cost = cost + self.note_cost(rect, subject);
+                    let detachment = self.detachment(rect, subject.center(), tail);
+                    let cost = cost + detachment + self.note_cost(rect, subject);
                     if cost < best {
-                        best = cost;
+                        (best, is_attached) = (cost, detachment == 0.0);
                         (label.rect, label.wrap_width) = (Some(rect), width);
                     }
                 }
@@ -75,8 +85,20 @@ impl Placer<'_> {
             self.solids.push(rect);
             self.lines.push(((subject.center(), notes::tail_start(rect, subject.center())), 0.0));
         }
-        let (is_clear, owner) = (best < OVERLAP, Some(subject));
-        self.labels.push(Label { is_note: true, is_clear, is_astray: !is_clear, owner, ..label });
+        let (is_astray, owner) = (best >= OVERLAP, Some(subject));
+        let is_clear = is_attached && !is_astray;
+        self.labels.push(Label { is_note: true, is_clear, is_astray, owner, ..label });
+    }
+
+    /// Returns the cost of a tail in an upright panel, which is zero if it is short and crosses nothing.
+    fn detachment(&self, rect: Rect, tip: Point, length: f32) -> f32 {
+        if !self.grid.is_upright {
+            return 0.0;
+        }
+        let tail = (tip, notes::tail_start(rect, tip));
+        let mut shares = self.lines.iter().filter_map(|(line, _)| crossing(tail, *line));
+        let crosses = shares.any(|share| share > 0.1);
+        DETACHMENT * f32::from(u8::from(crosses) + u8::from(length > TAIL_SHORT))
     }
 
     fn has_room(&self, rect: Rect) -> bool {
@@ -106,8 +128,8 @@ impl Placer<'_> {
             if (rect.y - 2.0..rect.bottom() + 2.0).contains(&y) {
                 // Most notes are wider than the space between two upright lanes.
                 cost += match (self.grid.is_upright, is_own) {
-                    (true, true) => CROSSING / 2.0,
-                    (true, false) => CROSSING,
+                    (true, true) => 0.0,
+                    (true, false) => 2.0 * CROSSING,
                     (false, _) => OVERLAP,
                 };
             } else if !is_own && (y - tip.y) * (y - tail.1.y) < 0.0 {
