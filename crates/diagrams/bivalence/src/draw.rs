@@ -147,7 +147,7 @@ impl Picture<'_> {
             scene.fit_text(foot, &[&title, &deliveries], TEXT.muted().middle());
             (left, states)
         };
-        if oldest::is_shown(self) {
+        if diagram_kit::cast::fills_page(scene) && oldest::is_shown(self) {
             let (above, row) = processes.split_top(processes.h - line_height);
             oldest::draw(self, row, scene);
             processes = above;

@@ -10,9 +10,9 @@ use scene::{Rect, Scene, Style, TextStyle};
 
 /// The valency, name and plain meaning of each band, from the top down.
 pub const BANDS: [(Valency, &str, &str); 4] = [
-    (Valency::Zero, tr!(const "0-valent"), tr!(const "only 0 can be decided")),
+    (Valency::Zero, tr!(const "Forces 0"), tr!(const "only 0 can be decided")),
     (Valency::Bivalent, tr!(const "Bivalent"), tr!(const "0 and 1 are both still possible")),
-    (Valency::One, tr!(const "1-valent"), tr!(const "only 1 can be decided")),
+    (Valency::One, tr!(const "Forces 1"), tr!(const "only 1 can be decided")),
     (Valency::Undecidable, tr!(const "Blocked"), tr!(const "no decision is possible")),
 ];
 

@@ -109,7 +109,7 @@ fn draw_round(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     scene.fit_text_top(room, &wordings[usize::from(!is_overdue)..], TEXT.bold());
     if params.defaults_to_zero() && area.h >= LOW && !scene.is_narrow() {
         let room = Rect::new(area.x + area.w * 0.66, area.y + TALLY_HEIGHT, area.w * 0.33, 90.0);
-        let rule = tr!("A process decides if two reports name a value. After two “?”, it votes 0.");
+        let rule = tr!("Each decides once two reports name a value. After two “?”, it votes 0.");
         scene.fit_text_top(room, &[rule], TEXT.muted().end());
     }
 }

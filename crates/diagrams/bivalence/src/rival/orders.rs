@@ -59,7 +59,8 @@ impl Puzzle for Orders {
         }
         inboxes::draw_row(&self.comparison, scene, receiver, self.silent);
         let [first, second] = self.others.map(name);
-        let text = tr!("From here on, {first} and {second} hear only each other.");
+        let text =
+            tr!("From here on, {first} and {second} get only each other's votes and reports.");
         scene.fit_text(sequel, &[&text], TEXT.middle());
         for (node, row) in self.others.into_iter().zip([upper, lower]) {
             inboxes::draw_row(&self.comparison, scene, row, node);

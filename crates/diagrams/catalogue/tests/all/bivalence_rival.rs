@@ -7,6 +7,8 @@ use figure::{Figure, VerdictStatus};
 use machine::Time;
 use scene::{Item, Scene, Target};
 
+/// The size of the picture on the diagram's own page.
+const PAGE: (f32, f32) = (1100.0, 560.0);
 const STARTS: [&str; 4] = ["000", "100", "110", "111"];
 /// The deliveries before the column's first row, and those between its rows.
 const BEFORE_COLUMN: &str = "CA,AB,BC,CA,AB";
@@ -179,7 +181,7 @@ fn the_oldest_message_waits_and_then_arrives() {
     let mut figure = run("bivalence?len=12");
     let mut line = |ms| {
         figure.seek(Time::ms(ms));
-        let scene = picture(&mut figure, "path", (700.0, 360.0));
+        let scene = picture(&mut figure, "path", PAGE);
         let line = texts(&scene).into_iter().find_map(|it| it.strip_prefix("Oldest message: "));
         line.expect("the oldest message").to_owned()
     };
@@ -198,9 +200,11 @@ fn the_oldest_message_waits_and_then_arrives() {
     }
     assert!(lines.windows(4).all(|it| it.iter().any(|line| line.contains("arrive"))), "{lines:?}");
     for keys in ["order=BA,CB", "coin=common", "inputs=111"] {
-        let scene = picture(&mut run(&format!("bivalence?{keys}")), "path", (700.0, 360.0));
+        let scene = picture(&mut run(&format!("bivalence?{keys}")), "path", PAGE);
         assert!(!texts(&scene).concat().contains("Oldest"), "{keys}");
     }
+    let small = picture(&mut figure, "path", (700.0, 360.0));
+    assert!(!texts(&small).concat().contains("Oldest"));
 }
 
 #[test]

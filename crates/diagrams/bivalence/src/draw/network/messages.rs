@@ -201,25 +201,21 @@ impl Painter<'_> {
         }
     }
 
-    /// Marks a move that would force a value, or else the scheduler's choice.
+    /// Rings a move that would force a value, or else labels the adversary's choice.
     fn mark_move(&mut self, scene: &mut Scene, body: Rect, pair: Endpoints) {
-        let chooser = self.chooser(pair);
         if let Some(valency) = self.picture.forced_by(pair)
             && let Some(value) = only_value(valency)
         {
             ring(scene, body, valency);
-            let note = tr!("would force {value}");
+            let note = tr!("would leave only {value}");
             let hit = Hit::pointer_only(BivalenceTarget::Trail, &*note, body);
             scene.add_hit(hit.symbol("forcing"));
             if self.notes.iter().all(|(_, other, _)| *other != note) {
                 self.notes.insert(0, (body, note, TEXT.bold()));
             }
-        } else if let Some(chooser) = chooser {
-            scene.rect(body, body.h / 2.0, Style { width: 3.0, ..taken_style(chooser) });
-            if chooser == Chooser::Adversary {
-                let note = tr!("adversary's pick").to_owned();
-                self.notes.push((body, note, TEXT.bold().token(Token::Red)));
-            }
+        } else if self.chooser(pair) == Some(Chooser::Adversary) {
+            let note = tr!("adversary's pick").to_owned();
+            self.notes.push((body, note, TEXT.bold().token(Token::Red)));
         }
     }
 
