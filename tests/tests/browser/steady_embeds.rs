@@ -58,7 +58,7 @@ fn embeds(text: &str) -> [String; 2] {
     let url = site::url();
     let book = OutputTarget {
         html: true,
-        site: Some(Site { from_root: &url, depth: 0 }),
+        site: Some(Site { from_root: url, depth: 0 }),
         site_has_pages: true,
         folder: None,
         chapter_number: 1,

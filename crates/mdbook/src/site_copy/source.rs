@@ -137,7 +137,7 @@ impl BuiltSite {
         for (module, language) in &demand.modules {
             match language {
                 Some(tag) => {
-                    names.extend([module, "interface"].map(|it| format!("{tag}/{it}.json")))
+                    names.extend([module, "interface"].map(|it| format!("{tag}/{it}.json")));
                 }
                 None => names.push(format!("modules/{module}.js")),
             }

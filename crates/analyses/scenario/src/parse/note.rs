@@ -62,7 +62,7 @@ pub fn repaired(line: &str) -> Option<String> {
     };
     let (has_place, rest) =
         PLACES.into_iter().find_map(after).map_or((false, rest), |it| (true, it));
-    if !is_attempt(line) && !(has_place && is_misspelling(first, "note")) {
+    if !(is_attempt(line) || (has_place && is_misspelling(first, "note"))) {
         return None;
     }
     // Without a preposition, the line may be the request of a client with the name "note".

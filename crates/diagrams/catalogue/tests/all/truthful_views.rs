@@ -149,7 +149,7 @@ fn all_views_add_the_main_picture_to_the_released_panels() {
             let others = &texts(&all)[texts(&main).len()..];
             assert_eq!(others.is_empty(), size == SIZES[2], "{name}");
             let mut found = Vec::new();
-            if w == on_page.0 {
+            if size == on_page {
                 found.extend(all.validate().err());
                 found.extend(all.illegible_texts(11.0));
                 let missing = released.clone().filter(|it| !others.contains(it));
