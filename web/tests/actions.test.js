@@ -11,7 +11,7 @@ const recorded = readFileSync(new URL("../../tests/compatibility/actions.tsv", i
   .map(([id, words]) => ({ id, words: words.split(" ") }));
 
 /** A figure that offers every action for both targets, under a label that is of no use. */
-const figure = { menu: () => recorded.map(({ id }) => ({ id, label: "Reworded", action: { kind: "set", code: id } })) };
+const figure = { call: () => recorded.map(({ id }) => ({ id, label: "Reworded", action: { kind: "set", code: id } })) };
 
 const selected = (name) => namedActions(figure, [name]).map(({ id }) => id);
 

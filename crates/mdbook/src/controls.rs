@@ -2,21 +2,20 @@
 
 use crate::block::Block;
 use crate::error::BlockError;
-use crate::run::Runs;
+use figure::Figure;
 use params::Spec;
 use std::collections::BTreeSet;
 
 /// Returns a warning for each setting in `params` that does not apply to the block's runs, unless
-/// another control or a step can make it apply.
-pub fn hidden(block: &Block, runs: &Runs) -> Vec<BlockError> {
+/// another control or a step can make it apply. `second` is the second run of a pair.
+pub fn hidden(block: &Block, figure: &Figure, second: Option<&Figure>) -> Vec<BlockError> {
     let has_other_runs = block.steps.iter().any(|it| !it.step.link.is_empty());
     let Some(option) = block.option("params").filter(|_| !has_other_runs) else {
         return Vec::new();
     };
-    let figure = &runs.first.figure;
     let applies = |spec: &Spec| {
-        let mut all = [&runs.first].into_iter().chain(&runs.second);
-        all.any(|run| spec.applies(|id| run.figure.param_value(id)))
+        let mut all = [figure].into_iter().chain(second);
+        all.any(|run| spec.applies(|id| run.param_value(id)))
     };
     let specs = figure.entry().specs.iter().filter(|spec| option.ids().any(|id| id == spec.id));
     let warning = |spec: &Spec| {

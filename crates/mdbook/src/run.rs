@@ -84,7 +84,8 @@ impl Runs {
             book.note(run.warnings.iter().map(located))?;
         }
         if let Some(hints) = book.hints {
-            hints.borrow_mut().extend(controls::hidden(block, self));
+            let second = self.second.as_ref().map(|run| &run.figure);
+            hints.borrow_mut().extend(controls::hidden(block, &self.first.figure, second));
         }
         let mut variants = BTreeMap::new();
         for option in &block.options {

@@ -1,5 +1,7 @@
 // Selects the buttons that the attribute `actions` names.
 
+import { choicesFor } from "../figure/choices.js";
+
 /** @import { Choice } from "../../types/page.d.ts" */
 /** @import { ActionId } from "../../types/wire.d.ts" */
 /** @import { Figure } from "../figure/figure.js" */
@@ -49,13 +51,13 @@ export const isActionAlias = (word) => Object.values(ALIASES).some((aliases) => 
 
 /**
  * Returns the actions on the whole figure that have one of the names as their id or as an alias.
- * @param {Pick<Figure, "menu">} figure
+ * @param {Pick<Figure, "call">} figure
  * @param {string[]} names
  * @returns {Choice[]}
  */
 export function namedActions(figure, names) {
   /** @type {Choice[]} */
-  const offered = ["", "more-actions"].flatMap((target) => figure.menu(target));
+  const offered = ["", "more-actions"].flatMap((target) => choicesFor(figure, target));
   const named = offered.filter(({ id }) => id && [id, ...ALIASES[id]].some((name) => names.includes(name)));
   // Some diagrams offer the same action for both targets.
   return [...new Map(named.map((choice) => [JSON.stringify(choice.action), choice])).values()];

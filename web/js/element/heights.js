@@ -59,8 +59,8 @@ function actorsOf(el) {
  * @param {string} link
  */
 function hasLogs(link) {
-  const isRaft = diagramOf(link) === "guardian" || keyOf(link, "mode") === "cp";
-  return keyOf(link, "detail") === "logs" || (isRaft && keyOf(link, "detail") === "all");
+  const detail = keyOf(link, "detail");
+  return detail === "logs" || (detail === "all" && keyOf(link, "mode") === "cp");
 }
 
 /**

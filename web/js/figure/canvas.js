@@ -2,6 +2,7 @@
 // or a line that partitions the nodes. It never takes the page's scroll: a finger draws only in "part" mode, and drags
 // or moves only what it is put on.
 
+import { choicesFor } from "./choices.js";
 import { AltText } from "./alt-text.js";
 import { button, clamp, h, list, s, show, text, wheeled, zoomButtons } from "./dom.js";
 import { Menus } from "./menus.js";
@@ -37,7 +38,7 @@ export class Stage {
     /** The index of the view that is shown. The main picture has the index 0. */
     this.view = 0;
     /** @type {() => Choice[]} returns the actions that have buttons */
-    this.actions = () => figure.menu("");
+    this.actions = () => choicesFor(figure, "");
     /** How much more time the picture shows than by itself. */
     this.zoom = 1;
     /** The size of the scene. */
@@ -321,14 +322,14 @@ export class Stage {
   }
 
   take(target, own) {
-    const choice = this.figure.menu(target).find(own);
+    const choice = choicesFor(this.figure, target).find(own);
     if (choice) this.figure.act(choice.action);
     return Boolean(choice);
   }
 
   open({ target, label, rect }) {
     if (this.take(target, ({ direct }) => direct)) return;
-    const choices = this.figure.menu(target).map((one) => ({
+    const choices = choicesFor(this.figure, target).map((one) => ({
       label: one.label,
       level: one.level,
       pick: () => this.figure.act(one.action),

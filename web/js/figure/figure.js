@@ -27,7 +27,6 @@ import { loadTexts, requestPrecomputed, startTexts } from "./texts.js";
 import { failureAlert, momentText, stepName } from "./wording.js";
 import { Transport } from "./transport.js";
 import { Voice } from "./voice.js";
-import { isPartial } from "../site/addresses.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 let figures = 0;
@@ -458,11 +457,6 @@ export class Figure extends EventTarget {
   /** Sets a parameter; the issue there is with it, or null. The playhead stays where it is. */
   set(id, value) {
     return setParameter(this, id, value);
-  }
-
-  /** @param {string} target an object, or "" for the whole figure. Returns its choices, except those that open a missing page. */
-  menu(target) {
-    return (this.call("menu", target) ?? []).filter(({ action }) => !isPartial || action.kind !== "open");
   }
 
   /** Does what a choice or a gesture means: an intervention, parameters set, or another look. */

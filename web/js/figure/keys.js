@@ -1,6 +1,7 @@
 // The figure's keyboard shortcuts, which help.js lists. A handled key is cancelled, and the element then
 // keeps it from the host page.
 
+import { choicesFor } from "./choices.js";
 import { clamp, shortcutOf } from "./shell.js";
 import { SPEEDS } from "./transport.js";
 import { tr } from "../i18n.js";
@@ -17,7 +18,7 @@ import { stepName } from "./wording.js";
 export function acts(figure) {
   /** @type {Record<string, Choice>} */
   const found = {};
-  for (const choice of figure.menu("")) {
+  for (const choice of choicesFor(figure, "")) {
     const key = [...(choice.id ?? "")].find((letter) => /[a-z]/.test(letter) && !found[letter]);
     if (key) found[key] = choice;
   }

@@ -1,5 +1,6 @@
 // Follows which objects of a picture have a menu, so that no button promises a menu that does not open.
 
+import { choicesFor } from "./choices.js";
 import { show } from "./dom.js";
 
 /** The time between two updates of a paused and of a playing figure, in milliseconds. Each update asks for every object's menu. */
@@ -39,7 +40,7 @@ export class Menus {
     const byTarget = new Map((figure.call("objects") ?? []).map((hit) => [hit.target, hit]));
     for (const [target, hit] of byTarget) {
       if (figure.stage.hits.kept?.get(target)?.tabIndex === 0) continue;
-      const choices = figure.menu(target);
+      const choices = choicesFor(figure, target);
       if (choices.length || figure.notes?.why(target).length) yield { hit, choices };
     }
   }
@@ -61,7 +62,7 @@ export class Menus {
   /** @param {string} target an object, which opens no menu if it has a choice that is made at once */
   #opensMenu(target) {
     const figure = this.#figure;
-    const choices = figure.menu(target);
+    const choices = choicesFor(figure, target);
     return !choices.some(({ direct }) => direct) && Boolean(choices.length || figure.notes?.why(target).length);
   }
 }

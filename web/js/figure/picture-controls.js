@@ -1,5 +1,7 @@
 // Makes the controls that a picture draws act like their copies in the side panel, on a diagram's own page.
 
+import { choicesFor } from "./choices.js";
+
 /** @import { Choice } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
@@ -45,7 +47,7 @@ export class PictureControls {
     const figure = this.#figure;
     const { stage, controls, highlights } = figure;
     for (const [target, el] of stage.hits.kept ?? []) {
-      if (!("setting" in el)) el.setting = this.#settingOf(figure.menu(target).find(({ direct }) => direct)?.action);
+      if (!("setting" in el)) el.setting = this.#settingOf(choicesFor(figure, target).find(({ direct }) => direct)?.action);
       if (!el.setting) continue;
       const { row, value } = el.setting;
       el.dataset.see = row.el.dataset.see;

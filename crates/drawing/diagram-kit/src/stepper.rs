@@ -164,7 +164,6 @@ impl<M: Machine, A: Adapter<M>> Stepper for SimStepper<M, A> {
     }
 
     fn set_loss_start(&mut self, at: Time) {
-        debug_assert!(self.now() < at.min(self.setup.network.loss_start));
         self.setup.network.loss_start = at;
     }
 

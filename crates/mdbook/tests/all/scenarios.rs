@@ -116,7 +116,7 @@ fn link_with_text(statements: &str) -> String {
 #[test]
 fn only_a_block_with_perform_carries_its_text() {
     let (plain, pasted) = (html(&[LINK, STATEMENTS]), link_with_text(STATEMENTS));
-    assert!(!plain.contains("scenario=") && plain == html(&[LINK, STATEMENTS, "perform = false"]));
+    assert!(!plain.contains(";scenario=") && plain == html(&[LINK, STATEMENTS, "perform = false"]));
     let performed = html(&[LINK, "perform", "# Lag", STATEMENTS]);
     assert!(performed.contains(&format!(" src=\"{}\">", pasted.replace('&', "&amp;"))));
     assert!(performed == html(&[&pasted]) && performed == html(&[&pasted, "perform"]));
@@ -143,7 +143,7 @@ fn a_scenario_of_consensus_is_performed_too() {
     let link = "flp-triangle?protocol=paxos&n=3";
     let statements = "C crashes\nstart the picture\nA proposes X\nexpect B decides X";
     let claim = "expect = with lat=200ms: event: decide node=B value=1";
-    assert!(html(&[link, statements, "perform", claim]).contains("scenario="));
+    assert!(html(&[link, statements, "perform", claim]).contains(";scenario="));
     assert!(error(&[link, statements, "expect no decision"]).is_false_claim);
 }
 
