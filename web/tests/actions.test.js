@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { ACTION_IDS, DRAW, isActionAlias, namedActions } from "../js/element/actions.js";
+
+// The bundler defines this name.
+Object.assign(globalThis, { ASSETS_PATH: "./" });
+const { ACTION_IDS, DRAW, isActionAlias, namedActions } = await import("../js/element/actions.js");
 
 /** Each action's id, and the words that selected its button in release 0.3.0. */
 const recorded = readFileSync(new URL("../../tests/compatibility/actions.tsv", import.meta.url), "utf8")
