@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { BEFORE_SCRIPT, bookBlock, elementCode } from "../js/write/embed-code.js";
 
-const SCENARIO = { text: "cap\nAlice writes 1 at A", run: "cap?v=1&view=sequence" };
+const SCENARIO = { text: "store\nAlice writes 1 at A", run: "store?v=1&view=sequence" };
 
 test("the editor and the mdBook preprocessor write the same styles", () => {
   const file = readFileSync(new URL("../../crates/mdbook/src/before-script.css", import.meta.url), "utf8");
