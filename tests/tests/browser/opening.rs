@@ -83,8 +83,9 @@ fn a_figure_draws_and_plays_while_it_still_computes() {
         wait_until_true(&browser, "!figure.figure.working && shown('.computing').length");
     }
     // The auxiliary runs of this figure never end, but its view draws none of them.
-    let endless = "void (figure.figure.Player.prototype.work = () => true, figure.view = 'cluster', \
-                   figure.src = 'cap?t=2', await figure.play())";
+    // Each run gets a new subclass of the module's player.
+    let endless = "void (Object.getPrototypeOf(figure.figure.Player).prototype.work = () => true, \
+                   figure.view = 'cluster', figure.src = 'cap?t=2', await figure.play())";
     eval_on_figure(&browser, endless);
     wait_until_true(
         &browser,
