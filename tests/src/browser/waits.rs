@@ -108,6 +108,13 @@ impl Browser {
                 {
                     self.wait_for_frames();
                 }
+                // WebKit's driver does not scroll to an element that is just outside the window.
+                Err(CmdError::Standard(refusal))
+                    if refusal.error == ErrorStatus::ElementNotInteractable =>
+                {
+                    let script = "arguments[0].scrollIntoView({ block: 'center' })";
+                    self.run(script, &[json!(element)]);
+                }
                 result => return result.unwrap_or_else(|error| panic!("{description}: {error}")),
             }
         }
