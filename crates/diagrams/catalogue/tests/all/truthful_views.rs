@@ -139,8 +139,8 @@ fn all_views_add_the_main_picture_to_the_released_panels() {
         finish(&mut figure);
         figure.seek(at);
         let released = RELEASED_PANELS.iter().filter(|it| it.0 == entry.id).flat_map(|it| it.1);
-        let on_page = (915.0, 680.0);
-        for size @ (w, h) in [on_page, (915.0, 472.0), SIZES[1], SIZES[2]] {
+        let (on_page, as_image) = ((915.0, 680.0), (915.0, 472.0));
+        for size @ (w, h) in [on_page, as_image, SIZES[1], SIZES[2]] {
             let (all, name) = (view(&mut figure, "all", size), format!("{} at {size:?}", entry.id));
             let main_sizes = [(w, h), (w / 2.0, h), (w / 3.0, h), (w / 2.0, h / 2.0)];
             let mut mains = main_sizes.into_iter().map(|size| draw(&mut figure, 0, size));
@@ -149,7 +149,7 @@ fn all_views_add_the_main_picture_to_the_released_panels() {
             let others = &texts(&all)[texts(&main).len()..];
             assert_eq!(others.is_empty(), size == SIZES[2], "{name}");
             let mut found = Vec::new();
-            if size == on_page {
+            if [on_page, as_image].contains(&size) {
                 found.extend(all.validate().err());
                 found.extend(all.illegible_texts(11.0));
                 let missing = released.clone().filter(|it| !others.contains(it));
