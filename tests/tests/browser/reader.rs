@@ -145,9 +145,12 @@ impl Reader {
 
     /// Waits until a visible element that matches `css` contains `text`.
     pub fn wait_for_text(&self, css: &str, text: &str) {
+        // Only WebKit's `innerText` has the capital letter that a style gives to `::first-letter`.
         let script = format!(
-            "return [...document.querySelectorAll('{css}')].some(el => el.checkVisibility() \
-             && el.innerText.includes({}))",
+            "const text = {}, capitalised = text.replace(/^./, letter => letter.toUpperCase()); \
+             return [...document.querySelectorAll('{css}')].some(el => el.checkVisibility() \
+               && (el.innerText.includes(text) \
+                 || (el.innerText.includes(capitalised) && el.textContent.includes(text))))",
             json!(text)
         );
         self.wait_with_context(css, &format!("{text} in {css}"), &script);
