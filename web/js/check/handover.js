@@ -1,5 +1,7 @@
 // Passes a file from a diagram's page to the history checker. It waits in the browser's database meanwhile.
 
+/** @typedef {{ name: string, bytes: ArrayBuffer }} FileCopy */
+
 const STORE = "files";
 
 /** The key of the file in the database, and the key in the checker's fragment that announces it. */
@@ -30,8 +32,13 @@ function transact(request) {
  * @param {File} file
  */
 export async function handOver(file) {
-  // If the browser refuses, the checker finds no file and asks for it again.
-  await transact((store) => store.put(file, DROPPED)).catch(() => {});
+  /** @param {File | FileCopy} value */
+  const put = (value) => transact((store) => store.put(value, DROPPED));
+  await put(file)
+    // In a private window, WebKit's database refuses a file, but accepts its bytes.
+    .catch(async () => put({ name: file.name, bytes: await file.arrayBuffer() }))
+    // If the browser refuses both, the checker finds no file and asks for it again.
+    .catch(() => {});
   return DROPPED;
 }
 
@@ -44,4 +51,8 @@ export const takeOver = () =>
     const request = store.get(DROPPED);
     store.delete(DROPPED);
     return request;
-  }).catch(() => undefined);
+  }).then(
+    (/** @type {File | FileCopy | undefined} */ stored) =>
+      !stored || stored instanceof File ? stored : new File([stored.bytes], stored.name),
+    () => undefined,
+  );
