@@ -55,17 +55,22 @@ export class ScriptPane {
       },
     });
     const starts = part("starts");
+    let isSelectingKey = false;
     starts.onchange = () => {
       const script = this.#choices[starts.selectedIndex - 1];
       starts.selectedIndex = 0;
-      if (script != null) this.editor.replace(script);
+      if (script != null && !isSelectingKey) this.editor.replace(script);
     };
     starts.addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => {
       if (!SELECTING_KEY.test(event.key) || event.altKey || event.ctrlKey || event.metaKey) return;
-      // Safari lacks this method, and opens the list by itself.
-      if (!starts.showPicker) return;
-      event.preventDefault();
-      starts.showPicker();
+      if (starts.showPicker) {
+        event.preventDefault();
+        starts.showPicker();
+      } else {
+        // Safari opens the list by itself. WebKit on Linux selects an entry at once, which must not replace the script.
+        isSelectingKey = true;
+        setTimeout(() => (isSelectingKey = false));
+      }
     });
     part("restore").onclick = () => this.editor.replace(this.#restorable[0].script);
     addEventListener("storage", (event) => this.#mirror(event));
