@@ -4,7 +4,7 @@ use crate::host_page::{
     eval_on_figure, open_host_page, open_in_column, wait_for_live_figures, wait_until_true,
 };
 use serde_json::json;
-use suite::browser::{Browser, Screen, Theme, key};
+use suite::browser::{Browser, Capability, Screen, Theme, key};
 use suite::site;
 
 /// Returns a figure with a story of two steps. The first step has an image.
@@ -75,8 +75,10 @@ fn the_list_of_steps_replaces_a_figure_that_is_not_live_or_is_printed() {
     );
     eval_on_figure(&browser, "inside('.start').click()");
     wait_until_true(&browser, &format!("shown('canvas').length && !{LIST_IS_SHOWN}"));
-    browser.emulate_print();
-    wait_until_true(&browser, &format!("{image} && !shown('canvas').length"));
+    if Capability::PrintMedia.is_supported() {
+        browser.emulate_print();
+        wait_until_true(&browser, &format!("{image} && !shown('canvas').length"));
+    }
 
     let browser = open_host_page(
         "<bivalent-figure src=nowhere><ol slot=steps><li>Text.</li></ol></bivalent-figure>",

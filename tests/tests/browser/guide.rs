@@ -4,7 +4,7 @@ use crate::reader::Reader;
 use content::lessons::{self, Step};
 use sampling::cases;
 use serde_json::json;
-use suite::browser::{BrowserConfig, Screen, Theme};
+use suite::browser::{BrowserConfig, Capability, Screen, Theme};
 use suite::site;
 
 /// Lists the faults of a screen with an open question.
@@ -108,6 +108,9 @@ fn every_guide_can_be_followed_with_reduced_motion_and_completes_no_task() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_touch_screen_is_asked_for_a_tap() {
+    if !Capability::Touch.is_supported() {
+        return;
+    }
     let reader = Reader::blank(&BrowserConfig::new(Screen::PHONE, Theme::Light));
     reader.open_page("cap/");
     reader.wait_for_text(".invitation", "Tap to read");
