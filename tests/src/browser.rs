@@ -334,7 +334,11 @@ impl Browser {
 
     /// Types into the first element that matches `css`.
     pub fn type_into(&self, css: &str, text: &str) {
-        self.await_response(self.find(css).send_keys(text), css);
+        let field = self.find(css);
+        // WebKit's driver refuses an empty text.
+        if !text.is_empty() {
+            self.await_response(field.send_keys(text), css);
+        }
     }
 
     /// Presses and releases one key on the focused element. Special keys use WebDriver's codes,

@@ -10,8 +10,8 @@ fn a_dropped_packet_blocks_only_tcp_streams_and_is_stored_in_the_link() {
     reader.wait_for_verdict("TCP: no stream blocks another");
     let packet = reader.hover_over("Packet 21 (stream 1)").expect("a packet");
     reader.drag(&[packet]);
-    assert_eq!(reader.interventions(), ["drop packet 21"]);
     reader.wait_for("the link", "return location.search.includes('ev=d20@0.45')");
+    assert_eq!(reader.interventions(), ["drop packet 21"]);
     reader.seek(0.7);
     reader.wait_for_verdict("TCP: streams block each other");
     reader.wait_for_verdict("QUIC: no stream blocks another");

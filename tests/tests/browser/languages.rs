@@ -76,7 +76,10 @@ fn the_header_with_the_switch_fits_the_narrowest_phone() {
         browser.wait_for("the buttons", "return !document.querySelector('#share')?.hidden");
         let overflow = "return document.querySelector('.top').scrollWidth - innerWidth";
         assert!(browser.number(overflow) <= 0.0, "the header of {page} is too wide");
-        assert_ne!(browser.text(SWITCH), "", "{page}");
+        // WebKit's driver leaves out a text that is only for screen readers.
+        let name = "const link = document.querySelector(arguments[0]); \
+                    return link.checkVisibility() ? link.innerText : ''";
+        assert_ne!(browser.run(name, &[SWITCH.into()]), "", "{page}");
     }
 }
 

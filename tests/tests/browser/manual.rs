@@ -43,7 +43,7 @@ fn without_scripts_links_lead_to_the_new_place_and_through_the_guide() {
     let browser = Browser::start_with(&BrowserConfig { scripts: false, ..config });
     open(&browser, "readers-guide/#ask-about-your-database");
     let notes = "return [...document.querySelectorAll('.moved')] \
-        .filter(note => note.offsetHeight).map(note => note.innerText).join()";
+        .filter(note => note.offsetHeight).map(note => note.innerText.trim()).join()";
     assert_eq!(browser.run(notes, &[]), "This section has moved to Databases: Use the page.");
     for (link, address) in [
         (".moved:target a", "databases/#use-the-page"),
