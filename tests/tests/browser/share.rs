@@ -194,3 +194,24 @@ fn presentation_mode_shows_only_the_figure_and_share_shows_a_qr_code() {
     );
     reader.assert_no_errors("with the code");
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn in_a_presentation_a_click_opens_the_menu_beside_its_target() {
+    let reader = Reader::without_motion("cap/?t=1#present");
+    reader.wait_for("the figure alone", "return document.body.matches('.presented')");
+    reader.wait_for_frames();
+    // The figure fills the window. WebKit divides all its rectangles by the presentation's zoom.
+    let factor = "return document.documentElement.clientWidth \
+                  / document.querySelector('#figure').getBoundingClientRect().width";
+    let (factor, (x, y)) = (reader.number(factor), reader.centre_of("Replica B"));
+    reader.drag(&[(x * factor, y * factor)]);
+    reader.reveal_in_menu("Crash B");
+    let distance = format!(
+        "const menu = document.querySelector('.menu:popover-open').getBoundingClientRect(); \
+         return Math.hypot(Math.max(menu.left - {x}, {x} - menu.right, 0), \
+                           Math.max(menu.top - {y}, {y} - menu.bottom, 0))"
+    );
+    let distance = reader.number(&distance) * factor;
+    assert!(distance < 80.0, "the menu is {distance} px from the replica");
+}

@@ -1,5 +1,6 @@
 // The explanations that a page adds to its live figure: the legend, and the meanings of its controls and metrics.
 
+import { windowRect } from "./dom.js";
 import { openAt } from "./menu.js";
 import { followPanel, mark } from "./panel-address.js";
 import { button, dark, h, section, show } from "./shell.js";
@@ -82,7 +83,7 @@ function explain(figure, opener, words) {
     { popover: "auto", role: "dialog", tabIndex: -1, "aria-label": tr("Definition") },
     h("p", {}, words),
   );
-  openAt(figure.root, opener.getBoundingClientRect(), popover);
+  openAt(figure.root, windowRect(opener), popover);
   popover.focus();
 }
 

@@ -4,7 +4,7 @@
 
 import { choicesFor } from "./choices.js";
 import { AltText } from "./alt-text.js";
-import { button, clamp, h, list, s, show, text, wheeled, zoomButtons } from "./dom.js";
+import { button, clamp, h, list, s, show, text, wheeled, windowRect, zoomButtons } from "./dom.js";
 import { Menus } from "./menus.js";
 import { drawsSketch } from "./sketch-views.js";
 import { FINGER, joinStops, spaceStops } from "./tab-stops.js";
@@ -222,7 +222,7 @@ export class Stage {
 
   /** The factor by which the magnification, CSS transforms and zoom enlarge the picture. */
   get scale() {
-    const shown = Math.round((100 * this.area.getBoundingClientRect().width) / this.width) / 100;
+    const shown = Math.round((100 * windowRect(this.area).width) / this.width) / 100;
     return clamp(shown || 1, 1, 4);
   }
 
@@ -304,10 +304,10 @@ export class Stage {
   hitButton(target) {
     const label = () => el.getAttribute("aria-label");
     const el = h("button", { type: "button" });
-    const tell = () => this.point({ target, label: label(), rect: el.getBoundingClientRect() });
+    const tell = () => this.point({ target, label: label(), rect: windowRect(el) });
     el.addEventListener("click", (event) => {
       if (event.shiftKey && this.pick(target)) return;
-      this.open({ target, label: label(), rect: el.getBoundingClientRect() });
+      this.open({ target, label: label(), rect: windowRect(el) });
     });
     // What comes under a mouse that rests was not pointed at.
     el.addEventListener("pointermove", ({ pointerType }) => pointerType === "mouse" && this.pointed !== target && tell());
@@ -371,7 +371,7 @@ export class Stage {
 
   /** Where an event is in the scene, in CSS pixels. */
   place(event) {
-    const { left, top, width } = this.area.getBoundingClientRect();
+    const { left, top, width } = windowRect(this.area);
     // The page may show it larger or smaller than it is laid out.
     const scale = width / this.width || 1;
     return [(event.clientX - left) / scale, (event.clientY - top) / scale];
@@ -469,7 +469,7 @@ export class Stage {
 
   /** @param {Hit} hit an object, which is returned with its rectangle in the window */
   inWindow(hit) {
-    const { left, top, width } = this.area.getBoundingClientRect();
+    const { left, top, width } = windowRect(this.area);
     const scale = width / this.width || 1;
     const [x0, y0, w, h] = [hit.x, hit.y, hit.w, hit.h].map((length) => length * scale);
     return { ...hit, rect: new DOMRect(left + x0, top + y0, w, h) };
@@ -483,7 +483,7 @@ export class Stage {
     this.canvas.classList.toggle("points", Boolean(hit));
     if (!hit) return;
     text(this.tip, this.figure.call("describe", hit.target) ?? hit.label);
-    const area = this.area.getBoundingClientRect();
+    const area = windowRect(this.area);
     const { clientWidth } = this.area;
     const scale = area.width / clientWidth || 1;
     const x = (hit.rect.left + hit.rect.width / 2 - area.left) / scale - this.tip.offsetWidth / 2;

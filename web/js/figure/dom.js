@@ -203,3 +203,39 @@ export function releaseElements(root) {
   // Chromium keeps the groups of removed radio buttons, and with them the whole figure.
   for (const choice of root.querySelectorAll("[type=radio]")) choice.removeAttribute("name");
 }
+
+/**
+ * Returns the factor by which the CSS property `zoom` enlarges an element.
+ * @param {Element} el
+ * @returns {number}
+ */
+export function cssZoomOf(el) {
+  if (el.currentCSSZoom) return el.currentCSSZoom;
+  const parent = el.assignedSlot ?? el.parentElement ?? /** @type {ShadowRoot | null} */ (el.parentNode)?.host;
+  return (Number(getComputedStyle(el).zoom) || 1) * (parent ? cssZoomOf(parent) : 1);
+}
+
+/**
+ * Returns an element's rectangle in the coordinates of the window and of pointer events.
+ * @param {Element} el
+ */
+export function windowRect(el) {
+  const rect = el.getBoundingClientRect();
+  const zoom = cssZoomOf(el);
+  if (zoom === 1 || rectsIncludeZoom()) return rect;
+  return new DOMRect(rect.x * zoom, rect.y * zoom, rect.width * zoom, rect.height * zoom);
+}
+
+/** @type {boolean | undefined} */
+let includesZoom;
+
+/** Returns false if the browser divides an element's rectangle by its zoom, as WebKit does. */
+function rectsIncludeZoom() {
+  if (includesZoom === undefined) {
+    const probe = document.body.appendChild(document.createElement("div"));
+    probe.style.cssText = "position:fixed;width:10px;zoom:4";
+    includesZoom = probe.getBoundingClientRect().width > 20;
+    probe.remove();
+  }
+  return includesZoom;
+}

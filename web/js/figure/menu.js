@@ -1,5 +1,6 @@
 // Native popovers and dialogs: what can be done to a thing in the picture.
 
+import { cssZoomOf } from "./dom.js";
 import { button, clamp, h } from "./shell.js";
 import { tr } from "../i18n.js";
 
@@ -59,10 +60,12 @@ export function openAt(host, rect, popover, closed) {
 
 /** Moves a popover below a rectangle of the window, or above it if there is no room. */
 function place(rect, popover) {
-  const room = { x: innerWidth - popover.offsetWidth - 8, y: innerHeight - popover.offsetHeight - 8 };
-  const below = rect.bottom + 6;
-  const top = below <= room.y ? below : rect.top - popover.offsetHeight - 6;
-  popover.style.setProperty("left", `${clamp(rect.left, 8, Math.max(room.x, 8))}px`);
+  // The popover's own lengths are enlarged with it, as in a presentation.
+  const zoom = cssZoomOf(popover);
+  const room = { x: innerWidth / zoom - popover.offsetWidth - 8, y: innerHeight / zoom - popover.offsetHeight - 8 };
+  const below = rect.bottom / zoom + 6;
+  const top = below <= room.y ? below : rect.top / zoom - popover.offsetHeight - 6;
+  popover.style.setProperty("left", `${clamp(rect.left / zoom, 8, Math.max(room.x, 8))}px`);
   popover.style.setProperty("top", `${clamp(top, 8, Math.max(room.y, 8))}px`);
 }
 

@@ -1,6 +1,6 @@
 // The named moments below the time slider, and the shading of the run's partitions.
 
-import { attribute, clamp, h, s, show, text } from "./dom.js";
+import { attribute, clamp, cssZoomOf, h, s, show, text, windowRect } from "./dom.js";
 import { lengthOf, tr } from "../i18n.js";
 
 /** Half the width of the slider's thumb, by which the ends of the track are inset. */
@@ -39,7 +39,7 @@ export class Moments {
   constructor(track, format) {
     track.prepend(s("svg", { class: "marks", "aria-hidden": "true" }, ...Object.values(this.#paths), this.#earlierMark, this.#names));
     track.append(this.#tip);
-    track.addEventListener("pointermove", ({ clientX }) => this.#hover(clientX - track.getBoundingClientRect().left, format));
+    track.addEventListener("pointermove", ({ clientX }) => this.#hover((clientX - windowRect(track).left) / cssZoomOf(track), format));
     new ResizeObserver(([{ contentRect }]) => {
       this.#width = contentRect.width;
       this.#draw();

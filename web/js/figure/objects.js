@@ -1,5 +1,6 @@
 // The keyboard's route to the objects of a picture that have a menu but no tab stop, such as messages in flight.
 
+import { windowRect } from "./dom.js";
 import { menu } from "./menu.js";
 import { tr } from "../i18n.js";
 
@@ -55,6 +56,6 @@ function openList(figure, objects) {
     : [];
   const closed = () => figure.highlights.set("point", []);
   // The list opens beside the picture if there is room, so that the highlighted object stays visible.
-  const { right, top } = stage.area.getBoundingClientRect();
+  const { right, top } = windowRect(stage.area);
   menu(figure, { rect: new DOMRect(right, top), title: tr("Objects in the picture"), choices: [...choices, ...more], closed });
 }

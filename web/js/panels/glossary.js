@@ -1,6 +1,7 @@
 // What the words of the trade mean: behind the first of each in a page's prose, and all in a dialog.
 
 import { finder, words } from "./term-finder.js";
+import { windowRect } from "../figure/dom.js";
 import { openAt, openDialog } from "../figure/menu.js";
 import { fetchPageData } from "../site/page-data.js";
 import { h, show } from "../figure/shell.js";
@@ -84,7 +85,7 @@ const meant = (word, terms) => [...terms].find((term) => words(term).includes(wo
 /** What a term means, beside the word. */
 function explain(opener, term) {
   const popover = h("div.menu.meaning", { popover: "auto", role: "dialog", tabIndex: -1, "aria-label": term.name }, ...meaning(term));
-  openAt(document.body, opener.getBoundingClientRect(), popover);
+  openAt(document.body, windowRect(opener), popover);
   popover.focus();
 }
 
