@@ -252,7 +252,7 @@ impl Browser {
         let script = format!(
             "{IMPORTED} const done = arguments[arguments.length - 1]; \
              (async function () {{ {script} }}).apply(null, arguments)\
-             .then(done, error => done({{ failed: String(error && error.stack || error) }}));"
+             .then(done, error => done({{ failed: `${{error}} ${{error?.stack}}` }}));"
         );
         let value = self.await_response(self.client.execute_async(&script, args.to_vec()), &script);
         assert!(value["failed"].is_null(), "in the page: {}", value["failed"]);
@@ -344,7 +344,10 @@ impl Browser {
     /// Presses and releases one key on the focused element. Special keys use WebDriver's codes,
     /// such as [`key::TAB`].
     pub fn press(&self, key: char) {
-        self.press_all([KeyAction::Down { value: key }, KeyAction::Up { value: key }]);
+        // WebKit's driver does not press Shift for a capital letter.
+        let keys = key.is_ascii_uppercase().then_some(key::SHIFT).into_iter().chain([key]);
+        let down = keys.clone().map(|value| KeyAction::Down { value });
+        self.press_all(down.chain(keys.rev().map(|value| KeyAction::Up { value })));
     }
 
     /// Presses Tab `count` times, with Shift if `backward` is true.

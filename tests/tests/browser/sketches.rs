@@ -193,14 +193,14 @@ fn single_steps_take_a_logarithmic_slider_to_its_end() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_narration_does_not_cover_a_repeating_picture() {
-    for (attribute, is_hidden) in [("autoplay", false), ("repeat", true)] {
+    let open_with = |attribute| {
         let rest = format!("&ev=ic1-1@1,ic2-0@1.1' params=none transport=play {attribute}");
-        let browser = open(Screen::PHONE, false, &rest);
-        wait_until_true(&browser, "live()?.playing && live().narrator.subtitle.textContent");
-        assert_eq!(
-            eval_on_figure(&browser, "inside('.subtitle').hidden"),
-            is_hidden,
-            "{attribute}"
-        );
-    }
+        open(Screen::PHONE, false, &rest)
+    };
+    let narrates = "live()?.playing && live().narrator.subtitle.textContent";
+    wait_until_true(&open_with("autoplay"), &format!("{narrates} && shown('.subtitle').length"));
+    let browser = open_with("repeat");
+    wait_until_true(&browser, narrates);
+    browser.wait_for_frames();
+    assert_eq!(eval_on_figure(&browser, "inside('.subtitle').hidden"), true);
 }

@@ -35,9 +35,10 @@ caption = "Bob misses <!-- it."
 /// The start of a script that has the element's shadow tree as `root`.
 const ROOT: &str = "const root = document.querySelector('bivalent-figure').shadowRoot;";
 
-/// The number of steps whose caption and picture are both visible in the list.
+/// The number of steps whose caption and picture are both visible in the list. In WebKit, the
+/// natural width of an SVG image is the width at which it is shown.
 const COUNT_LISTED_STEPS: &str = "return [...document.querySelectorAll('[slot=steps]>li>img')] \
-    .filter(image => image.checkVisibility() && image.naturalWidth >= 640).length";
+    .filter(image => image.checkVisibility() && image.naturalWidth >= 600).length";
 
 fn story() -> Story {
     content::story::parse(STORY).expect("a story").remove(0)

@@ -73,9 +73,9 @@ fn an_answer_gets_its_feedback_and_fires_an_event() {
             figure.addEventListener('answer', ({ detail }) => answers.push(detail)); \
             const { el } = (await figure.start()).guide, outcomes = []; \
             for (const name of ['Next', 'Back', 'Next', 'Yes', 'Back', 'No', 'Back', 'Show me']) { \
-              [...el.querySelectorAll('button')].find(it => it.checkVisibility() && it.innerText === name).click(); \
+              [...el.querySelectorAll('button')].find(it => it.checkVisibility() && it.innerText.trim() === name).click(); \
               const outcome = el.querySelector('.outcome'); \
-              if (outcome.checkVisibility()) outcomes.push(outcome.innerText); \
+              if (outcome.checkVisibility()) outcomes.push(outcome.innerText.trim()); \
             } return { answers, outcomes }";
         let answer = |answer: &str, correct: bool| json!({ "step": 2, "question": "Lost?", "answer": answer, "correct": correct });
         let outcomes = [

@@ -134,7 +134,8 @@ fn a_value_without_a_model_gets_advice_and_no_answers() {
     let page = "databases/?db=cassandra&consistency=EACH_QUORUM";
     let reader = open(Screen::DESKTOP, Theme::Light, page);
     reader.wait_for_text("#problem", "EACH_QUORUM equals QUORUM");
-    reader.wait_for_text("[name=write]", "EACH_QUORUM (not modelled)");
+    let chosen = "return document.querySelector('[name=write]').selectedOptions[0].text";
+    assert_eq!(reader.run(chosen, &[]), "EACH_QUORUM (not modelled)");
     reader.click("[value=stale-read]");
     reader.press_named("Try write: QUORUM");
     reader.wait_for_text("#problem h2", "for read");
