@@ -184,7 +184,12 @@ fn presentation_mode_shows_only_the_figure_and_share_shows_a_qr_code() {
     let resolution = "const area = document.querySelector('.area'); \
                  return area.querySelector('canvas').width / (area.clientWidth * devicePixelRatio)";
     reader.wait_for("a sharp picture", &format!("{resolution} > 1.3"));
-    reader.press_named("Exit the presentation");
+    // WebKit's driver ignores the zoom when it clicks an element, so the test clicks a position.
+    let exit = "document.querySelector('.leave').getBoundingClientRect()";
+    let x = reader.number(&format!("const {{ left, right }} = {exit}; return (left + right) / 2"));
+    let y = reader.number(&format!("const {{ top, bottom }} = {exit}; return (top + bottom) / 2"));
+    let factor = rectangle_scale(&reader);
+    reader.drag(&[(x * factor, y * factor)]);
     reader.wait_for("its page", "return !location.hash && !document.body.matches('.presented')");
     reader.open_share_dialog();
     reader.press_named("Show the link as a QR code");
@@ -201,10 +206,7 @@ fn in_a_presentation_a_click_opens_the_menu_beside_its_target() {
     let reader = Reader::without_motion("cap/?t=1#present");
     reader.wait_for("the figure alone", "return document.body.matches('.presented')");
     reader.wait_for_frames();
-    // The figure fills the window. WebKit divides all its rectangles by the presentation's zoom.
-    let factor = "return document.documentElement.clientWidth \
-                  / document.querySelector('#figure').getBoundingClientRect().width";
-    let (factor, (x, y)) = (reader.number(factor), reader.centre_of("Replica B"));
+    let (factor, (x, y)) = (rectangle_scale(&reader), reader.centre_of("Replica B"));
     reader.drag(&[(x * factor, y * factor)]);
     reader.reveal_in_menu("Crash B");
     let distance = format!(
@@ -213,5 +215,14 @@ fn in_a_presentation_a_click_opens_the_menu_beside_its_target() {
                            Math.max(menu.top - {y}, {y} - menu.bottom, 0))"
     );
     let distance = reader.number(&distance) * factor;
-    assert!(distance < 80.0, "the menu is {distance} px from the replica");
+    assert!(distance < 60.0, "the menu is {distance} px from the replica");
+}
+
+/// Returns the factor from a presented figure's rectangles to the window's coordinates. The figure
+/// fills the page, and WebKit divides all its rectangles by the presentation's zoom.
+fn rectangle_scale(reader: &Reader) -> f64 {
+    reader.number(
+        "return document.body.clientWidth \
+         / document.querySelector('#figure').getBoundingClientRect().width",
+    )
 }

@@ -233,7 +233,8 @@ let includesZoom;
 function rectsIncludeZoom() {
   if (includesZoom === undefined) {
     const probe = document.body.appendChild(document.createElement("div"));
-    probe.style.cssText = "position:fixed;width:10px;zoom:4";
+    // A presentation hides the other children of the body, so the probe sets its own display.
+    probe.style.cssText = "display:block;position:fixed;width:10px;zoom:4";
     includesZoom = probe.getBoundingClientRect().width > 20;
     probe.remove();
   }
