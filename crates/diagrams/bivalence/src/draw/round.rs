@@ -98,13 +98,14 @@ impl Round<'_> {
     }
 
     fn title(&self, stage: u32) -> &'static str {
-        let decides = |node| self.value(node, stage).is_some_and(|it| it.fill == Fill::Solid);
+        let reached = || processes().filter_map(|node| self.value(node, stage));
+        let all_decided = reached().next().is_some() && reached().all(|it| it.fill == Fill::Solid);
         let repeats =
             |node| self.value(node, stage).is_some_and(|it| Some(it) == self.value(node, 0));
         match stage {
             0 => tr!("Vote"),
             _ if is_report(stage) => tr!("Report"),
-            _ if processes().all(decides) => tr!("Decision"),
+            _ if all_decided => tr!("Decision"),
             _ if processes().all(repeats) => tr!("Same votes again"),
             _ => tr!("Next vote"),
         }

@@ -224,6 +224,9 @@ fn the_tree_of_futures_and_the_round_follow_the_run() {
         ("proof=round&order=CA,BA:late", "Same ", ""),
         (COIN, "coin: ", "1"),
         (COIN, "Deci", "sion"),
+        // Only A has finished the round, and it has decided.
+        ("proof=round&inputs=111&order=BA,CB,BC,BA", "Deci", "sion"),
+        ("proof=round&order=BA,CB,BC,BA", "Deci", ""),
     ] {
         let shown = texts(&mut staged(keys), "why");
         let found: String = shown.iter().filter_map(|it| it.strip_prefix(prefix)).collect();
