@@ -11,6 +11,8 @@ pub struct LateAppend {
     /// The sender's term.
     pub term: Evidence,
     pub value: Value,
+    /// The time at which the write is sent.
+    pub sent: Time,
     /// The time at which the successor rejects the write.
     pub at: Time,
 }
@@ -27,7 +29,7 @@ impl LateAppend {
             let latest = terms.next_back().filter(|it| it.holder == message.to)?;
             let term = *terms.rfind(|it| it.holder == message.from && it.epoch < latest.epoch)?;
             let first = messages.iter().find(|it| it.purpose == message.purpose)?;
-            (first.sent == message.sent).then_some(Self { term, value, at })
+            (first.sent == message.sent).then_some(Self { term, value, sent: first.sent, at })
         })
     }
 }

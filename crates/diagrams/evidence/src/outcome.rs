@@ -13,6 +13,7 @@ use figure::names::node::marked;
 use figure::{Cause, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone};
 use i18n::tr;
 use machine::Time;
+use scene::Target;
 use scene::number::duration;
 use store_kit::cluster::elections::Elections;
 use store_kit::cluster::explanation::{cure, do_elections_fail, explain_failure, raise_duration};
@@ -198,18 +199,25 @@ impl<'a> LeaseOutcome<'a> {
         }
     }
 
-    fn describe_safeguard(&self, safeguard: Safeguard) -> String {
-        let params = self.at.params;
+    /// Returns the reason why no action was late.
+    fn in_time_reason(&self, safeguard: Safeguard, targets: Vec<Target>) -> Reason {
         if safeguard == Safeguard::Majority
-            && let Some(LateAppend { term, .. }) = LateAppend::of(&self.at.report, &self.ledger)
+            && let Some(LateAppend { term, sent, .. }) =
+                LateAppend::of(&self.at.report, &self.ledger)
         {
-            return tr!(
+            let text = tr!(
                 "In Raft, the term is the fencing token. {holder}'s late write is rejected, because \
                  it comes from the old term {term}.",
                 holder = marked(term.holder),
                 term = term.epoch
             );
+            return Reason::new("in-time", text, targets).stating(cause::unaware(&term, sent));
         }
+        Reason::new("in-time", self.describe_safeguard(safeguard), targets)
+    }
+
+    fn describe_safeguard(&self, safeguard: Safeguard) -> String {
+        let params = self.at.params;
         match safeguard {
             Safeguard::ShortPause => tr!(
                 "{replica}'s pause of {pause} ends before its lease of {lease} expires. {replica} \
@@ -330,8 +338,7 @@ impl Outcome for LeaseOutcome<'_> {
             }
             Finding::InTime(safeguard) => {
                 let has_request = self.ledger.actions.len() > self.ledger.count(ActionKind::Load);
-                return has_request
-                    .then(|| Reason::new("in-time", self.describe_safeguard(safeguard), latest));
+                return has_request.then(|| self.in_time_reason(safeguard, latest));
             }
             Finding::Untested(hindrance) => {
                 let reason = self.at.report.failure_reason(hindrance.request()?)?;

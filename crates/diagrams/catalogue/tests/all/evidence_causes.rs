@@ -20,6 +20,9 @@ const ONLY_ONE_TOKEN: &str = "evidence?check=storage&pace=manual&jitter=0%&len=3
 const RESENT: &str = "evidence?clock=monotonic&buffer=250ms&resend=on&lease=380ms&pause=2s&\
                       renew=100ms&loss=35%&jitter=0%&down=100ms&pace=manual&timeout=100ms&tries=5&\
                       values=ordered&len=4s&seed=5&ev=ic1-1@0.56,ic3-1@2";
+/// A resumes after its term has ended, and sends a write to its successor.
+const OLD_TERM: &str = "evidence?check=majority&seed=2&pause=3.5s&pace=manual&values=ordered&\
+                        jitter=0%&timeout=5s&tries=1&len=5.5s&ev=ic1-1@0.81,ic3-1@3.5";
 
 fn run(link: &str) -> Figure {
     bounded_run(&catalogue::evidence::ENTRY, link)
@@ -186,7 +189,8 @@ fn confirms_lease(claim: &Claim<'_>) -> Option<bool> {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn the_trace_confirms_every_cause() {
-    let extra = [RESENT, ONLY_ONE_TOKEN, "evidence?check=leader&part=leader&drift=20%&reads=90%"];
+    let drifting = "evidence?check=leader&part=leader&drift=20%&reads=90%";
+    let extra = [RESENT, ONLY_ONE_TOKEN, OLD_TERM, drifting];
     let kinds = [
         "holder-paused",
         "unaware-holder",
@@ -219,6 +223,12 @@ fn a_storage_with_fencing_accepts_a_late_request_only_for_lack_of_a_higher_token
         let reason = run(link).reason().expect("a reason");
         assert_eq!((reason.kind, kinds(&reason.basis.causes)), ("late-action", expected));
     }
+}
+
+#[test]
+fn raft_rejects_a_late_write_because_its_sender_relied_on_an_old_term() {
+    let reason = run(OLD_TERM).reason().expect("a reason");
+    assert_eq!((reason.kind, kinds(&reason.basis.causes)), ("in-time", vec!["unaware-holder"]));
 }
 
 #[test]

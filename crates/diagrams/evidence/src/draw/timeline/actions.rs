@@ -265,7 +265,7 @@ impl Timeline<'_> {
     /// Marks the last write that a replaced Raft leader has sent in vain.
     fn draw_late_append(&mut self, scene: &mut Scene, report: &ClusterReport<'_>) -> Option<()> {
         let ledger = Some(self.picture.ledger).filter(|_| self.picture.is_raft())?;
-        let LateAppend { term, value, at } = LateAppend::of(report, ledger)?;
+        let LateAppend { term, value, at, .. } = LateAppend::of(report, ledger)?;
         let gap = self.draw_stopped_arrow(scene, self.point(term.holder, at)?);
         let (value, term) = (value_text(value), term.epoch);
         let wordings = [
