@@ -280,10 +280,6 @@ impl ClusterDiagram for Guardian {
 
     const BLOCKS_WRITES: bool = true;
 
-    fn promises(params: &Params, id: &str) -> bool {
-        params.guard.invariant_id().is_none_or(|own| own == id)
-    }
-
     fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
         verdicts(at.params.guard, &at.report)
     }

@@ -130,6 +130,17 @@ fn a_setback_replaces_a_tick_or_a_missing_result() {
 }
 
 #[test]
+fn guardian_reports_a_broken_invariant_of_another_mechanism() {
+    let link = "guardian?guard=causes&n=3&jitter=0%&keys=2&pace=manual&values=ordered&len=1s&joint=on&\
+                ev=kAC@0.02,ic1B-0@0.038,ic1-1@0.05,ic2-0@0.08,ic3B-1@0.097,ic2-3@0.1,ic3-2@0.14,\
+                ic3-0@0.16,xA@0.238,h@0.3,wA@0.353";
+    let report = run(link).report();
+    let broken = report.verdicts.iter().filter(|it| it.status == VerdictStatus::Violated);
+    assert_eq!(broken.map(|it| it.id).collect::<Vec<_>>(), ["never-back"]);
+    assert_eq!((report.headline.tone, result_problem(&report.headline)), (Tone::Violated, None));
+}
+
+#[test]
 fn a_client_that_changes_servers_does_not_start_its_old_write_again() {
     let link = "guardian?guard=causes&n=3&jitter=0%&keys=2&pace=manual&values=ordered&len=1s&\
                 ev=ic2A-1@0.048,ic1-1@0.05,ic2-3@0.2";
