@@ -199,25 +199,30 @@ impl<'a> LeaseOutcome<'a> {
         }
     }
 
+    /// Returns the write of a replaced leader that this safeguard has stopped.
+    fn stopped_write(&self, safeguard: Safeguard) -> Option<LateAppend> {
+        (safeguard == Safeguard::Majority).then(|| LateAppend::of(&self.at.report, &self.ledger))?
+    }
+
     /// Returns the reason why no action was late.
     fn in_time_reason(&self, safeguard: Safeguard, targets: Vec<Target>) -> Reason {
-        if safeguard == Safeguard::Majority
-            && let Some(LateAppend { term, sent, .. }) =
-                LateAppend::of(&self.at.report, &self.ledger)
-        {
-            let text = tr!(
+        let reason = Reason::new("in-time", self.describe_safeguard(safeguard), targets);
+        match self.stopped_write(safeguard) {
+            Some(LateAppend { term, sent, .. }) => reason.stating(cause::unaware(&term, sent)),
+            None => reason,
+        }
+    }
+
+    fn describe_safeguard(&self, safeguard: Safeguard) -> String {
+        let params = self.at.params;
+        if let Some(LateAppend { term, .. }) = self.stopped_write(safeguard) {
+            return tr!(
                 "In Raft, the term is the fencing token. {holder}'s late write is rejected, because \
                  it comes from the old term {term}.",
                 holder = marked(term.holder),
                 term = term.epoch
             );
-            return Reason::new("in-time", text, targets).stating(cause::unaware(&term, sent));
         }
-        Reason::new("in-time", self.describe_safeguard(safeguard), targets)
-    }
-
-    fn describe_safeguard(&self, safeguard: Safeguard) -> String {
-        let params = self.at.params;
         match safeguard {
             Safeguard::ShortPause => tr!(
                 "{replica}'s pause of {pause} ends before its lease of {lease} expires. {replica} \
