@@ -289,10 +289,12 @@ fn the_animation_of_a_run_is_narrated_and_can_be_cancelled() {
     let excerpt = Excerpt { view: Some(0), zoom: 1.0, from, to, poster };
     let expected = Slides::of_run(figure, excerpt, &Format::default()).durations_ms();
     // The narration determines the frames' durations, which are the worker's first answer.
+    // Firefox's driver gives a script its own built-in classes, so this one names the page's.
     let record = "const { addEventListener } = Worker.prototype; \
         Worker.prototype.addEventListener = function (...args) { \
           addEventListener.call(this, 'message', ({ data }) => \
-            data.answer instanceof Uint32Array && (window.durations = [...data.answer])); \
+            data.answer instanceof window.Uint32Array && \
+            (window.durations = [...data.answer])); \
           addEventListener.apply(this, args); \
         }";
     reader.run(record, &[]);
