@@ -47,9 +47,11 @@ fn workers_match_the_native_sweep() {
                     await jobs[0].ask('take', await jobs[from % 2].ask('run', from, 1)); \
                   const rows = await jobs[0].ask('rows', 'p99'); \
                   jobs.forEach(job => job.end()); \
-                  return rows";
+                  return JSON.stringify(rows)";
     let (link, vary) = ("cap?len=2s&loss=1%", ["mode=cp,ap", "lat=5ms,50ms"]);
-    let rows = reader.run_async(script, &[json!(site::url()), json!(link), json!(vary)]);
+    // The result travels as text, because Firefox's driver can change a number's last digit.
+    let text = reader.run_async(script, &[json!(site::url()), json!(link), json!(vary)]);
+    let rows: Value = serde_json::from_str(text.as_str().expect("text")).expect("JSON");
     assert_eq!(rows, native_result(link, 3, &vary, "p99"));
 }
 
