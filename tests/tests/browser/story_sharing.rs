@@ -182,7 +182,8 @@ fn every_kind_of_link_survives_a_chat_program() {
 fn a_second_tab_never_overwrites_a_newer_draft() {
     let author = Reader::on_desktop(&format!("{RUN}#editor"));
     author.wait_for_text(".editor", "The story has no step yet.");
-    author.run("window.other = open(location.href)", &[]);
+    // In Firefox, a new tab would cover this one, which would then get no animation frames.
+    author.run("window.other = open(location.href, '', 'width=1280,height=800')", &[]);
     author.wait_for(
         "the second editor",
         "return !!other.document.querySelector('.about-story input')",
