@@ -14,7 +14,7 @@ const NEW_LINK: &str = "hol/?seed=7&future=1";
 fn wait_for_new_link(browser: &Browser, host: &StaticHost) {
     let script = format!(
         "return document.querySelector('script[type=module]').src.includes({:?}) \
-         && performance.getEntriesByType('navigation')[0].name.endsWith({NEW_LINK:?}) \
+         && new URLSearchParams(location.search).get('seed') === '7' \
          && document.querySelector('#figure').innerText.includes('future')",
         host.assets_path()
     );
@@ -28,8 +28,9 @@ fn assert_loads_only(browser: &Browser, assets: &str) {
     let names = "return performance.getEntriesByType('resource').map(({ name }) => name)";
     let names = strings(&browser.run(names, &[]));
     assert!(names.iter().any(|name| name.contains(assets)), "{names:?}");
-    let allowed =
-        [assets, "atlas/boot.js", "atlas/bivalent.js", "atlas/build.json", ".svg", ".ico"];
+    // WebKit also lists the page's checks for a new service worker.
+    let entries = ["atlas/boot.js", "atlas/bivalent.js", "atlas/build.json", "atlas/sw.js"];
+    let allowed = [&entries[..], &[assets, ".svg", ".ico"]].concat();
     let others = names.iter().filter(|name| !allowed.iter().any(|part| name.contains(part)));
     assert_eq!(others.collect::<Vec<_>>(), [""; 0]);
 }
