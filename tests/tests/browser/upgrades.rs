@@ -5,6 +5,7 @@ use crate::reader::strings;
 use crate::static_host::{LIVE, NEXT_BUILD, StaticHost, store_whole_site, wait_for_download};
 use std::fs;
 use suite::browser::{Browser, Screen, Theme};
+use xtask::engine::Engine;
 use xtask::tools::{command, run};
 
 /// A link with a key that no release knows. A page that receives the key names it in a warning.
@@ -19,6 +20,11 @@ fn wait_for_new_link(browser: &Browser, host: &StaticHost) {
         host.assets_path()
     );
     browser.wait_for("the link in the new release", &script);
+    // In WebKit, the timing entry of an offline page does not end with its link.
+    if Engine::selected() != Engine::WebKit {
+        let opened = browser.run("return performance.getEntriesByType('navigation')[0].name", &[]);
+        assert!(opened.as_str().is_some_and(|it| it.ends_with(NEW_LINK)), "{opened}");
+    }
     assert_loads_only(browser, &host.assets_path());
 }
 
@@ -28,9 +34,10 @@ fn assert_loads_only(browser: &Browser, assets: &str) {
     let names = "return performance.getEntriesByType('resource').map(({ name }) => name)";
     let names = strings(&browser.run(names, &[]));
     assert!(names.iter().any(|name| name.contains(assets)), "{names:?}");
+    let mut allowed =
+        vec![assets, "atlas/boot.js", "atlas/bivalent.js", "atlas/build.json", ".svg", ".ico"];
     // WebKit also lists the page's checks for a new service worker.
-    let entries = ["atlas/boot.js", "atlas/bivalent.js", "atlas/build.json", "atlas/sw.js"];
-    let allowed = [&entries[..], &[assets, ".svg", ".ico"]].concat();
+    allowed.extend((Engine::selected() == Engine::WebKit).then_some("atlas/sw.js"));
     let others = names.iter().filter(|name| !allowed.iter().any(|part| name.contains(part)));
     assert_eq!(others.collect::<Vec<_>>(), [""; 0]);
 }
