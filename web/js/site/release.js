@@ -1,6 +1,18 @@
-// Detects that a page or a script came from a cache after the host has got another release.
+// Detects that a page or a script came from a cache after the host has got another release, and explains failed downloads.
 
 import { tr } from "../i18n.js";
+
+/** The time after which a host that does not answer counts as unreachable, in milliseconds. */
+const HOST_TIMEOUT = 5000;
+
+/**
+ * Returns true if the host does not answer. `navigator.onLine` misses a network that leads nowhere.
+ * @param {URL} site the site's folder
+ */
+export async function isUnreachable(site) {
+  const request = fetch(new URL("build.json", site), { mode: "no-cors", cache: "no-store", signal: AbortSignal.timeout(HOST_TIMEOUT) });
+  return !(await request.catch(() => null));
+}
 
 /**
  * Returns true if the host now has another build. Without an answer, as when offline, it returns false.
@@ -45,12 +57,15 @@ export async function checkRelease(site, build) {
 /** The reason that a figure gives if its release is no longer on the host. */
 export const updatedReason = () => tr("its site has been updated, so please reload this page");
 
+/** The reason that a figure or a tool gives if its files are not stored for offline use. */
+export const offlineReason = () => tr("it needs a connection the first time");
+
 /**
  * Throws the error of a failed import with a request to reload, because a browser does not repeat such an import.
  * @param {Error} error
  * @returns {never}
  */
 export function askToReload(error) {
-  if (navigator.onLine === false) throw new Error(tr("it needs a connection the first time"), { cause: error });
+  if (navigator.onLine === false) throw new Error(offlineReason(), { cause: error });
   throw new Error(tr("a download failed ({reason}), so please reload this page", { reason: error.message }), { cause: error });
 }
