@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { withOpening } from "../js/element/opening.js";
 import { overridden, queryOf } from "../js/element/overrides.js";
 import { storyIn } from "../js/figure/fragment.js";
-import { restored } from "../js/pages/appended.js";
+import { restored, unwrapped } from "../js/pages/appended.js";
 
 // The scripts for stories import fragment.js through shell.js, whose other exports need a browser.
 register('data:text/javascript,export const resolve = (name, context, next) => next(name.replace("shell.js", "fragment.js"), context);');
@@ -28,6 +28,10 @@ test("an address is restored without its diagram", () => {
   for (const [received, sent] of cases.addresses) assertRestored(received, sent);
   for (const address of cases.intact) assertRestored(address, address);
   assertRestored("?v=1&z%23z=abc", "?v=1&z#z=abc");
+});
+
+test("the link inside a redirect is found", () => {
+  for (const [received, sent] of cases.redirects) assert.equal(unwrapped(received), sent);
 });
 
 test("keys override a link or an opening", () => {

@@ -115,3 +115,12 @@ fn both_figures_share_a_view_and_the_slider_follows_a_manual_change() {
     assert_eq!(reader.run_async(change, &[]), 2);
     reader.wait_for_text(".between", ": 20 ms");
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_link_inside_a_redirect_is_compared() {
+    let reader = Reader::without_motion("cap/");
+    let inner = "https://example.org/cap/%253Fmode%253Dcp";
+    reader.open(&format!("{}compare/?a=cap&b=https://example.com/url%3Fq={inner}", site::url()));
+    reader.wait_for_text(".differs", "consistent (CP)");
+}

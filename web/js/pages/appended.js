@@ -37,6 +37,21 @@ export function restored({ search, hash }) {
   return `?${pairs.join("&")}`;
 }
 
+/**
+ * Returns the destination if a text is the address of a redirect, such as those of Safe Links, and otherwise the text.
+ * crates/base/params/src/link/wrapper.rs applies the same rule.
+ * @param {string} text
+ * @param {number} [depth] the largest number of redirects around the link
+ * @returns {string}
+ */
+export function unwrapped(text, depth = 4) {
+  const [, query = "", fragment] = /^https?:\/\/[^?#]*\?([^#]*)(.*)/s.exec(text) ?? [];
+  const pairs = query.split("&");
+  const inner = pairs.map((pair) => decoded(/^(?:url|q|u)=(.*)/s.exec(pair)?.[1] ?? "")).find((value) => /^https?:\/\//.test(value));
+  if (!inner || !depth || pairs.includes("v=1")) return text;
+  return unwrapped(inner.includes("#") ? inner : inner + fragment, depth - 1);
+}
+
 /** @param {string} pair */
 function hasEncodedFragment(pair) {
   const [before, after] = pair.split("%23");

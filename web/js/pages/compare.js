@@ -3,6 +3,7 @@
 import "../element/bivalent.js";
 import { Pair } from "../element/pair.js";
 import { later, replaceAddress, themeButton } from "../figure/shell.js";
+import { unwrapped } from "./appended.js";
 
 const asked = new URLSearchParams(location.search);
 /** @type {NodeListOf<HTMLInputElement>} */
@@ -13,7 +14,7 @@ const isExample = !asked.has("a") && !asked.has("b");
 if (isExample) for (const { name, defaultValue } of inputs) asked.set(name, defaultValue);
 example.hidden = !isExample;
 form.open = !isExample;
-const links = ["a", "b"].map((name) => asked.get(name)?.trim() ?? "");
+const links = ["a", "b"].map((name) => unwrapped(asked.get(name)?.trim() ?? ""));
 
 themeButton(document.getElementById("theme"));
 later("glossary")

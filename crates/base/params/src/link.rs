@@ -2,8 +2,8 @@
 //!
 //! The path names the diagram. The [`RESERVED`] keys have their own fields in [`Link`]: `v` is the
 //! format's version, `t` the time to show and `fp` a hash of the run. Any other key is a parameter,
-//! which stays unparsed here. Parsing first removes text that chat programs append, expands the
-//! compressed part, and applies the length limit.
+//! which stays unparsed here. Parsing first removes a redirect around the link and text that chat
+//! programs append, expands the compressed part, and applies the length limit.
 
 mod appended;
 mod compression;
@@ -11,6 +11,7 @@ mod detail;
 mod fingerprint;
 mod repair;
 mod scenario_text;
+mod wrapper;
 
 pub use detail::Detail;
 pub use fingerprint::ShortHash;
@@ -95,6 +96,8 @@ const IN_KEY: &[u8] = b"._~-,:;@!*()'/?$";
 const IN_VALUE: &[u8] = b"._~-,:;@!*()'/?$=";
 /// A note is free text, so it escapes more. Otherwise, a part of it could look like a tracking key.
 const IN_NOTES: &[u8] = b"._~-,:@";
+/// The deepest nesting of parentheses that CommonMark guarantees in a link.
+const PARENTHESES_DEPTH_MAX: usize = 3;
 
 impl Link {
     /// Parses a link: a full URL, `cap?n=5`, `/x/cap/?n=5#part`, `?n=5`, `n=5`, `cap` or an empty
@@ -102,8 +105,8 @@ impl Link {
     #[must_use]
     pub fn parse(text: &str) -> (Self, Vec<Warning>) {
         let mut warnings = Vec::new();
-        let text = text.trim();
-        let (text, fragment) = text.split_once('#').unwrap_or((text, ""));
+        let text = Self::unwrapped(text.trim());
+        let (text, fragment) = text.split_once('#').unwrap_or((&text, ""));
         let (path, query) = split(text);
         let (query, fragment) = appended::restored(query, fragment);
         let query = compression::expanded(&query, &fragment, &mut warnings);
@@ -407,10 +410,18 @@ fn decode(text: &str) -> String {
 }
 
 /// Percent-encodes all but letters, digits and the bytes in `kept`. A space becomes a plus.
+///
+/// Parentheses are kept only if they form pairs, because a link in Markdown ends at any other.
 fn encode(text: &str, kept: &[u8], out: &mut String) {
+    let depth = text.bytes().try_fold(0_usize, |depth, byte| match byte {
+        b'(' => Some(depth + 1).filter(|depth| *depth <= PARENTHESES_DEPTH_MAX),
+        b')' => depth.checked_sub(1),
+        _ => Some(depth),
+    });
     for byte in text.bytes() {
         match byte {
             b' ' => out.push('+'),
+            b'(' | b')' if depth != Some(0) => out.push_str(percent_encode_byte(byte)),
             _ if byte.is_ascii_alphanumeric() || kept.contains(&byte) => out.push(byte.into()),
             _ => out.push_str(percent_encode_byte(byte)),
         }

@@ -61,7 +61,8 @@ fn complete_view(figure: &mut Figure, view: Option<usize>) {
 #[must_use]
 pub fn replay_url(figure: &Figure, opened: &str) -> String {
     let link = figure.permalink(true).to_string();
-    let page = opened.trim().split(['?', '#']).next().unwrap_or_default();
+    let opened = params::Link::unwrapped(opened.trim());
+    let page = opened.split(['?', '#']).next().unwrap_or_default();
     let page = page.trim_end_matches("index.html").trim_end_matches('/');
     match page.rfind('/') {
         // The last segment of the page's path is a diagram's id, which the link's id replaces.

@@ -65,6 +65,32 @@ fn an_address_is_restored_without_its_diagram() {
 }
 
 #[test]
+fn a_redirect_opens_the_link_inside_it() {
+    for [received, sent] in cases::<Vec<[String; 2]>>("redirects") {
+        assert_eq!(Link::unwrapped(&received), sent);
+        let (figure, _) = lab::open::link(&received).expect(&received);
+        assert_eq!(figure.link(false), lab::open::link(&sent).expect(&sent).0.link(false));
+        let printed = figure::image::replay_url(&figure, &received);
+        assert!(printed.starts_with("https://example.org/"), "{printed}");
+    }
+}
+
+#[test]
+fn a_written_link_survives_markdown_and_its_earlier_spelling_opens() {
+    for (name, written) in [
+        ("1)+Oslo", "1%29+Oslo"),
+        ("(Oslo", "%28Oslo"),
+        (")(", "%29%28"),
+        ("((((a))))", "%28%28%28%28a%29%29%29%29"),
+        ("Oslo+(main)", "Oslo+(main)"),
+    ] {
+        let link = opened(&format!("cap?v=1&names=A:{name}&t=1"));
+        assert_eq!(link.to_string(), format!("cap?v=1&names=A:{written}"));
+        assert_eq!(opened(&link.to_string()), link);
+    }
+}
+
+#[test]
 fn a_damaged_link_opens_the_run_of_its_sender() {
     let endings = [texts("endings"), texts("sentenceEndings"), vec!["%23lanes".into()]].concat();
     for sent in [
