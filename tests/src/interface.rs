@@ -3,7 +3,7 @@
 use serde_json::Value;
 use std::collections::BTreeSet;
 
-const RECORDS: [&str; 7] = [
+const RECORDS: [&str; 8] = [
     include_str!("../compatibility/interface-0.1.0.json"),
     include_str!("../compatibility/interface-0.2.0.json"),
     include_str!("../compatibility/interface-0.3.0.json"),
@@ -11,6 +11,7 @@ const RECORDS: [&str; 7] = [
     include_str!("../compatibility/interface-0.5.0.json"),
     include_str!("../compatibility/interface-0.6.0.json"),
     include_str!("../compatibility/interface-0.7.0.json"),
+    include_str!("../compatibility/interface-0.8.0.json"),
 ];
 
 /// Returns a part of the interface, such as `flags`, from each release that has recorded it.

@@ -279,7 +279,7 @@ fn every_released_anchor_exists_once() {
 /// A section with linked words gives its figures the ids `bivalent-SECTION-1` and so on.
 #[test]
 fn every_released_id_of_a_figure_exists() {
-    let released_counts = [11, 11, 11, 15, 16, 9, 10, 10, 7, 12, 8];
+    let released_counts = [11, 11, 11, 16, 16, 9, 10, 10, 7, 12, 8];
     for ((number, file), released) in (1..).zip(chapter_files()).zip(released_counts) {
         let text = section(&file);
         let removed = text.matches(&format!("<span id=\"bivalent-{number}-")).count();

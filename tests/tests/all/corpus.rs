@@ -7,7 +7,7 @@ use sha2::{Digest, Sha256};
 use std::sync::Mutex;
 
 /// The links of each release, and the SHA-256 hash of that file.
-const CORPUS: [(&str, &str); 7] = [
+const CORPUS: [(&str, &str); 8] = [
     (
         include_str!("../../compatibility/links-0.1.0.tsv"),
         "7939d014ed4c7fdeacf55a6d4e62434fcb5ebfa23188b4d7870f0c9e8758e705",
@@ -35,6 +35,10 @@ const CORPUS: [(&str, &str); 7] = [
     (
         include_str!("../../compatibility/links-0.7.0.tsv"),
         "e006cf7d1fb74551ba4e45be5c0c85c024f787b8815fa574b83581c24ef85f16",
+    ),
+    (
+        include_str!("../../compatibility/links-0.8.0.tsv"),
+        "80101ad71133540c053997d99ef22e186d9211ae123e39a13013d1d8cfdc2ff0",
     ),
 ];
 const CORRECTIONS: &str = include_str!("../../compatibility/corrections.tsv");

@@ -28,6 +28,7 @@ fn no_released_example_is_removed_from_the_record() {
         ("0.5.0", 26),
         ("0.6.0", 28),
         ("0.7.0", 12),
+        ("0.8.0", 5),
     ] {
         assert_eq!(counts[release], count, "{release}");
     }

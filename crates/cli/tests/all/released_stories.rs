@@ -53,6 +53,7 @@ fn the_story_lesson_and_incident_files_of_every_release_are_valid() {
             ("0.5.0", &["stories", "lessons"]),
             ("0.6.0", &["incidents", "lessons"]),
             ("0.7.0", &["lessons"]),
+            ("0.8.0", all),
         ] {
             for story in kinds.iter().flat_map(|kind| recorded_stories(release, kind)) {
                 scope.spawn(|_| check(story));

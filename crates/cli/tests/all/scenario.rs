@@ -21,6 +21,14 @@ fn carried_text(link: &str) -> Option<String> {
 }
 
 #[test]
+fn a_warning_offers_its_corrected_line_and_keeps_the_status() {
+    let output = compile("cap?n=5&r=3&w=3\nAlice writes 2 at A\n");
+    assert_eq!(output.status, 0);
+    assert!(output.err.contains("warning: standard input:1: Only 3 of the 5 servers"));
+    assert!(output.err.contains("Try: cap?n=5&r=3&w=3&copies=5\n"), "{}", output.err);
+}
+
+#[test]
 fn the_link_carries_the_text_without_its_comments_unless_it_is_plain() {
     let (link, plain) = (compile(TEXT).out, compile_plain(TEXT).out);
     assert_eq!(link.split_once("&scenario=").map(|(start, _)| start), Some(plain.trim()));
@@ -176,7 +184,8 @@ fn released_scenarios_still_meet_their_expectations() {
     let folders = releases.flatten().flat_map(|it| fs::read_dir(it.path().join("scenarios")));
     let files: Vec<_> = folders.flatten().flatten().map(|file| file.path()).collect();
     assert!(!files.is_empty());
-    let corpus = ["0.6.0", "0.7.0"].map(|it| read(&format!("tests/compatibility/links-{it}.tsv")));
+    let corpus =
+        ["0.6.0", "0.7.0", "0.8.0"].map(|it| read(&format!("tests/compatibility/links-{it}.tsv")));
     let links = corpus.iter().flat_map(|lines| lines.lines()).flat_map(|it| it.split('\t').next());
     let plain: Vec<_> = links.flat_map(|link| link.split("&scenario=").next()).collect();
     for file in files {
@@ -190,7 +199,8 @@ fn released_scenarios_still_meet_their_expectations() {
 /// The test `corpus` replays the runs of these links.
 #[test]
 fn every_released_link_keeps_its_text_and_is_performed_again() {
-    let corpus = read("tests/compatibility/links-0.7.0.tsv");
+    let releases = ["0.7.0", "0.8.0"];
+    let corpus = releases.map(|it| read(&format!("tests/compatibility/links-{it}.tsv"))).concat();
     let links = corpus.lines().flat_map(|line| line.split('\t').next());
     let mut texts = Vec::new();
     for address in links.filter(|link| link.contains("&scenario=")) {
@@ -209,8 +219,10 @@ fn every_released_link_keeps_its_text_and_is_performed_again() {
             .collect()
     };
     let carried: Vec<_> = texts.iter().map(|text| statements(text)).collect();
-    let files = fs::read_dir(root().join("tests/compatibility/files-0.7.0/scenarios"));
-    for file in files.expect("the texts").flatten().map(|file| file.path()) {
+    let folders =
+        releases.map(|it| root().join(format!("tests/compatibility/files-{it}/scenarios")));
+    let files = folders.iter().flat_map(|folder| fs::read_dir(folder).expect("the texts"));
+    for file in files.flatten().map(|file| file.path()) {
         let text = fs::read_to_string(&file).expect("a text");
         assert!(carried.contains(&statements(&text)), "no link carries {}", file.display());
     }

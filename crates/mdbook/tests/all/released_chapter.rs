@@ -65,3 +65,10 @@ fn the_chapter_of_0_7_0_builds_and_its_claims_hold() {
     let switches = "perform = true\nlive-caption = true\nno-chart = true";
     assert_eq!(build("0.7.0", switches), [123, 103, 8, 98, 5, 28]);
 }
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn the_chapter_of_0_8_0_builds_and_its_claims_hold() {
+    let switches = "perform = true\nlive-caption = true\nno-chart = true";
+    assert_eq!(build("0.8.0", switches), [122, 104, 8, 94, 11, 28]);
+}
