@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { withRewordedMessages } from "../js/language/former-wordings.js";
 import { pluralForm } from "../js/language/plural-formula.js";
 import { translatedModule } from "../js/language/translated-module.js";
 import { isTag, isTranslation, lookUp, merged, records, withoutLineBreaks } from "../js/language/translation.js";
@@ -35,6 +36,15 @@ test("a large count has the form of its last two digits, and too few forms end w
 test("an author's messages replace the site's, unless they are empty", () => {
   const all = merged([translation({ a: "site", b: "site" }), translation({ a: "own", b: "" })]);
   assert.equal(records(all), `${plurals}\x1ea\x1fown\x1eb\x1fsite`);
+});
+
+test("a reworded message has the translation of its former wording, unless it has its own", () => {
+  const [former, key] = ["read {value}: stale", "got {value}: stale"];
+  const text = (messages) => lookUp(withRewordedMessages(translation(messages)), key);
+  assert.equal(text({ [former]: "old {value}" }), "old {value}");
+  assert.equal(text({ [former]: "old {value}", [key]: "" }), "old {value}");
+  assert.equal(text({ [former]: "old {value}", [key]: "new {value}" }), "new {value}");
+  assert.equal(text({}), undefined);
 });
 
 test("marks for line breaks are removed from nested texts, and other objects are kept", () => {

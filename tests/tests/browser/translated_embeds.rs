@@ -36,6 +36,16 @@ fn story(attributes: &str, translation: Option<&Value>) -> String {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_renamed_label_keeps_the_translation_of_its_former_wording() {
+    let mut translation = german();
+    translation["messages"]["replication N"] = json!("Replikationsfaktor");
+    let browser = open_host_page(&story("language=de controls params=copies", Some(&translation)));
+    eval_on_figure(&browser, "figure.start()");
+    wait_until_true(&browser, "figure.shadowRoot.textContent.includes('Replikationsfaktor')");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_english_figure_stays_english_beside_a_german_one() {
     let german = story("language=de clock=one", Some(&german()));
     let browser = open_host_page(&[german, story("clock=one", None)].concat());

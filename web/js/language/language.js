@@ -89,6 +89,16 @@ async function builtInTag(tag) {
   return Array.isArray(tags) ? matchingTag(tag, tags) : "";
 }
 
+/**
+ * Adds the reworded messages to an author's translation. If their table cannot be loaded, they stay English.
+ * @param {Translation} translation
+ * @returns {Promise<Translation>}
+ */
+async function updated(translation) {
+  const loaded = await import("./former-wordings.js").catch(() => null);
+  return loaded?.withRewordedMessages(translation) ?? translation;
+}
+
 /** @type {Map<string, Language>} A module never frees a catalogue, so each language is created once. */
 const languages = new Map();
 
@@ -102,11 +112,11 @@ const languages = new Map();
 export async function loadLanguage({ language, translation }, name) {
   if (!isTag(language)) throw new Error(tr('"{tag}" is not a language tag, such as de or zh-Hans', { tag: String(language).slice(0, 40) }));
   if (translation !== undefined && !isTranslation(translation)) throw new Error(tr("the story's translation is damaged"));
-  const tag = await builtInTag(language);
+  const [tag, own] = await Promise.all([builtInTag(language), translation && updated(translation)]);
   const builtIn = tag ? await download(`${tag}/${name}.json`) : null;
   const ofSite = builtIn?.messages ? builtIn : null;
   // Merging copies every message, which a page without an author's translation can skip.
-  const all = translation ? merged(ofSite ? [ofSite, translation] : [translation]) : ofSite;
+  const all = own ? merged(ofSite ? [ofSite, own] : [own]) : ofSite;
   const key = JSON.stringify([language, translation, builtIn && name]);
   const loaded = languages.get(key) ?? new Language({ language, translation }, tag && `${tag}/`, all);
   languages.set(key, loaded);

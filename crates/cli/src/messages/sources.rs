@@ -194,6 +194,23 @@ mod tests {
         }
     }
 
+    #[test]
+    fn each_former_wording_leads_to_a_present_message_with_the_same_placeholders() {
+        let domains = extract(&root()).expect("the messages");
+        let present: BTreeSet<_> = domains.values().flatten().map(|it| &it.key).collect();
+        let shape = |key: &str| {
+            let names = key.split('{').skip(1).filter_map(|rest| rest.split('}').next());
+            (names.map(str::to_owned).collect::<BTreeSet<_>>(), key.contains('\0'))
+        };
+        let reworded_again = po_files::FORMER_WORDINGS.keys().filter(|it| !present.contains(it));
+        assert_eq!(reworded_again.collect::<Vec<_>>(), [""; 0], "use the present texts as keys");
+        for (key, former_keys) in po_files::FORMER_WORDINGS.iter() {
+            for former in former_keys {
+                assert_eq!(shape(former), shape(key), "{former:?} and {key:?}");
+            }
+        }
+    }
+
     fn root() -> std::path::PathBuf {
         Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
     }

@@ -16,7 +16,7 @@ use content::story::locale::Locale;
 use content::story::print::unmarked;
 use content::story::{Problem, ProblemKind, Story};
 use place::Place;
-use po_files::{Message, Status};
+use po_files::{Message, Status, former_keys};
 use site::files;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
@@ -131,14 +131,15 @@ impl Args {
         kept: &BTreeMap<String, Status>,
     ) -> Result<Vec<Message>> {
         let mut shown = shown_messages(stories)?;
-        let is_shown = |key: &String| shown.iter().any(|(_, shown)| shown == key);
-        if self.all || !kept.keys().all(is_shown) {
+        if self.all || !kept.keys().all(|key| is_shown(key, &shown)) {
             add_explored(&mut shown, stories)?;
         }
         let built_in = built_in(tag).map(|it| it.messages).unwrap_or_default();
         shown.retain(|(place, key)| {
             let is_needed = *place < Place::Exploring && !built_in.contains_key(*key);
-            self.all || is_needed || kept.contains_key(*key)
+            let is_kept =
+                kept.contains_key(*key) || former_keys(key).any(|it| kept.contains_key(it));
+            self.all || is_needed || is_kept
         });
         let message = |(place, key): (Place, &str)| Message {
             key: key.to_owned(),
@@ -146,6 +147,11 @@ impl Args {
         };
         Ok(shown.into_iter().map(message).collect())
     }
+}
+
+/// Returns true if a key is the present or a former key of a shown message.
+fn is_shown(key: &str, shown: &[(Place, &str)]) -> bool {
+    shown.iter().any(|(_, other)| *other == key || former_keys(other).any(|former| former == key))
 }
 
 /// Returns each message of the stories once, with its most visible place, in the order of the places.
@@ -212,7 +218,7 @@ pub fn warnings(story: &Story, locale: &Locale) -> Result<Vec<Problem>> {
     if let Some(own) = &locale.own {
         let unused = |shown: &[(Place, &str)]| -> Vec<&str> {
             let keys = own.messages.keys().map(String::as_str);
-            keys.filter(|key| shown.iter().all(|(_, other)| other != key)).collect()
+            keys.filter(|key| !is_shown(key, shown)).collect()
         };
         if !unused(&shown).is_empty() {
             add_explored(&mut shown, stories)?;

@@ -79,3 +79,19 @@ fn a_picture_shows_the_translations_of_a_released_po_file() {
         assert!(messages.values().any(is_shown), "{svg}");
     }
 }
+
+#[test]
+fn a_renamed_label_keeps_the_translation_of_its_former_wording() {
+    let project = folder("renamed-label");
+    let entry = "\nmsgid \"read {value}: stale\"\nmsgstr \"{value} ist veraltet\"\n";
+    for (file, addition) in [("preis.toml", ""), ("preis.de.po", entry)] {
+        let text = read(&format!("{FILES}/translations/{file}")) + addition;
+        fs::write(project.join(file), text).expect(file);
+    }
+    let [output, story] =
+        [&project, &project.join("preis.toml")].map(|it| it.display().to_string());
+    let rendered = call(&["story", "render", &story, "--no-animation", "-o", &output], b"");
+    assert!(rendered.status == 0 && !rendered.err.contains("{value}: stale"), "{}", rendered.err);
+    let svg = fs::read_to_string(project.join("preis-2.svg")).expect("a picture");
+    assert!(svg.contains("90 € ist veraltet"), "{svg}");
+}

@@ -10,6 +10,7 @@ pub mod chapter;
 pub mod content;
 pub mod east_asian;
 pub mod extract;
+mod former_wordings;
 mod merge;
 mod placeholders;
 mod plurals;
@@ -17,6 +18,7 @@ mod po;
 pub mod tag;
 mod translation;
 
+pub use former_wordings::{FORMER_WORDINGS, former_keys};
 pub use merge::{Domain, Message, write_domains, write_po};
 pub use po::{PoError, Status, statuses};
 pub use translation::Translation;

@@ -1,5 +1,6 @@
 //! Merges the present messages into a language's PO files, as gettext's `msgmerge` does.
 
+use crate::former_keys;
 use crate::po::{Entry, File, PoError};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,8 +26,8 @@ pub struct Domain<'a> {
 }
 
 /// Returns a PO file with these messages, and with the translations, comments and flags of an
-/// `existing` file. A reworded text gets its old translation, marked as fuzzy. The translations of
-/// removed texts remain as obsolete entries.
+/// `existing` file. A reworded text gets its old translation, marked as fuzzy unless the old text is
+/// one of its [`former_keys`]. The translations of removed texts remain as obsolete entries.
 ///
 /// # Errors
 /// The tag is malformed, or the existing file is malformed or is in another language.
@@ -68,7 +69,13 @@ pub fn write_domains(
     for (file, domain) in files.iter_mut().zip(domains) {
         for Message { key, references } in without_repeats(domain.messages) {
             let mut entry = old.get(&key).map(|(_, entry)| entry.clone()).unwrap_or_default();
-            if !old.contains_key(&key)
+            let mut former = former_keys(&key).filter_map(|former| old.get(former));
+            if entry.status().is_none()
+                && let Some((_, original)) = former.find(|(_, it)| it.status().is_some())
+            {
+                reused.insert(&original.key);
+                entry = original.clone();
+            } else if !old.contains_key(&key)
                 && let Some(original) = most_similar(&key, &candidates)
             {
                 reused.insert(&original.key);
@@ -166,6 +173,14 @@ mod tests {
         let restored = write_po("de", &messages(&["Removed"]), Some(&new)).expect("a file");
         assert_eq!(statuses(&restored).expect("valid")["Removed"], Status::Translated);
         assert!(write_po("fr", &present, Some(&new)).is_err());
+    }
+
+    #[test]
+    fn the_translation_of_a_former_wording_needs_no_review() {
+        let old = translated(&["read {value}: stale", "Blank"]);
+        let new = write_po("de", &messages(&["got {value}: stale"]), Some(&old)).expect("a file");
+        let expected = [("got {value}: stale".to_owned(), Status::Translated)];
+        assert_eq!(statuses(&new), Ok(expected.into()));
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use crate::content::comments;
 use crate::plurals::Plurals;
 use crate::po::{Entry, File, PoError, Status};
-use crate::{chapter, placeholders};
+use crate::{FORMER_WORDINGS, chapter, placeholders};
 use i18n::{Catalogue, FIELD_SEPARATOR, RECORD_SEPARATOR};
 use scene::metrics::{LINE_BREAK, mark_line_breaks};
 use serde::{Deserialize, Serialize};
@@ -70,6 +70,16 @@ impl Translation {
             (self.plurals, self.formula) = (other.plurals, other.formula);
         }
         self.messages.extend(other.messages);
+    }
+
+    /// Gives each reworded message without a translation that of its newest former wording.
+    pub fn add_reworded_messages(&mut self) {
+        for (key, former_keys) in FORMER_WORDINGS.iter() {
+            let mut keys = std::iter::once(key).chain(former_keys);
+            if let Some(forms) = keys.find_map(|key| self.messages.get(key)) {
+                self.messages.insert(key.clone(), forms.clone());
+            }
+        }
     }
 
     /// Keeps only the messages whose key passes a test.

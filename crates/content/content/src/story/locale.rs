@@ -63,9 +63,12 @@ impl Locale {
 
     fn of_translation(
         tag: Option<&str>,
-        own: Option<Translation>,
+        mut own: Option<Translation>,
         built_in: impl FnOnce(&str) -> Option<Translation>,
     ) -> Self {
+        if let Some(own) = &mut own {
+            own.add_reworded_messages();
+        }
         let tag = tag.or(own.as_ref().map(|own| own.language.as_str())).unwrap_or("en").to_owned();
         let all = [built_in(&tag), own.clone()].into_iter().flatten().reduce(|mut all, own| {
             all.extend(own);
