@@ -167,6 +167,23 @@ fn an_input_without_a_model_gets_the_nearest_value_or_the_reason() {
 }
 
 #[test]
+fn the_mongodb_interface_of_cosmos_db_is_refused_because_it_has_no_model() {
+    for text in [
+        "mongodb://shop:key@shop.mongo.cosmos.azure.com:10255/?ssl=true&replicaSet=globaldb",
+        "mongodb+srv://admin:key@shop.mongocluster.cosmos.azure.com/?tls=true",
+    ] {
+        let on_pages = ["cosmos", "mongodb", "etcd"].map(|it| read_text(catalogue(), text, it));
+        let calls = [command(&[text], None), command(&["cosmos", text], None)];
+        for result in on_pages.into_iter().chain(calls) {
+            let message = result.expect_err(text).message;
+            assert!(message.contains("MongoDB interface, which has no model"), "{message}");
+        }
+    }
+    let other = command(&["cosmos", "mongodb://db1/?w=1"], None).expect_err("a refusal");
+    assert!(other.message.contains("MongoDB, and not of Cosmos DB"), "{other}");
+}
+
+#[test]
 fn an_unusable_text_never_gets_the_answers_of_the_defaults() {
     let long = format!("acks=1{}", " ".repeat(INPUT_MAX));
     for text in ["", "Dear Sir", "oracle://h/?w=1", &long] {
