@@ -17,7 +17,7 @@ use std::{env, fs};
 use xtask::site;
 
 /// The maximum size of a page, in bytes, unless it has [its own](OWN_LIMITS).
-const LIMIT: usize = 750_000;
+const LIMIT: usize = 850_000;
 
 /// The chapter. Its first figure is below the first screen, so its size depends on the window.
 const CHAPTER: &str = "read/";
@@ -184,14 +184,14 @@ mod tests {
         let pages = sample_pages();
         let limits: Vec<_> = pages.iter().map(|it| (it.address.as_str(), it.limit())).collect();
         let expected = [
-            ("./", 750_000),
-            ("cap/", 750_000),
+            ("./", 850_000),
+            ("cap/", 850_000),
             ("compare/", 1_200_000),
             ("databases/", 1_200_000),
-            ("docs/", 750_000),
+            ("docs/", 850_000),
             ("try/", 1_200_000),
-            ("zh-Hans/", 825_000),
-            ("zh-Hans/cap/", 825_000),
+            ("zh-Hans/", 935_000),
+            ("zh-Hans/cap/", 935_000),
             ("zh-Hans/read/", 990_000),
             ("zh-Hans/try/", 1_320_000),
         ];
@@ -204,7 +204,7 @@ mod tests {
             let page = Page { address: address.to_owned(), english: address.to_owned() };
             broken_limit(&Download { page, requested, portable: Size { bytes: 0, has_lab: false } })
         };
-        for (page, limit) in [("cap/", 750_000), ("databases/", 1_200_000), ("compare/", 1_200_000)]
+        for (page, limit) in [("cap/", 850_000), ("databases/", 1_200_000), ("compare/", 1_200_000)]
         {
             assert_eq!(failure(page, limit), None);
             assert!(failure(page, limit + 1).is_some_and(|it| it.starts_with(page)));

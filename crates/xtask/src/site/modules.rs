@@ -84,7 +84,9 @@ pub(super) fn write_optimised(programs: &[&str], out: &Path) -> Result<()> {
         let name = program.file_stem().and_then(|name| name.to_str()).unwrap_or_default();
         let module = out.join(format!("{name}_bg.wasm"));
         bind(program, &["--remove-name-section"], out)?;
-        shrink::shrink(name, &module)?;
+        if shrink::MODULES.contains(&name) {
+            shrink::shrink(&module)?;
+        }
         // The order depends on the functions' final code, so sorting comes last.
         tools::run(tools::command("wasm-bindgen").arg("--sort-functions").arg(&module))?;
         minify(&out.join(format!("{name}.js")))

@@ -6,24 +6,7 @@ use std::path::Path;
 
 /// The modules of the largest pages. `wasm-opt` saves about 2 % of such a page, but needs ten seconds
 /// for each megabyte, so the other modules do without it.
-const MODULES: [(&str, &[&str]); 3] =
-    [("all", ONE_ROUND), ("pacelc-scenario", ONE_ROUND), ("pacelc", THREE_ROUNDS)];
-
-const ONE_ROUND: &[&str] = &["-Oz"];
-
-/// Rebuilds the control flow after the first round. This takes three times as long as one round, and
-/// saves another 10 KB of the largest diagram page.
-const THREE_ROUNDS: &[&str] = &[
-    // Rust puts the stack at the start of the memory, so only a full stack reaches the first 1 KB.
-    "--low-memory-unused",
-    "--strip-producers",
-    "--strip-target-features",
-    "-Oz",
-    "--flatten",
-    "--rereloop",
-    "-Oz",
-    "-Oz",
-];
+pub(super) const MODULES: [&str; 3] = ["all", "pacelc-scenario", "pacelc"];
 
 /// The features that Rust's target uses. Any other could exclude a supported browser.
 const FEATURES: [&str; 6] = [
@@ -45,14 +28,11 @@ const SKIPPED_PASSES: [&str; 5] = [
     "reorder-functions",
 ];
 
-/// Replaces a module with a smaller one, if [`MODULES`] has its name.
-pub(super) fn shrink(name: &str, module: &Path) -> Result<()> {
-    let Some((_, passes)) = MODULES.iter().find(|(listed, _)| *listed == name) else {
-        return Ok(());
-    };
+/// Replaces a module with a smaller one.
+pub(super) fn shrink(module: &Path) -> Result<()> {
     let mut wasm_opt = tools::command("node");
     wasm_opt.arg(tools::wasm_opt()).arg(module).arg("--output").arg(module);
     wasm_opt.args(FEATURES.map(|feature| format!("--enable-{feature}")));
     wasm_opt.args(SKIPPED_PASSES.map(|pass| format!("--skip-pass={pass}")));
-    tools::run(wasm_opt.args(*passes))
+    tools::run(wasm_opt.arg("-Oz"))
 }
