@@ -103,6 +103,11 @@ fn draw_mode_bar(scene: &mut Scene, rect: Rect, mode: usize, is_wrong: bool) {
     }
 }
 
+/// Returns the length of time that the main picture's timeline shows without zooming.
+pub fn main_window_length(params: &Params) -> Time {
+    (params.detection * 3).max(WINDOW_MIN)
+}
+
 /// Draws the view that `frame` selects.
 pub fn draw(context: &mut DrawContext<'_, OperatingModes>, frame: Frame, scene: &mut Scene) {
     let (bounds, zoom) = (scene.bounds(), frame.zoom);
@@ -174,7 +179,7 @@ impl<'a> Picture<'a> {
         } else {
             top.rows([Share(1.0), Fixed(state_machine::ROW_HEIGHT)], 2.0)
         };
-        let window = self.window(self.zoomed(self.params.detection * 3, zoom));
+        let window = self.window(self.zoomed(main_window_length(self.params), zoom));
         let followed = timeline::followed(self, window.0);
         state_machine::draw(self, (machine, is_beside), followed, scene);
         stage::draw(self, run, followed, scene);

@@ -2,13 +2,18 @@
 //! into words.
 
 use super::diagram::promise_verdict;
+use super::draw;
 use super::fault;
 use super::leaders::{self, Transfer};
 use super::params::{Params, Policy};
 use super::periods::{self, Floor, ModePeriod};
 use figure::VerdictStatus;
+use machine::Time;
 use protocols::store::modes::Mode;
 use store_kit::cluster::ClusterReport;
+
+/// The longest time by which a finding's moment follows its event, which must stay in the timeline.
+pub const LINGER_MAX: Time = Time::ms(1_500);
 
 /// The main event of a run so far. An earlier variant takes precedence.
 #[derive(Clone, Copy)]
@@ -18,7 +23,8 @@ pub enum Finding {
     BrokenPromise(Option<usize>),
     /// No side has a majority, and every running replica is degraded.
     Floor,
-    /// A replica had no majority during `period`, and degraded only at its end.
+    /// A replica had no majority during `period`, and degraded only at its end. It has the false
+    /// alarms only if its timeline shows one.
     LateDetection { period: ModePeriod, alarms: Option<Alarms> },
     /// Replicas have degraded although they could reach a majority.
     FalseAlarms(Alarms),
@@ -32,7 +38,7 @@ pub enum Finding {
     Normal,
 }
 
-/// The earliest false alarm, and the number of all of them.
+/// The earliest false alarm in view, and the number of all of them.
 #[derive(Clone, Copy)]
 pub struct Alarms {
     pub first: ModePeriod,
@@ -68,14 +74,20 @@ impl Finding {
     ) -> [Option<Self>; 4] {
         let is_broken = promise_verdict(params, report).status == VerdictStatus::Violated;
         let alarms = fault::false_alarms(report, periods, params.detection);
-        let first = alarms.iter().min_by_key(|period| period.start);
-        let alarms = first.map(|&first| Alarms { first, count: alarms.len() });
+        let since = |start: Time| {
+            let first = alarms.iter().filter(|it| it.end >= start).min_by_key(|it| it.start)?;
+            Some(Alarms { first: *first, count: alarms.len() })
+        };
+        let late = periods::main_detection(report, periods).map(|period| {
+            let moment = (period.end + LINGER_MAX).min(params.length);
+            let alarms = since(moment.saturating_sub(draw::main_window_length(params)));
+            Self::LateDetection { period, alarms }
+        });
         [
             is_broken.then(|| Self::BrokenPromise(breaking_operation(params.policy, report))),
             (Floor::of(periods) == Floor::Reached).then_some(Self::Floor),
-            periods::main_detection(report, periods)
-                .map(|period| Self::LateDetection { period, alarms }),
-            alarms.map(Self::FalseAlarms),
+            late,
+            since(Time::ZERO).map(Self::FalseAlarms),
         ]
     }
 

@@ -1,6 +1,7 @@
 //! Words a [`Finding`] as the main result.
 
 use super::diagram::{PROMISES_KEPT, duration_text};
+use super::effect::Effect;
 use super::fault::{self, Fault};
 use super::finding::{Alarms, Finding};
 use super::leaders::Transfer;
@@ -31,7 +32,7 @@ pub fn headline(finding: Finding, params: &Params, report: &ClusterReport<'_>) -
             (Tone::Measured, tr!("No side has a majority"), sentence.to_owned())
         }
         Finding::LateDetection { period, alarms } => {
-            late_detection(params.policy, report, &period, alarms.map_or(0, |it| it.count))
+            late_detection(report, &period, alarms.map_or(0, |it| it.count))
         }
         Finding::FalseAlarms(Alarms { count: alarms, .. }) => {
             let sentence = tr!(
@@ -110,12 +111,7 @@ fn broken_promise(params: &Params, report: &ClusterReport<'_>) -> String {
 }
 
 /// Returns the result for a replica that degraded at the end of the period `late`.
-fn late_detection(
-    policy: Policy,
-    report: &ClusterReport<'_>,
-    late: &ModePeriod,
-    alarms: usize,
-) -> Wording {
+fn late_detection(report: &ClusterReport<'_>, late: &ModePeriod, alarms: usize) -> Wording {
     let (name, time) = (report.name(late.server), duration_text(late.length()));
     let (title, noticed) = if Fault::of(report, late) == Fault::Partition {
         (tr!("Partition detected late"), tr!("{name} noticed the partition after {time}."))
@@ -127,9 +123,11 @@ fn late_detection(
             | "The replicas also raised {count} false alarms." % alarms);
         return (Tone::Measured, tr!("Late, and with false alarms"), sentences(&noticed, &also));
     }
-    let consequence = match policy {
-        Policy::Cp => tr!("Only then did it begin to refuse every request."),
-        Policy::Ap => tr!("It kept accepting requests in degraded mode."),
+    let consequence = match Effect::of(report, late) {
+        Some(Effect::EarlyRefusal) => tr!("It had already refused a request before then."),
+        Some(Effect::Refusal) => tr!("In degraded mode, it then refused a request."),
+        Some(Effect::Answer) => tr!("It kept accepting requests in degraded mode."),
+        None => tr!("Only then did it enter degraded mode."),
     };
     (Tone::Measured, title, sentences(&noticed, consequence))
 }

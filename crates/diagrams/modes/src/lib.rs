@@ -7,6 +7,7 @@
 //!
 //! - This file holds the diagram's entry.
 //! - `diagram` configures the run and computes the verdicts and metrics.
+//! - `effect` finds how a late detection has affected requests.
 //! - `fault` finds the recorded faults behind a period: blocked links, crashes and pauses.
 //! - `headline` states the main result.
 //! - `measure` defines the sliders' curves, and explains false alarms and unnoticed partitions.
@@ -21,6 +22,7 @@
 
 mod diagram;
 mod draw;
+mod effect;
 mod fault;
 mod finding;
 mod headline;

@@ -1,7 +1,7 @@
 //! Connects a [`Finding`] with its words, and finds the moment at which the picture shows it.
 
 use super::diagram::OperatingModes;
-use super::finding::Finding;
+use super::finding::{Finding, LINGER_MAX};
 use super::params::Policy;
 use super::periods::{self, ModePeriod};
 use super::{headline, measure, reason};
@@ -11,8 +11,6 @@ use machine::Time;
 use store_kit::cluster::explanation::explain_failure;
 use store_kit::cluster::{ClusterAt, ClusterReport};
 
-/// The longest time by which the moment follows its event, which must stay in the timeline.
-const LINGER_MAX: Time = Time::ms(1_500);
 const INSTANT: Time = Time::us(1);
 
 /// The finding of a run of the replicas.

@@ -68,8 +68,10 @@ fn a_sampled_run_has_the_values_of_its_figure() {
 
 #[test]
 fn false_alarms_are_reported_with_an_explanation_and_a_cure() {
-    for (query, cause) in [("lat=500ms", "takes about 500 ms"), ("loss=50%", "loses 50 %")] {
-        let mut figure = adjusted(opening(), query);
+    for (link, query, cause) in
+        [("modes", "lat=500ms", "takes about 500 ms"), (opening(), "loss=50%", "loses 50 %")]
+    {
+        let mut figure = adjusted(link, query);
         assert!(figure.report().headline.sentence.contains("false alarm"), "{query}");
         apply_cure(&mut figure, cause);
         assert!(!figure.report().headline.sentence.contains("false alarm"), "{query}");
@@ -348,5 +350,39 @@ fn only_a_delay_below_the_timeout_shows_the_start_of_the_timer() {
         assert!(texts.contains(&format!("D took {delay} ms to notice")), "{texts}");
         assert_eq!(texts.contains("timeout began"), is_shown, "{texts}");
         assert_eq!(texts.contains("the 200 ms timeout began 14 ms earlier"), is_shown, "{texts}");
+    }
+}
+
+#[test]
+fn a_late_detection_names_false_alarms_only_if_its_timeline_shows_one() {
+    // The first heartbeats arrive after the timeout, so every replica starts with a false alarm.
+    let slow = "modes?hold=100ms&lat=370ms&jitter=0%&part=none&pace=manual";
+    for (settings, title) in [
+        ("len=10s&ev=pDE@8.4", "Partition detected late"),
+        ("len=3s&ev=pDE@2", "Late, and with false alarms"),
+    ] {
+        let figure = run(&format!("{slow}&{settings}"));
+        assert_eq!(figure.report().headline.title, title);
+    }
+}
+
+#[test]
+fn the_timeline_names_each_side_and_calls_none_connected_during_a_partition() {
+    let mut figure = crate::helpers::opening("modes");
+    let shown = picture(&mut figure, "modes");
+    assert!(!shown.contains("Network"), "{shown}");
+    assert!(shown.contains("A, B and C can reach a majority"), "{shown}");
+    // D and E were connected before the partition.
+    assert_eq!(shown.matches("connected").count(), 1, "{shown}");
+    assert!(picture(&mut run("modes?part=none"), "modes").contains("Network"));
+}
+
+#[test]
+fn no_promise_has_the_outline_of_an_occupied_mode() {
+    let mut figure = crate::helpers::opening("modes");
+    let view = figure.entry().view_index(Some("promises")).expect("a view").expect("an index");
+    let outline = scene::Style::stroke(scene::Token::Ink, 2.0);
+    for item in draw(&mut figure, view, SIZES[0]).items {
+        assert!(!matches!(item, Item::Rect { style, .. } if style == outline), "{item:?}");
     }
 }

@@ -1,11 +1,12 @@
 //! Draws the table of modes: each mode's *promise* (its guarantee), and the responses that clients
 //! got. The last row is the form of degraded mode that the run does not use.
 
-use super::{Picture, draw_mode_bar};
+use super::{COLOURS, Picture};
 use crate::diagram::{is_tested, keeps_promise, promise};
 use crate::params::Policy;
 use crate::periods::{self, DEGRADED, MODE_IDS, NORMAL, RECOVERY, ResponseCounts};
 use crate::target::ModesTarget;
+use diagram_kit::bars;
 use diagram_kit::parts::symbols::check_or_cross;
 use diagram_kit::parts::text::attributes;
 use i18n::tr;
@@ -60,7 +61,8 @@ fn draw_row(
     responses: &str,
 ) -> Rect {
     let [title, check, rest] = row.columns([Share(2.0), Fixed(14.0), Share(1.0)], 8.0);
-    draw_mode_bar(scene, title, mode, false);
+    // The floor's own bar has an outline, which would mark it as occupied.
+    bars::draw_box(scene, title, COLOURS[mode]);
     let lines = title.inset(8.0, 0.0).centered(title.w, 2.0 * TEXT.font.line_height());
     scene.fit_text(lines.row(0, 2, 0.0), &[name(policy, mode)], TEXT.bold());
     scene.fit_text(lines.row(1, 2, 0.0), &[promise(policy, mode)], TEXT);

@@ -36,8 +36,10 @@ enum Row {
     Gap,
     /// The leaders and their terms, in a run with a forced change of leader.
     Leaders,
-    /// The connectivity that these replicas share.
+    /// The connectivity that these replicas share, as the only row of its kind.
     Network(NodeSet),
+    /// The connectivity of one of several groups of replicas.
+    Group(NodeSet),
     /// The note on a replica's late or mistaken change of mode.
     Delay(NodeId),
     /// The modes of a replica.
@@ -86,7 +88,8 @@ pub fn draw_all(picture: &Picture<'_>, area: Rect, window: (Time, Time), scene: 
         all.iter().collect::<Vec<_>>().chunk_by(|a, b| timeline.shares_connectivity(*a, *b))
     {
         rows.extend((!rows.is_empty()).then_some(Row::Gap));
-        rows.push(Row::Network(group.iter().copied().collect()));
+        let members = group.iter().copied().collect();
+        rows.push(if members == all { Row::Network(all) } else { Row::Group(members) });
         for &server in group {
             rows.extend((server == followed).then_some(Row::Delay(server)));
             rows.push(Row::Modes(server));
@@ -155,7 +158,15 @@ impl<'a> Timeline<'a> {
             match *row {
                 Row::Gap => {}
                 Row::Leaders => self.draw_leaders(scene, rect),
-                Row::Network(servers) => self.draw_network(scene, rect, servers),
+                Row::Network(servers) => {
+                    let names = [tr!("Network"), tr!("short for network" => "Net")];
+                    self.draw_name(scene, rect, &names, self.text.muted());
+                    self.draw_network(scene, rect, servers);
+                }
+                Row::Group(servers) => {
+                    self.draw_group_name(scene, rect, servers);
+                    self.draw_network(scene, rect, servers);
+                }
                 Row::Delay(server) => _ = self.draw_delay(scene, rect, server),
                 Row::Modes(server) => self.draw_modes(scene, rect, server),
                 Row::Breaker(server, service) => self.draw_breaker(scene, rect, server, service),
@@ -187,6 +198,26 @@ impl<'a> Timeline<'a> {
         }
     }
 
+    /// Names the row of a group of neighbours by its members, or else by their range.
+    fn draw_group_name(&self, scene: &mut Scene, row: Rect, servers: NodeSet) {
+        let report = &self.picture.report;
+        let [first, last] = [servers.iter().next(), servers.iter().last()]
+            .map(|server| server.map(|it| report.name(it)).unwrap_or_default());
+        let names = [&*list(report.names, servers), &*format!("{first}–{last}")];
+        self.draw_name(scene, row, &names, self.text.muted());
+    }
+
+    /// Returns true if a partition has split the network at any time in a period, up to now.
+    fn is_split(&self, period: &ModePeriod) -> bool {
+        let report = &self.picture.report;
+        let mut changes = report.reachability_changes().chain([period.start]);
+        changes.any(|at| {
+            (period.start..period.end).contains(&at)
+                && at <= report.now
+                && report.side_of(period.server, at).len() < report.servers()
+        })
+    }
+
     /// Returns the colour and three wordings of a period of the connectivity that `servers` share.
     fn describe_network(&self, period: &ModePeriod, servers: NodeSet) -> (Token, [String; 3]) {
         let report = &self.picture.whole_run;
@@ -201,7 +232,7 @@ impl<'a> Timeline<'a> {
                 Token::Muted,
                 tr!("{names} can reach a majority" | "{names} can reach a majority" % count),
                 String::new(),
-                tr!("connected"),
+                if self.is_split(period) { tr!("majority") } else { tr!("connected") },
             ),
             None => (
                 Token::Gray,
@@ -233,12 +264,6 @@ impl<'a> Timeline<'a> {
 
     fn draw_network(&self, scene: &mut Scene, row: Rect, servers: NodeSet) {
         let first = servers.iter().next();
-        self.draw_name(
-            scene,
-            row,
-            &[tr!("Network"), tr!("short for network" => "Net")],
-            self.text.muted(),
-        );
         let now_x = self.lanes.x(self.picture.report.now.as_us());
         for period in self.connectivity.iter().filter(|period| Some(period.server) == first) {
             let Some(bar) = bars::span(&self.lanes, row, period.start, period.end) else {
@@ -270,8 +295,8 @@ impl<'a> Timeline<'a> {
                 continue;
             }
             let [sentence, medium, short] = &wordings;
-            let labels =
-                &[&**sentence, medium, short][usize::from(period.majority == Some(true))..];
+            let is_whole = period.majority == Some(true) && !self.is_split(period);
+            let labels = &[&**sentence, medium, short][usize::from(is_whole)..];
             bars::label(scene, bar.inset(3.0, 0.0), labels, style.token(token));
             for server in servers.iter() {
                 let target = ModesTarget::Connectivity(Server(server), period.start.as_us());
