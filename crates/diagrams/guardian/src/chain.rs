@@ -218,7 +218,7 @@ static CHAINS: &[Chain] = &[
     Chain {
         guard: Guard::Fencing,
         labels: [
-            tr!(const "An expired lease has no effect"),
+            tr!(const "A superseded lease has no effect"),
             tr!(const "A lease holder is paused"),
             tr!(const "The storage checks tokens"),
             tr!(const "The newest lease's token"),
@@ -226,7 +226,7 @@ static CHAINS: &[Chain] = &[
         ],
         unit: Unit::Single,
         threat: tr!(const "A lease holder is paused, or its clock drifts."),
-        invariant: tr!(const "An old lease has no effect, and no read is stale."),
+        invariant: tr!(const "No lease takes effect once the storage has seen a newer one."),
         mechanism: tr!(const "The storage rejects tokens below the highest it has seen."),
         stress_query: "jitter=0%&rate=20&len=3s",
         nemesis: Nemesis {

@@ -275,7 +275,15 @@ impl ClusterDiagram for Guardian {
             )
         };
         let control = pair.is_narrated.then(|| narrated(!params.on, &pair.control.run, &other));
-        narration::narrate(params.guard, &narrated(params.on, run, &report), control.as_ref())
+        narration::narrate(params, &narrated(params.on, run, &report), control.as_ref())
+    }
+
+    fn other_outcomes(&self, at: ClusterAt<'_, Self>) -> Vec<protocols::store::client::Outcome> {
+        let now = at.report.now;
+        let mut pair = Pair::cached(&self.pair, at.params, at.run.inputs());
+        pair.control.catch_up(now);
+        let report = pair.control.report(now);
+        report.operations().iter().filter_map(|it| it.ended_by(now)).collect()
     }
 
     const BLOCKS_WRITES: bool = true;

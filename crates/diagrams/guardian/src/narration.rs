@@ -1,6 +1,6 @@
 //! Narrates two runs together.
 //!
-//! The main run and the control run get the same faults, but only one has the safety mechanism (the
+//! The main run and the control run share their faults, but only one has the safety mechanism (the
 //! *guard*). A *cue* is one timed sentence. A cue that both runs share appears once, and any other
 //! cue names its run. Only the main run has marks on the playback bar.
 
@@ -10,14 +10,14 @@ use super::cause::ViolationCause;
 use super::config::Store;
 use super::evidence::Attempt;
 use super::finding::invariant_verdict;
-use super::params::Guard;
+use super::params::{Guard, Params};
 use super::story::Story;
 use super::target::GuardianTarget;
 use super::violation;
 use figure::names::node::marked;
 use figure::{Cause, Cue, CueKind, Fact, FactKind, VerdictStatus};
 use i18n::tr;
-use machine::{NodeId, NodeSet, Time};
+use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Op, Outcome};
 use protocols::store::reason::Reason::NeedsVotes;
 use scene::Target;
@@ -67,15 +67,20 @@ impl<'a> NarratedRun<'a> {
         }
     }
 
-    /// Starts a cue with the name of this run.
+    /// Makes a cue this run's own, and starts it with the name of this run.
     fn attribute(&self, cue: Cue) -> Cue {
+        self.adopt(self.named(cue))
+    }
+
+    /// Starts a cue with the name of this run.
+    fn named(&self, cue: Cue) -> Cue {
         let text = &cue.text;
         let text = if self.on {
             tr!("With the mechanism: {text}")
         } else {
             tr!("Without the mechanism: {text}")
         };
-        self.adopt(Cue { text, ..cue })
+        Cue { text, ..cue }
     }
 
     /// Makes a cue this run's own. A cue of the control run has no mark on the playback bar. Its
@@ -234,10 +239,17 @@ impl<'a> NarratedRun<'a> {
         )
     }
 
-    /// Returns this run's copy of a request of the other run.
-    fn counterpart(&self, operation: &ClientOperation) -> Option<&ClientOperation> {
-        let identity = |it: &ClientOperation| (it.id.client, it.invoked, it.op);
-        self.report.operations().iter().find(|own| identity(own) == identity(operation))
+    /// Returns this run's copy of a request of the other run. A busy client queues a request, so
+    /// the copies of a scripted request can begin at different times.
+    fn counterpart(
+        &self,
+        request: &ClientOperation,
+        is_scripted: bool,
+    ) -> Option<&ClientOperation> {
+        self.report.operations().iter().find(|own| {
+            (own.id.client, own.op) == (request.id.client, request.op)
+                && if is_scripted { own.id == request.id } else { own.invoked == request.invoked }
+        })
     }
 }
 
@@ -248,12 +260,17 @@ fn joined(cue: Cue, other: Cue) -> Cue {
 
 /// Returns the cues for the start of the runs, and for a story that starts with two leaders.
 fn introduction(
-    guard: Guard,
+    params: &Params,
     main: &NarratedRun<'_>,
     control: Option<&NarratedRun<'_>>,
 ) -> Vec<Cue> {
-    let text =
-        tr!("Two runs get the same faults. Only one has {mechanism}.", mechanism = guard.label());
+    let mechanism = params.guard.label();
+    // The runs send different messages, so random loss cannot hit the same ones.
+    let text = if params.network.loss > Ratio::ZERO {
+        tr!("Two runs share a rate of message loss, but not the losses. Only one has {mechanism}.")
+    } else {
+        tr!("Two runs get the same faults. Only one has {mechanism}.")
+    };
     let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, text).about(main.servers())];
     let (start, leaders) = (main.story.start, main.leaders(main.story.start));
     if main.story.starts_split
@@ -271,11 +288,12 @@ fn introduction(
 
 /// Returns the sentences that narrate the main run and, once it exists, the control run.
 pub fn narrate<'a>(
-    guard: Guard,
+    params: &Params,
     main: &NarratedRun<'a>,
     control: Option<&NarratedRun<'a>>,
 ) -> Vec<Cue> {
-    let mut cues = introduction(guard, main, control);
+    let guard = params.guard;
+    let mut cues = introduction(params, main, control);
     let mut control_cues = control.map_or_else(Vec::new, NarratedRun::events);
     for cue in main.events() {
         let is_same = |other: &Cue| {
@@ -303,15 +321,24 @@ pub fn narrate<'a>(
     let start = main.story.start;
     let is_short = requested.iter().filter(|it| it.invoked >= start).count() <= DETAILED_MAX;
     for operation in requested {
-        let other = control.and_then(|run| Some((run, run.counterpart(operation)?)));
+        let other =
+            control.and_then(|run| Some((run, run.counterpart(operation, params.is_manual())?)));
         main_responses.extend(main.response(operation));
         control_responses.extend(other.and_then(|(run, copy)| run.response(copy)));
         let is_detailed =
             is_short || main.decisive.is_some_and(|it| it.request == Some(operation.id));
         let plain = request_cues::request(main.report, operation);
         let mut request = main.perform(plain.clone(), operation, is_detailed);
-        if let Some((run, copy)) = other {
-            request = joined(request, run.perform(plain, copy, is_detailed));
+        match other {
+            Some((run, copy)) if copy.invoked == operation.invoked => {
+                request = joined(request, run.perform(plain, copy, is_detailed));
+            }
+            Some((run, copy)) => {
+                let plain = request_cues::request(run.report, copy);
+                cues.push(run.named(run.perform(plain, copy, is_detailed)));
+                request = main.named(request);
+            }
+            None => {}
         }
         let responses = responses((main, operation), other);
         cues.push(if responses.is_empty() { request.outcome() } else { request });
