@@ -188,6 +188,32 @@ fn a_figure_fits_a_column_and_a_slide_and_stays_sharp() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_figure_has_a_natural_width_and_shrinks_to_its_column() {
+    let browser = open_in_column(Screen::DESKTOP, "<bivalent-figure src=cap></bivalent-figure>");
+    let measure = "const main = document.querySelector('main'); \
+        main.style.cssText = `width:${arguments[1]}px;max-width:none`; \
+        main.innerHTML = arguments[0].replace('@', '<bivalent-figure src=cap reveal=interaction></bivalent-figure>'); \
+        return main.querySelector('bivalent-figure').shadowRoot.querySelector('figure').offsetWidth";
+    for (layout, widest) in [
+        ("@", 1000),
+        ("<div style='display:flex'><div style='flex:1'>@</div></div>", 1000),
+        ("<div style='display:grid;grid-template-columns:1fr'><div>@</div></div>", 1000),
+        ("<div style='display:flex;justify-content:center'>@</div>", 700),
+        ("<div style='display:flex;flex-direction:column;align-items:center'>@</div>", 700),
+        ("<figure style='width:fit-content;margin:auto'>@<figcaption>A</figcaption></figure>", 700),
+        ("<figure style='display:table;margin:auto'>@</figure>", 700),
+        ("<table style='border-spacing:0'><tr><td style='padding:0'>@</table>", 700),
+        ("<style>bivalent-figure { display: block; float: left }</style>@", 700),
+    ] {
+        for column in [340, 1000] {
+            let width = browser.run(measure, &[json!(layout), json!(column)]);
+            assert_eq!(width, column.min(widest), "{layout} in {column} px");
+        }
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_small_comparison_is_compact() {
     let figure = "<bivalent-figure src='cap?mode=cp' against='cap?mode=ap' view=cluster transport=play></bivalent-figure>";
     let browser = open_in_column(Screen::DESKTOP, figure);

@@ -1,5 +1,6 @@
 // Mouse, touch and keyboard input on the timeline.
 
+import { isSideways } from "../figure/drags.js";
 import { shortcutOf, wheeled } from "../figure/shell.js";
 
 /**
@@ -44,6 +45,8 @@ function followPointers(el, view) {
   el.addEventListener("pointermove", (event) => {
     const before = pointers.get(event.pointerId);
     if (!before) return;
+    // A single finger may be about to scroll the page.
+    if (event.pointerType !== "mouse" && pointers.size === 1 && !travelled && !isSideways(before, event)) return;
     pointers.set(event.pointerId, event);
     const [dx, dy] = [before.clientX - event.clientX, before.clientY - event.clientY];
     travelled += Math.hypot(dx, dy);

@@ -4,6 +4,7 @@
 import { applyLayoutClasses, applyName, applyTheme } from "./appearance.js";
 import { ATTRIBUTES, diagramOf, hasTwoFigures, isBare, isOn, isSmall, keyOf, PARTS, SHARED, sourceOf, viewOf } from "./attributes.js";
 import { setClock, takeLead } from "./clock.js";
+import { containDrags } from "./drag-boundary.js";
 import { makeFooter } from "./footer.js";
 import { holdHeight } from "./height-hold.js";
 import { containKeys } from "./key-boundary.js";
@@ -20,6 +21,7 @@ import { Selection } from "./selection.js";
 import { answerKey, hasStory, hasStrayStep, stepSources } from "./story-source.js";
 import { unwatchSurroundings, watchSurroundings } from "./surroundings.js";
 import { offerToWords, watchWords } from "./words.js";
+import { guardSliders } from "../figure/drags.js";
 import { offerDarkImages } from "../site/images.js";
 import { selectLanguage, tr } from "../i18n.js";
 
@@ -88,9 +90,11 @@ class BivalentFigure extends HTMLElement {
     super();
     const slots = ["caption", "instruction"].map((name) => make("slot", { name }));
     this.#root.append(make("figcaption", { id: "caption", part: "caption" }, ...slots));
-    this.#shadow.append(this.#root, this.#sensor);
+    this.#shadow.append(make("div", { className: "container" }, this.#root), make("div", { className: "natural-width" }), this.#sensor);
     applyStyles(this.#shadow, "");
     containKeys(this.#shadow);
+    containDrags(this.#shadow);
+    guardSliders(this.#shadow);
     this.addEventListener("error", () => this.#figure && !this.#figure.player && this.#showStopped());
     for (const type of ["pointerdown", "keydown"]) this.addEventListener(type, () => this.#figure && takeLead(this.#figure), true);
     for (const type of INPUT_EVENTS) this.#shadow.addEventListener(type, () => this.#useLanguage(), true);

@@ -39,7 +39,10 @@ export function lineIcon(outline) {
  * sets `--bivalent-height`, so `var(--zero, LENGTH)` is a length that applies only to a figure without it.
  */
 const BASE_STYLE = [
-  ":host{display:block;container-type:inline-size;height:var(--bivalent-height,auto)}",
+  ":host{display:block;height:var(--bivalent-height,auto)}",
+  ".container{container-type:inline-size;height:calc(0*var(--bivalent-height) + 100%)}",
+  // A container's content gives it no width. This track does, and unlike a fixed length it lets a flex item or a table shrink.
+  ".natural-width{display:grid;grid-template-columns:minmax(0,700px)}",
   ":host([hidden]),[hidden]{display:none!important}",
   ".root{--zero:calc(0*var(--bivalent-height));--full:calc(var(--zero) + 100%);--foot:64px;--guide:0px;",
   "box-sizing:border-box;margin:0;height:var(--full,auto);display:grid;grid-template:1fr/minmax(0,1fr) auto}",
@@ -97,7 +100,7 @@ const BASE_STYLE = [
   // The static images of two runs share the space of one.
   ".two .coming slot[name=poster]{display:flex}.two .coming ::slotted(img){min-width:0}",
   "@container (max-width:479.98px){.two .coming slot[name=poster]{display:block}.two .coming ::slotted(img){max-height:50%}}}",
-  "@media print{:host{height:auto}.root{--zero:initial}.root,.body{display:block}figcaption{break-before:avoid}",
+  "@media print{:host,.container{height:auto}.root{--zero:initial}.root,.body{display:block}figcaption{break-before:avoid}",
   // A static image takes its colours from this property.
   ".root{color-scheme:light!important}.stand{break-inside:avoid}.supplied .addresses{display:none}",
   ".addresses a{display:block;margin:4px 0;color:#000;font:12px/1.4 system-ui;overflow-wrap:anywhere}",

@@ -3,6 +3,7 @@
 import { transportOf } from "./attributes.js";
 import { make } from "./markup.js";
 import { tr } from "../i18n.js";
+import { isSideways, keepDrag } from "../figure/drags.js";
 import { drawsSketch } from "../figure/sketch-views.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -10,16 +11,8 @@ import { drawsSketch } from "../figure/sketch-views.js";
 /** The number of steps of the time slider. */
 const STEPS = 200;
 
-/** The sideways distance after which a press is a drag, in CSS pixels. */
-const DRAG_DISTANCE = 8;
-
 /** @type {Record<string, boolean | undefined>} */
 const IS_FORWARD = { ArrowRight: true, ArrowUp: true, ArrowLeft: false, ArrowDown: false };
-
-/** @typedef {{ x: number, y: number }} Point */
-
-/** @param {Point} from @param {Point} to */
-const isSideways = (from, to) => Math.abs(to.x - from.x) >= Math.max(DRAG_DISTANCE, Math.abs(to.y - from.y));
 
 /** @param {Figure} figure @param {number} share a position in the cycle, from 0 to 1 */
 const timeAt = ({ playback: { pace } }, share) => Math.round(pace.timeAfter(pace.duration * share));
@@ -41,7 +34,7 @@ function pauseAt(figure, share) {
 export function addTimeSlider(figure) {
   const { transport, stage } = figure;
   const range = make("input", { type: "range", min: 0, max: STEPS, value: 0, ariaLabel: tr("Time") });
-  const isUndecided = followTouch(range, () => pauseAt(figure, range.value / STEPS));
+  range.addEventListener("input", () => pauseAt(figure, range.value / STEPS));
   range.addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => {
     const forward = IS_FORWARD[event.key];
     if (forward == null || !drawsSketch(stage) || event.shiftKey || event.altKey || event.metaKey) return;
@@ -50,7 +43,6 @@ export function addTimeSlider(figure) {
   });
   let shown = "";
   const follow = () => {
-    if (isUndecided()) return;
     // Several positions may round to the same time, and the keyboard must get past them.
     const position = String(Math.round(STEPS * shareOf(figure)));
     // Even an equal value would make the browser lay out the page again.
@@ -60,7 +52,6 @@ export function addTimeSlider(figure) {
     if (!figure.playing || !range.ariaValueText) range.ariaValueText = figure.says(figure.moment);
   };
   for (const type of ["moved", "report"]) figure.addEventListener(type, follow);
-  range.addEventListener("pointercancel", follow);
   transport.stepper.firstChild.after(make("label", { className: "progress" }, make("span", {}, tr("Time")), range));
   joinTabStops(figure, range);
   dragPicture(figure);
@@ -94,27 +85,6 @@ function joinTabStops(figure, range) {
 }
 
 /**
- * Reports the changes of a slider. A finger moves it as soon as it lands, but may go on to scroll the page, so that change
- * waits until the finger lifts or moves sideways. Returns a function that is true in the meantime.
- * @param {HTMLInputElement} range
- * @param {() => void} onChange
- */
-function followTouch(range, onChange) {
-  /** @type {Point | null} */
-  let start = null;
-  const accept = () => {
-    start = null;
-    onChange();
-  };
-  range.addEventListener("pointerdown", (event) => (start = event.pointerType === "touch" ? event : null));
-  range.addEventListener("pointermove", (event) => start && isSideways(start, event) && accept());
-  range.addEventListener("pointerup", () => start && accept());
-  range.addEventListener("pointercancel", () => (start = null));
-  range.addEventListener("input", () => start || onChange());
-  return () => start != null;
-}
-
-/**
  * Lets a sideways drag on a sketch or a sequence move the time. The browser keeps vertical swipes, and cancels their pointers.
  * @param {Figure} figure
  */
@@ -122,19 +92,23 @@ function dragPicture(figure) {
   const { stage, host } = figure;
   /** @type {HTMLElement} */
   const el = stage.pin;
-  /** @type {Point & { share?: number } | null} */
+  /** @type {{ x: number, y: number, share?: number, moment?: number } | null} */
   let start = null;
-  el.addEventListener("pointerdown", ({ target, button, isPrimary, x, y }) => {
+  el.addEventListener("pointerdown", (event) => {
+    const { target, button, isPrimary, x, y } = event;
     start = target === el && !button && isPrimary && drawsSketch(stage) && transportOf(host) !== "none" ? { x, y } : null;
+    if (start) keepDrag(event);
   });
   el.addEventListener("pointermove", ({ pointerId, x, y }) => {
     if (!start) return;
     if (start.share == null) {
       if (!isSideways(start, { x, y })) return;
       start.share = shareOf(figure);
+      start.moment = figure.moment;
       el.setPointerCapture(pointerId);
     }
     pauseAt(figure, start.share + (x - start.x) / el.getBoundingClientRect().width);
   });
+  el.addEventListener("pointercancel", () => start?.moment != null && figure.seek(start.moment));
   for (const type of ["pointerup", "pointercancel", "pointerleave"]) el.addEventListener(type, () => (start = null));
 }

@@ -72,7 +72,10 @@ function pinch(area, zoomBy) {
     if (!fingers.has(event.pointerId)) return;
     const before = fingers.size === 2 && apart();
     fingers.set(event.pointerId, event);
-    if (before) zoomBy(before / apart());
+    if (!before) return;
+    // A host page would take either finger for a swipe.
+    event.stopPropagation();
+    zoomBy(before / apart());
   });
 }
 

@@ -5,6 +5,7 @@
 import { choicesFor } from "./choices.js";
 import { AltText } from "./alt-text.js";
 import { button, clamp, h, list, s, show, text, wheeled, windowRect, zoomButtons } from "./dom.js";
+import { keepDrag } from "./drags.js";
 import { Menus } from "./menus.js";
 import { drawsSketch } from "./sketch-views.js";
 import { FINGER, joinStops, spaceStops } from "./tab-stops.js";
@@ -397,7 +398,9 @@ export class Stage {
     this.resume = null;
     const free = event.pointerType === "mouse" && this.gesture !== "drag" && !this.part.disabled;
     this.draws = this.drawing || free || this.grips(this.trail);
-    if (this.draws) this.area.setPointerCapture(event.pointerId);
+    if (!this.draws) return;
+    this.area.setPointerCapture(event.pointerId);
+    keepDrag(event);
   }
 
   move(event) {
