@@ -9,7 +9,6 @@ const HANDLED = [
   ["[type=range],[type=radio],.scroll", ARROWS],
   ["button,summary,input", /^( |Enter)$/],
   ["a", /^Enter$/],
-  [".causes", /^Escape$/],
 ];
 
 /** @param {ShadowRoot} shadow */

@@ -82,6 +82,16 @@ export function reveal(el) {
   if (side) side.scrollTop += el.getBoundingClientRect().top - side.getBoundingClientRect().top - side.clientHeight / 3;
 }
 
+/**
+ * Returns a listener for `keydown` that closes something on Escape. It cancels the key, so that nothing else closes too.
+ * @param {() => void} close
+ */
+export const onEscape = (close) => (/** @type {KeyboardEvent} */ event) => {
+  if (event.key !== "Escape") return;
+  event.preventDefault();
+  close();
+};
+
 /** Names a button that shows a picture only. */
 export function name(el, label) {
   el.setAttribute("aria-label", label);

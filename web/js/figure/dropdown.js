@@ -1,6 +1,6 @@
 // A button that opens a small panel of further controls.
 
-import { h } from "./dom.js";
+import { h, onEscape } from "./dom.js";
 
 export class Dropdown {
   #open = new AbortController();
@@ -39,12 +39,8 @@ export class Dropdown {
     el.ownerDocument.addEventListener("pointerdown", leave, options);
     // The document does not see the focus move within a shadow tree.
     for (const root of [el.ownerDocument, el.getRootNode()]) root.addEventListener("focusin", leave, options);
-    /** @param {KeyboardEvent} event */
-    const escape = (event) => {
-      if (event.key !== "Escape") return;
-      event.preventDefault();
-      this.close();
-    };
-    el.addEventListener("keydown", escape, options);
+    // Safari gives a clicked button no focus, so the key may go to the body.
+    const escape = onEscape(() => this.close());
+    el.ownerDocument.addEventListener("keydown", escape, options);
   }
 }

@@ -1,7 +1,7 @@
 // The plain answer to "Why?" about a figure's result: two sentences, a highlight and the test of the faults.
 
 import { startFaultTest } from "./fault-test.js";
-import { button, h } from "./shell.js";
+import { button, h, onEscape } from "./shell.js";
 import { tr } from "../i18n.js";
 
 /** @import { Figure } from "./figure.js" */
@@ -27,10 +27,9 @@ export function reason(figure, verdict) {
     figure.highlights.set("why", []);
   };
   const check = verdict ? button(tr("Show the formal check"), () => figure.panel.openVerdict(verdict)) : null;
-  const onkeydown = (/** @type {KeyboardEvent} */ { key }) => key === "Escape" && close();
   const el = h(
     "div.caption.causes.reason",
-    { role: "group", "aria-label": tr("Why?"), tabIndex: -1, onkeydown },
+    { role: "group", "aria-label": tr("Why?"), tabIndex: -1, onkeydown: onEscape(close) },
     h("div.words", {}, h("p.serif", {}, answer?.text ?? figure.panel.headline.sentence.textContent), removals),
     h("div.steps", {}, check, button(tr("Close"), close)),
   );

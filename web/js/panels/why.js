@@ -1,7 +1,7 @@
 // "Why?": the causal past of something in ink and all else pale, and the path back to its first cause.
 
 import { Job } from "../workers/job.js";
-import { button, h, text } from "../figure/shell.js";
+import { button, h, onEscape, text } from "../figure/shell.js";
 import { tr } from "../i18n.js";
 import { sentences } from "../sentences.js";
 
@@ -43,7 +43,7 @@ export class Answer {
     this.cause = button(tr("Show the cause"), () => this.show(this.step + 1), null, "button.go");
     this.effect.disabled = this.cause.disabled = true;
     const close = button(tr("Close"), () => this.close());
-    const onkeydown = ({ key }) => key === "Escape" && this.close();
+    const onkeydown = onEscape(() => this.close());
     const steps = h("div.steps", {}, this.count, this.effect, this.cause, close);
     this.el = h("div.caption.causes", { role: "group", "aria-label": tr("Why?"), tabIndex: -1, onkeydown }, this.words, steps);
     figure.stage.pin.append(this.el);
