@@ -179,7 +179,7 @@ fn with_translated_links(text: &str, language: &Language) -> String {
 /// Writes the script, and the English style sheets with the language's label for folds and its fonts.
 fn write_style_sheets(source: &Path, language: &Language) {
     let label = translate_content("Optional").replace(['"', '\\', '\n', '\u{200b}'], "");
-    for file in ["book.css", "folds.js"] {
+    for file in ["book.css", "folds.js", "tab-stops.js"] {
         fs::write(source.join(file), read_source(file)).expect("a file");
     }
     for file in ["epub.css", "print.css"] {

@@ -7,7 +7,8 @@ use suite::browser::{Browser, Screen, Theme, key};
 use suite::site;
 
 const PROSE: &str = "<p><a id=node href=fig:n:B title=observer>B</a> gets \
-    <span id=value data-figure=one data-highlight=value:2 data-look=new tabindex=0>2</span>. \
+    <span id=value data-figure=one data-highlight=value:2 data-look=new>2</span> \
+    <span data-figure=one data-highlight=n:A tabindex=-1>from A</span>. \
     <a id=slow href='fig:?lat=200ms#one'>Slow it down</a> or <a id=crash href='fig:?ev=xA@1'>crash A</a>.</p>\
     <div id=one><bivalent-figure bare repeat src=cap opening></bivalent-figure></div>";
 
@@ -22,7 +23,9 @@ fn words_highlight_and_phrases_change_settings_during_playback() {
     let browser = open_host_page(PROSE);
     wait_for_live_figures(&browser, 1);
     eval_on_figure(&browser, "window.script = figure.link().match(/ev=[^&]+/)[0]");
-    // A word that only highlights is a tab stop only if its author says so.
+    // Every word is a tab stop, unless its author says otherwise.
+    browser.press(key::TAB);
+    wait_for_highlight(&browser, "focus:n:B");
     browser.press(key::TAB);
     wait_for_highlight(&browser, "focus:value:2");
     browser.press(key::TAB);

@@ -25,8 +25,6 @@ const OBSERVED = {
 const hosts = new Set();
 /** @type {Map<HTMLElement, Host | undefined>} the words, each with its figure */
 let words = new Map();
-/** @type {WeakSet<HTMLElement>} the words whose `tabindex` this script sets */
-const withDefaultOrder = new WeakSet();
 /** @type {{ hovered?: HTMLElement, focused?: HTMLElement }} */
 const active = {};
 /** @type {typeof import("./narration.js") | undefined} */
@@ -145,9 +143,7 @@ function prepare(word) {
   const { dataset } = word;
   if (words.get(word) && "bivalentOrphan" in dataset) for (const name of ["data-bivalent-orphan", "title"]) word.removeAttribute(name);
   if (!dataset.set && !dataset.highlight) return;
-  // A word that only highlights is no tab stop, because a page may have a hundred of them. An author's own value stays.
-  if (!word.hasAttribute("tabindex")) withDefaultOrder.add(word);
-  if (withDefaultOrder.has(word)) word.tabIndex = dataset.set ? 0 : -1;
+  if (!word.hasAttribute("tabindex")) word.tabIndex = 0;
   if (dataset.set && !word.hasAttribute("role")) word.setAttribute("role", "button");
   for (const type of ["pointerenter", "pointerleave", "focus", "blur", "click", "keydown"]) word.addEventListener(type, handle);
 }

@@ -1,6 +1,7 @@
 // The chapter's page. It can be read without this script, and bivalent.js runs its figures.
 
 import "../../../content/chapter/folds.js";
+import "../../../content/chapter/tab-stops.js";
 import { followReader } from "./reading-place.js";
 import { pageLanguage, themeButton } from "../site/basics.js";
 import { tr } from "../i18n.js";
