@@ -1,6 +1,6 @@
 //! Small figures within an author's text: their choice of parts, their size and their playheads.
 
-use crate::host_page::{eval_on_figure, open_host_page, wait_for_live_figures};
+use crate::host_page::{eval_on_figure, open_host_page, wait_for_live_figures, wait_until_true};
 use serde_json::json;
 
 /// A script that narrows the page to the width of a book's column.
@@ -57,6 +57,27 @@ fn text_below_a_figure_does_not_move_when_the_figure_loads() {
                 eval_on_figure(&browser, "figure.offsetHeight").as_u64().expect("a height");
             assert!(width != 700 || height <= 520, "{link} is {height} pixels high");
         }
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn controls_leave_the_picture_its_minimum_height() {
+    let browser = open_host_page("<div id=place></div>");
+    let insert_figure = "told.length = 0; const place = document.querySelector('#place'); \
+               place.style.setProperty('width', `${arguments[0]}px`); \
+               place.innerHTML = `<bivalent-figure opening src=${arguments[1]}></bivalent-figure>`";
+    for (link, width, least) in [
+        ("guarantees params=store,cache", 358, 330),
+        ("guarantees params=store,cache", 700, 330),
+        ("quorums params=r,w", 358, 330),
+        ("cap view=compare params=mode,lat,loss,r,w", 358, 260),
+    ] {
+        browser.run(insert_figure, &[json!(width), json!(link)]);
+        wait_for_live_figures(&browser, 1);
+        wait_until_true(&browser, "shown('.acts button').length && !shown('.poster').length");
+        let height = eval_on_figure(&browser, "inside('.area').offsetHeight");
+        assert!(height.as_u64() >= Some(least), "{link} in {width} px has {height} px");
     }
 }
 

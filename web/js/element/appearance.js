@@ -1,7 +1,7 @@
 // Sets the classes and the attributes inside the element by which its style sheets select, and its accessible name.
 
 import { hasTwoFigures, isBare, isObserved, isOn, isSmall, keyOf, sourceOf, transportOf, viewOf, wordsOf } from "./attributes.js";
-import { controlRows, heightAt, isSized, sequencePoster, WIDTHS } from "./heights.js";
+import { controlRows, heightAt, isSized, isTall, sequencePoster, WIDTHS } from "./heights.js";
 import { STEP_PICTURE } from "./markup.js";
 import { hasStory, stepElements } from "./story-source.js";
 import { backgroundBehind, isAutoDark, isOnDark } from "./surroundings.js";
@@ -26,6 +26,7 @@ export function applyLayoutClasses(element, { classList, dataset, style }) {
   const hasOnlyLegend = replacesCaption && element.querySelector(":scope>[slot=caption] [data-outcome]:empty");
   classList.toggle("spare-line", isAdjustable && (element.hasAttribute("goal") || Boolean(hasOnlyLegend)));
   classList.toggle("sized", isSized(element));
+  classList.toggle("tall", isTall(element));
   classList.toggle("repeats", isOn(element, "repeat"));
   classList.toggle("observed", isObserved(element));
   classList.toggle("two", hasTwoFigures(element));

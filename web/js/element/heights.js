@@ -160,6 +160,12 @@ function runHeight(el, width) {
   return usual + Math.max(0, bareHeight(el, width) - picture);
 }
 
+/**
+ * Returns true for a small figure whose picture is at least as high as on a phone's page, where its labels are known to fit.
+ * @param {Element} el
+ */
+export const isTall = (el) => isSmall(el) && !isOn(el, "bare") && !el.hasAttribute("view") && !isSketchView(viewOf(el));
+
 /** @param {Element} el a figure that is not bare @param {number} width */
 function framedHeight(el, width) {
   const isOpen = isOn(el, "controls");
@@ -170,12 +176,14 @@ function framedHeight(el, width) {
   const actions = wordsOf(el, "actions")?.length ?? (isOn(el, "compact") ? 0 : Infinity);
   // On a phone, the chart, the actions and the playback controls each take rows that are high enough for a finger.
   const stacked = count && actions && !isOpen && !isOn(el, "no-chart") ? at(width, [115, 0, 0, 0, 0]) : 0;
-  if (count < 2) return plain + stacked;
+  // A tall picture has less room to spare.
+  const taller = isTall(el) && !isOpen ? 20 + (actions ? 55 : 0) + (count > 1 ? 40 : 0) : 0;
+  if (count < 2) return plain + stacked + taller;
   const buttons = Math.min(34 * actions, at(width, [60, 75, 75, 35, 35]));
   // A list of verdicts replaces the box with the result.
   const verdicts = wordsOf(el, "verdicts");
   const rows = at(width, [15, 25, 25, 0, 0]) + (count - 2) * at(width, [50, 50, 50, 25, 25]);
-  return plain + stacked + Math.max(0, rows + buttons + (verdicts ? 28 * verdicts.length - 87 : 0));
+  return plain + stacked + taller + Math.max(0, rows + buttons + (verdicts ? 28 * verdicts.length - 87 : 0));
 }
 
 /**
