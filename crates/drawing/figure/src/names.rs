@@ -5,7 +5,9 @@
 //! number, which only counts as an id where the diagram has [marked](value::marked) it.
 //!
 //! A name may not fit where its id did. Each text of a picture therefore gets several *wordings*,
-//! from the full names to ever shorter forms, and the scene picks one that fits.
+//! from the full names to ever shorter forms, and the scene picks one that fits. The last wording has
+//! the ids of processes and keys. It never has the id of a named value, which would read as another
+//! value or as a count.
 
 mod abbreviation;
 pub mod node;
@@ -188,8 +190,9 @@ impl Names {
         }
     }
 
-    /// Returns the names after each of the [`SHORTENING_STEPS`]. A kind of name keeps its longer
-    /// form if the shorter form would make two objects in the scene look the same.
+    /// Returns the names after each of the [`SHORTENING_STEPS`], and then those of the values alone.
+    /// A kind of name keeps its longer form if the shorter form would make two objects in the scene
+    /// look the same.
     fn shorter_forms(&self, scene: &Scene) -> Vec<Self> {
         let is_unnamed_process = |id: &String| {
             let is_target = |hit: &Hit| hit.target.as_str().strip_prefix("n:") == Some(id.as_str());
@@ -215,6 +218,8 @@ impl Names {
             }
             forms.push(names.clone());
         }
+        names.0.retain(|(id, _)| kind_of(id) == Some(Kind::Value));
+        forms.push(names);
         forms
     }
 

@@ -20,10 +20,12 @@ const PILL_HEIGHT_MAX: f32 = 26.0;
 
 impl Scene {
     /// Replaces each text with the first of its `wordings` that fits, if necessary in a smaller
-    /// font. If none fits, the text stays as it is. A text has the room up to the edge of the
-    /// picture or of the box that it was fitted into, and up to any text, circle or box on its
+    /// font. The last wording is used even if it does not fit. A text has the room up to the edge of
+    /// the picture or of the box that it was fitted into, and up to any text, circle or box on its
     /// line. A pill grows with its text, up to the next text. The best wording of a text's
     /// [abbreviation](Scene::abbreviations) is its second choice.
+    ///
+    /// A pill or a node stays plain if its wording is only an ellipsis.
     ///
     /// The values of all nodes are read together. They therefore get the same form:
     /// the same choice among their wordings, and the same size.
@@ -46,13 +48,33 @@ impl Scene {
         let choose = |(index, first): (usize, usize)| self.choose(index, &all[index], first);
         let common = choices(0).filter_map(choose).map(|(choice, _)| choice).max().unwrap_or(0);
         let common_size = choices(common).filter_map(choose).map(|(_, size)| size).reduce(f32::min);
+        let mut plain = Vec::new();
         for index in reworded() {
             let (first, size_max) =
                 if peers.contains(&index) { (common, common_size) } else { (0, None) };
-            if let Some((choice, size)) = self.choose(index, &all[index], first) {
-                self.replace(index, &all[index][choice], size.min(size_max.unwrap_or(size)));
+            let Some((choice, size)) = self.choose(index, &all[index], first) else { continue };
+            let wording = &all[index][choice];
+            if is_ellipsis(wording) && self.is_in_round_shape(index) {
+                plain.push(index);
+            } else {
+                self.replace(index, wording, size.min(size_max.unwrap_or(size)));
             }
         }
+        // These texts go last, because until then they keep other pills from growing over theirs.
+        for index in plain.into_iter().rev() {
+            self.items.remove(index);
+        }
+        self.text_rooms.clear();
+        self.abbreviations.clear();
+    }
+
+    /// Returns true if the text at `index` follows a shape with round ends, and lies in it.
+    fn is_in_round_shape(&self, index: usize) -> bool {
+        matches!(
+            self.items[index.saturating_sub(1)..=index],
+            [Item::Rect { rect, radius, .. }, Item::Text { at, .. }]
+                if 2.0 * radius >= rect.h && rect.contains(at)
+        )
     }
 
     /// Returns true if the text at `index` follows the round body of a node, and lies in it.
@@ -65,7 +87,7 @@ impl Scene {
     }
 
     /// Returns the first wording from number `first` on that can replace the text at `index`, with
-    /// the font size at which it fits.
+    /// the font size at which it fits. If none fits, returns the last in the smallest font.
     fn choose(&self, index: usize, wordings: &[String], first: usize) -> Option<(usize, f32)> {
         let Item::Text { at, ref text, font, anchor, .. } = self.items[index] else { return None };
         let text_rect = text_box(at, text, font, anchor);
@@ -90,7 +112,8 @@ impl Scene {
         // The width of the old text is always available, and the font never grows.
         let size = |it: &String| font.size * (room.max(text_rect.w) / width(it)).min(1.0);
         let mut sizes = wordings.iter().map(size).enumerate().skip(first.max(skips_first.into()));
-        sizes.find(|(_, size)| *size >= SIZE_MIN)
+        let last = (wordings.len() - 1, SIZE_MIN.min(font.size));
+        Some(sizes.find(|(_, size)| *size >= SIZE_MIN).unwrap_or(last))
     }
 
     /// Replaces the text at `index`, and adapts its pill if it has one.
@@ -174,6 +197,11 @@ impl Scene {
     }
 }
 
+/// Returns true if a wording has only ellipses, and the bars that separate concurrent values.
+fn is_ellipsis(wording: &str) -> bool {
+    wording.chars().all(|it| matches!(it, '…' | '|' | ' '))
+}
+
 #[cfg(test)]
 mod tests {
     use crate::{Item, Point, Scene, Style, TextStyle, Token};
@@ -184,7 +212,7 @@ mod tests {
         scene.clear(200.0, 100.0);
         scene.circle(center, radius, Style::stroke(Token::Ink, 1.0));
         scene.text_middle(center, "A", TextStyle::new(15.0).middle());
-        scene.reword(&|_| vec!["Singapore".to_owned(), "Sin".to_owned()]);
+        scene.reword(&|_| ["Singapore", "Sin", "A"].map(str::to_owned).to_vec());
         let Some(Item::Text { text, font, .. }) = scene.items.pop() else { panic!("no text") };
         (text, font.size.round())
     }

@@ -194,3 +194,25 @@ fn a_narrow_picture_omits_a_key_and_marks_a_shortened_value() {
         |text: &&String| text.ends_with('…') || text.contains("$150000000000000");
     assert!(!amounts.is_empty() && amounts.iter().all(is_whole_or_marked), "{texts:?}");
 }
+
+#[test]
+fn a_token_without_room_for_the_name_of_its_value_is_plain() {
+    let script = "pace=manual&values=ordered&jitter=0%&len=3s&ev=ic1-1@0.6,ic1-1@1,ic2-0@1.2";
+    for start in ["modes?part=none&", "guardian?", "quorums?", "pacelc?", "cap?part=none&n=3&"] {
+        let mut figure = measured(&format!("{start}{script}&names=1:$90,2:$120"));
+        for ms in (1_000..1_400).step_by(15) {
+            figure.seek(Time::ms(ms));
+            for size in [PHONE, (640.0, 410.0)] {
+                let scene = picture(&mut figure, 0, size);
+                let tokens = scene.items.array_windows().filter_map(|pair| match pair {
+                    [Item::Rect { rect, radius, .. }, Item::Text { at, text, .. }] => {
+                        (2.0 * radius >= rect.h && rect.contains(*at)).then_some(&**text)
+                    }
+                    _ => None,
+                });
+                let wrong = Vec::from_iter(tokens.filter(|it| ["1", "2", "…"].contains(it)));
+                assert_eq!(wrong, [""; 0], "{start} at {ms} ms, {size:?}");
+            }
+        }
+    }
+}

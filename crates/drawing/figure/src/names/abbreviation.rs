@@ -61,8 +61,8 @@ pub(super) fn abbreviations(names: &[&str], length: usize) -> Vec<String> {
 /// Cuts each name after `length` characters, and marks the cut. A value's name needs the mark,
 /// because `$15` would be a different amount from `$150`.
 pub(super) fn truncations(names: &[&str], length: usize) -> Vec<String> {
-    // Replacing a single character with the mark would save nothing.
-    let truncate = |name: &&str| match name.chars().count() > length + 1 {
+    // Replacing a single character with the mark would save nothing, unless it is the whole name.
+    let truncate = |name: &&str| match length == 0 || name.chars().count() > length + 1 {
         true => [prefix(name, length), "…"].concat(),
         false => (*name).to_owned(),
     };
