@@ -134,23 +134,25 @@ impl Picture<'_> {
         drag_regions
     }
 
-    /// Draws the processes, with the path of configurations beside or below them.
+    /// Draws the processes, with the path of configurations beside or below them. The bottom row
+    /// follows the oldest message at every size, because authors' captions refer to it.
     fn draw_main(&self, canvas: Rect, scene: &mut Scene) {
         let (area, line_height) = (canvas.inset(4.0, 3.0), 18.0);
-        let (mut processes, states) = if canvas.is_narrow() {
-            area.split_top((area.h * 0.655).round())
+        let row_height = if oldest::is_shown(self) { line_height } else { 0.0 };
+        let (above, mut row) = area.split_top(area.h - row_height);
+        let (processes, states) = if canvas.is_narrow() {
+            above.split_top((above.h * 0.655).round())
         } else {
             let (left, right) = area.split_left((area.w * 0.5).round());
+            row.w = left.w;
             let (states, foot) = right.split_left(6.0).1.split_top(area.h - line_height);
             let deliveries = super::text::deliveries(self.motion.step);
             let title = tr!("Path of the system's states, after {deliveries}");
             scene.fit_text(foot, &[&title, &deliveries], TEXT.muted().middle());
-            (left, states)
+            (Rect { h: above.h, ..left }, states)
         };
-        if diagram_kit::cast::fills_page(scene) && oldest::is_shown(self) {
-            let (above, row) = processes.split_top(processes.h - line_height);
+        if oldest::is_shown(self) {
             oldest::draw(self, row, scene);
-            processes = above;
         }
         // The waiting messages come first among the buttons, so that the number keys reach them.
         network::draw(self, processes, scene);

@@ -203,8 +203,10 @@ fn the_oldest_message_waits_and_then_arrives() {
         let scene = picture(&mut run(&format!("bivalence?{keys}")), "path", PAGE);
         assert!(!texts(&scene).concat().contains("Oldest"), "{keys}");
     }
-    let small = picture(&mut figure, "path", (700.0, 360.0));
-    assert!(!texts(&small).concat().contains("Oldest"));
+    for size in [(750.0, 330.0), (700.0, 360.0), (640.0, 410.0), (360.0, 330.0)] {
+        let small = picture(&mut figure, "path", size);
+        assert!(texts(&small).concat().contains("Oldest message: p"), "{size:?}");
+    }
 }
 
 #[test]
