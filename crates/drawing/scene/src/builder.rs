@@ -26,6 +26,7 @@ impl Scene {
         self.hits.clear();
         self.is_provisional = false;
         self.is_excerpt = false;
+        self.spare_height = 0.0;
         self.beat = crate::Beat::default();
         self.time_axis = None;
         self.time_bands.clear();

@@ -288,6 +288,8 @@ pub struct Scene {
     pub is_provisional: bool,
     /// True if a sequence has room for only a part of its run.
     pub is_excerpt: bool,
+    /// The height that the picture leaves blank, and that an export can therefore omit.
+    pub spare_height: f32,
     /// The state of the animation, for a diagram whose clock counts steps.
     pub glide: Glide,
     /// True if the scene is a frame of a playback. New objects then grow instead of appearing.

@@ -4,12 +4,14 @@
 //! A row has the replica's name and role, then its cells, then a remark such as its commit index.
 //! A legend below the table explains the cells. A list of texts has alternatives, longest first.
 
+mod columns;
+mod versions;
+
 use super::entries::{describe_log, entry_labels, term_label};
 use super::{ViewInput, server, state_symbol, target};
 use crate::cluster::record::EventKind;
 use crate::cluster::snapshot::{ProcessStatus, ProcessView};
-use crate::cluster::store::{EntryContent, LogEntry, LogView, NEVER_WRITTEN, Role, SHOWN_KEY};
-use crate::cluster::text;
+use crate::cluster::store::{EntryContent, LogEntry, LogView, Role};
 use crate::cluster::text_alternative::role_name;
 use diagram_kit::cast::{self, Fill, Node, Status};
 use diagram_kit::lanes::HAIRLINE;
@@ -19,7 +21,7 @@ use diagram_kit::target::ClusterTarget;
 use figure::sentences;
 use i18n::{tr, translate};
 use machine::NodeId;
-use protocols::store::client::{Op, Outcome, Value};
+use protocols::store::client::Op;
 use protocols::store::reason::Reason;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics, number};
 
@@ -29,13 +31,14 @@ const SMALL: TextStyle = TextStyle::new(13.0);
 const HEADER_HEIGHT: f32 = 38.0;
 const LEGEND_HEIGHT: f32 = 26.0;
 const ROW_MIN: f32 = 22.0;
-const ROW_MAX: f32 = 84.0;
+const ROW_MAX: f32 = 64.0;
 
 /// The width of the cells' area below which nothing is drawn.
 const GRID_WIDTH_MIN: f32 = 40.0;
-const COLUMNS_MIN: usize = 3;
 const CELL_MARGIN: f32 = 3.0;
 const CELL_HEIGHT_MAX: f32 = 44.0;
+/// The width before the first column, for the ellipsis that stands for earlier columns.
+const ELLIPSIS_WIDTH: f32 = 14.0;
 
 /// The distances from the cells to the remarks, and to the middle of the legend.
 const REMARK_GAP: f32 = 12.0;
@@ -54,9 +57,11 @@ struct Table<'a> {
     rows: Vec<NodeId>,
     row_height: f32,
     columns: usize,
+    /// The width before the first column. It is zero unless earlier columns are left out.
+    indent: f32,
 }
 
-/// Draws the view into `area`.
+/// Draws the view in the middle of `area`.
 pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     let snapshot = input.snapshot;
     let (names_width, remarks_width) = if area.is_narrow() { (98.0, 0.0) } else { (160.0, 170.0) };
@@ -76,23 +81,13 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     let total = rows.len();
     rows.truncate((height / ROW_MIN) as usize);
     let row_height = (height / rows.len().max(1) as f32).min(ROW_MAX);
-    let grid = Rect::new(
-        area.x + names_width,
-        area.y + HEADER_HEIGHT,
-        width,
-        row_height * rows.len() as f32,
-    );
-    // Short runs get wide columns. The count depends on the whole run, so it never changes.
-    let writes = input.analysis.operations().iter().filter(|it| matches!(it.op, Op::Write(..)));
-    let column_width_min = if snapshot.has_logs { 58.0 } else { 78.0 };
-    let columns_max = ((width / column_width_min) as usize).clamp(1, LogView::ENTRIES_MAX as usize);
-    let elections =
-        input.record.events.iter().filter(|it| matches!(it.kind, EventKind::BecameLeader(_)));
-    // Each write adds an entry, and so does each new leader. A log also gets one spare column.
-    let entries = writes.take(columns_max).count() + elections.take(columns_max).count();
-    let spare_columns = usize::from(snapshot.has_logs);
-    let columns = (entries.max(COLUMNS_MIN) + spare_columns).min(columns_max);
-    let table = Table { input, area, grid, rows, row_height, columns };
+    let rows_height = row_height * rows.len() as f32;
+    scene.spare_height = height - rows_height;
+    let area = area.inset(0.0, scene.spare_height / 2.0);
+    let grid = Rect::new(area.x + names_width, area.y + HEADER_HEIGHT, width, rows_height);
+    let (columns, has_earlier) = columns::count(input, width);
+    let indent = if has_earlier { ELLIPSIS_WIDTH } else { 0.0 };
+    let table = Table { input, area, grid, rows, row_height, columns, indent };
     (0..table.rows.len()).for_each(|row| table.draw_name(scene, row));
     let legend =
         if snapshot.has_logs { table.draw_logs(scene) } else { table.draw_versions(scene) };
@@ -146,8 +141,8 @@ impl Table<'_> {
     }
 
     fn cell(&self, row: usize, column: usize) -> Rect {
-        let width = self.grid.w / self.columns as f32;
-        let x = self.grid.x + width * (column as f32 + 0.5);
+        let width = (self.grid.w - self.indent) / self.columns as f32;
+        let x = self.grid.x + self.indent + width * (column as f32 + 0.5);
         let half_height = (self.row_height / 2.0 - CELL_MARGIN).min(CELL_HEIGHT_MAX / 2.0);
         let center = Point::new(x, self.row(row).center().y);
         Rect::around(center, width / 2.0 - CELL_MARGIN, half_height)
@@ -246,6 +241,12 @@ impl Table<'_> {
         );
     }
 
+    /// Writes the ellipsis that stands for the cells before `next`.
+    fn draw_ellipsis(scene: &mut Scene, next: Rect) {
+        let at = Point::new(next.x - ELLIPSIS_WIDTH / 2.0 - 2.0, next.center().y);
+        scene.text_middle(at, "…", SMALL.muted().middle());
+    }
+
     /// Writes a text in place of a row's cells.
     fn draw_placeholder(&self, scene: &mut Scene, row: usize, texts: &[&str]) {
         let at = Point::new(self.grid.x + 6.0, self.row(row).center().y);
@@ -274,8 +275,7 @@ impl Table<'_> {
     /// Draws a column for each of the last indices of the longest log.
     fn draw_logs(&self, scene: &mut Scene) -> Legend {
         let nodes = &self.input.snapshot.nodes;
-        let last = nodes.iter().filter_map(|node| Some(any_log(node)?.last)).max().unwrap_or(0);
-        let first = last.saturating_sub(self.columns as u32) + 1;
+        let first = columns::last_index(self.input).saturating_sub(self.columns as u32) + 1;
         for (column, index) in (first..).take(self.columns).enumerate() {
             let texts = [&*tr!("entry {index}"), &*index.to_string()];
             self.draw_header(scene, column, [(&texts, SMALL.muted().middle()), (&[], SMALL)]);
@@ -290,6 +290,11 @@ impl Table<'_> {
             match &self.node(row).log {
                 Some(log) => self.draw_log(scene, (row, first), log, leader, &mut legend),
                 None => self.draw_stored_log(scene, (row, first), leader, &mut legend),
+            }
+            // A snapshot can also have replaced the entries of the first columns.
+            let mut entries = any_log(self.node(row)).into_iter().flat_map(|log| &log.entries);
+            if let Some(entry) = entries.find(|it| it.index >= first).filter(|it| it.index > 1) {
+                Self::draw_ellipsis(scene, self.cell(row, (entry.index - first) as usize));
             }
         }
         legend
@@ -392,8 +397,9 @@ impl Table<'_> {
     ) -> String {
         let [long, short] = entry_labels(self.input.names, entry.content);
         let term = term_label(log, entry.term);
+        let number = entry.term.to_string();
         let lines: [(&[&str], TextStyle); 2] =
-            [(&[&long, &short], style.bold().middle()), (&[&term], style.middle())];
+            [(&[&long, &short], style.bold().middle()), (&[&term, &number], style.middle())];
         Self::draw_lines(scene, rect, rect.center(), lines);
         tr!("Entry {index}, {term}: {content}.", index = entry.index, content = long)
     }
@@ -416,89 +422,5 @@ impl Table<'_> {
             .iter()
             .rfind(|event| event.node == id && matches!(event.kind, EventKind::Truncated(_)))?;
         Some(tr!("truncated at {time} s", time = number::seconds(event.at.as_us(), 2)))
-    }
-
-    /// Draws a column for each of the latest writes, with a cell for each replica that stores it.
-    fn draw_versions(&self, scene: &mut Scene) -> Legend {
-        let (all, now) = (self.input.analysis.operations(), self.input.snapshot.at);
-        let begun = all[..all.partition_point(|op| op.invoked <= now)].iter().rev();
-        let writes = begun.filter_map(|it| match it.op {
-            Op::Write(SHOWN_KEY, value) => Some((value, it.ended_by(now))),
-            _ => None,
-        });
-        let mut writes: Vec<(Value, Option<Outcome>)> = writes.take(self.columns).collect();
-        writes.reverse();
-        for (column, (value, outcome)) in writes.iter().enumerate() {
-            let state = match outcome {
-                None => tr!("in progress"),
-                Some(Outcome::Written) => tr!("finished"),
-                Some(Outcome::Refused) => tr!("refused"),
-                Some(_) => tr!("timed out"),
-            };
-            let short = text::assignment(SHOWN_KEY, *value);
-            let long = tr!("write {assignment}", assignment = short);
-            let lines: [(&[&str], TextStyle); 2] =
-                [(&[&long, &short], SMALL.bold().middle()), (&[state], SMALL.muted().middle())];
-            self.draw_header(scene, column, lines);
-        }
-        let values: Vec<Value> = writes.iter().map(|(value, _)| *value).collect();
-        (0..self.rows.len()).for_each(|row| self.draw_stored(scene, row, &values));
-        Vec::new()
-    }
-
-    /// Draws the values that a replica stores, in the columns of their writes.
-    fn draw_stored(&self, scene: &mut Scene, row: usize, values: &[Value]) {
-        let (node, now) = (self.node(row), self.input.snapshot.at);
-        let server = &node.server;
-        let is_stored = |value: &Value| {
-            (server.has_value && *value == server.value) || node.siblings.contains(value)
-        };
-        let is_stale = server.has_value && self.input.analysis.is_stale(server.value, now);
-        for (column, value) in values.iter().enumerate().filter(|(_, value)| is_stored(value)) {
-            let (rect, text) = (self.cell(row, column), text::assignment(SHOWN_KEY, *value));
-            let fill = if Some(*value) == self.input.newest { Fill::Solid } else { Fill::Hollow };
-            let ink = cast::disc(scene, rect, &cast::Value::new("", fill));
-            let style = SMALL.middle().token(ink);
-            let note = if server.siblings > 1 {
-                tr!("concurrent")
-            } else if is_stale {
-                tr!("stale")
-            } else {
-                ""
-            };
-            let lines: [(&[&str], TextStyle); 2] = [(&[&text], style.bold()), (&[note], style)];
-            Self::draw_lines(scene, rect, rect.center(), lines);
-            let hit = Hit::pointer_only(
-                ClusterTarget::Value,
-                tr!("{assignment}: stored", assignment = text),
-                rect,
-            );
-            scene.add_hit(hit.symbol("version"));
-        }
-        if !values.iter().any(is_stored) {
-            let older = tr!(
-                "older value: {assignment}",
-                assignment = text::assignment(SHOWN_KEY, server.value)
-            );
-            let text = if server.value == NEVER_WRITTEN {
-                text::value_or(NEVER_WRITTEN, tr!("no value"))
-            } else {
-                older
-            };
-            self.draw_placeholder(scene, row, &[&text]);
-        }
-        if self.area.is_narrow() {
-            return;
-        }
-        let at = Point::new(self.grid.right() + REMARK_GAP, self.row(row).center().y);
-        let texts = [&*tr!("version {version}", version = server.version), &server.version];
-        let texts = if server.version_needs_label { &texts[..] } else { &texts[1..] };
-        if let Some(bounds) = first_fit(scene, self.area, at, texts, SMALL.muted()) {
-            let label =
-                tr!("{name}: {meaning}", name = server.version, meaning = server.version_help);
-            scene.add_hit(
-                Hit::pointer_only(ClusterTarget::Version, label, bounds).symbol("version"),
-            );
-        }
     }
 }
