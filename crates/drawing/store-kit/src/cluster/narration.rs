@@ -11,10 +11,11 @@ use super::analysis::{ClientOperation, connectivity_at};
 use super::config::Run;
 use super::record::{EventKind, LoggedMessage, RecordedEvent};
 use super::report::ClusterReport;
-use super::store::ObservableStore;
+use super::store::{ObservableStore, SHOWN_KEY};
 use super::{ids, text};
+use diagram_kit::parts::text::list;
 use figure::run::Run as _;
-use figure::{Cue, CueKind, Fact, FactKind, KeyMessage};
+use figure::{Cue, CueKind, Fact, FactKind, KeyMessage, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Outcome, Pace};
@@ -29,13 +30,16 @@ pub struct Narrator<'a> {
     inputs: &'a [Input],
     /// True if every request is an intervention.
     is_scripted: bool,
+    /// The servers that store the first key, if there are others that never do.
+    owners: Option<NodeSet>,
 }
 
 impl<'a> Narrator<'a> {
     /// Creates the narrator of a run, given the report on its computed part.
     pub fn new<S: ObservableStore>(run: &'a Run<S>, report: &'a ClusterReport<'a>) -> Self {
         let is_scripted = run.setup().machine.workload.pace == Pace::Manual;
-        Self { report, inputs: run.inputs(), is_scripted }
+        let owners = run.setup().machine.server.exclusive_owners();
+        Self { report, inputs: run.inputs(), is_scripted, owners }
     }
 
     /// Returns the complete narration.
@@ -69,10 +73,9 @@ impl<'a> Narrator<'a> {
             Some(first) => cue(tr!("One replica starts without a leader."
                 | "{count} replicas start without a leader." % count))
             .until(first.at),
-            None if self.is_scripted => {
-                cue(tr!("One replica waits for requests."
-                    | "{count} replicas wait for requests." % count))
-            }
+            None if self.is_scripted => cue(self
+                .with_owners(tr!("One replica waits for requests."
+                    | "{count} replicas wait for requests." % count))),
             None => cue(tr!("One replica serves steady requests."
                 | "{count} replicas serve steady requests." % count)),
         }
@@ -85,8 +88,19 @@ impl<'a> Narrator<'a> {
         let at = self.inputs.first()?.at;
         let Op::Write(key, value) = write.op else { return None };
         let text = tr!("The store holds {value}.", value = text::assignment(key, value));
-        let cue = Cue::new(CueKind::Introduction, at, text).about(self.all_servers());
-        write.answered_by(at).then(|| cue.starting_story())
+        let cue = Cue::new(CueKind::Introduction, at, self.with_owners(text));
+        write.answered_by(at).then(|| cue.about(self.all_servers()).starting_story())
+    }
+
+    /// Adds a sentence that names the servers of the first key, unless any server may store it.
+    fn with_owners(&self, introduction: String) -> String {
+        let Some(owners) = self.owners else { return introduction };
+        let limit = tr!(
+            "Only {replicas} stores {key}." | "Only {replicas} store {key}." % owners.len(),
+            replicas = list(self.report.names, owners),
+            key = text::key(SHOWN_KEY)
+        );
+        sentences(&introduction, &limit)
     }
 
     fn actors(&self, nodes: impl IntoIterator<Item = NodeId>) -> Vec<Target> {

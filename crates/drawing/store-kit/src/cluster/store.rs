@@ -26,7 +26,7 @@ use super::sketch::payload::Payloads;
 #[cfg(feature = "stepping")]
 use super::trace::Traced;
 use consistency::analysis::evidence::Event;
-use machine::{Machine, NodeId, Time};
+use machine::{Machine, NodeId, NodeSet, Time};
 use protocols::invariant::Invariant;
 use protocols::store::client::{
     Key, Op, OpId, Process, ProcessDisk, Server, System, Value, WireMessage,
@@ -100,6 +100,10 @@ pub trait ObservableStore: Payloads + Traced + 'static {
     /// Returns true if each key belongs to only some of the servers, so that only those converge.
     fn has_key_owners(&self) -> bool {
         false
+    }
+    /// Returns the servers that store the first key, if there are others that never do.
+    fn exclusive_owners(&self) -> Option<NodeSet> {
+        None
     }
     /// Returns true if a Byzantine server answers reads with forged values.
     fn has_forger(&self) -> bool {
@@ -274,11 +278,23 @@ pub struct LogView {
     /// The votes that a candidate has, or the copies of a leader's uncommitted last entry, and the
     /// number that is needed.
     pub quorum: Option<(usize, usize)>,
+    /// The indices of the uncommitted entries that repeat an earlier write, and will not be applied.
+    pub duplicates: Vec<u32>,
 }
 
 impl LogView {
     /// The largest number of entries that a view holds.
     pub const ENTRIES_MAX: u32 = 12;
+
+    /// Returns the value that a register will have once the uncommitted entries are applied, unless
+    /// none of them writes to it.
+    pub fn uncommitted(&self, key: Key) -> Option<Value> {
+        let open = self.entries.iter().rev().take_while(|it| it.index > self.commit);
+        open.filter(|it| !self.duplicates.contains(&it.index)).find_map(|it| match it.content {
+            EntryContent::Write(written, value) if written == key => Some(value),
+            _ => None,
+        })
+    }
 }
 
 /// One entry of a log.

@@ -281,6 +281,23 @@ impl Disk {
     }
 }
 
+impl Raft {
+    /// Returns true if a server has an uncommitted entry at `index` that its client's session will
+    /// keep from being executed.
+    #[must_use]
+    pub fn is_open_duplicate(&self, state: &State<Store>, index: Index) -> bool {
+        if index <= state.commit || self.is_disabled(Mechanism::Session) {
+            return false;
+        }
+        let id_at = |index| Some(state.log().entry(index)?.command?.id);
+        let mut earlier = (state.commit + 1..index).filter_map(id_at);
+        id_at(index).is_some_and(|id| {
+            state.store.executed(id)
+                || earlier.any(|it| it.client == id.client && it.number >= id.number)
+        })
+    }
+}
+
 impl<S: StateMachine> State<S> {
     /// Returns the state that would survive a crash.
     #[must_use]

@@ -1,4 +1,7 @@
 //! The arrows of a panel's messages, and their words.
+//!
+//! Messages that take the same link at the same time are *twins*. Their arrows are parallel. The
+//! first leaves in its column and the last arrives in its column, so no effect precedes its cause.
 
 use super::barriers::Barrier;
 use super::labels::{Label, Line, Placer, Subject};
@@ -13,6 +16,15 @@ use scene::{Point, Rect, Style, TEXT, Token};
 const CROSS_GAP: f32 = 9.0;
 /// The largest number of arrows that enter a row from an earlier one. The newest are drawn.
 const ENTERING_MAX: usize = 40;
+
+/// The distance between two twins along the lanes, and the largest from the first to the last.
+const TWIN_GAP: f32 = 16.0;
+const TWIN_SPREAD_MAX: f32 = 48.0;
+
+/// Returns the distance from the first to the last of `count` twins.
+pub fn twin_spread(count: usize) -> f32 {
+    (TWIN_GAP * count.saturating_sub(1) as f32).min(TWIN_SPREAD_MAX)
+}
 
 /// The part of a message that is in a row.
 pub struct Arrow {
@@ -60,11 +72,15 @@ impl Builder<'_> {
                 if message.ending == Ending::Lost { start.midpoint(end) } else { waiting };
             let from = sent.map_or(Point::new(0.0, passing), |x| Point::new(x, start));
             let to = ended.map_or(Point::new(self.length, passing), |x| Point::new(x, end));
-            let line = (leave(solids, from, to), leave(solids, to, from));
             let style = self.arrow_style(message);
-            arrows.push(Arrow { message: index, line, ends: ended.is_some(), style });
+            arrows.push(Arrow { message: index, line: (from, to), ends: ended.is_some(), style });
         }
         arrows.reverse();
+        let lines: Vec<Line> = arrows.iter().map(|it| it.line).collect();
+        for (index, arrow) in arrows.iter_mut().enumerate() {
+            let (from, to) = apart_from_twins(&lines, index);
+            arrow.line = (leave(solids, from, to), leave(solids, to, from));
+        }
         arrows
     }
 
@@ -84,6 +100,7 @@ impl Builder<'_> {
 
     /// Labels the arrows. Equal messages share a label if they are in flight together, and have the
     /// same sender or the same receiver, unless a message with other contents is among them.
+    /// Twins that differ have labels of their own.
     pub fn label_arrows(&self, arrows: &[Arrow], placer: &mut Placer<'_>) {
         let mut groups: Vec<(String, &Arrow, Vec<Line>)> = Vec::new();
         for arrow in arrows {
@@ -100,6 +117,7 @@ impl Builder<'_> {
             let shares_receiver = !rivals.any(|it| it.to == message.to && it.from != message.from);
             let is_like = |other: &Message| {
                 message.sent < other.ended
+                    && ![message, other].iter().any(|it| self.has_different_twin(it, arrows))
                     && ((message.from == other.from && (shares_sender || message.to == other.to))
                         || (message.to == other.to && shares_receiver))
             };
@@ -117,6 +135,12 @@ impl Builder<'_> {
             let label = Label::new(&text, style, self.times(message.sent, message.ended));
             placer.place(label, &Subject::Lines(&lines));
         }
+    }
+
+    fn has_different_twin(&self, message: &Message, arrows: &[Arrow]) -> bool {
+        let course = |it: &Message| (it.from, it.to, it.sent, it.ended);
+        let mut others = arrows.iter().map(|it| &self.sketch.messages[it.message]);
+        others.any(|it| course(it) == course(message) && it.contents != message.contents)
     }
 
     /// Returns true if a message belongs to a client whose requests are bars.
@@ -144,6 +168,16 @@ impl Builder<'_> {
             (false, false) => tr!("{contents} ({label})"),
         }
     }
+}
+
+/// Returns the line with an index, moved so that it differs from the others that are equal to it.
+fn apart_from_twins(lines: &[Line], index: usize) -> Line {
+    let line @ (from, to) = lines[index];
+    let count_in = |lines: &[Line]| lines.iter().filter(|it| **it == line).count();
+    let count = count_in(lines);
+    let spread = twin_spread(count).min(to.x - from.x);
+    let later = spread * count_in(&lines[..index]) as f32 / (count - 1).max(1) as f32;
+    (from.offset(later, 0.0), to.offset(later - spread, 0.0))
 }
 
 /// Returns the point at which a line from `at` towards `goal` leaves the symbols around `at`.

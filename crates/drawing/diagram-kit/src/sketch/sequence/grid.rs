@@ -157,21 +157,22 @@ impl Grid {
     }
 
     /// Returns half the size of a value's circle, and the lines in it. It has none if the text does
-    /// not fit, even without its key or on two lines.
+    /// not fit, even on two lines. A key is never left out, because it tells the registers apart.
     pub fn disc(&self, value: &Value) -> (Point, Vec<String>) {
         let radius = RADIUS.min(self.pitch / 2.0);
-        let half_width_max = if self.is_upright { self.margin.min(self.pitch / 2.0) } else { 60.0 };
+        let half_width_max = if self.is_upright { self.margin.min(self.pitch / 2.0) } else { 80.0 };
         let half_width = |text: &str| text_width(text, NAME.font) / 2.0 + 5.0;
         let (mut half, mut lines) = (Point::new(radius, radius), Vec::new());
-        if let Some(text) = value.names().find(|text| half_width(text) <= half_width_max) {
+        let text = &value.text;
+        if !text.is_empty() && half_width(text) <= half_width_max {
             half.x = half_width(text).max(radius);
-            lines.push(text.to_owned());
-        } else if let Some((first, second)) = value.names().last().and_then(|it| it.split_once(' '))
-        {
-            let width = half_width(first).max(half_width(second)) + 3.0;
-            if self.is_upright && width <= half_width_max {
+            lines.push(text.clone());
+        } else if let Some(at) = text.find('=').or(text.find(' ')).filter(|_| self.is_upright) {
+            let parts = [text[..=at].trim_end(), &text[at + 1..]];
+            let width = half_width(parts[0]).max(half_width(parts[1])) + 3.0;
+            if width <= half_width_max {
                 half = Point::new(width.max(TWO_LINE_RADIUS), TWO_LINE_RADIUS);
-                lines = vec![first.to_owned(), second.to_owned()];
+                lines = parts.map(str::to_owned).to_vec();
             }
         }
         (self.turn(half), lines)

@@ -3,6 +3,7 @@
 //! Each column first gets the room that its symbols and arrows need. The columns near a label that
 //! finds no clear place then get more, and the layout is repeated. The best attempt is kept.
 
+use super::arrows::twin_spread;
 use super::grid::Grid;
 use super::labels::{LINE_HEIGHT, Label};
 use super::panel::{Builder, CUT_LEAD, LEAD_PADDING, Panel, shift, symbol_size};
@@ -268,21 +269,21 @@ impl<'a> Spacing<'a> {
                 }
             }
         }
-        for message in &sketch.messages {
-            let shortfall = if message.ending == Ending::Lost { LOSS_SHORTFALL } else { 0.0 };
-            self.connect(
-                run,
-                [(message.from, message.sent), (message.to, message.ended)],
-                shortfall,
-            );
-            if message.held.is_some() && message.ended > sketch.end {
-                // A message that never arrives still needs room for its slant.
-                self.touch(run, (message.from, message.sent), SLANT);
+        let ends = |it: &Message| [(it.from, it.sent), (it.to, it.ended)];
+        for simultaneous in sketch.messages.chunk_by(|a, b| a.sent == b.sent) {
+            for message in simultaneous {
+                let shortfall = if message.ending == Ending::Lost { LOSS_SHORTFALL } else { 0.0 };
+                let twins = simultaneous.iter().filter(|it| ends(it) == ends(message)).count();
+                self.connect(run, ends(message), shortfall, twin_spread(twins));
+                if message.held.is_some() && message.ended > sketch.end {
+                    // A message that never arrives still needs room for its slant.
+                    self.touch(run, (message.from, message.sent), SLANT);
+                }
             }
         }
         for request in &sketch.requests {
             let ended = request.result.as_ref().map_or(Time::MAX, |result| result.at);
-            self.connect(run, [request.begun, ended].map(|at| (request.client, at)), 0.0);
+            self.connect(run, [request.begun, ended].map(|at| (request.client, at)), 0.0, 0.0);
         }
         for message in &sketch.messages {
             if matches!(message.ending, Ending::Delivered | Ending::Ignored)
@@ -327,11 +328,12 @@ impl<'a> Spacing<'a> {
         Some(index)
     }
 
-    fn connect(&mut self, run: usize, ends: [(usize, Time); 2], shortfall: f32) {
-        if let [Some(from), Some(to)] = ends.map(|end| self.touch(run, end, TOUCH))
+    /// Makes room for an arrow or a bar, and for the `spread` of its twins.
+    fn connect(&mut self, run: usize, ends: [(usize, Time); 2], shortfall: f32, spread: f32) {
+        if let [Some(from), Some(to)] = ends.map(|end| self.touch(run, end, TOUCH + spread))
             && from < to
         {
-            let slant = self.slant(run, ends, shortfall);
+            let slant = self.slant(run, ends, shortfall) + spread;
             self.columns[to].senders.push((from, slant));
             self.columns[from..to].iter_mut().for_each(|column| column.open += 1);
         }

@@ -2,7 +2,7 @@
 
 use super::{ViewInput, state_symbol, target};
 use crate::cluster::snapshot::{ProcessStatus, ProcessView};
-use crate::cluster::store::{EntryContent, NEVER_WRITTEN, Role, SHOWN_KEY};
+use crate::cluster::store::{NEVER_WRITTEN, Role, SHOWN_KEY};
 use crate::cluster::text;
 use crate::cluster::text_alternative::{role_name, situation};
 use diagram_kit::cast::{self, Fill, Node, Status, Value};
@@ -30,13 +30,8 @@ pub fn draw_server(input: &ViewInput<'_>, scene: &mut Scene, circle: (Point, f32
 /// it is pale while its log ends in a write that it does not know to be committed.
 pub fn node<'a>(input: &ViewInput<'_>, id: NodeId, name: &'a str) -> Node<'a> {
     let ProcessView { server, status, log, siblings, .. } = &input.snapshot.nodes[id.index()];
-    let uncommitted = log.as_ref().filter(|_| input.is_scripted).and_then(|log| {
-        let mut entries = log.entries.iter().rev().take_while(|it| it.index > log.commit);
-        entries.find_map(|it| match it.content {
-            EntryContent::Write(SHOWN_KEY, value) if value != server.value => Some(value),
-            _ => None,
-        })
-    });
+    let uncommitted = log.as_ref().and_then(|log| log.uncommitted(SHOWN_KEY));
+    let uncommitted = uncommitted.filter(|value| input.is_scripted && *value != server.value);
     let fill = if Some(server.value) == input.newest { Fill::Solid } else { Fill::Hollow };
     let value = match (uncommitted, &siblings[..]) {
         _ if !server.has_value => Value::default(),

@@ -89,6 +89,11 @@ impl Detail {
         matches!(self.level, Level::Logs | Level::All)
     }
 
+    /// Returns true if the sketch has the steps in which a leader brings a follower's log up to date.
+    pub fn shows_log_repair(self) -> bool {
+        self.lists_logs() || !self.is_concise()
+    }
+
     pub fn has_all_messages(self) -> bool {
         self.level.has_all_messages()
     }

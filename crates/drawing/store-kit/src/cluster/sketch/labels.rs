@@ -50,7 +50,7 @@ impl<'a, S> StoreLabels<'a, S> {
             looks.extend(activities.into_iter().map(client_look));
             looks
         });
-        let visible = survey.traffic.visible(wording.detail.has_all_messages());
+        let visible = survey.traffic.visible(wording.detail);
         Self { store, looks: looks.collect(), visible, wording }
     }
 

@@ -59,11 +59,17 @@ pub struct NodeState {
 impl NodeState {
     /// Returns a register's last value in the log, if the server does not know it to be committed.
     fn uncommitted(&self, key: Key) -> Option<Value> {
-        let log = self.log.as_ref()?;
-        log.entries.iter().rev().find_map(|entry| match entry.content {
-            EntryContent::Write(it, value) if it == key && entry.index > log.commit => Some(value),
+        self.log.as_ref()?.uncommitted(key)
+    }
+
+    /// Returns the value of a duplicate entry that the log of `earlier` does not have.
+    fn new_duplicate(&self, earlier: &Self) -> Option<Value> {
+        let (log, known) = (self.log.as_ref()?, &earlier.log.as_ref()?.entries);
+        let is_new = |it: &&LogEntry| log.duplicates.contains(&it.index) && !known.contains(it);
+        match log.entries.iter().rfind(is_new)?.content {
+            EntryContent::Write(_, value) => Some(value),
             _ => None,
-        })
+        }
     }
 
     /// Returns the latest values of a register, of which only the first register can have several.
@@ -103,6 +109,8 @@ impl NodeState {
 pub enum Incident {
     /// A leader has removed this value from the server's log.
     Overwritten(Value),
+    /// The server has appended a repeated write of this value, which it will not apply.
+    Duplicate(Value),
     /// The lock service has let a lease expire.
     LeaseExpired,
     /// The storage has rejected this fencing token.
@@ -175,7 +183,8 @@ impl Node {
             }
             _ => None,
         };
-        let noted = noted.or(overwritten.map(Incident::Overwritten));
+        let duplicate = state.new_duplicate(&self.state).map(Incident::Duplicate);
+        let noted = noted.or(overwritten.map(Incident::Overwritten)).or(duplicate);
         self.incident = noted.or(new_role).or(self.incident);
         // A server that restarts in the leader's role succeeds nobody.
         self.has_followed &= !(self.is_down && state.role == Some(LEADER));
@@ -206,12 +215,14 @@ impl Node {
         let state = match log {
             Some(log) => {
                 // The disk does not record which entries are committed.
-                let commit = self.state.log.as_ref().map_or(0, |it| it.commit);
+                let known = self.state.log.as_ref();
+                let commit = known.map_or(0, |it| it.commit);
+                let duplicates = known.map(|it| it.duplicates.clone()).unwrap_or_default();
                 NodeState {
                     role: None,
                     tag: None,
                     led_keys: None,
-                    log: Some(LogView { commit, ..log }),
+                    log: Some(LogView { commit, duplicates, ..log }),
                     ..self.state.clone()
                 }
             }
@@ -333,6 +344,9 @@ impl Node {
             }
             (Some(Incident::Overwritten(value)), ..) => {
                 (tr!("{value} overwritten", value = values.word(value)), Token::Red)
+            }
+            (Some(Incident::Duplicate(value)), ..) => {
+                (tr!("ignores duplicate {value}", value = values.word(value)), Token::Ink)
             }
             (Some(Incident::LeaseExpired), ..) => (tr!("old lease expired").into(), Token::Ink),
             (Some(Incident::Fenced(epoch)), ..) => match self.shown_value(values) {

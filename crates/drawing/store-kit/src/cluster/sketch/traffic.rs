@@ -6,13 +6,16 @@
 //! - If a node acts on an earlier message, that message has an effect too.
 //! - The *cause* of a visible message, whose arrival made its sender send it, is visible too,
 //!   if it [`explains`] that message.
+//! - A reply that makes a leader send entries or a commit is visible, together with its own causes,
+//!   unless the sketch leaves out the repair of logs.
 //! - A comparison of Merkle trees is visible from its root on, if it ends in a visible repair.
 //!
 //! `detail=all` adds every other message, except *routine heartbeats*: the heartbeats and lease
 //! renewals that have no effect and that nobody rejects, with their acknowledgements.
 
+use super::detail::Detail;
 use super::payload::{Kind, Payload};
-use super::stores::GRANTED;
+use super::stores::{GRANTED, LOG_DIFFERS};
 use crate::cluster::store::NEVER_WRITTEN;
 use machine::NodeId;
 use protocols::store::client::{Op, OpId, Outcome, Value};
@@ -29,6 +32,12 @@ fn explains(cause: Kind, consequence: Kind) -> bool {
         Kind::Ack | Kind::Fetch | Kind::Rejection(_) => matches!(consequence, Kind::Response(_)),
         _ => true,
     }
+}
+
+/// Returns true if a follower's reply makes its leader send the entries or the commit that it lacks.
+fn continues_repair(cause: Kind, consequence: Kind) -> bool {
+    cause == LOG_DIFFERS
+        || matches!((cause, consequence), (Kind::Ack, Kind::Copy(_) | Kind::Control(_)))
 }
 
 /// One sent message.
@@ -140,9 +149,9 @@ impl Traffic {
     }
 
     /// Returns the visible messages, in the order of their ids.
-    pub fn visible(&self, has_all_messages: bool) -> Vec<(MsgId, Payload)> {
-        let mut is_shown = self.explanatory();
-        if has_all_messages {
+    pub fn visible(&self, detail: Detail) -> Vec<(MsgId, Payload)> {
+        let mut is_shown = self.explanatory(detail);
+        if detail.has_all_messages() {
             self.add_all_but_heartbeats(&mut is_shown);
         }
         let shown = self.messages.iter().zip(is_shown).filter(|(_, is_shown)| *is_shown);
@@ -169,7 +178,7 @@ impl Traffic {
     }
 
     /// Returns true for each message that explains the run.
-    fn explanatory(&self) -> Vec<bool> {
+    fn explanatory(&self, detail: Detail) -> Vec<bool> {
         // The number of further causes to show for each visible message.
         let mut reach: Vec<Option<u8>> = Vec::new();
         let mut sent = BTreeSet::new();
@@ -190,12 +199,19 @@ impl Traffic {
             reach.push((is_needed || it.has_effect).then_some(CAUSES_MAX));
         }
         for (index, it) in self.messages.iter().enumerate().rev() {
-            let (Some(cause), Some(further @ 1..)) = (it.cause, reach[index]) else { continue };
+            let (Some(cause), Some(further)) = (it.cause, reach[index]) else { continue };
+            let [kind, cause_kind] = [it, &self.messages[cause]].map(|it| it.payload.kind);
+            if detail.shows_log_repair() && continues_repair(cause_kind, kind) {
+                reach[cause] = Some(CAUSES_MAX);
+            }
+            if further == 0 {
+                continue;
+            }
             let compares =
                 |index: usize| matches!(self.messages[index].payload.kind, Kind::Comparison(_));
             if compares(cause) || self.messages[cause].cause.is_some_and(compares) {
                 reach[cause] = Some(CAUSES_MAX);
-            } else if explains(self.messages[cause].payload.kind, it.payload.kind) {
+            } else if explains(cause_kind, kind) {
                 reach[cause] = reach[cause].max(Some(further - 1));
             }
         }

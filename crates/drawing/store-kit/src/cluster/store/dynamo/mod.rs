@@ -451,6 +451,11 @@ impl ObservableStore for Dynamo {
         self.owners(0).count() < self.servers.into()
     }
 
+    /// With a sloppy quorum, any server may store a write as a fallback replica.
+    fn exclusive_owners(&self) -> Option<NodeSet> {
+        (self.has_key_owners() && !self.sloppy).then(|| self.owners(SHOWN_KEY).collect())
+    }
+
     fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Goal {
         let mut goals: Vec<(Key, Versions)> = Vec::new();
         for node in NodeSet::first(self.servers.into()).iter() {

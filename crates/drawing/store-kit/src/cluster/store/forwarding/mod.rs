@@ -167,6 +167,12 @@ macro_rules! forward_observable_store {
                     }
                 }
 
+                fn exclusive_owners(&self) -> Option<machine::NodeSet> {
+                    match self {
+                        $(Self::$variant(store) => ObservableStore::exclusive_owners(store),)+
+                    }
+                }
+
                 fn has_key_owners(&self) -> bool {
                     match self {
                         $(Self::$variant(store) => ObservableStore::has_key_owners(store),)+

@@ -61,6 +61,7 @@ pub(super) fn log_view(log: &Log, epoch: Epoch, commit: Offset) -> LogView {
         commit,
         entries: entries.collect(),
         quorum: None,
+        duplicates: Vec::new(),
     }
 }
 

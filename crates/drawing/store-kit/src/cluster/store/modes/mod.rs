@@ -16,7 +16,7 @@ use consistency::analysis::evidence::Event;
 use diagram_kit::parts::text::series;
 use figure::sentences;
 use i18n::tr;
-use machine::{NodeId, Time};
+use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{OpId, Value};
 use protocols::store::modes::{self, CatchUp, Mode, Modes};
 
@@ -58,6 +58,10 @@ impl<S: ObservableStore + CatchUp> ObservableStore for Modes<S> {
 
     fn has_key_owners(&self) -> bool {
         self.store.has_key_owners()
+    }
+
+    fn exclusive_owners(&self) -> Option<NodeSet> {
+        self.store.exclusive_owners()
     }
 
     fn has_leaders(&self) -> bool {

@@ -244,7 +244,10 @@ impl ObservableStore for Raft {
 
     fn log_view(&self, state: &State) -> Option<LogView> {
         let (commit, quorum) = (state.commit_index(), self.awaited_quorum(state));
-        Some(LogView { commit, quorum, ..Self::stored_log(state.disk())? })
+        let log = Self::stored_log(state.disk())?;
+        let indices = log.entries.iter().map(|it| it.index);
+        let duplicates = indices.filter(|it| self.is_open_duplicate(state, *it)).collect();
+        Some(LogView { commit, quorum, duplicates, ..log })
     }
 
     /// The commit index is not stored, so only the entries of the snapshot count as committed.
@@ -267,6 +270,7 @@ impl ObservableStore for Raft {
             commit: disk.log().base(),
             entries: latest.filter_map(entry).collect(),
             quorum: None,
+            duplicates: Vec::new(),
         })
     }
 
