@@ -111,9 +111,10 @@ fn a_mechanism_that_blocks_a_request_keeps_its_lesson() {
     let own_term = subject_example(&catalogue::guardian::ENTRY, "own-term").expect("an example");
     let cut_off_read = "guardian?guard=masking&adaptive=on&pace=manual&jitter=0%&len=1s&\
                         ev=ic1-1@0.05,kAB@0.25,kBC@0.25,ic2-0@0.3";
-    for (link, title) in
-        [(&*own_term.link(false), "Invariant holds so far"), (cut_off_read, "No read succeeded")]
-    {
+    for (link, title) in [
+        (&*own_term.link(false).to_string(), "Invariant holds so far"),
+        (cut_off_read, "No read succeeded"),
+    ] {
         assert_eq!(run(&format!("{link}&on=on")).report().headline.title, title);
     }
 }
