@@ -215,6 +215,32 @@ fn an_instruction_is_shown_on_screen_but_not_on_paper() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_printed_caption_stays_with_its_picture_wherever_the_page_ends() {
+    if !Capability::PrintMedia.is_supported() {
+        return;
+    }
+    for attributes in ["", "bare"] {
+        // Columns break as pages do, and a script can measure them.
+        let pages = format!(
+            "<div style='columns:700px;column-fill:auto;height:900px'><div id=gap></div>\
+             <bivalent-figure src=cap {attributes}><div slot=caption>Raft</div></bivalent-figure></div>"
+        );
+        let browser = open_in_column(Screen::DESKTOP, &pages);
+        browser.emulate_print();
+        let places = "const figure = document.querySelector('bivalent-figure');
+            const parts = [figure.shadowRoot.querySelector('canvas'), figure.firstElementChild];
+            const places = new Set();
+            for (let height = 0; height < 900; height += 4) {
+                document.getElementById('gap').style.height = `${height}px`;
+                places.add(String(parts.map((it) => it.getBoundingClientRect().left > 600 ? 2 : 1)));
+            }
+            return [...places]";
+        assert_eq!(browser.run(places, &[]), json!(["1,1", "2,2"]), "{attributes}");
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_book_has_live_figures_with_scripts_and_static_images_without_them() {
     let (book, server) = chapter();
     let page = book.page("01-hang.html");

@@ -18,6 +18,7 @@ export const BEFORE_SCRIPT = [
   "@media (pointer:coarse){--bar:52px}",
   '@media (max-width:450px){&[params*=","]{--more:42px}}',
   "@media (max-width:480px){--lines:4.2em}}}",
+  "@media print{bivalent-figure:not(:defined,[hidden],:has(>[slot=steps])){display:block;break-inside:avoid}}",
 ].join("");
 
 /** The screens that get the narrow image. */
