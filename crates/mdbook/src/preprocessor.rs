@@ -145,8 +145,8 @@ fn expand_book() -> Result<()> {
     if let Some(copy) = copy {
         let mut demand = Demand::default();
         book.for_each_chapter_mut(|it| demand.add_chapter(&it.content, settings.definition_lists));
-        if let Some(report) = copy.update(&demand).context("copy-from")? {
-            log(&report);
+        for line in copy.update(&demand).context("copy-from")? {
+            log(&line);
         }
     }
     serde_json::to_writer(io::stdout(), &book).context("cannot write the book to standard output")

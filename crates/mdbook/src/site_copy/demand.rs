@@ -13,7 +13,7 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 
 /// The module that compares two runs, and finds the causes of an event.
-const LAB: &str = "lab";
+pub(super) const LAB: &str = "lab";
 
 /// The tag of a built-in language, or `None` for English.
 pub(super) type Language = Option<&'static str>;
@@ -46,6 +46,11 @@ impl Demand {
                 );
             }
         }
+    }
+
+    /// Returns the modules in which figures run, with each of their languages.
+    pub(super) fn figure_modules(&self) -> impl Iterator<Item = &(String, Language)> {
+        self.modules.iter().filter(|(name, _)| name != LAB)
     }
 
     fn add_element(&mut self, element: &Tag, children: &[Tag]) {

@@ -5,7 +5,7 @@
 //! person's repository, so no path may leave the folder or pass through a symbolic link.
 
 use super::is_plain_path;
-use super::source::Files;
+use super::source::{BUILD_FILE, Files, GIT_ATTRIBUTES};
 use anyhow::{Context, Result, ensure};
 use std::collections::BTreeSet;
 use std::fs::{self, File};
@@ -14,6 +14,9 @@ use std::path::{Path, PathBuf};
 
 /// The manifest's file name.
 const MANIFEST: &str = "copied-files.json";
+
+/// The start of a temporary file's name. The id of the process follows.
+const TEMPORARY: &str = ".copying-";
 
 /// Pairs of a path and a digest. During an update, a path has both its old and its new digest.
 type Manifest = BTreeSet<(String, String)>;
@@ -46,10 +49,22 @@ impl Destination {
     pub fn update(&self, files: &Files) -> Result<bool> {
         let earlier = self.read_manifest()?;
         let (mut manifest, mut changed) = (Manifest::new(), Vec::new());
+        // Only a copy has this build file. If the manifest omits it, the manifest has been lost.
+        let is_unlisted_copy = self.read(BUILD_FILE)?.is_some_and(|it| {
+            files.get(BUILD_FILE) == Some(&it) && !is_listed(&earlier, BUILD_FILE, &it)
+        });
         for (path, bytes) in files {
             let present = self.read(path)?;
-            let is_copied = present.as_ref().is_none_or(|it| earlier.contains(&entry(path, it)));
             let is_current = present.as_ref() == Some(bytes);
+            let is_copied = present.is_none_or(|it| {
+                let has_same_lines = || with_line_feeds(&it) == with_line_feeds(bytes);
+                // An author's file that equals the site's stays the author's.
+                is_listed(&earlier, path, &it)
+                    || ((is_unlisted_copy || !is_current) && has_same_lines())
+            });
+            if !is_copied && path == GIT_ATTRIBUTES {
+                continue;
+            }
             ensure!(
                 is_copied || is_current,
                 "{} would be overwritten, but it is not an unchanged file of an earlier build; \
@@ -66,13 +81,24 @@ impl Destination {
         self.write_manifest(&(&earlier | &manifest))?;
         changed.into_iter().try_for_each(|(path, bytes)| self.write(path, bytes))?;
         for (path, _) in earlier.iter().filter(|(path, _)| !files.contains_key(path)) {
-            if self.read(path).ok().flatten().is_some_and(|it| earlier.contains(&entry(path, &it)))
-            {
+            if self.read(path).ok().flatten().is_some_and(|it| is_listed(&earlier, path, &it)) {
                 self.delete(path)?;
             }
         }
         if manifest.is_empty() { self.delete(MANIFEST) } else { self.write_manifest(&manifest) }?;
         Ok(true)
+    }
+
+    /// Deletes the files that an interrupted update has left, which mdBook would publish.
+    pub fn delete_temporary_files(&self) -> Result<()> {
+        self.refuse_links(&self.folder)?;
+        for file in fs::read_dir(&self.folder).into_iter().flatten().flatten() {
+            let name = file.file_name().display().to_string();
+            if name.strip_prefix(TEMPORARY).is_some_and(|id| id.parse::<u32>().is_ok()) {
+                self.delete(&name)?;
+            }
+        }
+        Ok(())
     }
 
     fn read_manifest(&self) -> Result<Manifest> {
@@ -91,23 +117,28 @@ impl Destination {
     /// Returns a file's contents, or `None` if it does not exist. Fails at a symbolic link.
     fn read(&self, path: &str) -> Result<Option<Vec<u8>>> {
         let file = self.folder.join(path);
-        for part in file.ancestors().take_while(|it| *it != self.source_dir) {
-            let name = part.display();
-            ensure!(
-                !part.is_symlink(),
-                "{name} is a symbolic link; remove it, or choose another base"
-            );
-        }
+        self.refuse_links(&file)?;
         match fs::read(&file) {
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
             result => result.map(Some).with_context(|| format!("cannot read {}", file.display())),
         }
     }
 
+    fn refuse_links(&self, path: &Path) -> Result<()> {
+        for part in path.ancestors().take_while(|it| *it != self.source_dir) {
+            let name = part.display();
+            ensure!(
+                !part.is_symlink(),
+                "{name} is a symbolic link; remove it, or choose another base"
+            );
+        }
+        Ok(())
+    }
+
     /// Writes a temporary file and renames it, so that an interruption leaves no partial file.
     fn write(&self, path: &str, bytes: &[u8]) -> Result<()> {
         let file = self.folder.join(path);
-        let temporary = self.folder.join(format!(".copying-{}", std::process::id()));
+        let temporary = self.folder.join(format!("{TEMPORARY}{}", std::process::id()));
         let write = || {
             file.parent().map_or(Ok(()), fs::create_dir_all)?;
             let written = File::create_new(&temporary)?.write_all(bytes);
@@ -126,6 +157,18 @@ impl Destination {
         _ = folders.try_for_each(fs::remove_dir);
         Ok(())
     }
+}
+
+/// Returns true if the manifest lists a file, whose line endings Git may have converted since.
+fn is_listed(manifest: &Manifest, path: &str, bytes: &[u8]) -> bool {
+    manifest.contains(&entry(path, bytes))
+        || manifest.contains(&entry(path, &with_line_feeds(bytes)))
+}
+
+/// Replaces each CRLF with LF.
+fn with_line_feeds(bytes: &[u8]) -> Vec<u8> {
+    let kept = (0..bytes.len()).filter(|at| !bytes[*at..].starts_with(b"\r\n"));
+    kept.map(|at| bytes[at]).collect()
 }
 
 /// Returns a file's entry in the manifest. The digest is FNV-1a with 64 bits.

@@ -4,13 +4,14 @@
 //! copy keeps them in `assets/BUILD-partial/`. The scripts recognise that name
 //! (`web/js/site/addresses.js`), and then offer no link to a page and no tool that the copy lacks.
 
-use super::demand::{Demand, Language};
+use super::demand::{Demand, LAB, Language};
 use super::is_plain_path;
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// The end of the build's id in a partial copy.
 const PARTIAL: &str = "-partial";
@@ -19,11 +20,21 @@ const PARTIAL: &str = "-partial";
 const ELEMENT: &str = "bivalent.js";
 
 /// The file that names the build.
-const BUILD_FILE: &str = "build.json";
+pub const BUILD_FILE: &str = "build.json";
 
-/// The assets that any figure may load by name. Scripts bring the scripts that they import.
+/// The file that keeps Git from converting the line endings of the copy.
+pub const GIT_ATTRIBUTES: &str = ".gitattributes";
+
+/// The asset with the site's release, and with the *weights*: the download size of each module.
+const CATALOGUE: &str = "catalogue.json";
+
+/// The module with every diagram.
+const ALL: &str = "all";
+
+/// The assets that any figure may load by name. Scripts bring the scripts that they import. The
+/// sites and the copies of earlier releases are read with this list too.
 const COMMON_ASSETS: [&str; 12] = [
-    "catalogue.json",
+    CATALOGUE,
     "languages.json",
     "language.js",
     "narration.js",
@@ -62,41 +73,55 @@ const UNUSED_SCRIPTS: [&str; 17] = [
 /// The contents of each file, by its path within the copy.
 pub type Files = BTreeMap<String, Vec<u8>>;
 
-/// The folder that `cargo xtask` has built, or an unpacked release.
+/// The folder that `cargo xtask` has built, an unpacked release, or a partial copy of either.
 pub struct BuiltSite {
-    folder: PathBuf,
+    pub folder: PathBuf,
+    /// The version, such as `0.8.0`.
+    pub release: String,
     /// The id of the build.
     build: String,
+    catalogue: Value,
 }
 
 impl BuiltSite {
-    /// Opens the site in `folder`. The selection of files fits only the release of this program.
-    pub fn open(folder: PathBuf) -> Result<Self> {
-        let name = folder.display().to_string();
-        let mut site = Self { folder, build: String::new() };
-        let named = site.json(BUILD_FILE).ok().and_then(|it| Some(it["build"].as_str()?.into()));
-        site.build = named.unwrap_or_default();
-        let is_id =
-            !site.build.is_empty() && site.build.chars().all(|it| it.is_ascii_alphanumeric());
-        let catalogue = is_id.then(|| site.json(&site.asset("catalogue.json")).ok()).flatten();
-        let Some(release) = catalogue.as_ref().and_then(|it| it["version"].as_str()) else {
-            bail!(
-                "{name} is not a whole built site; name an unpacked release, or the folder dist \
-                 that cargo xtask serve or cargo xtask build writes"
-            );
+    /// Opens the whole site in `folder`.
+    pub fn open(folder: &Path) -> Result<Self> {
+        Self::with_suffix(folder, "").with_context(|| {
+            format!(
+                "{} is not a whole built site, such as an unpacked release or the folder dist \
+                 that cargo xtask serve or cargo xtask build writes",
+                folder.display()
+            )
+        })
+    }
+
+    /// Opens the partial copy in `folder`.
+    pub fn open_copy(folder: &Path) -> Result<Self> {
+        let copy = Self::with_suffix(folder, PARTIAL).filter(|it| it.has(ELEMENT));
+        copy.with_context(|| {
+            format!(
+                "{} lacks the {ELEMENT}, {BUILD_FILE} or {CATALOGUE} of a copy",
+                folder.display()
+            )
+        })
+    }
+
+    /// Opens a site if the id of its build ends with `suffix`.
+    fn with_suffix(folder: &Path, suffix: &str) -> Option<Self> {
+        let json = |path: &str| -> Option<Value> {
+            serde_json::from_slice(&fs::read(folder.join(path)).ok()?).ok()
         };
-        let own = env!("CARGO_PKG_VERSION");
-        ensure!(
-            release == own,
-            "the site in {name} is release {release}, but this command is release {own}; use the \
-             site and the command of one release"
-        );
-        Ok(site)
+        let build = json(BUILD_FILE)?["build"].as_str()?.to_owned();
+        let is_id = |id: &&str| !id.is_empty() && id.chars().all(|it| it.is_ascii_alphanumeric());
+        build.strip_suffix(suffix).filter(is_id)?;
+        let catalogue = json(&format!("assets/{build}/{CATALOGUE}"))?;
+        let release = catalogue["version"].as_str()?.to_owned();
+        Some(Self { folder: folder.to_owned(), release, build, catalogue })
     }
 
     /// Returns true for a draft, in which each diagram's script forwards to the module `lab`.
     pub fn is_draft(&self) -> bool {
-        !self.has(&self.asset("modules/all_bg.wasm"))
+        self.weight(LAB).is_none()
     }
 
     /// Returns the files of the partial copy.
@@ -108,33 +133,68 @@ impl BuiltSite {
         let (whole, partial) = (self.asset(""), format!("assets/{build}/"));
         let element = String::from_utf8(self.read(ELEMENT)?).context(ELEMENT)?;
         ensure!(element.contains(&whole), "the site's {ELEMENT} belongs to another build");
-        let mut files = Files::from([
+        let mut catalogue = self.catalogue.clone();
+        // The element chooses only among the modules that have a weight.
+        if !self.needs_all(demand)
+            && let Some(Value::Object(weights)) = catalogue.get_mut("weights")
+        {
+            weights.remove(ALL);
+        }
+        let renamed = |(path, bytes): (String, _)| (path.replacen(&whole, &partial, 1), bytes);
+        let mut files: Files = self.figure_files(demand)?.into_iter().map(renamed).collect();
+        files.extend([
             (ELEMENT.to_owned(), element.replace(&whole, &partial).into()),
             (BUILD_FILE.to_owned(), json!({ "build": build }).to_string().into()),
+            (GIT_ATTRIBUTES.to_owned(), "* -text\n".into()),
+            (format!("{partial}{CATALOGUE}"), catalogue.to_string().into()),
             // Unlike the site's own list, these notices also cover Bivalent and its data.
             ("licences.txt".to_owned(), self.read(&self.asset("standalone/licences.txt"))?),
         ]);
+        Ok(files)
+    }
+
+    /// Returns the files that the element can request, by their paths in this site.
+    pub fn figure_files(&self, demand: &Demand) -> Result<Files> {
+        let mut files = Files::new();
         for (id, language) in &demand.diagrams {
             // An element without a static image of its own shows this one.
             let cover = format!("{}{id}/cover.svg", folder_of(*language));
             files.insert(cover.clone(), self.read(&cover)?);
         }
         let mut pending = self.named_assets(demand)?;
-        let mut seen = BTreeSet::new();
         while let Some(name) = pending.pop() {
-            if seen.insert(name.clone()) {
-                let bytes = self.read(&self.asset(&name))?;
+            if let Entry::Vacant(entry) = files.entry(self.asset(&name)) {
+                let bytes = self.read(entry.key())?;
                 pending.extend(self.loaded_by(&name, &bytes, demand));
-                files.insert(format!("{partial}{name}"), bytes);
+                entry.insert(bytes);
             }
         }
         Ok(files)
     }
 
+    fn weight(&self, module: &str) -> Option<u64> {
+        self.catalogue["weights"][module].as_u64()
+    }
+
+    /// Returns true if a page of the book can choose the module [`ALL`]. After its first module, a
+    /// page does so if its other modules are larger together. mdBook's print page has every figure.
+    fn needs_all(&self, demand: &Demand) -> bool {
+        let names: BTreeSet<_> = demand.figure_modules().map(|(name, _)| name).collect();
+        let weights = names.iter().filter_map(|name| self.weight(name));
+        let others = weights.clone().sum::<u64>() - weights.min().unwrap_or_default();
+        // The copies of release 0.8.0 list the module, but never have it.
+        self.weight(ALL).is_some_and(|all| others > all) && self.has(&self.asset("modules/all.js"))
+    }
+
     /// Returns the assets whose names the scripts compute.
     fn named_assets(&self, demand: &Demand) -> Result<Vec<String>> {
         let mut names = Vec::from(COMMON_ASSETS.map(str::to_owned));
-        for (module, language) in &demand.modules {
+        let mut modules = demand.modules.clone();
+        if self.needs_all(demand) {
+            modules
+                .extend(demand.figure_modules().map(|(_, language)| (ALL.to_owned(), *language)));
+        }
+        for (module, language) in &modules {
             match language {
                 Some(tag) => {
                     names.extend([module, "interface"].map(|it| format!("{tag}/{it}.json")));

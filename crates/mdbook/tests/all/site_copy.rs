@@ -1,5 +1,7 @@
 //! The setting `copy-from`, through the preprocessor's program and with a small imitation of a site.
 
+mod portable;
+
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fs;
@@ -9,11 +11,12 @@ use std::process::{Command, Stdio};
 use std::time::SystemTime;
 
 const ASSETS: &str = "site/assets/b1";
+const RELEASE: &str = env!("CARGO_PKG_VERSION");
 const COPY: &str = "src/bivalent";
 const MANIFEST: &str = "src/bivalent/copied-files.json";
 
 /// The files that every book with a figure gets. `@` stands for the folder of the assets.
-const COMMON: &str = "bivalent.js build.json copied-files.json licences.txt @below.css \
+const COMMON: &str = ".gitattributes bivalent.js build.json copied-files.json licences.txt @below.css \
     @catalogue.json @chunk-A1.js @chunk-B2.js @compare.css @embed.css @language.js @languages.json \
     @menu-C3.js @narration.js @pair.js @shell.js @style.css @tokens.css @worker.js";
 
@@ -34,7 +37,7 @@ impl Book {
         {
             book.asset(name, name);
         }
-        book.asset("catalogue.json", &json!({ "version": env!("CARGO_PKG_VERSION") }).to_string());
+        book.catalogue(RELEASE, 250);
         book.asset("shell.js", r#"import{a}from"./chunk-A1.js";let path="./page.js""#);
         book.asset("menu-C3.js", r#"import"./chunk-A1.js";import"./chunk-B2.js""#);
         let on_demand = ["menu-C3", "share-D4", "linked-story-E5", "explore", "why-F6"];
@@ -61,6 +64,15 @@ impl Book {
 
     fn asset(&self, name: &str, text: &str) {
         self.write(&format!("{ASSETS}/{name}"), text);
+    }
+
+    /// Writes the catalogue of a release, in which the module `all` has this weight.
+    fn catalogue(&self, release: &str, all: u32) {
+        let weights = json!({ "cap": 100, "cap-scenario": 120, "hol": 60, "lab": 900, "all": all });
+        self.asset(
+            "catalogue.json",
+            &json!({ "version": release, "weights": weights }).to_string(),
+        );
     }
 
     fn read(&self, path: &str) -> String {
@@ -174,6 +186,25 @@ fn a_book_gets_only_the_files_of_its_figures() {
 }
 
 #[test]
+fn the_copy_has_the_module_all_if_a_page_of_the_whole_site_would_load_it() {
+    let book = Book::new("all");
+    let pair = element("src=cap against='&n=3' language=zh");
+    let chapter = [SCENARIO, &pair, &element("src=hol")].concat();
+    // After the smallest module, a page still needs 220 bytes.
+    for (weight, is_copied) in [(219, true), (220, false)] {
+        book.catalogue(RELEASE, weight);
+        let files = book.further_files(&chapter);
+        for name in ["@modules/all.js", "@modules/all_bg.wasm", "@zh-Hans/all.json"] {
+            assert_eq!(files.contains(name), is_copied, "{name} at {weight}: {files}");
+        }
+        // Any figure may be the first, which loads its own module.
+        assert!(["cap", "cap-scenario", "hol"].iter().all(|it| files.contains(&module(it))));
+        let catalogue = book.read("src/bivalent/assets/b1-partial/catalogue.json");
+        assert_eq!(catalogue.contains("\"all\""), is_copied, "{catalogue}");
+    }
+}
+
+#[test]
 fn a_draft_gives_the_module_lab_and_a_reminder() {
     let book = Book::new("draft");
     assert!(!book.build(&element("src=hol")).expect("a book").contains("is a draft"));
@@ -181,6 +212,7 @@ fn a_draft_gives_the_module_lab_and_a_reminder() {
     for module in ["cap", "all"] {
         fs::remove_file(book.0.join(format!("{ASSETS}/modules/{module}_bg.wasm"))).expect(module);
     }
+    book.asset("catalogue.json", &json!({ "version": RELEASE, "weights": {} }).to_string());
     // The build before publishing may well be one that changes no file.
     for _ in 0..2 {
         assert!(book.build(&element("src=cap")).expect("a book").contains("this site is a draft"));

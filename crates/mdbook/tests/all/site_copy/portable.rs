@@ -1,0 +1,115 @@
+//! A book with `copy-from` on another machine, with another release, or after an interruption.
+
+use super::{Book, COPY, MANIFEST, RELEASE, SCENARIO, element};
+use std::collections::BTreeMap;
+use std::fs;
+
+const STYLE: &str = "src/bivalent/assets/b1-partial/style.css";
+
+impl Book {
+    /// Returns a book with the copy that release 0.8.0 made for the figure `cap`.
+    fn of_release_0_8_0(name: &str, line_ending: &str) -> Self {
+        let book = Self::new(name);
+        let files: BTreeMap<String, String> =
+            serde_json::from_str(include_str!("copy-0.8.0.json")).expect("the files");
+        for (path, text) in files {
+            book.write(&format!("{COPY}/{path}"), &text.replace('\n', line_ending));
+        }
+        book
+    }
+
+    fn remove_site(&self) {
+        fs::remove_dir_all(self.0.join("site")).expect("the site");
+    }
+}
+
+#[test]
+fn a_sufficient_copy_replaces_a_missing_site() {
+    let book = Book::new("co-author");
+    book.build(&(element("src=cap") + &element("src=hol"))).expect("a book");
+    book.remove_site();
+    let files = book.files();
+    // The files of a removed figure stay, because nothing could bring them back.
+    for chapter in [element("src=cap"), element("src=hol")] {
+        let log = book.build(&chapter).expect("a book");
+        assert!(log.contains("warning: copy-from: cannot open the folder"), "{log}");
+        assert!(log.ends_with(&format!("the book keeps its copy of release {RELEASE}\n")), "{log}");
+    }
+    assert_eq!(book.build("No figure.").as_deref(), Ok(""));
+    assert_eq!(book.files(), files);
+
+    for (chapter, lacking) in
+        [(SCENARIO, "cap-scenario.js"), (&element("src=cap language=zh"), "cover.svg")]
+    {
+        let error = book.build(chapter).expect_err(lacking);
+        assert!(error.contains("is not sufficient") && error.contains(lacking), "{error}");
+    }
+    fs::remove_file(book.0.join("src/bivalent/assets/b1-partial/chunk-B2.js")).expect("a script");
+    assert!(book.build(&element("src=cap")).expect_err("a damaged copy").contains("chunk-B2.js"));
+}
+
+#[test]
+fn the_copy_of_0_8_0_outlasts_a_site_of_another_release() {
+    for (line_ending, release) in [("\n", "0.7.0"), ("\r\n", "99.0.0")] {
+        let book = Book::of_release_0_8_0("kept", line_ending);
+        book.catalogue(release, 250);
+        let files = book.files();
+        let log = book.build(&element("src=cap")).expect("a book");
+        assert!(log.contains(&format!("is release {release}, but this command")), "{log}");
+        assert!(log.contains("the book keeps its copy of release 0.8.0"), "{log}");
+        // This program cannot know the files of either release.
+        assert!(book.build(&element("src=hol")).expect_err(release).contains("is not sufficient"));
+        assert_eq!(book.files(), files);
+    }
+}
+
+#[test]
+fn a_site_of_an_earlier_release_is_copied_if_the_copy_is_not_sufficient() {
+    for book in [Book::new("ignored-copy"), Book::of_release_0_8_0("new-figure", "\n")] {
+        book.catalogue("0.8.0", 250);
+        let log = book.build(&element("src=hol")).expect("a book");
+        assert!(log.contains("the book gets a copy of release 0.8.0"), "{log}");
+        assert!(book.files().contains_key("@modules/hol_bg.wasm"));
+    }
+}
+
+#[test]
+fn a_copy_whose_line_endings_git_has_converted_is_updated() {
+    let book = Book::of_release_0_8_0("line-endings", "\r\n");
+    assert!(book.read(STYLE).contains("\r\n"));
+    book.build(&element("src=hol")).expect("a book");
+    assert_eq!(book.read(STYLE), "style.css");
+    assert_eq!(book.read("src/bivalent/.gitattributes"), "* -text\n");
+    assert!(!book.files().contains_key("cap/cover.svg"));
+    book.build("No figure.").expect("a book");
+    assert!(!book.0.join(COPY).exists());
+}
+
+#[test]
+fn an_author_keeps_their_own_git_attributes() {
+    let book = Book::of_release_0_8_0("attributes", "\n");
+    book.write("src/bivalent/.gitattributes", "* binary\n");
+    book.build(&element("src=cap")).expect("a book");
+    assert_eq!(book.read("src/bivalent/.gitattributes"), "* binary\n");
+}
+
+#[test]
+fn the_temporary_file_of_an_interrupted_build_is_deleted() {
+    let book = Book::new("interrupted");
+    book.build(&element("src=cap")).expect("a book");
+    book.write("src/bivalent/.copying-notes", "mine");
+    let files = book.files();
+    book.write("src/bivalent/.copying-7", "half a file");
+    book.build(&element("src=cap")).expect("a book");
+    assert_eq!(book.files(), files);
+}
+
+#[test]
+fn a_deleted_manifest_is_written_again() {
+    let book = Book::new("manifest");
+    book.build(&element("src=cap")).expect("a book");
+    let manifest = book.read(MANIFEST);
+    fs::remove_file(book.0.join(MANIFEST)).expect("the manifest");
+    book.build(&element("src=cap")).expect("a book");
+    assert_eq!(book.read(MANIFEST), manifest);
+}
