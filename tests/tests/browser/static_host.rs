@@ -68,10 +68,16 @@ impl StaticHost {
 
     /// Replaces the site with another build, which has the same code under other names.
     pub fn publish_next_release(&self) {
+        self.publish_build(NEXT_BUILD);
+    }
+
+    /// Like [`Self::publish_next_release`], but with another id. A later call replaces that text
+    /// everywhere, so it must occur nowhere else.
+    pub fn publish_build(&self, id: &str) {
         let assets = self.site.join(self.assets_path());
         let build = assets.file_name().expect("an id").display().to_string();
-        fs::rename(&assets, assets.with_file_name(NEXT_BUILD)).expect("the assets");
-        replace_below(&self.site, &build, NEXT_BUILD);
+        fs::rename(&assets, assets.with_file_name(id)).expect("the assets");
+        replace_below(&self.site, &build, id);
         site::update_lists(&self.site).expect("the service worker's lists");
     }
 

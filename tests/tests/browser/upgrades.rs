@@ -177,7 +177,7 @@ fn a_figure_that_loads_after_a_new_release_asks_for_a_reload() {
 }
 
 /// Makes the page look for a newer service worker, and returns true if one takes over.
-const UPDATE: &str = "const registration = await navigator.serviceWorker.getRegistration();
+pub const UPDATE: &str = "const registration = await navigator.serviceWorker.getRegistration();
     await registration.update();
     const worker = registration.installing;
     if (!worker) return false;

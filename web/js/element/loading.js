@@ -5,7 +5,7 @@ import { withOpening } from "./opening.js";
 import { hasStory } from "./story-source.js";
 import { compilerModule, showsText } from "../figure/scenario-text.js";
 import { asset, build, importAsset, isInlined, isPartial, site } from "../site/addresses.js";
-import { askToReload, checkRelease, updatedReason } from "../site/release.js";
+import { askToReload, checkRelease, isUnreachable, offlineReason, updatedReason } from "../site/release.js";
 import { isSupportedBrowser, supportedBrowsers } from "../site/support.js";
 import { tr } from "../i18n.js";
 
@@ -28,12 +28,14 @@ function once(load) {
 const checkReleaseOnce = once(() => checkRelease(site, build));
 
 /**
- * Throws the error of a failed load, or a plainer one if the host no longer has this release. It asks the host again,
- * because a new release may have arrived since the page was loaded.
+ * Throws the error of a failed load, or a plainer one if the host is unreachable or no longer has this release. It asks
+ * the host again, because a new release may have arrived since the page was loaded.
  * @param {Error} error
  * @returns {Promise<never>}
  */
 async function explainFailure(error) {
+  // The security policy of another site's page may block every request, although the reader is online.
+  if (location.href.startsWith(site.href) && (await isUnreachable(site))) throw new Error(offlineReason(), { cause: error });
   throw (await checkRelease(site, build)) ? new Error(updatedReason(), { cause: error }) : error;
 }
 
@@ -87,12 +89,13 @@ export async function load(id, links, loadLanguage) {
   const { carriesText, Figure, keepPoster, module, selectLanguage } = shell;
   const ids = figures.map((one) => one.id);
   if (!ids.includes(id)) throw new Error(tr('there is no diagram "{id}"; the diagrams are {ids}', { id, ids: ids.join(", ") }));
-  const start = (/** @type {string} */ name) => Promise.all([name, module(name).catch(askToReload), loadLanguage(name)]);
+  const start = (/** @type {string} */ name) => Promise.all([name, module(name)]);
   const own = ownModule(id, await carriesText(links), weights);
-  // Without the compiler, as for a reader who is offline, the figure still shows the link's run.
-  const [name, exports, language] = await start(chosen(own, weights))
-    .catch((error) => (own === id ? Promise.reject(error) : start(id)))
-    .catch(explainFailure);
+  // A reader who is offline may have stored any of these. Without the compiler, the figure still shows the link's run.
+  const [first, ...others] = new Set([chosen(own, weights), own, ...(ALL in weights ? [ALL] : []), id]);
+  const started = others.reduce((attempt, other) => attempt.catch(() => start(other)), start(first)).catch(askToReload);
+  const [[name, exports], languageOfFirst] = await Promise.all([started, loadLanguage(first)]).catch(explainFailure);
+  const language = name === first ? languageOfFirst : await loadLanguage(name);
   const { Player } = language?.translate(exports) ?? exports;
   return { Figure, Player, secondLink: exports.second_link, keepPoster, selectLanguage, language, module: name, style };
 }
@@ -146,10 +149,9 @@ const ownModule = (id, hasText, weights) => (hasText && (compilerModule(id) in w
 /**
  * Chooses a figure's own module, or ALL if that is smaller than the modules that the page still needs. The first module of a
  * page is always a figure's own, because the reader would otherwise wait about four times as long for any live figure.
- * A partial copy of the site does not have ALL.
+ * A book's partial copy of the site gives ALL a weight only if it has that module.
  */
 function chosen(id, weights) {
-  if (isPartial) return id;
   const all = [...document.querySelectorAll(NAME)];
   const others = all.filter((figure) => figure.getAttribute("reveal") !== "interaction");
   const modules = others.map((figure) => ownModule(diagramOf(sourceOf(figure)), linksOf(figure).some(showsText), weights));

@@ -1,4 +1,4 @@
-// Registers the service worker, and tells it which files the page has loaded.
+// Registers the service worker, and tells it which files the page needs.
 
 import { offerDownload } from "./download.js";
 import { pageLanguage, site, trusted } from "../site/basics.js";
@@ -19,7 +19,7 @@ export async function register() {
     if (used.length) send({ used });
   });
   observer.observe({ entryTypes: ["resource", "mark"] });
-  const reportVisit = () => send({ loaded: [...loaded] });
+  const reportVisit = () => send({ loaded: [...loaded], images: pageImages() });
   serviceWorker.addEventListener("controllerchange", reportVisit);
   reportVisit();
 }
@@ -32,4 +32,13 @@ export async function register() {
 function loadedFiles(timeline) {
   const marks = /** @type {PerformanceMark[]} */ (timeline.getEntriesByName("bivalent:loaded"));
   return [...timeline.getEntriesByType("resource").map(({ name }) => name), ...marks.flatMap(({ detail }) => detail)];
+}
+
+/** Returns the addresses of the page's images on this screen, including those that load only when they come into view. */
+function pageImages() {
+  return [...document.images].map((image) => {
+    const sources = [...(image.closest("picture")?.querySelectorAll("source") ?? [])];
+    const source = sources.find(({ media }) => matchMedia(media).matches);
+    return source ? new URL(source.srcset, document.baseURI).href : image.src;
+  });
 }

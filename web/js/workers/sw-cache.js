@@ -21,8 +21,17 @@ export const listedName = (address) =>
     .split(/[?#]/)[0]
     .replace(/(^|\/)index\.html$/, "$1");
 
-/** Returns the names of the caches of earlier releases, oldest first. */
-export const olderCaches = async () => (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== CACHE);
+/** @param {string} file */
+export const isPage = (file) => /(^|\/)$/.test(file);
+
+/** Returns the names of the caches of earlier releases, newest first. */
+export const olderCaches = async () => (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== CACHE).reverse();
+
+/**
+ * Returns the names of the files in a cache.
+ * @param {string} cacheName
+ */
+export const filesIn = async (cacheName) => (await (await caches.open(cacheName)).keys()).map(({ url }) => listedName(url));
 
 /**
  * Returns a file from this release's cache.

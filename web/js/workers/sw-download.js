@@ -4,7 +4,8 @@
 // the first one stores it, unless the browser saves data. The record of the reader outlasts a release, so each new
 // release is stored by the same rule.
 
-import { CACHE, SCOPE, store } from "./sw-cache.js";
+import { CACHE, filesIn, isPage, SCOPE, store } from "./sw-cache.js";
+import { usedEarlier } from "./sw-earlier.js";
 
 /** @import { DownloadStatus } from "../../types/download.d.ts" */
 
@@ -100,10 +101,10 @@ function isRestWanted({ firstVisit, wantsRest }) {
  * @param {(status: DownloadStatus) => void} report
  */
 export async function continueDownload(report) {
-  const stored = new Set((await (await caches.open(CACHE)).keys()).map(({ url }) => url));
+  const stored = new Set(await filesIn(CACHE));
   const reader = await updateReader(() => ({}));
   const rest = [EXTRAS, ...reader.languages.map((tag) => TRANSLATIONS[tag] ?? {})].flatMap(Object.keys);
-  const missing = rest.filter((file) => !stored.has(SCOPE + file));
+  const missing = rest.filter((file) => !stored.has(file));
   const download = missing.length && !running && !hasFailed && isRestWanted(reader) && downloadFiles(missing);
   const state = !missing.length ? "complete" : running ? "running" : hasFailed ? "failed" : "idle";
   report({ state, total: sizeOf(rest), remaining: sizeOf(missing) });
@@ -113,11 +114,12 @@ export async function continueDownload(report) {
 /** @param {string[]} files */
 const sizeOf = (files) => files.reduce((sum, file) => sum + SIZES[file], 0);
 
-/** @param {string[]} files */
-async function downloadFiles(files) {
+/** @param {string[]} missing */
+async function downloadFiles(missing) {
   const { signal } = (running = new AbortController());
+  // A new page replaces the visited one, so it needs the tools that the reader has used there.
+  const files = [...(await usedEarlier().catch(() => [])), ...missing];
   // The pages come last. Until then, a page of the previous release opens offline, with that release's modules.
-  const isPage = (/** @type {string} */ file) => /(^|\/)$/.test(file);
   const queue = [...files.filter((file) => !isPage(file)), ...files.filter(isPage)].values();
   let failures = 0;
   const work = async () => {

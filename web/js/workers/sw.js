@@ -6,6 +6,7 @@
 
 import { CACHE, cached, discardDamagedFiles, fetchListed, isListed, listedName, olderCaches, put, SCOPE, store } from "./sw-cache.js";
 import { continueDownload, recordChoice, recordFirstVisit, recordVisit } from "./sw-download.js";
+import { deleteReplacedCaches, storedCopy } from "./sw-earlier.js";
 import { legacyCaches, reopenLegacyPage, restoredAddress } from "./sw-legacy.js";
 
 /** @import { DownloadRequest } from "../../types/download.d.ts" */
@@ -25,7 +26,7 @@ addEventListener("fetch", (event) => {
 addEventListener("message", (event) => {
   const page = /** @type {Client} */ (event.source);
   if (event.data === "check") event.waitUntil(discardDamagedFiles());
-  else if (event.data?.loaded) event.waitUntil(storeVisit(page.url, event.data.loaded).then(() => answer(page, "status")));
+  else if (event.data?.loaded) event.waitUntil(storeVisit(page.url, event.data).then(() => answer(page, "status")));
   else if (event.data?.used) event.waitUntil(storeUsed(event.data.used));
   else if (event.data?.download) event.waitUntil(answer(page, event.data.download));
 });
@@ -41,11 +42,9 @@ async function install() {
   await skipWaiting();
 }
 
-/** Deletes the older caches. The previous one stays, because an open page may still load its files. */
 async function activate() {
   await reopenLegacyPage();
-  const [older, legacy] = await Promise.all([olderCaches(), legacyCaches()]);
-  await Promise.all([...older.slice(0, -1), ...legacy].map((name) => caches.delete(name)));
+  await Promise.all([deleteReplacedCaches(), ...(await legacyCaches()).map((name) => caches.delete(name))]);
   await clients.claim();
 }
 
@@ -63,14 +62,22 @@ function respond(request) {
   const file = listedName(address);
   if (isListed(file)) return namesThisBuild(request.url) ? fromCache(request, file) : newest(request, file);
   if (isListed(`${file}/`)) return withSlash(request, `${address}/${search}`);
-  return file.startsWith("assets/") ? caches.match(address).then((response) => response ?? fetch(request)) : null;
+  if (file.startsWith("assets/")) return caches.match(address).then((response) => response ?? fetch(request));
+  // A page of an earlier release may have an image that this release lacks.
+  return buildOf(request.url) ? newest(request, file) : null;
 }
+
+/**
+ * Returns the build that the query of an address names, or null.
+ * @param {string} address
+ */
+const buildOf = (address) => new URL(address).searchParams.get("build");
 
 /**
  * Returns true if an address belongs to this build, so that its file can never change.
  * @param {string} address
  */
-const namesThisBuild = (address) => address.startsWith(`${SCOPE}assets/${BUILD}/`) || new URL(address).searchParams.get("build") === BUILD;
+const namesThisBuild = (address) => address.startsWith(`${SCOPE}assets/${BUILD}/`) || buildOf(address) === BUILD;
 
 /**
  * Redirects to a page's address with the final slash, which its relative addresses need. If the host removes that slash,
@@ -96,8 +103,7 @@ async function newest(request, file) {
   });
   const response = await Promise.race([fetched.catch(() => null), timeout]);
   if (response?.ok || response?.type === "opaqueredirect") return response;
-  // The previous release's cache has the pages that this release has not stored yet.
-  const copy = (await cached(file)) ?? (await caches.match(SCOPE + file));
+  const copy = await storedCopy(file, buildOf(request.url));
   return copy ?? (request.mode === "navigate" ? fetched.catch(() => fallbackPage(file)) : fetched);
 }
 
@@ -138,17 +144,19 @@ async function fromCache(request, file) {
 }
 
 /**
- * Stores an open page and the files that it has loaded.
+ * Stores an open page, the files that it has loaded, and its images.
  * @param {string} address the address of the page
- * @param {string[]} loaded the addresses of the page's files
+ * @param {{ loaded: string[], images?: string[] }} visit the addresses of those files. A page of release 0.8.0 sends no images.
  */
-async function storeVisit(address, loaded) {
+async function storeVisit(address, { loaded, images = [] }) {
   const page = listedName(address);
   const language = languageOf(page);
   await recordVisit(language);
   // A page of another release has not loaded the files that this release's page needs.
   if (!loaded.some(namesThisBuild)) return;
   await storeUsed([...loaded, SCOPE + page, ...(language ? [`${SCOPE}${language}/${FALLBACK_PAGE}`] : [])]);
+  // The page is stored first, because the reader may leave before all of its images have arrived.
+  await storeUsed(images);
 }
 
 /**
