@@ -144,8 +144,8 @@ impl<'a> Builder<'a> {
         self.write_public_asset("tokens.css", &tokens::css())?;
         self.write_public_asset("glossary.json", &serde_json::to_string(reference::terms())?)?;
         self.write_public_asset("search.json", &serde_json::to_string(&search::index())?)?;
-        let folds = serde_json::to_string(&search::chapter_folds())?;
-        self.write(&self.site.assets.path(search::FOLDS_FILE), folds)?;
+        let chapter = serde_json::to_string(&search::chapter_text())?;
+        self.write(&self.site.assets.path(search::CHAPTER_FILE), chapter)?;
         self.write_retired_scripts()?;
         in_parallel(ENTRIES, |entry| self.write_diagram(entry))?;
         self.write_example_images()?;

@@ -78,6 +78,16 @@ pub fn prose(source: &str) -> String {
     text.trim_end().to_owned()
 }
 
+/// Returns the [`prose`] that follows each heading of a part of the chapter.
+pub fn prose_by_heading(source: &str) -> Vec<String> {
+    let events = Parser::new_ext(source, CHAPTER_OPTIONS).into_offset_iter();
+    let is_heading = |event: &Event<'_>| matches!(event, Event::Start(Tag::Heading { .. }));
+    let headings: Vec<_> =
+        events.filter(|(event, _)| is_heading(event)).map(|(_, at)| at).collect();
+    let ends = headings.iter().skip(1).map(|next| next.start).chain([source.len()]);
+    headings.iter().zip(ends).map(|(heading, end)| prose(&source[heading.end..end])).collect()
+}
+
 /// Converts a section of the chapter. Each heading moves one level down, and links to itself.
 /// The headings get their ids from `english`, which is the source or its original. `used_ids` holds
 /// the ids of the headings in the earlier sections.

@@ -13,8 +13,8 @@ use content::reference;
 use content::tours::{self, TourStep};
 use i18n::{tr, translate, translate_content};
 
-/// The asset that holds the entries of [`chapter_folds`].
-pub const FOLDS_FILE: &str = "search-folds.json";
+/// The asset that holds the entries of [`chapter_text`].
+pub const CHAPTER_FILE: &str = "search-chapter.json";
 
 /// A search entry: its title, its kind, its address within the site, and extra keywords.
 pub type Item = [String; 4];
@@ -131,14 +131,19 @@ fn chapter_headings() -> impl Iterator<Item = Item> {
     [page].into_iter().chain(read::outline().flatten().map(heading))
 }
 
-/// Returns the entries of the chapter's folds, which a page loads only if the [`index`] has few results.
-/// Any word of a fold finds it, because a reader who skims the chapter cannot see that word.
-pub fn chapter_folds() -> Vec<Item> {
-    let entry = |fold: read::Fold| {
+/// Returns the chapter's text, with one entry for each heading and each fold. A page loads it only if
+/// few titles of the [`index`] match. Repeated words stay, because they show a passage's subject.
+pub fn chapter_text() -> Vec<Item> {
+    let entry = |title, kind, id, text| [title, kind, format!("{}#{id}", read::PAGE.path), text];
+    let passages = read::all_passages().into_iter().map(|it| {
+        let text = format!("{} {}", it.section, it.text);
+        entry(it.heading.title, tr!("Chapter").to_owned(), it.heading.id, text)
+    });
+    let folds = read::all_folds().into_iter().map(|fold| {
         let kind = tr!("Optional passage in {title}", title = fold.section);
-        item(&fold.title, &kind, format!("{}#{}", read::PAGE.path, fold.id), &fold.text)
-    };
-    read::all_folds().into_iter().map(entry).collect()
+        entry(fold.title, kind, fold.id, fold.text)
+    });
+    passages.chain(folds).collect()
 }
 
 /// An example opens at its first step, because its opening moment often shows only the outcome.
@@ -231,11 +236,20 @@ mod tests {
     use flate2::{Compression, write::GzEncoder};
 
     #[test]
-    fn the_gzipped_index_is_at_most_30_kb() {
-        let mut packed = GzEncoder::new(Vec::new(), Compression::best());
-        serde_json::to_writer(&mut packed, &index()).expect("JSON");
-        let bytes = packed.finish().expect("gzip").len();
-        assert!(bytes <= 30 * 1024, "{bytes} bytes");
+    fn the_gzipped_index_is_at_most_30_kb_and_the_chapters_text_at_most_40_kb() {
+        for (items, kb) in [(index(), 30), (chapter_text(), 40)] {
+            let mut packed = GzEncoder::new(Vec::new(), Compression::best());
+            serde_json::to_writer(&mut packed, &items).expect("JSON");
+            let bytes = packed.finish().expect("gzip").len();
+            assert!(bytes <= kb * 1024, "{bytes} bytes");
+        }
+    }
+
+    #[test]
+    fn a_heading_inside_a_fold_does_not_shift_the_later_passages() {
+        let items = chapter_text();
+        let text_of = |id| &items.iter().find(|item| item[2] == id).expect(id)[3];
+        assert!(text_of("read/#quorums").contains("A quorum is a set of nodes"));
     }
 
     #[test]
@@ -249,7 +263,7 @@ mod tests {
             ("chapter/#", pages::reference::render(&site).expect("a page")),
             ("tours/#", pages::tours::render(&site).expect("a page")),
         ];
-        let index = [index(), chapter_folds()].concat();
+        let index = [index(), chapter_text()].concat();
         for (folder, page) in &pages {
             let linked = page.split("href=\"#").skip(1).filter_map(|rest| rest.split('"').next());
             let indexed =

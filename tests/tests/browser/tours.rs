@@ -109,6 +109,31 @@ fn the_gallery_search_works_by_keyboard() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_gallery_search_answers_a_students_questions() {
+    let reader = Reader::without_motion("");
+    for (question, address) in [
+        ("why odd number of nodes", "read/#how-many-nodes"),
+        ("What is the CAP theorem?", "cap/"),
+        ("FLP faulty process", "chapter/#results-flp"),
+        ("why does FLP need a crash", "flp-triangle/"),
+        ("single node CAP", "read/#cap-the-choice-during-a-partition"),
+        ("crash partition difference", "partitions/"),
+        ("failed write", "chapter/#term-failed-write"),
+        ("Raft uncommitted", "read/#fold-understand-rafts-subtlest-rule-log-by-log"),
+    ] {
+        // The first answer needs the chapter's text, so all later ones are ranked against it at once.
+        let search = format!(
+            "const field = document.querySelector('.search input'); \
+             field.value = {question:?}; field.dispatchEvent(new Event('input'))"
+        );
+        reader.run(&search, &[]);
+        let first = "document.querySelector('.search li a')?.getAttribute('href')";
+        reader.wait_for(question, &format!("return {first} === {address:?}"));
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_story_explains_its_terms() {
     let reader = open_page(Screen::PHONE, Theme::Dark, "tours/#retry");
     reader.wait_for(

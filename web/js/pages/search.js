@@ -2,6 +2,7 @@
 
 import { h, shortcutOf, stored, text } from "../figure/shell.js";
 import { fetchPageData } from "../site/page-data.js";
+import { ranked } from "./search-ranking.js";
 import { tr } from "../i18n.js";
 
 const SHOWN = 12;
@@ -38,54 +39,34 @@ document.addEventListener("keydown", (event) => {
 
 async function search() {
   const items = await (files.index ??= read("search"));
-  const count = show(items);
-  // The text of the chapter's folds is loaded only if the list has room for more results.
-  if (count >= SHOWN) return;
+  // The chapter's text is loaded only if the titles leave room for more results.
+  if (show(items) >= SHOWN || !field.value.trim()) return;
   const query = field.value;
-  const folds = await (files.folds ??= read("search-folds"));
-  if (query === field.value) show(items, folds);
+  const chapter = await (files.chapter ??= read("search-chapter"));
+  if (query === field.value) show([...items, ...chapter]);
 }
 
 /**
- * Lists the items that match the field's text, and returns their number.
+ * Lists the items that match the field's text, and returns the number of those whose title matches.
  * @param {string[][]} items
- * @param {string[][]} [lastItems] items that come after all others
  */
-function show(items, lastItems = []) {
-  const words = (plain(field.value).match(/[\p{L}\p{N}]+/gu) ?? []).flatMap(splitChinese);
-  const has = (...texts) => words.length && words.every((word) => plain(texts.join(" ")).includes(word));
-  const matches = new Set([
-    ...items.filter(([title]) => has(title)),
-    ...[...items, ...lastItems].filter(([title, kind, , more]) => has(title, kind, more)),
-  ]);
+function show(items) {
+  const { results, named } = ranked(field.value, items);
   // In a translated index, the address of a page that is only in English leaves the language's folder.
   const attributes = (/** @type {string} */ href) => (href.startsWith("../") ? { href, hreflang: "en" } : { href });
   const link = ([title, kind, href]) => h("li", {}, h("a", attributes(href), title, " ", h("small", {}, kind)));
-  found.replaceChildren(.../** @type {any[]} */ ([...matches]).slice(0, SHOWN).map(link));
+  found.replaceChildren(.../** @type {any[]} */ (results).slice(0, SHOWN).map(link));
   const count =
-    matches.size > SHOWN
+    results.length > SHOWN
       ? tr(["Showing the first {shown} of {count} result.", "Showing the first {shown} of {count} results."], {
           shown: SHOWN,
-          count: matches.size,
+          count: results.length,
         })
-      : matches.size
-        ? tr("Results: {number}.", { number: matches.size })
+      : results.length
+        ? tr("Results: {number}.", { number: results.length })
         : tr("Results: none.");
-  text(status, words.length ? count : "");
-  return matches.size;
+  text(status, field.value.trim() ? count : "");
+  return named;
 }
-
-/** Converts text to lower case and removes its accents. */
-const plain = (words) => words.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
-
-/**
- * Splits a text that has Chinese characters into words, because Chinese puts no spaces between them.
- * @param {string} letters
- * @returns {string[]}
- */
-const splitChinese = (letters) =>
-  /\p{Script=Han}/u.test(letters)
-    ? [...new Intl.Segmenter("zh", { granularity: "word" }).segment(letters)].map(({ segment }) => segment)
-    : [letters];
 
 const read = async (name) => (await fetchPageData(`${name}.json`)).json();

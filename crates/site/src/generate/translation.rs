@@ -44,8 +44,8 @@ impl Builder<'_> {
         let english = serde_json::from_value(self.english_asset("search.json")?)?;
         let index = serde_json::to_string(&search::translated_index(english))?;
         self.write_translated_asset("search.json", &index)?;
-        let folds = without_break_marks(&serde_json::to_string(&search::chapter_folds())?);
-        self.write_translated_asset(search::FOLDS_FILE, &folds)?;
+        let chapter = without_break_marks(&serde_json::to_string(&search::chapter_text())?);
+        self.write_translated_asset(search::CHAPTER_FILE, &chapter)?;
         in_parallel(ENTRIES, |entry| self.write_translated_diagram(entry))?;
         self.write_example_images()?;
         self.write_incidents()?;

@@ -59,6 +59,33 @@ pub fn outline() -> impl Iterator<Item = Vec<Section>> {
     })
 }
 
+/// The main path from one heading to the next.
+pub struct Passage {
+    /// The heading. A translated one keeps its English id.
+    pub heading: Section,
+    /// The title of the section that has the passage.
+    pub section: String,
+    /// The prose as plain text.
+    pub text: String,
+}
+
+/// Returns the passages of the main path, in their order.
+pub fn all_passages() -> Vec<Passage> {
+    let mut all = Vec::new();
+    for (_, english) in sources() {
+        let path = folds::main_path(&translated(english));
+        let section = markdown::prose(path.lines().next().unwrap_or_default());
+        let originals = markdown::headings(&folds::main_path(english)).into_iter();
+        let own = markdown::headings(&path).into_iter().zip(markdown::prose_by_heading(&path));
+        all.extend(originals.zip(own).map(|(Section { id, .. }, (heading, text))| Passage {
+            heading: Section { id, ..heading },
+            section: section.clone(),
+            text,
+        }));
+    }
+    all
+}
+
 /// Returns the reading time of each section's main path, in minutes. A translation takes the
 /// English times.
 fn section_minutes() -> impl Iterator<Item = usize> {
