@@ -164,7 +164,7 @@ impl FrontierOutcome<'_> {
         (is_omitted && matches!(self.finding(), Finding::TooNoisy)).then(|| {
             tr!(
                 "The diamond covers only the first {time} s of each run, so it misses the slow \
-                 request on the map. Any gain from a fault is chance.",
+                 request on the map.",
                 time = scene::number::seconds(end.as_us(), 1)
             )
         })

@@ -5,7 +5,7 @@
 use super::measurement::Coverage;
 use super::params::{Axis, LOAD_UNIT, Params, Settings};
 use super::{plans, trials};
-use figure::curves::{Measure, Plot, Remark, Sample, Series, Unit};
+use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use i18n::tr;
 use scene::Token;
 use store_kit::cluster::param_groups::Pace;
@@ -40,11 +40,6 @@ pub fn measure(settings: &Settings) -> Measure {
     Measure {
         injected_fault: has_crash.then_some(tr!(const "the loss of one region")),
         unnamed_faults: &["part"],
-        remarks: Vec::from_iter(has_crash.then(|| Remark {
-            series: Axis::FailureRate.metric_id(),
-            sliders: &["crash"],
-            text: tr!(const "Each rate draws different crashes, so a small fall can be chance."),
-        })),
         ..Measure::new(tr!(const "In a larger sample"), series.to_vec(), vec![plot])
     }
 }

@@ -157,10 +157,10 @@ impl Finding<'_> {
                          the timeout of {timeout}, so those designs share one point with yours.")
                 } else if settings.network.loss > Ratio::ZERO {
                     tr!("One lost message can make a request wait for the whole timeout of \
-                         {timeout}, even in the best design. Any gain from a fault is chance.")
+                         {timeout}, even in the best design.")
                 } else {
                     tr!("One crash can make a request wait for the whole timeout of {timeout}, \
-                         even in the best design. Any gain from a fault is chance.")
+                         even in the best design.")
                 };
                 let changes = vec![("loss", "0%".to_owned()), ("crash", "0".to_owned())];
                 with_cure(cause, tr!("Remove the random faults"), changes)

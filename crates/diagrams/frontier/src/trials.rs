@@ -3,6 +3,10 @@
 //! Each run has two periods. The first gives the latencies, the staleness and the load. Then the
 //! first replica crashes, and the second period gives the share of failed requests. A run yields
 //! one [`Reading`] per axis of the chart, and the readings of all runs are averaged.
+//!
+//! Random faults are *paired*: a run equals the run without them until a fault strikes. Each period
+//! then has its own run. A fault in the first period would change the state in which the region is
+//! lost, and could even move the leader away from it, so that the fault would seem to help.
 
 use super::load::LoadCounter;
 use super::measurement::{AXES, Coverage, Measurement};
@@ -25,10 +29,23 @@ pub type Reading = (f64, Coverage);
 
 const MISSING: Reading = (0.0, Coverage::Missing);
 
-/// The auxiliary runs of one design, one per seed.
+/// The periods that a run measures.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Periods {
+    Both,
+    /// The run ends before the region is lost.
+    First,
+    /// The random faults start when the region is lost.
+    Second,
+}
+
+type DesignRun = AuxiliaryRun<Periods, Cluster<AnyStore>, TrialObserver>;
+
+/// The auxiliary runs of one design.
 pub struct Trials {
     plan: Plan,
-    runs: Batch<u64, Cluster<AnyStore>, TrialObserver>,
+    runs: Batch<Periods, Cluster<AnyStore>, TrialObserver>,
+    /// The readings of each seed.
     results: Vec<[Reading; AXES]>,
     linearizable: bool,
     jitter: Ratio,
@@ -37,8 +54,7 @@ pub struct Trials {
 impl Trials {
     /// Prepares the runs of a design, without starting them.
     pub fn new(params: &Params, plan: &Plan) -> Self {
-        let trials = (0..params.values.runs).map(|run| trial(params, plan, run));
-        let trials: Vec<_> = trials.collect();
+        let trials = (0..params.values.runs).flat_map(|run| runs_of_seed(params, plan, run));
         Self {
             plan: plan.clone(),
             runs: Batch::new(trials),
@@ -51,7 +67,7 @@ impl Trials {
     /// Simulates about `events` more events. Returns the measurement once all runs have ended.
     pub fn work(&mut self, events: u32) -> Option<Measurement> {
         if let Some(run) = self.runs.work(events) {
-            self.results.push(readings(&run));
+            add_readings(&mut self.results, &run);
             self.linearizable = self.linearizable && is_linearizable(&run.record.recorder);
         }
         (self.runs.remaining() == 0).then(|| self.summarize())
@@ -82,13 +98,19 @@ impl Trials {
     }
 }
 
-/// Simulates the first run of a design. Returns `None` if the run exceeds `events` events.
+/// Measures a design with its first seed. Returns `None` if a run exceeds `events` events.
 pub fn first_run(params: &Params, plan: &Plan, events: u64) -> Option<[Reading; AXES]> {
-    let mut run = trial(params, plan, 0);
-    run.setup.limits.events = events;
-    let mut world = World::new(&run.setup, &mut run.record);
-    world.run(&run.setup, run.end, &mut run.record);
-    (!world.exhausted(&run.setup)).then(|| readings(&run))
+    let mut results = Vec::new();
+    for mut run in runs_of_seed(params, plan, 0) {
+        run.setup.limits.events = events;
+        let mut world = World::new(&run.setup, &mut run.record);
+        world.run(&run.setup, run.end, &mut run.record);
+        if world.exhausted(&run.setup) {
+            return None;
+        }
+        add_readings(&mut results, &run);
+    }
+    results.pop()
 }
 
 /// An observer that records the clients' history and the load on the replicas.
@@ -142,7 +164,7 @@ fn with_config<T>(
     })
 }
 
-/// Builds the first period of a design's first run, with a record of its messages.
+/// Builds a run of a design's first period, with a record of its messages.
 pub fn preview_run(params: &Params, plan: &Plan, events: u64) -> Run<AnyStore> {
     with_config(params, plan, 0, |config| {
         ClusterConfig { length: config.length - PERIOD, ..config }
@@ -150,48 +172,76 @@ pub fn preview_run(params: &Params, plan: &Plan, events: u64) -> Run<AnyStore> {
     })
 }
 
-/// Builds run number `run` of a design. The first replica crashes one [`PERIOD`] before the end.
-fn trial(
-    params: &Params,
-    plan: &Plan,
-    run: u64,
-) -> AuxiliaryRun<u64, Cluster<AnyStore>, TrialObserver> {
-    let Trial { key, mut setup, end, record: recorder } =
-        with_config(params, plan, run, |config| config.trial(run, config.length));
-    let (servers, crash_at) = (plan.regions.len(), end - PERIOD);
-    setup.inputs.push(Input { at: crash_at, intervention: Intervention::Crash(NodeId(0)) });
-    AuxiliaryRun {
-        key,
-        setup,
-        end,
-        record: TrialObserver { recorder, load: LoadCounter::new(servers, crash_at) },
+/// Builds the runs that measure a design with seed number `run`.
+fn runs_of_seed(params: &Params, plan: &Plan, run: u64) -> impl Iterator<Item = DesignRun> {
+    let all: &[Periods] = match params.values.has_random_faults() {
+        true => &[Periods::First, Periods::Second],
+        false => &[Periods::Both],
+    };
+    all.iter().map(move |periods| trial(params, plan, run, *periods))
+}
+
+/// Builds one run of a design. The first replica crashes between the two periods.
+fn trial(params: &Params, plan: &Plan, run: u64, periods: Periods) -> DesignRun {
+    let Trial { key, mut setup, mut end, record: recorder } =
+        with_config(params, plan, run, |config| config.trial(periods, config.length));
+    let crash_at = end - PERIOD;
+    if periods == Periods::First {
+        end = crash_at;
+        setup.paired_faults = Some(Time::ZERO..end);
+    } else {
+        setup.inputs.push(Input { at: crash_at, intervention: Intervention::Crash(NodeId(0)) });
+        setup.paired_faults = (periods == Periods::Second).then_some(crash_at..end);
+    }
+    let load = LoadCounter::new(plan.regions.len(), crash_at);
+    AuxiliaryRun { key, setup, end, record: TrialObserver { recorder, load } }
+}
+
+/// Adds the values of a finished run to the `results` of its seed.
+fn add_readings(results: &mut Vec<[Reading; AXES]>, run: &DesignRun) {
+    match (run.key, results.last_mut()) {
+        (Periods::Second, Some(first)) => first[Axis::FailureRate as usize] = failure_rate(run),
+        _ => results.push(readings(run)),
     }
 }
 
+/// Returns the end of a run's first period.
+fn first_end(run: &DesignRun) -> Time {
+    if run.key == Periods::First { run.end } else { run.end - PERIOD }
+}
+
+fn complete(value: Option<f64>) -> Reading {
+    value.map_or(MISSING, |value| (value, Coverage::Complete))
+}
+
+/// Returns the share of failed requests in a finished run's second period.
+fn failure_rate(run: &DesignRun) -> Reading {
+    let ops = run.record.recorder.history.ops().iter();
+    let ended = ops.filter(|op| op.invoked > first_end(run) && op.end != OpStatus::Pending);
+    let failed = ended.clone().filter(|op| op.end != OpStatus::Ok).count();
+    complete(percent(failed as u64, ended.count() as u64))
+}
+
 /// Returns the values of a finished run, by [`Axis`].
-fn readings(run: &AuxiliaryRun<u64, Cluster<AnyStore>, TrialObserver>) -> [Reading; AXES] {
+fn readings(run: &DesignRun) -> [Reading; AXES] {
     let TrialObserver { recorder, load } = &run.record;
     let machine = &run.setup.machine;
     let ops = recorder.history.ops();
-    let crash_at = run.end - PERIOD;
     let (users, timeout) = (machine.workload.clients.into(), machine.workload.timeout);
-    let period = Period { ops, until: crash_at, users, timeout };
+    let period = Period { ops, until: first_end(run), users, timeout };
     // A read may return the value of a write that ends later, so only the reads are filtered.
     let ended_reads =
         recorder.stale_reads().into_iter().filter(|read| period.has_ended(&ops[read.read]));
     let longest_lag = ended_reads.map(|read| read.lag).max();
     let staleness_ms = period.has_answered_all_clients(false).then(|| longest_lag.map_or(0.0, ms));
-    let after_crash = ops.iter().filter(|op| op.invoked > crash_at && op.end != OpStatus::Pending);
-    let failed = after_crash.clone().filter(|op| op.end != OpStatus::Ok).count();
     let ReplicaRequirements { writes, reads, honest } =
         store::replica_requirements(&machine.server);
-    let complete = |value: Option<f64>| value.map_or(MISSING, |value| (value, Coverage::Complete));
     let [slowest_read, slowest_write] = [false, true].map(|writes| period.slowest(writes));
     [
         slowest_read,
         slowest_write,
         complete(staleness_ms),
-        complete(percent(failed as u64, after_crash.count() as u64)),
+        failure_rate(run),
         complete(load.peak_load()),
         complete(Some(writes * 100.0)),
         complete(Some(reads * 100.0)),

@@ -2,7 +2,7 @@
 
 use crate::{Bottleneck, Clock, Input, Intervention, Network, World};
 use machine::{ClockReading, Effects, Machine, NodeId, NodeSet, Time};
-use std::ops::RangeInclusive;
+use std::ops::{Range, RangeInclusive};
 
 /// The complete configuration of a run. Equal configurations give equal runs.
 #[derive(Clone)]
@@ -29,6 +29,10 @@ pub struct Setup<M: Machine> {
     /// True if the times and the victims of random crashes depend only on the seed. Every protocol
     /// then faces the same crashes, and a higher rate only adds to them.
     pub has_fixed_crashes: bool,
+    /// If set, random losses and crashes happen only in this period, and use none of the run's
+    /// random numbers. Runs with different fault rates are then equal up to the first fault that
+    /// only the higher rate has.
+    pub paired_faults: Option<Range<Time>>,
     /// True if an election timeout occurs only through [`Intervention::Timeout`].
     pub has_manual_elections: bool,
     /// The scenario's own interventions, in chronological order.
@@ -53,6 +57,7 @@ impl<M: Machine> Setup<M> {
             clocks: Vec::new(),
             crashes: None,
             has_fixed_crashes: false,
+            paired_faults: None,
             has_manual_elections: false,
             plan: Vec::new(),
             inputs: Vec::new(),
@@ -93,16 +98,14 @@ pub struct RandomCrashes {
 }
 
 impl RandomCrashes {
-    /// Returns the first crash after `now` in the fixed schedule. Time is divided into slots, and a
-    /// slot has a crash if its own random number is below a threshold that grows with the rate.
-    pub(crate) fn next_fixed(&self, seed: u64, now: Time) -> Time {
+    /// Returns the first crash within `period` in the fixed schedule. Time is divided into slots,
+    /// and a slot has a crash if its own random number is below a threshold that grows with the rate.
+    pub(crate) fn next_fixed(&self, seed: u64, period: Range<Time>) -> Option<Time> {
         const SLOT_US: u64 = 10_000;
         let threshold = (u64::MAX / self.mean_interval.as_us().max(SLOT_US)) * SLOT_US;
-        let mut at = Time::us((now.as_us() / SLOT_US + 1) * SLOT_US);
-        while machine::stable_hash(&(seed, at.as_us())) > threshold {
-            at += Time::us(SLOT_US);
-        }
-        at
+        let slots = period.start.as_us() / SLOT_US + 1..period.end.as_us() / SLOT_US;
+        let mut times = slots.map(|slot| slot * SLOT_US);
+        times.find(|at| machine::stable_hash(&(seed, *at)) <= threshold).map(Time::us)
     }
 }
 

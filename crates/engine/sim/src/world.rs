@@ -418,8 +418,7 @@ impl<M: Machine> World<M> {
         let nodes = self.nodes.len();
         let link = self.link_for_delay(setup, (from, to));
         let delay = setup.network.draw(link, nodes, self.now, &mut self.rng);
-        let loss_probability = setup.network.loss((from, to), self.now);
-        let random_loss = self.rng.bernoulli(loss_probability).then_some(LossReason::Random);
+        let random_loss = self.draw_loss(setup, (from, to)).then_some(LossReason::Random);
         let bottleneck = setup
             .bottlenecks
             .iter()

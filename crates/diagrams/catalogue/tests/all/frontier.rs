@@ -1,6 +1,7 @@
 //! The designs of the `frontier` diagram, and their measurement in work items.
 
 use crate::helpers::status;
+use crate::slider_helpers::means;
 use catalogue::ENTRIES;
 use content::lessons;
 use figure::Entry;
@@ -57,6 +58,30 @@ fn a_read_of_an_unfinished_write_is_not_stale() {
     assert!(metric(&report, "own-stale") < 0.001, "{:#?}", report.metrics);
     let report = own_design("frontier?store=one&runs=1");
     assert!(metric(&report, "own-stale") > 1.0, "reads that miss a write still count");
+}
+
+#[test]
+fn more_loss_and_more_crashes_do_not_lower_the_failure_rate() {
+    let start = &lessons::of("frontier").first_example().link;
+    for (slider, values) in
+        [("crash", ["0", "1", "3", "6"]), ("loss", ["0%", "0.1%", "0.4%", "1%"])]
+    {
+        let links = values.map(|value| format!("{start}&{slider}={value}"));
+        let shown = links.each_ref().map(|link| metric(&own_design(link), "own-lost"));
+        assert!(shown.is_sorted(), "{slider}: {shown:?}");
+        // A larger sample is needed for the rare crashes to strike.
+        let sampled = links.each_ref().map(|link| means(link)[1]);
+        assert!(sampled.is_sorted() && sampled[0] + 1.0 < sampled[3], "{slider}: {sampled:?}");
+    }
+}
+
+#[test]
+fn a_fault_that_never_strikes_changes_no_value_of_a_design() {
+    let values = |query: &str| {
+        let report = own_design(&format!("frontier?{query}"));
+        ["own-read", "own-write", "own-lost", "own-load"].map(|id| metric(&report, id))
+    };
+    assert_eq!(values("crash=0.001&loss=0.0001%"), values("crash=0"));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use super::{DeferredEvent, Observer, ProcessState, QueueEntry, QueueKey, SimEvent, World};
 use crate::clock::ClockSpeed;
 use crate::{Intervention, LossReason, MsgId, Setup};
-use machine::{ElectionTimer, Event, Machine, NodeId};
+use machine::{ElectionTimer, Event, Machine, NodeId, Time};
 
 impl<M: Machine> World<M> {
     /// Applies an intervention, or reports that it had no effect. Returns true if the connectivity
@@ -179,20 +179,36 @@ impl<M: Machine> World<M> {
     /// Schedules the next random crash, if the run has random crashes.
     pub(super) fn schedule_random_crash(&mut self, setup: &Setup<M>) {
         if let Some(crashes) = &setup.crashes {
-            let time = match setup.has_fixed_crashes {
-                true => crashes.next_fixed(setup.seed, self.now),
-                false => self.now + self.rng.exponential(crashes.mean_interval),
+            let time = match &setup.paired_faults {
+                Some(period) => {
+                    crashes.next_fixed(setup.seed, period.start.max(self.now)..period.end)
+                }
+                None if setup.has_fixed_crashes => {
+                    crashes.next_fixed(setup.seed, self.now..Time::MAX)
+                }
+                None => Some(self.now + self.rng.exponential(crashes.mean_interval)),
             };
+            let Some(time) = time else { return };
             let key = (time, self.next_sequence());
             self.queue.push(key, QueueEntry::Crash);
         }
+    }
+
+    /// Returns true if a message that is sent now on `link` is lost at random.
+    pub(super) fn draw_loss(&mut self, setup: &Setup<M>, link: (NodeId, NodeId)) -> bool {
+        let probability = setup.network.loss(link, self.now);
+        let Some(period) = &setup.paired_faults else { return self.rng.bernoulli(probability) };
+        let message = (setup.seed, link.0.0, link.1.0, self.now.as_us());
+        period.contains(&self.now)
+            && crate::Rng::new(machine::stable_hash(&message)).bernoulli(probability)
     }
 
     /// Crashes a random process, and schedules its restart and the next crash.
     pub(super) fn crash_random_node(&mut self, setup: &Setup<M>, observer: &mut dyn Observer<M>) {
         let Some(crashes) = &setup.crashes else { return };
         let mut fixed = crate::Rng::new(setup.seed ^ self.now.as_us());
-        let rng = if setup.has_fixed_crashes { &mut fixed } else { &mut self.rng };
+        let is_fixed = setup.has_fixed_crashes || setup.paired_faults.is_some();
+        let rng = if is_fixed { &mut fixed } else { &mut self.rng };
         let victim = rng.below(crashes.among.len().max(1) as u32) as usize;
         debug_assert!(victim < crashes.among.len().max(1));
         if let Some(node) = crashes.among.iter().nth(victim)
