@@ -290,6 +290,7 @@ impl Canvas<'_> {
             })
         };
         let is_drawn = fits(&sides, &others)
+            || fits(&FAR_OFFSETS, &others)
             || fits(&sides[..1], &[])
             || FAR_OFFSETS.chunks(1).any(|offset| fits(offset, &[]));
         if !is_drawn && !self.label_across_lines(wordings, token, anchors) {

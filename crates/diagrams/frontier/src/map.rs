@@ -10,6 +10,7 @@ pub use live::Live;
 pub use places::Places;
 
 use super::measurement::Measurement;
+use super::params::Axis;
 use super::story::Story;
 use super::target::FrontierTarget;
 use diagram_kit::cast::{self, Fill, Message, Node, Status, Value};
@@ -40,8 +41,8 @@ pub struct DesignMap<'a> {
     pub leaders: NodeSet,
     /// The story, with the time to show in its run.
     pub story: Option<(&'a Story, Time)>,
-    /// The design's values in the chart, once the playhead rests.
-    pub charted: Option<&'a Measurement>,
+    /// The design's values and the chart's axes, once the playhead rests.
+    pub charted: Option<(&'a Measurement, [Axis; 2])>,
     /// The state of the main run, for the user's design.
     pub live: Option<Live<'a>>,
 }
@@ -103,7 +104,7 @@ impl DesignMap<'_> {
         if let Some((story, now)) = self.story.filter(|(it, now)| *now >= it.request.invoked) {
             let token = if story.has_failed(now) { Token::Red } else { WAITING };
             let at = Point::new(area.right() - 1.0, area.center().y);
-            let charted = self.charted.and_then(|design| story.charted_time(design));
+            let charted = self.charted.and_then(|(design, axes)| story.charted_time(design, axes));
             let [long, short] = charted.unwrap_or_else(|| story.stopwatch(now));
             try_fit(scene, area, at, &[&long, &short], style.end().token(token));
         }

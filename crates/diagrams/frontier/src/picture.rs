@@ -121,7 +121,8 @@ impl Picture {
                 Rect::around(key, 9.0, 9.0),
             ));
             let (note, leaders) = (&note(params, &live, story), live.leaders());
-            let (charted, live) = (designs.user_design().filter(|_| is_resting), Some(live));
+            let charted = designs.user_design().zip(is_resting.then(|| params.values.axes()));
+            let live = Some(live);
             let map = DesignMap { sites, coasts, title, note, leaders, story, charted, live };
             self.places = Some(map.draw(own_area, scene));
         }
@@ -204,7 +205,8 @@ fn draw_rival(
     area: Rect,
     scene: &mut Scene,
 ) {
-    let (plan, charted) = (&design.plan, is_resting.then_some(design));
+    let plan = &design.plan;
+    let charted = is_resting.then(|| (design, params.values.axes()));
     let mut sites: Sites = params.texts.sites().clone();
     sites.move_replicas(&plan.regions);
     let (title, shape, style) = match kind {

@@ -135,10 +135,12 @@ impl Story {
         }
     }
 
-    /// Returns the wordings of a design's value in the chart, if the story took about that long. At
-    /// rest they replace the stopwatch, because two nearly equal numbers look like a contradiction.
-    pub fn charted_time(&self, design: &Measurement) -> Option<[String; 2]> {
-        let (axis, waited) = (self.axis(), self.waited(self.ended).as_ms_f64());
+    /// Returns the wordings of a design's value on one of the chart's `axes`, if the story took about
+    /// that long. At rest they replace the stopwatch, because two nearly equal numbers look like a
+    /// contradiction.
+    pub fn charted_time(&self, design: &Measurement, axes: [Axis; 2]) -> Option<[String; 2]> {
+        let axis = axes.into_iter().find(|axis| *axis == self.axis())?;
+        let waited = self.waited(self.ended).as_ms_f64();
         let mean =
             design.value_or_bound(axis).filter(|it| (it - waited).abs() <= it * SIMILAR_SHARE)?;
         let is_plain = !self.has_failed(self.ended) && self.request.stale.is_none();

@@ -6,7 +6,8 @@ use crate::helpers::{amount, assert_none, finish, opening, run};
 use crate::resting::label_problems;
 use figure::{Figure, Frame};
 use machine::Time;
-use scene::{Item, Point, Scene, Target, Token};
+use scene::metrics::text_width;
+use scene::{Item, Point, Rect, Scene, Target, Token};
 
 fn start() -> Figure {
     let mut figure = opening("frontier");
@@ -135,4 +136,47 @@ fn the_caption_reports_that_the_diamond_omits_a_late_timeout() {
     assert!(picture(&mut figure, "designs").contains("no answer after 1"));
     let caption = figure.report().caption.expect("a caption");
     assert!(caption.contains("misses the slow request"), "{caption}");
+}
+
+#[test]
+fn a_map_cites_the_chart_only_for_a_time_that_has_an_axis() {
+    let mut figure = start();
+    figure.adjust("x", "stored");
+    finish(&mut figure);
+    figure.seek(Time::s(3));
+    let texts = picture(&mut figure, "designs");
+    assert!(texts.contains("this read: ") && !texts.contains("in the chart"), "{texts}");
+}
+
+#[test]
+fn the_key_of_the_map_explains_the_number_in_the_replicas() {
+    let texts = picture(&mut start(), "map");
+    let value = texts.lines().find_map(|line| line.strip_prefix("new value: x = ")).expect(&texts);
+    assert!(texts.lines().any(|line| line == value), "{texts}");
+}
+
+#[test]
+fn each_name_among_all_designs_is_nearest_to_its_own_mark() {
+    let mut figure = start();
+    let view = figure.entry().views.iter().position(|it| it.id == "products").expect("the view");
+    let scene = draw(&mut figure, view, (902.0, 440.0));
+    let marks =
+        Vec::from_iter(scene.hits.iter().filter(|it| ["named", "yours"].contains(&it.symbol)));
+    for name in ["Your design", "Spanner", "Flexible Paxos", "Dynamo"] {
+        let label = scene.items.iter().find_map(|item| match item {
+            Item::Text { at, text, font, .. } if text.starts_with(name) => {
+                Some(Rect::around(*at, text_width(text, *font) / 2.0, 0.0))
+            }
+            _ => None,
+        });
+        let label = label.expect(name);
+        let nearest = marks.iter().min_by_key(|it| label.distance(it.rect.center()) as u32);
+        let own = marks.iter().find(|it| it.label.contains(name)).expect(name);
+        let nearest = nearest.expect("a mark");
+        assert!(
+            nearest.rect.center().distance(own.rect.center()) < 12.0,
+            "{name}: {}",
+            nearest.label
+        );
+    }
 }

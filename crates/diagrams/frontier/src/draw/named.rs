@@ -246,7 +246,8 @@ impl Canvas<'_> {
         {
             placed = format!("{names}\n{}", self.summary(&user_plan));
         }
-        let wordings = [&placed, &names, &lines[0], name, &name.replace(' ', "\n")];
+        let model = if group.has_user || narrow { name } else { &tr!("{name} model") };
+        let wordings = [&placed, &names, &lines[0], model, name, &name.replace(' ', "\n")];
         self.label(&wordings[usize::from(placed == names)..], token, &[group.at], toward);
     }
 }

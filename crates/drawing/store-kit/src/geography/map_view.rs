@@ -5,7 +5,10 @@ use super::pins::move_apart;
 use super::trip::{BADGE_RADIUS, LEGS_MAX, Leg, Term, Trip, draw_badge, draw_terms};
 use super::{Map, Pins, Projection, ROUTE, Sites};
 use crate::cluster::client_box::ClientBox;
-use crate::cluster::{ClusterMonitor, MessageKind, ObservableStore, Role, Run, message_style};
+use crate::cluster::{
+    ClusterMonitor, MessageKind, ObservableStore, Role, Run, SHOWN_KEY, message_style,
+    newest_value, text,
+};
 use diagram_kit::cast::{self, Fill, Message, Value};
 use diagram_kit::parts::label::{extent, is_free, try_fit};
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
@@ -285,7 +288,12 @@ impl<S: ObservableStore> MapView<'_, S> {
                 at.x = rect.right() + if area.is_narrow() { 14.0 } else { 28.0 };
             }
         };
-        for (text, fill) in [(tr!("new value"), Fill::Solid), (tr!("old value"), Fill::Hollow)] {
+        let report = self.monitor.report(self.run, self.monitor.snapshot().at);
+        let newest = newest_value(report.operations(), report.now).map_or_else(
+            || tr!("new value").to_owned(),
+            |value| tr!("new value: {value}", value = text::assignment(SHOWN_KEY, value)),
+        );
+        for (text, fill) in [(&*newest, Fill::Solid), (tr!("old value"), Fill::Hollow)] {
             item(text, &|at, scene| {
                 _ = cast::disc(scene, Rect::around(at, 5.5, 5.5), &Value::new("", fill));
             });
