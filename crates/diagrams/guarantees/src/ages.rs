@@ -171,7 +171,7 @@ impl Timeline<'_> {
         if bar.w < LABELLED_WIDTH_MIN {
             return;
         }
-        let value = text::assignment(self.canvas.key(service), holding.value);
+        let value = crate::text::content(self.canvas.key(service), holding.value);
         let age = duration((until - holding.from).as_us());
         let full = if holding.until <= self.now {
             tr!("{value} for {age}")

@@ -41,7 +41,12 @@ pub const COMPOSED: Claim = ("composed", tr!(const "composed guarantees kept"));
 pub const OWN_WRITES: Claim = ("own-writes", tr!(const "read your writes"));
 
 /// The least time for which clients send requests in a sampled run.
-const SAMPLED_TRAFFIC: Time = Time::s(2);
+const SAMPLED_TRAFFIC_MIN: Time = Time::s(2);
+/// The most such time that the caches can demand.
+const SAMPLED_TRAFFIC_MAX: Time = Time::s(20);
+/// The number of the caches' lifetimes that a sampled run covers. A cache that never expires within
+/// a run would give the same result for every longer lifetime.
+const SAMPLED_LIFETIMES: u64 = 2;
 
 /// The diagram of composed guarantees.
 #[derive(Default)]
@@ -205,8 +210,9 @@ impl ClusterDiagram for Guarantees {
     /// On a slow network, the first election takes so long that the run must be longer too.
     fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
         sample::make_steady(params.values.replicas, params, inputs);
-        params.values.length =
-            params.values.length.max(Self::config(params).begin + SAMPLED_TRAFFIC);
+        let lifetimes = worst_case::total(&Graph::of(params)) * SAMPLED_LIFETIMES;
+        let traffic = lifetimes.clamp(SAMPLED_TRAFFIC_MIN, SAMPLED_TRAFFIC_MAX);
+        params.values.length = params.values.length.max(Self::config(params).begin + traffic);
     }
 
     fn measure(_: &Params) -> Measure {

@@ -177,8 +177,8 @@ impl<'a> ChainOutcome<'a> {
     ) -> Headline {
         let (composition, report) = (self.composition, &self.at.report);
         let (answered, begun) = (report.total().answered, report.total().begun());
-        let total = Axis::ALL.len();
         let offers = |axis| composition.offered[axis] > 0;
+        let total = Axis::ALL.into_iter().filter(|axis| offers(*axis)).count();
         let not_offered = match (offers(Axis::Order), offers(Axis::Recency)) {
             (true, true) => "",
             (true, false) => tr!("The store does not guarantee recency at all."),
@@ -213,7 +213,7 @@ impl<'a> ChainOutcome<'a> {
         let title = tr!("{count} of {total} guarantees survives"
             | "{count} of {total} guarantees survive" % kept);
         // No store offers both visibility and the strongest order, so this is the best result.
-        if kept + 1 == total && composition.offered[Axis::Visibility] == 0 {
+        if kept + 1 == Axis::ALL.len() && !offers(Axis::Visibility) {
             let loss = tr!("The chain loses no guarantee, but the store lacks visibility.");
             return Headline::new(Tone::Holds, title, after(loss)).explained_by(COMPOSED.0);
         }

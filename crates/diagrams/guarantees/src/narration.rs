@@ -19,7 +19,7 @@ use machine::Time;
 use protocols::store::client::{Op, Outcome, Value};
 use protocols::store::services::{Flag, Role};
 use scene::number::duration;
-use store_kit::cluster::text::assignment;
+use store_kit::cluster::text::{self, assignment};
 use store_kit::cluster::{ClusterReport, Narrator};
 
 /// Returns the cues of a run.
@@ -210,23 +210,37 @@ impl TripNarrator<'_> {
     fn read_result(&self, value: Value) -> Cue {
         let Self { graph, trip, .. } = *self;
         let (request, service) = (trip.request, graph.subject(trip.service));
+        let is_empty = text::found_empty(request);
+        let key = key(request.op.key());
+        let empty = text::empty();
         let value = assignment(request.op.key(), value);
         let newer = self.stale_remark();
         let kept = self.passed_cache().filter(|_| newer.is_none());
         let text = match (trip.source, kept) {
+            (Source::Cache, _) if is_empty => {
+                tr!("{service} returns its copy, in which {key} is {empty}.")
+            }
             (Source::Cache, _) => tr!("{service} returns its copy, {value}."),
+            (Source::Fallback, _) if is_empty => {
+                tr!("{service} falls back on its old copy, in which {key} is {empty}.")
+            }
             (Source::Fallback, _) => {
                 tr!("{service} gets no value, and falls back on its old copy, {value}.")
             }
             (Source::Store, Some((cache, lifetime))) => {
                 let (cache, lifetime) = (graph.noun(cache), duration(lifetime.as_us()));
-                tr!("{service} returns {value}, and {cache} keeps it for up to \
-                     {lifetime}.")
+                match is_empty {
+                    true => {
+                        tr!("{service} finds {key} {empty}, and {cache} keeps that for up to \
+                             {lifetime}.")
+                    }
+                    false => tr!("{service} returns {value}, and {cache} keeps it for up to \
+                                  {lifetime}."),
+                }
             }
+            (Source::Store, None) if is_empty => tr!("{service} replies that {key} is {empty}."),
             (Source::Store, None) => tr!("{service} returns {value}."),
-            (Source::Error | Source::Unknown, _) => {
-                tr!("{client} gets {value}.", client = self.client())
-            }
+            (Source::Error | Source::Unknown, _) => self.arrival(&value),
         };
         let name = match newer {
             Some(_) => "",
@@ -238,6 +252,16 @@ impl TripNarrator<'_> {
             Source::Cache => cue.stating(self.fact(FactKind::CacheHit, trip.service)),
             Source::Fallback => cue.stating(self.fact(FactKind::CacheFallback, trip.service)),
             _ => cue,
+        }
+    }
+
+    /// Returns the sentence in which the client gets the result of its read, `value`.
+    fn arrival(&self, value: &str) -> String {
+        let client = self.client();
+        let key = key(self.trip.request.op.key());
+        match text::found_empty(self.trip.request) {
+            true => tr!("{client} finds {key} {empty}.", empty = text::empty()),
+            false => tr!("{client} gets {value}."),
         }
     }
 
@@ -263,7 +287,7 @@ impl TripNarrator<'_> {
             ),
             _ => {
                 let value = assignment(trip.request.op.key(), value);
-                sentences(&tr!("{client} gets {value}."), &remark)
+                sentences(&self.arrival(&value), &remark)
             }
         };
         let cue = Cue::new(CueKind::StaleRead, trip.ended, text).named(tr!("stale read"));
@@ -275,27 +299,37 @@ impl TripNarrator<'_> {
     pub fn read_caption(&self, is_store_fresh: bool) -> Option<String> {
         let Self { graph, report, trip } = *self;
         let Outcome::Read(read, _) = trip.request.outcome? else { return None };
-        let (client, service, key) =
+        let (client, service, register) =
             (self.client(), graph.noun(trip.service), trip.request.op.key());
-        let value = assignment(key, read);
+        let value = assignment(register, read);
+        let is_empty = text::found_empty(trip.request);
         let newer = trip.request.stale.and_then(|_| report.newer_value(trip.request));
         Some(match (trip.source, graph.service(trip.service).role, newer) {
             (Source::Cache, Role::Cache(lifetime), Some((_, newer))) => {
-                let (lifetime, newer) = (duration(lifetime.as_us()), assignment(key, newer));
-                let text =
-                    tr!("{client} reads {value} after the write of {newer}, because {service} \
-                         keeps each value for {lifetime}.");
+                let (lifetime, newer) = (duration(lifetime.as_us()), assignment(register, newer));
+                let text = match is_empty {
+                    true => tr!(
+                        "{client} finds {key} {empty} after the write of {newer}, because \
+                         {service} keeps each answer for {lifetime}.",
+                        key = key(register),
+                        empty = text::empty(),
+                    ),
+                    false => {
+                        tr!("{client} reads {value} after the write of {newer}, because {service} \
+                             keeps each value for {lifetime}.")
+                    }
+                };
                 let store = match is_store_fresh {
                     true => tr!("The store alone is never stale."),
                     false => tr!("This store can be stale even without a cache."),
                 };
                 sentences(&text, store)
             }
-            (Source::Store, _, None) if self.passed_cache().is_some() => {
+            (Source::Store, _, None) if !is_empty && self.passed_cache().is_some() => {
                 tr!("No cache had a valid copy left, so {client} reads the latest value, {value}, \
                      from {service}.")
             }
-            (Source::Store, _, None) => {
+            (Source::Store, _, None) if !is_empty => {
                 tr!("No cache answers the read, so {client} gets the latest value, {value}, from \
                      {service}.")
             }

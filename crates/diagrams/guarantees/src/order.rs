@@ -9,7 +9,7 @@ use super::target::ChainTarget;
 use figure::{Fact, FactKind, Reason, RunTarget, sentences};
 use i18n::tr;
 use protocols::store::client::{Op, Outcome};
-use store_kit::cluster::text::assignment;
+use store_kit::cluster::text::{self, assignment};
 use store_kit::cluster::{ClusterReport, PropertyViolation};
 
 /// The largest number of pairs of requests that an answer describes.
@@ -53,11 +53,22 @@ fn describe_pair(axis: Axis, pair: [usize; 2], report: &ClusterReport<'_>) -> Op
     });
     let (client, first, second) = (report.name(earlier.id.client), first?, second?);
     let [from, to] = [earlier, later].map(|request| (request.id.number - 1) / TRANSACTION_OPS);
+    let key = text::key(later.op.key());
+    let empty = text::empty();
     Some(match (axis, earlier.op, later.op) {
         (Axis::Visibility, Op::Read(_), Op::Read(_)) if from == to => {
-            tr!("{client} read {first} and {second} in one transaction.")
+            match text::found_empty(later) {
+                true => tr!("In one transaction, {client} read {first} and found {key} {empty}."),
+                false => tr!("{client} read {first} and {second} in one transaction."),
+            }
         }
         (Axis::Visibility, ..) => return None,
+        (_, Op::Read(_), _) if text::found_empty(later) && !text::found_empty(earlier) => {
+            tr!("{client} read {first}, and then found {key} {empty}.")
+        }
+        (_, Op::Write(..), _) if text::found_empty(later) => {
+            tr!("{client} wrote {first}, and then found {key} {empty}.")
+        }
         (_, Op::Read(_), Op::Read(_)) => tr!("{client} read {first}, and then read {second}."),
         (_, Op::Read(_), Op::Write(..)) => tr!("{client} read {first}, and then wrote {second}."),
         (_, Op::Write(..), Op::Read(_)) => tr!("{client} wrote {first}, and then read {second}."),

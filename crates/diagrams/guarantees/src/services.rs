@@ -158,7 +158,7 @@ impl Lanes<'_> {
     pub(super) fn state_text(&self, service: u8) -> String {
         let (replica, now) = (self.replica(), self.report.now);
         let held = self.canvas.readable_value(self.canvas.run.playhead(), service, replica);
-        let text = |value| cluster::text::assignment(self.canvas.key(service), value);
+        let text = |value| crate::text::content(self.canvas.key(service), value);
         match self.canvas.graph.service(service).role {
             _ if held.is_none() && self.is_down(replica) => tr!("crashed").to_owned(),
             Role::Store(_) if held == Some(0) && self.is_recovering(service) => {

@@ -1,13 +1,23 @@
-//! Tooltips for services and for call contexts, the metadata that a call carries.
+//! The label of a register's content, and tooltips for services and for call contexts,
+//! the metadata that a call carries.
 
 use super::chain::ServiceKind;
 use super::compose::{Composition, Graph};
 use diagram_kit::parts::text::{name, series};
 use figure::sentences;
 use i18n::tr;
+use protocols::store::client::{Key, Value};
 use protocols::store::services::{CallContext, Flag, KEYS, operation_id};
 use sim::NodeNames;
-use store_kit::cluster::text;
+use store_kit::cluster::{NEVER_WRITTEN, text};
+
+/// Labels the content of a register: `x = 7`, or `x is empty`.
+pub fn content(key: Key, value: Value) -> String {
+    match value {
+        NEVER_WRITTEN => tr!("{key} is {empty}", key = text::key(key), empty = text::empty()),
+        _ => text::assignment(key, value),
+    }
+}
 
 impl Graph {
     /// Describes a service's own guarantees, and how it combines those of its callees.

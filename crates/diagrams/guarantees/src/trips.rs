@@ -6,6 +6,7 @@
 use super::compose::Graph;
 use super::diagram::Guarantees;
 use super::params::Params;
+use super::text::content;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome};
 use protocols::store::reason::{self, Obstacle};
@@ -93,7 +94,7 @@ impl<'a> Trip<'a> {
     pub fn label(&self, now: Time) -> String {
         match self.request.outcome.filter(|_| now >= self.answered) {
             None => text::request_label(self.request.op),
-            Some(Outcome::Read(value, _)) => text::assignment(self.request.op.key(), value),
+            Some(Outcome::Read(value, _)) => content(self.request.op.key(), value),
             Some(outcome) => text::outcome_label(outcome),
         }
     }

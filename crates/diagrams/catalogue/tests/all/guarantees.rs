@@ -285,7 +285,7 @@ fn texts(figure: &mut Figure, view: usize, size: (f32, f32)) -> Vec<String> {
 #[test]
 fn a_phone_shows_every_guarantee_in_a_fixed_order() {
     let first = &["order", "recency", "scope", "availability", "idempotence"];
-    for (example, result) in [("chain", "2 of 7"), ("parallel", "2 of 7"), ("local", "6 of 7")] {
+    for (example, result) in [("chain", "2 of 6"), ("parallel", "2 of 3"), ("local", "6 of 6")] {
         let mut figure = run(example_query(example));
         let axis_of = |text: &String| {
             Axis::ALL.map(Axis::label).into_iter().find(|it| text.to_lowercase().starts_with(it))
@@ -465,7 +465,7 @@ fn a_weaker_store_never_seems_to_keep_more_guarantees() {
         <[u32; 2]>::try_from(counts).expect(&title)
     };
     let ([strong, lanes], [weak, weak_lanes]) = (survivors("strong"), survivors("eventual"));
-    assert!(weak <= strong && weak_lanes == lanes, "{weak} of {weak_lanes}, {strong} of {lanes}");
+    assert!(weak <= strong && weak_lanes < lanes, "{weak} of {weak_lanes}, {strong} of {lanes}");
 }
 
 #[test]
@@ -516,6 +516,6 @@ fn the_caption_and_the_reason_are_about_one_failed_request() {
     for text in
         [figure.report().caption.expect("a caption"), figure.reason().expect("a reason").text]
     {
-        assert!(text.contains("B knew no leader"), "{text}");
+        assert!(text.contains("B did not know of a leader"), "{text}");
     }
 }

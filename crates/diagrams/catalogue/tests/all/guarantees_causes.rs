@@ -116,14 +116,14 @@ fn a_cycle_is_blamed_on_the_missing_order_and_not_on_staleness() {
         (
             "sequential",
             "ic1-1@0.6,ic2-3@0.6,ic1-2@0.645,ic2-0@0.645",
-            "Client 1 wrote x = 1, and then read y = empty. Client 2 wrote y = 2, and then read \
-             x = empty.",
+            "Client 1 wrote x = 1, and then found y empty. Client 2 wrote y = 2, and then found \
+             x empty.",
         ),
         (
             "serializable",
             "ic1-0@0.5,ic2-2@0.5,ic1-1@0.6,ic2-3@0.6,ic1-0@0.645,ic2-2@0.645,ic1-2@0.652,ic2-0@0.652",
-            "Client 1 read x = 1 and y = empty in one transaction. Client 2 read y = 2 and \
-             x = empty in one transaction.",
+            "In one transaction, Client 1 read x = 1 and found y empty. In one transaction, \
+             Client 2 read y = 2 and found x empty.",
         ),
     ] {
         let settings = "keys=2&pace=manual&values=ordered&jitter=0%&len=3s";

@@ -2,7 +2,8 @@
 
 use crate::agreeing_texts::after_change;
 use crate::first_screen::{SIZES, draw, main_texts};
-use crate::helpers::{opening, run};
+use crate::helpers::{finish, opening, run};
+use crate::slider_helpers::means;
 use content::lessons;
 use figure::{CueKind, Figure};
 use machine::Time;
@@ -107,4 +108,45 @@ fn the_table_has_the_values_and_the_stale_read() {
     let rows = opening(ID).text_alternative().rows;
     let states: Vec<_> = rows.iter().map(|row| row[row.len() - 1].replace('\u{a0}', " ")).collect();
     assert_eq!(states, ["", "x = 1, expires in 1.03 s", "x = 2", "wrote 2", "got 1: stale"]);
+}
+
+#[test]
+fn the_result_counts_only_the_guarantees_that_the_store_offers() {
+    for (store, offered) in [("strong", 6), ("causal", 5), ("eventual", 3)] {
+        let mut figure = opening(ID);
+        figure.adjust("store", store);
+        finish(&mut figure);
+        assert_eq!(figure.report().headline.title, format!("2 of {offered} guarantees survive"));
+    }
+}
+
+#[test]
+fn a_read_of_a_register_that_was_never_written_is_described_in_words() {
+    let script = "pace=manual&values=ordered&jitter=0%&len=3s&ev=ic2-0@0.6,ic1-1@0.9,ic2-0@1.3";
+    for (chain, expected) in
+        [("store", "replies that x is empty"), ("cache,store", "finds x empty")]
+    {
+        let mut figure = run(&format!("{ID}?chain={chain}&cache=1.5s&{script}"));
+        let mut texts = Vec::from_iter(figure.report().caption);
+        texts.extend(figure.reason().map(|reason| reason.text));
+        texts.extend(figure.report().verdicts.into_iter().map(|verdict| verdict.explanation));
+        for ms in 600..1_400 {
+            texts.extend(figure.narration().cue_at(Time::ms(ms)).map(|cue| cue.text.clone()));
+        }
+        for ms in (600..1_400).step_by(20) {
+            figure.seek(Time::ms(ms));
+            texts.extend(main_texts(&mut figure));
+        }
+        texts.dedup();
+        let text = texts.join("\n").replace('\u{a0}', " ");
+        assert!(text.contains(expected) && !text.contains("= empty"), "{chain}: {text}");
+    }
+    let caption = after_change(ID, "crash", "30").report().caption.expect("a caption");
+    assert!(caption.starts_with("Client 2 finds x empty after the write"), "{caption}");
+}
+
+#[test]
+fn a_longer_cache_lifetime_gives_more_stale_reads_up_to_the_sliders_end() {
+    let stale = ["2.5s", "3.5s", "5s"].map(|it| means(&format!("{ID}?pace=manual&cache={it}"))[1]);
+    assert!(stale[0] + 1.0 < stale[1] && stale[1] + 1.0 < stale[2], "{stale:?}");
 }

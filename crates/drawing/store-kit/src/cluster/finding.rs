@@ -346,7 +346,24 @@ fn describe_stale_read(
         if is_write { text::assignment(key, new) } else { text::read_result(earlier) },
     );
     let duration = number::duration(gap.as_us());
+    let is_empty = text::found_empty(later);
+    let key = text::key(key);
+    let empty = text::empty();
     Some(match (is_write, gap == Time::ZERO) {
+        (true, false) if is_empty => {
+            tr!("{client} found {key} {empty}, although the write {new} had finished {duration} \
+                 earlier.")
+        }
+        (true, true) if is_empty => {
+            tr!("{client} found {key} {empty}, although the write {new} had finished just before.")
+        }
+        (false, false) if is_empty => {
+            tr!("{client} found {key} {empty}, although a read of {new} had finished {duration} \
+                 earlier.")
+        }
+        (false, true) if is_empty => {
+            tr!("{client} found {key} {empty}, although a read of {new} had finished just before.")
+        }
         (true, false) => {
             tr!("{client} read {old}, although the write {new} had finished {duration} earlier.")
         }

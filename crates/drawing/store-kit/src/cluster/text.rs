@@ -66,6 +66,16 @@ pub fn stale_read(client: &str, name: Key, value: Value) -> String {
     }
 }
 
+/// Returns the word for the state of a register that was never written, which an author can rename.
+pub fn empty() -> String {
+    value_or(NEVER_WRITTEN, tr!("value" => "empty"))
+}
+
+/// Returns true if a read has returned nothing but the state of a register that was never written.
+pub fn found_empty(read: &ClientOperation) -> bool {
+    matches!(read.outcome, Some(Outcome::Read(NEVER_WRITTEN, ..=1)))
+}
+
 /// Returns the words for the content of an empty register, which an author can rename.
 pub fn no_value() -> String {
     value_or(NEVER_WRITTEN, tr!("value" => "no value"))
