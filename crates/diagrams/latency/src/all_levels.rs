@@ -96,16 +96,14 @@ pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Sc
     let [header, body, _, key] = inner.rows([Fixed(24.0), Share(1.0), Fixed(footer), key], 0.0);
     let [texts, tracks] = body.columns([Share(if narrow { 1.15 } else { 1.9 }), Share(1.0)], 10.0);
     let has_prediction = rows.iter().flatten().any(|bar| bar.source == Source::Formula);
-    let median = tr!(
-        "Median from {region}, without faults",
-        region = params.texts.sites().own_region_name()
-    );
-    let wordings = if has_prediction {
-        [tr!("~ marks a prediction"), ""]
+    let region = params.texts.sites().own_region_name();
+    let median = tr!("Median of many from {region}, without faults");
+    let wordings: &[&str] = if has_prediction {
+        &[tr!("~ marks a prediction"), ""]
     } else {
-        [&*median, tr!("Without faults")]
+        &[&median, tr!("Median of many, without faults"), tr!("Median of many")]
     };
-    draw_header(header, [(texts, &[tr!("The request waits for")]), (tracks, &wordings)], scene);
+    draw_header(header, [(texts, &[tr!("The request waits for")]), (tracks, wordings)], scene);
     let scale =
         Scale::new("all-levels", tracks, &rows.each_ref().map(|bars| bars[0]), params, scene);
     let lists = rows.each_ref().map(|bars| match narrow {
@@ -129,6 +127,12 @@ pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Sc
         if narrow {
             let below = Rect { y: line.bottom(), h: LINE_HEIGHT, ..line };
             scene.fit_text(below, &[translate(summary)], NOTE);
+        } else if bars[0].strategy == Read(L::Bounded) {
+            let note = tr!("the wait varies from read to read");
+            let times = costs.of(bars[0].strategy).and_then(|cost| cost.own);
+            if times.is_some_and(|(p50, p99)| p99 - p50 > params.values.jitter.of(p50)) {
+                try_fit(scene, line, end, &[note], TextStyle::new(13.0).muted());
+            }
         } else if !params.values.clients_move {
             let regions = regions(bars[0].strategy, params.texts.sites());
             try_fit(scene, line, end, &[&regions], TextStyle::new(13.0).token(ROUTE));

@@ -142,20 +142,21 @@ impl Curve<'_> {
     fn draw_header(&self, bars: &[Bar], area: Rect, tracks: Rect, scene: &mut Scene) {
         let [left, right] = [area.x, area.right()].map(|x| Point::new(x, area.bottom() - 1.0));
         scene.line(left, right, Style::stroke(Token::Line, 1.0));
+        // The wait of one read can differ from the median in the tab "All levels".
+        let [plain, with_faults] = match self.reads {
+            [_] => [tr!("Wait of one read"), tr!("Wait of one read, with faults")],
+            _ => [tr!("Median wait"), tr!("Median wait, with faults")],
+        };
         let heading = if bars.iter().any(|bar| bar.source == Source::Formula) {
             tr!("~ marks a prediction")
         } else if !self.has_faults {
-            tr!("Median wait")
+            plain
         } else if self.params.values.network.loss > Ratio::ZERO {
             tr!("Each row has its own losses")
         } else {
-            tr!("Median wait, with faults")
+            with_faults
         };
-        scene.fit_text(
-            Rect { y: area.y, h: area.h, ..tracks },
-            &[heading, tr!("Median wait")],
-            NOTE,
-        );
+        scene.fit_text(Rect { y: area.y, h: area.h, ..tracks }, &[heading, plain], NOTE);
     }
 
     /// Returns a level's bar. The run on screen measures the selected level.

@@ -339,7 +339,13 @@ pub fn result_cue(racer: &RacingRead, params: &Params, report: &ClusterReport<'_
             cue(CueKind::StaleRead, tr!("The {name} takes {time}, but returns the stale {value}."))
         }
         Some(value) => {
+            let is_empty = read.value == Some(NEVER_WRITTEN);
             let text = match read.last_write.filter(|_| is_lucky) {
+                Some(write) if is_empty && !write.is_finished => tr!(
+                    "The {name} finds no value; {newer} was unconfirmed.",
+                    newer = assignment(read.key, write.value)
+                ),
+                _ if is_empty => tr!("The {name} takes {time}, and finds no value."),
                 Some(write) if read.value == Some(write.value) => tr!(
                     "The {name} is fresh: {value} had {age} to arrive.",
                     age = duration(write.age.as_us())

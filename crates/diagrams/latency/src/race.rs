@@ -93,8 +93,15 @@ pub fn names(level: ConsistencyLevel) -> [&'static str; 2] {
         ConsistencyLevel::Snapshot => [tr!("snapshot read"), tr!("Snapshot read")],
         ConsistencyLevel::Bounded => [tr!("bounded read"), tr!("Bounded read")],
         ConsistencyLevel::Primary => [tr!("leader read"), tr!("Leader read")],
-        _ if level.is_linearizable() => [tr!("linearizable read"), tr!("Linearizable read")],
-        _ => [tr!("session read"), tr!("Session read")],
+        ConsistencyLevel::Prefix => [tr!("prefix read"), tr!("Prefix read")],
+        ConsistencyLevel::MonotonicReads | ConsistencyLevel::ReadYourWrites => {
+            [tr!("session read"), tr!("Session read")]
+        }
+        ConsistencyLevel::Lease
+        | ConsistencyLevel::ReadIndex
+        | ConsistencyLevel::Log
+        | ConsistencyLevel::Register
+        | ConsistencyLevel::EPaxos => [tr!("linearizable read"), tr!("Linearizable read")],
     }
 }
 

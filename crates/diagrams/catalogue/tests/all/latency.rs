@@ -1,8 +1,11 @@
 //! The metrics and actions of the `latency` diagram for known links.
 
+use crate::agreeing_texts::{caption, picture};
+use crate::helpers::opening;
 use catalogue::ENTRIES;
 use figure::Entry;
 use figure::{Figure, Metric, Report, Verdict, VerdictStatus};
+use machine::Time;
 use params::Link;
 use scene::Target;
 
@@ -356,7 +359,7 @@ fn the_target_sorts_the_levels_without_changing_the_run() {
 
 #[test]
 fn dragging_the_target_changes_it() {
-    let mut figure = crate::helpers::opening("latency");
+    let mut figure = opening("latency");
     let hits = crate::first_screen::draw(&mut figure, 0, (902.0, 460.0)).hits;
     let grip = hits.iter().find(|hit| hit.symbol == "sla").expect("the target").rect.center();
     let dragged = |dx| figure.gesture_action(&[grip, grip.offset(dx, 0.0)]);
@@ -379,4 +382,46 @@ fn a_script_without_a_read_reports_its_last_write() {
     assert_eq!(title("ic3-1@1"), "Your write takes 295 ms");
     assert_eq!(title("ic3-1@1,pC@1.4,ic3-1@1.5"), "Your write fails");
     assert_eq!(title("ic1-1@1"), "Too few data", "the write is another client's");
+}
+
+#[test]
+fn only_a_session_guarantee_has_a_session_read() {
+    for (level, name) in [
+        ("eventual", "local"),
+        ("monotonic", "session"),
+        ("ryw", "session"),
+        ("prefix", "prefix"),
+        ("causal", "causal"),
+        ("sequential", "sequential"),
+        ("snapshot", "snapshot"),
+        ("bounded", "bounded"),
+        ("primary", "leader"),
+        ("lease", "linearizable"),
+        ("index", "linearizable"),
+        ("log", "linearizable"),
+        ("abd", "linearizable"),
+        ("epaxos", "linearizable"),
+    ] {
+        let figure = run(&format!("latency?level={level}&pace=manual&len=3s&ev=ic3-0@1.1"));
+        let narration = figure.narration();
+        let start = &narration.cue_at(Time::ms(1_100)).expect("a cue").text;
+        assert_eq!(*start, format!("You start a {name} read."), "{level}");
+    }
+}
+
+#[test]
+fn a_read_that_finds_no_value_says_so() {
+    let figure = run("latency?level=lease&pace=manual&len=3s&ev=ic3-0@1.1");
+    assert!(caption(&figure).ends_with("and finds no value."), "{}", caption(&figure));
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn the_wait_of_one_read_is_not_called_a_median() {
+    let mut figure = opening("latency");
+    finish(&mut figure);
+    let one = picture(&mut figure, "curve");
+    assert!(one.contains("Wait of one read") && !one.contains("Median"), "{one}");
+    let many = picture(&mut figure, "costs");
+    assert!(many.contains("Median of many") && many.contains("varies from read to read"), "{many}");
 }
