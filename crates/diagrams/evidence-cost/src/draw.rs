@@ -3,7 +3,7 @@
 //! *Evidence* is a sign that a node is alive, such as a heartbeat. Every chart has the evidence's
 //! lifetime on its x axis.
 
-use super::costs::{Cost, Costs};
+use super::costs::{self, Cost, Costs};
 use super::diagram::EvidenceCost;
 use super::params::EvidenceKind;
 use super::target::CostTarget;
@@ -12,7 +12,7 @@ use super::{ViewId, rankings, strip};
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use figure::{Frame, LegendSymbol};
 use i18n::tr;
-use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle};
+use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle, format_short};
 use scene::{Rect, Scene, Shape, Style, Token};
 use store_kit::cluster::{DrawContext, shared_view};
 
@@ -88,22 +88,22 @@ impl Charts<'_> {
     fn draw_kinds(&self, area: Rect, scene: &mut Scene, title: &str, value: ValueSelector<'_>) {
         scene.is_provisional |= self.costs.missing(self.context.params).is_some();
         let mut series = self.series(value);
+        let x = side_by_side(&costs::lifetimes(self.context.params), &mut series);
         if area.h < LEGEND_HEIGHT_MIN {
-            // A legend would leave no room for the curves, which have tooltips.
+            // A legend would leave no room for the points, which have tooltips.
             for series in &mut series {
                 series.name.clear();
             }
         }
         let values = series.iter().flat_map(|series| &series.samples).filter_map(|sample| sample.y);
         let range = values.fold((0.1, 30.0), |(low, high), y| (y.min(low), y.max(high)));
-        let x = Axis::log(tr!("Lifetime (s)"), (0.1, 30.0), 6);
         let y = Axis::log(title, range, 5);
         let selected = EvidenceKind::ALL.iter().position(|it| *it == self.context.params.kind);
         let chart = LineChart { x: &x, y: &y, note: "", series: &series, rules: &[], selected };
         chart.draw(scene, area.inset(14.0, 10.0));
     }
 
-    /// Returns a curve through the usable points of each kind, and a series of all unusable points.
+    /// Returns a series of the usable points of each kind, and a series of all unusable points.
     fn series(&self, value: ValueSelector<'_>) -> Vec<Series> {
         let (mut series, mut unusable) = (Vec::new(), Vec::new());
         for kind in EvidenceKind::ALL {
@@ -134,4 +134,14 @@ impl Charts<'_> {
         });
         series
     }
+}
+
+/// Moves the samples to an axis with one category for each lifetime, and returns that axis. The
+/// kinds are side by side there, so those with the same value do not hide each other.
+fn side_by_side(lifetimes: &[machine::Time], series: &mut [Series]) -> Axis {
+    for sample in series.iter_mut().flat_map(|series| &mut series.samples) {
+        sample.x = lifetimes.partition_point(|it| it.as_s_f64() < sample.x) as f64;
+    }
+    let names = lifetimes.iter().map(|it| format_short(it.as_s_f64()));
+    Axis::named(tr!("Lifetime (s)"), names)
 }

@@ -67,7 +67,7 @@ views! {
                another run, in which clients use a lease."
     )),
     Rate => View::new("cost", tr!(const "Message rate")).timeless().about(tr!(
-        const "Each line is one method of detecting a crash. With every method, a lifetime ten \
+        const "Each shape is one method of detecting a crash. With every method, a lifetime ten \
                times as long needs a tenth of the messages."
     )),
     Downtime => View::new("dead", tr!(const "Downtime")).timeless().about(tr!(

@@ -1,5 +1,6 @@
 //! The `evidence-cost` diagram measures all kinds of evidence under the same conditions.
 
+use crate::first_screen::{SIZES, draw};
 use crate::helpers::{achieved, amount, finish, measured, run};
 use crate::slider_helpers::{adjusted, apply_cure, means};
 use content::lessons;
@@ -252,4 +253,19 @@ fn the_result_names_the_loss_if_no_lifetime_would_save_much() {
     // A longer lifetime makes the suspicions rarer, which here saves most of the cost.
     assert_eq!(result("life=100ms&lat=1ms&loss=1%&alarm=100").title, "Lifetime too short");
     assert_eq!(result("life=30s").title, "Lifetime too long");
+}
+
+#[test]
+fn no_method_hides_another_in_the_charts_of_the_downtime_and_the_rate() {
+    let mut figure = measured("evidence-cost?life=10s");
+    for id in ["dead", "cost"] {
+        let view = figure.entry().views.iter().position(|it| it.id == id).expect(id);
+        let scene = draw(&mut figure, view, SIZES[0]);
+        let points = scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("cost"));
+        let points = Vec::from_iter(points.map(|hit| hit.rect.center()));
+        assert_eq!(points.len(), 6 * 6);
+        for (index, point) in points.iter().enumerate() {
+            assert!(points[..index].iter().all(|other| other.distance(*point) > 10.0), "{point:?}");
+        }
+    }
 }
