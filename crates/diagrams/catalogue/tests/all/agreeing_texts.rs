@@ -68,8 +68,8 @@ fn a_partition_on_the_latency_map_replays_the_read() {
     let mut figure = opening("latency");
     press(&mut figure, ActionId::Partition);
     assert_eq!(figure.report().headline.title, "Your read fails");
-    let failure = "The linearizable read fails after 1.2 s. After a retry: C knew no leader. Its \
-                   side of the partition (C) is not a majority.";
+    let failure = "The linearizable read fails after 1.2 s. The retry failed too. C did not know \
+                   of a leader. Its side of the partition (C) is not a majority.";
     assert_eq!(caption(&figure), failure);
     for view in ["curve", "map"] {
         assert!(!picture(&mut figure, view).contains("295 ms"), "{view}");

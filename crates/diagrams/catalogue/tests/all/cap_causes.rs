@@ -66,7 +66,7 @@ fn replicas_that_replaced_a_write_with_a_sibling_are_not_said_to_have_missed_it(
 fn the_cause_of_a_failed_retry_names_the_retry() {
     let cues = cues("cap?part=none&pace=manual&len=2s&homes=ends&ev=xA@0.03,ic1-1@0.05");
     let failure = cues.iter().find(|cue| cue.kind.id() == "request-timed-out").expect("a timeout");
-    assert!(failure.text.contains("After a retry: A was down"), "{}", failure.text);
+    assert!(failure.text.contains("The retry failed too. A was down"), "{}", failure.text);
 }
 
 #[test]

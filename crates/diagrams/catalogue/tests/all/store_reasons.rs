@@ -11,7 +11,7 @@ fn why(figure: &Figure) -> String {
 #[test]
 fn why_ends_with_the_recorded_mechanism() {
     for (link, mechanism) in [
-        ("pacelc?scale=390&loss=43%", "s: no election had succeeded yet."),
+        ("pacelc?scale=390&loss=43%", "needed a leader, but none had been elected yet."),
         (
             "cap?copies=5&r=5&w=5&sloppy=off&pace=manual&part=none&ev=ic1-1@0.1,pE@0.5,ic1-0@1",
             "R = 5 needs E.",
@@ -31,7 +31,7 @@ fn why_ends_with_the_recorded_mechanism() {
         (
             "latency?writes=local&loss=42%&pace=manual&timeout=600ms&tries=5&values=ordered\
              &len=6.582s&ev=ic1-1@0.6,ic1-1@1.366,ic3-0@3.182",
-            "no election had succeeded yet. The network was losing messages at random.",
+            "none had been elected yet. The network was losing messages at random.",
         ),
         ("pacelc?db=cockroachdb", "Requests also fail at A, which the partition cuts off."),
     ] {
