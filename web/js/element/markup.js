@@ -102,7 +102,7 @@ const BASE_STYLE = [
   "@container (max-width:479.98px){.two .coming slot[name=poster]{display:block}.two .coming ::slotted(img){max-height:50%}}}",
   "@media print{:host,.container{height:auto}.root{--zero:initial}.root,.body{display:block}figcaption{break-before:avoid}",
   // The rule above does not keep a caption with an unbreakable picture in Chromium. An illustrated story may fill several pages.
-  ".root:not(.illustrated){break-inside:avoid}",
+  ".root:not(.illustrated){break-inside:avoid}.bare .coming .stand{margin-bottom:0}",
   // A static image takes its colours from this property.
   ".root{color-scheme:light!important}.stand{break-inside:avoid}.supplied .addresses{display:none}",
   ".addresses a{display:block;margin:4px 0;color:#000;font:12px/1.4 system-ui;overflow-wrap:anywhere}",
