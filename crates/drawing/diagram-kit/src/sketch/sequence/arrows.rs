@@ -76,12 +76,28 @@ impl Builder<'_> {
             arrows.push(Arrow { message: index, line: (from, to), ends: ended.is_some(), style });
         }
         arrows.reverse();
-        let lines: Vec<Line> = arrows.iter().map(|it| it.line).collect();
-        for (index, arrow) in arrows.iter_mut().enumerate() {
-            let (from, to) = apart_from_twins(&lines, index);
+        let lines: Vec<Line> = arrows.iter().map(|it| self.apart_from_twins(it, &arrows)).collect();
+        for (arrow, (from, to)) in arrows.iter_mut().zip(lines) {
             arrow.line = (leave(solids, from, to), leave(solids, to, from));
         }
         arrows
+    }
+
+    /// Returns an arrow's line, moved away from the others that have the same one. Only the copies
+    /// of a broadcast that one barrier stops keep their common line.
+    fn apart_from_twins(&self, arrow: &Arrow, arrows: &[Arrow]) -> Line {
+        let (from, to) = arrow.line;
+        let twins = arrows.iter().filter(|it| it.line == arrow.line);
+        let messages = twins.clone().map(|it| &self.sketch.messages[it.message]);
+        let mut pairs = messages.clone().zip(messages.skip(1));
+        if pairs.all(|(a, b)| a.contents == b.contents && a.to != b.to) {
+            return arrow.line;
+        }
+        let count = twins.clone().count();
+        let rank = twins.filter(|it| it.message < arrow.message).count();
+        let spread = twin_spread(count).min(to.x - from.x);
+        let later = spread * rank as f32 / (count - 1) as f32;
+        (from.offset(later, 0.0), to.offset(later - spread, 0.0))
     }
 
     fn arrow_style(&self, message: &Message) -> Style {
@@ -168,16 +184,6 @@ impl Builder<'_> {
             (false, false) => tr!("{contents} ({label})"),
         }
     }
-}
-
-/// Returns the line with an index, moved so that it differs from the others that are equal to it.
-fn apart_from_twins(lines: &[Line], index: usize) -> Line {
-    let line @ (from, to) = lines[index];
-    let count_in = |lines: &[Line]| lines.iter().filter(|it| **it == line).count();
-    let count = count_in(lines);
-    let spread = twin_spread(count).min(to.x - from.x);
-    let later = spread * count_in(&lines[..index]) as f32 / (count - 1).max(1) as f32;
-    (from.offset(later, 0.0), to.offset(later - spread, 0.0))
 }
 
 /// Returns the point at which a line from `at` towards `goal` leaves the symbols around `at`.

@@ -6,8 +6,8 @@
 //! - If a node acts on an earlier message, that message has an effect too.
 //! - The *cause* of a visible message, whose arrival made its sender send it, is visible too,
 //!   if it [`explains`] that message.
-//! - A reply that makes a leader send entries or a commit is visible, together with its own causes,
-//!   unless the sketch leaves out the repair of logs.
+//! - A rejection that makes a leader try again, or an ack that makes it send further writes, is
+//!   visible together with its own causes, unless the sketch leaves out the repair of logs.
 //! - A comparison of Merkle trees is visible from its root on, if it ends in a visible repair.
 //!
 //! `detail=all` adds every other message, except *routine heartbeats*: the heartbeats and lease
@@ -34,10 +34,9 @@ fn explains(cause: Kind, consequence: Kind) -> bool {
     }
 }
 
-/// Returns true if a follower's reply makes its leader send the entries or the commit that it lacks.
+/// Returns true if a follower's reply makes its leader send the entries that it lacks.
 fn continues_repair(cause: Kind, consequence: Kind) -> bool {
-    cause == LOG_DIFFERS
-        || matches!((cause, consequence), (Kind::Ack, Kind::Copy(_) | Kind::Control(_)))
+    cause == LOG_DIFFERS || matches!((cause, consequence), (Kind::Ack, Kind::Copy(_)))
 }
 
 /// One sent message.
