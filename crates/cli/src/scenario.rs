@@ -29,8 +29,8 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let name = if args.file == "-" { "standard input" } else { &args.file };
     let text = input_file::read_at_most(&args.file, name, scenario::BYTES_MAX as u64)?;
     let warn = |warnings: &[ScenarioWarning]| {
-        for ScenarioWarning { line, message } in warnings {
-            print_stderr(&format!("warning: {name}:{line}: {message}\n"));
+        for warning in warnings {
+            print_stderr(&format!("warning: {name}:{}: {}\n", warning.line, warning.explanation()));
         }
     };
     let compiled = scenario::compile(&text, catalogue::ENTRIES).map_err(|error| {

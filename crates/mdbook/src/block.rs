@@ -36,6 +36,8 @@ pub struct Block {
     pub number: Option<usize>,
     /// The likely mistakes in the values of the options.
     pub notes: Vec<BlockError>,
+    /// The likely mistakes that fail no book.
+    pub hints: Vec<BlockError>,
 }
 
 /// One `key = value` line of a block.

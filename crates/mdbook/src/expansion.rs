@@ -123,6 +123,9 @@ impl Writer<'_> {
         let mut block = Block::read(body, line)?;
         block.inherit(self.book.switches);
         let compiled = statements::compile(&mut block, line);
+        if let Some(hints) = self.book.hints {
+            hints.borrow_mut().append(&mut block.hints);
+        }
         compiled.and(self.book.note(block.notes.drain(..)))?;
         if let Some(value) = self.ids.next() {
             // A label would not do, because mdBook's print page renames an id that two chapters use.

@@ -8,7 +8,7 @@ use content::story::locale::in_english;
 use params::Link;
 
 /// Replaces the link of a block that has a scenario with the compiled link. The block's body starts
-/// at `first_line`. The scenario's warnings become notes of the block, even after an error.
+/// at `first_line`. The scenario's warnings become notes or hints of the block, even after an error.
 ///
 /// # Errors
 /// Fails if the scenario is invalid, if one of its expectations is false, or if the block has
@@ -28,7 +28,10 @@ pub fn compile(block: &mut Block, first_line: usize) -> Result<(), BlockError> {
     let at = |line: usize, message| BlockError::new(first_line + line.saturating_sub(1), message);
     let compiled = in_english(|| scenario::compile(text, catalogue::ENTRIES));
     let warnings = compiled.as_ref().map_or_else(|error| &error.warnings, |it| &it.warnings);
-    block.notes.extend(warnings.iter().map(|it| at(it.line, it.message.clone())));
+    for warning in warnings {
+        let list = if warning.is_hint { &mut block.hints } else { &mut block.notes };
+        list.push(at(warning.line, in_english(|| warning.explanation())));
+    }
     let compiled = compiled.map_err(|it| at(it.line, in_english(|| it.explanation())))?;
     if let Some(line) = compiled.unmet().next() {
         let actual = line.expectation.as_ref().map_or("", |result| &result.message);

@@ -6,29 +6,35 @@ import { tr } from "../i18n.js";
 
 /** @import { CompiledLine, ScenarioError, ScenarioWarning } from "../../types/page.d.ts" */
 
-/** @param {ScenarioWarning} warning */
-const warningText = ({ line, message }) => h("p.warning", {}, tr("Line {line}: {message}", { line, message }));
+/** @typedef {(line: number, text: string) => void} ReplaceLine */
 
 /**
- * @param {ScenarioError} error its line is 0 if no line is at fault
- * @param {(line: number, text: string) => void} replaceLine
+ * Returns a message, with a button for its corrected line if it has one.
+ * @param {"div.problem" | "div.warning"} tag
+ * @param {ScenarioWarning} problem its line is 0 if no line is at fault
+ * @param {ReplaceLine} replaceLine
  */
-export function showError({ line, message, suggestion, warnings }, replaceLine) {
+function notice(tag, { line, message, suggestion }, replaceLine) {
   const fix = suggestion ? button("", () => replaceLine(line, suggestion)) : null;
   fix?.append(...tr("Change the line to {text}", { text: h("code", {}, suggestion) }));
-  const problem = h("div.problem", {}, h("p", {}, line ? tr("Line {line}: {message}", { line, message }) : message), fix);
-  content(part("feedback"), problem, ...warnings.map(warningText));
+  return h(tag, {}, h("p", {}, line ? tr("Line {line}: {message}", { line, message }) : message), fix);
 }
 
-/** @param {CompiledLine[]} lines @param {ScenarioWarning[]} warnings */
-export function showResults(lines, warnings) {
+/** @param {ScenarioError} error @param {ReplaceLine} replaceLine */
+export function showError(error, replaceLine) {
+  const warnings = error.warnings.map((warning) => notice("div.warning", warning, replaceLine));
+  content(part("feedback"), notice("div.problem", error, replaceLine), ...warnings);
+}
+
+/** @param {CompiledLine[]} lines @param {ScenarioWarning[]} warnings @param {ReplaceLine} replaceLine */
+export function showResults(lines, warnings, replaceLine) {
   const expected = lines.flatMap(({ line, expectation }) => (expectation ? [{ line, ...expectation }] : []));
   const unmet = expected.filter(({ isMet }) => !isMet);
   const count = unmet.length ? 0 : expected.length;
   content(
     part("feedback"),
     ...unmet.map(({ line, message }) => h("p.problem", {}, tr("Line {line}: {message}", { line, message }))),
-    ...warnings.map(warningText),
+    ...warnings.map((warning) => notice("div.warning", warning, replaceLine)),
     count ? h("p", {}, tr(["The expectation is met.", "All {count} expectations are met."], { count })) : "",
     ...lines.flatMap(({ line, matched }) => (matched ? [h("p", {}, tr("Line {line}: {message}", { line, message: matched }))] : [])),
   );

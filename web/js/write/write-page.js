@@ -139,7 +139,7 @@ function showResult(next) {
   markResults(editor.view, lines);
   editor.warn(warnings.map(({ line }) => line));
   if (isSavedRun) showSavedRunNote();
-  else showResults(lines, warnings);
+  else showResults(lines, warnings, lineReplacer());
   highlight();
 }
 
@@ -150,8 +150,17 @@ function reportError(error) {
   markResults(editor.view, []);
   editor.warn(error.warnings.map(({ line }) => line));
   editor.mark([error.line], "blamed", !editor.view.hasFocus);
-  // The button outlives an edit for a moment, in which its line may have moved.
-  showError(error, (line, suggestion) => result.error?.line === line && editor.replaceLine(line, suggestion));
+  showError(error, lineReplacer());
+}
+
+/**
+ * Returns the function that corrects a line of the present text. A button outlives an edit for a moment, in which its
+ * line may have moved, so the function then does nothing.
+ * @returns {import("./feedback.js").ReplaceLine}
+ */
+function lineReplacer() {
+  const own = revision;
+  return (line, suggestion) => void (own === revision && editor.replaceLine(line, suggestion));
 }
 
 /** Opens the scenario in the page's address. Without one, the page opens with the draft. */

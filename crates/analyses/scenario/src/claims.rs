@@ -74,7 +74,7 @@ pub fn check(
                  does not."
             );
             let message = sentences(problem, &result.message);
-            warnings.push(ScenarioWarning { line: line.number, message });
+            warnings.push(ScenarioWarning::new(line.number, message));
             (result.is_met, result.message) = (true, problem.to_owned());
         }
         compiled.expectation = Some(result);

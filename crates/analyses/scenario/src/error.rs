@@ -19,7 +19,7 @@ pub struct ScenarioError {
     pub message: String,
     /// A correction with the same meaning, which can replace the whole line.
     pub suggestion: Option<String>,
-    /// The characters of the text that could be misread, and may explain the error.
+    /// The likely mistakes, which may explain the error.
     pub warnings: Vec<ScenarioWarning>,
     /// The problem as a sentence for a reader, who does not see the text. Its ids are marked.
     #[serde(skip)]
@@ -61,10 +61,15 @@ impl ScenarioError {
     /// Returns the message together with the suggestion.
     #[must_use]
     pub fn explanation(&self) -> String {
-        match &self.suggestion {
-            Some(suggestion) => tr!("{problem} Try: {suggestion}", problem = self.message),
-            None => self.message.clone(),
-        }
+        explanation(&self.message, self.suggestion.as_deref())
+    }
+}
+
+/// Returns a problem together with its corrected line, if it has one.
+pub fn explanation(problem: &str, suggestion: Option<&str>) -> String {
+    match suggestion {
+        Some(suggestion) => tr!("{problem} Try: {suggestion}"),
+        None => problem.to_owned(),
     }
 }
 

@@ -93,6 +93,8 @@ fn read_and_perform(
         Ok((scenario, Some(error))) => Settings::check(scenario, entries).and(Err(error.clone())),
         Err(error) => Err(error.clone()),
     };
+    let scenario = parsed.as_ref().ok().map(|(scenario, _)| scenario);
+    let replication = scenario.and_then(|it| settings::replication_warning(it, entries));
     let grade = |outcome: &Result<(_, Performance), _>| {
         outcome.as_ref().ok().map(|(_, it)| it.compiled.unmet().next().is_none())
     };
@@ -105,7 +107,9 @@ fn read_and_perform(
             (outcome, reading) = (other, Reading::Literal);
         }
     }
-    let warnings = warning::warnings(ambiguities, reading);
+    let mut warnings = warning::warnings(ambiguities, reading);
+    warnings.extend(replication);
+    machine::sort_by_key(&mut warnings, |warning| warning.line);
     match &mut outcome {
         Ok((_, performance)) => {
             let all = &mut performance.compiled.warnings;

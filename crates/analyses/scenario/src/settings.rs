@@ -8,6 +8,7 @@ use crate::protocol::{self, COMMIT_LINK, PAXOS_LINK, RAFT_LINK};
 use crate::roles::Role;
 use crate::statement::{Event, Line, Scenario, Statement};
 use crate::stores::{self, DIAGRAMS, Entries};
+use crate::warning::ScenarioWarning;
 use figure::sketch::{NODES_MAX, SEQUENCE_VIEW};
 use figure::stepper::{Layout, Protocol, Stepper};
 use figure::{Entry, Figure};
@@ -352,11 +353,42 @@ fn unknown_setting(scenario: &Scenario, entry: &Entry, index: usize) -> Scenario
 }
 
 fn link_error(scenario: &Scenario, message: String, corrected: Option<Link>) -> ScenarioError {
-    let suggestion = corrected.map(|mut link| {
-        link.pairs.extend(scenario.zoom.clone().map(|zoom| ("zoom".to_owned(), zoom)));
-        link.to_string().replacen("?v=1&", "?", 1)
-    });
+    let suggestion = corrected.map(|link| first_line(scenario, link));
     ScenarioError { suggestion, ..ScenarioError::new(scenario.link_line, message) }
+}
+
+/// Returns a scenario's first line with another link.
+fn first_line(scenario: &Scenario, mut link: Link) -> String {
+    link.pairs.extend(scenario.zoom.clone().map(|zoom| ("zoom".to_owned(), zoom)));
+    link.to_string().replacen("?v=1&", "?", 1)
+}
+
+/// Returns a warning if the first line asks for more servers than store each key, without `copies`.
+/// An author who writes `n=5` usually means the N of R + W > N, which is the key `copies`.
+pub fn replication_warning(scenario: &Scenario, entries: Entries<'_>) -> Option<ScenarioWarning> {
+    let entry = stores::entry(&scenario.link, entries)?;
+    let mut settings = Settings { link: scenario.link.clone(), entry, line: scenario.link_line };
+    settings.spec("copies").filter(|_| settings.is_set("n") && !settings.is_set("copies"))?;
+    // This is one of the `DEFAULTS`.
+    settings.add("sloppy", "off");
+    let figure = entry.open(&settings.link);
+    let value = |key| {
+        settings.spec(key).filter(|it| it.applies(|id| figure.param_value(id)))?;
+        figure.param_value(key)
+    };
+    let count = |key| value(key)?.parse::<u8>().ok();
+    let servers = count("n")?;
+    let copies = count("copies").filter(|copies| *copies < servers)?;
+    let problem = tr!(
+        "Only {copies} of the {servers} servers store each key, because the replication factor N \
+         is the setting copies, and not n. Set copies to choose N."
+    );
+    // A sloppy quorum needs the other servers as its fallback replicas.
+    let meant = if value("sloppy").is_some_and(|it| it == "on") { copies } else { servers };
+    let mut link = scenario.link.clone();
+    link.pairs.push(("copies".to_owned(), meant.to_string()));
+    let suggestion = Some(first_line(scenario, link));
+    Some(ScenarioWarning { line: scenario.link_line, message: problem, suggestion, is_hint: true })
 }
 
 /// Returns the value of the key `homes`. A client's home is the first server that it names.

@@ -1,6 +1,7 @@
 //! A scenario's warnings, and the words for characters that a reader and the compiler could understand differently.
 
 use crate::characters::{described, difference, excerpt};
+use crate::error::explanation;
 use i18n::tr;
 use serde::Serialize;
 
@@ -12,6 +13,23 @@ pub struct ScenarioWarning {
     pub line: usize,
     /// The problem, in whole sentences.
     pub message: String,
+    /// A correction, which can replace the whole line.
+    pub suggestion: Option<String>,
+    /// True if the warning must not fail even a strict book, because an earlier release accepted the text.
+    #[serde(skip)]
+    pub is_hint: bool,
+}
+
+impl ScenarioWarning {
+    pub(crate) fn new(line: usize, message: String) -> Self {
+        Self { line, message, suggestion: None, is_hint: false }
+    }
+
+    /// Returns the message together with the suggestion.
+    #[must_use]
+    pub fn explanation(&self) -> String {
+        explanation(&self.message, self.suggestion.as_deref())
+    }
 }
 
 /// One of the two ways to read a text.
@@ -52,7 +70,7 @@ pub fn warnings(mut ambiguities: Ambiguities, reading: Reading) -> Vec<ScenarioW
                 problem = ambiguity.literal_reading()
             ),
         };
-        ScenarioWarning { line: *line, message }
+        ScenarioWarning::new(*line, message)
     };
     ambiguities.iter().map(warning).collect()
 }

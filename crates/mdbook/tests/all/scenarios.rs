@@ -225,6 +225,15 @@ fn a_character_that_could_be_misread_only_warns_in_a_strict_book() {
 }
 
 #[test]
+fn more_servers_than_copies_fail_no_book() {
+    let hints = std::cell::RefCell::default();
+    let book = OutputTarget { warnings: None, notes: None, hints: Some(&hints), ..HTML };
+    expand(&chapter(&["cap?n=5", "Al writes 1"]), book).expect("a figure");
+    let hints = hints.into_inner();
+    assert!(matches!(&hints[..], [hint] if hint.message.ends_with("Try: cap?n=5&copies=5")));
+}
+
+#[test]
 fn a_line_that_looks_blank_does_not_turn_a_link_into_a_scenario() {
     assert!(html(&["cap?len=1s", "\u{200b}"]) == html(&["cap?len=1s"]));
 }

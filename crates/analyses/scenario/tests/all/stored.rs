@@ -5,8 +5,8 @@ use crate::sliders::{moved, opened};
 
 const ONE_DOWN: &str = "cap?n=3&r=2&w=2&stored=on&detail=brief; C crashes; Alice writes 2 at A";
 
-const SLOPPY: &str = "cap?n=5&r=2&w=2&sloppy=on&stored=on&detail=brief; partition A B C | D E; \
-                      Alice writes 2 at D; expect event: written node=Alice; Bob reads at A";
+const SLOPPY: &str = "cap?n=5&r=2&w=2&copies=3&sloppy=on&stored=on&detail=brief; \
+    partition A B C | D E; Alice writes 2 at D; expect event: written node=Alice; Bob reads at A";
 
 fn warned_lines(text: &str) -> Vec<usize> {
     met(text).warnings.iter().map(|warning| warning.line).collect()
