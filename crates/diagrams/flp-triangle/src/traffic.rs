@@ -141,15 +141,16 @@ impl<'a> ReportInput<'a> {
     }
 
     /// Returns the losses that a picture marks, newest first and one on each link: those of the last
-    /// half latency, and the random losses on the way to a process that had not decided.
+    /// half latency, and the random losses on the way to a running process that had not decided.
     pub fn marked_losses(&self) -> Vec<&'a (Time, LossReason, Flight)> {
         let since = self.now.saturating_sub(self.params.latency / 2);
         let (lost, decisions) =
             (&self.run.record().lost, self.record().decisions(self.now).collect::<Vec<_>>());
+        let down = self.record().down_at(self.now);
         let mut marked: Vec<&(Time, LossReason, Flight)> = Vec::new();
         for loss @ (at, reason, flight) in lost.iter().rev().skip_while(|it| it.0 > self.now) {
-            let was_needed =
-                !decisions.iter().any(|(time, node, _)| *node == flight.to && time < at);
+            let was_needed = !down.contains(flight.to)
+                && !decisions.iter().any(|(time, node, _)| *node == flight.to && time < at);
             let stays = *reason == LossReason::Random && was_needed && marked.len() < MARKED_MAX;
             let is_taken =
                 marked.iter().any(|(.., it)| (it.from, it.to) == (flight.from, flight.to));

@@ -73,6 +73,13 @@ pub trait Diagram: Sized + 'static {
         let _ = (before, after);
     }
 
+    /// Returns the steps of a script that was opened with the settings `opened`, after a control has
+    /// changed them. The steps `ev` have the syntax of a link.
+    fn follow_script(opened: &Self::Params, present: &Self::Params, ev: &str) -> String {
+        let _ = (opened, present);
+        ev.to_owned()
+    }
+
     /// Checks that an intervention is valid at all in a run with these parameters.
     ///
     /// # Errors

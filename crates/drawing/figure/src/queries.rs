@@ -72,6 +72,11 @@ pub trait Account {
         let _ = view;
         None
     }
+    /// Returns the answers to the clients of the other runs that the main picture draws, in the order
+    /// of their requests.
+    fn other_answers(&self) -> Vec<crate::MilestoneResult> {
+        Vec::new()
+    }
     /// Returns the timeline marks, except those for interventions and violated verdicts.
     fn marks(&self) -> Vec<Mark> {
         Vec::new()

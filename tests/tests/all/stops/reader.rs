@@ -352,6 +352,7 @@ fn texts(
     let texts = [
         (tone, Some(report.headline.title)),
         ("result", Some(report.headline.sentence)),
+        ("harmless", report.harmless_faults),
         ("caption", report.caption.or(cause).or_else(narration)),
         ("live-caption", has_live_caption.then(|| figure.conclusion(figure.now()))),
         ("scenario", report.scenario.and_then(|it| it.deviation)),

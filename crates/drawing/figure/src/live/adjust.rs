@@ -70,7 +70,7 @@ impl Figure {
             params.follow_control(&*origin.params);
         }
         let count = self.instance.input_count();
-        self.timing = if let Some((script, playhead)) = self.adjust_script(&params) {
+        self.timing = if let Some((script, playhead)) = self.adjust_script(&params, source) {
             Timing::Script { script, playhead, origin }
         } else {
             self.forget_script();
@@ -85,7 +85,11 @@ impl Figure {
 
     /// Shows the run's script under new settings, and returns that script and the new playhead.
     /// Returns `None`, and leaves the run as it is, unless the run has a script that can stay.
-    fn adjust_script(&mut self, params: &Params) -> Option<(Box<Script>, Playhead)> {
+    fn adjust_script(
+        &mut self,
+        params: &Params,
+        source: ChangeSource,
+    ) -> Option<(Box<Script>, Playhead)> {
         let (mut script, playhead) = match std::mem::take(&mut self.timing) {
             Timing::Script { script, playhead, .. } => (script, Some(playhead)),
             _ => (Box::new(Script::of(&self.params, self.instance.ev(), self.entry.specs)?), None),
@@ -94,6 +98,9 @@ impl Figure {
             return None;
         }
         script.params = params.clone();
+        if source == ChangeSource::Control {
+            script.follow_control();
+        }
         let now = self.requested_time();
         // The earlier choice holds, unless the reader has since moved the playhead.
         let chosen = match (playhead, &self.plan) {

@@ -31,6 +31,7 @@ pub trait AnyParams: Any {
     fn normalize(&mut self) -> Vec<Warning>;
     fn propagate_change(&mut self, before: &dyn AnyParams);
     fn follow_control(&mut self, before: &dyn AnyParams);
+    fn follow_script(&self, opened: &dyn AnyParams, ev: &str) -> String;
     fn preserved_since(&self, before: &dyn AnyParams) -> Preserved;
     fn is_scripted(&self) -> bool;
     fn depends_on_inputs(&self) -> bool;
@@ -132,6 +133,10 @@ impl<D: Diagram> AnyParams for TypedParams<D> {
 
     fn follow_control(&mut self, before: &dyn AnyParams) {
         D::follow_control(Self::of(before), &mut self.0);
+    }
+
+    fn follow_script(&self, opened: &dyn AnyParams, ev: &str) -> String {
+        D::follow_script(Self::of(opened), &self.0, ev)
     }
 
     fn preserved_since(&self, before: &dyn AnyParams) -> Preserved {

@@ -1,20 +1,28 @@
 //! Reports random faults that did not touch the story, so that their slider does not seem broken.
 //!
 //! The *control run* has the same settings and interventions, but no random faults. The faults up
-//! to the result are *harmless* if they destroyed no key message, and if the control run has the same
-//! events and the same result at about the same times.
+//! to the result are *harmless* if they destroyed no key message and left no mark in the main
+//! picture, and if the control run has the same events, the same answers to all drawn clients and the
+//! same result at about the same times.
 
 use super::Figure;
 use super::experiment::resting_time;
 use super::instance::Instance;
 use super::script::without_faults;
 use crate::run::FaultEvent;
-use crate::{Cue, CueKind, RunTarget, Tone};
+use crate::{Cue, CueKind, Frame, MilestoneId, MilestoneResult, RunTarget, Tone};
 use i18n::tr;
 use machine::Time;
+use scene::{Rect, Scene};
 
 /// The share by which a measured result may differ from that of the control run.
 const MAGNITUDE_TOLERANCE: f64 = 0.1;
+
+/// The main picture of a wide page, which has room for every mark.
+const WIDE: Frame = Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 };
+
+/// The legend symbol of a lost message.
+const LOST: &str = "lost";
 
 /// Returns the cues up to the time `at`, in order, except those that only announce a fault.
 fn story(run: &dyn Instance, at: Time) -> Vec<Cue> {
@@ -28,6 +36,33 @@ fn story(run: &dyn Instance, at: Time) -> Vec<Cue> {
 fn faults(run: &dyn Instance, at: Time) -> impl Iterator<Item = FaultEvent> {
     let all = run.faults().unwrap_or_default().iter();
     all.take_while(move |(time, _)| *time <= at).map(|(_, fault)| *fault)
+}
+
+/// Returns true if two runs, each up to its own time, give their clients the same answers. This
+/// includes the other runs that their pictures draw.
+fn has_same_answers(runs: [(&dyn Instance, Time); 2]) -> bool {
+    let [own, control] = runs.map(|(run, at)| {
+        let mut answers: Vec<(MilestoneId, MilestoneResult)> = Vec::new();
+        for it in run.milestones(at) {
+            answers
+                .extend(matches!(it.id, MilestoneId::Response(..)).then_some((it.id, it.result)));
+        }
+        (answers, run.account(at).other_answers())
+    });
+    // The answers to different clients may change their order.
+    own.1 == control.1
+        && own.0.len() == control.0.len()
+        && own.0.iter().all(|answer| control.0.contains(answer))
+}
+
+/// Returns the places at which the main picture marks lost messages at the time `at`.
+fn loss_marks(run: &mut dyn Instance, at: Time) -> Vec<Rect> {
+    let mut scene = Scene::default();
+    scene.clear(WIDE.width, WIDE.height);
+    run.seek(at);
+    run.sync_to_playhead();
+    run.draw(WIDE, &mut scene);
+    scene.hits.iter().filter(|hit| hit.symbol == LOST).map(|hit| hit.rect).collect()
 }
 
 /// Returns the sentence about harmless faults.
@@ -54,7 +89,8 @@ impl Figure {
 
     fn test_faults(&self, at: Time) -> Option<String> {
         let (run, calm) = (&*self.instance, without_faults(&self.params, self.entry.specs));
-        if *calm == *self.params || run.faults().is_none() {
+        // The second run of a pair has random faults of its own.
+        if *calm == *self.params || run.faults().is_none() || self.timing.pair().is_some() {
             return None;
         }
         let cues = story(run, at);
@@ -66,25 +102,31 @@ impl Figure {
         {
             return None;
         }
-        let control = calm.complete(&run.ev())?;
+        let mut control = calm.complete(&run.ev())?;
         let count = |run| faults(run, at).filter(|it| *it == FaultEvent::Crash).count();
         // The control run has the crashes of the script.
         let crashes = count(run).saturating_sub(count(&*control));
         let losses = faults(run, at).filter(|it| matches!(it, FaultEvent::RandomLoss(_))).count();
         let is_touched = crashes > 0
             && faults(run, at).any(|it| matches!(it, FaultEvent::ReceiverDown(id) if is_key(id)));
-        (!is_touched && self.matches_control(&*control, &cues, at))
-            .then(|| sentence(losses, crashes))
+        let moment = self.matching_moment(&*control, &cues, at).filter(|_| !is_touched)?;
+        // Drawing changes an instance, so a copy of the run is drawn.
+        let marks = loss_marks(&mut *self.params.complete(&run.ev())?, at);
+        // A partition leaves marks in both runs.
+        let expected = loss_marks(&mut *control, moment);
+        let is_expected = |mark: &Rect| expected.iter().any(|it| it.overlaps(*mark));
+        marks.iter().all(is_expected).then(|| sentence(losses, crashes))
     }
 
-    /// Returns true if the control run has the story `cues`, and this run's result at the time `at`.
-    fn matches_control(&self, control: &dyn Instance, cues: &[Cue], at: Time) -> bool {
+    /// Returns the moment of the control run's result, if that run has the story `cues`, and this
+    /// run's answers and result at the time `at`.
+    fn matching_moment(&self, control: &dyn Instance, cues: &[Cue], at: Time) -> Option<Time> {
         // A fault changes the random delays of later messages. A retry costs more than one delay.
         let delays = cues.iter().flat_map(|cue| &cue.key_messages).map(|it| it.ended - it.sent);
         let tolerance = delays.max().unwrap_or_default();
         let is_near = |a: Time, b: Time| a.max(b) - a.min(b) <= tolerance;
         let moment = resting_time(control, control.computed_until().min(at + tolerance));
-        let Some(moment) = moment.filter(|moment| is_near(*moment, at)) else { return false };
+        let moment = moment.filter(|moment| is_near(*moment, at))?;
         let (own, other) = (self.instance.outcome(at), control.outcome(moment));
         let (headline, other_headline) = (own.headline(), other.headline());
         // Under steady traffic, the numbers in the result's sentence are the story.
@@ -96,11 +138,13 @@ impl Figure {
         let is_same = |(a, b): (&Cue, &Cue)| {
             a.kind == b.kind && is_near(a.at, b.at) && is_near(a.until.min(at), b.until.min(at))
         };
-        has_same_result
+        let is_match = has_same_result
             && magnitudes.is_none_or(|(a, b)| (a - b).abs() <= MAGNITUDE_TOLERANCE * b)
+            && has_same_answers([(&*self.instance, at), (control, moment)])
             && {
                 let others = story(control, moment);
                 cues.len() == others.len() && cues.iter().zip(&others).all(is_same)
-            }
+            };
+        is_match.then_some(moment)
     }
 }

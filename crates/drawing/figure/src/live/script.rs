@@ -36,6 +36,7 @@ pub struct Script {
     pub since: Option<Time>,
     specs: &'static [Spec],
     opened: Params,
+    opened_ev: String,
     opened_run: Rc<dyn Instance>,
     /// The timing of the last reference run, with that run's settings, as a cache.
     timing: Option<(Params, ReferenceTimes)>,
@@ -79,6 +80,10 @@ pub fn without_faults(params: &Params, specs: &[Spec]) -> Params {
             calm.set(index, 0);
         }
     }
+    // A diagram on the world map derives its network from these settings.
+    if *calm != **params {
+        calm.normalize();
+    }
     calm
 }
 
@@ -91,6 +96,7 @@ impl Script {
         let (params, opened) = (params.clone(), params.clone());
         Some(Self {
             params,
+            opened_ev: ev.clone(),
             ev,
             since: None,
             specs,
@@ -100,6 +106,16 @@ impl Script {
             experiment: None,
             intended: None,
         })
+    }
+
+    /// Lets the diagram adapt the steps to the present settings, after a reader has moved a control.
+    pub fn follow_control(&mut self) {
+        let ev = self.params.follow_script(&*self.opened, &self.opened_ev);
+        if ev != self.ev {
+            self.ev = ev;
+            self.timing = None;
+            self.intended = None;
+        }
     }
 
     /// Returns true if the present settings are those of the opened link.
@@ -125,7 +141,7 @@ impl Script {
 
     /// Computes a whole run, unless it is the opened one.
     fn complete(&self, params: &Params, ev: &str) -> Option<Rc<dyn Instance>> {
-        if **params == *self.opened && ev == self.ev {
+        if **params == *self.opened && ev == self.opened_ev {
             return Some(self.opened_run.clone());
         }
         params.complete(ev).map(Rc::from)

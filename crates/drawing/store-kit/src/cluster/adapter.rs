@@ -49,7 +49,8 @@ impl<C: ClusterDiagram> ClusterAdapter<C> {
     }
 
     fn report<'a>(&'a self, at: RunAt<'a, Self>) -> ClusterReport<'a> {
-        self.monitor.report(at.run, at.now)
+        let numbers_clients = C::numbers_clients(at.params);
+        ClusterReport { numbers_clients, ..self.monitor.report(at.run, at.now) }
     }
 }
 
@@ -102,6 +103,14 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     fn propagate_change(before: &C::Params, after: &mut C::Params) {
         super::homes::propagate_change(before, after);
         C::propagate_change(before, after);
+    }
+
+    fn follow_control(before: &C::Params, after: &mut C::Params) {
+        C::follow_control(before, after);
+    }
+
+    fn follow_script(opened: &C::Params, present: &C::Params, ev: &str) -> String {
+        C::follow_script(opened, present, ev)
     }
 
     fn check_intervention(params: &C::Params, input: &Input) -> Result<(), String> {
@@ -233,6 +242,11 @@ impl<C: ClusterDiagram> Account for Query<'_, C> {
 
     fn narrate_view(&self, view: usize) -> Option<Vec<Cue>> {
         C::narrate_view(self.diagram.cluster_at(self.at), view)
+    }
+
+    fn other_answers(&self) -> Vec<figure::MilestoneResult> {
+        let outcomes = self.diagram.specific.other_outcomes(self.diagram.cluster_at(self.at));
+        outcomes.into_iter().map(super::milestones::result).collect()
     }
 
     fn sketch(&self, detail: Detail) -> Option<Sketch> {

@@ -23,6 +23,7 @@ use figure::work_items::WorkItems;
 use figure::{Action, Cue, Entry, Frame, MenuItem, Metric, TextAlternative, Verdict};
 use machine::NodeSet;
 use params::{Parameters, Warning};
+use protocols::store::client::Outcome as ClientOutcome;
 use scene::{Point, Scene, Target};
 use sim::{Input, Intervention, NodeNames};
 
@@ -68,6 +69,17 @@ pub trait ClusterDiagram: Default + 'static {
         let _ = (before, after);
     }
 
+    /// Completes a change that a reader made with a control. See [`Diagram::follow_control`].
+    fn follow_control(before: &Self::Params, after: &mut Self::Params) {
+        let _ = (before, after);
+    }
+
+    /// Adapts the steps of a script to such a change. See [`Diagram::follow_script`].
+    fn follow_script(opened: &Self::Params, present: &Self::Params, ev: &str) -> String {
+        let _ = (opened, present);
+        ev.to_owned()
+    }
+
     /// Returns the quantities on the sliders' curves. See [`Sampling::measure`].
     fn measure(params: &Self::Params) -> Measure {
         let _ = params;
@@ -105,6 +117,13 @@ pub trait ClusterDiagram: Default + 'static {
         None
     }
 
+    /// Returns the outcomes in the other runs that the main picture draws.
+    /// See [`figure::Account::other_answers`].
+    fn other_outcomes(&self, at: ClusterAt<'_, Self>) -> Vec<ClientOutcome> {
+        let _ = at;
+        Vec::new()
+    }
+
     /// Returns [`ClusterAt::sketch`], if the diagram offers a sketch.
     fn sketch(at: ClusterAt<'_, Self>, detail: Detail) -> Option<Sketch> {
         let _ = (at, detail);
@@ -115,6 +134,12 @@ pub trait ClusterDiagram: Default + 'static {
     fn product_sketch(params: &Self::Params) -> Option<ProductSketch> {
         let _ = params;
         None
+    }
+
+    /// Returns false if the main picture and the narration give the clients no numbers.
+    fn numbers_clients(params: &Self::Params) -> bool {
+        let _ = params;
+        true
     }
 
     /// Returns true if the durations of requests are the lesson, so that the sketch states them.

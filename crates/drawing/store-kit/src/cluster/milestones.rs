@@ -8,6 +8,16 @@ use figure::{Milestone, MilestoneId, MilestoneResult};
 use machine::Time;
 use protocols::store::client::{ClientNote, Outcome};
 
+/// Returns the outcome of a request as the result of its milestone.
+pub fn result(outcome: Outcome) -> MilestoneResult {
+    match outcome {
+        Outcome::Written => MilestoneResult::Done,
+        Outcome::Read(value, _) => MilestoneResult::Read(value.into()),
+        Outcome::Refused => MilestoneResult::Refused,
+        Outcome::Unknown => MilestoneResult::TimedOut,
+    }
+}
+
 /// Returns the responses, the elections, the lease holders' loads and the ends of pauses up to `now`.
 pub fn milestones<S: ObservableStore>(run: &Run<S>, now: Time) -> Vec<Milestone> {
     let record = &run.record().record;
@@ -15,14 +25,8 @@ pub fn milestones<S: ObservableStore>(run: &Run<S>, now: Time) -> Vec<Milestone>
     let mut milestones = Vec::new();
     for &(at, note) in &record.history {
         let ClientNote::Returned(id, outcome) = note else { continue };
-        let result = match outcome {
-            Outcome::Written => MilestoneResult::Done,
-            Outcome::Read(value, _) => MilestoneResult::Read(value.into()),
-            Outcome::Refused => MilestoneResult::Refused,
-            Outcome::Unknown => MilestoneResult::TimedOut,
-        };
         let id = MilestoneId::Response(id.client.0 - servers, id.number);
-        milestones.push(Milestone { id, at, result });
+        milestones.push(Milestone { id, at, result: result(outcome) });
     }
     let (mut elections, mut resumes) = (0.., 0..);
     for event in &record.events {

@@ -124,6 +124,7 @@ impl ClusterMonitor {
         let store = &run.setup().machine.server;
         ClusterReport {
             names: names(run),
+            numbers_clients: true,
             homes: &run.setup().colocated_with,
             invariants: store.invariants(),
             has_leaders: store.has_leaders(),

@@ -34,6 +34,15 @@ impl ClusterReport<'_> {
         shown_name(self.names, node)
     }
 
+    /// Returns the name of the sender or the receiver of a request's message, within a sentence.
+    pub fn endpoint_name(&self, node: NodeId) -> String {
+        if self.numbers_clients || node.index() < self.servers() {
+            self.name(node)
+        } else {
+            tr!("the client").to_owned()
+        }
+    }
+
     /// Lists servers by name, or counts them if there are many.
     pub fn group(&self, servers: NodeSet) -> String {
         match servers.len() {
@@ -171,15 +180,19 @@ impl ClusterReport<'_> {
         };
         let home = self.receiver(read);
         let source = self.origin(read).map(|origin| origin.node);
+        let key = text::key(key);
+        let empty = text::empty();
         let result = match source.filter(|node| *node != home && node.index() < self.servers()) {
             Some(source) => {
                 targets.retain(|target| *target != self.target(home));
                 targets.push(self.target(source));
-                tr!(
-                    "{name} forwarded the read, which still returned {old}.",
-                    name = self.name(home)
-                )
+                let name = self.name(home);
+                match text::found_empty(read) {
+                    true => tr!("{name} forwarded the read, which still found {key} {empty}."),
+                    false => tr!("{name} forwarded the read, which still returned {old}."),
+                }
             }
+            None if text::found_empty(read) => tr!("The read still found {key} {empty}."),
             None => tr!("The read still returned {old}."),
         };
         let text = sentences(&order, &result);

@@ -27,6 +27,8 @@ pub(super) const NO_WRITE: &str = tr!(const "No write has been acknowledged yet.
 pub struct ClusterReport<'a> {
     /// The names of the processes.
     pub names: NodeNames,
+    /// False if the picture's clients have no numbers, so that a cause must not use any.
+    pub numbers_clients: bool,
     /// The home replica of each process.
     pub(super) homes: &'a [NodeId],
     /// The store's invariants.

@@ -197,7 +197,7 @@ impl ClusterReport<'_> {
             "The write of {value} by {client} was acknowledged, but the store has kept neither \
              that value nor a later write that had seen it.",
             value = text::value(*value),
-            client = self.name(write.client),
+            client = self.endpoint_name(write.client),
         );
         let cause = match self.deletion_at(*at) {
             Some(RecordedEvent { node, kind: EventKind::Restarted(true), .. }) => tr!(
