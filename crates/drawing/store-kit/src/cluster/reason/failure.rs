@@ -5,7 +5,7 @@ use crate::cluster::analysis::ClientOperation;
 use crate::cluster::record::{Circumstance, Failure, Hop};
 use crate::cluster::report::ClusterReport;
 use crate::cluster::text;
-use figure::{Cause, FactKind};
+use figure::{Cause, FactKind, sentences};
 use i18n::tr;
 use machine::NodeSet;
 use protocols::store::reason::Obstacle;
@@ -26,7 +26,7 @@ impl ClusterReport<'_> {
         let failure = self.failure(request)?;
         let mut cause = self.describe_failure(request, failure);
         if failure.is_retried {
-            cause.sentence = tr!("After a retry: {cause}", cause = cause.sentence);
+            cause.sentence = sentences(tr!("The retry failed too."), &cause.sentence);
         }
         let holds = self.holds_of_failure(request, failure);
         let faults =
@@ -36,7 +36,7 @@ impl ClusterReport<'_> {
 
     fn describe_failure(&self, request: &ClientOperation, failure: Failure) -> Cause {
         let Failure { at, node, circumstance, .. } = failure;
-        let name = self.name(node);
+        let name = self.endpoint_name(node);
         let state = |(kind, sentence): (FactKind, String), peers: NodeSet| {
             let fact = self.request_fact(kind, request, node);
             recorded(
@@ -61,7 +61,7 @@ impl ClusterReport<'_> {
                 state((FactKind::ServerPaused, tr!("{name} was paused.")), nobody)
             }
             Circumstance::InFlight(hop) => {
-                let to = self.name(hop.to);
+                let to = self.endpoint_name(hop.to);
                 let sentence = if hop.is_answer {
                     tr!("The answer was still on its way from {name} to {to}.")
                 } else {
@@ -70,7 +70,8 @@ impl ClusterReport<'_> {
                 about_hop(FactKind::InFlight, hop, sentence)
             }
             Circumstance::Lost(hop, reason) => {
-                let sentence = describe_loss(&name, &self.name(hop.to), hop.is_answer, reason);
+                let sentence =
+                    describe_loss(&name, &self.endpoint_name(hop.to), hop.is_answer, reason);
                 let kind = match reason {
                     LossReason::Cut => FactKind::RequestBlocked,
                     LossReason::Down => FactKind::ReceiverDown,
@@ -87,11 +88,17 @@ impl ClusterReport<'_> {
             }
             Circumstance::Obstacle(Obstacle::NoLeader(_), _) if self.has_never_elected(at) => {
                 // The picture may already show a leader that was elected later.
-                let sentence = tr!(
-                    "{name} knew no leader at {time} s: no election had succeeded yet.",
-                    time = scene::number::seconds(at.as_us(), 2)
-                );
+                let sentence = tr!("{name} needed a leader, but none had been elected yet.");
                 state((FactKind::NoLeader, sentence), nobody)
+            }
+            Circumstance::Obstacle(Obstacle::TooFewReplies(server, _), _)
+                if failure.is_forwarded =>
+            {
+                let sentence = tr!(
+                    "{name} had forwarded the request to {server}, and was waiting for the answer.",
+                    server = self.group(server)
+                );
+                state((FactKind::TooFewReplies, sentence), server)
             }
             Circumstance::Obstacle(obstacle, _) => {
                 let peers = match obstacle {
@@ -120,7 +127,7 @@ fn describe_loss(from: &str, to: &str, is_answer: bool, reason: LossReason) -> S
 fn describe_obstacle(obstacle: Obstacle, name: &str, peers: &str) -> (FactKind, String) {
     use FactKind as F;
     match obstacle {
-        Obstacle::NoLeader(_) => (F::NoLeader, tr!("{name} knew no leader.")),
+        Obstacle::NoLeader(_) => (F::NoLeader, tr!("{name} did not know of a leader.")),
         Obstacle::NotLeader => {
             (F::NotLeader, tr!("The request was forwarded to {name}, which was not the leader."))
         }

@@ -22,11 +22,13 @@ pub struct Failure {
     pub circumstance: Circumstance,
     /// True if the client had retried the request before this event.
     pub is_retried: bool,
+    /// True if the server has forwarded the request, and lacks only the answer to that message.
+    pub is_forwarded: bool,
 }
 
 impl Failure {
     pub(super) fn new(at: Time, node: NodeId, circumstance: Circumstance) -> Self {
-        Self { at, node, circumstance, is_retried: false }
+        Self { at, node, circumstance, is_retried: false, is_forwarded: false }
     }
 
     /// Returns true if the request has found no leader, or has lost it.
@@ -107,6 +109,8 @@ struct Path {
     invoked: Time,
     is_retried: bool,
     holder: Option<NodeId>,
+    /// The sender and the receiver of the latest message that forwarded the request.
+    forward: Option<(NodeId, NodeId)>,
     /// The circumstance, or `None` while the holder works on the request.
     latest: Option<Failure>,
     /// The latest obstacle that a server has reported.
@@ -119,7 +123,8 @@ struct Path {
 }
 
 impl Path {
-    /// Adds the faults of the silent servers to an obstacle.
+    /// Adds the faults of the silent servers to an obstacle. A server that has forwarded the request
+    /// knows only that the answer is missing, so a later event on the path replaces its obstacle.
     fn blocked_by(
         &self,
         obstacle: Obstacle,
@@ -128,6 +133,13 @@ impl Path {
     ) -> Failure {
         let silent =
             if let Obstacle::TooFewReplies(set, _) = obstacle { set } else { NodeSet::default() };
+        let is_forwarded = self
+            .forward
+            .is_some_and(|(from, to)| from == node && silent == NodeSet::from_iter([to]));
+        let later = self.latest.filter(|it| !matches!(it.circumstance, Circumstance::InFlight(_)));
+        if let Some(later) = later.filter(|_| is_forwarded) {
+            return later;
+        }
         let mut silence = Silence { paused: paused.intersection(silent), ..Silence::default() };
         let losses = self.losses.iter().filter(|loss| loss.0 == node && silent.contains(loss.1));
         for &(_, peer, reason, is_down) in losses {
@@ -140,11 +152,11 @@ impl Path {
                 _ => _ = silence.lost.insert(peer),
             }
         }
-        self.event(at, node, Circumstance::Obstacle(obstacle, silence))
+        Failure { is_forwarded, ..self.event(at, node, Circumstance::Obstacle(obstacle, silence)) }
     }
 
     fn event(&self, at: Time, node: NodeId, circumstance: Circumstance) -> Failure {
-        Failure { at, node, circumstance, is_retried: self.is_retried }
+        Failure { is_retried: self.is_retried, ..Failure::new(at, node, circumstance) }
     }
 
     /// Records the failure. A lost retry is not to blame if an earlier attempt failed anyway.
@@ -181,6 +193,7 @@ impl Tracker {
                 invoked: at,
                 is_retried: false,
                 holder: None,
+                forward: None,
                 latest: None,
                 obstacle: None,
                 setback: None,
@@ -280,6 +293,11 @@ impl Tracker {
     /// Notes that a message on the path of a request was sent or lost.
     pub fn on_hop(&mut self, id: OpId, event: Failure) {
         let Some(path) = self.path(id) else { return };
+        if let Circumstance::InFlight(Hop { to, is_answer: false }) = event.circumstance
+            && event.node != id.client
+        {
+            path.forward = Some((event.node, to));
+        }
         // The answer of a server that has reported an obstacle is a refusal, whatever happens to it.
         let is_refusal = matches!(event.circumstance, Circumstance::InFlight(hop) | Circumstance::Lost(hop, _) if hop.is_answer)
             && path.latest.is_some_and(|it| {
