@@ -30,6 +30,7 @@ use figure::{
 use i18n::tr;
 use machine::{NodeId, Ratio, Time};
 use params::{ChoiceOrServers, Warning};
+use protocols::store::client;
 use scene::{Scene, Style, Target, Token};
 use sim::Input;
 use std::cell::OnceCell;
@@ -87,7 +88,8 @@ impl Pacelc {
 
     fn draw_tree(&self, context: &DrawContext<'_, Self>, scene: &mut Scene) {
         let (params, run, monitor) = (context.params, context.run, &*context.monitor);
-        let at = ClusterAt { params, run, report: monitor.report(run, monitor.snapshot().at) };
+        let mut at = ClusterAt { params, run, report: monitor.report(run, monitor.snapshot().at) };
+        at.report.numbers_clients = Self::numbers_clients(params);
         let (phases, story, empty) = (&self.phases, self.story(at), Story::default());
         let lost_writes = match Finding::of(params, &at.report, phases).0 {
             Finding::LostWrites(count) => Some(count),
@@ -125,6 +127,11 @@ impl ClusterDiagram for Pacelc {
 
     fn product_sketch(params: &Params) -> Option<ProductSketch> {
         Some(params.values.product.db.descriptor()?.sketch)
+    }
+
+    /// Only the author of a script knows the clients by their numbers.
+    fn numbers_clients(params: &Params) -> bool {
+        params.values.is_scripted()
     }
 
     fn teaches_latency(_: &Params) -> bool {
@@ -271,6 +278,12 @@ impl ClusterDiagram for Pacelc {
     /// Only the tree shows the stores that are not chosen.
     fn narrate_view(at: ClusterAt<'_, Self>, view: usize) -> Option<Vec<Cue>> {
         (view > 0 && !at.params.values.is_scripted()).then(|| narration::narrate(at, None))
+    }
+
+    fn other_outcomes(&self, at: ClusterAt<'_, Self>) -> Vec<client::Outcome> {
+        let controls = self.story(at).into_iter().flat_map(|story| &story.controls);
+        let exchanges = controls.flat_map(|control| &control.exchanges);
+        exchanges.filter_map(|it| it.request.ended_by(at.report.now)).collect()
     }
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {

@@ -3,7 +3,7 @@
 use super::causes::Causes;
 use super::class::DuringPartition;
 use super::diagram::{Pacelc, discards_writes};
-use super::followed::{has_failed, typical_read};
+use super::followed::{has_failed, is_read, typical_read};
 use super::params::Params;
 use super::requests::{Phase, Phases, Tally};
 use super::{headline, reason};
@@ -144,6 +144,9 @@ impl<'a> PacelcOutcome<'a> {
                 .curable(Phase::Partitioned)
                 .or_else(|| self.requests(Phase::Partitioned).rfind(|it| has_failed(it))),
             Finding::StaleReads => self.example(Phase::Partitioned, &|read| read.stale.is_some()),
+            Finding::ReadLatency(_) if self.tallies[0].median_fails => {
+                self.requests(Phase::Healthy).rfind(|it| has_failed(it) && is_read(it))
+            }
             Finding::ReadLatency(_) => typical_read(self.requests(Phase::Healthy)),
             Finding::Request(finding) => Some(&report.operations()[finding.request()?]),
             Finding::LostWrites(_) | Finding::NotLinearizable(_) | Finding::NoReads => None,

@@ -4,7 +4,7 @@
 //! The *far side* consists of the replicas that the partition cuts off. The others are *near*.
 
 use super::params::Params;
-use super::requests::{Phase, Phases};
+use super::requests::{NO_ANSWER, Phase, Phases};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Outcome};
@@ -85,16 +85,15 @@ pub fn waited(request: &ClientOperation, now: Time) -> Time {
     request.ended.map_or(now, |at| at.min(now)).saturating_sub(request.invoked)
 }
 
-/// Returns the first stale read, or else the read with the median latency.
+/// Returns the first stale read, or else the read with the median latency, which may have failed.
 pub fn typical_read<'a>(
     requests: impl Iterator<Item = &'a ClientOperation>,
 ) -> Option<&'a ClientOperation> {
-    let reads: Vec<_> =
-        requests.filter(|request| is_read(request) && !has_failed(request)).collect();
+    let reads: Vec<_> = requests.filter(|request| is_read(request)).collect();
+    let rank = |read: &ClientOperation| if has_failed(read) { NO_ANSWER } else { latency(read) };
     let stale = reads.iter().copied().find(|request| request.stale.is_some());
-    let median =
-        client_median(reads.iter().map(|it| (latency(it), it.id.client.index())).collect());
-    stale.or_else(|| reads.into_iter().find(|read| Some(latency(read)) == median))
+    let median = client_median(reads.iter().map(|it| (rank(it), it.id.client.index())).collect());
+    stale.or_else(|| reads.into_iter().find(|read| Some(rank(read)) == median))
 }
 
 /// Returns a finished write on the near side, followed by a read on the far side. If there is no

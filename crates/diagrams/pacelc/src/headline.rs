@@ -17,9 +17,9 @@ use store_kit::cluster::with_remark;
 /// Returns the result.
 pub fn headline(outcome: &PacelcOutcome<'_>) -> Headline {
     let ([healthy, partitioned], report) = (outcome.tallies, &outcome.at.report);
-    let otherwise = healthy.median_text().map(|median| match healthy.omits_many() {
-        _ if outcome.has_single_read() => tr!("Otherwise, the read took {median}."),
-        true => tr!("Otherwise, a typical answer took {median}."),
+    let otherwise = healthy.median_text().map(|median| match healthy.median_fails {
+        true => typical_read_failed(),
+        false if outcome.has_single_read() => tr!("Otherwise, the readk {median}."),
         false => tr!("Otherwise, a typical read took {median}."),
     });
     let otherwise = otherwise.as_deref().unwrap_or_default();
@@ -58,11 +58,20 @@ pub fn headline(outcome: &PacelcOutcome<'_>) -> Headline {
                 partition_failures(outcome),
             );
         }
+        Finding::ReadLatency(_) if healthy.median_fails => {
+            let title = tr!("Requests get no answer");
+            return Headline::new(Tone::Measured, title, healthy_failures(outcome));
+        }
         Finding::ReadLatency(median) => return read_latency(median, outcome),
         Finding::Request(finding) => return finding.headline(report),
         Finding::NoReads => return no_reads(outcome),
     };
     Headline::new(Tone::Violated, title, sentence).explained_by(verdict)
+}
+
+/// The partition may have interrupted that read, so the sentence names only its start.
+fn typical_read_failed() -> String {
+    tr!("A typical read that began outside a partition failed.").to_owned()
 }
 
 fn no_reads(outcome: &PacelcOutcome<'_>) -> Headline {
@@ -217,12 +226,12 @@ pub fn caption(outcome: &PacelcOutcome<'_>) -> String {
     let Some(median) = healthy.median_text() else { return first };
     let read = typical_read(outcome.requests(Phase::Healthy));
     let second = match read.and_then(|read| outcome.causes().path(read)) {
+        _ if healthy.median_fails => typical_read_failed(),
         _ if healthy.stale > 0 => {
             tr!("Without a partition, a read takes {median}, but can be stale.")
         }
-        // The slow reads may be the ones that have failed.
         None | Some(ReadPath::Local) if healthy.omits_many() => {
-            tr!("Otherwise, answered reads take {median}, but some requests fail.")
+            tr!("Otherwise, a typical read takes {median}, but some requests fail.")
         }
         None | Some(ReadPath::Local) => tr!("Without a partition, a read takes {median}."),
         Some(ReadPath::CommitWait(_)) => {

@@ -30,14 +30,14 @@ pub struct Leaf {
     pub partitioned: bool,
     /// True if the leaf keeps consistency.
     consistent: bool,
-    /// The products that make this choice by default.
-    products: [Product; 2],
+    /// At most two products that make this choice by default.
+    products: &'static [Product],
 }
 
 /// The least height of a card that shows the products.
 const FULL_HEIGHT: f32 = 215.0;
 /// The products whose settings can make them PA/EC. Even then, their minority side is not available.
-const PA_EC_PRODUCTS: [Product; 2] = [Product::MongoDb, Product::Kafka];
+const PA_EC_PRODUCTS: &[Product] = &[Product::MongoDb, Product::Kafka];
 const UNCHOSEN: Style = Style::stroke(Token::Gray, 1.0);
 
 /// The reason why the consistent leaf of a partition can have stale reads.
@@ -53,28 +53,28 @@ pub static ALL: [Leaf; 4] = [
         query: "p=consistent",
         partitioned: true,
         consistent: true,
-        products: [Product::Etcd, Product::CockroachDb],
+        products: &[Product::Etcd, Product::CockroachDb],
     },
     Leaf {
         id: "pa",
         query: "p=available",
         partitioned: true,
         consistent: false,
-        products: [Product::Cassandra, Product::Riak],
+        products: &[Product::Cassandra],
     },
     Leaf {
         id: "ec",
         query: "e=consistent",
         partitioned: false,
         consistent: true,
-        products: [Product::Etcd, Product::Spanner],
+        products: &[Product::Etcd, Product::Spanner],
     },
     Leaf {
         id: "el",
         query: "e=fast",
         partitioned: false,
         consistent: false,
-        products: [Product::DynamoDb, Product::Cosmos],
+        products: &[Product::DynamoDb, Product::Cosmos],
     },
 ];
 
@@ -150,7 +150,7 @@ impl Card {
         };
         let spans = [Fixed(text.font.size + 4.0), Share(1.0), Fixed(meters), Fixed(products)];
         let [title, network, meters, products] = inner.rows(spans, if is_full { 3.0 } else { 0.0 });
-        let [name, short] = self.names();
+        let [name, short] = self.names(settings);
         let class = match class::name(self.class).split_once('/').filter(|_| is_short) {
             Some((first, _)) if leaf.partitioned => first,
             Some((_, second)) => second,
@@ -171,9 +171,8 @@ impl Card {
             "Every client has the same weight in a percentage, and in the median that gives a typical read."
         );
         let label = sentences(&label, if tally.requests > 0 && !is_short { weights } else { "" });
-        if is_full && leaf.partitioned && self.class == PA_EC {
-            // Released stories highlight these products here. Their targets lie beneath the card's.
-            for it in leaf.products.into_iter().chain(PA_EC_PRODUCTS) {
+        if is_full {
+            for &it in self.former_products() {
                 for target in [PacelcTarget::Store(alias(it).id()), PacelcTarget::Product(it.id())]
                 {
                     scene.add_hit(Hit::pointer_only(target, &label, title));
@@ -222,10 +221,19 @@ impl Card {
         }
     }
 
+    /// Returns true if the card shows the generic PC/EL store during a partition. That store refuses
+    /// reads, whereas the products of its class answer them with stale values.
+    fn is_bounded(&self, settings: &Settings) -> bool {
+        let is_generic = self.source != Source::MainRun
+            || !settings.has_product() && settings.store == Setup::Bounded;
+        self.leaf.partitioned && self.class == PC_EL && is_generic
+    }
+
     /// Returns the long and the short name of the choice. Neither claims more than the meters show.
-    fn names(&self) -> [&'static str; 2] {
+    fn names(&self, settings: &Settings) -> [&'static str; 2] {
         let Tally { requests, failed, stale, .. } = self.tally;
         match (self.leaf.consistent, self.leaf.partitioned) {
+            (true, _) if self.is_bounded(settings) => class::store_names(Setup::Bounded),
             (true, _) if self.class == PC_EL => [tr!("Consistent writes"); 2],
             (true, _) if stale > 0 => [tr!("Not consistent"), tr!("Inconsistent")],
             (true, _) => [tr!("Consistent"); 2],
@@ -246,12 +254,24 @@ impl Card {
     }
 
     /// Returns the products to name. They make the leaf's choice, and if possible the other one too.
-    fn products(&self) -> [Product; 2] {
+    fn products(&self) -> &'static [Product] {
         match (self.class, self.leaf.partitioned) {
-            (PC_EL, true) => [Product::DynamoDb, Product::Cosmos],
+            (PC_EL, true) => &[],
             (PA_EC, false) => PA_EC_PRODUCTS,
-            (PA_EL, false) => [Product::Cassandra, Product::Riak],
+            (PA_EL, false) => &[Product::Cassandra],
             _ => self.leaf.products,
+        }
+    }
+
+    /// Returns the products that released stories highlight on this card. Their targets lie beneath
+    /// the card's.
+    fn former_products(&self) -> &'static [Product] {
+        use Product::{Cassandra, Cosmos, DynamoDb, Kafka, MongoDb, Riak};
+        match (self.class, self.leaf.partitioned) {
+            (PA_EC, true) => &[Cassandra, Riak, MongoDb, Kafka],
+            (PC_EL, true) => &[DynamoDb, Cosmos],
+            (PA_EL, _) => &[Riak],
+            _ => &[],
         }
     }
 
@@ -277,18 +297,22 @@ impl Card {
             scene.add_hit(Hit::pointer_only(PacelcTarget::Store(store.id()), store.label(), rect));
             return;
         }
-        let [first, second] = self.products().map(Product::label);
-        let mut start = tr!("before a second product" => "Try {first},");
-        let mut alone = tr!("Try {first}");
-        // These products are not of the class in the card's title.
-        if self.leaf.partitioned && self.class == PA_EC && !settings.is_short() {
-            (start, alone) = (tr!("PA/EL: {first},"), tr!("PA/EL: {first}"));
-        }
-        let texts = match text_width(&format!("{start} {second} "), muted.font) <= room.w {
-            true => vec![start, second.to_owned()],
-            false => vec![alone],
+        let labels: Vec<_> = self.products().iter().map(|it| it.label()).collect();
+        let Some(first) = labels.first() else {
+            scene.fit_text(room, &[tr!("Lagging replicas refuse reads")], muted);
+            return;
         };
-        for (product, text) in self.products().into_iter().zip(texts) {
+        let start = tr!("before a second product" => "Try {first},");
+        let fits = |second| text_width(&format!("{start} {second} "), muted.font) <= room.w;
+        let texts = match labels[..] {
+            [_, second] if fits(second) => vec![start, second.to_owned()],
+            // This product is not of the class in the card's title.
+            _ if self.leaf.partitioned && self.class == PA_EC && !settings.is_short() => {
+                vec![tr!("PA/EL: {first}")]
+            }
+            _ => vec![tr!("Try {first}")],
+        };
+        for (&product, text) in self.products().iter().zip(texts) {
             let rect = scene.fit_text(room, &[&text], muted);
             let label = tr!(
                 "Run the model of {product}. This card shows a generic store.",

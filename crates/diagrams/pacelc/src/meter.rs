@@ -34,7 +34,6 @@ impl Quantity {
         use requests::Share::Count;
         let fail = tr!("after a share of requests" => "fail");
         let stale = tr!("after a percentage" => "stale reads");
-        let omits_many = tally.omits_many();
         let (long, short) = match (self, tally.failed_share(), tally.stale_share()) {
             (Self::Failed, Count(_, whole), _) => (
                 tr!("after 1 of 3" => "finished request fails" | "finished requests fail" % whole),
@@ -45,11 +44,11 @@ impl Quantity {
                 tr!("after 1 of 3" => "stale"),
             ),
             (Self::Failed, ..) => (tr!("after a percentage" => "fail (weighted)").to_owned(), fail),
-            (Self::Latency(_), ..) if omits_many => (
-                tr!("after a duration" => "per answered read").to_owned(),
-                tr!("after a duration" => "if answered"),
+            (Self::Latency(_), ..) if tally.median_fails => (
+                tr!("after a duration" => "timeout of a typical read").to_owned(),
+                tr!("after a duration" => "timeout"),
             ),
-            (Self::Stale, ..) if omits_many && tally.stale > 0 => (
+            (Self::Stale, ..) if tally.omits_many() && tally.stale > 0 => (
                 tr!("after a percentage" => "of answered reads are stale").to_owned(),
                 tr!("after a percentage" => "stale answers"),
             ),

@@ -406,7 +406,7 @@ impl<'a> Network<'a> {
                         true => message.draw(scene, path, progress),
                         false => cast::faint_dot(scene, path.0.lerp(path.1, progress)),
                     };
-                    let (from, to) = (report.name(logged.from), report.name(logged.to));
+                    let [from, to] = [logged.from, logged.to].map(|it| report.endpoint_name(it));
                     scene.add_hit(Hit::pointer_only(
                         message.target,
                         tr!("Message from {from} to {to}"),

@@ -51,6 +51,9 @@ pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
         }
         Finding::Unanswered => (Phase::Partitioned, failed(outcome.request()?)),
         Finding::StaleReads => (Phase::Partitioned, stale_read(outcome, outcome.request()?)),
+        Finding::ReadLatency(_) if outcome.tallies[0].median_fails => {
+            (Phase::Healthy, failed(outcome.request()?))
+        }
         Finding::ReadLatency(_) => (Phase::Healthy, read_latency(outcome, outcome.request()?)),
         Finding::Request(finding) => {
             let reason = finding.reason(report)?;
@@ -61,10 +64,19 @@ pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
         }
         // An anomaly that no leaf counts has no leaf to highlight.
         Finding::NotLinearizable(_) => {
-            return Some(Reason {
-                targets: Vec::new(),
-                ..StoreFinding::of(report).reason(report)?
-            });
+            let finding = StoreFinding::of(report);
+            let reason = Reason { targets: Vec::new(), ..finding.reason(report)? };
+            let read = finding.request().map(|index| &report.operations()[index]);
+            let Some(read) = read.filter(|it| it.is_old_read() && !report.numbers_clients) else {
+                return Some(reason);
+            };
+            let text = tr!(
+                "A read at {home} returned an older value than a request that had already finished.",
+                home = home(read)
+            );
+            return Some(
+                Reason::new(reason.kind, text, Vec::new()).because(causes.of_outcome(read)),
+            );
         }
         Finding::NoReads => return None,
     };

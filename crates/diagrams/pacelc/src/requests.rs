@@ -15,6 +15,9 @@ use store_kit::cluster::{Circumstance, ClientOperation, Record};
 /// The index of the branch that requests take during a partition. They take the other otherwise.
 pub const PARTITIONED: usize = 0;
 
+/// The latency by which a failed read is ranked, so that it is slower than every answer.
+pub const NO_ANSWER: Time = Time::MAX;
+
 /// The state of the network when a request starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
@@ -76,7 +79,8 @@ impl Phases {
         let request = |op: &ClientOperation| {
             let (ended, phase) = (op.ended?, self.at(op.invoked));
             let outcome = match op.op {
-                _ if !op.answered_by(ended) => Outcome::Failed,
+                Op::Write(..) if !op.answered_by(ended) => Outcome::FailedWrite,
+                Op::Read(_) if !op.answered_by(ended) => Outcome::FailedRead,
                 Op::Write(..) => Outcome::Written,
                 Op::Read(_) if op.stale.is_some() => Outcome::StaleRead,
                 Op::Read(_) => Outcome::FreshRead,
@@ -101,7 +105,8 @@ impl Phases {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Outcome {
-    Failed,
+    FailedWrite,
+    FailedRead,
     Written,
     FreshRead,
     StaleRead,
@@ -121,14 +126,14 @@ pub struct Request {
 }
 
 // The layout of the second integer of an encoded request.
-const OUTCOME_MASK: u64 = 0b011;
-const PARTITIONED_FLAG: u64 = 0b100;
-const CLIENT_SHIFT: u32 = 3;
+const OUTCOME_MASK: u64 = 0b0111;
+const PARTITIONED_FLAG: u64 = 0b1000;
+const CLIENT_SHIFT: u32 = 4;
 const LATENCY_SHIFT: u32 = CLIENT_SHIFT + u8::BITS;
 
 impl Request {
     /// Converts the request to two integers. The second packs the latency, the client, one bit
-    /// for the partition and two bits for the outcome.
+    /// for the partition and three bits for the outcome.
     pub fn encode(self) -> [u64; 2] {
         let flag = if self.partitioned { PARTITIONED_FLAG } else { 0 };
         let client = u64::from(self.client.0) << CLIENT_SHIFT;
@@ -140,7 +145,8 @@ impl Request {
 
     /// Reverses [`Request::encode`].
     pub fn decode([ended, packed]: [u64; 2]) -> Self {
-        let outcomes = [Outcome::Failed, Outcome::Written, Outcome::FreshRead, Outcome::StaleRead];
+        use Outcome::{FailedRead, FailedWrite, FreshRead, StaleRead, Written};
+        let outcomes = [FailedWrite, FailedRead, Written, FreshRead, StaleRead];
         Self {
             client: NodeId((packed >> CLIENT_SHIFT) as u8),
             ended: Time::us(ended),
@@ -162,8 +168,11 @@ pub struct Tally {
     pub reads: usize,
     /// The number of reads that returned a stale value.
     pub stale: usize,
-    /// The median latency of the successful reads, with the same weight for every client.
+    /// The median latency of the reads, with the same weight for every client, if any read has
+    /// succeeded. A failed read counts as its timeout.
     pub median_read: Option<Time>,
+    /// True if that median is a failed read.
+    pub median_fails: bool,
     /// The fraction of requests that failed, corrected for waiting clients.
     pub failure_rate: f64,
     /// The fraction of reads that were stale, corrected for waiting clients.
@@ -184,16 +193,33 @@ impl Tally {
             || requests.iter().filter(|it| it.partitioned == partitioned && it.ended <= now);
         let reads =
             || counted().filter(|it| matches!(it.outcome, Outcome::FreshRead | Outcome::StaleRead));
-        let (requests, failed, failure_rate) = count(&mut counted(), Outcome::Failed, clients);
-        let median_read =
-            client_median(reads().map(|it| (it.latency, it.client.index())).collect());
-        let (reads, stale, stale_rate) = count(&mut reads(), Outcome::StaleRead, clients);
+        let failures = [Outcome::FailedWrite, Outcome::FailedRead];
+        let (requests, failed, failure_rate) = count(&mut counted(), &failures, clients);
+        let (reads, stale, stale_rate) = count(&mut reads(), &[Outcome::StaleRead], clients);
+        let latencies = counted().filter_map(|it| match it.outcome {
+            Outcome::FreshRead | Outcome::StaleRead => Some((it.latency, it.client.index())),
+            Outcome::FailedRead => Some((NO_ANSWER, it.client.index())),
+            Outcome::Written | Outcome::FailedWrite => None,
+        });
+        let median = client_median(latencies.collect()).filter(|_| reads > 0);
+        let median_fails = median == Some(NO_ANSWER);
+        let median_read = if median_fails { Some(clients.timeout) } else { median };
         let is_scripted = clients.pace == Pace::Manual;
-        Self { requests, failed, reads, stale, median_read, failure_rate, stale_rate, is_scripted }
+        Self {
+            requests,
+            failed,
+            reads,
+            stale,
+            median_read,
+            median_fails,
+            failure_rate,
+            stale_rate,
+            is_scripted,
+        }
     }
 
-    /// Returns true if so many requests have failed that the other numbers must say so. Failed reads
-    /// have neither a value nor a latency, so faults can improve those numbers.
+    /// Returns true if so many requests have failed that the share of stale reads must say so.
+    /// Failed reads have no value, so faults can improve that share.
     pub fn omits_many(self) -> bool {
         self.failed * 100 > self.requests * NEGLIGIBLE_PERCENT
     }
@@ -224,7 +250,7 @@ impl Tally {
     }
 }
 
-/// Returns the number of requests, the number that had `outcome`, and their fraction.
+/// Returns the number of requests, the number that had one of `outcomes`, and their fraction.
 ///
 /// A client sends nothing while it waits, so a plain fraction would under-represent the clients and
 /// the periods that a fault hits hardest (coordinated omission). A request therefore also stands for
@@ -232,7 +258,7 @@ impl Tally {
 /// sample are only counted.
 fn count(
     requests: &mut dyn Iterator<Item = &Request>,
-    outcome: Outcome,
+    outcomes: &[Outcome],
     clients: &Clients,
 ) -> (usize, usize, f64) {
     let per_second = clients.rate as f64 / params::rate(1) as f64;
@@ -241,7 +267,7 @@ fn count(
         let (client, weight) =
             (request.client.index(), 1.0 + request.latency.as_s_f64() * per_second);
         weights.resize(weights.len().max(client + 1), [0.0; 2]);
-        if request.outcome == outcome {
+        if outcomes.contains(&request.outcome) {
             part += 1;
             weights[client][0] += weight;
         }

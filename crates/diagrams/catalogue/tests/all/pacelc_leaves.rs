@@ -203,3 +203,28 @@ fn the_map_follows_the_reader_of_the_leaves() {
     let map = picture(&mut opening("pacelc"), "map");
     assert!(map.contains("Read from Seattle"), "{map}");
 }
+
+#[test]
+fn a_leaf_offers_only_products_that_behave_like_it() {
+    let bounded = picture(&mut after_change("pacelc", "e", "fast"), "tree");
+    assert!(bounded.contains("Bounded staleness (PC)") && bounded.contains("refused"), "{bounded}");
+    assert_eq!(bounded.matches("Try DynamoDB").count(), 1, "{bounded}");
+    for (id, value) in [("e", "fast"), ("p", "available")] {
+        let mut figure = after_change("pacelc", id, value);
+        assert!(!picture(&mut figure, "tree").contains("Riak"));
+        let hits = draw(&mut figure, 0, SIZES[0]).hits;
+        assert!(hits.iter().any(|hit| hit.target.as_str() == "db:riak"), "a released highlight");
+    }
+}
+
+#[test]
+fn no_text_numbers_the_clients_of_the_leaves() {
+    for loss in ["8%", "17%", "43%", "50%"] {
+        let figure = after_change("pacelc", "loss", loss);
+        let why = figure.reason().expect("a reason").text;
+        let cues = figure.narration().cues.into_iter().map(|cue| cue.text);
+        for text in cues.chain([why]).chain(figure.report().caption) {
+            assert!(!text.contains("Client"), "{loss}: {text}");
+        }
+    }
+}

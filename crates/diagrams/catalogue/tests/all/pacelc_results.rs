@@ -188,3 +188,43 @@ fn a_failover_explains_the_writes_that_it_loses() {
     assert!(cause.starts_with("A failover at 36.2 s made B the primary."), "{cause}");
     assert_eq!(figure.conclusion(figure.end()), cause);
 }
+
+/// Opens the page's start with a product and more keys, and rests on the result.
+fn product_with(keys: &str, at: Time) -> Figure {
+    let mut figure = run(&format!("{}&{keys}", crate::helpers::opening("pacelc").link(false)));
+    figure.seek(at.min(figure.end()));
+    figure
+}
+
+#[test]
+fn failed_reads_do_not_make_a_consistent_store_look_fast() {
+    for (keys, typical) in [
+        ("db=spanner", "took 70 ms."),
+        ("db=spanner&loss=8%", "took 1.47 s."),
+        ("db=spanner&crash=8&scale=170", "took 119 ms."),
+    ] {
+        let sentence = product_with(keys, Time::us(30_325_000)).report().headline.sentence;
+        assert!(sentence.replace('\u{a0}', " ").ends_with(typical), "{keys}: {sentence}");
+    }
+}
+
+#[test]
+fn a_forwarded_request_fails_for_the_fate_of_its_own_message() {
+    for db in ["mongodb", "dynamodb", "mysql"] {
+        let figure = product_with(&format!("db={db}"), Time::us(30_325_000));
+        let why = figure.reason().expect("a reason").text;
+        assert!(why.contains("The partition blocked the request from"), "{db}: {why}");
+    }
+}
+
+#[test]
+fn a_typical_read_that_fails_has_no_duration_in_the_result() {
+    let mut figure = steady_after("loss", "42%");
+    let sentence = figure.report().headline.sentence;
+    assert!(
+        sentence.starts_with("During the partition") && !sentence.contains("took"),
+        "{sentence}"
+    );
+    let tree = picture(&mut figure, "tree");
+    assert!(tree.contains("timeout of a typical read"), "{tree}");
+}
