@@ -5,7 +5,7 @@ use super::compare::{self, OtherRun};
 use super::finding::CapOutcome;
 use super::params::{Conflict, Mode, Params, Size};
 use super::replication::{self, ReplicationOutcome};
-use super::{ENTRY, ViewId, instants, vectors};
+use super::{ENTRY, ViewId, far_side, instants, vectors};
 use figure::curves::{Measure, Sample, Series};
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::sketch::{Detail, Sketch};
@@ -167,6 +167,14 @@ impl ClusterDiagram for Cap {
             after.read_quorum = after.read_quorum.min(after.replication);
             after.write_quorum = after.write_quorum.min(after.replication);
         }
+    }
+
+    fn follow_control(before: &Params, after: &mut Params) {
+        far_side::keep_copies(before, after);
+    }
+
+    fn follow_script(opened: &Params, present: &Params, ev: &str) -> String {
+        far_side::move_partition(opened, present, ev)
     }
 
     fn tasks(&self, at: ClusterAt<'_, Self>) -> Vec<(&'static str, bool)> {

@@ -6,6 +6,7 @@
 mod compare;
 mod diagram;
 mod disruption;
+mod far_side;
 mod finding;
 mod instants;
 mod params;
