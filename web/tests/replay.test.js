@@ -23,6 +23,12 @@ function resting() {
   const figure = {
     playback,
     guide: { stopNarrating() {} },
+    narrator: {
+      pauseWithin(time, duration) {
+        const start = [playback.moment, 0];
+        playback.pauseAfter(time, { cues: [], pace: [start, [time, duration]] });
+      },
+    },
     loop: {
       get isRunPending() {
         return run.isPending;
@@ -101,4 +107,15 @@ test("playback from the end starts with the story", () => {
   figure.seek(END);
   figure.toggle();
   assert.equal(figure.moment, STORY);
+});
+
+test("a link names the result while a replay plays, and the playhead once the reader has paused it", () => {
+  const { figure, replay, frame } = resting();
+  const link = () => replay.linkToResult(`example?v=1&t=${figure.moment / 1e6}&fp=abc`);
+  replay.playToResult();
+  frame();
+  assert.deepEqual([figure.moment, link()], [CAUSE, "example?v=1&t=8&fp=abc"]);
+  assert.equal(replay.linkToResult("example?v=1&lat=5ms"), "example?v=1&lat=5ms");
+  figure.toggle();
+  assert.equal(link(), "example?v=1&t=2&fp=abc");
 });

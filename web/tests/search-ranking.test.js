@@ -4,12 +4,12 @@ import { ranked } from "../js/pages/search-ranking.js";
 
 const ITEMS = [
   ["Cassandra", "Your database", "databases/", "consistency level"],
-  ["The CAP theorem", "Diagram", "cap/", "a partition forces a choice"],
+  ["The CAP theorem", "Diagram", "theorem/", "a partition forces a choice"],
   ["CA system", "Term", "chapter/#ca", ""],
-  ["Quorums", "Chapter", "read/#quorums", ""],
-  ["Quorums", "Chapter", "read/#quorums", "A write fails without a quorum. Failed writes may still be read."],
+  ["Quorums", "Chapter", "read/#majorities", ""],
+  ["Quorums", "Chapter", "read/#majorities", "A write fails without a quorum. Failed writes may still be read."],
   ["Leases", "Chapter", "read/#leases", "A late write fails after a crash, because the lease has expired."],
-  ["分区时的选择", "Chapter", "read/#choice", "cap"],
+  ["分区时的选择", "Chapter", "read/#choice", "CAP"],
 ];
 
 /** @param {string} query */
@@ -31,4 +31,4 @@ test("a word matches the start of a word, and a whole word comes first", () => {
   assert.deepEqual(titles("sandra"), []);
 });
 
-test("a heading is listed once", () => assert.deepEqual(titles("quorum"), ["Quorums"]));
+test("a heading is listed once", () => assert.deepEqual(titles("Quorum"), ["Quorums"]));

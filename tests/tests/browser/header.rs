@@ -32,7 +32,7 @@ fn the_header_has_four_entries_a_language_switch_and_a_menu_that_closes() {
     let entries = ".top nav a, .top nav button";
     assert_eq!(
         shown(&reader, entries),
-        [&MAIN_ENTRIES[..], &["Make your own", "简体中文", "Share"]].concat()
+        [&MAIN_ENTRIES[..], &["Make your own", "简体中文", "Share or embed"]].concat()
     );
     assert!(reader.is_shown(".top a[lang] svg"), "the language's name needs a Chinese font");
     let frame_top = "return document.querySelector('.plate').getBoundingClientRect().top + scrollY";
@@ -74,4 +74,15 @@ fn a_phone_without_scripts_reaches_every_page_through_the_menu_and_the_footer() 
         shown(&reader, ".foot-page :is(a,button)"),
         ["Guided tours", "Real incidents", "Theorems and sources", "Manual", "Licences"]
     );
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_header_of_a_diagram_fits_a_small_phone() {
+    let config = BrowserConfig::new(Screen { width: 320, ..Screen::PHONE }, Theme::Light);
+    let reader = Reader::blank(&BrowserConfig { reduced_motion: true, ..config });
+    reader.open_page("cap/");
+    reader.wait_for_text("#share", "Share or embed");
+    let right = "return document.querySelector('.top button.narrow').getBoundingClientRect().right";
+    assert!(reader.number(right) <= 320.0);
 }

@@ -73,6 +73,26 @@ fn a_choice_replays_to_the_result_unless_motion_is_reduced() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_address_and_the_share_dialog_name_the_result_of_a_replay() {
+    let reader = open("cap/", false);
+    let script = format!(
+        "{WATCH} document.head.appendChild(document.createElement('link')).rel = 'canonical';
+         find('[value=cp]').click();
+         while (!location.search.includes('mode=cp')) await new Promise(requestAnimationFrame);
+         const during = [isPlaying(), now(), new URLSearchParams(location.search).get('t')];
+         find('#share').click();
+         while (!find('.copy input')) await new Promise(requestAnimationFrame);
+         return [...during, new URL(find('.copy input').value).searchParams.get('t')];"
+    );
+    let seen = reader.run_async(&script, &[]);
+    let result: f64 = seen[2].as_str().and_then(|it| it.parse().ok()).expect("a time");
+    assert!(seen[0] == true && seen[1].as_f64() < Some(result) && seen[3] == seen[2], "{seen}");
+    reader.wait_for_text(".caption .serif", "refused");
+    assert_eq!(reader.count("link[rel=canonical]"), 0);
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_slider_rests_on_the_result_and_undo_takes_back_one_gesture_at_a_time() {
     let reader = open("cap/", false);
     let (opened, entries) = (reader.run_hash(), reader.run("return history.length", &[]));
@@ -150,6 +170,7 @@ fn an_embedded_replay_fires_no_verdict_and_leaves_the_methods_alone() {
 
     let result = eval_on_figure(&browser, "(inside('[value=ap]').click(), figure.link(true))");
     wait_until_true(&browser, "figure.figure.playing");
+    assert_eq!(eval_on_figure(&browser, "figure.link(true)"), result);
     assert_eq!(eval_on_figure(&browser, "(await figure.pause(), figure.link(true))"), result);
 }
 

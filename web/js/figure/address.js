@@ -17,7 +17,7 @@ export const search = (link) => (link.includes("?") ? link.slice(link.indexOf("?
  * @returns {string}
  */
 export function permalink(figure, here) {
-  const link = figure.call("permalink", here);
+  const link = figure.replay.linkToResult(figure.call("permalink", here));
   if (!here) return link;
   return link + figure.stage.viewKeys() + (figure.asked?.question ? `&why=${figure.asked.question}` : "");
 }
@@ -88,7 +88,7 @@ export class AddressBar {
     pushAddress(location.pathname + search(link));
   }
 
-  /** Names the run, and while that stands still its moment. */
+  /** Makes the address name the run. It also names the moment of a paused figure, or the result of a replay. */
   follow() {
     const { figure } = this;
     if (this.timer || figure.playback.awaitsLinkedMoment) return;
@@ -97,7 +97,7 @@ export class AddressBar {
       // An untouched page keeps its short address.
       const isUntouched = (figure.playback.isPreview || !figure.examples.length) && !figure.touched && !figure.stage.viewKeys();
       if (isUntouched && !currentAddress().search) return;
-      const run = figure.link(!figure.playing);
+      const run = figure.link(!figure.playing || figure.replay.isPassing);
       if (run == null) return;
       const view = figure.stage.viewKeys();
       const link = view && !run.includes("?") ? `${run}?v=1${view}` : run + view;

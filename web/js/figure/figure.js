@@ -388,7 +388,7 @@ export class Figure extends EventTarget {
 
   /** The link to this run; with the moment, also to the question that is answered. */
   link(moment) {
-    const link = this.call("link", moment);
+    const link = this.replay.linkToResult(this.call("link", moment));
     return link && moment && this.asked?.question ? `${link}&why=${this.asked.question}` : link;
   }
 

@@ -48,6 +48,19 @@ export class Replay {
     return this.isRunning ? this.#result : null;
   }
 
+  /** True if the playhead only passes by on its way to the result. A reader who pauses a replay has chosen that moment. */
+  get isPassing() {
+    return this.isDue || (this.isRunning && this.#figure.playing);
+  }
+
+  /**
+   * Gives a link the time of the result in place of a time that the replay only passes.
+   * @param {string} link
+   */
+  linkToResult(link) {
+    return link && this.isPassing ? link.replace(/&t=[\d.]+/, `&t=${this.#result / 1e6}`) : link;
+  }
+
   /** Takes the present moment as the result, to which Play replays the run. */
   offer() {
     [this.#phase, this.#result] = ["offered", this.#figure.moment];
@@ -105,9 +118,8 @@ export class Replay {
 
   /** Follows a start or a pause of the playback. A paused replay resumes with its stop at the result. */
   followPlayback() {
-    const { playback } = this.#figure;
     if (this.isDue) this.#phase = "offered";
-    if (this.isRunning && this.#duration != null) playback.pauseAt(this.#result, this.#duration);
+    if (this.isRunning && this.#duration != null) this.#figure.narrator.pauseWithin(this.#result, this.#duration);
   }
 
   /** Ends a replay on its result at once. Play can then repeat it. */

@@ -28,10 +28,39 @@ const tooLarge = () =>
   );
 
 /**
- * Returns the form of an address for a message. Some chat programs end a link at a comma.
+ * Returns the form of an address for a message. Some chat programs end a link at a comma or a parenthesis.
  * @param {string} address
  */
-const sendable = async (address) => (await packed(address)).replaceAll(",", "%2C");
+const sendable = async (address) => (await packed(address)).replaceAll(",", "%2C").replaceAll("(", "%28").replaceAll(")", "%29");
+
+/**
+ * Makes the sentence that links to the instructions for the HTML element.
+ * @param {URL} base
+ */
+export const elementHelp = (base) =>
+  h(
+    "p.about",
+    {},
+    ...tr("The manual explains {link}.", {
+      link: manualLink(base, "embedding/", tr("how to embed a figure", {}, "link in: The manual explains {link}.")),
+    }),
+  );
+
+/**
+ * Makes the sentence that links to the instructions for the mdBook block.
+ * @param {URL} base
+ */
+export const bookHelp = (base) =>
+  h(
+    "p.about",
+    {},
+    ...tr("The mdBook block needs {link}.", {
+      link: manualLink(base, "books/#mdbook", tr("Bivalent's preprocessor", {}, "link in: The mdBook block needs {link}.")),
+    }),
+  );
+
+/** @param {URL} base @param {string} page a path in the manual @param {string} label */
+const manualLink = (base, page, label) => h("a", { href: new URL(`docs/${page}`, base), hreflang: "en", target: "_blank" }, label);
 
 /**
  * Makes a closed part of the dialog.
@@ -54,7 +83,7 @@ export async function linkSection(figure, closed) {
   const status = h("p.hide", { role: "status" });
   const fields = labels().map((label) => new CopyField(label, status));
   const [link, start, element, ...others] = fields.map(({ el }) => el);
-  const more = fold(tr("More links and embed codes"), start, ...others);
+  const more = fold(tr("More links and embed codes"), start, ...others, bookHelp(figure.base));
   const sketch = new CopyField(figure.stage.showsSequence ? tr("Embed as a sequence") : tr("Embed as a sketch"), status);
   const pending = h(
     "p",
@@ -102,7 +131,7 @@ export async function linkSection(figure, closed) {
   const choice =
     shown &&
     h("label.pinned", {}, include, shown.title ? tr("Include the story “{title}”", { title: shown.title }) : tr("Include the story"));
-  const parts = [choice, warning, link, element, about, await versions, pending, status];
+  const parts = [choice, warning, link, element, about, elementHelp(figure.base), await versions, pending, status];
   const address = () => {
     const told = story();
     return told

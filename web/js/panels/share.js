@@ -20,6 +20,8 @@ export async function share(figure) {
   const isOpen = () => host.querySelector("dialog");
   if (isOpen()) return;
   const closed = new AbortController();
+  // The links and the files are made from the moment on the screen.
+  if (figure.replay.isPassing) figure.replay.skip();
   const resume = figure.hold();
   const [links] = await Promise.all([linkSection(figure, closed.signal), styles(figure.root.getRootNode())]);
   // During the wait, the figure may have stopped, or a second click may have opened the dialog.

@@ -1,7 +1,7 @@
 // The part of a Share dialog that embeds a scenario: the author's caption and slider, and the code that has them.
 
 import { h } from "../figure/shell.js";
-import { CopyField, scriptTag } from "../panels/share-links.js";
+import { bookHelp, CopyField, elementHelp, scriptTag } from "../panels/share-links.js";
 import { site } from "../site/addresses.js";
 import { Job } from "../workers/job.js";
 import { bookBlock, elementCode } from "./embed-code.js";
@@ -48,6 +48,8 @@ export class EmbedForm {
       this.#element.el,
       this.#block?.el,
       this.#note,
+      elementHelp(site),
+      this.#block && bookHelp(site),
     );
     this.#job = new Job("Whole", scenario.run);
     closed.addEventListener("abort", () => this.#job.end());
