@@ -34,7 +34,9 @@ export class Narrator {
   }
 
   get #cue() {
-    return this.#cues.findLast(({ at }) => at <= this.#figure.moment);
+    const { playback, moment } = this.#figure;
+    if (!playback.isPlaying || playback.speed != null) return this.#cues.findLast(({ at }) => at <= moment);
+    return (playback.cuesUntilPause ?? this.#cues).findLast(({ at, is_skipped }) => at <= moment && !is_skipped);
   }
 
   /** Records that the run is new or has changed. */
@@ -57,6 +59,18 @@ export class Narrator {
     if (figure.playing) return;
     if (!figure.still) figure.toggle();
     this.#consequence = consequence;
+  }
+
+  /**
+   * Makes the current playing pause at a time. The narration skips the sentences that there is no time to read.
+   * @param {number} time
+   * @param {number} duration the longest time until the pause at the automatic speed, in milliseconds
+   */
+  pauseWithin(time, duration) {
+    const figure = this.#figure;
+    const narration = figure.playing && duration < Infinity && figure.call("abridged_narration", figure.moment, time, duration);
+    if (narration) figure.playback.pauseAfter(time, narration);
+    else figure.playback.pauseAt(time);
   }
 
   /** Stops following an action, because the reader has taken over. */

@@ -4,6 +4,8 @@
 
 import { Pace } from "./pace.js";
 
+/** @import { Cue, Narration } from "../../types/page.d.ts" */
+
 /** The speed at which automatic playback starts while the pace is still unknown. */
 const PROVISIONAL_SPEED = 0.1;
 
@@ -72,7 +74,10 @@ export class Playback {
   /** @type {number | null} */
   #speed = null;
   #pace = new Pace([]);
-  /** @type {{ time: number, duration: number } | null} the pause that ends this playing, and the longest time until then */
+  /**
+   * The pause that ends this playing, and the longest time until then. It may have its own narration.
+   * @type {{ time: number, duration: number, pace?: Pace, cues?: Cue[] } | null}
+   */
   #pause = null;
   /** @type {{ start: number, outcome: number, repeats: boolean } | null} the part of the run that plays: see cycle.js */
   #cycle = null;
@@ -108,6 +113,15 @@ export class Playback {
 
   get pace() {
     return this.#pace;
+  }
+
+  /** The cues of the narration that leads to the next pause, if it has its own. */
+  get cuesUntilPause() {
+    return this.#pause?.cues;
+  }
+
+  get #currentPace() {
+    return this.#pause?.pace ?? this.#pace;
   }
 
   get isPreview() {
@@ -188,6 +202,16 @@ export class Playback {
    */
   pauseAt(time, duration = Infinity) {
     if (this.isPlaying) this.#pause = { time: Math.max(time, this.#position), duration };
+  }
+
+  /**
+   * Like `pauseAt`, but the automatic speed follows another narration until then.
+   * @param {number} time
+   * @param {Narration} narration
+   */
+  pauseAfter(time, { cues, pace }) {
+    this.pauseAt(time);
+    if (this.#pause) Object.assign(this.#pause, { cues, pace: new Pace(pace) });
   }
 
   /**
@@ -339,7 +363,7 @@ export class Playback {
     // A sentence starts where the automatic speed changes, so the rounding must stay on this side of that time.
     const rounded =
       this.#speed == null
-        ? Math.max(Math.floor(this.#position / resolution) * resolution, this.#pace.lastChange(this.#position), Math.floor(from))
+        ? Math.max(Math.floor(this.#position / resolution) * resolution, this.#currentPace.lastChange(this.#position), Math.floor(from))
         : Math.min(Math.round(this.#position / resolution) * resolution, computed);
     const atStop = Math.max(this.#position, rounded) >= stop;
     const stopped = atStop || (!this.#run.isComputing() && this.#position >= this.#run.end());
@@ -349,7 +373,7 @@ export class Playback {
 
   /** @param {number} elapsed the real time since the last frame, in milliseconds */
   #positionAfter(elapsed) {
-    const [pace, pause] = [this.#pace, this.#pause];
+    const [pace, pause] = [this.#currentPace, this.#pause];
     if (this.#speed != null || !pace.covers(this.#position)) return this.#position + elapsed * 1000 * (this.#speed ?? PROVISIONAL_SPEED);
     const watched = pace.elapsedAt(this.#position);
     if (!pause) return pace.timeAfter(watched + elapsed);

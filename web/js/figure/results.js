@@ -52,7 +52,7 @@ export class Results {
       stage.tabs.offer(figure.call("offered_views"));
       this.#report = report;
       this.#explain(report);
-      panel.headline.showAside(report.earlier_result, report.harmless_faults);
+      panel.headline.showAside(report.earlier_result, report.unchanged, report.harmless_faults);
       notes?.colors.show(report.values ?? []);
       notes?.tasks?.follow(report);
       transport.moments.showPartitions(report.marks);

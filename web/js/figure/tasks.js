@@ -136,7 +136,7 @@ export class Tasks {
     figure.narrator.release();
     figure.guide.startNarrating();
     playback.play();
-    playback.pauseAt(time, CONSEQUENCE_DURATION);
+    figure.narrator.pauseWithin(time, CONSEQUENCE_DURATION);
     figure.loop.followPlayback();
   }
 

@@ -42,6 +42,14 @@ impl Player {
         to_micros(self.figure.replay_start(from_micros(result)))
     }
 
+    /// Returns the narration that plays the shown view from `from` to `to` within `ms` milliseconds.
+    #[must_use]
+    #[wasm_bindgen(unchecked_return_type = "wire.Narration")]
+    pub fn abridged_narration(&self, from: f64, to: f64, ms: u32) -> JsValue {
+        let part = from_micros(from)..from_micros(to);
+        to_js(&self.figure.abridged_narration(self.frame.view, part, ms))
+    }
+
     /// Sets a parameter. The interventions keep their times, unless the run has a scenario.
     #[wasm_bindgen(unchecked_return_type = "wire.Reaction")]
     pub fn react_to_setting(

@@ -7,6 +7,7 @@
 //! There are two clocks: a [`Time`] is simulated time in the run, and a number of `ms` is real
 //! playing time. The *pace* maps one to the other.
 
+mod abridge;
 mod beat;
 mod pace;
 
@@ -74,6 +75,8 @@ pub struct Cue {
     pub name: String,
     /// True if the cue ends a chain of events, so that playback after an action can pause here.
     pub is_outcome: bool,
+    /// True if playback at the automatic speed has no time for the sentence. A paused figure shows it.
+    pub is_skipped: bool,
     /// True if a long narration may leave the cue out.
     #[serde(skip)]
     pub is_optional: bool,
@@ -108,6 +111,7 @@ impl Cue {
             text,
             name: String::new(),
             is_outcome: false,
+            is_skipped: false,
             is_optional: false,
             basis: Basis::default(),
             actors: Vec::new(),

@@ -124,6 +124,10 @@ pub struct Report {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub earlier_result: Option<String>,
+    /// A sentence that says so if the reader's last change has left the run or its result as it was.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub unchanged: Option<&'static str>,
     /// A sentence about the random faults before the finding, if none of them touched the story.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]

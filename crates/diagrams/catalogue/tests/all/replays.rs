@@ -1,8 +1,8 @@
 //! The replay after a change of a control, and the gestures that cut and heal the network.
 
-use crate::helpers::{finish, intervene, open, selected, visible_controls};
+use crate::helpers::{assert_none, finish, intervene, open, opening, selected, visible_controls};
 use figure::PlaybackCommand::{Keep, OfferReplay, ReplayToResult};
-use figure::{Change, Clock, CueKind, Figure, Frame, PlaybackState, Reaction};
+use figure::{Change, Clock, CueKind, Figure, Frame, Narration, PlaybackState, Reaction};
 use machine::Time;
 use params::Kind;
 use scene::{Point, Scene, Target};
@@ -90,9 +90,110 @@ fn every_main_choice_replays_a_part_of_its_run() {
                     command != ReplayToResult || start < moment || moment == Time::ZERO,
                     "{case}"
                 );
+                let replay = figure.abridged_narration(Some(0), start..moment, REPLAY_MS);
+                assert!(replay.duration_ms() <= REPLAY_MS, "{case}");
+                assert_eq!(hurried_sentences(&replay), [""; 0], "{case}");
             }
         }
     }
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn the_example_of_every_subject_replays_in_readable_sentences() {
+    for entry in selected().into_iter().filter(|entry| entry.subject.is_some()) {
+        for example in &content::lessons::of(entry.id).examples {
+            let figure = computed(&example.link);
+            let part = figure.replay_start(example.at)..example.at;
+            let replay = figure.abridged_narration(Some(0), part, REPLAY_MS);
+            assert!(replay.duration_ms() <= REPLAY_MS, "{}", example.link);
+            assert_eq!(hurried_sentences(&replay), [""; 0], "{}", example.link);
+        }
+    }
+}
+
+/// The playing time that `web/js/figure/replay.js` gives to a replay.
+const REPLAY_MS: u32 = 7_500;
+
+/// Returns the sentences that playback shows for less than their reading time.
+fn hurried_sentences(narration: &Narration) -> Vec<&str> {
+    let end = narration.time_after(u32::MAX);
+    let shown = narration.cues.iter().filter(|cue| !cue.is_skipped && cue.at < end);
+    let ends = shown.clone().skip(1).map(|next| next.at).chain([end]);
+    let is_hurried = |(cue, until): &(&figure::Cue, Time)| {
+        let ms = narration.ms_until(*until) - narration.ms_until(cue.at);
+        // Each change of speed rounds the time down to a millisecond.
+        ms + 50 < cue.reading_ms()
+    };
+    shown.zip(ends).filter(is_hurried).map(|(cue, _)| cue.text.as_str()).collect()
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn a_run_with_many_faults_plays_for_at_most_thirty_seconds_in_readable_sentences() {
+    let (mut problems, mut abridged) = (Vec::new(), 0);
+    for entry in selected() {
+        let faults = visible_controls(&opening(entry.id)).into_iter().filter(|spec| spec.fault);
+        for spec in faults {
+            let values = if spec.id == "loss" { ["10%", "50%"] } else { ["18", "54"] };
+            for value in values {
+                let mut figure = opening(entry.id);
+                let case = format!("{} {}={value}", entry.id, spec.id);
+                react(&mut figure, Change::Control(spec.id, value), |_| {});
+                assert_ne!(figure.link(false), opening(entry.id).link(false), "{case}");
+                let narration = figure.narration();
+                let (ms, hurried) = (narration.duration_ms(), hurried_sentences(&narration));
+                if ms > 30_000 || !hurried.is_empty() {
+                    problems.push(format!("{case} plays for {ms} ms, and hurries {hurried:?}"));
+                }
+                abridged += usize::from(narration.cues.iter().any(|cue| cue.is_skipped));
+            }
+        }
+    }
+    assert_none(&problems);
+    assert!(abridged >= 3 || selected().len() < catalogue::ENTRIES.len(), "{abridged} runs");
+}
+
+#[test]
+fn a_long_script_without_random_faults_keeps_all_its_sentences() {
+    let faults = (1..=12).map(|second| format!("xB@{second},rB@{second}.5")).collect::<Vec<_>>();
+    let link = format!("cap?pace=manual&part=none&len=15s&ev={}", faults.join(","));
+    let narration = computed(&link).narration();
+    assert!(narration.duration_ms() > 30_000 && narration.cues.iter().all(|cue| !cue.is_skipped));
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn a_setting_that_changes_nothing_says_so() {
+    let (run, result) = (
+        Some("Your change has no effect on this run."),
+        Some("Your change alters the run, but not this result."),
+    );
+    let mut problems = Vec::new();
+    for (id, changes, expected) in [
+        ("quorums", &[("timeout", "3s")][..], run),
+        ("evidence", &[("clock", "ticks")], result),
+        ("cap", &[("sync", "10s")], result),
+        ("cap", &[("jitter", "30%")], result),
+        ("cap", &[("seed", "1575")], result),
+        ("cap", &[("part", "minority")], run),
+        ("modes", &[("part", "minority")], run),
+        ("cap", &[("mode", "cp")], None),
+        ("cap", &[("lat", "50ms")], None),
+        ("cap", &[("loss", "1%")], None),
+        ("quorums", &[("timeout", "3s"), ("timeout", "10ms")], None),
+        ("quorums", &[("timeout", "3s"), ("timeout", "2200ms")], None),
+    ] {
+        let mut figure = opening(id);
+        for (key, value) in changes {
+            while figure.work_auxiliary(100_000) {}
+            react(&mut figure, Change::Control(key, value), |_| {});
+        }
+        while figure.work_auxiliary(100_000) {}
+        let remark = figure.report().unchanged;
+        problems.extend((remark != expected).then(|| format!("{id} {changes:?}: {remark:?}")));
+    }
+    assert_none(&problems);
 }
 
 fn draw(figure: &mut Figure, view: Option<usize>) -> Scene {

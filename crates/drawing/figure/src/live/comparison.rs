@@ -5,11 +5,13 @@
 
 use super::Figure;
 use super::experiment::resting_time;
+use super::unchanged::{Baseline, Unchanged};
 use crate::curves::grid;
-use crate::{Frame, Headline, Tone};
+use crate::{Frame, Headline, OutcomeKind, Tone};
 use i18n::tr;
 use machine::Time;
 use scene::{Ghosts, Scene};
+use std::cell::OnceCell;
 
 /// The outcome before the reader's last change.
 #[derive(Default)]
@@ -18,6 +20,10 @@ pub struct Comparison {
     slider: Option<&'static str>,
     /// The title of the earlier result.
     title: Option<String>,
+    /// The earlier run, if it was completely computed.
+    baseline: Option<Baseline>,
+    /// The part of that run that has stayed as it was, from the first report about the new run.
+    unchanged: OnceCell<Option<Unchanged>>,
     /// The time of the new result.
     result_at: Time,
     /// The earlier values and scales of the picture.
@@ -33,10 +39,12 @@ impl Figure {
         if slider.is_none() || slider != comparison.slider {
             // A replay of the last change may not have reached its result yet.
             let at = self.now().max(comparison.result_at);
-            comparison.title = self.is_judged.then(|| self.result_title(at)).flatten();
+            let result = self.is_judged.then(|| self.result_from(at)).flatten();
+            comparison.title = result.map(|(_, headline)| headline.title);
+            comparison.baseline = self.baseline(at);
             comparison.ghosts.start_comparison();
         }
-        Comparison { slider, ..comparison }
+        Comparison { slider, unchanged: OnceCell::new(), ..comparison }
     }
 
     /// Shows a comparison, after its change has moved the playhead to the new result.
@@ -44,15 +52,25 @@ impl Figure {
         self.comparison = Comparison { result_at: self.requested_time(), ..comparison };
     }
 
-    /// Returns the title of the result at the time `at`, or else of the result that is still to come.
-    fn result_title(&self, at: Time) -> Option<String> {
-        let title = |at: Time| {
+    /// Returns the result at the time `at`, or else the result that is still to come.
+    pub(super) fn result_from(&self, at: Time) -> Option<(OutcomeKind, Headline)> {
+        let result = |at: Time| {
+            let outcome = self.instance.outcome(at);
             let metrics = self.instance.account(at).metrics();
-            let headline = self.with_chosen_metric(self.instance.outcome(at).headline(), &metrics);
-            (headline.tone != Tone::Waiting).then_some(headline.title)
+            let headline = self.with_chosen_metric(outcome.headline(), &metrics);
+            (headline.tone != Tone::Waiting).then(|| (outcome.kind(), headline))
         };
         let at = at.min(self.computed_until());
-        title(at).or_else(|| title(resting_time(&*self.instance, at)?))
+        result(at).or_else(|| result(resting_time(&*self.instance, at)?))
+    }
+
+    /// Returns the sentence about a change that has left the run or its result as it was.
+    pub(super) fn unchanged_remark(&self) -> Option<&'static str> {
+        let Comparison { baseline, unchanged, result_at, .. } = &self.comparison;
+        let baseline = baseline.as_ref().filter(|_| self.is_checked)?;
+        let part = (*unchanged.get_or_init(|| self.unchanged_since(baseline, *result_at)))?;
+        // Any other moment may have another result.
+        (matches!(part, Unchanged::Run) || self.now() == *result_at).then(|| part.sentence())
     }
 
     /// Returns the label of the earlier result, once the playhead has reached a different one.

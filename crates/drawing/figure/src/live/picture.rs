@@ -159,7 +159,7 @@ impl Figure {
         }
         let outcome = chosen.or_else(|| self.instance.outcome(self.computed_until()).moment());
         let end = outcome.filter(|at| *at > Time::ZERO).unwrap_or_else(|| self.end());
-        Narration::new(self.narration_of(view).cues, end)
+        self.within_playing_time(Narration::new(self.narration_of(view).cues, end))
     }
 
     fn new_sheet(&self) -> Result<Sheet, String> {

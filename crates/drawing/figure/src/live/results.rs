@@ -1,16 +1,21 @@
 //! The texts and the measurements that a figure reports about its run.
 
 use super::Figure;
-use super::script::Plan;
+use super::script::{Plan, without_faults};
 #[cfg(feature = "stepping")]
 use crate::TraceEvent;
 use crate::{Account, Clock, InterventionRecord, LogLine, Mark, MarkKind, Narration, Outcome};
 use crate::{Explanation, Reason, Report, TextAlternative, VerdictStatus};
 use i18n::tr;
 use machine::Time;
+use std::ops::Range;
 
 /// The longest time at the start of a run in which its system counts as starting up.
 const START_UP_MAX: Time = Time::s(1);
+
+/// The longest playing time of a run with random faults, in milliseconds. Any other run has only the
+/// events that its author or its reader has chosen, so it takes the time that they need.
+const RANDOM_FAULTS_MS_MAX: u32 = 30_000;
 
 impl Figure {
     /// Returns the account of the run up to the playhead.
@@ -88,6 +93,7 @@ impl Figure {
         let headline = self.with_chosen_metric(headline, &metrics);
         self.names.in_report(Report {
             earlier_result: self.earlier_result(&headline),
+            unchanged: self.unchanged_remark(),
             harmless_faults: caption.as_ref().and_then(|_| self.harmless_faults()),
             headline: if is_over { headline.at_end() } else { headline },
             caption,
@@ -123,6 +129,30 @@ impl Figure {
 
     /// Returns the narration of a view. Most views share that of the main picture.
     pub fn narration_of(&self, view: Option<usize>) -> Narration {
+        self.within_playing_time(self.full_narration(view))
+    }
+
+    /// Returns the narration that plays the times `part` of a view within `budget_ms`, as a replay does.
+    pub fn abridged_narration(
+        &self,
+        view: Option<usize>,
+        part: Range<Time>,
+        budget_ms: u32,
+    ) -> Narration {
+        self.full_narration(view).abridged(part, budget_ms)
+    }
+
+    /// Abridges a narration that random faults have made too long.
+    pub(super) fn within_playing_time(&self, narration: Narration) -> Narration {
+        let is_long = narration.duration_ms() > RANDOM_FAULTS_MS_MAX;
+        if !is_long || *without_faults(&self.params, self.entry.specs) == *self.params {
+            return narration;
+        }
+        let end = narration.time_after(u32::MAX);
+        narration.abridged(Time::ZERO..end, RANDOM_FAULTS_MS_MAX)
+    }
+
+    fn full_narration(&self, view: Option<usize>) -> Narration {
         let whole = self.instance.computed_until();
         let account = self.instance.account(whole);
         let own_cues = view.and_then(|view| account.narrate_view(view));
