@@ -2,7 +2,9 @@
 
 use crate::agreeing_texts::picture;
 use crate::first_screen::{SIZES, draw};
-use crate::helpers::{achieved, amount, finish, labels, measured, opening, run, violated};
+use crate::helpers::{
+    achieved, amount, finish, labels, measured, opening, run, subject_example, violated,
+};
 use catalogue::guardian::ENTRY;
 use content::lessons;
 use figure::Figure;
@@ -275,7 +277,7 @@ fn too_little_evidence_blocks_the_action_only_with_the_mechanism() {
         ("dedup-atomic", "erased its record | taken anyway", "a retry | blocked"),
         ("fencing", "token 2 is newer | taken anyway. A returns x = 1", "is newer | blocked"),
         ("write-back", "B has an older value | taken anyway", "2 copies | authorized"),
-        ("masking", "Only E reports 999999 | taken anyway", "waiting"),
+        ("masking", "Only E reports 999999 | taken anyway", "authorized. B returns x = 1"),
         ("pbft", "2 of 3 required votes | taken anyway", "3 votes | authorized"),
         ("causes", "x is missing | taken anyway. C stores y = 2", "x is missing | waiting"),
         (
@@ -375,4 +377,40 @@ fn each_link_of_the_chain_labels_its_object() {
     for target in (0..5).map(|link| format!("chain:{link}")) {
         assert!(hits.iter().any(|hit| hit.target.as_str() == target), "{target}");
     }
+}
+
+#[test]
+fn the_guarded_read_returns_the_right_value_when_the_example_opens() {
+    for (id, wrong, right) in [("masking", "forged", "got 1"), ("commit-wait", "stale", "got 2")] {
+        let mut figure = subject_example(&ENTRY, id).expect(id);
+        let shown = picture(&mut figure, "comparison");
+        assert!(shown.lines().any(|it| it.ends_with(wrong)), "{shown}");
+        assert!(shown.lines().any(|it| it == right), "{shown}");
+    }
+}
+
+#[test]
+fn no_view_calls_a_forged_read_stale() {
+    let mut figure = measured(&example_link("masking"));
+    for view in ["comparison", "cluster", "lanes", "twin"] {
+        let shown = picture(&mut figure, view);
+        assert!(!shown.contains("stale"), "{view}: {shown}");
+    }
+}
+
+#[test]
+fn a_queued_write_is_narrated_in_each_run_at_its_own_time() {
+    let cues = measured(&example_link("commit-wait")).narration().cues;
+    let writes = cues.iter().filter(|it| it.text.replace('\u{a0}', " ").ends_with("writes x = 2."));
+    let runs: Vec<_> = writes.filter_map(|it| Some((it.text.split_once(' ')?.0, it.at))).collect();
+    assert_eq!(runs, [("Without", Time::ms(140)), ("With", Time::us(184_001))]);
+}
+
+#[test]
+fn fencing_promises_nothing_about_a_lease_that_has_only_expired() {
+    let link = "guardian?guard=fencing&on=on&n=3&pace=manual&jitter=0%&len=3500ms&\
+                ev=xB@0.1,xC@0.1,zA@0.8,ic1-1@2.5,aA@2.8,ic1-0@3.2";
+    let mut figure = measured(link);
+    assert_eq!(figure.report().headline.tone, figure::Tone::Holds);
+    assert!(picture(&mut figure, "comparison").contains("A superseded lease has no effect"));
 }

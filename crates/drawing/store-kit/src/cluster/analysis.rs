@@ -19,6 +19,7 @@ use machine::Progress;
 use machine::Time;
 use protocols::store::client::{ClientNote, Key, Op, OpId, Outcome, Value};
 use protocols::store::reason::Reason;
+use protocols::store::register::FORGED;
 use scene::number;
 
 pub use tally::{PartitionSide, Tally};
@@ -56,6 +57,11 @@ impl ClientOperation {
     /// Returns true if the operation is a stale read, or the later read of a new-old inversion.
     pub fn is_old_read(&self) -> bool {
         self.stale.is_some() || self.inversion.is_some()
+    }
+
+    /// Returns true if the operation is a read that has returned a Byzantine replica's value.
+    pub fn returns_forgery(&self) -> bool {
+        matches!(self.outcome, Some(Outcome::Read(value, _)) if value == FORGED.value)
     }
 
     /// Returns the outcome if the operation had ended by `now`.

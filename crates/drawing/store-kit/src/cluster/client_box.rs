@@ -26,7 +26,7 @@ pub fn latest_operation(
 pub fn operation_token(operation: &ClientOperation, newest: Option<Value>, now: Time) -> Token {
     match (operation.op, operation.ended_by(now)) {
         (_, Some(Outcome::Refused | Outcome::Unknown)) => Token::Red,
-        (_, Some(_)) if operation.is_old_read() => Token::Red,
+        (_, Some(_)) if operation.is_old_read() || operation.returns_forgery() => Token::Red,
         (Op::Write(SHOWN_KEY, value), _) | (Op::Read(SHOWN_KEY), Some(Outcome::Read(value, _)))
             if Some(value) == newest =>
         {
@@ -53,6 +53,7 @@ fn activity(operation: &ClientOperation, now: Time) -> [String; 2] {
         (_, Some(Outcome::Refused)) => (tr!("refused").to_owned(), ""),
         (_, Some(Outcome::Unknown)) => (tr!("no answer").to_owned(), "?"),
         (_, Some(Outcome::Written)) => (tr!("wrote {value}"), tr!("message" => "ok")),
+        _ if operation.returns_forgery() => (tr!("got {value}: forged"), tr!("forged")),
         _ if operation.stale.is_some() => (tr!("got {value}: stale"), tr!("stale")),
         _ if operation.inversion.is_some() => (tr!("got {value}: older"), tr!("older")),
         _ => (tr!("got {value}"), &*value),

@@ -98,6 +98,10 @@ pub fn operation_labels(operation: &ClientOperation, now: Time) -> [String; 3] {
         (_, Some(Outcome::Refused)) => failed(tr!("write refused"), tr!("refused")),
         (Op::Read(_), Some(Outcome::Unknown)) => failed(tr!("read timed out"), tr!("timed out")),
         (_, Some(Outcome::Unknown)) => failed(tr!("write timed out"), tr!("timed out")),
+        (Op::Read(_), Some(Outcome::Read(..))) if operation.returns_forgery() => {
+            let value = read_result(operation);
+            [tr!("forged read: {value}"), tr!("forged: {value}"), tr!("forged").to_owned()]
+        }
         (Op::Read(_), Some(Outcome::Read(..))) if operation.stale.is_some() => {
             let value = read_result(operation);
             [tr!("stale read: {value}"), tr!("stale: {value}"), tr!("stale").to_owned()]
@@ -269,7 +273,9 @@ pub fn describe_operation(client: &str, operation: &ClientOperation, now: Time) 
     };
     let text =
         tr!("{request}: {result}, from {begun} s to {end} s ({latency}).", end = seconds(ended));
-    let note = if operation.stale.is_some() {
+    let note = if operation.returns_forgery() {
+        tr!("A Byzantine replica forged this value.")
+    } else if operation.stale.is_some() {
         tr!("A newer value had been acknowledged.")
     } else if operation.inversion.is_some() {
         tr!("An earlier read had returned a newer value (a new-old inversion).")
