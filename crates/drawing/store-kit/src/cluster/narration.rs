@@ -326,6 +326,13 @@ impl ClusterReport<'_> {
                     )
                 } else if self.is_forged(operation) {
                     (CueKind::ForgedRead, tr!("{client} gets {value}."), tr!("forged read"))
+                } else if text::found_empty(operation) {
+                    let text = tr!(
+                        "{client} finds {key} {empty}.",
+                        key = text::key(key),
+                        empty = text::empty()
+                    );
+                    (CueKind::ReadResult, text, "")
                 } else {
                     (CueKind::ReadResult, tr!("{client} gets {value}."), "")
                 }

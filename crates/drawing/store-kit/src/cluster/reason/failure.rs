@@ -4,10 +4,10 @@ use super::{ids, recorded};
 use crate::cluster::analysis::ClientOperation;
 use crate::cluster::record::{Circumstance, Failure, Hop};
 use crate::cluster::report::ClusterReport;
-use crate::cluster::text;
 use figure::{Cause, FactKind, sentences};
 use i18n::tr;
 use machine::NodeSet;
+use protocols::store::client::Outcome;
 use protocols::store::reason::Obstacle;
 use sim::LossReason;
 
@@ -31,7 +31,13 @@ impl ClusterReport<'_> {
         let holds = self.holds_of_failure(request, failure);
         let faults =
             self.silence_causes(request, failure).into_iter().chain(self.leader_loss(failure));
-        Some([cause].into_iter().chain(holds).chain(faults).collect())
+        let mut causes: Vec<_> = [cause].into_iter().chain(holds).chain(faults).collect();
+        // The loss explains the timeout. It is no cause of the failure, so it adds no fact.
+        if failure.is_refusal_lost && request.outcome != Some(Outcome::Refused) {
+            let last = causes.last_mut()?;
+            last.sentence = sentences(&last.sentence, tr!("The refusal was lost."));
+        }
+        Some(causes)
     }
 
     fn describe_failure(&self, request: &ClientOperation, failure: Failure) -> Cause {
@@ -113,13 +119,17 @@ impl ClusterReport<'_> {
 }
 
 fn describe_loss(from: &str, to: &str, is_answer: bool, reason: LossReason) -> String {
-    let why = text::loss(reason);
     match (reason, is_answer) {
         (LossReason::Cut, false) => tr!("The partition blocked the request from {from} to {to}."),
         (LossReason::Cut, true) => tr!("The partition blocked the answer from {from} to {to}."),
         (LossReason::Down, false) => tr!("{to} was down, and did not receive the request."),
-        (_, false) => tr!("The request from {from} to {to} was lost ({why})."),
-        (_, true) => tr!("The answer from {from} to {to} was lost ({why})."),
+        (LossReason::Down, true) => tr!("{to} was down, and did not receive the answer."),
+        (LossReason::Dropped, false) => {
+            tr!("The request from {from} to {to} was dropped manually.")
+        }
+        (LossReason::Dropped, true) => tr!("The answer from {from} to {to} was dropped manually."),
+        (_, false) => tr!("The network lost the request from {from} to {to}."),
+        (_, true) => tr!("The network lost the answer from {from} to {to}."),
     }
 }
 

@@ -24,11 +24,20 @@ pub struct Failure {
     pub is_retried: bool,
     /// True if the server has forwarded the request, and lacks only the answer to that message.
     pub is_forwarded: bool,
+    /// True if a working link has lost the refusal that followed the event.
+    pub is_refusal_lost: bool,
 }
 
 impl Failure {
     pub(super) fn new(at: Time, node: NodeId, circumstance: Circumstance) -> Self {
-        Self { at, node, circumstance, is_retried: false, is_forwarded: false }
+        Self {
+            at,
+            node,
+            circumstance,
+            is_retried: false,
+            is_forwarded: false,
+            is_refusal_lost: false,
+        }
     }
 
     /// Returns true if the request has found no leader, or has lost it.
@@ -319,6 +328,13 @@ impl Tracker {
     pub fn on_failure_response(&mut self, id: OpId) {
         if let Some(path) = self.path(id) {
             (path.holder, path.latest) = (None, path.obstacle);
+        }
+    }
+
+    /// Notes that a working link has lost an answer. After an obstacle, that answer is a refusal.
+    pub fn on_lost_answer(&mut self, id: OpId) {
+        if let Some(failure) = self.path(id).and_then(|path| path.latest.as_mut()) {
+            failure.is_refusal_lost = matches!(failure.circumstance, Circumstance::Obstacle(..));
         }
     }
 
