@@ -147,6 +147,10 @@ impl ClusterDiagram for Evidence {
         Some(sketch)
     }
 
+    fn numbers_clients(_params: &Params) -> bool {
+        false
+    }
+
     fn knowledge(at: ClusterAt<'_, Self>, node: &str) -> Result<Knowledge, Incomparable> {
         at.knowledge(node)
     }

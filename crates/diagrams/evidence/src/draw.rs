@@ -264,7 +264,7 @@ impl LeaseLanes<'_> {
             let name = NodeId(lane as u8).to_string();
             let has_lock = !self.picture.is_raft();
             let label = if has_lock && lane == self.storage_lane() {
-                tr!("Storage").to_owned()
+                tr!("Storage {name}", name = marked(NodeId(lane as u8)))
             } else if has_lock && lane == self.lock_service_lane() {
                 tr!("Lock service").to_owned()
             } else {

@@ -25,6 +25,8 @@ pub enum Finding {
     Unnoticed { lease: Evidence, ended: Time },
     /// The threat has not arisen, so the lack of a late action proves nothing.
     Untested(Hindrance),
+    /// No action has been late, but the run ends without an answer to the request with this index.
+    Unanswered(usize, Safeguard),
     /// No replica has acted yet.
     Idle,
     /// No action has been late.
@@ -70,6 +72,9 @@ impl Finding {
         }
         match Hindrance::of(params, report, ledger) {
             Some(hindrance) => Self::Untested(hindrance),
+            None if let Some(request) = unanswered_request(report) => {
+                Self::Unanswered(request, safeguard(params, ledger, report.now))
+            }
             None if ledger.actions.is_empty() => Self::Idle,
             None => Self::InTime(safeguard(params, ledger, report.now)),
         }
@@ -92,6 +97,11 @@ impl Finding {
         later.now = (event + GROWTH.max(params.lease / 2)).min(params.length);
         Some(if Self::of(params, &later, &later.evidence()) == self { later.now } else { event })
     }
+}
+
+/// Returns the index of the request that a run leaves unanswered, unless a wrong answer is graver.
+pub fn unanswered_request(report: &ClusterReport<'_>) -> Option<usize> {
+    report.unanswered_request(true).filter(|_| !report.violates_linearizability())
 }
 
 /// Returns the valid lease on which a replica relies at the time `at`, and the time of its first use.

@@ -141,14 +141,14 @@ fn failure(params: &Params, report: &ClusterReport<'_>, ledger: &Ledger) -> Opti
         return Some(Hindrance::ShortLease(first));
     }
     if !params.is_raft() && is_pause_due(params, report.now) {
-        if !is_ready_at_pause(params, ledger) {
-            return Some(Hindrance::NotReady(first));
-        }
         let early = writes.clone().filter(|it| it.request.invoked < START + params.buffer);
         if params.buffer > Time::ZERO
             && let Some(write) = all_futile(early)
         {
             return Some(Hindrance::NoWriteInPause(write));
+        }
+        if !is_ready_at_pause(params, ledger) {
+            return Some(Hindrance::NotReady(first));
         }
     }
     all_futile(writes)

@@ -9,6 +9,7 @@
 //! - This file holds the diagram's entry.
 //! - `cause` declares the recorded causes of late and rejected actions.
 //! - `diagram` configures the run and computes the verdicts and metrics.
+//! - `failure` puts a failed request into words.
 //! - `finding` decides what the run has shown, and `outcome` puts that into words.
 //! - `lifetime` finds the state of a lease at any time.
 //! - `narration` narrates the leases, and `beats` finds the messages that its cues show.
@@ -25,6 +26,7 @@ mod cause;
 mod delay;
 mod diagram;
 mod draw;
+mod failure;
 mod finding;
 mod hindrance;
 mod holders;

@@ -7,7 +7,7 @@
 use super::diagram::Store;
 use super::finding::lease_in_use;
 use super::params::{Params, Validator};
-use super::{beats, cause, pause, values};
+use super::{beats, cause, failure, pause, values};
 use consistency::analysis::evidence::{
     ActionKind, ActionRecord, Evidence, EvidenceKind, Ledger, State,
 };
@@ -53,8 +53,7 @@ pub fn narrate(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) ->
         // A correct read adds nothing to the story, and the storage's rejection has its own cue.
         let is_fenced =
             |cue: &Cue| cue.basis.causes.iter().any(|cause| cause.kind == FactKind::Fenced);
-        let response = narrator
-            .response(operation)
+        let response = response_cue(&narrator, report, operation)
             .filter(|cue| cue.kind != CueKind::ReadResult && !is_fenced(cue) && !is_still_pending);
         // The timeline shows a client's request in the lane of its replica.
         let actors = vec![report.actor(report.receiver(operation))];
@@ -76,6 +75,25 @@ pub fn narrate(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) ->
         beats::make_room_for_results(&mut cues, params.length);
     }
     cues
+}
+
+/// Returns the cue for the response to a request. It names the request's replica, because the
+/// timeline has no clients.
+fn response_cue(
+    narrator: &Narrator<'_>,
+    report: &ClusterReport<'_>,
+    request: &ClientOperation,
+) -> Option<Cue> {
+    let cue = narrator.response(request)?;
+    let text = match cue.kind {
+        CueKind::RequestRefused | CueKind::RequestTimedOut => failure::describe(report, request),
+        CueKind::StaleRead => {
+            let replica = report.name(report.receiver(request));
+            tr!("The read at {replica} returns a stale value.")
+        }
+        _ => return Some(cue),
+    };
+    Some(Cue::new(cue.kind, cue.at, text).because(report.cause(request)).outcome())
 }
 
 /// Returns the cues for the faults. The pause of a holder gets more specific sentences than the

@@ -2,12 +2,12 @@
 
 use super::delay::{Delay, Stage};
 use super::diagram::{Evidence, IN_TIME};
-use super::finding::{Finding, Safeguard};
+use super::finding::{Finding, Safeguard, unanswered_request};
 use super::hindrance::Hindrance;
 use super::late_append::LateAppend;
 use super::params::{Params, Validator};
 use super::target::EvidenceTarget;
-use super::{cause, narration, pause};
+use super::{cause, failure, narration, pause};
 use consistency::analysis::evidence::{ActionKind, EvidenceKind, Ledger};
 use figure::names::node::marked;
 use figure::{Cause, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone};
@@ -143,6 +143,25 @@ impl<'a> LeaseOutcome<'a> {
         figure::sentences(&tr!("{holder}'s pause of {pause} outlasts its lease."), &effect)
     }
 
+    fn lost_preparation(&self, index: usize) -> Option<Cause> {
+        let ClusterAt { params, report, .. } = &self.at;
+        failure::lost_preparation(params, report, &report.operations()[index])
+    }
+
+    /// Describes a run without a late action that leaves the request with this index unanswered.
+    fn unanswered_headline(&self, index: usize, safeguard: Safeguard) -> Headline {
+        let request = failure::describe(&self.at.report, &self.at.report.operations()[index]);
+        if safeguard != Safeguard::ShortPause {
+            return Headline::new(Tone::Measured, tr!("A request got no answer"), request);
+        }
+        let lease = tr!(
+            "{replica} kept its lease, so no write was late.",
+            replica = marked(pause::REPLICA)
+        );
+        let sentence = figure::sentences(&lease, &request);
+        Headline::new(Tone::Measured, tr!("The lease outlasted the pause"), sentence)
+    }
+
     /// Returns the title and the sentence of a run without a test.
     fn describe(&self, hindrance: Hindrance) -> (&'static str, String) {
         let (params, replica) = (self.at.params, marked(pause::REPLICA));
@@ -179,10 +198,17 @@ impl<'a> LeaseOutcome<'a> {
                 ),
             ),
             Hindrance::NotReady(_) => (
-                tr!("Paused before it could write"),
-                tr!("A replica needs the lock and the stored data before it can write. {replica} \
-                     was paused before it had both."),
+                tr!("The pause tests nothing"),
+                tr!(
+                    "A replica needs the lock and the stored data before it can act. {replica} did \
+                     not have both when its pause began."
+                ),
             ),
+            Hindrance::NoWriteInPause(index) if let Some(loss) = self.lost_preparation(index) => {
+                let write = &self.at.report.operations()[index];
+                let result = failure::describe(&self.at.report, write);
+                (tr!("The first write failed"), figure::sentences(&result, &loss.sentence))
+            }
             Hindrance::NoWriteInPause(_) => (
                 tr!("The first write failed"),
                 tr!("The write that {replica}'s pause would have delayed never reached the \
@@ -261,7 +287,9 @@ impl Outcome for LeaseOutcome<'_> {
 
     fn failures(&self) -> Vec<OutcomeKind> {
         let failures = Finding::failures(&self.at.report, &self.ledger);
-        failures.iter().flatten().map(OutcomeKind::of).collect()
+        let unanswered =
+            unanswered_request(&self.at.report).map(|it| Finding::Unanswered(it, Safeguard::None));
+        failures.iter().flatten().chain(&unanswered).map(OutcomeKind::of).collect()
     }
 
     fn headline(&self) -> Headline {
@@ -306,6 +334,7 @@ impl Outcome for LeaseOutcome<'_> {
                 let (title, sentence) = self.describe(hindrance);
                 Headline::new(Tone::Measured, title, sentence)
             }
+            Finding::Unanswered(index, guard) => return self.unanswered_headline(index, guard),
             Finding::Idle => {
                 let sentence = tr!("No replica has acted on a lease or a vote yet.");
                 Headline::new(Tone::Waiting, tr!("Waiting for an action"), sentence)
@@ -346,8 +375,11 @@ impl Outcome for LeaseOutcome<'_> {
                 return has_request.then(|| self.in_time_reason(safeguard, latest));
             }
             Finding::Untested(hindrance) => {
-                let reason = self.at.report.failure_reason(hindrance.request()?)?;
+                let reason = failure::reason(self.at.params, &self.at.report, hindrance.request()?);
                 return Some(Reason { targets: latest, ..reason });
+            }
+            Finding::Unanswered(index, _) => {
+                return Some(failure::reason(self.at.params, &self.at.report, index));
             }
             Finding::Idle => return None,
             Finding::TwoHolders { at, old, .. } => (old, at, at),
@@ -363,8 +395,14 @@ impl Outcome for LeaseOutcome<'_> {
     }
 
     fn explanation(&self) -> Option<Explanation> {
-        let Finding::Untested(hindrance) = self.finding else { return None };
-        let params = self.at.params;
+        let ClusterAt { params, run, report } = self.at;
+        let explain =
+            |index: usize| explain_failure(params, run, &report, &report.operations()[index]);
+        let hindrance = match self.finding {
+            Finding::Untested(hindrance) => hindrance,
+            Finding::Unanswered(index, _) => return explain(index),
+            _ => return None,
+        };
         let lease = params.network.latency * 2 * USEFUL_ROUND_TRIPS;
         let settings = [("lease", lease), ("len", lease * 3)]
             .map(|(key, minimum)| raise_duration(params, key, minimum));
@@ -373,10 +411,7 @@ impl Outcome for LeaseOutcome<'_> {
             return Some(Explanation { cause, cure });
         }
         let is_short = matches!(hindrance, Hindrance::ShortLease(_));
-        let failure = hindrance.request().filter(|_| params.is_raft()).and_then(|index| {
-            let ClusterAt { run, report, .. } = &self.at;
-            explain_failure(params, run, report, &report.operations()[index])
-        });
+        let failure = hindrance.request().filter(|_| params.is_raft()).and_then(explain);
         let (_, cause) = self.describe(hindrance);
         failure.or(Some(Explanation { cause, cure: cure.filter(|_| is_short) }))
     }
@@ -388,7 +423,15 @@ impl Outcome for LeaseOutcome<'_> {
                 tr!("Each request carries the number of its lease, the fencing token. The storage \
                      rejects token {token}, because it has seen a higher token.")
             }
-            Finding::InTime(safeguard) => self.describe_safeguard(safeguard),
+            Finding::InTime(safeguard)
+            | Finding::Unanswered(_, safeguard @ Safeguard::ShortPause) => {
+                self.describe_safeguard(safeguard)
+            }
+            Finding::Unanswered(index, _) => {
+                let cause = self.at.report.cause(&self.at.report.operations()[index]);
+                let cause = cause.map(|it| it.sentence).unwrap_or_default();
+                figure::sentences(&self.headline().sentence, &cause)
+            }
             _ => self.explanation().map_or_else(|| self.headline().sentence, |it| it.cause),
         }
     }

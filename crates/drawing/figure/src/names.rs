@@ -226,14 +226,15 @@ impl Names {
     /// Returns a text in which each id is replaced with its name. With `omits_keys`, an assignment
     /// such as `x = 3` becomes its value alone.
     fn renamed(&self, text: &str, omits_keys: bool) -> String {
-        // A name replaces the whole of "Client 1" or "Replica A", in any language.
+        // A name replaces the whole of "Client 1", "Replica A" or "Storage E", in any language.
         let client = tr!("Client {number}", number = GAP);
-        let replica = tr!("Replica {name}", name = GAP);
+        let servers = [tr!("Replica {name}", name = GAP), tr!("Storage {name}", name = GAP)];
         let (mut out, mut rest) = (String::new(), text);
         while let Some(first) = rest.chars().next() {
             // A word is a run of ASCII letters and digits, or any other single character.
             let (word, after) = rest.split_at(word_length(rest).max(first.len_utf8()));
-            let phrase = self.split_client(rest, &client).or(self.split_replica(rest, &replica));
+            let server = servers.iter().find_map(|phrase| self.split_replica(rest, phrase));
+            let phrase = self.split_client(rest, &client).or(server);
             let replacement = match kind_of(word) {
                 _ if phrase.is_some() => phrase,
                 // The word may be the mark that starts a value.

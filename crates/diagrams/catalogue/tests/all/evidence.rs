@@ -244,7 +244,8 @@ fn a_run_without_a_test_says_what_happened_instead() {
         ("ev=ic1-1@0.56,xA@0.7,rA@1", "A crash prevents the pause"),
         ("ev=ic1-1@0.56,xA@1", "A crash ends the pause"),
         ("lat=500ms&ev=ic1-1@0.56", "The lease is too short"),
-        ("lat=250ms&ev=ic1-1@0.56", "Paused before it could write"),
+        ("lat=250ms&ev=ic1-1@0.56", "The first write failed"),
+        ("lat=250ms&buffer=0&ev=ic1-1@0.56", "The pause tests nothing"),
         ("lat=180ms&ev=ic1-1@0.56,ic3-1@3", "The first write failed"),
         ("lat=180ms&pause=0&buffer=0&ev=ic1-1@0.1,ic1-1@0.2,ic1-0@2", "Every write failed"),
     ] {
@@ -361,4 +362,16 @@ fn the_late_write_arrives_within_eleven_seconds_of_playback() {
 fn the_round_trips_of_raft_do_not_displace_the_stale_read() {
     let cues = run(&example_link("leader")).narration().cues;
     assert!(cues.iter().any(|cue| cue.kind.id() == "stale-read"), "{cues:?}");
+}
+
+#[test]
+fn the_storage_shows_the_id_that_its_menu_uses_unless_it_has_a_name() {
+    let link = example_link("late-write");
+    let mut figure = run(&link);
+    assert!(figure.menu(&Target::parse("n:E")).iter().any(|item| item.label == "Crash E"));
+    for view in ["lifecycle", "evidence"] {
+        assert!(picture(&mut figure, view).lines().any(|it| it == "Storage E"), "{view}");
+    }
+    let named = picture(&mut run(&format!("{link}&names=E:Storage")), "lifecycle");
+    assert!(named.lines().any(|it| it == "Storage"), "{named}");
 }

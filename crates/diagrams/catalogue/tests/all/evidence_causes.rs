@@ -4,6 +4,7 @@ use crate::cause_claims::{Claim, check_causes};
 use crate::cluster_causes::confirms;
 use crate::cluster_replay::{Past, ends, fact, is_at, says};
 use crate::random_runs::bounded_run;
+use crate::request_sentences::confirms_lost_preparation;
 use figure::TraceKind::{Arrived, Crash, Pause, Resume, Sent};
 use figure::{Cue, Figure, TraceEvent};
 use machine::Time;
@@ -166,6 +167,9 @@ impl Case<'_> {
 }
 
 fn confirms_lease(claim: &Claim<'_>) -> Option<bool> {
+    if claim.cause.kind.id() == "messages-lost" && claim.cause.field("count").is_some() {
+        return Some(confirms_lost_preparation(claim.cause, claim.trace));
+    }
     let at = claim.cause.field("at").map_or(claim.at, |seconds| {
         Time::us((seconds.parse::<f64>().expect("a time") * 1e6).round() as u64)
     });
@@ -295,5 +299,8 @@ fn the_reason_for_an_untested_run_is_about_its_failed_request() {
     let figure = run(&format!("{LATE_WRITE}&lat=500ms"));
     assert_eq!(figure.report().headline.title, "The lease is too short");
     let why = figure.reason().expect("a reason").text;
-    assert!(why.contains("Client 1") && why.contains("x = 1"), "{why}");
+    assert!(
+        why.replace('\u{a0}', " ").starts_with("The write of x = 1 at A was refused."),
+        "{why}"
+    );
 }

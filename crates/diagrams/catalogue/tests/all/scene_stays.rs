@@ -141,7 +141,7 @@ fn a_fault_that_prevents_the_experiment_gets_no_tick() {
         }
     }
     let fenced = moved(opening("evidence"), &[("check", "storage"), ("lat", "250ms")]);
-    assert_eq!(title(&fenced), "Paused before it could write");
+    assert_eq!(title(&fenced), "The first write failed");
     // A pause that is shorter than the lease is a test, which the store passes.
     let harmless = moved(opening("evidence"), &[("pause", "200ms")]);
     assert_eq!(harmless.report().headline.tone, Tone::Holds);

@@ -44,7 +44,7 @@ impl Setback {
         };
         let Some(verdict) = broken_promises(diagram, at).into_iter().next() else {
             let counts_writes = !(has_tick && C::BLOCKS_WRITES);
-            let request = unanswered_request(report, counts_writes)?;
+            let request = report.unanswered_request(counts_writes)?;
             return Some((Self::Unanswered(request), report.end));
         };
         let moment = own.moment().max(verdict.since).filter(|_| has_tick).unwrap_or(report.end);
@@ -76,16 +76,16 @@ fn broken_promises<C: ClusterDiagram>(diagram: &C, at: ClusterAt<'_, C>) -> Vec<
     verdicts
 }
 
-/// Returns the index of an overdue request, or else that of the last request of a finished run, if
-/// its client has given up.
-fn unanswered_request(report: &ClusterReport<'_>, counts_writes: bool) -> Option<usize> {
-    let (last, earlier) = report.operations().split_last()?;
-    let counts = counts_writes || matches!(last.op, Op::Read(_));
-    let is_abandoned = report.now >= report.end && last.outcome == Some(client::Outcome::Unknown);
-    report.overdue_request().or((counts && is_abandoned).then_some(earlier.len()))
-}
-
 impl ClusterReport<'_> {
+    /// Returns the index of an overdue request, or else that of the last request of a finished run, if
+    /// its client has given up.
+    pub fn unanswered_request(&self, counts_writes: bool) -> Option<usize> {
+        let (last, earlier) = self.operations().split_last()?;
+        let counts = counts_writes || matches!(last.op, Op::Read(_));
+        let is_abandoned = self.now >= self.end && last.outcome == Some(client::Outcome::Unknown);
+        self.overdue_request().or((counts && is_abandoned).then_some(earlier.len()))
+    }
+
     /// Returns the index of a request that is still waiting at the end of the run, after a timeout.
     pub fn overdue_request(&self) -> Option<usize> {
         let operations = (self.now >= self.end).then(|| self.operations())?;
@@ -156,7 +156,7 @@ impl<C: ClusterDiagram> Outcome for StoreOutcome<'_, C> {
         for verdict in broken_promises(self.diagram, self.at) {
             kinds.push(Setback::of_promise(verdict, report).kind());
         }
-        let unanswered = unanswered_request(report, !C::BLOCKS_WRITES);
+        let unanswered = report.unanswered_request(!C::BLOCKS_WRITES);
         kinds.extend(unanswered.map(|it| Setback::Unanswered(it).kind()));
         kinds
     }

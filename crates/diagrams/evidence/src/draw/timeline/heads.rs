@@ -88,12 +88,15 @@ impl Timeline<'_> {
         let row = self.storage_row();
         let (at, radius) = self.circle(scene, row, head_width);
         let body = Rect::around(at, radius, radius);
+        // Menus, causes and the other views call the storage by its id.
+        let storage = self.picture.context.params.storage();
+        let label = tr!("Storage {name}", name = marked(storage));
         let node = if self.picture.is_raft() {
             let (target, name) = (EvidenceTarget::Majority, tr!("Majority"));
             scene.add_hit(Hit::pointer_only(target, name, body));
             Node { target: target.into(), name, value, status: Status::Running, was_down: false }
         } else {
-            let node = self.node(self.picture.context.params.storage(), tr!("Storage"), value);
+            let node = self.node(storage, &label, value);
             scene.add_hit(Hit::new(node.target.clone(), node.name, body));
             node
         };
