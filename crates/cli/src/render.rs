@@ -137,6 +137,9 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     } else {
         files::write(Path::new(&args.file), picture)?;
     }
+    if view.is_none() {
+        args.picture.note_missing_views();
+    }
     warn_of_missing_characters(&rasterizer);
     Ok(ExitStatus::Holds)
 }
@@ -199,6 +202,8 @@ impl Args {
         options.link = (!self.picture.no_link).then(|| replay_url.clone());
         if self.fits_sketch(figure, &options) {
             fit_height(figure, &mut options, png_scale);
+        } else if self.picture.has_only_width() {
+            options.size.1 -= image::print_scene(figure, &options).spare_height.floor();
         }
         warn_of_excerpt(figure, &options);
         match png_scale {

@@ -4,8 +4,8 @@ use crate::{input_file, parsers, terminal, text};
 use anyhow::{Result, anyhow, bail, ensure};
 use content::languages;
 use content::story::locale::Locale;
-use figure::Entry;
 use figure::image::PrintOptions;
+use figure::{ALL_VIEWS_WIDTH_MIN, Entry};
 use po_files::Translation;
 use scene::tokens::Theme;
 use site::raster::Rasterizer;
@@ -120,9 +120,24 @@ impl PictureArgs {
         PrintOptions { size, is_size_exact, theme: self.theme, legend: self.legend, ..defaults }
     }
 
+    /// Prints a note on standard error if `--size` is too narrow for all views.
+    pub fn note_missing_views(&self) {
+        if self.size.is_some_and(|(width, _)| width < ALL_VIEWS_WIDTH_MIN) {
+            terminal::print_stderr(&format!(
+                "note: only the main picture is drawn, because the view all needs a --size that \
+                 is at least {ALL_VIEWS_WIDTH_MIN} pixels wide.\n"
+            ));
+        }
+    }
+
     /// Returns true if `--size` gives a height.
     pub fn has_height(&self) -> bool {
         matches!(self.size, Some((_, Some(_))))
+    }
+
+    /// Returns true if `--size` gives a width alone.
+    pub fn has_only_width(&self) -> bool {
+        matches!(self.size, Some((_, None)))
     }
 
     /// Returns the size. A width alone gets the proportions of `default`, and at least `height_min`.

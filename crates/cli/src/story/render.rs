@@ -88,7 +88,9 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let size = args.apply_view(&mut story)?;
     let mut rasterizer = rasterizer_for(story.locale.as_ref());
     let mut step_pictures = Vec::new();
+    let mut has_all_views = false;
     let outcome = args.source.play(&story, |step| {
+        has_all_views |= step.view.is_none();
         step_pictures.push(args.step_picture(step, size, &mut rasterizer));
     })?;
     let stem = args.source.stem(&story);
@@ -109,6 +111,9 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         let file = args.folder.join(name);
         files::write(&file, bytes)?;
         writeln!(out, "{}", file.display())?;
+    }
+    if has_all_views {
+        args.picture.note_missing_views();
     }
     warn_of_missing_characters(&rasterizer);
     Ok(outcome.status())

@@ -168,3 +168,26 @@ fn an_explicit_size_is_exact_however_long_the_link_is() {
         assert_eq!(fs::read(gif).expect("a GIF")[8..10], 360_u16.to_le_bytes());
     }
 }
+
+#[test]
+fn a_size_that_is_too_narrow_for_all_views_gives_a_note() {
+    let dir = folder("narrow-views");
+    let story = dir.join("story.toml");
+    let steps = "[[examples.steps]]\nat = \"0.5s\"\ncaption = \"A step\"\n".repeat(2);
+    fs::write(&story, format!("[[examples]]\ntitle = \"Views\"\nlink = \"cap?len=1s\"\n{steps}"))
+        .expect("a story");
+    let of_story = format!("story render {} --no-animation -o {}", story.display(), dir.display());
+    for (line, notes) in [
+        ("render cap?len=1s --view all --size 600x400", 1),
+        ("render cap?len=1s&view=all --size 619", 1),
+        (&format!("{of_story} --view all --size 600x400"), 1),
+        ("render cap?len=1s --view all --size 620x400", 0),
+        ("render cap?len=1s --view all", 0),
+        ("render cap?len=1s --size 600x400", 0),
+        (&format!("{of_story} --size 600x400"), 0),
+    ] {
+        let output = bivalent(line);
+        let count = output.err.matches("note: only the main picture is drawn").count();
+        assert_eq!((output.status, count), (0, notes), "{line}: {}", output.err);
+    }
+}

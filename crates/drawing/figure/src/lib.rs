@@ -70,6 +70,7 @@ pub use crate::fingerprint::Fingerprint;
 pub use crate::headline::{Cure, Explanation, Headline, Tone};
 pub use crate::kinds::{CueKind, FactKind};
 pub use crate::legend::{LEGEND_SAMPLE_SIZE, LegendSymbol, concat_legends};
+pub use crate::live::ALL_VIEWS_WIDTH_MIN;
 pub use crate::live::{
     Change, FaultReport, FaultTest, Figure, PlaybackCommand, PlaybackState, Reaction, Removal,
     SufficientFault, second_link,

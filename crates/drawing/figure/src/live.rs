@@ -29,7 +29,9 @@ mod settings;
 mod sliders;
 mod stretch;
 mod timing;
+mod unchanged;
 
+pub use self::all_views::ALL_VIEWS_WIDTH_MIN;
 pub use self::fault_test::{FaultReport, FaultTest, Removal, SufficientFault};
 pub use self::pair::second_link;
 pub use self::reaction::{Change, PlaybackCommand, PlaybackState, Reaction};

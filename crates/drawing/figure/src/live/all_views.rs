@@ -5,8 +5,9 @@
 use crate::Frame;
 use scene::{Item, Point, Rect, Scene, Style, Token, append_scene};
 
-/// A narrower picture shows only the main picture. web/js/figure/canvas.js has the same number.
-const WIDTH_MIN: f32 = 620.0;
+/// The smallest width of all views. A narrower picture shows only the main picture.
+/// web/js/figure/canvas.js has the same number.
+pub const ALL_VIEWS_WIDTH_MIN: f32 = 620.0;
 /// The smallest height that a main picture needs.
 const MAIN_HEIGHT_MIN: f32 = 330.0;
 
@@ -19,7 +20,7 @@ pub fn draw(
     scene: &mut Scene,
     draw_view: &mut dyn FnMut(Frame, &mut Scene),
 ) {
-    let count = if frame.width < WIDTH_MIN { 0 } else { side_views.len() };
+    let count = if frame.width < ALL_VIEWS_WIDTH_MIN { 0 } else { side_views.len() };
     let areas = areas(scene.bounds(), count);
     let frame_of =
         |view, area: Rect| Frame { width: area.w, height: area.h, view: Some(view), ..frame };
