@@ -6,6 +6,7 @@
 
 mod accessibility;
 mod bivalence;
+mod book_copy;
 mod books;
 mod cap;
 mod challenges;
@@ -31,6 +32,7 @@ mod flp_triangle;
 mod frame;
 mod front_page;
 mod frontier;
+mod gestures;
 mod glossary;
 mod guarantees;
 mod guardian;
@@ -53,6 +55,7 @@ mod live_captions;
 mod manual;
 mod modes;
 mod offline;
+mod offline_visits;
 mod old_browsers;
 mod opening;
 mod pacelc;

@@ -8,15 +8,13 @@ import { closeMenuAfterUse, keepPlaceAcrossLanguages } from "./header.js";
 import { replaceAddress } from "./history.js";
 import { loadImagesForPrint, offerDarkImages } from "./images.js";
 import { MODULE_MISSING } from "./missing.js";
-import { isOutdated } from "./release.js";
+import { isOutdated, isUnreachable } from "./release.js";
 import { isSupportedBrowser, supportedBrowsers } from "./support.js";
+import { guardSliders } from "../figure/drags.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 const script = /** @type {HTMLScriptElement} */ (document.currentScript);
 const isFile = location.protocol === "file:";
-
-/** The time after which a host that does not answer counts as unreachable, in milliseconds. */
-const HOST_TIMEOUT = 5000;
 
 /** The page's message about its scripts. */
 const failure = document.createElement("p");
@@ -38,6 +36,7 @@ if (isSupportedBrowser()) {
   addEventListener(MODULE_MISSING, async () => (await isDisconnected()) && askForConnection());
   closeMenuAfterUse();
   keepPlaceAcrossLanguages();
+  guardSliders(document);
   // The page's poster shows the diagram's own example, which a story's reader has not asked for.
   if (/[#&]story(=|%3D)/i.test(location.hash)) document.documentElement.classList.add("story-link");
 } else whenParsed(explainOldBrowser);
@@ -88,16 +87,8 @@ async function reportFailure({ target }) {
   });
 }
 
-/** Returns true if the host does not answer. `navigator.onLine` misses a network that leads nowhere. */
-async function isDisconnected() {
-  if (isFile) return false;
-  const request = fetch(new URL("build.json", script.src), {
-    mode: "no-cors",
-    cache: "no-store",
-    signal: AbortSignal.timeout(HOST_TIMEOUT),
-  });
-  return !(await request.catch(() => null));
-}
+/** Returns true if the page has a host, and that host does not answer. */
+const isDisconnected = async () => !isFile && isUnreachable(new URL(".", script.src));
 
 /** Shows the message that every page holds, because its translation could not be downloaded now. */
 function askForConnection() {
