@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { afterEach, beforeEach, mock, test } from "node:test";
-import { currentAddress, pushAddress, replaceAddress } from "../js/site/history.js";
+import { currentAddress, dropCanonicalAddress, pushAddress, replaceAddress } from "../js/site/history.js";
 
 /** @type {string[]} the kinds of the changes that have reached the browser */
 let changes;
+let hasCanonicalAddress = true;
 
 /** @param {string} kind */
 const recorder = (kind) => (state, _, address) => {
@@ -24,6 +25,8 @@ function exhaustBurst() {
 mock.timers.enable({ apis: ["setTimeout"] });
 beforeEach(() => {
   changes = [];
+  hasCanonicalAddress = true;
+  globalThis.document = { querySelector: () => ({ remove: () => (hasCanonicalAddress = false) }) };
   globalThis.location = new URL("https://example.org/page/");
   globalThis.history = { state: null, replaceState: recorder("replace"), pushState: recorder("push") };
 });
@@ -61,4 +64,14 @@ test("a waiting change does not overwrite an address to which the reader has mov
   location.href = "https://example.org/page/#lanes";
   wait(400);
   assert.deepEqual([location.href, currentAddress().hash], ["https://example.org/page/#lanes", "#lanes"]);
+});
+
+test("only a bare address keeps the canonical one", () => {
+  dropCanonicalAddress();
+  assert.ok(hasCanonicalAddress);
+  for (const change of [() => replaceAddress("?v=1&mode=cp"), () => pushAddress("/page/#scenario=abc")]) {
+    hasCanonicalAddress = true;
+    change();
+    assert.ok(!hasCanonicalAddress);
+  }
 });

@@ -5,7 +5,7 @@
 // its name, and keep reading the attributes `data-policy` and `data-build`.
 
 import { closeMenuAfterUse, keepPlaceAcrossLanguages } from "./header.js";
-import { replaceAddress } from "./history.js";
+import { dropCanonicalAddress, replaceAddress } from "./history.js";
 import { loadImagesForPrint, offerDarkImages } from "./images.js";
 import { MODULE_MISSING } from "./missing.js";
 import { isOutdated, isUnreachable } from "./release.js";
@@ -29,6 +29,8 @@ if (!isFile) {
   applyPolicy();
   reloadIfOutdated();
 }
+whenParsed(dropCanonicalAddress);
+addEventListener("hashchange", dropCanonicalAddress);
 loadImagesForPrint();
 offerDarkImages(document);
 if (isSupportedBrowser()) {

@@ -36,6 +36,14 @@ export const replaceAddress = (address, state = null) => request(address, state,
  */
 export const pushAddress = (address) => request(address, null, true);
 
+/**
+ * Removes the page's canonical address once the real one has a query or a fragment, which may hold a run. The Share
+ * button of a phone's browser would send the canonical one.
+ */
+export function dropCanonicalAddress() {
+  if (location.search || location.hash) document.querySelector("link[rel=canonical]")?.remove();
+}
+
 /** @param {string} address @param {unknown} state @param {boolean} addsEntry */
 function request(address, state, addsEntry) {
   pending = { from: location.href, to: new URL(address, currentAddress()).href, state, addsEntry };
@@ -49,6 +57,7 @@ function apply() {
   const { from, to, state, addsEntry } = change;
   if (!addsEntry && to === from && JSON.stringify(state) === JSON.stringify(history.state)) return;
   history[addsEntry ? "pushState" : "replaceState"](state, "", to);
+  dropCanonicalAddress();
   if (recent++ === 0) setTimeout(endInterval, INTERVAL);
 }
 
