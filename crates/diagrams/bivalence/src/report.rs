@@ -204,7 +204,7 @@ impl ReportInput<'_> {
 
     /// Returns the age of the oldest message, in deliveries.
     fn oldest_message_age(&self) -> u32 {
-        let ages = self.snapshot.messages.iter().map(|message| self.now - message.since);
+        let ages = self.run.in_transit(self.now).into_iter().map(|it| self.now - it.since);
         ages.max().unwrap_or(0)
     }
 
