@@ -29,6 +29,15 @@ fn a_sketch_is_as_high_as_it_needs_and_shows_its_outcome() {
 }
 
 #[test]
+fn a_panel_of_logs_is_as_high_as_its_rows_if_only_its_width_is_given() {
+    let height_with = |options: &str| {
+        height(&bivalent(&format!("render cap?mode=cp&view=logs&{options} --no-link")).out)
+    };
+    assert_eq!(["n=3 --size 700", "n=5 --size 700"].map(height_with), [272, 400]);
+    assert_eq!(["n=3", "n=3 --size 700x500"].map(height_with), [440, 500]);
+}
+
+#[test]
 fn a_pair_that_cannot_be_drawn_is_an_error() {
     for (options, message) in [
         ("--observer B", "--against"),
