@@ -457,7 +457,11 @@ name: string,
 /**
  * True if the cue ends a chain of events, so that playback after an action can pause here.
  */
-is_outcome: boolean, };
+is_outcome: boolean,
+/**
+ * True if playback at the automatic speed has no time for the sentence. A paused figure shows it.
+ */
+is_skipped: boolean, };
 
 /**
  * The plain answer to "Why?" about a figure's result.
@@ -754,7 +758,11 @@ bold: boolean,
 /**
  * True if the text needs an outline in the background's colour, because it lies outside a band.
  */
-outlined: boolean, };
+outlined: boolean,
+/**
+ * The vertical line from the text to its band or line: its x, and the y of its start and end.
+ */
+pointer: [number, number, number] | null, };
 
 /**
  * The progress of a curve.
@@ -975,6 +983,10 @@ earlier_outcome?: number,
  * The label of the result before the reader's last change, if that result was different.
  */
 earlier_result?: string,
+/**
+ * A sentence that says so if the reader's last change has left the run or its result as it was.
+ */
+unchanged?: string,
 /**
  * A sentence about the random faults before the finding, if none of them touched the story.
  */
@@ -1728,7 +1740,7 @@ message: string,
  */
 suggestion: string | null,
 /**
- * The characters of the text that could be misread, and may explain the error.
+ * The likely mistakes, which may explain the error.
  */
 warnings: Array<ScenarioWarning>, };
 
@@ -1743,7 +1755,11 @@ line: number,
 /**
  * The problem, in whole sentences.
  */
-message: string, };
+message: string,
+/**
+ * A correction, which can replace the whole line.
+ */
+suggestion: string | null, };
 
 /**
  * The fixed words of scenarios, and the names in one text.
