@@ -37,6 +37,8 @@ fn the_dialog_offers_links_and_embed_code() {
     reader.assert_no_errors("with the dialog open");
     assert_eq!(shown(&reader, "dialog .copy > span"), ["Link", "HTML element"]);
     assert_eq!(shown(&reader, "dialog button"), ["Copy", "Copy", "Close"]);
+    assert!(reader.is_shown("dialog a[href$='/docs/embedding/']"));
+    assert_eq!(reader.count("dialog details a[href$='/docs/books/#mdbook']"), 1);
     let fields = "return [...document.querySelectorAll('.copy')].map(row => row.querySelector('input,textarea').value)";
     let (base, fp) = (site::url(), suite::runs::fp("cap?mode=cp&seed=11"));
     assert_eq!(
@@ -216,6 +218,27 @@ fn in_a_presentation_a_click_opens_the_menu_beside_its_target() {
     );
     let distance = reader.number(&distance) * factor;
     assert!(distance < 60.0, "the menu is {distance} px from the replica");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn escape_closes_an_open_part_before_it_ends_the_presentation() {
+    let reader = Reader::without_motion("cap/#present");
+    reader.wait_for("the figure alone", "return document.body.matches('.presented')");
+    reader.wait_for_targets();
+    for (opener, open) in [
+        (".hits [aria-label^='Replica B']", ".menu:popover-open"),
+        (".bar .dropdown > button", ".dropdown > [aria-expanded=true]"),
+        (".headline .link", ".causes"),
+    ] {
+        reader.run(&format!("document.querySelector({opener:?}).click()"), &[]);
+        reader.wait_for(open, &format!("return !!document.querySelector({open:?})"));
+        reader.press(key::ESCAPE);
+        reader.wait_for(open, &format!("return !document.querySelector({open:?})"));
+        assert_eq!(reader.count(".presented"), 1, "after closing {open}");
+    }
+    reader.press(key::ESCAPE);
+    reader.wait_for("its page", "return !document.body.matches('.presented')");
 }
 
 /// Returns the factor from a presented figure's rectangles to the window's coordinates. The figure
