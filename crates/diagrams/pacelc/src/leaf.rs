@@ -299,7 +299,11 @@ impl Card {
         }
         let labels: Vec<_> = self.products().iter().map(|it| it.label()).collect();
         let Some(first) = labels.first() else {
-            scene.fit_text(room, &[tr!("Lagging replicas refuse reads")], muted);
+            scene.fit_text(
+                room,
+                &[tr!("Lagging replicas refuse reads"), tr!("May refuse reads")],
+                muted,
+            );
             return;
         };
         let start = tr!("before a second product" => "Try {first},");
