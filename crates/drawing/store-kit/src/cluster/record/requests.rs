@@ -52,8 +52,13 @@ impl Failure {
 
     /// Returns true if a working link has lost a message on the path.
     fn is_chance(&self) -> bool {
-        matches!(self.circumstance, Circumstance::Lost(_, reason) if !matches!(reason, LossReason::Cut | LossReason::Down))
+        matches!(self.circumstance, Circumstance::Lost(_, reason) if is_chance(reason))
     }
+}
+
+/// Returns true if a message was lost although its link and its receiver were working.
+fn is_chance(reason: LossReason) -> bool {
+    !matches!(reason, LossReason::Cut | LossReason::Down)
 }
 
 /// An event that kept a request from succeeding.
@@ -314,6 +319,8 @@ impl Tracker {
             });
         if !is_refusal {
             path.latest = Some(Failure { is_retried: path.is_retried, ..event });
+        } else if let Some(obstacle) = &mut path.latest {
+            obstacle.is_refusal_lost = event.is_chance();
         }
     }
 
@@ -325,16 +332,11 @@ impl Tracker {
     }
 
     /// Notes that a response without success is under way or lost. It passes on the latest obstacle.
-    pub fn on_failure_response(&mut self, id: OpId) {
+    pub fn on_failure_response(&mut self, id: OpId, loss: Option<LossReason>) {
         if let Some(path) = self.path(id) {
-            (path.holder, path.latest) = (None, path.obstacle);
-        }
-    }
-
-    /// Notes that a working link has lost an answer. After an obstacle, that answer is a refusal.
-    pub fn on_lost_answer(&mut self, id: OpId) {
-        if let Some(failure) = self.path(id).and_then(|path| path.latest.as_mut()) {
-            failure.is_refusal_lost = matches!(failure.circumstance, Circumstance::Obstacle(..));
+            let is_refusal_lost = loss.is_some_and(is_chance);
+            path.holder = None;
+            path.latest = path.obstacle.map(|it| Failure { is_refusal_lost, ..it });
         }
     }
 

@@ -14,7 +14,7 @@ use crate::cluster::store::{self, Cluster, MessageKind, ObservableStore, World, 
 use consistency::analysis::evidence::Event;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, WireMessage};
-use sim::{LossReason, Observer, ProcessState, Recorder, SimEvent};
+use sim::{Observer, ProcessState, Recorder, SimEvent};
 
 /// The interval between the checks for convergence and for lost writes.
 pub const CHECK_INTERVAL: Time = Time::ms(5);
@@ -177,14 +177,9 @@ impl<S: ObservableStore> RecordWriter<S> {
             self.record.receivers.push((at, *id, flight.to));
             requests.on_attempt(at, *id, &mut self.record);
         }
-        let is_chance = loss.is_some_and(|it| !matches!(it, LossReason::Cut | LossReason::Down));
         let id = match &flight.msg {
             WireMessage::Response(id, Outcome::Refused | Outcome::Unknown, _) => {
-                requests.on_failure_response(*id);
-                if is_chance {
-                    requests.on_lost_answer(*id);
-                }
-                return;
+                return requests.on_failure_response(*id, loss);
             }
             WireMessage::Request(id, ..) | WireMessage::Response(id, ..) => Some(*id),
             WireMessage::Peer(message) => {
@@ -208,9 +203,6 @@ impl<S: ObservableStore> RecordWriter<S> {
         let circumstance =
             loss.map_or(Circumstance::InFlight(hop), |it| Circumstance::Lost(hop, it));
         requests.on_hop(id, Failure::new(at, flight.from, circumstance));
-        if is_chance && is_answer {
-            requests.on_lost_answer(id);
-        }
     }
 
     fn record_connectivity(&mut self, at: Time, blocked: &sim::BlockedLinks) {
