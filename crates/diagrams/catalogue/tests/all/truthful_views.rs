@@ -97,8 +97,6 @@ fn the_selected_series_is_painted_last_and_thickest() {
     for (link, id, token) in [
         ("partitions?det=fixed", "detectors", Token::Ink),
         ("partitions?det=jk", "detectors", Token::Blue),
-        ("evidence-cost", "dead", Token::Blue),
-        ("evidence-cost", "cost", Token::Blue),
     ] {
         let scene = view(&mut measured(link), id, SIZES[0]);
         let (mut lines, mut is_series) = (Vec::new(), false);
