@@ -23,6 +23,14 @@ fn open_with_curves(early_script: Option<&str>, link: &str) -> Reader {
     reader
 }
 
+/// Starts to type a latency, which shows the chart and changes no setting yet.
+fn show_chart(reader: &Reader) {
+    let script = "document.querySelector('[data-see=\"control:lat\"] [type=text]')
+            ?.dispatchEvent(new Event('input', { bubbles: true }));
+        return document.querySelector('.runs-chart')";
+    reader.wait_for("the chart", script);
+}
+
 /// Waits until the chart has the title and the text alternative that are computed natively.
 fn wait_for_native_texts(reader: &Reader, link: &str, id: &str) {
     let (mut figure, _) = lab::open::link(link).expect("a link");
@@ -49,6 +57,7 @@ fn initial_curves_are_precomputed_and_workers_match_the_native_results() {
     }
     let reader = open_with_curves(Some(COUNT_WORKERS), "cap/");
     let link = &lessons::of("cap").first_example().link;
+    show_chart(&reader);
     reader.wait_for("final curves", ARE_FINAL);
     wait_for_native_texts(&reader, link, "lat");
     assert_eq!(reader.run("return workers", &[]), 0);
@@ -61,11 +70,28 @@ fn initial_curves_are_precomputed_and_workers_match_the_native_results() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_page_has_no_chart_until_a_slider_moves_and_then_no_control_moves() {
+    let reader = open_with_curves(None, "cap/");
+    reader.press_named("consistent (CP)");
+    reader.wait_for("the new link", "return location.search.includes('mode=cp')");
+    reader.wait_for_frames();
+    assert_eq!(reader.run("return document.querySelectorAll('.runs-chart').length", &[]), 0);
+    let tops = "return [...document.querySelectorAll('.side [type=range], .side .sections')]
+        .map(el => el.getBoundingClientRect().top)";
+    let before = reader.run(tops, &[]);
+    show_chart(&reader);
+    reader.wait_for("final curves", ARE_FINAL);
+    assert_eq!(reader.run(tops, &[]), before);
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn curves_are_computed_without_workers_too() {
     if !Capability::EarlyScripts.is_supported() {
         return;
     }
     let reader = open_with_curves(Some("window.Worker = undefined"), "cap/?len=1s&t=1");
+    show_chart(&reader);
     wait_for_native_texts(&reader, "cap?len=1s", "lat");
 }
 
@@ -77,6 +103,7 @@ fn a_curve_looks_out_of_date_until_its_runs_arrive() {
     }
     let drop_worker_messages = "Worker.prototype.postMessage = () => {}";
     let reader = open_with_curves(Some(drop_worker_messages), "cap/");
+    show_chart(&reader);
     reader.wait_for("final curves", ARE_FINAL);
     let chart = "document.querySelector('.runs-chart')";
     reader.wait_for_text(".runs-chart", "correct: 85");

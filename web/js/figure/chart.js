@@ -15,6 +15,7 @@ export class Chart {
   #series = s("g", { class: "series" });
   #frame = s("path", { class: "frame" });
   #marker = s("path", { class: "marker" });
+  #pointers = s("g", { class: "pointers" });
   #labels = s("g", {});
   /** The drawing without its labels. Lines are clipped to it, so that even a dragged marker crosses no label. */
   #unlabelled = s("path", { "clip-rule": "evenodd" });
@@ -26,6 +27,7 @@ export class Chart {
     this.#series,
     this.#frame,
     this.#marker,
+    this.#pointers,
     this.#labels,
   );
 
@@ -83,6 +85,7 @@ export class Chart {
     text(this.#title, view?.title ?? tr("Many runs"));
     text(this.#gist, view?.gist ?? "");
     this.#series.replaceChildren(...(view?.series ?? []).map(layer));
+    this.#pointers.replaceChildren(...(view?.labels ?? []).flatMap(pointer));
     this.#labels.replaceChildren(...(view?.labels ?? []).map(label));
     this.#frame.setAttribute("d", view?.frame ?? "");
     const holes = (view?.labels ?? []).map(({ x, y, width }) => box(x - 2, y - 7, width + 4, 14));
@@ -109,6 +112,18 @@ function layer({ path, colour, fill, dashed }) {
   const el = s("path", { d: path, class: fill ? "band" : "", "fill-opacity": fill, "stroke-dasharray": dashed ? "6 3" : "none" });
   el.style.setProperty("color", `var(--${colour})`);
   return el;
+}
+
+/**
+ * Returns the line from a label to its band or curve, which ends in a dot.
+ * @param {Label} label
+ */
+function pointer({ pointer: line, colour }) {
+  if (!line) return [];
+  const [x, start, end] = line;
+  const el = s("path", { d: `M${x} ${start}V${end}m-2.5 0a2.5 2.5 0 0 0 5 0a2.5 2.5 0 0 0 -5 0` });
+  el.style.setProperty("color", `var(--${colour})`);
+  return [el];
 }
 
 /** @param {Label} label */

@@ -36,28 +36,40 @@ export class Curves {
   #supplied = null;
   /** The id of the slider that the reader has used last. */
   #active = "";
+  /** The settings before the reader's first change. */
+  #firstSettings;
+  #sizes = new ResizeObserver(() => this.#findShown());
   #resumeTimer = 0;
   #redrawTimer = 0;
 
   /** @param {Figure} figure */
   constructor(figure) {
     this.#figure = figure;
+    this.#firstSettings = figure.plain;
     this.#sampler = new Sampler(figure, () => this.#redrawSoon());
     const rows = /** @type {Slider[]} */ (/** @type {unknown} */ (figure.controls.rows));
     this.#sliders = rows.filter((row) => row.range);
-    const sizes = new ResizeObserver(() => this.#findShown());
     for (const slider of this.#sliders) {
       for (const type of ["input", "change", "click"]) slider.el.addEventListener(type, () => this.#activate(slider));
+      for (const type of ["input", "change"]) {
+        slider.el.addEventListener(type, () => this.#shown.includes(slider.spec.id) && this.#addChart());
+      }
       slider.range.addEventListener("input", () => this.#drag(slider));
-      sizes.observe(slider.range);
+      this.#sizes.observe(slider.range);
     }
-    if (!figure.chartSlot.hidden) {
-      const { el, svg } = (this.#chart = new Chart(figure.uid, () => this.#enlarge()));
-      Promise.resolve(lateStyles()).then(() => figure.chartSlot.replaceChildren(el));
-      sizes.observe(svg);
-    }
-    figure.until.signal.addEventListener("abort", () => sizes.disconnect());
+    // An author's prose may speak of the chart, so an embedded figure has it from the start.
+    if (!figure.page) this.#addChart();
+    figure.until.signal.addEventListener("abort", () => this.#sizes.disconnect());
     figure.addEventListener("report", () => this.#follow());
+  }
+
+  /** Puts the chart into its place, unless it is there already or the figure has no chart. */
+  #addChart() {
+    const { chartSlot, uid } = this.#figure;
+    if (this.#chart || chartSlot.hidden) return;
+    const { el, svg } = (this.#chart = new Chart(uid, () => this.#enlarge()));
+    Promise.resolve(lateStyles()).then(() => chartSlot.replaceChildren(el));
+    this.#sizes.observe(svg);
   }
 
   #enlarge() {
@@ -133,11 +145,12 @@ export class Curves {
     this.#sampler.start();
   }
 
-  /** Gives the figure the runs that the site build has computed for the opening, if the figure shows it. */
+  /** Gives the figure the runs that the site build has computed for the opening, if the figure shows it or has started there. */
   async #supplyPrecomputed() {
     const figure = this.#figure;
     await figure.texts?.catch(() => null);
-    if (figure.plain !== figure.examples[0]?.steps[0].link || this.#supplied === figure.player) return;
+    const opening = figure.examples[0]?.steps[0].link;
+    if (![figure.plain, this.#firstSettings].includes(opening) || this.#supplied === figure.player) return;
     // If the download fails, the workers compute the same runs.
     this.#precomputed ??= fetch(asset(`${figure.entry.id}/curves.json`))
       .then((response) => (response.ok ? response.json() : []))

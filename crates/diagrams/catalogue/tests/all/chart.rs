@@ -4,7 +4,7 @@ use crate::first_screen::{SIZES, draw, picture_problems};
 use crate::helpers::{
     assert_none, finish, open, opening, selected, subject_example, visible_controls,
 };
-use figure::curves::{ChartView, Curves, grid};
+use figure::curves::{ChartView, Curves, Label, Layer, grid};
 use figure::{Entry, Figure, VerdictStatus};
 use params::Spec;
 use sampling::{all_seeds, cases};
@@ -192,7 +192,7 @@ fn the_latency_slider_of_pacelc_charts_the_read_latency() {
     let reads: Vec<f64> = means(curves, "read").into_iter().flatten().collect();
     assert!(reads.is_sorted() && reads[reads.len() - 1] > 10.0 * reads[0], "{reads:?}");
     let view = curves.view(PANEL.0, PANEL.1).expect("a chart");
-    assert!(view.labels.iter().any(|label| label.text.starts_with("average run: ")), "{view:?}");
+    assert!(view.labels.iter().any(|label| label.text == "average run"), "{view:?}");
 }
 
 #[test]
@@ -212,15 +212,30 @@ fn stale_reads_that_fall_with_latency_are_explained() {
     }
 }
 
-/// Returns the labels that lie on one of the chart's lines.
-fn crossed_labels(view: &ChartView) -> impl Iterator<Item = &str> {
+/// Returns the points of an SVG path.
+fn corners(path: &str) -> Vec<Point> {
     let point = |text: &str| {
         let (x, y) = text.split_once(' ')?;
         Some(Point::new(x.parse().ok()?, y.parse().ok()?))
     };
+    path.split(['M', 'L']).filter_map(point).collect()
+}
+
+/// Returns true if a label's centre, or else the end of its pointer, lies on a band or a line.
+fn is_anchored(label: &Label, layer: &Layer) -> bool {
+    let at = label.pointer.map_or(label.bounds().center(), |[x, _, y]| Point::new(x, y));
+    let corners = corners(&layer.path);
+    let edges = corners.windows(2).filter(|it| (it[0].x <= at.x) != (it[1].x <= at.x));
+    let heights = edges.map(|it| it[0].lerp(it[1], (at.x - it[0].x) / (it[1].x - it[0].x)).y);
+    let (top, bottom) = heights.fold((f32::MAX, f32::MIN), |(a, b), y| (a.min(y), b.max(y)));
+    (top - 0.5..=bottom + 0.5).contains(&at.y)
+}
+
+/// Returns the labels that lie on one of the chart's lines.
+fn crossed_labels(view: &ChartView) -> impl Iterator<Item = &str> {
     let mut points = Vec::new();
     for line in view.series.iter().filter(|it| it.fill == 0.0).flat_map(|it| it.path.split('M')) {
-        for ends in line.split('L').filter_map(point).collect::<Vec<_>>().windows(2) {
+        for ends in corners(line).windows(2) {
             points.extend((0..=20_u8).map(|step| ends[0].lerp(ends[1], f32::from(step) / 20.0)));
         }
     }
@@ -241,10 +256,30 @@ fn small_chart_problems(curves: &Curves) -> Vec<String> {
             problems.push(format!("the bands of point {point} add up to {sum}"));
         }
     }
+    if !view.title.starts_with("Other runs") {
+        problems.push(format!("the title is {:?}", view.title));
+    }
+    let is_whole = |means: &[Option<f64>]| means.iter().all(|mean| *mean == Some(100.0));
+    if let Some((_, name)) = parts.iter().find(|(means, _)| plot.is_stacked && is_whole(means)) {
+        let is_stated = view.labels[0].text == format!("{name}: 100\u{a0}%");
+        if !is_stated || !view.series.is_empty() || !view.frame.is_empty() {
+            problems.push(format!("one band fills the plot: {view:?}"));
+        }
+        return problems;
+    }
+    for value in view.labels.iter().filter(|it| it.name.is_empty()) {
+        if !view.series.iter().any(|layer| is_anchored(value, layer)) {
+            problems.push(format!("{:?} is at no line", value.text));
+        }
+    }
+    for ((_, name), layer) in parts.iter().zip(&view.series) {
+        let labels = view.labels.iter().filter(|it| it.name == *name && !is_anchored(it, layer));
+        problems.extend(labels.map(|it| format!("{:?} is not at its band or line", it.text)));
+    }
     let drawn = parts.iter().filter(|(means, _)| means.iter().any(|mean| *mean > Some(2.0)));
     let ends = [curve.points.first(), curve.points.last()].into_iter().flatten();
     for end in ends.map(|point| curve.spec.display(point.value)) {
-        if view.labels.iter().all(|label| !end.starts_with(&label.name)) {
+        if view.labels.iter().all(|label| label.name.is_empty() || !end.starts_with(&label.name)) {
             problems.push(format!("the end value {end:?} is missing"));
         }
     }
@@ -286,4 +321,26 @@ fn every_chart_of_an_opening_is_legible_in_both_sizes() {
         }
     }
     assert_none(&problems);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn labels_stay_at_their_curves_and_a_single_outcome_needs_no_plot() {
+    for (id, slider, value, has_plot) in [
+        ("hol", "d", "57", true),
+        ("guarantees", "crash", "54", true),
+        ("quorums", "lat", "77ms", false),
+    ] {
+        let mut figure = opening(id);
+        figure.adjust(slider, value);
+        let curves = curve_of(&mut figure, slider);
+        assert_none(&small_chart_problems(curves));
+        let view = curves.view(PANEL.0, PANEL.1).expect("a chart");
+        assert_eq!(!view.series.is_empty(), has_plot, "{id}");
+        if id == "hol" {
+            let labels = curves.view(PANEL.0, 140.0).expect("a chart").labels;
+            let y = |text: &str| labels.iter().find(|it| it.text.starts_with(text)).expect(text).y;
+            assert!(y("TCP").max(y("500")) < y("QUIC").min(y("130")), "{labels:?}");
+        }
+    }
 }

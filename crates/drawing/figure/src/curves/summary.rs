@@ -1,8 +1,10 @@
 //! The small chart below a figure's sliders, laid out in pixels for a page to draw as SVG.
 //!
-//! A vertical *marker* shows the slider's present value. Each band or line has a label, which gives
-//! its present value, as near to the marker as its band has room. A band that is absent at the marker
-//! is named where it is widest.
+//! A vertical *marker* shows the slider's present value. Each band has a label, which gives its
+//! present value, as near to the marker as the band has room. A band that is absent at the marker is
+//! named where it is widest. A line has its value at the marker and its name apart, because one long
+//! label rarely fits between two lines. A label that does not lie inside its own band has a
+//! *pointer*, which leads to its band or line.
 
 use super::plot::{Column, outline};
 use super::text::TOO_LONG;
@@ -31,6 +33,10 @@ const CROSSING_COST: f32 = 3_000.0;
 /// The cost of a band's label that lies partly on another band. It outweighs any distance from the
 /// marker.
 const OUTSIDE_COST: f32 = 1_500.0;
+/// The cost of a label that is nearer to another line than to its own.
+const MISREAD_COST: f32 = 2_000.0;
+/// The preferred distance between a label and its line or thin band.
+const POINTER_LENGTH: f32 = 4.0;
 /// The height of a label's letters, which must lie inside its band.
 const LETTER_HEIGHT: f32 = 9.0;
 /// The distance between the places that are tried for a label.
@@ -104,13 +110,15 @@ pub struct Label {
     pub bold: bool,
     /// True if the text needs an outline in the background's colour, because it lies outside a band.
     pub outlined: bool,
+    /// The vertical line from the text to its band or line: its x, and the y of its start and end.
+    pub pointer: Option<[f32; 3]>,
 }
 
 impl Label {
     fn new(text: String, colour: Token, bold: bool) -> Self {
         let (name, colour) = (text.clone(), tokens::name(colour));
         let width = text_width(&text, if bold { TEXT.bold() } else { TEXT }.font);
-        Self { name, text, x: 0.0, y: 0.0, width, colour, bold, outlined: false }
+        Self { name, text, x: 0.0, y: 0.0, width, colour, bold, outlined: false, pointer: None }
     }
 
     /// Returns the area that the text covers.
@@ -157,6 +165,8 @@ impl Curves {
         view.label_axis(curve, area);
         if self.is_too_long() {
             (view.note, view.progress) = (translate(TOO_LONG), Progress::Final);
+        } else if let Some(outcome) = self.only_outcome(curve) {
+            view.replace_plot(curve, outcome);
         } else if progress != Progress::Pending {
             self.add_parts(&mut view, curve, area);
         }
@@ -165,6 +175,19 @@ impl Curves {
             view.gist = crate::sentences(&self.sentence(&shown), &self.gist(curve, &shown));
         }
         Some(view)
+    }
+
+    /// Returns the name of the band that fills the whole finished plot, if there is one.
+    fn only_outcome(&self, curve: &SliderCurve) -> Option<&'static str> {
+        let measure = &self.plan.measure;
+        let plot = measure.plot(curve.spec.id);
+        let is_everywhere = |series: usize| {
+            let mut estimates = curve.points.iter().map(|point| self.estimate(&point.link, series));
+            estimates.all(|estimate| estimate.is_some_and(|it| it.mean >= 100.0))
+        };
+        let part = plot.parts.iter().find(|(id, _)| measure.index(id).is_some_and(is_everywhere));
+        let is_final = self.progress(curve) == Progress::Final;
+        part.filter(|_| plot.is_stacked && is_final).map(|(_, name)| translate(name))
     }
 
     /// Returns the largest mean of those `shown` quantities that have the unit of `series`.
@@ -234,7 +257,13 @@ impl Curves {
             let name = translate(name);
             let mut label = Label::new(name.to_owned(), colour, true);
             // Labels with values choose their places first, from the bottom up.
-            if !is_band || here.thickness() > 0.0 {
+            if !is_band {
+                if let Some(value) = self.present_value(index, None) {
+                    let value = Label::new(series.unit.format(value), colour, true);
+                    request(Label { name: String::new(), ..value }, Some(view.marker), 0);
+                }
+                request(label, Some(view.marker), 1);
+            } else if here.thickness() > 0.0 {
                 if let Some(value) = self.present_value(index, below) {
                     let text =
                         tr!("{label}: {value}", label = name, value = series.unit.format(value));
@@ -266,6 +295,20 @@ struct LabelRequest {
 impl ChartView {
     fn is_free(&self, bounds: Rect) -> bool {
         self.labels.iter().all(|other| !other.bounds().inset(-GAP, 0.0).overlaps(bounds))
+    }
+
+    /// States the only `outcome` of all runs in words, because its band would be a blank rectangle.
+    fn replace_plot(&mut self, curve: &SliderCurve, outcome: &str) {
+        let [from, to] = curve.ends().map(|end| curve.spec.display(end));
+        let share = tr!("{label}: {value}", label = outcome, value = Unit::Percent.format(100.0));
+        let share = Label { name: String::new(), ..Label::new(share, Token::Ink, true) };
+        let range = Label::new(tr!("everywhere from {from} to {to}"), Token::Ink, false);
+        self.labels = vec![
+            Label { y: 0.5 * LINE_HEIGHT, ..share },
+            Label { y: 1.5 * LINE_HEIGHT + 1.0, name: String::new(), ..range },
+        ];
+        self.frame.clear();
+        self.height = 0.0;
     }
 
     /// Adds a vertical axis from 0 to `top`, on the left or else on the right.
@@ -316,38 +359,81 @@ impl ChartView {
         let width = label.width;
         let marker = Rect::new(self.marker - GAP + 1.0, area.y, 2.0 * GAP - 2.0, area.h);
         let steps = |length: f32| (0..=(length / STEP) as usize).map(|step| step as f32 * STEP);
-        let taken: Vec<Rect> = self.labels.iter().map(|it| it.bounds().inset(-GAP, 0.0)).collect();
-        let mut best: Option<(f32, Rect, bool)> = None;
+        let mut taken: Vec<Rect> =
+            self.labels.iter().map(|it| it.bounds().inset(-GAP, 0.0)).collect();
+        taken.extend(self.labels.iter().filter_map(|it| it.pointer.map(pointer_bounds)));
+        let name_width = text_width(&label.name, TEXT.bold().font);
+        let mut best: Option<(f32, Rect, Option<[f32; 3]>)> = None;
         for x in steps(area.w - width - 2.0 * GAP).map(|x| area.x + x + GAP) {
-            let under = [0.0, 0.25, 0.5, 0.75, 1.0].map(|it| column_at(&columns, x + width * it));
+            let below = |line: &[Column]| {
+                [0.0, 0.25, 0.5, 0.75, 1.0].map(|share| column_at(line, x + width * share))
+            };
+            let under = below(&columns);
+            let all_lines: Vec<Column> = lines.iter().flat_map(|line| below(line)).collect();
+            // A pointer starts at the name, because a value is left out while the slider moves. A
+            // value without a name points as near to the marker as it can.
+            let starts = match label.name.is_empty() {
+                true => [self.marker.max(x + 1.0).min(x + width - 1.0); 3],
+                false => [0.1, 0.5, 0.9].map(|share| x + name_width * share),
+            };
+            let anchors = starts.map(|x| column_at(&columns, x));
             let distance = near.map_or(0.0, |near| (near - x - width).max(x - near).max(0.0));
             let mut obstacles: Vec<Rect> =
                 lines.iter().map(|it| extent(it, x, x + width)).collect();
             obstacles.push(marker);
             for top in steps(area.h - LINE_HEIGHT) {
                 let bounds = Rect::new(x, top, width, LINE_HEIGHT);
+                let is_inside = is_band && under.iter().all(|it| it.holds(bounds));
+                let pointer = if is_inside { None } else { pointer(bounds, &anchors, is_band) };
                 let misfit: f32 = under.iter().map(|it| it.misfit(bounds, is_band)).sum();
-                let crossing = obstacles.iter().filter(|it| it.overlaps(bounds)).count() as f32
-                    * CROSSING_COST;
-                let is_outside = is_band && !under.iter().all(|it| it.holds(bounds));
-                let outside = if is_outside { OUTSIDE_COST } else { 0.0 };
-                let cost = misfit + 3.0 * distance + crossing + outside;
+                let shaft = pointer.map(pointer_bounds);
+                let crossings = obstacles.iter().filter(|it| it.overlaps(bounds)).count()
+                    + taken.iter().filter(|it| shaft.is_some_and(|at| it.overlaps(at))).count()
+                    + usize::from(!is_inside && pointer.is_none());
+                let outside = if is_band && !is_inside { OUTSIDE_COST } else { 0.0 };
+                let is_misread = gap(&all_lines, bounds) + 1.0 < gap(&under, bounds);
+                let misread = if is_misread { MISREAD_COST } else { 0.0 };
+                let cost =
+                    misfit + 3.0 * distance + crossings as f32 * CROSSING_COST + outside + misread;
                 let is_better = best.is_none_or(|(lowest, ..)| cost < lowest);
                 if is_better && taken.iter().all(|other| !other.overlaps(bounds)) {
-                    let y = bounds.center().y;
-                    let inside = under.iter().filter(|it| (it.upper_y..it.lower_y).contains(&y));
-                    best = Some((cost, bounds, 2 * inside.count() > under.len()));
+                    best = Some((cost, bounds, pointer));
                 }
             }
         }
-        if let Some((_, bounds, is_inside)) = best {
-            (label.x, label.y, label.outlined) = (bounds.x, bounds.center().y, !is_inside);
-            if is_inside {
+        if let Some((_, bounds, pointer)) = best {
+            label.x = bounds.x;
+            label.y = bounds.center().y;
+            label.pointer = pointer;
+            label.outlined = !is_band || pointer.is_some();
+            if !label.outlined {
                 label.colour = tokens::name(Token::Ink);
             }
             self.labels.push(label);
         }
     }
+}
+
+/// Returns the shortest pointer from a label at `bounds` to the middle of one of the `anchors`. It
+/// cannot end behind the label, or where a band is absent.
+fn pointer(bounds: Rect, anchors: &[Column], is_band: bool) -> Option<[f32; 3]> {
+    let present = anchors.iter().filter(|it| !is_band || it.thickness() > 0.0);
+    let pointers = present.filter_map(|it| {
+        let end = it.lower_y.midpoint(it.upper_y);
+        let start = bounds.nearest(Point::new(it.x, end)).y;
+        ((end - start).abs() >= 1.0).then_some([it.x, start, end])
+    });
+    pointers.min_by_key(|[_, start, end]| (end - start).abs() as u32)
+}
+
+fn pointer_bounds([x, start, end]: [f32; 3]) -> Rect {
+    Rect::new(x - 0.5, start.min(end), 1.0, (end - start).abs())
+}
+
+/// Returns the distance between `bounds` and the nearest of the points of some lines.
+fn gap(points: &[Column], bounds: Rect) -> f32 {
+    let distances = points.iter().map(|it| bounds.distance(Point::new(it.x, it.upper_y)));
+    distances.fold(f32::INFINITY, f32::min)
 }
 
 impl Column {
@@ -371,7 +457,7 @@ impl Column {
             let outside = (self.upper_y - bounds.y).max(bounds.bottom() - self.lower_y).max(0.0);
             return outside + offset / 20.0;
         }
-        let gap = offset - self.thickness().midpoint(LINE_HEIGHT) - 1.0;
+        let gap = offset - self.thickness().midpoint(LINE_HEIGHT) - POINTER_LENGTH;
         // Covering the band or line costs more than keeping a distance from it.
         missing + gap.max(-6.0 * gap)
     }
