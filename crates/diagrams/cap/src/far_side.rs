@@ -7,7 +7,7 @@
 use super::params::Params;
 use machine::NodeId;
 use params::ChoiceOrServers;
-use sim::Intervention;
+use sim::{Intervention, NodeNames};
 use store_kit::cluster::homes::Homes;
 use store_kit::cluster::param_groups::Pace;
 
@@ -17,9 +17,10 @@ fn has_far_client(params: &Params) -> bool {
 
 /// Returns the start of a step that cuts off the far side, such as `pDE@`.
 fn partition_code(params: &Params) -> String {
-    let names = super::diagram::config_for(params, params.mode).names();
-    let first = (names.servers / 2 + 1).min(names.servers - 1);
-    let far_side = (first..names.servers).map(NodeId).collect();
+    let servers = params.servers() as u8;
+    let names = NodeNames { servers, nodes: servers };
+    let first = (servers / 2 + 1).min(servers - 1);
+    let far_side = (first..servers).map(NodeId).collect();
     format!("{}@", names.write(&Intervention::Partition(vec![far_side])))
 }
 
