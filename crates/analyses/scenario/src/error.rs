@@ -1,7 +1,7 @@
 //! The error of an invalid scenario.
 
 use crate::statement::Line;
-use crate::warning::ScenarioWarning;
+use crate::warning::{ScenarioWarning, explanation};
 use i18n::tr;
 use serde::Serialize;
 use std::fmt;
@@ -62,14 +62,6 @@ impl ScenarioError {
     #[must_use]
     pub fn explanation(&self) -> String {
         explanation(&self.message, self.suggestion.as_deref())
-    }
-}
-
-/// Returns a problem together with its corrected line, if it has one.
-pub fn explanation(problem: &str, suggestion: Option<&str>) -> String {
-    match suggestion {
-        Some(suggestion) => tr!("{problem} Try: {suggestion}"),
-        None => problem.to_owned(),
     }
 }
 

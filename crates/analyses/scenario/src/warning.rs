@@ -1,7 +1,6 @@
 //! A scenario's warnings, and the words for characters that a reader and the compiler could understand differently.
 
 use crate::characters::{described, difference, excerpt};
-use crate::error::explanation;
 use i18n::tr;
 use serde::Serialize;
 
@@ -29,6 +28,14 @@ impl ScenarioWarning {
     #[must_use]
     pub fn explanation(&self) -> String {
         explanation(&self.message, self.suggestion.as_deref())
+    }
+}
+
+/// Returns a problem together with its corrected line, if it has one.
+pub fn explanation(problem: &str, suggestion: Option<&str>) -> String {
+    match suggestion {
+        Some(suggestion) => tr!("{problem} Try: {suggestion}"),
+        None => problem.to_owned(),
     }
 }
 
