@@ -55,7 +55,7 @@ views! {
     )),
     Comparison => View::new("compare", tr!(const "CP vs AP"))
         .with_tab()
-        .about(tr!(const "Both stores receive the same requests and suffer the same faults.")),
+        .about(tr!(const "Both stores receive the same requests, and have the same settings for faults.")),
     Instants => View::new("instants", tr!(const "Linearization")).timeless().about(tr!(
         const "Each bar is one of the first requests, and its dot is an instant at which it can \
                have taken effect."
