@@ -19,7 +19,7 @@ pub fn headline(outcome: &PacelcOutcome<'_>) -> Headline {
     let ([healthy, partitioned], report) = (outcome.tallies, &outcome.at.report);
     let otherwise = healthy.median_text().map(|median| match healthy.median_fails {
         true => typical_read_failed(),
-        false if outcome.has_single_read() => tr!("Otherwise, the readk {median}."),
+        false if outcome.has_single_read() => tr!("Otherwise, the read took {median}."),
         false => tr!("Otherwise, a typical read took {median}."),
     });
     let otherwise = otherwise.as_deref().unwrap_or_default();
