@@ -154,6 +154,18 @@ fn a_timeout_at_a_degraded_replica_names_the_lost_refusal() {
 }
 
 #[test]
+fn a_lost_answer_of_unknown_outcome_is_no_refusal() {
+    let mut figure = run(
+        "cap?mode=ap&copies=5&w=5&sloppy=off&pace=manual&part=none&tries=1&timeout=2s&loss=25%\
+         &len=4s&seed=5&ev=pDE@0.5,ic1-1@0.8",
+    );
+    assert!(trace(&mut figure).iter().any(|it| is_random_loss(it) && says(it, &["unknown"])));
+    let cues = figure.narration().cues;
+    assert!(cues.iter().any(|it| it.text.contains("too few replies")));
+    assert!(cues.iter().all(|it| !it.text.contains("refusal")));
+}
+
+#[test]
 fn guardian_claims_the_same_faults_only_if_both_runs_lose_the_same_messages() {
     for settings in ["loss=0%", "crash=45", "loss=5%", "loss=20%", "loss=43%"] {
         let mut figure = run(&link("guardian", settings));

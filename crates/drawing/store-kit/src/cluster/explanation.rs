@@ -64,7 +64,10 @@ pub fn explain_failure<S: ObservableStore>(
         |key, kinds: &[FactKind]| setting(params, key).filter(|(_, it)| *it > 0 && states(kinds));
     let crashes =
         active("crash", &[F::PeersDown, F::ReceiverDown, F::ServerCrashed, F::NoMajority]);
-    let loss = active("loss", &[F::MessagesLost, F::RequestLost]);
+    // A lost refusal turns a quick failure into a timeout, and costs the client a retry.
+    let lacks_refusal = failure.is_refusal_lost && request.outcome != Some(Outcome::Refused);
+    let loss = active("loss", &[F::MessagesLost, F::RequestLost])
+        .or_else(|| setting(params, "loss").filter(|(_, it)| *it > 0 && lacks_refusal));
     let slowness = || match failure.circumstance {
         _ if failure.is_leaderless() => explain_slow_votes(params, round_trip, report),
         _ if states(&[F::PeersSlow, F::InFlight]) => {

@@ -67,12 +67,7 @@ impl ClusterReport<'_> {
                 state((FactKind::ServerPaused, tr!("{name} was paused.")), nobody)
             }
             Circumstance::InFlight(hop) => {
-                let to = self.endpoint_name(hop.to);
-                let sentence = if hop.is_answer {
-                    tr!("The answer was still on its way from {name} to {to}.")
-                } else {
-                    tr!("The request was still on its way from {name} to {to}.")
-                };
+                let sentence = describe_flight(&name, &self.endpoint_name(hop.to), hop.is_answer);
                 about_hop(FactKind::InFlight, hop, sentence)
             }
             Circumstance::Lost(hop, reason) => {
@@ -115,6 +110,14 @@ impl ClusterReport<'_> {
                 state(describe_obstacle(obstacle, &name, &self.group(peers)), peers)
             }
         }
+    }
+}
+
+fn describe_flight(name: &str, to: &str, is_answer: bool) -> String {
+    if is_answer {
+        tr!("The answer was still on its way from {name} to {to}.")
+    } else {
+        tr!("The request was still on its way from {name} to {to}.")
     }
 }
 

@@ -319,8 +319,6 @@ impl Tracker {
             });
         if !is_refusal {
             path.latest = Some(Failure { is_retried: path.is_retried, ..event });
-        } else if let Some(obstacle) = &mut path.latest {
-            obstacle.is_refusal_lost = event.is_chance();
         }
     }
 
@@ -332,9 +330,9 @@ impl Tracker {
     }
 
     /// Notes that a response without success is under way or lost. It passes on the latest obstacle.
-    pub fn on_failure_response(&mut self, id: OpId, loss: Option<LossReason>) {
+    pub fn on_failure_response(&mut self, id: OpId, outcome: Outcome, loss: Option<LossReason>) {
         if let Some(path) = self.path(id) {
-            let is_refusal_lost = loss.is_some_and(is_chance);
+            let is_refusal_lost = outcome == Outcome::Refused && loss.is_some_and(is_chance);
             path.holder = None;
             path.latest = path.obstacle.map(|it| Failure { is_refusal_lost, ..it });
         }

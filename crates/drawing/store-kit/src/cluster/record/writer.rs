@@ -178,8 +178,8 @@ impl<S: ObservableStore> RecordWriter<S> {
             requests.on_attempt(at, *id, &mut self.record);
         }
         let id = match &flight.msg {
-            WireMessage::Response(id, Outcome::Refused | Outcome::Unknown, _) => {
-                return requests.on_failure_response(*id, loss);
+            WireMessage::Response(id, outcome @ (Outcome::Refused | Outcome::Unknown), _) => {
+                return requests.on_failure_response(*id, *outcome, loss);
             }
             WireMessage::Request(id, ..) | WireMessage::Response(id, ..) => Some(*id),
             WireMessage::Peer(message) => {

@@ -91,7 +91,8 @@ impl ClusterReport<'_> {
                 None => verdict,
             };
         };
-        let (request, client) = (text::request(first.op), self.name(first.id.client));
+        let request = text::request(first.op);
+        let client = self.endpoint_name(first.id.client);
         let example = if first.outcome == Some(Outcome::Refused) {
             tr!("The first, {request} by {client}, was refused.")
         } else {
