@@ -79,7 +79,7 @@ fn more_loss_and_more_crashes_do_not_lower_the_failure_rate() {
 fn a_fault_that_never_strikes_changes_no_value_of_a_design() {
     let values = |query: &str| {
         let report = own_design(&format!("frontier?{query}"));
-        ["own-read", "own-write", "own-lost", "own-load"].map(|id| metric(&report, id))
+        ["own-read", "own-write", "own-lost", "own-load"].map(|id| metric(&report, id).to_bits())
     };
     assert_eq!(values("crash=0.001&loss=0.0001%"), values("crash=0"));
 }

@@ -61,7 +61,6 @@ fn the_checks_find_the_known_flaws_of_other_views() {
         ("modes", "lanes", Flaw::MissesFinding),
         // Without a chosen slider, the chart varies the latency target, which changes no run.
         ("latency", "runs", Flaw::FlatChart),
-        ("evidence", "lanes", Flaw::OtherName),
     ];
     let mut problems = Vec::new();
     for (id, view, expected) in cases {

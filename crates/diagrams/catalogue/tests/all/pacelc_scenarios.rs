@@ -58,7 +58,7 @@ fn a_second_attempt_reaches_a_restarted_replica() {
         let figure = run(&format!(
             "pacelc?store=timeline&pace=manual&part=none&tries={tries}&ev=xA@1,ic1-0@2,rA@2.5"
         ));
-        assert_eq!(narration(&figure).contains("Client 1 gets"), succeeds, "{tries}");
+        assert_eq!(narration(&figure).contains("Client 1 finds x empty"), succeeds, "{tries}");
     }
 }
 
@@ -67,7 +67,11 @@ fn manual_elections_wait_for_the_script() {
     for (timeout, has_new_leader) in [("", false), (",tC@3", true)] {
         let figure =
             run(&format!("{SCENARIO}&n=3&elections=manual&len=5s&ev=xA@1{timeout},ic2-0@4"));
-        assert_eq!(narration(&figure).contains("Client 2 gets"), has_new_leader, "{timeout}");
+        assert_eq!(
+            narration(&figure).contains("Client 2 finds x empty"),
+            has_new_leader,
+            "{timeout}"
+        );
     }
 }
 

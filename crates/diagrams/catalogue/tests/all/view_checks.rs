@@ -222,6 +222,14 @@ fn other_names(scene: &Scene, main: &Scene) -> Vec<String> {
     shown.intersection(&in_main).filter(differs).map(|id| format!("the name {id}")).collect()
 }
 
+#[test]
+fn an_id_that_the_main_picture_replaces_is_another_name() {
+    let picture = |link: &str| draw(&mut crate::helpers::run(link), 0, SIZES[0]);
+    let plain = picture("cap?len=1s");
+    assert_eq!(other_names(&plain, &picture("cap?len=1s&names=E:Oslo")), ["the name E"]);
+    assert_eq!(other_names(&plain, &plain), [""; 0]);
+}
+
 /// Checks that no solid blue node holds a value other than the newest.
 fn other_colours(figure: &Figure, scene: &Scene) -> Vec<String> {
     let values = figure.report().values;
