@@ -380,8 +380,8 @@ pub fn replication_warning(scenario: &Scenario, entries: Entries<'_>) -> Option<
     let servers = count("n")?;
     let copies = count("copies").filter(|copies| *copies < servers)?;
     let problem = tr!(
-        "Only {copies} of the {servers} servers store each key, because the replication factor N \
-         is the setting copies, and not n. Set copies to choose N."
+        "Only {copies} of the {servers} servers store each key. To change the replication factor \
+         N, set “copies”, and not only “n”."
     );
     // A sloppy quorum needs the other servers as its fallback replicas.
     let meant = if value("sloppy").is_some_and(|it| it == "on") { copies } else { servers };

@@ -226,7 +226,7 @@ static CHAINS: &[Chain] = &[
         ],
         unit: Unit::Single,
         threat: tr!(const "A lease holder is paused, or its clock drifts."),
-        invariant: tr!(const "No lease takes effect once the storage has seen a newer one."),
+        invariant: tr!(const "An old lease has no effect once the storage has seen a newer one."),
         mechanism: tr!(const "The storage rejects tokens below the highest it has seen."),
         stress_query: "jitter=0%&rate=20&len=3s",
         nemesis: Nemesis {

@@ -267,7 +267,7 @@ fn introduction(
     let mechanism = params.guard.label();
     // The runs send different messages, so random loss cannot hit the same ones.
     let text = if params.network.loss > Ratio::ZERO {
-        tr!("Two runs share a rate of message loss, but not the losses. Only one has {mechanism}.")
+        tr!("Two runs lose different messages at the same rate. Only one has {mechanism}.")
     } else {
         tr!("Two runs get the same faults. Only one has {mechanism}.")
     };

@@ -71,7 +71,7 @@ pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
                 return Some(reason);
             };
             let text = tr!(
-                "A read at {home} returned an older value than a request that had already finished.",
+                "A read at {home} missed a newer value that an earlier request had written or read.",
                 home = home(read)
             );
             return Some(

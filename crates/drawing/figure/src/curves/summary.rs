@@ -302,7 +302,7 @@ impl ChartView {
         let [from, to] = curve.ends().map(|end| curve.spec.display(end));
         let share = tr!("{label}: {value}", label = outcome, value = Unit::Percent.format(100.0));
         let share = Label { name: String::new(), ..Label::new(share, Token::Ink, true) };
-        let range = Label::new(tr!("everywhere from {from} to {to}"), Token::Ink, false);
+        let range = Label::new(tr!("at every value from {from} to {to}"), Token::Ink, false);
         self.labels = vec![
             Label { y: 0.5 * LINE_HEIGHT, ..share },
             Label { y: 1.5 * LINE_HEIGHT + 1.0, name: String::new(), ..range },
