@@ -165,6 +165,10 @@ export class Player {
     free(): void;
     [Symbol.dispose](): void;
     /**
+     * Returns the narration that plays the shown view from `from` to `to` within `ms` milliseconds.
+     */
+    abridged_narration(from: number, to: number, ms: number): wire.Narration;
+    /**
      * Applies an action, given its kind and its code. Returns a warning if there is one.
      */
     act(kind: string, code: string): wire.Issue | undefined;
