@@ -22,7 +22,7 @@ fn download(ids: &[&str], is_copied: bool) -> u64 {
     let book = BuiltBook::build(folder("copy-built"), &root, &base);
     assert!(book.succeeded, "{}", book.preprocessor_log());
 
-    let host = Server::start(&book.dir.join("html"), 0).expect("a free port");
+    let host = Server::start_preview(&book.dir.join("html"), 0, "").expect("a free port");
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     browser.open(&format!("{}one.html", host.url()));
     browser.load_all_figures();

@@ -47,9 +47,13 @@ impl Visit {
         self.open("zh-Hans/cap/", ".alternative");
         self.open("cap/?embed", "canvas");
         self.open("cap/?embed&against=cap%3Fmode%3Dcp", ".differs");
-        let recorded = include_str!("../../compatibility/browser-0.2.0.json");
-        let recorded: serde_json::Value = serde_json::from_str(recorded).expect("JSON");
-        self.open(recorded["story link"].as_str().expect("a story link"), ".byline");
+        for (record, name) in [
+            (include_str!("../../compatibility/browser-0.2.0.json"), "story link"),
+            (include_str!("../../compatibility/browser-0.4.0.json"), "German story link"),
+        ] {
+            let record: serde_json::Value = serde_json::from_str(record).expect("JSON");
+            self.open(record[name].as_str().expect(name), ".byline");
+        }
         self.open("check/", ".headline[data-tone=violated]");
         self.open("try/", "#starts option");
         self.press("Find a run that breaks it", "#picture svg");

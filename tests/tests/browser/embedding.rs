@@ -49,7 +49,7 @@ fn an_embedded_figure_shares_links_to_the_site() {
     let link = eval_on_figure(&browser, "inside('.copy input').value");
     let fp = suite::runs::fp("cap?mode=cp");
     assert_eq!(link, json!(format!("{}cap/?v=1&mode=cp&t=2&fp={fp}", site::url())));
-    let page = eval_on_figure(&browser, "inside('dialog a').href");
+    let page = eval_on_figure(&browser, "inside('dialog a:not([hreflang])').href");
     assert_eq!(page, json!(format!("{}cap/?v=1&mode=cp&t=2", site::url())));
     // The dialog's styles apply despite the page's strict policy.
     assert_eq!(

@@ -40,7 +40,7 @@ fn a_renamed_label_keeps_the_translation_of_its_former_wording() {
     let mut translation = german();
     translation["messages"]["replication N"] = json!("Replikationsfaktor");
     let browser = open_host_page(&story("language=de controls params=copies", Some(&translation)));
-    eval_on_figure(&browser, "figure.start()");
+    eval_on_figure(&browser, "void figure.start()");
     wait_until_true(&browser, "figure.shadowRoot.textContent.includes('Replikationsfaktor')");
 }
 
