@@ -1,6 +1,6 @@
 //! Paints a scene on a 2D canvas.
 //!
-//! A *scene* is a list of drawing items. A *token* is a named colour, which the theme resolves. A
+//! A *scene* is a list of drawing items. A
 //! *mark* is a small symbol, such as a chart's point. A *series* groups the items of one data set
 //! of a chart, and is dimmed while the reader points at another.
 
@@ -10,7 +10,7 @@ use js_sys::{Array, JsString};
 use scene::metrics::text_width;
 use scene::number::push_pixels;
 use scene::tokens::{self, Theme};
-use scene::{Anchor, Dash, Font, Item, Point, Pose, Rect, Scene, Segment, Shape, Style, Token};
+use scene::{Anchor, Color, Dash, Font, Item, Point, Pose, Rect, Scene, Segment, Shape, Style};
 use wasm_bindgen::prelude::*;
 use web_sys::CanvasRenderingContext2d;
 
@@ -28,12 +28,12 @@ extern "C" {
 }
 
 thread_local! {
-    /// The CSS colour of each token, indexed by the theme and the token.
+    /// The CSS values, indexed by the theme and the colour.
     static PALETTES: [Vec<JsString>; 2] = [palette(Theme::Light), palette(Theme::Dark)];
 }
 
 fn palette(theme: Theme) -> Vec<JsString> {
-    tokens::ALL.iter().map(|token| tokens::color(*token, theme).hex().into()).collect()
+    tokens::ALL.iter().map(|color| tokens::rgb(*color, theme).hex().into()).collect()
 }
 
 /// Paints `scene` at the top left corner of the canvas in the colours of `theme`, replacing the
@@ -113,8 +113,8 @@ struct Painter<'a> {
 /// The last value set for each property of the context, or `None` if it is unknown.
 #[derive(Clone, Copy, Default)]
 struct State {
-    fill: Option<Token>,
-    stroke: Option<Token>,
+    fill: Option<Color>,
+    stroke: Option<Color>,
     alpha: Option<u8>,
     /// The line width as `f32::to_bits`.
     width_bits: Option<u32>,
@@ -164,8 +164,8 @@ impl<'a> Painter<'a> {
                 self.segments(&scene.segments[path.start as usize..path.end as usize]);
                 self.fill_and_stroke(*style);
             }
-            Item::Text { at, text, font, anchor, token } => {
-                self.set_text_style(*font, *anchor, *token);
+            Item::Text { at, text, font, anchor, color } => {
+                self.set_text_style(*font, *anchor, *color);
                 // The layout assumed this width, so a wider system font is condensed to fit.
                 let (x, y) = (f64::from(at.x), f64::from(at.y));
                 let width = f64::from(text_width(text, *font)) + TEXT_WIDTH_TOLERANCE;
@@ -193,12 +193,12 @@ impl<'a> Painter<'a> {
 
     fn rect(&mut self, rect: Rect, radius: f32, style: Style) {
         // A plain filled rectangle needs no path.
-        if let Some(token) = style.fill
+        if let Some(color) = style.fill
             && style.stroke.is_none()
             && radius <= 0.0
         {
             self.set_alpha(style.alpha);
-            self.set_fill(token);
+            self.set_fill(color);
             let [x, y, w, h] = [rect.x, rect.y, rect.w, rect.h].map(f64::from);
             return self.ctx.fill_rect(x, y, w, h);
         }
@@ -245,12 +245,12 @@ impl<'a> Painter<'a> {
     }
 
     fn marks(&mut self, batch: &[Item], shape: Shape, size: f32, style: Style) {
-        if let Some(token) = style.fill
+        if let Some(color) = style.fill
             && style.stroke.is_none()
             && let Some(half) = self.square_half_side(shape, size, batch)
         {
             self.set_alpha(style.alpha);
-            self.set_fill(token);
+            self.set_fill(color);
             for item in batch {
                 if let Item::Mark { at, .. } = item {
                     let (x, y) = (f64::from(at.x - half), f64::from(at.y - half));
@@ -336,13 +336,13 @@ impl<'a> Painter<'a> {
     /// Fills and strokes the current path.
     fn fill_and_stroke(&mut self, style: Style) {
         self.set_alpha(style.alpha);
-        if let Some(token) = style.fill {
-            self.set_fill(token);
+        if let Some(color) = style.fill {
+            self.set_fill(color);
             self.ctx.fill();
         }
-        if let Some(token) = style.stroke {
-            if update_cache(&mut self.state.stroke, token) {
-                self.set_color(ColorSetters::set_stroke_style, token);
+        if let Some(color) = style.stroke {
+            if update_cache(&mut self.state.stroke, color) {
+                self.set_color(ColorSetters::set_stroke_style, color);
             }
             if update_cache(&mut self.state.width_bits, style.width.to_bits()) {
                 self.ctx.set_line_width(f64::from(style.width));
@@ -361,9 +361,9 @@ impl<'a> Painter<'a> {
         }
     }
 
-    fn set_text_style(&mut self, font: Font, anchor: Anchor, token: Token) {
+    fn set_text_style(&mut self, font: Font, anchor: Anchor, color: Color) {
         self.set_alpha(u8::MAX);
-        self.set_fill(token);
+        self.set_fill(color);
         if update_cache(&mut self.state.anchor, anchor) {
             self.ctx.set_text_align(match anchor {
                 Anchor::Start => "left",
@@ -382,15 +382,15 @@ impl<'a> Painter<'a> {
         }
     }
 
-    fn set_fill(&mut self, token: Token) {
-        if update_cache(&mut self.state.fill, token) {
-            self.set_color(ColorSetters::set_fill_style, token);
+    fn set_fill(&mut self, color: Color) {
+        if update_cache(&mut self.state.fill, color) {
+            self.set_color(ColorSetters::set_fill_style, color);
         }
     }
 
-    fn set_color(&self, setter: fn(&ColorSetters, &JsString), token: Token) {
+    fn set_color(&self, setter: fn(&ColorSetters, &JsString), color: Color) {
         let theme = usize::from(self.theme == Theme::Dark);
-        PALETTES.with(|it| setter(self.ctx.unchecked_ref(), &it[theme][token as usize]));
+        PALETTES.with(|it| setter(self.ctx.unchecked_ref(), &it[theme][color as usize]));
     }
 
     fn set_alpha(&mut self, alpha: u8) {

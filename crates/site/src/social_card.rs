@@ -8,7 +8,7 @@ use crate::raster::png;
 use anyhow::Result;
 use figure::{Entry, Figure, Frame};
 use scene::metrics::wrap;
-use scene::{Item, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Color, Item, Point, Rect, Scene, Shape, Style, TextStyle};
 use svg::{Coloring, Options};
 
 /// The width and height in pixels that Open Graph consumers recommend.
@@ -47,7 +47,7 @@ pub fn for_site(figure: &mut Figure) -> Result<Vec<u8>> {
     let mut panel = text_panel();
     let bottom =
         paragraph(&mut panel, TITLE_BASELINE, SITE_TITLE, TextStyle::new(TITLE_SIZE).bold());
-    let subtitle = TextStyle::new(SUBTITLE_SIZE).token(Token::Muted);
+    let subtitle = TextStyle::new(SUBTITLE_SIZE).color(Color::Muted);
     paragraph(&mut panel, bottom + SUBTITLE_GAP, SITE_SUBTITLE, subtitle);
     compose(&panel, figure)
 }
@@ -60,8 +60,8 @@ fn text_panel() -> Scene {
     let (width, height) = (f32::from(SIZE.0), f32::from(SIZE.1));
     let mut panel = Scene::default();
     panel.clear(width, height);
-    panel.rect(Rect::new(0.0, 0.0, FIGURE_LEFT, height), 0.0, Style::fill(Token::Ground));
-    let name = TextStyle::new(SITE_NAME_SIZE).bold().token(Token::Blue);
+    panel.rect(Rect::new(0.0, 0.0, FIGURE_LEFT, height), 0.0, Style::fill(Color::Ground));
+    let name = TextStyle::new(SITE_NAME_SIZE).bold().color(Color::Blue);
     panel.text(Point::new(TEXT_LEFT, height - BOTTOM_MARGIN), "Bivalent", name);
     panel
 }
@@ -109,10 +109,10 @@ fn restyle_for_sketch(item: &mut Item) -> bool {
 }
 
 /// Keeps the backgrounds and the greys, and replaces every other colour with the ink's.
-fn neutral(token: Token) -> Token {
-    match token {
-        Token::Ground | Token::Surface | Token::Line | Token::Muted | Token::Gray => token,
-        _ => Token::Ink,
+fn neutral(color: Color) -> Color {
+    match color {
+        Color::Ground | Color::Surface | Color::Line | Color::Muted | Color::Gray => color,
+        _ => Color::Ink,
     }
 }
 
@@ -120,7 +120,7 @@ fn neutral(token: Token) -> Token {
 fn draw_summary(entry: &Entry, panel: &mut Scene) {
     let title = TextStyle::new(TITLE_SIZE).bold();
     let bottom = paragraph(panel, TITLE_BASELINE, entry.title, title);
-    let subtitle = TextStyle::new(SUBTITLE_SIZE).token(Token::Muted);
+    let subtitle = TextStyle::new(SUBTITLE_SIZE).color(Color::Muted);
     let max_lines = if bottom > SHORT_TITLE_BOTTOM { 6 } else { 7 };
     paragraph(
         panel,

@@ -3,7 +3,7 @@
 use i18n::tr;
 use js_sys::{Array, Function, Reflect};
 use scene::tokens::{self, Theme};
-use scene::{Scene, Token};
+use scene::{Color, Scene};
 use wasm_bindgen::prelude::*;
 use web_sys::CanvasRenderingContext2d;
 
@@ -29,7 +29,7 @@ pub(super) fn bitmap(
     // pixel of the rounded size.
     context.set_global_alpha(1.0);
     context.set_global_composite_operation("destination-over")?;
-    context.set_fill_style_str(&tokens::color(Token::Surface, theme).hex());
+    context.set_fill_style_str(&tokens::rgb(Color::Surface, theme).hex());
     context.fill_rect(0.0, 0.0, width + 1.0 / scale, height + 1.0 / scale);
     method(&canvas, "transferToImageBitmap")?.call0(&canvas)
 }

@@ -78,14 +78,14 @@ impl Player {
         self.figure.needed_height(Some(view), width)
     }
 
-    /// Returns the tokens of a value's fill and of its text, if a view is the sketch or the
+    /// Returns the colours of a value's fill and of its text, if a view is the sketch or the
     /// sequence and fills that value with another colour than blue.
     #[must_use]
     pub fn value_colors(&self, view: usize, value: &str) -> Vec<String> {
         let is_sketch = self.figure.entry().is_sketch(Some(view));
         let tint = is_sketch.then(|| self.figure.sheet().ok()?.tint_of(value)).flatten();
         let colors = tint.into_iter().flat_map(|tint| [tint, scene::tokens::text_on(tint)]);
-        colors.map(|token| scene::tokens::name(token).to_owned()).collect()
+        colors.map(|color| scene::tokens::name(color).to_owned()).collect()
     }
 
     /// Returns a target with the id in place of an author's name: `n:c2` for `n:Bob`.

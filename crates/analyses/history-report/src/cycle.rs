@@ -4,7 +4,7 @@ use super::CheckedHistory;
 use consistency::import::{AnomalyDescription, OpDescription};
 use figure::VerdictStatus;
 use i18n::tr;
-use scene::{Font, Point, Rect, Scene, Style, TextStyle, Token, metrics};
+use scene::{Color, Font, Point, Rect, Scene, Style, TextStyle, metrics};
 use svg::Coloring;
 
 // Sizes in CSS pixels. Each transaction is a box with padding around its text.
@@ -61,12 +61,12 @@ fn draw(anomaly: &AnomalyDescription) -> Scene {
     let mut scene = Scene::default();
     // The closing edge needs two more margins on the right.
     scene.clear(BOX_WIDTH + 4.0 * MARGIN, heights.sum::<f32>() + 2.0 * MARGIN);
-    scene.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
-    let style = Style::stroke(Token::Red, 1.75);
+    scene.rect(scene.bounds(), 0.0, Style::fill(Color::Surface));
+    let style = Style::stroke(Color::Red, 1.75);
     let mut top = MARGIN;
     for (index, (lines, reason)) in texts.iter().zip(&anomaly.reasons).enumerate() {
         let rect = Rect::new(MARGIN, top, BOX_WIDTH, box_height(lines));
-        scene.rect(rect, CORNER_RADIUS, style.filled(Token::Surface));
+        scene.rect(rect, CORNER_RADIUS, style.filled(Color::Surface));
         for (row, line) in lines.iter().enumerate() {
             let text_style = TextStyle::new(FONT.size);
             let text_style = if row == 0 { text_style.bold() } else { text_style };
@@ -77,7 +77,7 @@ fn draw(anomaly: &AnomalyDescription) -> Scene {
         let to = from.offset(0.0, ARROW_HEIGHT);
         if index + 1 < texts.len() {
             scene.line(from, to, style);
-            scene.arrow_head(from, to, ARROW_HEAD_SIZE, style.filled(Token::Red));
+            scene.arrow_head(from, to, ARROW_HEAD_SIZE, style.filled(Color::Red));
         } else {
             draw_closing_edge(&mut scene, (from, to), style);
         }
@@ -100,7 +100,7 @@ fn draw_closing_edge(scene: &mut Scene, (from, below): (Point, Point), style: St
     ];
     scene.path().polyline(corners).draw(style);
     let [.., last_turn, tip] = corners;
-    scene.arrow_head(last_turn, tip, ARROW_HEAD_SIZE, style.filled(Token::Red));
+    scene.arrow_head(last_turn, tip, ARROW_HEAD_SIZE, style.filled(Color::Red));
 }
 
 /// Returns the text of a transaction's box: its line number and process, and then its operations.

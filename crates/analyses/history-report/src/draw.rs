@@ -8,7 +8,7 @@
 use crate::timeline::{Band, Outcome, Span, Timeline};
 use i18n::tr;
 use machine::Time;
-use scene::{Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
+use scene::{Color, Point, Rect, Scene, Shape, Style, TextStyle, metrics};
 use serde::{Deserialize, Serialize};
 
 // All sizes are in CSS pixels.
@@ -242,7 +242,7 @@ impl<'a> Drawing<'a> {
                 scene.line(
                     anchor,
                     anchor.offset(0.0, TICK_LENGTH),
-                    Style::stroke(Token::Gray, 1.0),
+                    Style::stroke(Color::Gray, 1.0),
                 );
                 scene.text_middle(anchor.offset(0.0, LABEL_OFFSET), label, SMALL.middle());
             }
@@ -273,8 +273,8 @@ impl<'a> Drawing<'a> {
             let rect = Rect::new(left, top, (right - left).max(WIDTH_MIN), HEIGHT);
             drawn_to = rect.right();
             let shade = Rect { y: self.plot.y, h: self.plot.h, ..rect };
-            scene.rect(shade, 0.0, Style::fill(Token::Orange).alpha(18));
-            scene.rect(rect, 3.0, Style::fill(Token::Orange).alpha(70));
+            scene.rect(shade, 0.0, Style::fill(Color::Orange).alpha(18));
+            scene.rect(rect, 3.0, Style::fill(Color::Orange).alpha(70));
             let text_style = TextStyle::new(13.0);
             if metrics::text_width(&band.name, text_style.font) + 2.0 * LABEL_PADDING <= rect.w {
                 scene.text_middle(rect.center(), band.name.clone(), text_style.middle());
@@ -309,7 +309,7 @@ impl<'a> Drawing<'a> {
     /// Draws the operations of a lane that are not in the witness.
     fn draw_lane(&mut self, scene: &mut Scene, lane: usize) {
         let (spans, y) = (&self.timeline.lanes[lane], self.y(lane));
-        let line = Style::stroke(Token::Line, 1.0);
+        let line = Style::stroke(Color::Line, 1.0);
         scene.line(Point::new(self.plot.x, y), Point::new(self.plot.right(), y), line);
         let mut merged_bars: Vec<Rect> = Vec::new();
         let mut index = self.first_after(spans, self.plot.x);
@@ -334,7 +334,7 @@ impl<'a> Drawing<'a> {
             index = index.max(self.first_after(spans, rect.right()));
         }
         for bar in merged_bars {
-            scene.rect(bar, 0.0, Style::fill(Token::Gray).alpha(150));
+            scene.rect(bar, 0.0, Style::fill(Color::Gray).alpha(150));
         }
     }
 
@@ -358,12 +358,12 @@ impl<'a> Drawing<'a> {
         const LABEL_PADDING: f32 = 3.0;
         const STATE_LANE_HEIGHT_MIN: f32 = 68.0;
         const STATE_OFFSET: f32 = 12.0;
-        let (token, width) = match span.outcome {
-            _ if span.is_in_witness => (Token::Red, 2.25),
-            Outcome::Succeeded => (Token::Ink, 1.25),
-            Outcome::Failed | Outcome::Unknown | Outcome::Pending => (Token::Gray, 1.25),
+        let (color, width) = match span.outcome {
+            _ if span.is_in_witness => (Color::Red, 2.25),
+            Outcome::Succeeded => (Color::Ink, 1.25),
+            Outcome::Failed | Outcome::Unknown | Outcome::Pending => (Color::Gray, 1.25),
         };
-        let style = Style::stroke(token, width).filled(Token::Surface);
+        let style = Style::stroke(color, width).filled(Color::Surface);
         let (style, suffix) = match span.outcome {
             Outcome::Succeeded => (style, ""),
             Outcome::Failed => (style, tr!("(failed)")),
@@ -379,16 +379,16 @@ impl<'a> Drawing<'a> {
         let Labels { text, state, description } = (self.labels)(span);
         let font_size = if rect.h < LARGE_FONT_BAR_HEIGHT_MIN { 12.0 } else { 14.0 };
         let text_style = TextStyle::new(font_size).middle();
-        let text_style = match token {
-            Token::Red => text_style.bold().token(Token::Red),
-            Token::Gray => text_style.muted(),
+        let text_style = match color {
+            Color::Red => text_style.bold().color(Color::Red),
+            Color::Gray => text_style.muted(),
             _ => text_style,
         };
         let label = fit_label(&text, suffix, text_style, visible.w - 2.0 * LABEL_PADDING);
         scene.text_middle(visible.center(), label, text_style);
         if let Some(point) = span.linearization_point {
             let anchor = Point::new(self.x(point as f64 + LINEARIZATION_MARK), rect.bottom());
-            scene.mark(anchor, Shape::Tick, 4.0, Style::stroke(Token::Blue, 2.0));
+            scene.mark(anchor, Shape::Tick, 4.0, Style::stroke(Color::Blue, 2.0));
         }
         let has_room = metrics::text_width(&state, SMALL.font) <= visible.w;
         if has_room && self.picture.lane_height >= STATE_LANE_HEIGHT_MIN && !state.is_empty() {
@@ -404,7 +404,7 @@ impl<'a> Drawing<'a> {
         const HEAD_ROOM: f32 = 8.0;
         /// The distance from each end to its control point, as a share of the arrow's width.
         const BEND_SHARE: f32 = 0.6;
-        let style = Style::stroke(Token::Red, 1.5);
+        let style = Style::stroke(Color::Red, 1.5);
         for [(lane, span), (next_lane, next)] in self.timeline.precedences() {
             let (before, after) = (self.bar(*lane, span), self.bar(*next_lane, next));
             let from = Point::new(before.right(), before.center().y);
@@ -413,7 +413,7 @@ impl<'a> Drawing<'a> {
                 let bend = (to.x - from.x) * BEND_SHARE;
                 let (first, second) = (from.offset(bend, 0.0), to.offset(-bend - HEAD_ROOM, 0.0));
                 scene.path().move_to(from).cubic_to(first, second, to).draw(style);
-                scene.arrow_head(second, to, 5.0, style.filled(Token::Red));
+                scene.arrow_head(second, to, 5.0, style.filled(Color::Red));
             }
         }
     }

@@ -9,7 +9,7 @@ use i18n::tr;
 use machine::NodeId;
 use model_checker::{EventKind, MessageInfo};
 use scene::layout::Lanes;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics, targets};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle, metrics, targets};
 use svg::Coloring;
 
 targets! {
@@ -117,7 +117,7 @@ impl Drawing<'_> {
             let left = self.lanes.x(cycle_start as u64);
             let top = TOP - 16.0;
             let cycle_area = Rect::new(left, top, rect.right() - left, rect.bottom() - top);
-            scene.rect(cycle_area, 4.0, Style::fill(Token::Line).alpha(110));
+            scene.rect(cycle_area, 4.0, Style::fill(Color::Line).alpha(110));
             let label = metrics::ellipsize(tr!("repeats forever"), LABEL.font, cycle_area.w - 8.0);
             scene.text(Point::new(cycle_area.x + 6.0, TOP - 4.0), label, TextStyle::new(11.0));
         }
@@ -149,7 +149,7 @@ impl Drawing<'_> {
         let (mut from, mut up) = (rect.x, true);
         // Draws the lane from the end of the previous segment.
         let mut draw_until = |to: f32, up: bool| {
-            let style = Style::stroke(if up { Token::Line } else { Token::Gray }, 1.5);
+            let style = Style::stroke(if up { Color::Line } else { Color::Gray }, 1.5);
             let style = if up { style } else { style.dotted() };
             scene.line(Point::new(from, y), Point::new(to, y), style);
             from = to;
@@ -174,11 +174,11 @@ impl Drawing<'_> {
     }
 
     /// Returns the colour of a message's arrow.
-    fn arrow_colour(&self, message: &MessageInfo) -> Token {
+    fn arrow_colour(&self, message: &MessageInfo) -> Color {
         match self.run.faulty.contains(message.from) {
-            true => Token::Red,
-            false if self.in_rounds => Token::Gray,
-            false => Token::Ink,
+            true => Color::Red,
+            false if self.in_rounds => Color::Gray,
+            false => Color::Ink,
         }
     }
 
@@ -192,14 +192,14 @@ impl Drawing<'_> {
             messages.partition(|(message, ..)| self.is_prominent(message));
         for (message, to, lost) in others.into_iter().chain(prominent) {
             let from = self.position(message.from, message.sent);
-            let token = self.arrow_colour(message);
+            let color = self.arrow_colour(message);
             let end = if lost { from.lerp(to, 0.5) } else { to };
             let width = if self.is_prominent(message) { 1.5 } else { 1.0 };
-            scene.line(from, end, Style::stroke(token, width));
+            scene.line(from, end, Style::stroke(color, width));
             if lost {
-                scene.mark(end, Shape::Cross, 4.0, Style::stroke(Token::Red, 1.75));
+                scene.mark(end, Shape::Cross, 4.0, Style::stroke(Color::Red, 1.75));
             } else {
-                scene.arrow_head(from, end, 4.0, Style::fill(token));
+                scene.arrow_head(from, end, 4.0, Style::fill(color));
             }
         }
     }
@@ -217,24 +217,24 @@ impl Drawing<'_> {
                 {
                     // The label goes on the side of the lane that the arrow does not come from.
                     let slot = if message.from < node { below } else { above };
-                    let style = LABEL.token(self.arrow_colour(message));
+                    let style = LABEL.color(self.arrow_colour(message));
                     self.draw_label(scene, slot, &message.payload, style);
                 }
                 EventKind::Timeout(kind) => {
-                    scene.mark(at, Shape::Diamond, 5.0, Style::fill(Token::Ink));
+                    scene.mark(at, Shape::Diamond, 5.0, Style::fill(Color::Ink));
                     self.draw_label(scene, above, &kind.label(), LABEL);
                 }
                 EventKind::Crash => {
-                    scene.mark(at, Shape::Cross, 6.0, Style::stroke(Token::Red, 2.25));
+                    scene.mark(at, Shape::Cross, 6.0, Style::stroke(Color::Red, 2.25));
                 }
                 EventKind::Absence => {
                     let start = self.position(node, 0);
-                    scene.mark(start, Shape::Cross, 6.0, Style::stroke(Token::Red, 2.25));
+                    scene.mark(start, Shape::Cross, 6.0, Style::stroke(Color::Red, 2.25));
                 }
                 _ => {}
             }
             if let Some(result) = &event.result {
-                let style = Style::fill(Token::Yellow).outlined(Token::Ink, 1.25);
+                let style = Style::fill(Color::Yellow).outlined(Color::Ink, 1.25);
                 scene.mark(at, Shape::Circle, 5.0, style);
                 self.draw_label(scene, below, &result.label(), LABEL.bold());
             }
@@ -263,7 +263,7 @@ impl Drawing<'_> {
         // The backdrop keeps the label readable where arrows cross it.
         let half_width = metrics::text_width(&text, style.font) / 2.0 + 2.0;
         let backdrop = Rect::around(at.offset(0.0, -4.0), half_width, 6.0);
-        scene.rect(backdrop, 2.0, Style::fill(Token::Surface).alpha(200));
+        scene.rect(backdrop, 2.0, Style::fill(Color::Surface).alpha(200));
         scene.text(at, text, style);
     }
 }

@@ -33,7 +33,7 @@ use figure::{
 use i18n::tr;
 use machine::Time;
 use params::Warning;
-use scene::{Point, Scene, Style, Target, Token};
+use scene::{Color, Point, Scene, Style, Target};
 
 /// The approximate cost, in simulator events, of one random run for the probability curves.
 const EVENTS_PER_MEASURED_RUN: u32 = 500;
@@ -274,7 +274,7 @@ impl Diagram for Bivalence {
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
         if let Some(puzzle) = puzzle(at) {
-            into.rect(into.bounds(), 0.0, Style::fill(Token::Surface));
+            into.rect(into.bounds(), 0.0, Style::fill(Color::Surface));
             return puzzle.draw(into.bounds(), into);
         }
         let Some(played) = at.run.played() else {

@@ -35,7 +35,7 @@ pub use viewport::{Camera, DragRegions};
 
 use figure::{Frame, RunTarget};
 use model_checker::valency::Valency;
-use scene::{Point, Rect, Scene, Style, TEXT, TextStyle, Token, metrics};
+use scene::{Color, Point, Rect, Scene, Style, TEXT, TextStyle, metrics};
 
 /// The number of recent configurations that the tree shows at first.
 pub const LEVELS: u32 = 5;
@@ -122,7 +122,7 @@ impl Picture<'_> {
     /// Draws the view that `frame` asks for. Returns the regions that can be dragged.
     pub fn draw(&self, frame: Frame, scene: &mut Scene) -> DragRegions {
         let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(canvas, 0.0, Style::fill(Token::Surface));
+        scene.rect(canvas, 0.0, Style::fill(Color::Surface));
         let mut drag_regions = DragRegions::default();
         match ViewId::of(frame) {
             ViewId::Path => self.draw_main(canvas, scene),
@@ -200,7 +200,7 @@ impl Picture<'_> {
 /// Draws a placeholder while the graph is searched.
 pub fn placeholder(frame: Frame, states: u32, scene: &mut Scene) {
     let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
-    scene.rect(canvas, 0.0, Style::fill(Token::Surface));
+    scene.rect(canvas, 0.0, Style::fill(Color::Surface));
     let text = tr!("Searching all schedules: {count} configuration"
         | "Searching all schedules: {count} configurations" % states);
     scene.text_middle(canvas.center(), text, TextStyle::new(13.0).muted().middle());

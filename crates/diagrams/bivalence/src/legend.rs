@@ -7,7 +7,7 @@ use diagram_kit::parts::symbols::{MIDDLE, horizontal_line, symbol};
 use figure::LegendSymbol;
 use i18n::tr;
 use model_checker::valency::Valency;
-use scene::{Rect, Scene, Style, Token};
+use scene::{Color, Rect, Scene, Style};
 
 /// The symbols, in legend order.
 pub const LEGEND: &[LegendSymbol] = &[
@@ -36,10 +36,10 @@ pub const LEGEND: &[LegendSymbol] = &[
         draw::ring(scene, Rect::around(MIDDLE, 2.5, 2.5), Valency::Zero);
     }),
     symbol("now", tr!(const "current configuration"), |scene| {
-        scene.circle(MIDDLE, 7.0, Style::stroke(Token::Ink, 1.75));
+        scene.circle(MIDDLE, 7.0, Style::stroke(Color::Ink, 1.75));
     }),
     symbol("picked", tr!(const "delivery that Proof steps explains"), |scene| {
-        scene.circle(MIDDLE, 7.0, Style::stroke(Token::Ink, 1.0).dotted());
+        scene.circle(MIDDLE, 7.0, Style::stroke(Color::Ink, 1.0).dotted());
     }),
     symbol("taken", tr!(const "delivery chosen by the adversary or by you"), |scene| {
         horizontal_line(scene, draw::taken_style(Chooser::Adversary));

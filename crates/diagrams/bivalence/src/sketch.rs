@@ -19,7 +19,7 @@ use figure::sketch::{Actor, Ending, Fill, Look, Message, Sketch, Status, Value};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::consensus::{ben_or, chandra_toueg};
-use scene::{Target, Token};
+use scene::{Color, Target};
 use std::collections::BTreeMap;
 
 /// The time in which a message reaches its waiting place, or its receiver from there.
@@ -116,19 +116,19 @@ impl ReportInput<'_> {
                 summaries.iter().all(|it| it.decided.is_none() || it.decided == summary.decided);
             let remark = Some((
                 tr!("decides {value}", value = bit(value)),
-                if agrees { Token::Ink } else { Token::Red },
+                if agrees { Color::Ink } else { Color::Red },
             ));
             return Look { value: circle(value, Fill::Solid), remark, state, ..Look::default() };
         }
         let letter = arrived.next_back().and_then(|it| self.run.annotations.letter(it));
         let remark = if self.run.is_silent(node, step) {
-            Some((tr!("node" => "silent").to_owned(), Token::Red))
+            Some((tr!("node" => "silent").to_owned(), Color::Red))
         } else if let Some(letter) = letter {
-            Some((tr!("got {letter}"), Token::Ink))
+            Some((tr!("got {letter}"), Color::Ink))
         } else {
             let is_blocked =
                 step == self.now && self.is_blocked() && self.first_decision().is_none();
-            is_blocked.then(|| (tr!("blocked").to_owned(), Token::Red))
+            is_blocked.then(|| (tr!("blocked").to_owned(), Color::Red))
         };
         let vote = summary.value.unwrap_or(self.run.input(node));
         Look { value: circle(vote, Fill::Hollow), remark, state, ..Look::default() }

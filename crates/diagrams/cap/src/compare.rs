@@ -6,7 +6,7 @@ use diagram_kit::target::ClusterTarget;
 use figure::Tone;
 use figure::run::Run as _;
 use i18n::tr;
-use scene::{Rect, Scene, TextStyle, Token};
+use scene::{Color, Rect, Scene, TextStyle};
 use store_kit::cluster::{ClusterMonitor, ControlRun, DrawContext, Run, StoreFinding};
 use store_kit::raft_or_dynamo::Store;
 
@@ -74,7 +74,7 @@ fn draw_store(
     let result = StoreFinding::of(&report).headline(&report);
     if result.tone == Tone::Violated {
         let (_, room) = header.split_left(name.w + 12.0);
-        scene.fit_text_top(room, &[&result.title], style.token(Token::Red));
+        scene.fit_text_top(room, &[&result.title], style.color(Color::Red));
     }
     monitor.draw_large_cluster(run, body, scene);
 }

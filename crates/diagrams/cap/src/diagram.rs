@@ -15,7 +15,7 @@ use machine::{NodeId, Time};
 use params::Warning;
 use protocols::store::dynamo::{self, Dynamo};
 use protocols::store::raft::{ADMINISTERED_MAX, Raft};
-use scene::{Scene, Style, Target, Token, number};
+use scene::{Color, Scene, Style, Target, number};
 use sim::{Input, Intervention, NodeNames};
 use store_kit::cluster::homes;
 use store_kit::cluster::param_groups::{Elections, Partition};
@@ -61,11 +61,11 @@ impl ClusterDiagram for Cap {
                 scene,
             ),
             ViewId::Comparison => {
-                scene.rect(bounds, 0.0, Style::fill(Token::Surface));
+                scene.rect(bounds, 0.0, Style::fill(Color::Surface));
                 compare::draw(&mut self.other, &mut context, area, scene);
             }
             ViewId::Instants => {
-                scene.rect(bounds, 0.0, Style::fill(Token::Surface));
+                scene.rect(bounds, 0.0, Style::fill(Color::Surface));
                 let report = context.monitor.report(context.run, Time::ZERO);
                 instants::draw(&report, context.params.is_stored, area, scene);
             }

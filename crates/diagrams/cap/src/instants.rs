@@ -11,7 +11,7 @@ use i18n::tr;
 use machine::{NodeId, Progress, Time};
 use protocols::store::client::{Op, Outcome, Value};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 use store_kit::cluster::{ClientOperation, ClusterReport, NEVER_WRITTEN, SHOWN_KEY, text};
 
 /// The largest number of requests in the picture.
@@ -181,8 +181,8 @@ pub fn draw(report: &ClusterReport<'_>, is_stored: bool, area: Rect, scene: &mut
             let bar = Rect::new(left, y - h / 2.0, x(request.end as f32) - left, h);
             draw_bar(scene, request, bar, excerpt.cutoff.unwrap_or(Time::MAX));
             if let Some(at) = request.instant.map(|instant| Point::new(x(instant), y)) {
-                scene.line(at, Point::new(at.x, copy.y), Style::stroke(Token::Ink, 1.0).dashed());
-                scene.circle(at, h * 0.3, Style::fill(Token::Ink));
+                scene.line(at, Point::new(at.x, copy.y), Style::stroke(Color::Ink, 1.0).dashed());
+                scene.circle(at, h * 0.3, Style::fill(Color::Ink));
             }
         }
     }
@@ -194,9 +194,9 @@ fn draw_copy(scene: &mut Scene, row: Rect, values: &[(f32, Value)], x: &dyn Fn(f
         let next = values.get(index + 1).map(|(until, _)| x(*until));
         let rect = Rect { x: x(*since), w: next.unwrap_or(row.right()) - x(*since), ..row };
         if rect.w > 0.0 {
-            let fill = if next.is_none() { Token::Blue } else { Token::Surface };
-            scene.rect(rect, 0.0, Style::stroke(Token::Ink, 1.0).filled(fill));
-            let style = LABEL.bold().middle().token(scene::tokens::text_on(fill));
+            let fill = if next.is_none() { Color::Blue } else { Color::Surface };
+            scene.rect(rect, 0.0, Style::stroke(Color::Ink, 1.0).filled(fill));
+            let style = LABEL.bold().middle().color(scene::tokens::text_on(fill));
             let texts = [&*text::assignment(SHOWN_KEY, *value), &text::value_or(*value, "–")];
             try_fit(scene, rect, rect.center(), &texts, style);
         }
@@ -204,21 +204,21 @@ fn draw_copy(scene: &mut Scene, row: Rect, values: &[(f32, Value)], x: &dyn Fn(f
 }
 
 fn draw_bar(scene: &mut Scene, request: &Request<'_>, bar: Rect, until: Time) {
-    let token = if request.is_impossible { Token::Red } else { Token::Ink };
-    let outline = Style::stroke(token, 1.5).filled(Token::Surface);
+    let color = if request.is_impossible { Color::Red } else { Color::Ink };
+    let outline = Style::stroke(color, 1.5).filled(Color::Surface);
     let is_answered = request.operation.answered_by(until);
     scene.rect(bar, bar.h / 4.0, if is_answered { outline } else { outline.dashed() });
     let plain = ClientOperation { stale: None, inversion: None, ..request.operation.clone() };
     let labels = text::operation_labels(&plain, until);
     let (at, style) =
-        (Point::new(bar.center().x, bar.y - 10.0), LABEL.bold().middle().token(token));
+        (Point::new(bar.center().x, bar.y - 10.0), LABEL.bold().middle().color(color));
     let fits = |label: &&String| {
         let rect = extent(at, label, style);
         rect.w <= bar.w + 24.0 && is_free(scene, rect)
     };
     if let Some(label) = labels.iter().find(fits) {
         // The label hides the lines of the instants above it.
-        scene.rect(extent(at, label, style), 0.0, Style::fill(Token::Surface));
+        scene.rect(extent(at, label, style), 0.0, Style::fill(Color::Surface));
         try_fit(scene, scene.bounds(), at, &[label], style);
     }
     scene.add_hit(Hit::pointer_only(RunTarget::Operation(request.index), &labels[0], bar));

@@ -10,7 +10,7 @@ use figure::curves::grid;
 use figure::image::{SLICE, append_scene, run_to_end};
 use figure::{Figure, Frame};
 use params::Link;
-use scene::{Item, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Item, Point, Rect, Scene, Style, TextStyle};
 use std::time::Instant;
 
 /// The name, the size of a picture and the number of columns of each sheet.
@@ -77,7 +77,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     let mut sheets = SHEETS.map(|(_, width, height, columns)| {
         let (mut sheet, rows) = (Scene::default(), moves.len().div_ceil(columns));
         sheet.clear(width * columns as f32, (height + CAPTION_HEIGHT) * rows as f32);
-        sheet.rect(sheet.bounds(), 0.0, Style::fill(Token::Ground));
+        sheet.rect(sheet.bounds(), 0.0, Style::fill(Color::Ground));
         sheet
     });
     for (index, change) in moves.iter().enumerate() {

@@ -10,7 +10,7 @@ use super::params::{EvidenceKind, Params};
 use super::{runs, suspicions};
 use i18n::tr;
 use machine::{Ratio, Time};
-use scene::{Shape, Token, number};
+use scene::{Color, Shape, number};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -39,14 +39,14 @@ impl EvidenceKind {
     }
 
     /// Returns the colour and the glyph of this kind in charts that compare all kinds.
-    pub fn marker(self) -> (Token, Shape) {
+    pub fn marker(self) -> (Color, Shape) {
         match self {
-            Self::All => (Token::Purple, Shape::Square),
-            Self::Ring => (Token::Green, Shape::Triangle),
-            Self::Swim => (Token::Cyan, Shape::Diamond),
-            Self::Lease => (Token::Blue, Shape::Circle),
-            Self::Reads => (Token::Orange, Shape::TriangleDown),
-            Self::Certificate => (Token::Gray, Shape::Cross),
+            Self::All => (Color::Purple, Shape::Square),
+            Self::Ring => (Color::Green, Shape::Triangle),
+            Self::Swim => (Color::Cyan, Shape::Diamond),
+            Self::Lease => (Color::Blue, Shape::Circle),
+            Self::Reads => (Color::Orange, Shape::TriangleDown),
+            Self::Certificate => (Color::Gray, Shape::Cross),
         }
     }
 }

@@ -13,7 +13,7 @@ use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use figure::{Frame, LegendSymbol};
 use i18n::tr;
 use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle, format_short};
-use scene::{Rect, Scene, Shape, Style, Token};
+use scene::{Color, Rect, Scene, Shape, Style};
 use store_kit::cluster::{DrawContext, shared_view};
 
 /// The legend symbols that this diagram adds to those of the cluster.
@@ -27,7 +27,7 @@ pub const SYMBOLS: &[LegendSymbol] = &[
         strip::draw_crash(scene, MIDDLE);
     }),
     symbol("lifetime", tr!(const "time left in the lifetime"), |scene| {
-        diagram_kit::cast::timer(scene, (MIDDLE, 3.0), 0.7, Token::Blue);
+        diagram_kit::cast::timer(scene, (MIDDLE, 3.0), 0.7, Color::Blue);
     }),
 ];
 
@@ -53,7 +53,7 @@ impl Charts<'_> {
     /// Draws the view that `frame` requests. Returns the draggable point if it is drawn.
     pub fn draw(self, frame: Frame, scene: &mut Scene) -> Option<DragHandle> {
         let (view, area, zoom) = (ViewId::of(frame), scene.bounds(), frame.zoom);
-        scene.rect(area, 0.0, Style::fill(Token::Surface));
+        scene.rect(area, 0.0, Style::fill(Color::Surface));
         let (params, run) = (self.context.params, self.context.run);
         if view != ViewId::TradeOff {
             // The emphasis belongs to the measured run, which only the main picture shows.
@@ -118,9 +118,9 @@ impl Charts<'_> {
                     target: CostTarget::Cost(kind.id(), cost.lifetime.as_us() / 1_000).into(),
                 });
             }
-            let (token, shape) = kind.marker();
+            let (color, shape) = kind.marker();
             let name = kind.label().to_owned();
-            series.push(Series { name, trace: SeriesStyle::Points, shape, token, samples });
+            series.push(Series { name, trace: SeriesStyle::Points, shape, color, samples });
         }
         if unusable.is_empty() {
             return series;
@@ -129,7 +129,7 @@ impl Charts<'_> {
             name: tr!("too short for the latency").to_owned(),
             trace: SeriesStyle::Cloud,
             shape: Shape::Cross,
-            token: Token::Red,
+            color: Color::Red,
             samples: unusable,
         });
         series

@@ -5,7 +5,7 @@ use super::params::Params;
 use super::suspicions;
 use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use i18n::tr;
-use scene::Token;
+use scene::Color;
 
 /// Returns the measure whose values [`sample`] gives.
 pub fn measure() -> Measure {
@@ -13,7 +13,7 @@ pub fn measure() -> Measure {
         id: "cost",
         label: tr!(const "yearly cost"),
         unit: Unit::Dollars,
-        colour: Token::Blue,
+        colour: Color::Blue,
     };
     let plot = Plot::lines(tr!(const "yearly cost"), &[("cost", tr!(const "cost"))]);
     Measure {

@@ -10,7 +10,7 @@ use diagram_kit::parts::label::{extent, try_fit};
 use diagram_kit::state_diagram::draw_arrow;
 use i18n::{tr, translate};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
 
 /// The number of seconds in a day.
 const DAY: f64 = 86_400.0;
@@ -97,7 +97,7 @@ const CERTIFICATES: [RealSystem; 3] = [
 
 /// Draws the mark of a real system's lifetime.
 pub fn draw_real_system_mark(scene: &mut Scene, at: Point) {
-    scene.circle(at, 6.0, Style::fill(Token::Ink));
+    scene.circle(at, 6.0, Style::fill(Color::Ink));
 }
 
 /// Divides a row into the columns for the name and for the axis.
@@ -127,11 +127,11 @@ pub fn draw_systems(params: &Params, costs: &Costs, area: Rect, scene: &mut Scen
     ];
     for (group, rows, systems, title) in groups {
         let heading = group.row(0, rows, 0.0).centered(group.w, text.font.line_height() + 6.0);
-        scene.rect(heading, 4.0, Style::fill(Token::Gray).alpha(26));
+        scene.rect(heading, 4.0, Style::fill(Color::Gray).alpha(26));
         scene.fit_text(heading.inset(6.0, 3.0), &[title], text.bold());
         for (lifetime, _) in TICKS {
             let x = position(group, lifetime).x;
-            let grid = Style::stroke(Token::Line, 1.0);
+            let grid = Style::stroke(Color::Line, 1.0);
             scene.line(
                 Point::new(x, heading.bottom()),
                 Point::new(x, group.bottom() + area.h * 0.02),
@@ -160,7 +160,7 @@ pub fn draw_systems(params: &Params, costs: &Costs, area: Rect, scene: &mut Scen
 fn draw_row(scene: &mut Scene, row: Rect, name: &str, lifetime: f64) -> Point {
     let (text, [names, axis], at) = (label_style(scene), sides(row), position(row, lifetime));
     scene.fit_text(Rect { x: names.x + 6.0, w: names.w - 6.0, ..names }, &[name], text);
-    scene.line(Point::new(axis.x, at.y), at, Style::stroke(Token::Muted, 1.25).dotted());
+    scene.line(Point::new(axis.x, at.y), at, Style::stroke(Color::Muted, 1.25).dotted());
     let duration = match lifetime {
         ..DAY => number::duration((lifetime * 1e6) as u64),
         _ => tr!("{count} day" | "{count} days" % libm::round(lifetime / DAY) as u64),
@@ -168,7 +168,7 @@ fn draw_row(scene: &mut Scene, row: Rect, name: &str, lifetime: f64) -> Point {
     let is_left = row.is_narrow() && lifetime >= DAY;
     let (dx, style) = if is_left { (-11.0, text.bold().end()) } else { (12.0, text.bold()) };
     let backdrop = extent(at.offset(dx, 0.0), &duration, style).inset(-4.0, -2.0);
-    scene.rect(backdrop, 0.0, Style::fill(Token::Surface));
+    scene.rect(backdrop, 0.0, Style::fill(Color::Surface));
     scene.text_middle(at.offset(dx, 0.0), duration, style);
     at
 }
@@ -176,7 +176,7 @@ fn draw_row(scene: &mut Scene, row: Rect, name: &str, lifetime: f64) -> Point {
 /// Draws the axis at the top of `area`, and below it the drawback of each direction.
 fn draw_axis(scene: &mut Scene, area: Rect) {
     let ([_, axis], small) = (sides(area), TextStyle::new(13.0));
-    let line = Style::stroke(Token::Muted, 1.25);
+    let line = Style::stroke(Color::Muted, 1.25);
     scene.line(Point::new(axis.x, area.y), Point::new(axis.right(), area.y), line);
     let [ticks, title, drawbacks] = [0, 1, 2].map(|index| area.row(index, 3, 0.0));
     for (lifetime, wordings) in TICKS {
@@ -193,12 +193,12 @@ fn draw_axis(scene: &mut Scene, area: Rect) {
     scene.fit_text(Rect { x, w, ..title }, &titles, small.middle());
     let [left, right] =
         Rect { x, w, ..drawbacks }.inset(24.0, 0.0).columns([Share(2.0), Share(3.0)], 0.0);
-    scene.fit_text(left, &[tr!("more renewals"), tr!("renewals")], small.token(Token::Blue));
+    scene.fit_text(left, &[tr!("more renewals"), tr!("renewals")], small.color(Color::Blue));
     let late = [tr!("failures stay hidden longer"), tr!("slower to notice")];
-    scene.fit_text(right, &late, small.token(Token::Red).end());
+    scene.fit_text(right, &late, small.color(Color::Red).end());
     let y = drawbacks.center().y;
-    for (tail, tip, token) in [(x + 19.0, x, Token::Blue), (x + w - 19.0, x + w, Token::Red)] {
-        draw_arrow(scene, &[Point::new(tail, y), Point::new(tip, y)], token);
+    for (tail, tip, color) in [(x + 19.0, x, Color::Blue), (x + w - 19.0, x + w, Color::Red)] {
+        draw_arrow(scene, &[Point::new(tail, y), Point::new(tip, y)], color);
     }
     let label =
         tr!("Short lifetimes need more renewals, and long lifetimes hide failures for longer");
@@ -239,7 +239,7 @@ pub fn draw_kinds(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene)
         });
         scene.fit_text(bars.row(0, 2, 0.0), &[&value], text);
         let w = best.map_or(0.0, |(_, cost)| (cost / highest) as f32 * bars.w);
-        let fill = Style::fill(if is_selected { Token::Green } else { Token::Line });
+        let fill = Style::fill(if is_selected { Color::Green } else { Color::Line });
         scene.rect(Rect { w, ..bars.row(1, 2, 4.0) }, 2.0, fill);
         let target = CostTarget::Cost(kind.id(), params.lifetime.as_us() / 1_000);
         scene.add_hit(Hit::new(

@@ -11,7 +11,7 @@ use super::trade_off::draw_selected;
 use diagram_kit::cast::{self, progress};
 use i18n::tr;
 use machine::Time;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
 
 /// The height of a line of small text.
 const LINE: f32 = 17.0;
@@ -26,7 +26,7 @@ pub fn height(area: Rect) -> f32 {
 
 /// Draws the mark of the crash.
 pub fn draw_crash(scene: &mut Scene, at: Point) {
-    scene.mark(at, Shape::Cross, 5.0, Style::stroke(Token::Ink, 2.5));
+    scene.mark(at, Shape::Cross, 5.0, Style::stroke(Color::Ink, 2.5));
 }
 
 /// Returns the shares of the renewals and of the wait that the playhead has passed.
@@ -38,7 +38,7 @@ pub fn shares(story: Story<'_>, playhead: Time) -> [f32; 2] {
 /// Draws the strip at a time of the playhead.
 pub fn draw(story: Story<'_>, playhead: Time, area: Rect, scene: &mut Scene) {
     let floor = Point::new(area.x, area.bottom());
-    scene.line(floor, floor.offset(area.w, 0.0), Style::stroke(Token::Line, 1.0));
+    scene.line(floor, floor.offset(area.w, 0.0), Style::stroke(Color::Line, 1.0));
     let (nodes, timeline) = if area.is_narrow() {
         let (nodes, rest) = area.split_top((area.h - NARROW_TIMELINE_HEIGHT - 4.0).max(0.0));
         (nodes, rest.inset(8.0, 2.0))
@@ -61,7 +61,7 @@ fn draw_title(story: Story<'_>, mut room: Rect, scene: &mut Scene) {
     if let Some(Trial { lost, sent, .. }) = story.run.trial {
         let wordings = [tr!("{lost} of {sent} messages lost in a trial"), tr!("{lost} lost")];
         let (first, second) = room.split_top(LINE);
-        scene.fit_text(first, &wordings.each_ref().map(String::as_str), SMALL.token(Token::Red));
+        scene.fit_text(first, &wordings.each_ref().map(String::as_str), SMALL.color(Color::Red));
         room = second;
     }
     let (shown, all) =
@@ -86,21 +86,21 @@ fn draw_timeline(story: Story<'_>, now: Time, room: Rect, scene: &mut Scene) {
             room.center().y,
         )
     };
-    scene.line(at(run.start), at(run.end), Style::stroke(Token::Line, 1.25));
+    scene.line(at(run.start), at(run.end), Style::stroke(Color::Line, 1.25));
     let until = now.min(run.crash);
-    scene.line(at(run.start), at(until), Style::stroke(Token::Blue, 2.0));
+    scene.line(at(run.start), at(until), Style::stroke(Color::Blue, 2.0));
     let (mut last, reach) = (f32::MIN, room.h * 0.36);
     for tick in run.log.flights.iter().take_while(|it| it.sent <= until).map(|it| at(it.sent)) {
         if tick.x >= last + 4.0 {
             last = tick.x;
-            scene.rect(Rect::around(tick, 1.5, reach), 0.0, Style::fill(Token::Blue));
+            scene.rect(Rect::around(tick, 1.5, reach), 0.0, Style::fill(Color::Blue));
         }
     }
     if now >= run.crash {
         let crash = at(run.crash);
         let bar = Rect::new(crash.x, crash.y - 4.0, at(now).x - crash.x, 8.0);
-        scene.rect(bar, 0.0, Style::fill(Token::Red));
-        scene.circle(crash, 6.5, Style::fill(Token::Surface));
+        scene.rect(bar, 0.0, Style::fill(Color::Red));
+        scene.circle(crash, 6.5, Style::fill(Color::Surface));
         draw_crash(scene, crash);
     }
 }
@@ -126,16 +126,16 @@ fn draw_costs(story: Story<'_>, now: Time, (whole, labels): (Rect, Rect), scene:
     ];
     let is_over = now >= run.end && cost.downtime.is_some();
     let parts = [
-        (Token::Blue, is_renewed.then_some(messages), Some(renewals)),
-        (Token::Red, is_over.then_some(waits), story.wait_cost()),
+        (Color::Blue, is_renewed.then_some(messages), Some(renewals)),
+        (Color::Red, is_over.then_some(waits), story.wait_cost()),
     ];
     let names = [tr!("Messages before the crash"), tr!("Wait after the crash")];
-    for (index, (token, quantity, price)) in parts.into_iter().enumerate() {
+    for (index, (color, quantity, price)) in parts.into_iter().enumerate() {
         let hit =
             Hit::pointer_only(CostTarget::Sketch(index), names[index], whole.column(index, 2, 0.0));
         scene.add_hit(hit.symbol("sketch"));
         let Some(quantity) = quantity else { continue };
-        let mut style = if index == 0 { SMALL } else { SMALL.end() }.token(token);
+        let mut style = if index == 0 { SMALL } else { SMALL.end() }.color(color);
         let (first, rest) = labels.column(index, 2, 6.0).split_top(LINE);
         scene.fit_text(first, &quantity.each_ref().map(String::as_str), style);
         if let Some(cost) = price {

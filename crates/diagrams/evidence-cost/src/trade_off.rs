@@ -16,7 +16,7 @@ use diagram_kit::parts::text::attributes;
 use diagram_kit::plot::Plot;
 use i18n::tr;
 use machine::Time;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle, number};
 
 /// The range of the lifetime slider, in seconds.
 const SHORTEST: f64 = 0.1;
@@ -42,12 +42,12 @@ const ROUNDING_TOLERANCE: f64 = 1.001;
 
 /// Draws the mark of the selected lifetime, which extends `size` pixels from `at`.
 pub fn draw_selected(scene: &mut Scene, at: Point, size: f32) {
-    scene.mark(at, Shape::Diamond, size, Style::fill(Token::Yellow).outlined(Token::Ink, 1.75));
+    scene.mark(at, Shape::Diamond, size, Style::fill(Color::Yellow).outlined(Color::Ink, 1.75));
 }
 
 /// Draws the mark of the cheapest lifetime.
 pub fn draw_cheapest(scene: &mut Scene, at: Point) {
-    scene.circle(at, 7.0, Style::fill(Token::Green).outlined(Token::Ink, 1.5));
+    scene.circle(at, 7.0, Style::fill(Color::Green).outlined(Color::Ink, 1.5));
 }
 
 /// Draws the tip of a curve that comes from `from`, and leaves the plot at `end`.
@@ -55,7 +55,7 @@ fn draw_open_end(scene: &mut Scene, from: Point, end: Point) {
     let base = end.lerp(from, 6.0 / end.distance(from).max(0.1));
     let (dx, dy) = (end.x - base.x, end.y - base.y);
     let corners = [base.offset(dy, -dx), end.offset(dx, dy), base.offset(-dy, dx)];
-    scene.path().polyline(corners).close().draw(Style::fill(Token::Ink));
+    scene.path().polyline(corners).close().draw(Style::fill(Color::Ink));
 }
 
 /// The position of the draggable point, and the scale that converts a drag into a lifetime.
@@ -226,11 +226,11 @@ impl<'a> Chart<'a> {
             ..whole
         });
         if pieces.all(|piece| scene::label::is_free(scene, piece)) {
-            for (index, from, token) in [(0, 0.0, Token::Blue), (1, parts[0], Token::Red)] {
+            for (index, from, color) in [(0, 0.0, Color::Blue), (1, parts[0], Color::Red)] {
                 scene.rect(
                     bar(from, parts[index] * f64::from(shares[index])),
                     0.0,
-                    Style::fill(token),
+                    Style::fill(color),
                 );
             }
         }
@@ -264,15 +264,15 @@ impl<'a> Chart<'a> {
         let [messages, total] = &curves;
         let base = [last, first].map(|lifetime| self.point(lifetime, 0.0));
         let below = messages.iter().copied().chain(base);
-        scene.path().polyline(below).close().draw(Style::fill(Token::Blue).alpha(blue));
+        scene.path().polyline(below).close().draw(Style::fill(Color::Blue).alpha(blue));
         let between = total.iter().chain(messages.iter().rev()).copied();
-        scene.path().polyline(between).close().draw(Style::fill(Token::Red).alpha(red));
+        scene.path().polyline(between).close().draw(Style::fill(Color::Red).alpha(red));
         // The areas fade out at the top, because the costs go on rising there.
         for depth in 1..=FADE_LAYERS {
             let layer = Rect { h: 2.0 * f32::from(depth), ..self.plot.rect }.inset(-1.0, -1.0);
-            scene.rect(layer, 0.0, Style::fill(Token::Surface).alpha(255 / (depth + 1)));
+            scene.rect(layer, 0.0, Style::fill(Color::Surface).alpha(255 / (depth + 1)));
         }
-        let styles = [Style::stroke(Token::Blue, 1.25), Style::stroke(Token::Ink, 3.0)];
+        let styles = [Style::stroke(Color::Blue, 1.25), Style::stroke(Color::Ink, 3.0)];
         for (curve, style) in curves.iter_mut().zip(styles) {
             // Costs beyond the y axis are clamped to the top edge. The line keeps only one such
             // point at each end, so that it reaches the edge but does not run along it.
@@ -316,10 +316,10 @@ impl<'a> Chart<'a> {
         let reserved = self.plot.occupied.len();
         self.plot.occupied.push(column);
         let nearby = &DISTANCES[..if self.plot.rect.w > WIDE_PLOT { DISTANCES.len() } else { 2 }];
-        let fits = |it: &&String| self.try_callout(scene, (it, Token::Ink), at, toward, nearby);
+        let fits = |it: &&String| self.try_callout(scene, (it, Color::Ink), at, toward, nearby);
         if ![&text, &short].iter().any(fits) {
             self.plot.occupied.truncate(reserved);
-            self.draw_callout(scene, (&short, Token::Ink), at, toward);
+            self.draw_callout(scene, (&short, Color::Ink), at, toward);
         }
         let label = tr!("Selected lifetime: {details}", details = selected.description());
         let hit = Hit::new(CostTarget::Selected, label, Rect::around(at, 11.0, 11.0));
@@ -337,18 +337,18 @@ impl<'a> Chart<'a> {
         if lifetime > self.longest {
             let text = format!("{title}\n{}", tr!("beyond this axis"));
             let at = self.point(lifetime, cost);
-            self.draw_callout(scene, (&text, Token::Ink), at, Point::new(0.0, -10.0));
+            self.draw_callout(scene, (&text, Color::Ink), at, Point::new(0.0, -10.0));
             return;
         }
         let at = self.point(lifetime, cost);
         let foot = Point::new(at.x, self.plot.rect.bottom());
-        self.plot.draw_line(scene, &[at, foot], Style::stroke(Token::Muted, 1.25).dashed());
+        self.plot.draw_line(scene, &[at, foot], Style::stroke(Color::Muted, 1.25).dashed());
         let price = dollars(cost);
         let mut text = format!("{title}\n{}", tr!("about {cost}", cost = price));
         if lifetime <= SHORTEST {
             text = format!("{text}\n{}", tr!("shortest lifetime tried"));
         }
-        self.draw_callout(scene, (&text, Token::Ink), at, Point::new(0.0, -22.0));
+        self.draw_callout(scene, (&text, Color::Ink), at, Point::new(0.0, -22.0));
         draw_cheapest(scene, at);
         let label = tr!("Cheapest: {seconds} s, about {price} a year");
         let hit = Hit::new(CostTarget::Cheapest, label, Rect::around(at, 9.0, 9.0));
@@ -365,7 +365,7 @@ impl<'a> Chart<'a> {
             let anchors = [0.7, 0.9, 0.5].map(|height| self.plot.point(0.0, height));
             let mut fits = |text| {
                 self.plot
-                    .draw_label(scene, (text, Token::Muted), &anchors, Point::new(6.0, 0.0))
+                    .draw_label(scene, (text, Color::Muted), &anchors, Point::new(6.0, 0.0))
                     .is_some()
             };
             if !fits(&text) && !fits(tr!("too short")) {
@@ -398,20 +398,20 @@ impl<'a> Chart<'a> {
             starts_at_top && messages.get(CLIFF_SEGMENTS).is_some_and(|at| at.y > rect.center().y);
         if has_cliff {
             let at = messages[0].offset(0.0, rect.h / 5.0);
-            self.draw_callout(scene, (renewals, Token::Blue), at, Point::new(24.0, 0.0));
+            self.draw_callout(scene, (renewals, Color::Blue), at, Point::new(24.0, 0.0));
         }
         // Each label has the high end of its curve, the lower edge of its area there, and the x
         // direction into the plot.
         let labels = [
-            ((renewals, Token::Blue), messages.first().filter(|_| !has_cliff), rect.bottom(), 1.0),
+            ((renewals, Color::Blue), messages.first().filter(|_| !has_cliff), rect.bottom(), 1.0),
             (
-                (crashes, Token::Red),
+                (crashes, Color::Red),
                 total.last(),
                 messages.last().map_or(rect.bottom(), |it| it.y),
                 -1.0,
             ),
         ];
-        for ((text, token), end, floor, inward) in labels {
+        for ((text, color), end, floor, inward) in labels {
             let Some(end) = end.copied() else { continue };
             // A curve that leaves through the top has its label at the side of the plot.
             let edge =
@@ -420,10 +420,10 @@ impl<'a> Chart<'a> {
                 [0.2, 0.15, 0.3].map(|height| Point::new(edge, rect.bottom() - height * rect.h));
             let toward = Point::new(rect.w * 0.025 * inward, 0.0);
             let mut fits =
-                |text| self.plot.draw_label(scene, (text, token), &anchors, toward).is_some();
+                |text| self.plot.draw_label(scene, (text, color), &anchors, toward).is_some();
             if floor - end.y <= rect.h / 3.0 || !(fits(text) || fits(first_line(text))) {
                 let inside = Point::new(end.x + 4.0 * inward, f32::midpoint(end.y, floor));
-                self.draw_callout(scene, (text, token), inside, Point::new(0.0, -40.0));
+                self.draw_callout(scene, (text, color), inside, Point::new(0.0, -40.0));
             }
         }
     }
@@ -433,9 +433,9 @@ impl<'a> Chart<'a> {
         let (rect, style) = (self.plot.rect, TextStyle::new(13.0).bold().end());
         let start = rect.x + rect.w * 0.3;
         let room = Rect::new(start, rect.y - 28.0, rect.right() + 12.0 - start, 18.0);
-        let red = scene.fit_text(room, &[crashes], style.token(Token::Red));
+        let red = scene.fit_text(room, &[crashes], style.color(Color::Red));
         let rest = Rect { w: (red.x - room.x - 12.0).max(0.0), ..room };
-        scene.fit_text(rest, &[renewals, tr!("Messages")], style.token(Token::Blue));
+        scene.fit_text(rest, &[renewals, tr!("Messages")], style.color(Color::Blue));
     }
 
     /// Draws a label with a line to its mark that crosses no other label. A crowded chart gets only
@@ -444,7 +444,7 @@ impl<'a> Chart<'a> {
     fn try_callout(
         &mut self,
         scene: &mut Scene,
-        (text, token): (&str, Token),
+        (text, color): (&str, Color),
         at: Point,
         toward: Point,
         distances: &[f32],
@@ -456,26 +456,26 @@ impl<'a> Chart<'a> {
         let offsets: Vec<_> = distances.iter().map(around).collect();
         for text in [text, first_line(text)] {
             for toward in offsets.as_flattened() {
-                let Some(rect) = self.plot.draw_label(scene, (text, token), &[at], *toward) else {
+                let Some(rect) = self.plot.draw_label(scene, (text, color), &[at], *toward) else {
                     continue;
                 };
                 let (label, end) = (scene.items.split_off(start), rect.nearest(at));
                 let mut way = (0..=16_u8).map(|step| at.lerp(end, f32::from(step) / 16.0));
                 if way.all(|point| scene::label::is_free(scene, Rect::around(point, 1.0, 1.0))) {
                     scene.items.extend(label);
-                    self.plot.draw_line(scene, &[at, end], Style::stroke(Token::Muted, 1.25));
+                    self.plot.draw_line(scene, &[at, end], Style::stroke(Color::Muted, 1.25));
                     return true;
                 }
                 self.plot.occupied.pop();
             }
         }
         let fits = |toward: &Point| {
-            self.plot.draw_label(scene, (first_line(text), token), &[at], *toward).is_some()
+            self.plot.draw_label(scene, (first_line(text), color), &[at], *toward).is_some()
         };
         offsets.as_flattened().iter().any(fits)
     }
 
-    fn draw_callout(&mut self, scene: &mut Scene, label: (&str, Token), at: Point, toward: Point) {
+    fn draw_callout(&mut self, scene: &mut Scene, label: (&str, Color), at: Point, toward: Point) {
         if !self.try_callout(scene, label, at, toward, &DISTANCES) {
             scene.report_dropped(&[label.0]);
         }

@@ -24,7 +24,7 @@ use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol, RunTarget};
 use i18n::tr;
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
 use store_kit::cluster::{DrawContext, Outage, shared_view};
 
 /// The legend symbols that this diagram adds to those of a cluster.
@@ -68,7 +68,7 @@ pub const LEGEND: &[LegendSymbol] = &[
 
 const LEGEND_BAR: Rect =
     Rect { x: 2.0, y: 3.0, w: LEGEND_SAMPLE_SIZE.0 - 4.0, h: LEGEND_SAMPLE_SIZE.1 - 6.0 };
-const GRANT: Style = Style::stroke(Token::Ink, 1.25).filled(Token::Surface);
+const GRANT: Style = Style::stroke(Color::Ink, 1.25).filled(Color::Surface);
 /// The corner radius of a bar.
 const BAR_RADIUS: f32 = 3.0;
 /// Half the size of a mark's hit region.
@@ -76,28 +76,28 @@ const HIT_RADIUS: f32 = 7.0;
 
 /// Draws a phase of a lease. The bar is hatched if the lease has ended.
 fn draw_bar(scene: &mut Scene, rect: Rect, state: State) {
-    let token = match state {
-        State::Issued => Token::Line,
-        State::Checked | State::Active | State::Renewed => Token::Green,
-        State::Expiring => Token::Yellow,
-        State::Expired => Token::Red,
-        State::Revoked => Token::Orange,
-        State::Superseded => Token::Purple,
+    let color = match state {
+        State::Issued => Color::Line,
+        State::Checked | State::Active | State::Renewed => Color::Green,
+        State::Expiring => Color::Yellow,
+        State::Expired => Color::Red,
+        State::Revoked => Color::Orange,
+        State::Superseded => Color::Purple,
     };
     let is_hatched = matches!(state, State::Expired | State::Superseded);
     if !is_hatched {
-        let outline = if token == Token::Green { token } else { Token::Ink };
+        let outline = if color == Color::Green { color } else { Color::Ink };
         let alpha = if state == State::Checked { 0 } else { 110 };
-        scene.rect(rect, BAR_RADIUS, Style::fill(Token::Surface));
-        scene.rect(rect, BAR_RADIUS, Style::fill(token).alpha(alpha));
+        scene.rect(rect, BAR_RADIUS, Style::fill(Color::Surface));
+        scene.rect(rect, BAR_RADIUS, Style::fill(color).alpha(alpha));
         return scene.rect(rect, BAR_RADIUS, Style::stroke(outline, 1.25));
     }
-    bars::draw_hatched_box(scene, rect, token);
+    bars::draw_hatched_box(scene, rect, color);
 }
 
 /// Draws a renewal as a notch on the upper edge of a bar.
 fn draw_renewal(scene: &mut Scene, at: Point) {
-    scene.line(at.offset(0.0, -2.0), at.offset(0.0, 3.0), Style::stroke(Token::Ink, 1.5));
+    scene.line(at.offset(0.0, -2.0), at.offset(0.0, 3.0), Style::stroke(Color::Ink, 1.5));
 }
 
 /// Draws the mark of an action. A `late` action, which used an expired lease, is red and crossed.
@@ -107,10 +107,10 @@ fn draw_action_mark(scene: &mut Scene, at: Point, kind: ActionKind, late: bool) 
         ActionKind::Read => Shape::Diamond,
         ActionKind::Write => Shape::Square,
     };
-    let (token, size) = if late { (Token::Red, 6.0) } else { (Token::Cyan, 4.0) };
-    scene.mark(at, shape, size, Style::stroke(Token::Surface, 1.25).filled(token));
+    let (color, size) = if late { (Color::Red, 6.0) } else { (Color::Cyan, 4.0) };
+    scene.mark(at, shape, size, Style::stroke(Color::Surface, 1.25).filled(color));
     if late {
-        scene.mark(at, Shape::Cross, 2.5, Style::stroke(Token::Surface, 1.5));
+        scene.mark(at, Shape::Cross, 2.5, Style::stroke(Color::Surface, 1.5));
     }
 }
 
@@ -118,8 +118,8 @@ fn draw_action_mark(scene: &mut Scene, at: Point, kind: ActionKind, late: bool) 
 fn draw_permanent_evidence(scene: &mut Scene, rect: Rect, label: &str) {
     let y = rect.center().y;
     let (from, to) = (Point::new(rect.x, y), Point::new(rect.right(), y));
-    scene.line(from, to, Style::stroke(Token::Blue, 2.0));
-    scene.arrow_head(from, to, 6.0, Style::fill(Token::Blue));
+    scene.line(from, to, Style::stroke(Color::Blue, 2.0));
+    scene.arrow_head(from, to, 6.0, Style::fill(Color::Blue));
     scene.add_hit(Hit::pointer_only(EvidenceTarget::Stored, label, rect).symbol("lasting"));
 }
 
@@ -154,7 +154,7 @@ impl Picture<'_> {
     /// Draws the view that `frame` asks for.
     pub fn draw(mut self, frame: Frame, scene: &mut Scene) {
         let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(bounds, 0.0, Style::fill(Token::Surface));
+        scene.rect(bounds, 0.0, Style::fill(Color::Surface));
         self.draw_view(ViewId::of(frame), bounds, frame.zoom, scene);
     }
 
@@ -259,7 +259,7 @@ impl LeaseLanes<'_> {
             scene.line(
                 Point::new(rect.x, y),
                 Point::new(rect.right(), y),
-                Style::stroke(Token::Line, 1.25),
+                Style::stroke(Color::Line, 1.25),
             );
             let name = NodeId(lane as u8).to_string();
             let has_lock = !self.picture.is_raft();
@@ -362,11 +362,11 @@ impl LeaseLanes<'_> {
             };
             // A thin rail above the bars spans the outage, with the symbol at its visible start.
             let rail = Rect { y: rect.y - 6.0, h: 3.0, ..rect };
-            scene.rect(rail, 1.5, Style::fill(Token::Gray));
+            scene.rect(rail, 1.5, Style::fill(Color::Gray));
             let at = Point::new(self.x(from).max(self.lanes.rect.x + 6.0), rail.y + 1.5);
             let end = Point::new(rail.right(), at.y);
-            scene.circle(at, 7.0, Style::fill(Token::Surface));
-            scene.mark(at, shape, 4.0, Style::stroke(Token::Ink, 2.0));
+            scene.circle(at, 7.0, Style::fill(Color::Surface));
+            scene.mark(at, shape, 4.0, Style::stroke(Color::Ink, 2.0));
             let hit = Hit::pointer_only(
                 RunTarget::Process(&node.to_string()),
                 attributes(&[&marked(node), status]),
@@ -429,7 +429,7 @@ impl LeaseLanes<'_> {
     fn label_late_action(&self, scene: &mut Scene, action: &ActionRecord) {
         let Some(at) = self.action_position(action) else { return };
         let texts = [tr!("action on an expired lease"), tr!("late action")];
-        let (bounds, style) = (self.lanes.rect, TEXT.bold().token(Token::Red));
+        let (bounds, style) = (self.lanes.rect, TEXT.bold().color(Color::Red));
         if try_fit(scene, bounds, at.offset(-11.0, 10.0), &texts, style.end()).is_none() {
             first_fit(scene, bounds, at.offset(11.0, 10.0), &texts, style);
         }

@@ -4,7 +4,7 @@ use diagram_kit::parts::text::attributes;
 use figure::sketch::{Actor, Ending, Look, Message, Request, Sketch, Status};
 use i18n::tr;
 use machine::Time;
-use scene::Token;
+use scene::Color;
 
 /// Turns the requests into remarks of the servers, and removes the clients with their messages. The
 /// sketch stays as it is if a client asks another machine, or shares its own with another client.
@@ -42,8 +42,8 @@ pub fn merge_clients(sketch: &mut Sketch, has_leases: bool) {
                 shown.clone_from(&own);
                 news = own.as_ref().map_or("", |it| &it.0);
             }
-            if let Some((_, request, token)) = remarks.iter().rfind(|it| it.0 == at) {
-                shown = Some((attributes(&[news, request]), *token)).filter(|it| !it.0.is_empty());
+            if let Some((_, request, color)) = remarks.iter().rfind(|it| it.0 == at) {
+                shown = Some((attributes(&[news, request]), *color)).filter(|it| !it.0.is_empty());
             }
             actor.show(at, Look { remark: shown.clone(), ..look.clone() });
         }
@@ -62,7 +62,7 @@ fn look_before(actor: &Actor, at: Time) -> Option<&Look> {
 
 /// Adds a server's remarks about one request. A remark is empty if an arrow or a circle shows its step.
 fn add_remarks(
-    remarks: &mut Vec<(Time, String, Token)>,
+    remarks: &mut Vec<(Time, String, Color)>,
     request: &Request,
     server: &Actor,
     messages: &[Message],
@@ -74,7 +74,7 @@ fn add_remarks(
     if let Some(asked) = asked.filter(|it| it.ending == Ending::Delivered) {
         let mut handled = Some(asked.ended);
         if look_before(server, asked.ended).is_some_and(|it| it.status == Status::Paused) {
-            remarks.push((asked.ended, tr!("request waits").to_owned(), Token::Muted));
+            remarks.push((asked.ended, tr!("request waits").to_owned(), Color::Muted));
             let mut looks = server.looks.iter();
             let end = looks.find(|(at, it)| *at >= asked.ended && it.status != Status::Paused);
             handled = end.filter(|(_, it)| it.status == Status::Running).map(|(at, _)| *at);
@@ -88,14 +88,14 @@ fn add_remarks(
             () if has_leases => tr!("checks its lease"),
             () => &request.text,
         };
-        remarks.extend(handled.map(|at| (at, text.to_owned(), Token::Ink)));
+        remarks.extend(handled.map(|at| (at, text.to_owned(), Color::Ink)));
     }
     if let Some(result) = &request.result {
         // The result belongs to the step in which the server replies.
         let reply =
             messages.iter().rfind(|it| (it.from, it.to, it.ended) == (node, client, result.at));
-        let has_failed = matches!(result.token, Token::Red | Token::Muted);
+        let has_failed = matches!(result.color, Color::Red | Color::Muted);
         let text = if written.is_empty() || has_failed { &*result.text } else { "" };
-        remarks.push((reply.map_or(result.at, |it| it.sent), text.to_owned(), result.token));
+        remarks.push((reply.map_or(result.at, |it| it.sent), text.to_owned(), result.color));
     }
 }

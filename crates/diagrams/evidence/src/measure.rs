@@ -8,7 +8,7 @@ use figure::curves::{Measure, Plot, Remark, Sample, Series, Unit, percent};
 use figure::run::Run as _;
 use i18n::tr;
 use machine::{Ratio, Time};
-use scene::Token;
+use scene::Color;
 use sim::Input;
 use store_kit::cluster::ClusterDiagram as _;
 use store_kit::cluster::sample::STEADY_TRAFFIC;
@@ -23,7 +23,7 @@ pub fn measure(params: &Params) -> Measure {
         id: "late",
         label: tr!(const "tested runs with a late action"),
         unit: Unit::PercentOfRuns,
-        colour: Token::Red,
+        colour: Color::Red,
     };
     let label = match params.checks {
         Validator::Majority => {
@@ -31,7 +31,7 @@ pub fn measure(params: &Params) -> Measure {
         }
         _ => tr!(const "time without a lease holder"),
     };
-    let vacant = Series { id: "vacant", label, unit: Unit::Percent, colour: Token::Gray };
+    let vacant = Series { id: "vacant", label, unit: Unit::Percent, colour: Color::Gray };
     let bands =
         outcomes::series(tr!(const "runs with a late action"), tr!(const "runs that prevent it"));
     let (untested, note) = match params.checks {

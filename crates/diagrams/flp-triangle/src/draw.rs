@@ -25,23 +25,23 @@ use figure::Frame;
 use i18n::tr;
 use machine::{NodeId, Time};
 use scene::layout::Span::Share;
-use scene::{Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Color, Point, Rect, Scene, Shape, Style, TextStyle};
 
 pub use triangle::{KnobPosition, TriangleLayout};
 
 /// The style of an ordinary message.
 pub const MESSAGE: MessageStyle = MessageStyle {
     symbol: "message",
-    line: Style::stroke(Token::Ink, 1.25).alpha(190),
-    head: (Shape::Circle, 1.8, Style::fill(Token::Ink)),
+    line: Style::stroke(Color::Ink, 1.25).alpha(190),
+    head: (Shape::Circle, 1.8, Style::fill(Color::Ink)),
 };
 
 /// The style of a message that the adversary delays.
 pub const LATE: MessageStyle =
-    MessageStyle { symbol: "late", line: Style::stroke(Token::Red, 2.5), ..MESSAGE };
+    MessageStyle { symbol: "late", line: Style::stroke(Color::Red, 2.5), ..MESSAGE };
 
 /// The style of a triangle edge that is not chosen.
-pub const EDGE: Style = Style::stroke(Token::Line, 2.0);
+pub const EDGE: Style = Style::stroke(Color::Line, 2.0);
 
 /// The data that the views draw.
 pub struct Picture<'a> {
@@ -59,7 +59,7 @@ impl Picture<'_> {
     /// Draws the view that `frame` asks for. Returns the triangle's layout if it is drawn.
     pub fn draw(&self, frame: Frame, scene: &mut Scene) -> Option<TriangleLayout> {
         let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(canvas, 0.0, Style::fill(Token::Surface));
+        scene.rect(canvas, 0.0, Style::fill(Color::Surface));
         match ViewId::of(frame) {
             ViewId::Triangle => Some(self.draw_main(canvas, scene)),
             ViewId::Messages => {

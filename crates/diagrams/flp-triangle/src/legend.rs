@@ -6,7 +6,7 @@ use diagram_kit::cast::{self, Fill, Status};
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use figure::{LegendSymbol, concat_legends};
 use i18n::tr;
-use scene::{Rect, Scene, Style, Token};
+use scene::{Color, Rect, Scene, Style};
 
 /// The symbols, in legend order.
 pub static LEGEND: [LegendSymbol; OWN.len() + agreement::LEGEND.len()] =
@@ -14,10 +14,10 @@ pub static LEGEND: [LegendSymbol; OWN.len() + agreement::LEGEND.len()] =
 
 const OWN: &[LegendSymbol] = &[
     symbol("assumed", tr!(const "property that is kept"), |scene| {
-        glyph::property(scene, Rect::around(MIDDLE, 13.0, 8.0), (true, Token::Blue));
+        glyph::property(scene, Rect::around(MIDDLE, 13.0, 8.0), (true, Color::Blue));
     }),
     symbol("dropped", tr!(const "property that is given up"), |scene| {
-        glyph::property(scene, Rect::around(MIDDLE, 13.0, 8.0), (false, Token::Blue));
+        glyph::property(scene, Rect::around(MIDDLE, 13.0, 8.0), (false, Color::Blue));
     }),
     symbol("knob", tr!(const "the chosen combination of properties"), |scene| {
         glyph::knob(scene, MIDDLE, (7.0, true));
@@ -34,11 +34,11 @@ const OWN: &[LegendSymbol] = &[
     }),
     symbol("message", tr!(const "message"), |scene| {
         draw::MESSAGE.sample(scene);
-        scene.circle(MIDDLE, 5.0, Style::stroke(Token::Ink, 1.5).filled(Token::Surface));
+        scene.circle(MIDDLE, 5.0, Style::stroke(Color::Ink, 1.5).filled(Color::Surface));
     }),
     symbol("late", tr!(const "message that the adversary delays"), |scene| {
         draw::LATE.sample(scene);
-        scene.circle(MIDDLE, 5.0, draw::LATE.line.filled(Token::Surface));
+        scene.circle(MIDDLE, 5.0, draw::LATE.line.filled(Color::Surface));
     }),
     symbol("value", tr!(const "undecided process, with its value"), |scene| {
         process(scene, Fill::Hollow, Status::Running);
@@ -60,7 +60,7 @@ const OWN: &[LegendSymbol] = &[
         process(scene, Fill::Hollow, Status::Crashed);
     }),
     symbol("majority", tr!(const "majority in Paxos"), |scene| {
-        glyph::bracket(scene, &[MIDDLE.x - 11.0, MIDDLE.x + 11.0], MIDDLE.y - 3.0, Token::Ink);
+        glyph::bracket(scene, &[MIDDLE.x - 11.0, MIDDLE.x + 11.0], MIDDLE.y - 3.0, Color::Ink);
     }),
 ];
 

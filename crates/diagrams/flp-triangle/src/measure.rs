@@ -11,7 +11,7 @@ use figure::curves::{Measure, Plot, Remark, Sample, Series, Unit, occurred};
 use figure::diagram::RunPlan;
 use i18n::tr;
 use machine::Time;
-use scene::Token;
+use scene::Color;
 
 /// The length of a sampled run, in message delays.
 const DELAYS: u64 = 60;
@@ -20,7 +20,7 @@ const DELAYS: u64 = 60;
 pub fn measure(params: &Params) -> Measure {
     let witness = Witness::of(params);
     let share = |id, label, colour| Series { id, label, unit: Unit::PercentOfRuns, colour };
-    let undecided = share("undecided", tr!(const "undecided runs"), Token::Gray);
+    let undecided = share("undecided", tr!(const "undecided runs"), Color::Gray);
     let (violating, tested) = match witness {
         Witness::AlwaysZero => (
             tr!(const "runs with an invalid decision"),
@@ -33,7 +33,7 @@ pub fn measure(params: &Params) -> Measure {
         _ if witness.is_manual() => tr!(const "With the same interventions at the same times"),
         _ => tr!(const "After 60 message delays"),
     };
-    let mut series = vec![undecided, share("unsafe", tested, Token::Red)];
+    let mut series = vec![undecided, share("unsafe", tested, Color::Red)];
     series.extend(outcomes::series(violating, tr!(const "decided runs")));
     let parts = [
         ("undecided", tr!(const "undecided")),

@@ -20,7 +20,7 @@ use protocols::consensus::Bit;
 use protocols::consensus::ben_or::{self, Payload};
 use protocols::consensus::flood_set::Values;
 use protocols::consensus::paxos::Message;
-use scene::Token;
+use scene::Color;
 use scene::number::duration;
 
 impl SketchedConsensus for Protocol {
@@ -124,10 +124,10 @@ impl ReportInput<'_> {
         let (params, stalled) = (self.params, stalled_since(self, self.now));
         let witness = self.witness();
         let refine = |at: &NodeAt<'_, State>, look: &mut Look| match &mut look.remark {
-            Some((_, token)) if self.witness() == Witness::AlwaysZero => *token = Token::Red,
+            Some((_, color)) if self.witness() == Witness::AlwaysZero => *color = Color::Red,
             Some(_) => {}
             None if stalled.is_some_and(|since| since <= at.now) => {
-                look.remark = Some((tr!("blocked").to_owned(), Token::Red));
+                look.remark = Some((tr!("blocked").to_owned(), Color::Red));
             }
             None => self.show_progress(at, look),
         };
@@ -155,14 +155,14 @@ impl ReportInput<'_> {
     fn show_progress(&self, at: &NodeAt<'_, State>, look: &mut Look) {
         match (at.state, at.coin) {
             (_, Some(value)) if self.witness() == Witness::Coin => {
-                look.remark = Some((tr!("coin: {value}", value = bit(value)), Token::Ink));
+                look.remark = Some((tr!("coin: {value}", value = bit(value)), Color::Ink));
             }
             (State::BenOr(_), _) => {
                 if let Protocol::BenOr(Voting { timeout: Some(timeout), .. }) =
                     self.run.setup().machine
                 {
                     let duration = duration(timeout.as_us());
-                    look.remark = Some((tr!("waits {duration}"), Token::Ink));
+                    look.remark = Some((tr!("waits {duration}"), Color::Ink));
                 }
             }
             (State::Paxos(state), _) if state.promised() > 0 => {

@@ -7,7 +7,7 @@ use diagram_kit::state_diagram::{Lifecycle, LifecycleState};
 use figure::Metric;
 use i18n::tr;
 use machine::Time;
-use scene::Token::{Green, Red, Yellow};
+use scene::Color::{Green, Red, Yellow};
 use scene::number::duration;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -63,10 +63,10 @@ impl Stabilization {
 
     /// Returns the state diagram.
     pub fn diagram(&self) -> Lifecycle {
-        let state = |stage, cells, token, name, meaning| {
+        let state = |stage, cells, color, name, meaning| {
             let entries = self.entries.iter().filter(|it| it.1 == stage).map(|it| it.0).collect();
             let is_current = self.entries.last().is_some_and(|it| it.1 == stage);
-            LifecycleState { name, meaning, token, cells, entries, is_current }
+            LifecycleState { name, meaning, color, cells, entries, is_current }
         };
         let before =
             tr!("{count} message late or lost" | "{count} messages late or lost" % self.missed[0]);

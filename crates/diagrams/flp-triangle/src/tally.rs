@@ -15,7 +15,7 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Note;
 use protocols::consensus::ben_or::{self, Payload, Phase, round_and_phase};
 use protocols::consensus::paxos::{self, Message};
-use scene::Token;
+use scene::Color;
 
 /// The messages that a process has counted.
 #[derive(Default)]
@@ -98,7 +98,7 @@ impl ReportInput<'_> {
         let (label, answer) = match value {
             Some(value) => (tr!("votes"), circle(value, Fill::Pale)),
             None => {
-                (tr!("promises"), Value { tint: Some(Token::Gray), ..Value::new("", Fill::Solid) })
+                (tr!("promises"), Value { tint: Some(Color::Gray), ..Value::new("", Fill::Solid) })
             }
         };
         let counted = vec![answer; answers.count() + usize::from(has_own)];

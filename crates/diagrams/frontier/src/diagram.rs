@@ -29,7 +29,7 @@ use figure::{
 use i18n::tr;
 use machine::Time;
 use params::Warning;
-use scene::{Point, Scene, Style, Target, Token};
+use scene::{Color, Point, Scene, Style, Target};
 use sim::Input;
 use store_kit::cluster::{
     ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, shared_view,
@@ -157,7 +157,7 @@ impl ClusterDiagram for Frontier {
             // Other views have no replica to drag.
             self.picture.forget_places();
         }
-        scene.rect(area, 0.0, Style::fill(Token::Surface));
+        scene.rect(area, 0.0, Style::fill(Color::Surface));
         match view {
             ViewId::Frontier => {
                 let (live, story) = (Live::new(run, context.monitor), self.stories.shown(params));

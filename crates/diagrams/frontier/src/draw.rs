@@ -27,7 +27,7 @@ use i18n::tr;
 use diagram_kit::plot::Plot;
 use figure::LegendSymbol;
 use scene::chart::format_short;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
 
 /// The legend symbols that this diagram adds to those of the cluster and the map.
 pub const SYMBOLS: &[LegendSymbol] = &[
@@ -42,7 +42,7 @@ pub const SYMBOLS: &[LegendSymbol] = &[
     }),
     symbol("design", tr!(const "dominated design"), |scene| scene.circle(MIDDLE, 3.0, DOMINATED)),
     symbol("better", tr!(const "design that beats yours"), |scene| {
-        scene.arrow_head(MIDDLE.offset(-8.0, 0.0), MIDDLE, 7.0, Style::fill(Token::Blue));
+        scene.arrow_head(MIDDLE.offset(-8.0, 0.0), MIDDLE, 7.0, Style::fill(Color::Blue));
     }),
     symbol("unbeaten", tr!(const "design on the frontier"), |scene| {
         scene.circle(MIDDLE, 6.5, UNBEATEN);
@@ -67,20 +67,20 @@ pub const SYMBOLS: &[LegendSymbol] = &[
     symbol("lost-message", tr!(const "lost message"), |scene| _ = cast::cross(scene, MIDDLE)),
 ];
 
-const DOMINATED: Style = Style::fill(Token::Gray).alpha(95);
+const DOMINATED: Style = Style::fill(Color::Gray).alpha(95);
 /// The style of a dominated design that is not linearizable.
-const NOT_LINEARIZABLE: Style = Style::fill(Token::Green).alpha(150);
-const UNCERTAINTY: Style = Style::fill(Token::Blue).alpha(36);
-const IMPOSSIBLE: Style = Style::fill(Token::Red).alpha(36);
+const NOT_LINEARIZABLE: Style = Style::fill(Color::Green).alpha(150);
+const UNCERTAINTY: Style = Style::fill(Color::Blue).alpha(36);
+const IMPOSSIBLE: Style = Style::fill(Color::Red).alpha(36);
 /// The style of the user's design.
-pub const USER: Style = Style::fill(Token::Blue).outlined(Token::Surface, 1.5);
+pub const USER: Style = Style::fill(Color::Blue).outlined(Color::Surface, 1.5);
 /// The style of the user's previous design.
-pub const PREVIOUS: Style = Style::fill(Token::Surface).outlined(Token::Blue, 1.75);
-const PRODUCT: Style = Style::fill(Token::Surface).outlined(Token::Ink, 1.75);
+pub const PREVIOUS: Style = Style::fill(Color::Surface).outlined(Color::Blue, 1.75);
+const PRODUCT: Style = Style::fill(Color::Surface).outlined(Color::Ink, 1.75);
 /// The style of a design on the frontier.
-pub const UNBEATEN: Style = Style::fill(Token::Yellow).outlined(Token::Ink, 1.25);
-const FRONTIER_LINE: Style = Style::stroke(Token::Yellow, 5.0);
-const POINTER: Style = Style::stroke(Token::Muted, 1.0);
+pub const UNBEATEN: Style = Style::fill(Color::Yellow).outlined(Color::Ink, 1.25);
+const FRONTIER_LINE: Style = Style::stroke(Color::Yellow, 5.0);
+const POINTER: Style = Style::stroke(Color::Muted, 1.0);
 
 /// The distance up to which a tied design is too close to another to be selected.
 const MARK_SPACING: f32 = 6.0;
@@ -169,7 +169,7 @@ impl Chart<'_> {
         canvas.draw_named_designs(user, rank);
         canvas.labels_left += 1;
         if !timeout.is_empty() && (is_missing || canvas.labels_left > 1) {
-            canvas.label(&[tr!("Timeout")], Token::Muted, &timeout, Point::new(-5.0, -5.0));
+            canvas.label(&[tr!("Timeout")], Color::Muted, &timeout, Point::new(-5.0, -5.0));
         }
         let wordings: &[&str] = match shows_all {
             _ if self.params.values.is_too_noisy() => {
@@ -182,7 +182,7 @@ impl Chart<'_> {
         canvas.label_frontier(&overall_line, &[tr!("Frontier of all designs"), tr!("All designs")]);
         if is_missing && matches!(rank, Finding::TooNoisy | Finding::TimedOut(_)) {
             let anchors = [0.7, 0.5, 0.9].map(|y| canvas.plot.point(0.25, y));
-            canvas.label(&[tr!("No frontier")], Token::Ink, &anchors, Point::new(0.0, 1.0));
+            canvas.label(&[tr!("No frontier")], Color::Ink, &anchors, Point::new(0.0, 1.0));
         }
         if !self.is_detailed {
             canvas.add_dot_hits();
@@ -276,7 +276,7 @@ impl Canvas<'_> {
 
     /// Draws the first of `wordings` that has room near one of `anchors`, with a line to that
     /// anchor. Only a crowded chart gets a label that is nearer to another named mark.
-    fn label(&mut self, wordings: &[&str], token: Token, anchors: &[Point], toward: Point) {
+    fn label(&mut self, wordings: &[&str], color: Color, anchors: &[Point], toward: Point) {
         let Some(labels_left) = self.labels_left.checked_sub(1) else { return };
         (self.labels_left, self.plot.has_backdrops) = (labels_left, true);
         let is_own = |mark: &Point| anchors.iter().any(|at| at.distance(*mark) < 1.0);
@@ -286,32 +286,32 @@ impl Canvas<'_> {
         let mut fits = |offsets: &[(f32, f32)], others: &[Point]| {
             wordings.iter().any(|text| {
                 let mut offsets = offsets.iter().map(|&(x, y)| Point::new(x, y));
-                offsets.any(|toward| self.try_label((text, token), anchors, toward, others))
+                offsets.any(|toward| self.try_label((text, color), anchors, toward, others))
             })
         };
         let is_drawn = fits(&sides, &others)
             || fits(&FAR_OFFSETS, &others)
             || fits(&sides[..1], &[])
             || FAR_OFFSETS.chunks(1).any(|offset| fits(offset, &[]));
-        if !is_drawn && !self.label_across_lines(wordings, token, anchors) {
+        if !is_drawn && !self.label_across_lines(wordings, color, anchors) {
             self.scene.report_dropped(wordings);
         }
         self.plot.has_backdrops = false;
     }
 
     /// Draws a label that may cover lines but no mark, as the last resort of a small chart.
-    fn label_across_lines(&mut self, wordings: &[&str], token: Token, anchors: &[Point]) -> bool {
+    fn label_across_lines(&mut self, wordings: &[&str], color: Color, anchors: &[Point]) -> bool {
         self.plot.occupied.retain(|it| it.w.max(it.h) > MARK_CLEARANCE);
         wordings.iter().rev().any(|text| {
             let mut offsets = [(0.0, -11.0)].iter().chain(&FAR_OFFSETS);
-            offsets.any(|&(x, y)| self.try_label((text, token), anchors, Point::new(x, y), &[]))
+            offsets.any(|&(x, y)| self.try_label((text, color), anchors, Point::new(x, y), &[]))
         })
     }
 
     /// Draws a label that is nearer to its anchor than to `others`, and whose line misses them.
     fn try_label(
         &mut self,
-        text: (&str, Token),
+        text: (&str, Color),
         anchors: &[Point],
         toward: Point,
         others: &[Point],
@@ -429,14 +429,14 @@ impl Canvas<'_> {
             outline
                 .line_to(Point::new(rect.right(), rect.y))
                 .close()
-                .draw(Style::fill(Token::Gray).alpha(16));
+                .draw(Style::fill(Color::Gray).alpha(16));
         }
         // With random faults, other seeds would put other designs on the frontier.
         let (style, name) = match self.chart.params.values.is_too_noisy() {
             true => (FRONTIER_LINE.alpha(130), tr!("On the frontier in these runs")),
             false => (FRONTIER_LINE, tr!("On the frontier")),
         };
-        let style = if is_linearizable { style } else { Style::stroke(Token::Ink, 1.5).dashed() };
+        let style = if is_linearizable { style } else { Style::stroke(Color::Ink, 1.5).dashed() };
         self.plot.draw_line(self.scene, &line, style);
         let rivals = || designs.rivals(self.chart.params.values.axes(), is_linearizable);
         let mut marks: Vec<Point> = Vec::new();
@@ -476,7 +476,7 @@ impl Canvas<'_> {
                 top.lerp(first_corner, 0.3),
                 top.lerp(first_corner, 0.7),
             ];
-            self.label(wordings, Token::Ink, &anchors, Point::new(0.0, 11.0));
+            self.label(wordings, Color::Ink, &anchors, Point::new(0.0, 11.0));
         }
     }
 }

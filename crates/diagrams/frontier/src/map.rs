@@ -19,11 +19,11 @@ use diagram_kit::plot::Plot;
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
-use scene::{Hit, Point, Rect, Scene, Style, Target, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, Target, TextStyle};
 use store_kit::geography::{Map, Sites};
 
 /// The colour of a story's route, of its stopwatch and of its bar in the chart.
-pub const WAITING: Token = Token::Orange;
+pub const WAITING: Color = Color::Orange;
 /// The height of the heading, and of the line below the map.
 const LINE_HEIGHT: f32 = 24.0;
 
@@ -34,7 +34,7 @@ pub struct DesignMap<'a> {
     /// The coastlines.
     pub coasts: &'a Map,
     /// The heading and its colour.
-    pub title: (&'a str, Token),
+    pub title: (&'a str, Color),
     /// A line at the bottom, which may be empty.
     pub note: &'a str,
     /// The replicas that act as leader.
@@ -98,15 +98,15 @@ impl DesignMap<'_> {
 
     /// Draws the title and the stopwatch.
     fn draw_heading(&self, area: Rect, scene: &mut Scene) {
-        let (title, token) = self.title;
+        let (title, color) = self.title;
         let style = TextStyle::new(if cast::fills_page(scene) { 15.0 } else { 13.0 }).bold();
-        scene.fit_text(area.split_left(22.0).1, &[title], style.token(token));
+        scene.fit_text(area.split_left(22.0).1, &[title], style.color(color));
         if let Some((story, now)) = self.story.filter(|(it, now)| *now >= it.request.invoked) {
-            let token = if story.has_failed(now) { Token::Red } else { WAITING };
+            let color = if story.has_failed(now) { Color::Red } else { WAITING };
             let at = Point::new(area.right() - 1.0, area.center().y);
             let charted = self.charted.and_then(|(design, axes)| story.charted_time(design, axes));
             let [long, short] = charted.unwrap_or_else(|| story.stopwatch(now));
-            try_fit(scene, area, at, &[&long, &short], style.end().token(token));
+            try_fit(scene, area, at, &[&long, &short], style.end().color(color));
         }
     }
 
@@ -115,7 +115,7 @@ impl DesignMap<'_> {
         let corners =
             [(0.0, 0.0), (1.0, 0.0), (0.0, 1.0), (1.0, 1.0)].map(|(x, y)| room.point(x, y));
         if !self.note.is_empty() {
-            room.draw_label(scene, (self.note, Token::Muted), &corners, Point::new(1.0, 0.0));
+            room.draw_label(scene, (self.note, Color::Muted), &corners, Point::new(1.0, 0.0));
         }
     }
 
@@ -124,8 +124,8 @@ impl DesignMap<'_> {
         for (region, at) in self.sites.clients.iter().zip(&places.nodes[self.sites.servers.len()..])
         {
             let home = places.regions[*region];
-            scene.line(home, at.toward(home, places.radius), Style::stroke(Token::Gray, 1.0));
-            scene.circle(home, 3.0, Style::fill(Token::Gray));
+            scene.line(home, at.toward(home, places.radius), Style::stroke(Color::Gray, 1.0));
+            scene.circle(home, 3.0, Style::fill(Color::Gray));
         }
         let Some((story, now)) = self.story else { return };
         for message in story.messages.iter().filter(|it| it.sent <= now) {
@@ -164,7 +164,7 @@ impl DesignMap<'_> {
                     scene.circle(
                         body.center(),
                         places.radius + 3.5,
-                        Style::stroke(Token::Ink, 1.5),
+                        Style::stroke(Color::Ink, 1.5),
                     );
                 }
                 let was_down = live.is_some_and(|it| it.was_down(id));
@@ -202,7 +202,7 @@ impl DesignMap<'_> {
             // A region without a replica has its name beside its user.
             let (at, gap) = (places.nodes[server.unwrap_or(id.index())], places.radius + 4.0);
             let mut draw = |room: &mut Plot, text: &str, gap: f32| {
-                let rect = room.draw_label(scene, (text, Token::Ink), &[at], Point::new(0.0, -gap));
+                let rect = room.draw_label(scene, (text, Color::Ink), &[at], Point::new(0.0, -gap));
                 rect.map(|it| it.nearest(at))
             };
             let tries = [(&*full, gap), (region, gap), (region, gap + 8.0), (region, gap + 24.0)];
@@ -215,7 +215,7 @@ impl DesignMap<'_> {
                 }
             }
             if let Some(end) = end.filter(|it| it.distance(at) > gap + 8.0) {
-                scene.line(at.toward(end, gap - 3.0), end, Style::stroke(Token::Muted, 1.0));
+                scene.line(at.toward(end, gap - 3.0), end, Style::stroke(Color::Muted, 1.0));
             }
         }
     }

@@ -7,7 +7,7 @@ use super::params::{Axis, LOAD_UNIT, Params, Settings};
 use super::{plans, trials};
 use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use i18n::tr;
-use scene::Token;
+use scene::Color;
 use store_kit::cluster::param_groups::Pace;
 
 /// Returns the two axes. An axis that faults can only worsen comes first.
@@ -20,7 +20,7 @@ fn ordered_axes(settings: &Settings) -> [Axis; 2] {
     }
 }
 
-fn series(axis: Axis, colour: Token) -> Series {
+fn series(axis: Axis, colour: Color) -> Series {
     let unit = match axis {
         Axis::Read | Axis::Write | Axis::Stale => Unit::Milliseconds,
         Axis::Load => Unit::Named(LOAD_UNIT),
@@ -32,7 +32,7 @@ fn series(axis: Axis, colour: Token) -> Series {
 /// Returns the measure whose values [`sample`] gives.
 pub fn measure(settings: &Settings) -> Measure {
     let [first, second] = ordered_axes(settings);
-    let series = [series(first, Token::Blue), series(second, Token::Cyan)];
+    let series = [series(first, Color::Blue), series(second, Color::Cyan)];
     let plot =
         Plot::lines(tr!(const "your design"), &series.map(|series| (series.id, series.label)));
     // Only the failure rate is measured after the crash.

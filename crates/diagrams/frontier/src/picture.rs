@@ -15,7 +15,7 @@ use figure::Action;
 use i18n::tr;
 use machine::{NodeSet, Ratio, Time};
 use scene::layout::Span::Share;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style};
 use store_kit::geography::{Map, Sites};
 
 /// The maps' share of the width, and on a phone the one map's share of the height.
@@ -113,7 +113,7 @@ impl Picture {
             map::draw_land(sites, None, coasts, rival_area, scene);
         }
         if is_split || rival.is_none() {
-            let (title, key) = ((user_name(scene), Token::Blue), map::key_position(own_area));
+            let (title, key) = ((user_name(scene), Color::Blue), map::key_position(own_area));
             scene.mark(key, Shape::Diamond, 8.5, USER);
             scene.add_hit(Hit::pointer_only(
                 FrontierTarget::UserMap,
@@ -210,7 +210,7 @@ fn draw_rival(
     let mut sites: Sites = params.texts.sites().clone();
     sites.move_replicas(&plan.regions);
     let (title, shape, style) = match kind {
-        RivalKind::Pointed => (tr!("Another design"), Shape::Circle, Style::fill(Token::Gray)),
+        RivalKind::Pointed => (tr!("Another design"), Shape::Circle, Style::fill(Color::Gray)),
         RivalKind::Better => (tr!("A better design"), Shape::Circle, UNBEATEN),
         RivalKind::Previous => (tr!("Previous design"), Shape::Diamond, PREVIOUS),
     };
@@ -223,7 +223,7 @@ fn draw_rival(
     let note = if plan.store == params.values.store { "" } else { plan.store.label() };
     // A plan lists its leader's region first.
     let leaders = NodeSet::first(plan.store.has_leader().into());
-    let title = (title, Token::Ink);
+    let title = (title, Color::Ink);
     DesignMap { sites: &sites, coasts, title, note, leaders, story, charted, live: None }
         .draw(area, scene);
 }

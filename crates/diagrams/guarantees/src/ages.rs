@@ -14,7 +14,7 @@ use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome};
 use protocols::store::services::Role;
 use scene::number::duration;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 use store_kit::cluster::{ClusterReport, NEVER_WRITTEN, text};
 
 const TEXT: TextStyle = TextStyle::new(13.0).middle();
@@ -37,9 +37,9 @@ struct Timeline<'a> {
 }
 
 /// Returns the style of a box that holds a value, and the colour of the text in it.
-fn box_styles(is_newest: bool) -> (Style, Token) {
+fn box_styles(is_newest: bool) -> (Style, Color) {
     let (outline, fill) =
-        if is_newest { (Token::Blue, Token::Blue) } else { (Token::Ink, Token::Surface) };
+        if is_newest { (Color::Blue, Color::Blue) } else { (Color::Ink, Color::Surface) };
     (Style::stroke(outline, 1.5).filled(fill), scene::tokens::text_on(fill))
 }
 
@@ -102,14 +102,14 @@ pub fn draw(
 }
 
 /// Returns the colour of a request, which is red for a stale read or a failure.
-fn color(trip: &Trip<'_>) -> Token {
+fn color(trip: &Trip<'_>) -> Color {
     let is_correct = trip.request.stale.is_none() && trip.request.answered_by(trip.ended);
-    if is_correct { Token::Ink } else { Token::Red }
+    if is_correct { Color::Ink } else { Color::Red }
 }
 
 /// Draws the first wording that fits near `at`. A crowded timeline omits the label.
-fn label(scene: &mut Scene, room: Rect, at: Point, wordings: &[&str], token: Token) -> bool {
-    try_fit(scene, room, at, wordings, TEXT.token(token)).is_some()
+fn label(scene: &mut Scene, room: Rect, at: Point, wordings: &[&str], color: Color) -> bool {
+    try_fit(scene, room, at, wordings, TEXT.color(color)).is_some()
 }
 
 impl Timeline<'_> {
@@ -133,7 +133,7 @@ impl Timeline<'_> {
     fn draw_names(&self, column: Rect, scene: &mut Scene) {
         let line = |scene: &mut Scene, y| {
             let [from, to] = [self.plot.x, self.plot.right()].map(|x| Point::new(x, y));
-            scene.line(from, to, Style::stroke(Token::Line, 1.25));
+            scene.line(from, to, Style::stroke(Color::Line, 1.25));
         };
         for (index, &service) in self.services.iter().enumerate() {
             let room = column.row(index, self.services.len(), 0.0);
@@ -184,19 +184,19 @@ impl Timeline<'_> {
 
     /// Draws a write up to its store, or a read's value down from the service that supplied it.
     fn draw_arrow(&self, trip: &Trip<'_>, scene: &mut Scene) {
-        let (client, token) = (Point::new(self.x(trip.answered), self.clients_y()), color(trip));
-        scene.circle(client, 3.0, Style::fill(token));
+        let (client, color) = (Point::new(self.x(trip.answered), self.clients_y()), color(trip));
+        scene.circle(client, 3.0, Style::fill(color));
         let column = Rect::new(client.x - 4.0, self.plot.y, 8.0, client.y - self.plot.y);
         scene.add_hit(Hit::pointer_only(ChainTarget::Trip, trip.label(self.now), column));
         let has_value = !matches!(trip.source, Source::Error | Source::Unknown);
         let Some(track) = self.track(trip.service).filter(|_| has_value) else { return };
-        let (service, stroke) = (Point::new(client.x, track.bottom()), Style::stroke(token, 1.5));
+        let (service, stroke) = (Point::new(client.x, track.bottom()), Style::stroke(color, 1.5));
         let (from, to, stroke) = match trip.request.op {
             Op::Write(..) => (client, service, stroke.dashed()),
             Op::Read(_) => (service, client.offset(0.0, -3.0), stroke),
         };
         scene.line(from, to, stroke);
-        scene.arrow_head(from, to, 8.0, Style::fill(token));
+        scene.arrow_head(from, to, 8.0, Style::fill(color));
     }
 
     /// Labels a request in the first of two lines that has room.
@@ -218,9 +218,9 @@ impl Timeline<'_> {
         }
     }
 
-    fn label_line(&self, at: Point, words: &str, token: Token, scene: &mut Scene) -> bool {
+    fn label_line(&self, at: Point, words: &str, color: Color, scene: &mut Scene) -> bool {
         let room = Rect::new(0.0, at.y - LINE_HEIGHT / 2.0, self.plot.right(), LINE_HEIGHT);
-        label(scene, room, at, &[words], token)
+        label(scene, room, at, &[words], color)
     }
 
     /// Draws a bracket from the end of the write that a read has missed to the start of that read.
@@ -229,8 +229,8 @@ impl Timeline<'_> {
         let (read, y) = (trip.request.invoked, self.clients_y() + 3.0 * LINE_HEIGHT - 2.0);
         let [from, to] = [read.saturating_sub(stale.lag), read].map(|at| Point::new(self.x(at), y));
         let corners = [from.offset(0.0, -6.0), from, to, to.offset(0.0, -6.0)];
-        scene.path().polyline(corners).draw(Style::stroke(Token::Red, 1.5));
+        scene.path().polyline(corners).draw(Style::stroke(Color::Red, 1.5));
         let words = tr!("stale by {age}", age = duration(stale.lag.as_us()));
-        self.label_line(from.lerp(to, 0.5).offset(0.0, 13.0), &words, Token::Red, scene);
+        self.label_line(from.lerp(to, 0.5).offset(0.0, 13.0), &words, Color::Red, scene);
     }
 }

@@ -14,12 +14,12 @@ use i18n::{tr, translate};
 use machine::{NodeId, Ratio};
 use protocols::store::client::{Key, Process, Value};
 use protocols::store::services::{CallContext, Flag, Role, SERVICES_MAX, Services, State};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 use sim::World;
 use store_kit::cluster::{self, Cluster, Run, text::server};
 
-pub const CARD: Style = Style::stroke(Token::Blue, 1.5).filled(Token::Surface);
-pub const TOOL: Style = Style::stroke(Token::Gray, 1.0).dashed();
+pub const CARD: Style = Style::stroke(Color::Blue, 1.5).filled(Color::Surface);
+pub const TOOL: Style = Style::stroke(Color::Gray, 1.0).dashed();
 
 /// The room between two columns, for an arrow and its capsule.
 const COLUMN_GAP: f32 = 30.0;
@@ -35,14 +35,14 @@ const HEADING_HEIGHT: f32 = 30.0;
 const TOOLBAR_HEIGHT: f32 = 36.0;
 
 /// Draws the capsule that represents a call's context. A red capsule is struck through.
-pub fn draw_capsule(scene: &mut Scene, at: Point, token: Token, is_active: bool) {
-    let style = Style::stroke(token, 1.5);
+pub fn draw_capsule(scene: &mut Scene, at: Point, color: Color, is_active: bool) {
+    let style = Style::stroke(color, 1.5);
     scene.rect(
         Rect::around(at, 6.5, 4.0),
         4.0,
-        style.filled(if is_active { token } else { Token::Surface }),
+        style.filled(if is_active { color } else { Color::Surface }),
     );
-    if token == Token::Red {
+    if color == Color::Red {
         scene.line(at.offset(-4.0, 7.0), at.offset(4.0, -7.0), style);
     }
 }
@@ -201,17 +201,17 @@ impl Canvas<'_> {
             .move_to(start)
             .line_to(middle)
             .line_to(tip)
-            .draw(Style::stroke(Token::Muted, 1.25));
-        scene.arrow_head(middle, tip, 6.0, Style::fill(Token::Muted));
+            .draw(Style::stroke(Color::Muted, 1.25));
+        scene.arrow_head(middle, tip, 6.0, Style::fill(Color::Muted));
         let has_lost_key_or_identity = self.graph.has_flag_upstream(caller, Flag::Rekey)
             || self.graph.has_flag_upstream(caller, Flag::Anonymous);
-        let (token, symbol) = if has_lost_key_or_identity {
-            (Token::Red, "stripped")
+        let (color, symbol) = if has_lost_key_or_identity {
+            (Color::Red, "stripped")
         } else {
-            (Token::Cyan, "capsule")
+            (Color::Cyan, "capsule")
         };
         let is_active = self.call_context(caller, callee).is_some();
-        draw_capsule(scene, middle, token, is_active);
+        draw_capsule(scene, middle, color, is_active);
         let target = ChainTarget::Context(Call { caller, callee });
         let label = tr!("Context of a call to {service}", service = self.graph.name(callee));
         scene.add_hit(Hit::new(target, label, Rect::around(middle, 12.0, 12.0)).symbol(symbol));

@@ -16,7 +16,7 @@ use diagram_kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
 use scene::layout::Span::Share;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
 use store_kit::cluster::shared_view::{CLUSTER, MESSAGES};
 use store_kit::cluster::{ClusterReport, DrawContext, Narrator};
 
@@ -24,7 +24,7 @@ use store_kit::cluster::{ClusterReport, DrawContext, Narrator};
 pub const SYMBOLS: &[LegendSymbol] = &[
     symbol("part", tr!(const "service"), |scene| scene.rect(BOX, 4.0, canvas::CARD)),
     symbol("lifetime", tr!(const "time left until a cached value expires"), |scene| {
-        diagram_kit::cast::timer(scene, (MIDDLE, 2.5), 0.7, Token::Yellow);
+        diagram_kit::cast::timer(scene, (MIDDLE, 2.5), 0.7, Color::Yellow);
     }),
     symbol("edit", tr!(const "button: + inserts a service, − removes one"), |scene| {
         scene.text_middle(MIDDLE, "+", TextStyle::new(13.0).middle().muted());
@@ -36,11 +36,11 @@ pub const SYMBOLS: &[LegendSymbol] = &[
         "capsule",
         tr!(const "context of a call (token, key, identity); filled during the call"),
         |scene| {
-            canvas::draw_capsule(scene, MIDDLE, Token::Cyan, false);
+            canvas::draw_capsule(scene, MIDDLE, Color::Cyan, false);
         },
     ),
     symbol("stripped", tr!(const "context without the client's key or identity"), |scene| {
-        canvas::draw_capsule(scene, MIDDLE, Token::Red, false);
+        canvas::draw_capsule(scene, MIDDLE, Color::Red, false);
     }),
     symbol("preserved", tr!(const "guarantee preserved"), |scene| {
         Preservation::Preserved.draw(scene, MIDDLE);
@@ -100,9 +100,9 @@ impl Preservation {
         match self {
             Self::Preserved => check_or_cross(scene, at, true),
             Self::Lost => check_or_cross(scene, at, false),
-            Self::NotOffered => scene.mark(at, Shape::Circle, 1.5, Style::fill(Token::Gray)),
+            Self::NotOffered => scene.mark(at, Shape::Circle, 1.5, Style::fill(Color::Gray)),
             Self::Degraded => {
-                let yellow = Style::fill(Token::Yellow).outlined(Token::Ink, 1.0);
+                let yellow = Style::fill(Color::Yellow).outlined(Color::Ink, 1.0);
                 scene.mark(at, Shape::TriangleDown, 4.5, yellow);
             }
         }
@@ -130,8 +130,8 @@ fn draw_glyph(
 }
 
 fn draw_badge(scene: &mut Scene, at: Point) {
-    scene.circle(at, 7.5, Style::fill(Token::Red));
-    scene.text_middle(at, "!", TextStyle::new(12.0).bold().middle().token(Token::Surface));
+    scene.circle(at, 7.5, Style::fill(Color::Red));
+    scene.text_middle(at, "!", TextStyle::new(12.0).bold().middle().color(Color::Surface));
 }
 
 /// Draws the view that `frame` requests. Returns the rectangles of the tools and the services.
@@ -144,7 +144,7 @@ pub fn draw(
     let DrawContext { params, run, monitor } = context;
     let (graph, composed) = diagram.computed(params);
     let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
-    scene.rect(bounds, 0.0, Style::fill(Token::Surface));
+    scene.rect(bounds, 0.0, Style::fill(Color::Surface));
     let now = run.playhead().now();
     let canvas = Canvas { graph, composed, run };
     match ViewId::of(frame) {
@@ -186,7 +186,7 @@ fn draw_table(
     let height = ((area.h - (HEADER_HEIGHT + BOTTOM_MARGIN)) / Axis::ALL.len() as f32).max(1.0);
     for (index, &axis) in Axis::ALL.iter().enumerate() {
         let row = Rect::new(area.x, area.y + HEADER_HEIGHT + height * index as f32, area.w, height);
-        let rule = Style::stroke(Token::Line, 1.0);
+        let rule = Style::stroke(Color::Line, 1.0);
         scene.line(Point::new(row.x, row.y), Point::new(row.right(), row.y), rule);
         let [name, bound, composed, run] = cells(row);
         let violation = diagram.bound_violation(axis, report.now);
@@ -201,7 +201,7 @@ fn draw_table(
         scene.fit_text(name, &[axis.title()], plain.bold());
         scene.fit_text(bound, &[&axis.text(composition.upper_bound[axis])], plain);
         scene.fit_text(value, &[&axis.text(composition.vector[axis])], plain);
-        let style = if measured.violated { plain.bold().token(Token::Red) } else { plain };
+        let style = if measured.violated { plain.bold().color(Color::Red) } else { plain };
         scene.fit_text(run, &[&measured.text, &measured.brief], style);
         if composition.examples[index].is_some() {
             let at = Point::new(composed.right() - 9.0, row.center().y);

@@ -16,7 +16,7 @@ use super::traffic::draw_flights;
 use super::trips::Trip;
 use i18n::tr;
 use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 use store_kit::cluster::{ClusterMonitor, ClusterReport};
 
 /// The guarantees from top to bottom, starting with those that a stale read violates.
@@ -56,7 +56,7 @@ impl Lanes<'_> {
                 let end = if scene.is_narrow() { layout.lanes.y } else { row(index).center().y };
                 let [from, to] =
                     [place.label.bottom() + 2.0, end].map(|y| Point::new(place.center.x, y));
-                scene.line(from, to, Style::stroke(Token::Gray, 1.0).dashed().alpha(150));
+                scene.line(from, to, Style::stroke(Color::Gray, 1.0).dashed().alpha(150));
             }
         }
         for (index, axis) in AXES.into_iter().enumerate() {
@@ -85,8 +85,8 @@ impl Lanes<'_> {
         let has_note = violated && (is_kept || !scene.is_narrow());
         // In the dark theme, red is illegible on a weakened band.
         let state = Preservation::of(composition.offered[axis], composition.vector[axis], axis);
-        let colour = if let Preservation::Degraded = state { Token::Ink } else { Token::Red };
-        let (note, style) = (tr!("this run: {brief}"), SMALL.bold().token(colour));
+        let colour = if let Preservation::Degraded = state { Color::Ink } else { Color::Red };
+        let (note, style) = (tr!("this run: {brief}"), SMALL.bold().color(colour));
         let last_stage = layout.column(layout.stages.len() - 1).center();
         let spare = lane.right() - last_stage.x;
         let [long, short] = [&note, &brief].map(|it| text_width(it, style.font) + 20.0);
@@ -171,7 +171,7 @@ fn label_band(
     style: TextStyle,
     scene: &mut Scene,
 ) {
-    let style = if let Preservation::Lost = state { style.token(Token::Red) } else { style };
+    let style = if let Preservation::Lost = state { style.color(Color::Red) } else { style };
     let spare = band.w - text_width(&texts[texts.len() - 1], style.font);
     let indent = if spare > GLYPH_WIDTH { GLYPH_WIDTH } else { 4.0 };
     if spare > indent {
@@ -193,9 +193,9 @@ fn draw_band(rect: Rect, state: Preservation, is_last: bool, scene: &mut Scene) 
         Preservation::Lost | Preservation::NotOffered => return rect,
         Preservation::Degraded => {
             let narrowed = rect.centered(rect.w, (rect.h * 0.8).max(18.0));
-            (narrowed, Style::fill(Token::Yellow).alpha(110), Token::Muted)
+            (narrowed, Style::fill(Color::Yellow).alpha(110), Color::Muted)
         }
-        Preservation::Preserved => (rect, Style::fill(Token::Green).alpha(70), Token::Green),
+        Preservation::Preserved => (rect, Style::fill(Color::Green).alpha(70), Color::Green),
     };
     let shoulder = rect.right() - if is_last { (rect.h * 0.35).min(rect.w).min(12.0) } else { 0.0 };
     let corners = [
@@ -205,7 +205,7 @@ fn draw_band(rect: Rect, state: Preservation, is_last: bool, scene: &mut Scene) 
         (shoulder, rect.bottom()),
         (rect.x, rect.bottom()),
     ];
-    for style in [Style::fill(Token::Surface), tint, Style::stroke(outline, 1.5)] {
+    for style in [Style::fill(Color::Surface), tint, Style::stroke(outline, 1.5)] {
         scene.path().polyline(corners.map(|(x, y)| Point::new(x, y))).close().draw(style);
     }
     rect.centered(rect.w, (rect.h - 4.0).max(14.0)).split_left((shoulder - rect.x - 2.0).max(0.0)).0

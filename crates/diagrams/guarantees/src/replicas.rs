@@ -12,7 +12,7 @@ use i18n::tr;
 use machine::{NodeId, NodeSet};
 use scene::label::try_fit;
 use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 use sim::LossReason;
 use store_kit::cluster::{self, ClusterMonitor, LoggedMessage, text};
 
@@ -123,7 +123,7 @@ impl Lanes<'_> {
                     (panel.nearest(place.center), place.center.offset(-place.radius, 0.0));
                 scene.line(from, to, HAIRLINE.dashed());
             }
-            scene.rect(panel, 8.0, Style::fill(Token::Gray).alpha(18));
+            scene.rect(panel, 8.0, Style::fill(Color::Gray).alpha(18));
             let (title, rest) = panel.inset(0.0, 2.0).split_top(LINE_HEIGHT);
             let (nodes, note) = rest.split_top((rest.h - LINE_HEIGHT).max(0.0));
             (title, nodes, note)
@@ -134,7 +134,7 @@ impl Lanes<'_> {
             note,
             note.center(),
             &faults.each_ref().map(String::as_str),
-            SMALL.bold().token(Token::Red),
+            SMALL.bold().color(Color::Red),
         );
         let reach = (nodes.w.min(nodes.h) / 2.0 - 2.0 * RADIUS).max(1.0);
         let position = |index: usize| {
@@ -174,7 +174,7 @@ impl Lanes<'_> {
                 scene.line(link.0, link.1, HAIRLINE.dashed());
                 cast::zigzag(scene, (from, to), 1.0, &[]);
             } else {
-                scene.line(link.0, link.1, Style::stroke(Token::Red, 1.0).dashed());
+                scene.line(link.0, link.1, Style::stroke(Color::Red, 1.0).dashed());
             }
         }
         for &(id, from, to) in losses {
@@ -232,7 +232,7 @@ impl Lanes<'_> {
                 Some(_) if world.paused(id) => (Status::Paused, "paused"),
                 Some(_) => (Status::Running, "replica"),
             };
-            let blank = cast::Value { tint: Some(Token::Gray), ..cast::Value::new("", Fill::Pale) };
+            let blank = cast::Value { tint: Some(Color::Gray), ..cast::Value::new("", Fill::Pale) };
             let mut value = self.replica_value(id).unwrap_or(blank);
             // An author's name for a value has no room, so only the fill shows such a value.
             let is_named = scene.names.iter().any(|(id, _)| id.parse::<u32>().is_ok());
@@ -240,7 +240,7 @@ impl Lanes<'_> {
                 value.text.clear();
             }
             if crashed.contains(id) {
-                (value.tint, value.fill) = (Some(Token::Red), Fill::Pale);
+                (value.tint, value.fill) = (Some(Color::Red), Fill::Pale);
             }
             let body = Rect::around(*at, radius, radius);
             cast::node_body(scene, body, &value, status);

@@ -18,7 +18,7 @@ use protocols::store::client::{self, Op, Outcome, Value};
 use protocols::store::services::{Flag, Role, SERVICES_MAX, Timer};
 use scene::label::try_fit;
 use scene::number::duration;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 use store_kit::cluster;
 
 const NOTE: TextStyle = TextStyle::new(13.0).middle();
@@ -30,9 +30,9 @@ type Entry = (Value, Time);
 
 /// Draws a gateway or a router: a box with an arrow in each direction.
 fn draw_forwarder(scene: &mut Scene, &Place { center, radius, .. }: &Place) {
-    let stroke = Style::stroke(Token::Ink, 1.5);
+    let stroke = Style::stroke(Color::Ink, 1.5);
     let body = Rect::around(center, radius, 0.8 * radius);
-    scene.rect(body, radius / 4.0, stroke.filled(Token::Surface));
+    scene.rect(body, radius / 4.0, stroke.filled(Color::Surface));
     for unit in [-radius, radius] {
         let at = |x: f32, y: f32| center.offset(x * unit, y * unit);
         scene.line(at(-0.4, -0.2), at(0.4, -0.2), stroke);
@@ -250,7 +250,7 @@ impl Lanes<'_> {
                 let remaining = 1.0 - progress(expiry.saturating_sub(lifetime), expiry, now);
                 // Yellow is faint, so the ring has two strokes.
                 for radius in [place.radius - 1.0, place.radius + 1.0] {
-                    cast::timer(scene, (place.center, radius), remaining, Token::Yellow);
+                    cast::timer(scene, (place.center, radius), remaining, Color::Yellow);
                 }
                 let time = duration((expiry - now).as_us());
                 let (note, ring) =

@@ -13,7 +13,7 @@ use machine::{NodeId, Time};
 use protocols::store::client::{Key, Op, Outcome, Value};
 use scene::label::try_fit;
 use scene::number::duration;
-use scene::{Hit, Rect, Scene, TextStyle, Token};
+use scene::{Color, Hit, Rect, Scene, TextStyle};
 use store_kit::cluster::client_box::{ClientBox, latest_operation};
 use store_kit::cluster::{ClientOperation, text};
 
@@ -148,7 +148,7 @@ impl Lanes<'_> {
                         }
                     };
                     if !flights.iter().any(is_repeated) {
-                        let value = self.token(request.op, leg.reply, has_room);
+                        let value = self.color(request.op, leg.reply, has_room);
                         let message = Message { target: leg.target.clone(), value };
                         let label = leg
                             .reply
@@ -183,7 +183,7 @@ impl Lanes<'_> {
     pub(super) fn draw_clients(&self, layout: &Layout, scene: &mut Scene) {
         let (operations, now) = (self.report.operations(), self.report.now);
         for &(client, room) in &layout.clients {
-            let ClientBox { activity: [long, short], mut token } =
+            let ClientBox { activity: [long, short], mut color } =
                 ClientBox::new(operations, client, now);
             let latest =
                 latest_operation(operations, client, now).filter(|it| !self.is_skipped(it));
@@ -197,14 +197,14 @@ impl Lanes<'_> {
                 Op::Write(key, value) => self.value(key, value).fill == Fill::Solid,
                 Op::Read(_) => false,
             });
-            if token == Token::Blue && trips::is_initial_newest(self.report) && !is_storing {
-                token = Token::Ink;
+            if color == Color::Blue && trips::is_initial_newest(self.report) && !is_storing {
+                color = Color::Ink;
             }
             let (name, id) =
                 (text::client(self.report.names, client), self.report.names.name(client));
             let outcome: &[&str] = if latest.is_some() { &wordings } else { &[] };
             let target = RunTarget::Process(&id).into();
-            Client { target, names: &[&name, &id], outcome, token, status: Status::Running }
+            Client { target, names: &[&name, &id], outcome, color, status: Status::Running }
                 .draw(scene, room);
             scene.add_hit(Hit::new(RunTarget::Process(&id), name, room).symbol("client"));
         }
@@ -232,7 +232,7 @@ pub fn draw_flights(flights: &[Flight], scene: &mut Scene) {
             let at = area.center().offset(0.0, outer * 24.0);
             let texts =
                 [if *is_retried { tr!("lost, retried") } else { "" }, tr!("message" => "lost")];
-            let style = TextStyle::new(13.0).bold().middle().token(Token::Red);
+            let style = TextStyle::new(13.0).bold().middle().color(Color::Red);
             try_fit(scene, scene.bounds(), at, &texts, style);
         }
         scene.add_hit(Hit::pointer_only(target, tr!("message lost"), area).symbol(LOST));

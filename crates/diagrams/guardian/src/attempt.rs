@@ -13,11 +13,11 @@ use protocols::store::raft::{AdminAction, AdminRequest};
 use protocols::store::register::FORGED;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 use store_kit::cluster::text::assignment;
 
 const TEXT: TextStyle = TextStyle::new(13.0);
-const DASHED: Style = Style::stroke(Token::Gray, 1.25).dashed().filled(Token::Surface);
+const DASHED: Style = Style::stroke(Color::Gray, 1.25).dashed().filled(Color::Surface);
 /// The room for the gate between the evidence and the action.
 const GATE_WIDTH: f32 = 44.0;
 const SLOT_GAP: f32 = 4.0;
@@ -25,21 +25,21 @@ const SLOT_GAP: f32 = 4.0;
 /// Draws the slot of a piece of evidence, or of a missing piece.
 pub fn draw_slot(scene: &mut Scene, rect: Rect, worth: Option<Worth>) {
     match worth {
-        Some(Worth::Valid) => draw_tinted(scene, rect, Token::Green, Token::Green),
+        Some(Worth::Valid) => draw_tinted(scene, rect, Color::Green, Color::Green),
         Some(_) => {
-            draw_tinted(scene, rect, Token::Yellow, Token::Ink);
+            draw_tinted(scene, rect, Color::Yellow, Color::Ink);
             // The clipped corner marks the piece in greyscale.
             let (corner, side) = (Point::new(rect.right(), rect.y), rect.h.min(rect.w) * 0.36);
             let points = [corner.offset(-side, 0.0), corner, corner.offset(0.0, side)];
-            scene.path().polyline(points).close().draw(Style::fill(Token::Ink));
+            scene.path().polyline(points).close().draw(Style::fill(Color::Ink));
         }
         None => scene.rect(rect, 4.0, DASHED),
     }
 }
 
-fn draw_tinted(scene: &mut Scene, rect: Rect, fill: Token, outline: Token) {
-    scene.rect(rect, 4.0, Style::fill(Token::Surface));
-    scene.rect(rect, 4.0, Style::fill(fill).alpha(if fill == Token::Cyan { 40 } else { 90 }));
+fn draw_tinted(scene: &mut Scene, rect: Rect, fill: Color, outline: Color) {
+    scene.rect(rect, 4.0, Style::fill(Color::Surface));
+    scene.rect(rect, 4.0, Style::fill(fill).alpha(if fill == Color::Cyan { 40 } else { 90 }));
     scene.rect(rect, 4.0, Style::stroke(outline, 1.5));
 }
 
@@ -103,16 +103,16 @@ impl AttemptView<'_> {
     /// Draws the path from the evidence at `start` to the action. Its gate opens when the server acts.
     fn draw_gate(&self, start: f32, gate: Rect, scene: &mut Scene) {
         let (at, reach) = (gate.center(), gate.h / 2.0 - 2.0);
-        let (from, bar) = (Point::new(start, at.y), Style::stroke(Token::Ink, 4.0));
+        let (from, bar) = (Point::new(start, at.y), Style::stroke(Color::Ink, 4.0));
         if self.attempt.is_ok_and(|it| it.is_taken(self.now) == Some(true)) {
             let tip = Point::new(gate.right() - 1.0, at.y);
-            scene.line(from, tip.offset(-4.0, 0.0), Style::stroke(Token::Ink, 2.0));
-            scene.arrow_head(from, tip, 6.0, Style::fill(Token::Ink));
+            scene.line(from, tip.offset(-4.0, 0.0), Style::stroke(Color::Ink, 2.0));
+            scene.arrow_head(from, tip, 6.0, Style::fill(Color::Ink));
             for y in [-reach, reach] {
                 scene.line(at.offset(0.0, y), at.offset(0.75 * reach, 0.7 * y), bar);
             }
         } else {
-            scene.line(from, at, Style::stroke(Token::Muted, 1.5));
+            scene.line(from, at, Style::stroke(Color::Muted, 1.5));
             scene.line(at.offset(0.0, -reach), at.offset(0.0, reach), bar);
         }
     }
@@ -188,7 +188,7 @@ impl AttemptView<'_> {
         };
         if is_taken == Some(true) {
             let (fill, outline) =
-                if is_unfounded { (Token::Yellow, Token::Ink) } else { (Token::Cyan, Token::Cyan) };
+                if is_unfounded { (Color::Yellow, Color::Ink) } else { (Color::Cyan, Color::Cyan) };
             draw_tinted(scene, rect, fill, outline);
         } else {
             scene.rect(rect, 4.0, DASHED);

@@ -4,7 +4,7 @@
 use super::target::GuardianTarget;
 use super::violation::Wording;
 use i18n::{tr, translate};
-use scene::{Hit, Rect, Scene, TextStyle, Token};
+use scene::{Color, Hit, Rect, Scene, TextStyle};
 
 /// The index of the invariant's card.
 pub const INVARIANT: usize = 0;
@@ -24,10 +24,10 @@ pub const HEIGHT: f32 = 16.0;
 pub fn draw(index: usize, wording: Wording, room: Rect, scene: &mut Scene) {
     let text = TextStyle::new(13.0);
     let (label, style) = match index {
-        THREAT => (tr!("Threat"), text.token(Token::Red)),
+        THREAT => (tr!("Threat"), text.color(Color::Red)),
         INVARIANT => {
             let size = if room.h > 22.0 { 16.0 } else { 13.0 };
-            (tr!("Invariant"), TextStyle::new(size).bold().token(Token::Blue))
+            (tr!("Invariant"), TextStyle::new(size).bold().color(Color::Blue))
         }
         _ => (tr!("Mechanism"), text.muted()),
     };

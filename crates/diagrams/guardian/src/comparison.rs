@@ -24,7 +24,7 @@ use machine::Time;
 use protocols::store::client::Value;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Shape, Style, Target, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, Target, TextStyle};
 use store_kit::cluster::{ClusterMonitor, ClusterReport, DrawContext, Run, SHOWN_KEY};
 use store_kit::crash_lane;
 
@@ -67,7 +67,7 @@ pub fn draw(context: &DrawContext<'_, Guardian>, pair: &mut Pair, scene: &mut Sc
     let mut centers = Vec::new();
     for (index, on) in [false, true].into_iter().enumerate() {
         let (area, attempts) = ([without, with][index], pair.attempts(on));
-        scene.rect(area, 8.0, Style::stroke(Token::Line, 1.25));
+        scene.rect(area, 8.0, Style::stroke(Color::Line, 1.25));
         let Some((monitor, run)) = runs[index] else {
             let text = if control.run.end() < now {
                 tr!("This run is too long to compare.")
@@ -243,9 +243,9 @@ impl Panel<'_> {
         let title = scene.fit_text(room, &titles, style);
         if !scene.print {
             let button = Point::new(header.x + 7.0, header.center().y);
-            scene.circle(button, 6.0, Style::stroke(Token::Ink, 1.25).filled(Token::Surface));
+            scene.circle(button, 6.0, Style::stroke(Color::Ink, 1.25).filled(Color::Surface));
             if self.on == self.params.on {
-                scene.circle(button, 3.25, Style::fill(Token::Ink));
+                scene.circle(button, 3.25, Style::fill(Color::Ink));
             } else {
                 let label =
                     if self.on { tr!("The mechanism is off") } else { tr!("The mechanism is on") };
@@ -267,22 +267,22 @@ impl Panel<'_> {
         let style = if scene.is_narrow() { style.end() } else { style.middle() };
         // A run without the mechanism has only escaped the threat, so it gets no check mark.
         let (check, color) =
-            if self.on { (Some(Shape::Check), Token::Blue) } else { (None, Token::Muted) };
+            if self.on { (Some(Shape::Check), Color::Blue) } else { (None, Color::Muted) };
         let holds = |long| ([long, tr!("Invariant holds"), tr!("Holds")], check, color);
-        let untested = |long| ([long, tr!("Not tested"), ""], None, Token::Muted);
-        let (wordings, mark, token) = match finding {
+        let untested = |long| ([long, tr!("Not tested"), ""], None, Color::Muted);
+        let (wordings, mark, color) = match finding {
             Finding::Violated(_) => {
-                ([tr!("Invariant violated"), tr!("Violated"), ""], Some(Shape::Cross), Token::Red)
+                ([tr!("Invariant violated"), tr!("Violated"), ""], Some(Shape::Cross), Color::Red)
             }
             Finding::Holds(Some(_)) => holds(tr!("Invariant holds, but a request failed")),
             Finding::Holds(None) => holds(self.caveat()),
             Finding::Unanswered(_) => untested(tr!("No read succeeded")),
             Finding::Untested => untested(tr!("Not tested yet")),
         };
-        let rect = scene.fit_text(room, &wordings, style.token(token));
+        let rect = scene.fit_text(room, &wordings, style.color(color));
         let at = Point::new(rect.x - 10.0, room.center().y);
         if let Some(shape) = mark {
-            scene.mark(at, shape, 4.5, Style::stroke(token, 2.25));
+            scene.mark(at, shape, 4.5, Style::stroke(color, 2.25));
         }
         let (target, rect) =
             (GuardianTarget::verdict(self.on), rect.union(Rect::around(at, 7.0, 7.0)));

@@ -34,7 +34,7 @@ use i18n::{tr, translate};
 use machine::{Ratio, Time};
 use params::{Parameters, Warning};
 use protocols::store::client::Value;
-use scene::{Point, Scene, Style, Target, Token};
+use scene::{Color, Point, Scene, Style, Target};
 use sim::{Input, Intervention, NodeNames};
 use std::cell::RefCell;
 use store_kit::cluster::param_groups::{Pace, Partition};
@@ -196,7 +196,7 @@ impl ClusterDiagram for Guardian {
         pair.control.catch_up(now);
         pair.control.seek(now);
         if ViewId::of(frame) == ViewId::Comparison {
-            scene.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
+            scene.rect(scene.bounds(), 0.0, Style::fill(Color::Surface));
             let report = context.monitor.report(context.run, now);
             self.initial = Story::of(context.params, context.run.inputs(), &report).initial;
             self.centers = comparison::draw(&context, pair, scene);

@@ -13,7 +13,7 @@ use diagram_kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use figure::{Frame, LegendSymbol, Verdict};
 use i18n::tr;
 use machine::Time;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle, number};
 use store_kit::cluster::DrawContext;
 use store_kit::cluster::shared_view::{CLUSTER, HISTORY, LOGS, MESSAGES};
 
@@ -33,12 +33,12 @@ pub const SYMBOLS: &[LegendSymbol] = &[
 
 const SLOT: Rect = Rect::new(MIDDLE.x - 7.0, MIDDLE.y - 7.0, 14.0, 14.0);
 const TEXT: TextStyle = TextStyle::new(13.0);
-const HAIRLINE: Style = Style::stroke(Token::Line, 1.25);
+const HAIRLINE: Style = Style::stroke(Color::Line, 1.25);
 /// The width that the heading of a view takes, with margins.
 const HEADING_WIDTH: f32 = 140.0;
 
 fn draw_prevented_mark(scene: &mut Scene, at: Point) {
-    scene.mark(at, Shape::Triangle, 5.0, Style::fill(Token::Red));
+    scene.mark(at, Shape::Triangle, 5.0, Style::fill(Color::Red));
 }
 
 /// The data that the views draw.
@@ -55,7 +55,7 @@ impl Picture<'_> {
     /// Draws the view that `frame` asks for, other than the main picture.
     pub fn draw(mut self, frame: Frame, scene: &mut Scene) {
         let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(bounds, 0.0, Style::fill(Token::Surface));
+        scene.rect(bounds, 0.0, Style::fill(Color::Surface));
         let view = match ViewId::of(frame) {
             ViewId::Cluster => CLUSTER,
             ViewId::Messages => MESSAGES,

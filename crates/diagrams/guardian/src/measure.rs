@@ -12,7 +12,7 @@ use diagram_kit::outcomes::{self, RunOutcome};
 use figure::curves::{Measure, Plot, Sample, Series, Unit, occurred};
 use i18n::tr;
 use machine::Time;
-use scene::Token;
+use scene::Color;
 use sim::Input;
 
 /// A sample has far fewer runs than the search, so its runs are longer by this factor.
@@ -24,12 +24,12 @@ pub fn measure(guard: Guard) -> Measure {
         id: "without",
         label: tr!(const "violating runs without the mechanism"),
         unit: Unit::PercentOfRuns,
-        colour: Token::Red,
+        colour: Color::Red,
     };
     let with = Series {
         id: "with",
         label: tr!(const "tested runs that violate with the mechanism"),
-        colour: Token::Blue,
+        colour: Color::Blue,
         ..without
     };
     let bands = outcomes::series(

@@ -20,7 +20,7 @@ use machine::{NodeId, NodeSet};
 use protocols::store::client::{Outcome, Value};
 use protocols::store::register::FORGED;
 use scene::number::duration;
-use scene::{Anchor, Hit, Point, Rect, Scene, TextStyle, Token};
+use scene::{Anchor, Color, Hit, Point, Rect, Scene, TextStyle};
 use sim::LossReason;
 use store_kit::cluster::client_box::{ClientBox, latest_operation};
 use store_kit::cluster::text::{self, assignment};
@@ -178,7 +178,7 @@ impl ClusterView<'_> {
         };
         let is_red =
             is_byzantine || is_wrong_leader || is_dissenter || self.is_revived(server.value);
-        let style = if is_red { TEXT.token(Token::Red) } else { TEXT };
+        let style = if is_red { TEXT.color(Color::Red) } else { TEXT };
         let fault = if is_wrong_leader && !violation::is_split(self.verdict) { &*fact } else { "" };
         let wordings = [&*tag, fault, &with_role(&brief), &brief, role, short_role];
         // A short tag beside the name is clearer than a long one among the links.
@@ -278,9 +278,9 @@ impl ClusterView<'_> {
             && let Some(Outcome::Read(value, _)) = read.ended_by(now)
         {
             if self.is_victim(read) {
-                client.token = Token::Red;
+                client.color = Color::Red;
             } else if read.is_old_read() || self.panel.is_old(value) {
-                client.token = Token::Ink;
+                client.color = Color::Ink;
             }
         }
         (latest, client)
@@ -291,14 +291,14 @@ impl ClusterView<'_> {
         let (name, short) = (self.report.name(id), process_name(self.panel.run, id));
         let (mut room, body) = (ring.clients[id.index() - ring.centers.len()], ring.body(id));
         let ((request, client), (x, y)) = (self.activity(id), outward(ring, id));
-        let (outcome, token) = (&client.activity.each_ref().map(String::as_str), client.token);
+        let (outcome, color) = (&client.activity.each_ref().map(String::as_str), client.color);
         let stamp = request.and_then(|it| self.panel.attempts.stamp(it.id, self.report.now));
         let stamp =
             stamp.map(|it| tr!("stamp {stamp}", stamp = it.as_us() / 1000)).unwrap_or_default();
         let inward = |by: f32| [(body.center().offset(0.0, -y * by), Anchor::Middle)];
         if room.h >= CLIENT_HEIGHT_MIN {
             let target = self.panel.own(self.report.actor(id));
-            Client { target, names: &[&name, &short], outcome, token, status: Status::Running }
+            Client { target, names: &[&name, &short], outcome, color, status: Status::Running }
                 .draw(scene, room);
             annotate(ring, &inward(room.h / 2.0 + 6.0), &[&stamp], TEXT, scene);
         } else {
@@ -306,7 +306,7 @@ impl ClusterView<'_> {
             let beside = [(body.center().offset(x * 22.0, 0.0), Anchor::Middle)];
             annotate(ring, &beside, &[&short], TEXT.muted(), scene);
             let wordings = [&stamp, outcome[0], outcome[1]];
-            let text = annotate(ring, &inward(18.0), &wordings, TEXT.bold().token(token), scene);
+            let text = annotate(ring, &inward(18.0), &wordings, TEXT.bold().color(color), scene);
             room = room.union(text.unwrap_or(room));
         }
         let server = request.map_or(self.report.home(id), |it| self.report.receiver(it));

@@ -8,7 +8,7 @@ use diagram_kit::target::ClusterTarget;
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
-use scene::{Hit, Point, Rect, Scene, Style, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style};
 use sim::LossReason;
 use store_kit::cluster::{ClusterMonitor, ClusterReport, LoggedMessage, Purpose};
 
@@ -46,13 +46,13 @@ impl Traffic<'_> {
             };
             for a in snapshot.all_servers().iter().filter(is_linked) {
                 let link @ (start, end) = self.ring.link((a, b));
-                let style = Style::stroke(Token::Line, 1.25);
+                let style = Style::stroke(Color::Line, 1.25);
                 if !self.is_blocked((a, b)) && !self.is_blocked((b, a)) {
                     scene.line(start, end, style);
                 } else if stop_on(link, &self.ring.boundaries).is_some() {
                     scene.line(start, end, style.alpha(90));
                 } else {
-                    scene.line(start, end, Style::stroke(Token::Red, 1.25).dashed());
+                    scene.line(start, end, Style::stroke(Color::Red, 1.25).dashed());
                     let rect = cast::cross(scene, start.lerp(end, 0.5));
                     let [from, to] = [a, b].map(|id| self.report.name(id));
                     let label = tr!("Failed link {from}–{to}");

@@ -5,7 +5,7 @@ use super::paired_run::{PairedRun, dropped};
 use super::params::{Mode, Params};
 use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use i18n::tr;
-use scene::Token;
+use scene::Color;
 use sim::Input;
 
 /// The largest number of packets in a sampled transfer.
@@ -15,8 +15,8 @@ const PACKETS_MAX: u32 = 400;
 pub fn measure(params: &Params) -> Measure {
     let delay = |id, label, colour| Series { id, label, unit: Unit::Milliseconds, colour };
     let series = vec![
-        delay("tcp-mean", tr!(const "delay over TCP"), Token::Red),
-        delay("quic-mean", tr!(const "delay over QUIC"), Token::Blue),
+        delay("tcp-mean", tr!(const "delay over TCP"), Color::Red),
+        delay("quic-mean", tr!(const "delay over QUIC"), Color::Blue),
     ];
     let is_shortened = params.packets > PACKETS_MAX.into();
     let conditions = if is_shortened {

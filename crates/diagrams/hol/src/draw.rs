@@ -15,7 +15,7 @@ use i18n::{tr, translate};
 use machine::Time;
 use protocols::transport::TransportConfig;
 use scene::layout::Lanes;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 
 mod charts;
 mod packets;
@@ -76,7 +76,7 @@ const HITS_MAX: usize = 100;
 /// The smallest distance between two boxes that are both drawn, as a share of their width.
 const BOX_PITCH_MIN: f32 = 0.9;
 /// The line style of the playhead.
-pub const PLAYHEAD: Style = Style::stroke(Token::Ink, 1.5).dashed();
+pub const PLAYHEAD: Style = Style::stroke(Color::Ink, 1.5).dashed();
 /// The parts of a lane, from the sender down, each with its name and description.
 const PARTS: [(HolTarget, &str, &str); 4] = [
     (
@@ -116,7 +116,7 @@ impl Picture<'_> {
     /// Draws the view that `frame` asks for.
     pub fn draw(&self, frame: Frame, scene: &mut Scene) {
         let area = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(area, 0.0, Style::fill(Token::Surface));
+        scene.rect(area, 0.0, Style::fill(Color::Surface));
         match ViewId::of(frame) {
             ViewId::Streams => streams::draw(self, area, scene),
             ViewId::Charts => self.draw_charts(area, scene),

@@ -13,7 +13,7 @@ use i18n::{tr, translate};
 use machine::NodeId;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Point, Rect, Scene, Style, TextStyle, Token, number};
+use scene::{Color, Point, Rect, Scene, Style, TextStyle, number};
 use store_kit::geography::{ROUTE, Sites};
 
 /// The title of a route, a summary of its strategies for narrow pictures, and those strategies.
@@ -116,7 +116,7 @@ pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Sc
     let mut y = body.y;
     for (((title, summary, _), bars), words) in ROUTES.into_iter().zip(&rows).zip(lists) {
         let cell = Rect { y, h: (height(&words) + padding).max(0.0), ..body };
-        let rule = Style::stroke(Token::Line, 1.0).alpha(130);
+        let rule = Style::stroke(Color::Line, 1.0).alpha(130);
         scene.line(Point::new(cell.x, y), Point::new(cell.right(), y), rule);
         let line = Rect { y: y + padding / 2.0, h: TITLE_HEIGHT, ..texts };
         let style = if narrow { TextStyle::new(13.0) } else { TextStyle::new(14.0).bold() };
@@ -135,14 +135,14 @@ pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Sc
             }
         } else if !params.values.clients_move {
             let regions = regions(bars[0].strategy, params.texts.sites());
-            try_fit(scene, line, end, &[&regions], TextStyle::new(13.0).token(ROUTE));
+            try_fit(scene, line, end, &[&regions], TextStyle::new(13.0).color(ROUTE));
         }
         scale.draw(&bars[0], cell, None, scene);
         scene.add_hit(bars[0].hit(params, cell));
         real::draw_points(&points, bars, &scale, cell.center().y, scene);
         for Word { text, bar, rect } in words {
             let rect = Rect { x: line.x + rect.x, y: line.bottom() + rect.y, ..rect };
-            let style = if bar.is_some() { NOTE } else { NOTE.token(Token::Ink) };
+            let style = if bar.is_some() { NOTE } else { NOTE.color(Color::Ink) };
             scene.fit_text(rect, &[&text], style);
             if let Some(bar) = bar.filter(|bar| bar.strategy != bars[0].strategy) {
                 scene.add_hit(bar.hit(params, rect));

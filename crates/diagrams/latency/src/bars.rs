@@ -15,7 +15,7 @@ use i18n::tr;
 use machine::Time;
 use scene::label::{is_free, try_fit};
 use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
 
 /// The legend symbols that the diagram adds to those of the cluster and the map.
 pub const SYMBOLS: &[LegendSymbol] = &[
@@ -26,15 +26,15 @@ pub const SYMBOLS: &[LegendSymbol] = &[
             scene.rect(
                 Rect::around(MIDDLE, 9.0, 4.0),
                 0.0,
-                Style::fill(Token::Gray).alpha(BAR_ALPHA),
+                Style::fill(Color::Gray).alpha(BAR_ALPHA),
             );
         },
     ),
     symbol("predicted", tr!(const "prediction, shown until a measurement exists"), |scene| {
-        scene.rect(Rect::around(MIDDLE, 9.0, 4.0), 0.0, Style::stroke(Token::Gray, 1.5));
+        scene.rect(Rect::around(MIDDLE, 9.0, 4.0), 0.0, Style::stroke(Color::Gray, 1.5));
     }),
     symbol("real", tr!(const "minimum latency of real servers, with emulated delays"), |scene| {
-        scene.circle(MIDDLE, 4.0, Style::fill(Token::Blue));
+        scene.circle(MIDDLE, 4.0, Style::fill(Color::Blue));
     }),
     symbol("sla", tr!(const "latency target"), |scene| draw_sample(scene, TARGET)),
     symbol("impossible", tr!(const "round trip of light in fibre to the leader"), |scene| {
@@ -45,8 +45,8 @@ pub const SYMBOLS: &[LegendSymbol] = &[
 /// The height of the label below a line.
 pub const FOOTER_HEIGHT: f32 = 28.0;
 /// The style of the line at the time that light needs to reach the leader and return.
-const LIGHT: Style = Style::stroke(Token::Ink, 1.5).dashed();
-const TARGET: Style = Style::stroke(Token::Ink, 2.0);
+const LIGHT: Style = Style::stroke(Color::Ink, 1.5).dashed();
+const TARGET: Style = Style::stroke(Color::Ink, 2.0);
 /// The opacity of a bar, on which its value must be legible.
 const BAR_ALPHA: u8 = 105;
 /// The distance between a value and the edge of a bar, or a line.
@@ -202,24 +202,24 @@ impl Scale {
     pub fn draw(&self, bar: &Bar, cell: Rect, light: Option<Time>, scene: &mut Scene) {
         let (start, text) = (Point::new(self.area.x, cell.center().y), TextStyle::new(13.0).bold());
         if let Source::Failed | Source::Pending = bar.source {
-            let (label, token) = match bar.source {
-                Source::Failed => (tr!("failed"), Token::Red),
-                _ => (tr!("No result yet"), Token::Muted),
+            let (label, color) = match bar.source {
+                Source::Failed => (tr!("failed"), Color::Red),
+                _ => (tr!("No result yet"), Color::Muted),
             };
-            scene.fit_text(Rect { y: cell.y, h: cell.h, ..self.area }, &[label], text.token(token));
+            scene.fit_text(Rect { y: cell.y, h: cell.h, ..self.area }, &[label], text.color(color));
             return;
         }
         let is_underway = bar.source == Source::Underway;
         let is_fast_enough =
             !is_underway && self.target.is_some_and(|target| bar.latency <= target);
-        let token = if is_fast_enough { Token::Green } else { Token::Gray };
+        let color = if is_fast_enough { Color::Green } else { Color::Gray };
         let rect @ Rect { w: width, .. } = self.bar_rect(bar.latency, cell);
         let filled = bar.elapsed.map_or(width, |elapsed| (self.x(elapsed) - start.x).min(width));
         if filled < width && !is_underway {
-            scene.rect(rect, 0.0, Style::stroke(token, 1.0));
+            scene.rect(rect, 0.0, Style::stroke(color, 1.0));
         }
         let alpha = if width > GAP { BAR_ALPHA } else { u8::MAX };
-        scene.rect(Rect { w: filled, ..rect }, 0.0, Style::fill(token).alpha(alpha));
+        scene.rect(Rect { w: filled, ..rect }, 0.0, Style::fill(color).alpha(alpha));
         let duration = number::duration(bar.latency.as_us());
         let retries = bar.latency.as_us().saturating_sub(1) / self.timeout.as_us();
         let value = match bar.source {
@@ -270,7 +270,7 @@ impl Scale {
             |x: &f32| !edges.iter().any(|it| (x + 1.0..x + reach - 1.0).contains(it));
         starts.filter(is_uncrossed).find_map(|x| {
             // Grey text has too little contrast on a bar.
-            let style = if x < bar.right() { style.token(Token::Ink) } else { style };
+            let style = if x < bar.right() { style.color(Color::Ink) } else { style };
             try_fit(scene, self.area, Point::new(x + GAP, cell.center().y), &[&text], style)
         });
     }
@@ -289,7 +289,7 @@ impl Scale {
         let reach = text_width(&text, TextStyle::new(13.0).bold().font) / 2.0 + 8.0;
         let at = Point::new(x.min(footer.right() - reach).max(footer.x + reach), footer.center().y);
         scene.line(Point::new(x, footer.y), Point { x, ..at }, TARGET);
-        let Some(rect) = pill(scene, at, &text, Token::Ink, false) else {
+        let Some(rect) = pill(scene, at, &text, Color::Ink, false) else {
             return scene.report_dropped(&[&text]);
         };
         let hit = Hit::pointer_only(

@@ -19,7 +19,7 @@ use ConsistencyLevel as L;
 use machine::{Ratio, Time};
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
 
 /// The levels that share each row. A row shows the selected level, or else its first.
 pub const ROWS: [&[ConsistencyLevel]; 5] = [
@@ -121,9 +121,9 @@ impl Curve<'_> {
         let (is_selected, has_own_column) = (level == self.params.values.level, note.w > 0.0);
         if !scene.print {
             let button = Point::new(name.x + 6.0, name.center().y);
-            scene.circle(button, 5.5, Style::stroke(Token::Muted, 1.25));
+            scene.circle(button, 5.5, Style::stroke(Color::Muted, 1.25));
             if is_selected {
-                scene.circle(button, 3.0, Style::fill(Token::Ink));
+                scene.circle(button, 3.0, Style::fill(Color::Ink));
             }
             name = name.split_left(19.0).1;
         }
@@ -141,7 +141,7 @@ impl Curve<'_> {
     /// Draws the heading of the bars, which start at the left edge of `tracks`.
     fn draw_header(&self, bars: &[Bar], area: Rect, tracks: Rect, scene: &mut Scene) {
         let [left, right] = [area.x, area.right()].map(|x| Point::new(x, area.bottom() - 1.0));
-        scene.line(left, right, Style::stroke(Token::Line, 1.0));
+        scene.line(left, right, Style::stroke(Color::Line, 1.0));
         // The wait of one read can differ from the median in the tab "All levels".
         let [plain, with_faults] = match self.reads {
             [_] => [tr!("Wait of one read"), tr!("Wait of one read, with faults")],

@@ -33,7 +33,7 @@ use protocols::store::epaxos::EPaxos;
 use protocols::store::lazy::LazyReplication;
 use protocols::store::levels::{Level, Levels, WriteConcern};
 use protocols::store::register::Abd;
-use scene::{Point, Scene, Style, Target, Token};
+use scene::{Color, Point, Scene, Style, Target};
 use sim::Input;
 use store_kit::cluster::param_groups::Pace;
 use store_kit::cluster::{
@@ -260,7 +260,7 @@ impl ClusterDiagram for Latency {
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let (params, run, area) = (context.params, context.run, scene.bounds());
         let costs = &*self.costs.update(params);
-        scene.rect(area, 0.0, Style::fill(Token::Surface));
+        scene.rect(area, 0.0, Style::fill(Color::Surface));
         self.scale = None;
         match ViewId::of(frame) {
             ViewId::TradeOff => {

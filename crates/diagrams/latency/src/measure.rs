@@ -11,7 +11,7 @@ use figure::curves::{Measure, Plot, Sample, Series, Unit, percent};
 use i18n::tr;
 use machine::{Ratio, Time};
 use protocols::store::client::Op;
-use scene::Token;
+use scene::Color;
 use store_kit::cluster::sample::{request_measure, request_shares};
 use store_kit::cluster::{ClusterReport, HistoryRecorder};
 use store_kit::geography::Sites;
@@ -69,7 +69,7 @@ pub fn measure() -> Measure {
         id: "read",
         label: tr!(const "your median read"),
         unit: Unit::Milliseconds,
-        colour: Token::Blue,
+        colour: Color::Blue,
     };
     let mut measure = request_measure();
     measure.series.insert(0, read);
@@ -85,7 +85,7 @@ pub fn measure() -> Measure {
         id: "in-time",
         label: tr!(const "reads within the target"),
         unit: Unit::Percent,
-        colour: Token::Green,
+        colour: Color::Green,
     });
     let in_time = Plot::lines(
         tr!(const "reads within the target"),

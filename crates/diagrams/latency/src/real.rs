@@ -8,7 +8,7 @@ use super::params::Params;
 use super::target::LatencyTarget;
 use i18n::tr;
 use machine::{Ratio, Time};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
 use store_kit::geography::Regions;
 
 /// The whole record. Only constants use it, so the module does not contain it.
@@ -132,8 +132,8 @@ pub fn draw_points(all: &[Measurement], bars: &[Bar], scale: &Scale, y: f32, sce
 }
 
 fn draw_point(at: Point, is_filled: bool, scene: &mut Scene) {
-    scene.circle(at, RADIUS, Style::fill(if is_filled { Token::Blue } else { Token::Surface }));
-    scene.circle(at, RADIUS, Style::stroke(Token::Blue, 1.5));
+    scene.circle(at, RADIUS, Style::fill(if is_filled { Color::Blue } else { Color::Surface }));
+    scene.circle(at, RADIUS, Style::stroke(Color::Blue, 1.5));
 }
 
 /// Returns the height of the key to the points.

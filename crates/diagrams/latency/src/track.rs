@@ -18,7 +18,7 @@ use machine::{NodeId, Time};
 use protocols::store::client::Value;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
 use sim::Intervention;
 use store_kit::cluster::param_groups::Pace;
 use store_kit::cluster::{ClusterMonitor, Run, SHOWN_KEY};
@@ -40,15 +40,15 @@ enum Badge {
 
 impl Badge {
     /// Returns the style of the badge, and the colour of its text.
-    fn styles(self) -> (Style, Token) {
-        let hollow = |token| Style::stroke(token, 1.5).filled(Token::Surface);
+    fn styles(self) -> (Style, Color) {
+        let hollow = |color| Style::stroke(color, 1.5).filled(Color::Surface);
         match self {
-            Self::Pending => (hollow(Token::Gray).dashed(), Token::Gray),
-            Self::Bad => (hollow(Token::Red), Token::Red),
+            Self::Pending => (hollow(Color::Gray).dashed(), Color::Gray),
+            Self::Bad => (hollow(Color::Red), Color::Red),
             Self::Newest => {
-                (hollow(Token::Blue).filled(Token::Blue), scene::tokens::text_on(Token::Blue))
+                (hollow(Color::Blue).filled(Color::Blue), scene::tokens::text_on(Color::Blue))
             }
-            Self::Plain => (hollow(Token::Ink), Token::Ink),
+            Self::Plain => (hollow(Color::Ink), Color::Ink),
         }
     }
 }
@@ -179,13 +179,13 @@ impl Track<'_> {
             racer.filter(|_| is_own).and_then(|racer| racer.read.sum_of_round_trips(self.now()))
         {
             let at = Point::new(drawn.right() + 6.0, drawn.center().y + 4.0);
-            try_fit(scene, time_area, at, &[&sum], TextStyle::new(13.0).token(ROUTE));
+            try_fit(scene, time_area, at, &[&sum], TextStyle::new(13.0).color(ROUTE));
         }
         let (outcome, look) = self.outcome(racer);
         let (style, ink) = look.styles();
         let badge = Rect { w: badge.w.min(text_width(&outcome, text.font) + 20.0), ..badge };
         scene.rect(badge.inset(0.0, 0.5), 5.0, style);
-        scene.fit_text(badge, &[&outcome], text.middle().token(ink));
+        scene.fit_text(badge, &[&outcome], text.middle().color(ink));
     }
 
     /// Draws the land and returns the positions on it. Regions that have no coordinates, or that

@@ -22,7 +22,7 @@ use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Rect, Scene, Style, Token, number};
+use scene::{Color, Rect, Scene, Style, number};
 use store_kit::cluster::{
     ClusterDiagram, ClusterMonitor, ClusterReport, DrawContext, Run, shared_view,
 };
@@ -49,7 +49,7 @@ pub const SYMBOLS: &[LegendSymbol] = &[
         draw_mode_bar(scene, LEGEND_BAR, NORMAL, true);
     }),
     symbol("truth", tr!(const "red bar: in fact unable to reach a majority"), |scene| {
-        bars::draw_box(scene, LEGEND_BAR, Token::Red);
+        bars::draw_box(scene, LEGEND_BAR, Color::Red);
     }),
     symbol(
         "call",
@@ -64,7 +64,7 @@ pub const SYMBOLS: &[LegendSymbol] = &[
         "timeout",
         tr!(const "time until a replica degrades, unless heartbeats arrive"),
         |scene| {
-            cast::timer(scene, (MIDDLE, 2.0), 0.7, Token::Gray);
+            cast::timer(scene, (MIDDLE, 2.0), 0.7, Color::Gray);
         },
     ),
     symbol("pending", tr!(const "value that is not yet known to be committed"), |scene| {
@@ -90,16 +90,16 @@ const WINDOW_MIN: Time = Time::s(3);
 type ModeChange = (Time, NodeId, Mode, NodeSet);
 
 /// The colours of the modes, in the order of [`periods::MODE_IDS`].
-const COLOURS: [Token; 4] = [Token::Gray, Token::Yellow, Token::Green, Token::Yellow];
+const COLOURS: [Color; 4] = [Color::Gray, Color::Yellow, Color::Green, Color::Yellow];
 
 /// Draws the bar of a mode, hatched in red if the mode is wrong.
 fn draw_mode_bar(scene: &mut Scene, rect: Rect, mode: usize, is_wrong: bool) {
     if is_wrong {
-        return bars::draw_hatched_box(scene, rect, Token::Red);
+        return bars::draw_hatched_box(scene, rect, Color::Red);
     }
     bars::draw_box(scene, rect, COLOURS[mode]);
     if mode == FLOOR {
-        scene.rect(rect, bars::corner_radius(rect), Style::stroke(Token::Ink, 2.0));
+        scene.rect(rect, bars::corner_radius(rect), Style::stroke(Color::Ink, 2.0));
     }
 }
 
@@ -111,7 +111,7 @@ pub fn main_window_length(params: &Params) -> Time {
 /// Draws the view that `frame` selects.
 pub fn draw(context: &mut DrawContext<'_, OperatingModes>, frame: Frame, scene: &mut Scene) {
     let (bounds, zoom) = (scene.bounds(), frame.zoom);
-    scene.rect(bounds, 0.0, Style::fill(Token::Surface));
+    scene.rect(bounds, 0.0, Style::fill(Color::Surface));
     let shared = match ViewId::of(frame) {
         ViewId::Modes => return Picture::of(context).draw_main(bounds, zoom, scene),
         ViewId::Timeline => return Picture::of(context).draw_timeline(bounds, zoom, scene),

@@ -11,7 +11,7 @@ use figure::{Cure, Explanation, sentences};
 use i18n::tr;
 use machine::{Ratio, Time};
 use protocols::store::modes::Mode;
-use scene::Token;
+use scene::Color;
 use store_kit::cluster::ClusterReport;
 
 /// Returns the measure of the chosen system.
@@ -21,7 +21,7 @@ pub fn measure(params: &Params) -> Measure {
             id: "goodput",
             label: tr!(const "goodput"),
             unit: Unit::Named(tr!(const "requests/s")),
-            colour: Token::Green,
+            colour: Color::Green,
         };
         let plot = Plot::lines(tr!(const "final goodput"), &[("goodput", tr!(const "goodput"))])
             .note(tr!(const "Goodput counts the useful answers in the last second of each run."));
@@ -29,8 +29,8 @@ pub fn measure(params: &Params) -> Measure {
     }
     let time = |id, label, colour| Series { id, label, unit: Unit::Milliseconds, colour };
     let series = vec![
-        time("false-alarms", tr!(const "false alarms"), Token::Red),
-        time("late", tr!(const "late reactions"), Token::Gray),
+        time("false-alarms", tr!(const "false alarms"), Color::Red),
+        time("late", tr!(const "late reactions"), Color::Gray),
     ];
     let parts = [("late", tr!(const "late")), ("false-alarms", tr!(const "false alarms"))];
     let plot = Plot::lines(tr!(const "wrong mode"), &parts).note(tr!(

@@ -8,7 +8,7 @@ use figure::LegendSymbol;
 use i18n::tr;
 use machine::NodeSet;
 use protocols::store::client::{Process, ProcessDisk};
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
 use sim::ProcessState;
 use store_kit::cluster::shared_view;
 use store_kit::cluster::{DrawContext, Run};
@@ -24,15 +24,15 @@ const BADGE_RADIUS: f32 = 8.0;
 
 /// Draws the mark of a member of the in-sync set, and returns its rectangle.
 fn draw_badge(at: Point, scene: &mut Scene) -> Rect {
-    scene.circle(at, BADGE_RADIUS, Style::fill(Token::Green).outlined(Token::Surface, 1.0));
-    scene.mark(at, Shape::Check, 3.5, Style::stroke(Token::Surface, 2.0));
+    scene.circle(at, BADGE_RADIUS, Style::fill(Color::Green).outlined(Color::Surface, 1.0));
+    scene.mark(at, Shape::Check, 3.5, Style::stroke(Color::Surface, 2.0));
     Rect::around(at, BADGE_RADIUS, BADGE_RADIUS)
 }
 
 /// Draws the view into the whole scene.
 pub fn draw(context: &mut DrawContext<'_, Pacelc>, zoom: f32, scene: &mut Scene) {
     let area = scene.bounds();
-    scene.rect(area, 0.0, Style::fill(Token::Surface));
+    scene.rect(area, 0.0, Style::fill(Color::Surface));
     context.monitor.draw_view(context.run, (shared_view::CLUSTER, area, zoom), scene);
     let Some(members) = in_sync_set(context.run) else { return };
     let label = tr!("The in-sync replica set, as the controller has recorded it");

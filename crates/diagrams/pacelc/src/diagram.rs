@@ -31,7 +31,7 @@ use i18n::tr;
 use machine::{NodeId, Ratio, Time};
 use params::{ChoiceOrServers, Warning};
 use protocols::store::client;
-use scene::{Scene, Style, Target, Token};
+use scene::{Color, Scene, Style, Target};
 use sim::Input;
 use std::cell::OnceCell;
 use store_kit::cluster::{
@@ -217,7 +217,7 @@ impl ClusterDiagram for Pacelc {
             id: "read",
             label: tr!(const "median read without a partition"),
             unit: Unit::Milliseconds,
-            colour: Token::Blue,
+            colour: Color::Blue,
         });
         measure.plots[0].note = tr!(
             const "These shares cover whole runs. A card counts only the requests of its own \
@@ -302,7 +302,7 @@ impl ClusterDiagram for Pacelc {
         let (view, area, zoom) = (ViewId::of(frame), scene.bounds(), frame.zoom);
         let auxiliary = &*self.auxiliary.update(context.params);
         if !matches!(view, ViewId::Tree | ViewId::Cluster) {
-            scene.rect(area, 0.0, Style::fill(Token::Surface));
+            scene.rect(area, 0.0, Style::fill(Color::Surface));
         }
         match view {
             ViewId::Tree => self.draw_tree(&context, scene),

@@ -17,7 +17,7 @@ use machine::Time;
 use scene::label::try_fit;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 use store_kit::setups::Setup;
 
 /// A leaf: one position of one of the two switches.
@@ -38,7 +38,7 @@ pub struct Leaf {
 const FULL_HEIGHT: f32 = 215.0;
 /// The products whose settings can make them PA/EC. Even then, their minority side is not available.
 const PA_EC_PRODUCTS: &[Product] = &[Product::MongoDb, Product::Kafka];
-const UNCHOSEN: Style = Style::stroke(Token::Gray, 1.0);
+const UNCHOSEN: Style = Style::stroke(Color::Gray, 1.0);
 
 /// The reason why the consistent leaf of a partition can have stale reads.
 const PC_EL_CAVEAT: &str = tr!(
@@ -130,7 +130,7 @@ impl Card {
         let Self { leaf, tally, source, .. } = *self;
         let (outline, origin) = match source {
             Source::MainRun => {
-                (Style::stroke(Token::Ink, 2.5), tr!("Your choice, measured in this run."))
+                (Style::stroke(Color::Ink, 2.5), tr!("Your choice, measured in this run."))
             }
             Source::Repetition => (
                 UNCHOSEN,
@@ -141,7 +141,7 @@ impl Card {
             }
             Source::Outdated => (UNCHOSEN, tr!("Still measuring with the present settings.")),
         };
-        scene.rect(area, 8.0, outline.filled(Token::Surface));
+        scene.rect(area, 8.0, outline.filled(Color::Surface));
         let (is_full, is_short) = (area.h >= FULL_HEIGHT, settings.is_short());
         let text = TextStyle::new(if area.w >= 190.0 { 15.0 } else { 13.0 });
         let (inner, meters, products) = match is_full {

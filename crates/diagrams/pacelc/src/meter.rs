@@ -6,10 +6,10 @@ use i18n::tr;
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle, number};
 
 /// The mark of a request that succeeded, or of a read that was not stale.
-pub const GOOD_REQUEST: Style = Style::fill(Token::Line);
+pub const GOOD_REQUEST: Style = Style::fill(Color::Line);
 /// The number of marks in a row.
 pub const MARKS: usize = 10;
 /// The height below which a meter has no marks, and only a thin bar.
@@ -89,10 +89,10 @@ impl Quantity {
             Self::Stale => tally.stale_rate,
         } as f32;
         let is_empty = if self == Self::Failed { tally.requests == 0 } else { tally.reads == 0 };
-        let token = match self {
-            _ if outdated || share <= 0.0 => Token::Muted,
-            Self::Latency(_) => Token::Ink,
-            _ => Token::Red,
+        let color = match self {
+            _ if outdated || share <= 0.0 => Color::Muted,
+            Self::Latency(_) => Color::Ink,
+            _ => Color::Red,
         };
         let is_bar = matches!(self, Self::Latency(_));
         let height = match area.h {
@@ -102,7 +102,7 @@ impl Quantity {
         };
         let [line, row] = area.rows([Share(1.0), Fixed(height)], 1.0);
         let style =
-            TextStyle::new(if area.h < ROW_ROOM_MIN { 13.0 } else { 15.0 }).bold().token(token);
+            TextStyle::new(if area.h < ROW_ROOM_MIN { 13.0 } else { 15.0 }).bold().color(color);
         let number = self.text(tally);
         let [left, right] = line.columns([Fixed(text_width(&number, style.font)), Share(1.0)], 5.0);
         scene.text_middle(Point::new(left.x, left.center().y), number, style);
@@ -154,7 +154,7 @@ pub fn draw_bar(
         let share = (time.as_s_f64() / full.max(Time::us(1)).as_s_f64()) as f32;
         Rect { w: (row.w * share.min(1.0)).max(2.0), ..row }
     };
-    scene.rect(bar(latency), 1.0, Style::fill(Token::Orange));
+    scene.rect(bar(latency), 1.0, Style::fill(Color::Orange));
     let text = |time: Time| number::duration(time.as_us());
     let earlier = earlier.filter(|it| text(*it) != text(latency))?;
     scene.ghost_bar(bar(earlier));
@@ -163,7 +163,7 @@ pub fn draw_bar(
 
 /// Draws one mark of a row. `fault` is the quantity for which its request counts, if any.
 pub fn draw_mark(row: Rect, index: usize, fault: Option<Quantity>, scene: &mut Scene) {
-    let (size, red) = (row.h / 2.0 - 1.0, Style::stroke(Token::Red, 2.0));
+    let (size, red) = (row.h / 2.0 - 1.0, Style::stroke(Color::Red, 2.0));
     let x = row.x + row.h / 2.0 + (row.w - row.h) * index as f32 / (MARKS - 1) as f32;
     let at = Point::new(x, row.center().y);
     match fault {

@@ -19,7 +19,7 @@ use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Outcome, Value};
 use scene::label::try_fit;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
 use sim::LossReason;
 use store_kit::cluster::client_box::ClientBox;
 use store_kit::cluster::{
@@ -96,7 +96,7 @@ impl<'a> Network<'a> {
         }
         self.draw_messages(scene);
         if self.time.is_none() && !self.is_current() {
-            scene.rect(area, 0.0, Style::fill(Token::Surface).alpha(120));
+            scene.rect(area, 0.0, Style::fill(Color::Surface).alpha(120));
         }
         near.or(far)
     }
@@ -200,7 +200,7 @@ impl<'a> Network<'a> {
         let (Layout { sides: [near, far], zones, boundary, .. }, report) =
             (self.layout, self.shared.at.report);
         for zone in &zones[..if far.is_empty() { 1 } else { 2 }] {
-            scene.rect(*zone, 8.0, Style::fill(Token::Gray).alpha(22));
+            scene.rect(*zone, 8.0, Style::fill(Color::Gray).alpha(22));
         }
         let mut changes = report.record.connectivity_changes.iter();
         let cut = changes.rfind(|it| it.at <= report.now && it.is_partitioned);
@@ -216,7 +216,7 @@ impl<'a> Network<'a> {
                         scene.line(start, end, HAIRLINE.alpha(56));
                     }
                 } else if !(crosses && is_split) {
-                    scene.line(start, end, Style::stroke(Token::Red, 1.25).dashed());
+                    scene.line(start, end, Style::stroke(Color::Red, 1.25).dashed());
                 }
             }
         }
@@ -252,13 +252,13 @@ impl<'a> Network<'a> {
         {
             let (start, end) = self.layout.client_link(side, *home);
             scene.line(start, end, HAIRLINE);
-            let ClientBox { activity: [long, short], token } =
+            let ClientBox { activity: [long, short], color } =
                 ClientBox::new(std::slice::from_ref(request), request.id.client, time);
-            let is_fresh = token == Token::Ink
+            let is_fresh = color == Color::Ink
                 && matches!(request.ended_by(time), Some(Outcome::Read(value, 1)) if value != NEVER_WRITTEN);
             let size = if body.h >= 24.0 { 15.0 } else { 13.0 };
             let style =
-                TextStyle::new(size).bold().token(if is_fresh { Token::Blue } else { token });
+                TextStyle::new(size).bold().color(if is_fresh { Color::Blue } else { color });
             let is_last = self.begun.last().is_some_and(|it| std::ptr::eq(*it, exchange));
             if is_last || !self.layout.is_low {
                 scene.fit_text(line, &[&long, &short], if is_right { style.end() } else { style });
@@ -323,7 +323,7 @@ impl<'a> Network<'a> {
             && self.is_current()
             && view.role == Role::Leader
         {
-            scene.circle(body.center(), layout.radius + 3.0, Style::stroke(Token::Ink, 1.5));
+            scene.circle(body.center(), layout.radius + 3.0, Style::stroke(Color::Ink, 1.5));
             scene
                 .add_hit(Hit::pointer_only(report.actor(id), tr!("leader"), body).symbol("leader"));
         }
@@ -399,7 +399,7 @@ impl<'a> Network<'a> {
             for logged in exchange.messages.iter().filter(|it| it.sent <= time) {
                 let (ended, path) = (logged.ended.unwrap_or(Time::MAX), self.path(logged, side));
                 if time < ended {
-                    let message = self.token(exchange, logged, time);
+                    let message = self.color(exchange, logged, time);
                     let progress = cast::progress(logged.sent, ended, time);
                     let is_write = matches!(logged.purpose, Purpose::Write(_) | Purpose::Copy(_));
                     let rect = match is_write || main.contains(&logged) {
@@ -416,7 +416,7 @@ impl<'a> Network<'a> {
                     && logged.loss.is_some()
                     && (!is_cut(&logged) || cut == Some(logged))
                 {
-                    let message = self.token(exchange, logged, time);
+                    let message = self.color(exchange, logged, time);
                     let rect = match is_copy(&logged) {
                         true => message.draw_lost(scene, path),
                         false => cast::cross(scene, path.1),

@@ -12,15 +12,15 @@ use diagram_kit::cast::fills_page;
 use i18n::{tr, translate};
 use scene::layout::Span::Share;
 use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
 use store_kit::setups::Setup;
 
 /// The wordings of each column's heading, and the colour of its bars.
-const COLUMNS: [([&str; 2], Token); 4] = [
-    ([tr!(const "Time per request"), tr!(const "Time")], Token::Orange),
-    ([tr!(const "Failed requests"), tr!(const "Failed")], Token::Red),
-    ([tr!(const "Stale reads"), tr!(const "Stale")], Token::Red),
-    ([tr!(const "Harm per year"), tr!(const "Harm")], Token::Gray),
+const COLUMNS: [([&str; 2], Color); 4] = [
+    ([tr!(const "Time per request"), tr!(const "Time")], Color::Orange),
+    ([tr!(const "Failed requests"), tr!(const "Failed")], Color::Red),
+    ([tr!(const "Stale reads"), tr!(const "Stale")], Color::Red),
+    ([tr!(const "Harm per year"), tr!(const "Harm")], Color::Gray),
 ];
 
 /// The wordings of the headings above those, each with its first and its last column.
@@ -99,7 +99,7 @@ pub fn draw(settings: &Settings, auxiliary: &Auxiliary, area: Rect, scene: &mut 
         if has_headings && let Some(line) = lines.next() {
             let line = line.split_top((line.h - 22.0).max(0.0) * 0.6).1;
             let rule = Point::new(line.x, line.y + 1.0);
-            scene.line(rule, rule.offset(line.w, 0.0), Style::stroke(Token::Line, 1.0));
+            scene.line(rule, rule.offset(line.w, 0.0), Style::stroke(Color::Line, 1.0));
             let room = Rect { y: line.y + 2.0, h: line.h.min(24.0), ..line };
             let (name, source) = (heading(class), class::name(class));
             scene.fit_text(room, &[&tr!("{name} ({source})"), name], text.bold());
@@ -114,7 +114,7 @@ pub fn draw(settings: &Settings, auxiliary: &Auxiliary, area: Rect, scene: &mut 
         }
         for (row, line) in placed {
             if row.store == settings.store && !scene.print {
-                scene.rect(line.centered(line.w, 24.0), 3.0, Style::fill(Token::Gray).alpha(36));
+                scene.rect(line.centered(line.w, 24.0), 3.0, Style::fill(Color::Gray).alpha(36));
             }
             row.draw(line, &scales, text, scene);
             let details =
@@ -200,13 +200,13 @@ impl<'a> Row<'a> {
             return;
         };
         for (index, (value, label)) in cells.iter().enumerate().take(scales.len()) {
-            let (column, (_, token)) = (columns[index], COLUMNS[index]);
+            let (column, (_, color)) = (columns[index], COLUMNS[index]);
             let (widest, gap) = if line.is_narrow() { ("00 ms", 3.0) } else { ("000 ms", 5.0) };
             let reserved = text_width(widest, text.font).max(text_width(label, text.font)) + gap;
             let mut room = column;
             if *value > 0.0 && column.w - reserved >= BAR_ROOM_MIN {
                 let w = ((column.w - reserved) * (value / scales[index]) as f32).max(1.5);
-                let style = Style::fill(token).alpha(if self.is_current { 255 } else { 80 });
+                let style = Style::fill(color).alpha(if self.is_current { 255 } else { 80 });
                 scene.rect(
                     Rect { w, ..column.centered(column.w, line.h.min(26.0) * 0.55) },
                     0.0,

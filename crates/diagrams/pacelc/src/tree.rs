@@ -18,7 +18,7 @@ use figure::LegendSymbol;
 use i18n::tr;
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
 
 /// The legend symbols of the tree.
 pub const SYMBOLS: &[LegendSymbol] = &[
@@ -26,7 +26,7 @@ pub const SYMBOLS: &[LegendSymbol] = &[
         draw_decision(Rect::around(MIDDLE, 12.0, 6.0), true, tr!("decision"), scene);
     }),
     symbol("leaf", tr!(const "choice and its measured price"), |scene| {
-        scene.rect(Rect::around(MIDDLE, 12.0, 6.0), 3.0, Style::stroke(Token::Ink, 2.0));
+        scene.rect(Rect::around(MIDDLE, 12.0, 6.0), 3.0, Style::stroke(Color::Ink, 2.0));
     }),
     symbol("unapplied", tr!(const "value received, but not yet applied"), |scene| {
         let value = cast::Value::new("", Fill::Pale);
@@ -36,7 +36,7 @@ pub const SYMBOLS: &[LegendSymbol] = &[
         "tree-request",
         tr!(const "requests, of which the red ones failed or were stale"),
         |scene| {
-            scene.mark(MIDDLE.offset(-6.0, 0.0), Shape::Cross, 4.0, Style::stroke(Token::Red, 2.0));
+            scene.mark(MIDDLE.offset(-6.0, 0.0), Shape::Cross, 4.0, Style::stroke(Color::Red, 2.0));
             scene.circle(MIDDLE.offset(6.0, 0.0), 3.5, GOOD_REQUEST);
         },
     ),
@@ -82,7 +82,7 @@ pub struct Tree<'a> {
 impl Tree<'_> {
     /// Draws the tree into `area`.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
-        scene.rect(area, 0.0, Style::fill(Token::Surface));
+        scene.rect(area, 0.0, Style::fill(Color::Surface));
         let (Shared { at, phases, .. }, (root, branches)) = (self.shared, layout(area));
         if let Some(root) = root {
             draw_question(
@@ -175,7 +175,7 @@ fn draw_lost_writes(lost: usize, line: Rect, scene: &mut Scene) {
     let long = tr!("{count} acknowledged write lost" | "{count} acknowledged writes lost" % lost);
     let short = tr!("{count} write lost" | "{count} writes lost" % lost);
     let rect =
-        scene.fit_text(line, &[&long, &short], TextStyle::new(13.0).bold().token(Token::Red));
+        scene.fit_text(line, &[&long, &short], TextStyle::new(13.0).bold().color(Color::Red));
     scene.add_hit(Hit::pointer_only(ClusterTarget::LostWrites, long, rect));
 }
 
@@ -205,10 +205,10 @@ fn draw_question(area: Rect, is_current: bool, wordings: &[&str], scene: &mut Sc
 /// Draws an arrow along `line`, which is bold if requests take it.
 fn draw_arrow(line: &[Point], is_taken: bool, scene: &mut Scene) {
     let [ref first @ .., from, tip] = *line else { return };
-    let (token, width) = if is_taken { (Token::Ink, 2.5) } else { (Token::Gray, 1.25) };
+    let (color, width) = if is_taken { (Color::Ink, 2.5) } else { (Color::Gray, 1.25) };
     let shaft = first.iter().copied().chain([from, tip.toward(from, 6.0)]);
-    scene.path().polyline(shaft).draw(Style::stroke(token, width));
-    scene.arrow_head(from, tip.toward(from, 1.0), 4.0 + width, Style::fill(token));
+    scene.path().polyline(shaft).draw(Style::stroke(color, width));
+    scene.arrow_head(from, tip.toward(from, 1.0), 4.0 + width, Style::fill(color));
 }
 
 /// Draws the shape of a decision: a diamond that is stretched to hold text. It is pale unless
@@ -217,7 +217,7 @@ fn draw_decision(area: Rect, is_current: bool, label: &str, scene: &mut Scene) {
     let (tip, alpha) = (area.h * 0.4, if is_current { 70 } else { 16 });
     let (center, dx, dy) = (area.center(), area.w / 2.0, area.h / 2.0);
     let right = [(dx - tip, -dy), (dx, 0.0), (dx - tip, dy)];
-    for style in [Style::fill(Token::Yellow).alpha(alpha), Style::stroke(Token::Ink, 1.25)] {
+    for style in [Style::fill(Color::Yellow).alpha(alpha), Style::stroke(Color::Ink, 1.25)] {
         let corners = [1.0, -1.0]
             .into_iter()
             .flat_map(|sign| right.map(|(x, y)| center.offset(sign * x, sign * y)));

@@ -26,14 +26,14 @@ pub use levels::{link_state_style, suspicion};
 use machine::{NodeId, NodeSet, Time};
 pub use messages::{PROBE, RAFT};
 use protocols::detector::estimate::Method;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style};
 
 /// The style of a node that is up, and of the correct belief that it is.
-const UP: Style = Style::fill(Token::Green).alpha(45);
+const UP: Style = Style::fill(Color::Green).alpha(45);
 /// The style of a node that has crashed, and of the correct belief that it has.
-const CRASHED: Style = Style::fill(Token::Gray);
+const CRASHED: Style = Style::fill(Color::Gray);
 /// The style of the wrong belief that a node has crashed.
-const WRONG: Style = Style::fill(Token::Red);
+const WRONG: Style = Style::fill(Color::Red);
 
 /// The data that the views draw.
 pub struct Picture<'a> {
@@ -51,7 +51,7 @@ impl Picture<'_> {
     /// Draws the view that `frame` asks for.
     pub fn draw(&self, frame: Frame, scene: &mut Scene) {
         let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(canvas, 0.0, Style::fill(Token::Surface));
+        scene.rect(canvas, 0.0, Style::fill(Color::Surface));
         match ViewId::of(frame) {
             ViewId::Faults => match self.params.topic {
                 Topic::Faults => overview::draw(self, canvas, frame.zoom, scene),
@@ -127,13 +127,13 @@ fn draw_node(node: &Node<'_>, (at, radius): (Point, f32), side: Side, scene: &mu
 }
 
 /// Returns the marker shape and colour of a detector.
-fn marker(method: Method) -> (Shape, Token) {
+fn marker(method: Method) -> (Shape, Color) {
     match method {
-        Method::Fixed => (Shape::Square, Token::Ink),
-        Method::Adaptive => (Shape::Triangle, Token::Blue),
-        Method::Additive => (Shape::TriangleDown, Token::Green),
-        Method::Normal => (Shape::Circle, Token::Purple),
-        Method::Exponential => (Shape::Diamond, Token::Orange),
-        Method::Swim => (Shape::Check, Token::Cyan),
+        Method::Fixed => (Shape::Square, Color::Ink),
+        Method::Adaptive => (Shape::Triangle, Color::Blue),
+        Method::Additive => (Shape::TriangleDown, Color::Green),
+        Method::Normal => (Shape::Circle, Color::Purple),
+        Method::Exponential => (Shape::Diamond, Color::Orange),
+        Method::Swim => (Shape::Check, Color::Cyan),
     }
 }

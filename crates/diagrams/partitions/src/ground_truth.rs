@@ -5,7 +5,7 @@ use super::record::Record;
 use super::text;
 use i18n::tr;
 use machine::{NodeId, NodeSet, Ratio, Time};
-use scene::Token;
+use scene::Color;
 use sim::Network;
 
 /// A kind of network fault, in the chapter's order and colours.
@@ -78,12 +78,12 @@ impl FaultKind {
     }
 
     /// Returns the kind's colour.
-    pub fn colour(self) -> Token {
+    pub fn colour(self) -> Color {
         match self {
-            Self::Healthy => Token::Green,
-            Self::Degraded => Token::Yellow,
-            Self::Flapping => Token::Orange,
-            Self::Asymmetric | Self::Full => Token::Red,
+            Self::Healthy => Color::Green,
+            Self::Degraded => Color::Yellow,
+            Self::Flapping => Color::Orange,
+            Self::Asymmetric | Self::Full => Color::Red,
         }
     }
 

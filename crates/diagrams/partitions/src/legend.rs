@@ -7,7 +7,7 @@ use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
 use protocols::store::raft::Role;
-use scene::{Point, Rect, Scene, Token};
+use scene::{Color, Point, Rect, Scene};
 
 /// The symbols, in legend order.
 pub const LEGEND: &[LegendSymbol] = &[
@@ -43,8 +43,8 @@ pub const LEGEND: &[LegendSymbol] = &[
     symbol("probe", tr!(const "SWIM's probe or answer"), |scene| message(scene, draw::PROBE)),
     symbol("raft", tr!(const "Raft's message"), |scene| message(scene, draw::RAFT)),
     symbol("state", tr!(const "state of the link over time"), state),
-    symbol("wrongly", tr!(const "suspected, but up"), |scene| bar(scene, Token::Red)),
-    symbol("rightly", tr!(const "suspected, and crashed"), |scene| bar(scene, Token::Gray)),
+    symbol("wrongly", tr!(const "suspected, but up"), |scene| bar(scene, Color::Red)),
+    symbol("rightly", tr!(const "suspected, and crashed"), |scene| bar(scene, Color::Gray)),
 ];
 
 fn disc(scene: &mut Scene, disc: ProcessMarker) {
@@ -69,6 +69,6 @@ fn state(scene: &mut Scene) {
     scene.rect(Rect { x: rect.x + 6.0, ..rect }, 0.0, draw::link_state_style(LinkState::Dead));
 }
 
-fn bar(scene: &mut Scene, token: Token) {
-    draw::suspicion(scene, Rect::around(MIDDLE, 11.0, 6.0), token);
+fn bar(scene: &mut Scene, color: Color) {
+    draw::suspicion(scene, Rect::around(MIDDLE, 11.0, 6.0), color);
 }

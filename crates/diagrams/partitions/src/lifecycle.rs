@@ -7,14 +7,14 @@ use super::text;
 use diagram_kit::state_diagram::{Lifecycle, LifecycleState};
 use figure::{Headline, Metric, Tone};
 use i18n::tr;
-use scene::Token::{Gray, Green, Red, Yellow};
+use scene::Color::{Gray, Green, Red, Yellow};
 
 /// Returns the state diagram of the run's topic.
 pub fn diagram(input: &ReportInput<'_>) -> Lifecycle {
     let ((by, of), log) = (text::ids(input.params.pair()), &input.record.stages);
-    let state = |stage, cells, token, name, meaning: &str| {
+    let state = |stage, cells, color, name, meaning: &str| {
         let (entries, is_current) = (log.times(stage, input.now), log.current(input.now) == stage);
-        LifecycleState { name, meaning: meaning.to_owned(), token, cells, entries, is_current }
+        LifecycleState { name, meaning: meaning.to_owned(), color, cells, entries, is_current }
     };
     let (expiring, expired) = (tr!("state" => "Expiring"), tr!("state" => "Expired"));
     let (arrival, silence) = (tr!("arrival"), tr!("silence"));

@@ -14,7 +14,7 @@ use figure::{Cure, Explanation};
 use i18n::tr;
 use machine::{Ratio, Time};
 use protocols::detector::estimate::Method;
-use scene::Token;
+use scene::Color;
 use scene::number::duration;
 use sim::{Input, Intervention, World};
 
@@ -31,18 +31,18 @@ pub fn measure(params: &Params) -> Measure {
         id: "suspected",
         label: tr!(const "time under false suspicion"),
         unit: Unit::Percent,
-        colour: Token::Red,
+        colour: Color::Red,
     };
     let detection = Series {
         id: "detects",
         label: tr!(const "time to detect a crash"),
         unit: Unit::Milliseconds,
-        colour: Token::Blue,
+        colour: Color::Blue,
     };
     let trusted = Series {
         id: "trusted",
         label: tr!(const "time without false suspicion"),
-        colour: Token::Blue,
+        colour: Color::Blue,
         ..suspected
     };
     let shares = [("suspected", tr!(const "falsely suspected")), ("trusted", tr!(const "trusted"))];

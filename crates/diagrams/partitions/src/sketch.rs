@@ -15,7 +15,7 @@ use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::detector::estimate::Method;
 use protocols::detector::monitor;
-use scene::Token;
+use scene::Color;
 use sim::{InFlightMessage, Intervention, MsgId, Setup, SimEvent, World};
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -155,10 +155,10 @@ impl Labels<Cluster> for Heartbeats<'_> {
                 let suspects = state.detectors.suspected(self.params.method()).contains(of);
                 let (is_up, of) = (world.state(of).is_some(), text::id(of));
                 let remark = match (suspects, is_up) {
-                    (true, true) => (tr!("wrongly suspects {of}"), Token::Red),
-                    (true, false) => (tr!("rightly suspects {of}"), Token::Ink),
-                    (false, true) => (tr!("trusts {of}"), Token::Muted),
-                    (false, false) => (tr!("still trusts {of}"), Token::Muted),
+                    (true, true) => (tr!("wrongly suspects {of}"), Color::Red),
+                    (true, false) => (tr!("rightly suspects {of}"), Color::Ink),
+                    (false, true) => (tr!("trusts {of}"), Color::Muted),
+                    (false, false) => (tr!("still trusts {of}"), Color::Muted),
                 };
                 (if suspects { tr!("timed out") } else { "" }, Some(remark))
             }

@@ -13,7 +13,7 @@ use diagram_kit::batch::{AuxiliaryRun, Batch};
 use i18n::tr;
 use machine::{NodeId, Ratio, Time};
 use protocols::detector::estimate::Method;
-use scene::{Shape, Token};
+use scene::{Color, Shape};
 use sim::{Input, Intervention, Limits};
 
 /// The fault that affects process A in one row of the table.
@@ -62,14 +62,14 @@ impl Scenario {
     }
 
     /// Returns the scenario's colour and marker shape.
-    pub fn marker(self) -> (Token, Shape) {
+    pub fn marker(self) -> (Color, Shape) {
         match self {
-            Self::Healthy => (Token::Green, Shape::Circle),
-            Self::Degraded => (Token::Yellow, Shape::Triangle),
-            Self::Flapping => (Token::Orange, Shape::Diamond),
-            Self::InboundLost | Self::OutboundLost => (Token::Purple, Shape::Arrow),
-            Self::Full => (Token::Red, Shape::Square),
-            Self::Crash => (Token::Gray, Shape::Cross),
+            Self::Healthy => (Color::Green, Shape::Circle),
+            Self::Degraded => (Color::Yellow, Shape::Triangle),
+            Self::Flapping => (Color::Orange, Shape::Diamond),
+            Self::InboundLost | Self::OutboundLost => (Color::Purple, Shape::Arrow),
+            Self::Full => (Color::Red, Shape::Square),
+            Self::Crash => (Color::Gray, Shape::Cross),
         }
     }
 

@@ -4,7 +4,7 @@
 use super::gathering::{Gathering, Reply, is_write};
 use diagram_kit::cast::{self, Fill, progress};
 use protocols::store::client::{Op, Outcome, Value};
-use scene::{Scene, TextStyle, Token, metrics};
+use scene::{Color, Scene, TextStyle, metrics};
 use store_kit::cluster::{
     ClusterMonitor, ClusterReport, LoggedMessage, Purpose, SHOWN_KEY, newest_value, text,
 };
@@ -47,10 +47,10 @@ impl Gathering<'_> {
                 && let Some(route) = traffic.route(ends)
             {
                 drawn.push(ends);
-                let is_newest = report.token(it).fill == Fill::Solid;
-                let (token, width) =
-                    if is_newest { (Token::Blue, bold) } else { (Token::Gray, 1.25) };
-                route.draw_arrow(scene, progress(it.sent, ended, report.now), token, width);
+                let is_newest = report.color(it).fill == Fill::Solid;
+                let (color, width) =
+                    if is_newest { (Color::Blue, bold) } else { (Color::Gray, 1.25) };
+                route.draw_arrow(scene, progress(it.sent, ended, report.now), color, width);
             }
         }
     }
@@ -80,9 +80,9 @@ impl Gathering<'_> {
         for it in lost {
             let mut later =
                 self.messages.iter().filter(|other| other.id > it.id && link(other) == link(it));
-            let token = (has_tokens && later.clone().next().is_none()).then(|| report.token(it));
+            let color = (has_tokens && later.clone().next().is_none()).then(|| report.color(it));
             let is_reused = later.any(|other| other.loss.is_none());
-            traffic.draw_lost(report.record, it, token, is_reused, scene);
+            traffic.draw_lost(report.record, it, color, is_reused, scene);
         }
     }
 
@@ -102,7 +102,7 @@ impl Gathering<'_> {
                 (text, true) => cast::Value::new(text.unwrap_or_default(), Fill::Solid),
                 (Some(text), false) => cast::Value::new(text, Fill::Hollow),
                 (None, false) => {
-                    cast::Value { tint: Some(Token::Gray), ..cast::Value::new("", Fill::Pale) }
+                    cast::Value { tint: Some(Color::Gray), ..cast::Value::new("", Fill::Pale) }
                 }
             }
         };

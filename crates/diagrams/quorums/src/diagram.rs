@@ -21,7 +21,7 @@ use machine::{NodeId, NodeSet, Ratio, Time};
 use params::Warning;
 use protocols::store::client::Op;
 use protocols::store::register::{self, Abd};
-use scene::{Point, Scene, Style, Target, Token};
+use scene::{Color, Point, Scene, Style, Target};
 use sim::Intervention;
 use store_kit::cluster::text::server;
 use store_kit::cluster::{
@@ -123,7 +123,7 @@ impl ClusterDiagram for Register {
 
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let (bounds, view) = (scene.bounds(), ViewId::of(frame));
-        scene.rect(bounds, 0.0, Style::fill(Token::Surface));
+        scene.rect(bounds, 0.0, Style::fill(Color::Surface));
         if view == ViewId::Staleness {
             // The chart must not show the trials of the previous settings.
             self.staleness.work(&context.params.values);

@@ -3,12 +3,12 @@
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use figure::LegendSymbol;
 use i18n::tr;
-use scene::{Rect, Scene, Style, Token};
+use scene::{Color, Rect, Scene, Style};
 
 /// The outline of a read quorum.
-pub const READ: Style = Style::stroke(Token::Cyan, 2.0).dashed();
+pub const READ: Style = Style::stroke(Color::Cyan, 2.0).dashed();
 /// The outline of a write quorum.
-pub const WRITE: Style = Style::stroke(Token::Blue, 2.0);
+pub const WRITE: Style = Style::stroke(Color::Blue, 2.0);
 
 /// The legend symbols that only this diagram uses.
 pub const SYMBOLS: &[LegendSymbol] = &[

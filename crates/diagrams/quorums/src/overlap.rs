@@ -19,7 +19,7 @@ use machine::{NodeId, NodeSet};
 use protocols::store::client::{Op, Pace, WireMessage};
 use protocols::store::register::{Abd, PeerMessage};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, TextStyle, Token, number};
+use scene::{Color, Hit, Point, Rect, Scene, TextStyle, number};
 use sim::Intervention;
 use std::cmp::Ordering;
 use store_kit::cluster::{ClusterReport, DrawContext, newest_value, text};
@@ -297,7 +297,7 @@ impl Overlap<'_> {
         failed_links: &[[NodeId; 2]],
         occupied: &[Rect],
     ) {
-        let style = TextStyle::new(13.0).bold().token(Token::Red);
+        let style = TextStyle::new(13.0).bold().color(Color::Red);
         if let Some(line) = cut {
             let ends = [
                 line.y - 10.0,
@@ -354,7 +354,7 @@ impl Overlap<'_> {
                 if before.w > after.w { room.right() } else { room.x },
                 above.center().y,
             );
-            try_fit(scene, above.inset(-1.0, 0.0), at, &[&lost], style.token(Token::Red));
+            try_fit(scene, above.inset(-1.0, 0.0), at, &[&lost], style.color(Color::Red));
         }
         if request.answered_by(now) && is_free(scene, room) {
             let note = scene.fit_text(room, &[&text, &time], style);

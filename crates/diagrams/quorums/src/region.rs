@@ -11,7 +11,7 @@ use super::selection::ShownQuorum;
 use super::target::QuorumTarget;
 use diagram_kit::cast::{self, slots, slots_width};
 use machine::{NodeId, NodeSet, Time};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, metrics};
 use store_kit::replica_row::ReplicaRow;
 
 /// The side margins of a region, as shares of a replica's column. They leave room for the line of
@@ -93,10 +93,10 @@ impl Region<'_> {
     pub fn draw(&self, scene: &mut Scene, wordings: &[&str], lines: &[f32]) -> Rect {
         let (outline, symbol) =
             if self.is_write { (WRITE, "write-quorum") } else { (READ, "read-quorum") };
-        let (parts, token) = (self.parts(), outline.stroke.unwrap_or(Token::Ink));
+        let (parts, color) = (self.parts(), outline.stroke.unwrap_or(Color::Ink));
         for part in &parts {
             let radius = CORNER_RADIUS.min(part.w / 2.0);
-            scene.rect(*part, radius, Style::fill(token).alpha(28));
+            scene.rect(*part, radius, Style::fill(color).alpha(28));
             scene.rect(*part, radius, outline);
         }
         for pair in parts.windows(2) {
@@ -106,7 +106,7 @@ impl Region<'_> {
         let extent = parts.into_iter().reduce(Rect::union);
         let coordinator = self.gathering.map(|it| self.row.column(it.coordinator.index()));
         let anchor = coordinator.or(extent).unwrap_or(self.band).center().x;
-        let style = TextStyle::new(if scene.is_narrow() { 13.0 } else { 15.0 }).bold().token(token);
+        let style = TextStyle::new(if scene.is_narrow() { 13.0 } else { 15.0 }).bold().color(color);
         let label = self.draw_label(scene, (wordings, style), anchor, lines);
         let hit =
             Hit::pointer_only(QuorumTarget::Caption(symbol), wordings[0], extent.unwrap_or(label));

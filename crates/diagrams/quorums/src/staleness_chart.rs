@@ -13,7 +13,7 @@ use diagram_kit::plot::Plot;
 use i18n::tr;
 use scene::chart::{Axis, format_short};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
 
 /// The number of segments in a curve, and in the distance between two points with a tooltip.
 const SEGMENTS: u32 = 96;
@@ -68,48 +68,48 @@ impl StalenessChart<'_> {
         let point = |trials: &Trials, share: f64| {
             plot.point(share, stale_percent(trials, share * end) / top)
         };
-        let draw_curve = |scene: &mut Scene, trials, token| {
+        let draw_curve = |scene: &mut Scene, trials, color| {
             let curve = (0..=SEGMENTS).map(|it| point(trials, f64::from(it) / f64::from(SEGMENTS)));
             let under = curve.clone().chain([plot.point(1.0, 0.0), plot.point(0.0, 0.0)]);
-            scene.path().polyline(under).close().draw(Style::fill(token).alpha(30));
-            scene.path().polyline(curve).draw(Style::stroke(token, 3.0));
+            scene.path().polyline(under).close().draw(Style::fill(color).alpha(30));
+            scene.path().polyline(curve).draw(Style::stroke(color, 3.0));
         };
         let QuorumSizes { n, r, w } = self.sizes;
         // The chosen quorums may be the smallest ones, which overlap only in a single replica.
         let has_two_curves = r + w > n.min(2);
         if has_two_curves {
-            let (token, result) = if r + w > n {
+            let (color, result) = if r + w > n {
                 (
-                    Token::Blue,
+                    Color::Blue,
                     [tr!("The quorums overlap, so no read is stale."), tr!("No read is stale.")]
                         .map(str::to_owned),
                 )
             } else {
                 let share = percent(stale_percent(self.trials, 0.0));
                 (
-                    Token::Red,
+                    Color::Red,
                     [tr!("{share} % are stale right after the write."), tr!("{share} % at first")],
                 )
             };
-            draw_curve(scene, self.trials, token);
+            draw_curve(scene, self.trials, color);
             let (_, room) = below_zero.inset(10.0, 0.0).split_top(5.0);
-            draw_note(scene, room, self.sizes, [&result[0], &result[1]], plot.text.token(token));
+            draw_note(scene, room, self.sizes, [&result[0], &result[1]], plot.text.color(color));
         }
         if n > 1 {
-            let token = if has_two_curves && r + w <= n { Token::Muted } else { Token::Red };
-            draw_curve(scene, self.baseline, token);
+            let color = if has_two_curves && r + w <= n { Color::Muted } else { Color::Red };
+            draw_curve(scene, self.baseline, color);
             // The note is beside the curve, which is at half its height at the note's lower edge.
             let halved = self.baseline.t_visibility(1.0 - start / 200.0) / end;
             let corner = plot.point(halved + 0.06, (0.68 * start / top).max(0.5));
             let room = Rect::new(corner.x, corner.y, area.right() - corner.x - 4.0, data.h * 0.35);
             let texts = [tr!("Fastest, but overlap is not certain."), tr!("Fastest")];
-            draw_note(scene, room, QuorumSizes { n, r: 1, w: 1 }, texts, plot.text.token(token));
+            draw_note(scene, room, QuorumSizes { n, r: 1, w: 1 }, texts, plot.text.color(color));
             let rare = self.baseline.t_visibility(1.0 - RARE);
             self.mark_ends(
                 scene,
                 &plot,
                 [0.0, rare / end].map(|it| point(self.baseline, it)),
-                token,
+                color,
             );
         }
         self.add_hits(scene, end, &|share| point(self.trials, share));
@@ -145,11 +145,11 @@ impl StalenessChart<'_> {
     }
 
     /// Marks where the curve of the smallest quorums starts, and where its stale reads become rare.
-    fn mark_ends(&self, scene: &mut Scene, plot: &Plot, [first, rare]: [Point; 2], token: Token) {
-        let (start, style) = (stale_percent(self.baseline, 0.0), plot.text.token(token));
+    fn mark_ends(&self, scene: &mut Scene, plot: &Plot, [first, rare]: [Point; 2], color: Color) {
+        let (start, style) = (stale_percent(self.baseline, 0.0), plot.text.color(color));
         let (bounds, share) = (plot.rect.inset(-16.0, -16.0), percent(start));
         let texts = [&*tr!("{share} % are stale right after the write"), &*format!("{share} %")];
-        scene.circle(first, 5.0, Style::fill(token));
+        scene.circle(first, 5.0, Style::fill(color));
         try_fit(scene, bounds, first.offset(12.0, -3.0), &texts, style);
         let time = number::duration((self.baseline.t_visibility(1.0 - RARE) * 1e3) as u64);
         let (dx, style) =
@@ -158,8 +158,8 @@ impl StalenessChart<'_> {
         if start > 100.0 * RARE
             && try_fit(scene, bounds, rare.offset(dx, -24.0), &[&text], style).is_some()
         {
-            scene.line(rare, rare.offset(0.0, -14.0), Style::stroke(token, 1.25));
-            scene.circle(rare, 5.0, Style::fill(token));
+            scene.line(rare, rare.offset(0.0, -14.0), Style::stroke(color, 1.25));
+            scene.circle(rare, 5.0, Style::fill(color));
         }
     }
 
@@ -205,5 +205,5 @@ fn draw_note(
     let titles = [&*tr!("Read {r} and write {w} of {n} replicas"), &*format!("R = {r}, W = {w}")];
     let (first, below) = room.split_top(style.font.line_height());
     scene.fit_text_top(first, &titles, style.bold());
-    scene.fit_text_top(below, &result, style.token(Token::Ink));
+    scene.fit_text_top(below, &result, style.color(Color::Ink));
 }

@@ -4,7 +4,7 @@ use super::diagram::Register;
 use machine::Time;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Rect, Scene, Style, Token};
+use scene::{Color, Rect, Scene, Style};
 use store_kit::cluster::{ClientOperation, DrawContext};
 use store_kit::crash_lane;
 
@@ -26,8 +26,8 @@ pub fn duration(request: &ClientOperation, now: Time) -> Time {
 pub fn draw_duration(took: Time, note: Rect, scene: &mut Scene) {
     let share = (took.as_s_f64() / (took + HALF_BAR).as_s_f64()) as f32;
     let track = Rect { y: note.bottom() + 2.0, h: BAR_HEIGHT, ..note };
-    scene.rect(track, 1.0, Style::fill(Token::Line).alpha(110));
-    scene.rect(Rect { w: track.w * share, ..track }, 1.0, Style::fill(Token::Muted));
+    scene.rect(track, 1.0, Style::fill(Color::Line).alpha(110));
+    scene.rect(Rect { w: track.w * share, ..track }, 1.0, Style::fill(Color::Muted));
 }
 
 /// Draws the lane of random crashes at the bottom of `area`, if they are switched on. Returns the

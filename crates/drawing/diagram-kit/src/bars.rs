@@ -3,7 +3,7 @@
 use super::parts::label::try_fit;
 use machine::Time;
 use scene::layout::Lanes;
-use scene::{Font, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Font, Point, Rect, Scene, Style, TextStyle};
 
 /// The height that [`draw_axis`] needs below the lanes.
 pub const AXIS_HEIGHT: f32 = 26.0;
@@ -37,47 +37,47 @@ pub fn corner_radius(rect: Rect) -> f32 {
 }
 
 /// Returns a light fill, on which ink text is legible in both themes.
-pub fn tint(token: Token) -> Style {
-    Style::fill(token).alpha(match token {
-        Token::Yellow => 56,
-        Token::Green => 48,
+pub fn tint(color: Color) -> Style {
+    Style::fill(color).alpha(match color {
+        Color::Yellow => 56,
+        Color::Green => 48,
         _ => 26,
     })
 }
 
 /// Draws a tinted box with an outline.
-pub fn draw_box(scene: &mut Scene, rect: Rect, token: Token) {
+pub fn draw_box(scene: &mut Scene, rect: Rect, color: Color) {
     // Yellow is too pale for a line.
-    let outline = if token == Token::Yellow { Token::Muted } else { token };
-    scene.rect(rect, corner_radius(rect), tint(token));
+    let outline = if color == Color::Yellow { Color::Muted } else { color };
+    scene.rect(rect, corner_radius(rect), tint(color));
     scene.rect(rect, corner_radius(rect), Style::stroke(outline, 1.25));
 }
 
 /// Draws a box up to `now_x`, and only a dashed outline for the part that lies in the future.
-pub fn draw_scheduled_box(scene: &mut Scene, rect: Rect, token: Token, now_x: f32) {
+pub fn draw_scheduled_box(scene: &mut Scene, rect: Rect, color: Color, now_x: f32) {
     let outer = rect.inset(-1.0, -1.0);
     let (past, future) = outer.split_left((now_x - outer.x).max(0.0).min(outer.w));
     // A PNG shows the content of an empty clip at a wrong position.
     if past.w > 0.0 {
-        scene.clip(past, |scene| draw_box(scene, rect, token));
+        scene.clip(past, |scene| draw_box(scene, rect, color));
     }
     if future.w > 0.0 {
         scene.clip(future, |scene| {
-            scene.rect(rect, corner_radius(rect), Style::stroke(token, 1.25).dashed());
+            scene.rect(rect, corner_radius(rect), Style::stroke(color, 1.25).dashed());
         });
     }
 }
 
 /// Draws a hatched box.
-pub fn draw_hatched_box(scene: &mut Scene, rect: Rect, token: Token) {
-    draw_box(scene, rect, token);
+pub fn draw_hatched_box(scene: &mut Scene, rect: Rect, color: Color) {
+    draw_box(scene, rect, color);
     scene.clip(rect, |scene| {
         let last_line = ((rect.w + rect.h) / HATCH_SPACING) as u32;
         let lines = (0..=last_line).map(|line| rect.x + line as f32 * HATCH_SPACING);
         let path = lines.fold(scene.path(), |path, x| {
             path.move_to(Point::new(x, rect.y)).line_to(Point::new(x - rect.h, rect.bottom()))
         });
-        path.draw(Style::stroke(token, 1.25));
+        path.draw(Style::stroke(color, 1.25));
     });
 }
 

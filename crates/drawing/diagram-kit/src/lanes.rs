@@ -7,7 +7,7 @@ use i18n::tr;
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
 use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle, number};
 
 pub use scene::HAIRLINE;
 
@@ -43,13 +43,13 @@ pub fn draw_arrow_end(scene: &mut Scene, (from, tip): (Point, Point), line: Styl
     if is_lost {
         symbols::lost_at(tip, scene);
     } else if from.distance(tip) > ARROW_LENGTH_MIN {
-        let style = Style::fill(line.stroke.unwrap_or(Token::Ink)).alpha(line.alpha);
+        let style = Style::fill(line.stroke.unwrap_or(Color::Ink)).alpha(line.alpha);
         scene.arrow_head(from, tip, 3.0 + line.width / 2.0, style);
     }
 }
 
 /// The style of the playhead.
-pub const PLAYHEAD: Style = Style::stroke(Token::Ink, 1.5).dashed();
+pub const PLAYHEAD: Style = Style::stroke(Color::Ink, 1.5).dashed();
 
 /// The id of the legend symbol for a lost message.
 pub const LOST: &str = "lost";

@@ -10,7 +10,7 @@ use super::parts::pill::pill;
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, Time};
-use scene::{Hit, Point, Rect, Scene, Style, Token, metrics};
+use scene::{Color, Hit, Point, Rect, Scene, Style, metrics};
 
 pub use scene::TEXT;
 
@@ -98,7 +98,7 @@ impl LanesView {
         scene.line(Point::new(lanes.rect.x, y), Point::new(lanes.rect.right(), y), line);
         let name_box = Rect::new(left, y - half_height, width, 2.0 * half_height);
         if half_height >= OUTLINED_HALF_HEIGHT {
-            let outline = Style::stroke(Token::Ink, if is_client { 1.0 } else { 1.5 });
+            let outline = Style::stroke(Color::Ink, if is_client { 1.0 } else { 1.5 });
             scene.rect(name_box, if is_client { 4.0 } else { half_height }, outline);
         }
         let lanes_per_name = (NAME_HEIGHT / lanes.height()).ceil().max(1.0) as usize;
@@ -163,7 +163,7 @@ impl LanesView {
                 continue;
             }
             let half_width = metrics::text_width(&text, TEXT.bold().font) / 2.0 + 9.0;
-            let token = arrow.message.style.line.stroke.unwrap_or(Token::Ink);
+            let color = arrow.message.style.line.stroke.unwrap_or(Color::Ink);
             let drawn = self.label_positions(arrow, arrows).into_iter().find_map(|at| {
                 let at = at.offset(side * (half_width - 8.0), 0.0);
                 let at =
@@ -171,7 +171,7 @@ impl LanesView {
                 let bounds = Rect::around(at, half_width, 11.0);
                 let is_free =
                     rect.covers(bounds) && !occupied.iter().any(|other| other.overlaps(bounds));
-                is_free.then(|| pill(scene, at, &text, token, false)).flatten()
+                is_free.then(|| pill(scene, at, &text, color, false)).flatten()
             });
             if let Some(bounds) = drawn {
                 occupied.push(bounds.inset(-3.0, -1.0));
@@ -232,9 +232,9 @@ impl LanesView {
         let placed = self.bands.iter().filter_map(|band| Some((band, self.band_rect(band)?)));
         let placed: Vec<(&Band, Rect)> = placed.collect();
         for &(band, rect) in &placed {
-            let (radius, token) = (4.0_f32.min(rect.w / 2.0), band.outline.stroke);
-            scene.rect(rect, radius, Style::fill(Token::Surface));
-            scene.rect(rect, radius, Style::fill(token.unwrap_or(Token::Gray)).alpha(28));
+            let (radius, color) = (4.0_f32.min(rect.w / 2.0), band.outline.stroke);
+            scene.rect(rect, radius, Style::fill(Color::Surface));
+            scene.rect(rect, radius, Style::fill(color.unwrap_or(Color::Gray)).alpha(28));
             scene.rect(rect, radius, band.outline);
             scene.add_hit(Hit { rect, ..band.hit.clone() });
         }
@@ -250,7 +250,7 @@ impl LanesView {
                 Some(text) if text == full_text || !has_room_before => (text, rect.center()),
                 None if !has_room_before => continue,
                 _ => {
-                    scene.rect(before, 0.0, Style::fill(Token::Surface).alpha(230));
+                    scene.rect(before, 0.0, Style::fill(Color::Surface).alpha(230));
                     (full_text, before.center())
                 }
             };

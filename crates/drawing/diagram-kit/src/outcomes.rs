@@ -4,7 +4,7 @@
 
 use figure::curves::{Series, Unit, occurred};
 use i18n::tr;
-use scene::Token;
+use scene::Color;
 
 /// The outcome of one run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,8 +47,8 @@ impl RunOutcome {
 pub fn series(violating: &'static str, safe: &'static str) -> [Series; 3] {
     let share = |id, label, colour| Series { id, label, unit: Unit::PercentOfRuns, colour };
     [
-        share("violating", violating, Token::Red),
-        share("untested", tr!(const "runs that are not tested"), Token::Yellow),
-        share("safe", safe, Token::Blue),
+        share("violating", violating, Color::Red),
+        share("untested", tr!(const "runs that are not tested"), Color::Yellow),
+        share("safe", safe, Color::Blue),
     ]
 }

@@ -2,14 +2,14 @@
 
 use scene::layout::{LabelRequest, place_labels};
 use scene::metrics::text_width;
-use scene::{Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Point, Rect, Scene, Style, TextStyle};
 
 /// A chart below either of these dimensions has smaller text and margins.
 const SMALL_WIDTH: f32 = 560.0;
 const SMALL_HEIGHT: f32 = 380.0;
 /// The distance between the small squares that keep labels clear of a line.
 const OBSTACLE_SPACING: f32 = 10.0;
-const AXIS: Style = Style::stroke(Token::Muted, 1.25);
+const AXIS: Style = Style::stroke(Color::Muted, 1.25);
 
 /// The data area of a chart, and the parts of it that labels must keep clear of.
 pub struct Plot {
@@ -101,11 +101,11 @@ impl Plot {
     pub fn draw_label(
         &mut self,
         scene: &mut Scene,
-        (text, token): (&str, Token),
+        (text, color): (&str, Color),
         anchors: &[Point],
         toward: Point,
     ) -> Option<Rect> {
-        let title = self.text.bold().token(token);
+        let title = self.text.bold().color(color);
         let lines = || {
             let styles = [title].into_iter().chain(std::iter::repeat(self.text));
             text.split('\n').zip(styles)
@@ -120,7 +120,7 @@ impl Plot {
             place_labels(self.rect.inset(3.0, 3.0), &[request], &self.occupied)[0]
         })?;
         if self.has_backdrops {
-            scene.rect(label_rect, 4.0, Style::fill(Token::Surface));
+            scene.rect(label_rect, 4.0, Style::fill(Color::Surface));
         }
         let mut at = Point::new(label_rect.center().x, label_rect.y + line_height / 2.0);
         for (line, style) in lines() {
@@ -136,7 +136,7 @@ impl Plot {
     pub fn draw_callout(
         &mut self,
         scene: &mut Scene,
-        text: (&str, Token),
+        text: (&str, Color),
         at: Point,
         toward: Point,
     ) {

@@ -5,7 +5,7 @@ mod lifecycle;
 
 pub use lifecycle::{Lifecycle, LifecycleState, LifecycleTarget};
 use machine::Time;
-use scene::{Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Point, Rect, Scene, Style, TextStyle};
 
 /// The distance between an arrow and its label, and between a box and its text.
 const GAP: f32 = 5.0;
@@ -28,11 +28,11 @@ pub fn label_state(
 }
 
 /// Draws an arrow through `points`.
-pub fn draw_arrow(scene: &mut Scene, points: &[Point], token: Token) {
+pub fn draw_arrow(scene: &mut Scene, points: &[Point], color: Color) {
     let &[.., before, tip] = points else { return };
     let shaft = points[..points.len() - 1].iter().copied().chain([tip.toward(before, 4.0)]);
-    scene.path().polyline(shaft).draw(Style::stroke(token, 1.75));
-    scene.arrow_head(before, tip, 5.5, Style::fill(token));
+    scene.path().polyline(shaft).draw(Style::stroke(color, 1.75));
+    scene.arrow_head(before, tip, 5.5, Style::fill(color));
 }
 
 /// Draws a labelled arrow between two boxes that are side by side or above each other, and returns
@@ -49,7 +49,7 @@ pub fn draw_transition(
     let (dx, dy) = if is_level { (0.0, shift) } else { (shift, 0.0) };
     let [tail, tip] =
         [from.nearest(to.center()), to.nearest(from.center())].map(|at| at.offset(dx, dy));
-    draw_arrow(scene, &[tail, tip], style.token);
+    draw_arrow(scene, &[tail, tip], style.color);
     let shaft = Rect::around(tail, 4.0, 4.0).union(Rect::around(tip, 4.0, 4.0));
     let label = if is_level {
         let (x, w) = (tail.x.min(tip.x) + 0.07 * tail.distance(tip), 0.86 * tail.distance(tip));

@@ -18,7 +18,7 @@ use crate::knowledge::Observation;
 use crate::{LegendSymbol, View};
 use i18n::tr;
 use machine::Time;
-use scene::{Scene, Target, Token};
+use scene::{Color, Scene, Target};
 use std::any::Any;
 use std::cell::OnceCell;
 
@@ -69,7 +69,7 @@ pub struct Value {
     /// The circle's fill.
     pub fill: Fill,
     /// The colour of a pale or solid fill, if it is not blue. Different decisions have different ones.
-    pub tint: Option<Token>,
+    pub tint: Option<Color>,
 }
 
 impl Value {
@@ -86,8 +86,8 @@ impl Value {
 
     /// Returns the colour of a pale or solid fill.
     #[must_use]
-    pub fn token(&self) -> Token {
-        self.tint.unwrap_or(Token::Blue)
+    pub fn color(&self) -> Color {
+        self.tint.unwrap_or(Color::Blue)
     }
 }
 
@@ -115,7 +115,7 @@ pub struct Look {
     /// The node's condition.
     pub status: Status,
     /// The last outcome in at most three words, such as "got 1: stale", with its colour.
-    pub remark: Option<(String, Token)>,
+    pub remark: Option<(String, Color)>,
     /// The state on which a node's protocol depends, such as "term 2". It may be empty.
     pub state: String,
     /// A number that changes when the node stores the same value again, such as a ballot.
@@ -253,7 +253,7 @@ pub struct RequestResult {
     /// The request and its outcome in words, such as "reads 1: stale".
     pub text: String,
     /// The colour, which is red for an anomaly or a failure.
-    pub token: Token,
+    pub color: Color,
 }
 
 /// An author's note on an actor.
@@ -335,7 +335,7 @@ pub struct Sheet {
 impl Sheet {
     /// Returns the colour with which circles that show a text are filled, unless it is blue.
     #[must_use]
-    pub fn tint_of(&self, text: &str) -> Option<Token> {
+    pub fn tint_of(&self, text: &str) -> Option<Color> {
         let sketches = self.runs.iter().map(|(_, sketch)| sketch);
         let mut values = sketches.flat_map(|Sketch { actors, messages, .. }| {
             let looks = actors.iter().flat_map(|actor| &actor.looks);

@@ -25,12 +25,12 @@ fn can_batch(item: &Item, next: &Item) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use crate::{Point, Scene, Shape, Style, Token};
+    use crate::{Color, Point, Scene, Shape, Style};
 
     #[test]
     fn only_consecutive_items_of_one_style_form_a_batch() {
         let mut scene = Scene::default();
-        let (at, ink, red) = (Point::default(), Style::fill(Token::Ink), Style::fill(Token::Red));
+        let (at, ink, red) = (Point::default(), Style::fill(Color::Ink), Style::fill(Color::Red));
         scene.mark(at, Shape::Circle, 3.0, ink);
         scene.mark(Point::new(9.0, 9.0), Shape::Circle, 3.0, ink);
         scene.mark(at, Shape::Circle, 4.0, ink);

@@ -1,16 +1,16 @@
 //! Methods that add items and hit regions to a scene, and builders for their styles.
 //!
 //! A *scene* is a display list. A *hit region* is an area that the reader can point at, and its
-//! *target* identifies the object there. A *token* is a colour that is named by its role.
+//! *target* identifies the object there.
 
 use crate::item::{
-    Anchor, Dash, Font, Hit, Item, Path, Point, Rect, Scene, Segment, SeriesId, Shape, Style, Token,
+    Anchor, Color, Dash, Font, Hit, Item, Path, Point, Rect, Scene, Segment, SeriesId, Shape, Style,
 };
 use crate::metrics::ellipsize;
 use crate::target::{LegendTarget, Target};
 
 /// The style of a lane or a link. It is fainter than the events on it, but visible in both themes.
-pub const HAIRLINE: Style = Style { alpha: 110, ..Style::stroke(Token::Muted, 1.25) };
+pub const HAIRLINE: Style = Style { alpha: 110, ..Style::stroke(Color::Muted, 1.25) };
 
 /// The style of the text in a sequence diagram.
 pub const TEXT: TextStyle = TextStyle::new(13.0);
@@ -67,8 +67,8 @@ impl Scene {
 
     /// Adds one line of text with its baseline at `at`.
     pub fn text(&mut self, at: Point, text: impl Into<String>, style: TextStyle) {
-        let TextStyle { font, anchor, token } = style;
-        self.items.push(Item::Text { at, text: text.into(), font, anchor, token });
+        let TextStyle { font, anchor, color } = style;
+        self.items.push(Item::Text { at, text: text.into(), font, anchor, color });
     }
 
     /// Adds one line of text, with its capital letters vertically centred on `at`.
@@ -210,7 +210,7 @@ pub struct TextStyle {
     /// The position of the text relative to its point.
     pub anchor: Anchor,
     /// Colour.
-    pub token: Token,
+    pub color: Color,
 }
 
 impl TextStyle {
@@ -218,7 +218,7 @@ impl TextStyle {
     /// point.
     #[must_use]
     pub const fn new(size: f32) -> Self {
-        Self { font: Font { size, bold: false }, anchor: Anchor::Start, token: Token::Ink }
+        Self { font: Font { size, bold: false }, anchor: Anchor::Start, color: Color::Ink }
     }
 
     /// Makes the text semibold.
@@ -247,45 +247,45 @@ impl TextStyle {
         self.anchor(Anchor::End)
     }
 
-    /// Sets the colour. Use ink, muted or surface for text, and other tokens only for short labels.
+    /// Sets the colour. Use ink, muted or surface for text, and other colours only for short labels.
     #[must_use]
-    pub const fn token(mut self, token: Token) -> Self {
-        self.token = token;
+    pub const fn color(mut self, color: Color) -> Self {
+        self.color = color;
         self
     }
 
     /// Uses the colour for secondary text.
     #[must_use]
     pub const fn muted(self) -> Self {
-        self.token(Token::Muted)
+        self.color(Color::Muted)
     }
 }
 
 impl Style {
     /// Creates a style with a fill and no outline.
     #[must_use]
-    pub const fn fill(token: Token) -> Self {
-        Self { fill: Some(token), stroke: None, width: 0.0, dash: Dash::Solid, alpha: 255 }
+    pub const fn fill(color: Color) -> Self {
+        Self { fill: Some(color), stroke: None, width: 0.0, dash: Dash::Solid, alpha: 255 }
     }
 
     /// Creates a style with an outline `width` pixels wide and no fill. Use 1.25 for hairlines and
     /// 2 for emphasis.
     #[must_use]
-    pub const fn stroke(token: Token, width: f32) -> Self {
-        Self { fill: None, stroke: Some(token), width, dash: Dash::Solid, alpha: 255 }
+    pub const fn stroke(color: Color, width: f32) -> Self {
+        Self { fill: None, stroke: Some(color), width, dash: Dash::Solid, alpha: 255 }
     }
 
     /// Adds a fill.
     #[must_use]
-    pub const fn filled(mut self, token: Token) -> Self {
-        self.fill = Some(token);
+    pub const fn filled(mut self, color: Color) -> Self {
+        self.fill = Some(color);
         self
     }
 
     /// Adds an outline.
     #[must_use]
-    pub const fn outlined(mut self, token: Token, width: f32) -> Self {
-        self.stroke = Some(token);
+    pub const fn outlined(mut self, color: Color, width: f32) -> Self {
+        self.stroke = Some(color);
         self.width = width;
         self
     }

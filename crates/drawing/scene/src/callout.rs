@@ -1,7 +1,7 @@
 //! Finds room for a callout: a short note that points at one object of a finished picture.
 
 use crate::geometry::sin_cos;
-use crate::item::{Font, Item, Point, Rect, Scene, Segment, Style, Token};
+use crate::item::{Color, Font, Item, Point, Rect, Scene, Segment, Style};
 use crate::metrics::text_width;
 use crate::validate::text_box;
 
@@ -162,7 +162,7 @@ impl Ink {
 /// Returns true if a style's fill stands out from the background.
 fn is_coloured(style: Style) -> bool {
     style.alpha > TINT_ALPHA
-        && !matches!(style.fill, None | Some(Token::Ground | Token::Surface | Token::Line))
+        && !matches!(style.fill, None | Some(Color::Ground | Color::Surface | Color::Line))
 }
 
 /// Returns closely spaced points of a line, with both ends.
@@ -173,7 +173,7 @@ fn along(from: Point, to: Point) -> impl Iterator<Item = Point> {
 
 #[cfg(test)]
 mod tests {
-    use crate::{Point, Rect, Scene, Style, TextStyle, Token};
+    use crate::{Color, Point, Rect, Scene, Style, TextStyle};
 
     #[test]
     fn a_callout_covers_only_the_background_and_never_points_across_a_text() {
@@ -181,9 +181,9 @@ mod tests {
         scene.clear(120.0, 120.0);
         let object = Rect::new(40.0, 80.0, 40.0, 40.0);
         let top = |scene: &Scene| scene.place_callout(object, "Click to read").map(|it| it.rect.y);
-        scene.rect(scene.bounds(), 0.0, Style::fill(Token::Blue).alpha(20));
+        scene.rect(scene.bounds(), 0.0, Style::fill(Color::Blue).alpha(20));
         assert_eq!(top(&scene), Some(52.0));
-        scene.line(Point::new(0.0, 60.0), Point::new(120.0, 60.0), Style::stroke(Token::Ink, 1.0));
+        scene.line(Point::new(0.0, 60.0), Point::new(120.0, 60.0), Style::stroke(Color::Ink, 1.0));
         assert_eq!(top(&scene), Some(34.0));
         scene.text(Point::new(20.0, 74.0), "the old leader", TextStyle::new(13.0));
         assert_eq!(top(&scene), None);

@@ -90,9 +90,9 @@ impl Scene {
 
 #[cfg(test)]
 mod tests {
-    use crate::{Point, Rect, Scene, Style, Token};
+    use crate::{Color, Point, Rect, Scene, Style};
 
-    const INK: Style = Style::stroke(Token::Ink, 1.0);
+    const INK: Style = Style::stroke(Color::Ink, 1.0);
 
     /// Returns a scene with a short path at each of these distances from the left edge.
     fn paths(lefts: &[f32]) -> Scene {

@@ -2,7 +2,7 @@
 //!
 //! The parts are *hit regions*: the rectangles and lines that the reader can point at.
 
-use crate::item::{Hit, Item, Point, Rect, Scene, Style, Token};
+use crate::item::{Color, Hit, Item, Point, Rect, Scene, Style};
 use crate::validate::text_box;
 
 /// The opacity of a frame that crosses text.
@@ -25,7 +25,7 @@ impl Scene {
     pub fn dim_except(&mut self, is_selected: impl Fn(&Hit) -> bool) {
         let (mut holes, mut lines) = (Vec::new(), Vec::new());
         for hit in self.hits.iter().filter(|hit| is_selected(hit)) {
-            let style = Style::stroke(Token::Ink, 1.25);
+            let style = Style::stroke(Color::Ink, 1.25);
             match hit.line {
                 Some((from, to)) => lines.push(Item::Line { from, to, style }),
                 None => merge_into(&mut holes, hit.rect.inset(-HOLE_PADDING, -HOLE_PADDING)),
@@ -45,7 +45,7 @@ impl Scene {
             overlay = overlay.move_to(Point::new(x, y)).line_to(Point::new(x + w, y));
             overlay = overlay.line_to(Point::new(x + w, y + h)).line_to(Point::new(x, y + h));
         }
-        overlay.draw(Style::fill(Token::Surface).alpha(alpha));
+        overlay.draw(Style::fill(Color::Surface).alpha(alpha));
     }
 
     /// Highlights the hit regions that `is_selected` selects.
@@ -64,15 +64,15 @@ impl Scene {
             // The offset is perpendicular to the line, and one stripe wide.
             let scale = STRIPE_WIDTH / from.distance(to).max(1.0);
             let (dx, dy) = ((from.y - to.y) * scale, (to.x - from.x) * scale);
-            let style = Style::stroke(Token::Yellow, STRIPE_WIDTH).alpha(HIGHLIGHT_ALPHA);
+            let style = Style::stroke(Color::Yellow, STRIPE_WIDTH).alpha(HIGHLIGHT_ALPHA);
             for (dx, dy) in [(dx, dy), (-dx, -dy)] {
                 items.push(Item::Line { from: from.offset(dx, dy), to: to.offset(dx, dy), style });
             }
         }
         let (across_text, clear_of_text): (Vec<Rect>, Vec<Rect>) =
             frames.into_iter().partition(|frame| self.has_text_across(*frame));
-        let halo = Style::stroke(Token::Yellow, 5.0);
-        let outline = Style::stroke(Token::Ink, 1.25);
+        let halo = Style::stroke(Color::Yellow, 5.0);
+        let outline = Style::stroke(Color::Ink, 1.25);
         for (frames, style) in [
             (&across_text, halo.alpha(FAINT_ALPHA)),
             (&clear_of_text, halo.alpha(HIGHLIGHT_ALPHA)),
@@ -128,7 +128,7 @@ mod tests {
         let [Item::Text { .. }, Item::Rect { style, .. }] = &scene.items[..] else {
             panic!("{:?}", scene.items)
         };
-        assert_eq!(*style, Style::stroke(Token::Yellow, 5.0).alpha(FAINT_ALPHA));
+        assert_eq!(*style, Style::stroke(Color::Yellow, 5.0).alpha(FAINT_ALPHA));
     }
 
     #[test]

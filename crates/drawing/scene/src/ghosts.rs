@@ -3,7 +3,7 @@
 //! A *ghost* is the earlier value of a bar. A picture reports each value and each scale under an id
 //! while it draws, and receives the ghost and the scale to use.
 
-use crate::{Rect, Scene, Style, Token};
+use crate::{Color, Rect, Scene, Style};
 
 /// A new comparison drops a scale that is more than this many times as long as its values need.
 const EXCESS_MAX: u64 = 8;
@@ -59,6 +59,6 @@ impl Ghosts {
 impl Scene {
     /// Adds the ghost of a bar. It is an outline, so that it is also visible on a longer bar.
     pub fn ghost_bar(&mut self, rect: Rect) {
-        self.rect(rect, 0.0, Style::stroke(Token::Muted, 1.25).dashed());
+        self.rect(rect, 0.0, Style::stroke(Color::Muted, 1.25).dashed());
     }
 }

@@ -24,11 +24,11 @@ pub struct Rect {
     pub h: f32,
 }
 
-/// A design token: a colour named by its role. Each theme gives it a value. The comment on each hue
+/// A colour, named by its role. Each theme gives it a value. The comment on each hue
 /// lists the concepts that the diagrams draw in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[repr(u8)]
-pub enum Token {
+pub enum Color {
     /// The page background.
     Ground,
     /// The background of panels.
@@ -77,9 +77,9 @@ pub enum Dash {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Style {
     /// The fill colour.
-    pub fill: Option<Token>,
+    pub fill: Option<Color>,
     /// The outline colour.
-    pub stroke: Option<Token>,
+    pub stroke: Option<Color>,
     /// Width of the outline.
     pub width: f32,
     /// The dash pattern of the outline.
@@ -204,7 +204,7 @@ pub enum Item {
         /// The position of the text relative to `at`.
         anchor: Anchor,
         /// The colour.
-        token: Token,
+        color: Color,
     },
     /// A small glyph. Painters batch consecutive marks of the same shape, size and style.
     Mark {

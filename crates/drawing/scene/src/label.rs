@@ -27,8 +27,8 @@ pub fn is_free(scene: &Scene, rect: Rect) -> bool {
         return false;
     }
     !scene.items.iter().any(|item| match item {
-        Item::Text { at, text, font, anchor, token } if (at.y - rect.y).abs() < OVERLAP_RANGE => {
-            let style = TextStyle { font: *font, anchor: *anchor, token: *token };
+        Item::Text { at, text, font, anchor, color } if (at.y - rect.y).abs() < OVERLAP_RANGE => {
+            let style = TextStyle { font: *font, anchor: *anchor, color: *color };
             let middle = at.offset(0.0, -font.baseline_offset());
             extent(middle, text, style).inset(-2.0, 0.0).overlaps(rect)
         }

@@ -138,7 +138,7 @@ mod tests {
     fn a_text_may_be_inside_a_node_but_not_under_or_partly_on_one() {
         let collisions = |x, is_node_on_top| {
             let mut scene = Scene::default();
-            scene.circle(Point::new(x, 46.0), 30.0, crate::Style::fill(crate::Token::Blue));
+            scene.circle(Point::new(x, 46.0), 30.0, crate::Style::fill(crate::Color::Blue));
             write(30.0, 50.0, 13.0)(&mut scene);
             if is_node_on_top {
                 scene.items.reverse();

@@ -1,4 +1,4 @@
-//! Scenes: display lists that use colour tokens instead of colours.
+//! Scenes: display lists whose colours are named by their role.
 //!
 //! Layouts and charts add items to a scene, and the SVG and canvas painters read them. This crate
 //! never depends on a painter, a protocol or a parameter. It never asks a browser to measure text.
@@ -37,8 +37,8 @@ pub use geometry::sin_cos;
 pub use ghosts::Ghosts;
 pub use hit::{REACH_MOUSE, REACH_TOUCH};
 pub use item::{
-    Anchor, Dash, Font, Glide, Hit, Item, Path, Point, Rect, Scene, Segment, SeriesId, Shape,
-    Style, Token,
+    Anchor, Color, Dash, Font, Glide, Hit, Item, Path, Point, Rect, Scene, Segment, SeriesId,
+    Shape, Style,
 };
 pub use shape::Pose;
 pub use target::{Address, LegendTarget, Target};

@@ -204,13 +204,13 @@ fn is_ellipsis(wording: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use crate::{Item, Point, Scene, Style, TextStyle, Token};
+    use crate::{Color, Item, Point, Scene, Style, TextStyle};
 
     /// Returns the text and the font size that a node of this radius gets.
     fn label(radius: f32) -> (String, f32) {
         let (mut scene, center) = (Scene::default(), Point::new(100.0, 50.0));
         scene.clear(200.0, 100.0);
-        scene.circle(center, radius, Style::stroke(Token::Ink, 1.0));
+        scene.circle(center, radius, Style::stroke(Color::Ink, 1.0));
         scene.text_middle(center, "A", TextStyle::new(15.0).middle());
         scene.reword(&|_| ["Singapore", "Sin", "A"].map(str::to_owned).to_vec());
         let Some(Item::Text { text, font, .. }) = scene.items.pop() else { panic!("no text") };

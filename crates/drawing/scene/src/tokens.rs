@@ -1,9 +1,8 @@
-//! The token table, which gives the colour of each token in each theme.
+//! The table of design tokens, which gives the value of each [`Color`] in each theme.
 //!
-//! A *token* is a colour that is named by its role, such as `Ink` for text. Painters and style
-//! sheets both read this table. No colour is defined anywhere else.
+//! Painters and the style sheet `tokens.css` both read this table. No colour is defined anywhere else.
 
-use crate::item::Token;
+use crate::item::Color;
 
 /// A colour theme.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -19,10 +18,10 @@ pub enum Theme {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rgb(pub u8, pub u8, pub u8);
 
-/// Returns the colour of `token` in `theme`.
+/// Returns the value of `color` in `theme`.
 #[must_use]
-pub fn color(token: Token, theme: Theme) -> Rgb {
-    let (_, light, dark) = TABLE[token as usize];
+pub fn rgb(color: Color, theme: Theme) -> Rgb {
+    let (_, light, dark) = TABLE[color as usize];
     let value = match theme {
         Theme::Light => light,
         Theme::Dark => dark,
@@ -31,46 +30,46 @@ pub fn color(token: Token, theme: Theme) -> Rgb {
     Rgb(red, green, blue)
 }
 
-/// Returns the name of the token's CSS custom property, without the leading dashes.
+/// Returns the name of the colour's CSS custom property, without the leading dashes.
 #[must_use]
-pub fn name(token: Token) -> &'static str {
-    let (name, ..) = TABLE[token as usize];
+pub fn name(color: Color) -> &'static str {
+    let (name, ..) = TABLE[color as usize];
     name
 }
 
-/// Returns the token for text on a background of `token`. The contrast is at least 4.5:1 in both
+/// Returns the colour of text on a background of `color`. The contrast is at least 4.5:1 in both
 /// themes.
 #[must_use]
-pub fn text_on(token: Token) -> Token {
-    match token {
-        Token::Ground | Token::Surface | Token::Line => Token::Ink,
-        Token::Green | Token::Orange | Token::Yellow | Token::Day => Token::Night,
+pub fn text_on(color: Color) -> Color {
+    match color {
+        Color::Ground | Color::Surface | Color::Line => Color::Ink,
+        Color::Green | Color::Orange | Color::Yellow | Color::Day => Color::Night,
         // The other colours are dark in the light theme and light in the dark one, except `Night`,
         // which is meant only for text.
-        _ => Token::Surface,
+        _ => Color::Surface,
     }
 }
 
-/// All tokens, in the order of the table.
-pub const ALL: [Token; COUNT] = [
-    Token::Ground,
-    Token::Surface,
-    Token::Ink,
-    Token::Muted,
-    Token::Line,
-    Token::Blue,
-    Token::Green,
-    Token::Red,
-    Token::Orange,
-    Token::Yellow,
-    Token::Purple,
-    Token::Cyan,
-    Token::Gray,
-    Token::Night,
-    Token::Day,
+/// All colours, in the order of the table.
+pub const ALL: [Color; COUNT] = [
+    Color::Ground,
+    Color::Surface,
+    Color::Ink,
+    Color::Muted,
+    Color::Line,
+    Color::Blue,
+    Color::Green,
+    Color::Red,
+    Color::Orange,
+    Color::Yellow,
+    Color::Purple,
+    Color::Cyan,
+    Color::Gray,
+    Color::Night,
+    Color::Day,
 ];
 
-/// The number of tokens.
+/// The number of colours.
 pub const COUNT: usize = 15;
 
 /// The font family of all text in pictures. Text is measured with Arial's widths
@@ -112,15 +111,15 @@ fn declare(out: &mut String, theme: Theme) {
         Theme::Light => "color-scheme:light",
         Theme::Dark => "color-scheme:dark",
     });
-    for token in ALL {
+    for color in ALL {
         out.push_str(";--");
-        out.push_str(name(token));
+        out.push_str(name(color));
         out.push(':');
-        out.push_str(&color(token, theme).hex());
+        out.push_str(&rgb(color, theme).hex());
     }
 }
 
-/// Name, light value, dark value, in the order of [`Token`].
+/// Name, light value, dark value, in the order of [`Color`].
 const TABLE: [(&str, u32, u32); COUNT] = [
     ("ground", 0xfbfaf7, 0x14171c),
     ("surface", 0xffffff, 0x1c2027),
@@ -144,12 +143,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_table_is_in_the_order_of_the_tokens() {
-        for (index, token) in ALL.into_iter().enumerate() {
-            assert_eq!(token as usize, index);
+    fn the_table_is_in_the_order_of_the_colors() {
+        for (index, color) in ALL.into_iter().enumerate() {
+            assert_eq!(color as usize, index);
         }
-        assert_eq!(name(Token::Gray), "gray");
-        assert_eq!(color(Token::Orange, Theme::Dark).hex(), "#fe9e33");
+        assert_eq!(name(Color::Gray), "gray");
+        assert_eq!(rgb(Color::Orange, Theme::Dark).hex(), "#fe9e33");
     }
 
     #[test]
@@ -167,19 +166,19 @@ mod tests {
     }
 
     #[test]
-    fn text_tokens_pass_4_5_and_marks_3_to_1_on_paper() {
-        use Token::*;
+    fn text_colors_pass_4_5_and_marks_3_to_1_on_paper() {
+        use Color::*;
         for theme in [Theme::Light, Theme::Dark] {
             for background in [Ground, Surface] {
                 for text in [Ink, Muted] {
-                    let contrast = contrast(color(text, theme), color(background, theme));
+                    let contrast = contrast(rgb(text, theme), rgb(background, theme));
                     assert!(
                         contrast >= 4.5,
                         "{text:?} on {background:?}, {theme:?}: {contrast:.2}"
                     );
                 }
                 for mark in [Blue, Green, Red, Orange, Purple, Cyan, Gray] {
-                    let contrast = contrast(color(mark, theme), color(background, theme));
+                    let contrast = contrast(rgb(mark, theme), rgb(background, theme));
                     assert!(
                         contrast >= 3.0,
                         "{mark:?} on {background:?}, {theme:?}: {contrast:.2}"
@@ -188,18 +187,18 @@ mod tests {
             }
         }
         // Yellow is only a fill, so the contrast that matters is that of its ink outline or label.
-        assert!(contrast(color(Ink, Theme::Light), color(Yellow, Theme::Light)) > 7.0);
+        assert!(contrast(rgb(Ink, Theme::Light), rgb(Yellow, Theme::Light)) > 7.0);
     }
 
     #[test]
-    fn text_on_every_token_passes_4_5_to_1() {
+    fn text_on_every_color_passes_4_5_to_1() {
         for theme in [Theme::Light, Theme::Dark] {
-            for token in ALL.into_iter().filter(|&token| token != Token::Night) {
-                let contrast = contrast(color(text_on(token), theme), color(token, theme));
+            for color in ALL.into_iter().filter(|&color| color != Color::Night) {
+                let contrast = contrast(rgb(text_on(color), theme), rgb(color, theme));
                 assert!(
                     contrast >= 4.5,
-                    "{:?} on {token:?}, {theme:?}: {contrast:.2}",
-                    text_on(token)
+                    "{:?} on {color:?}, {theme:?}: {contrast:.2}",
+                    text_on(color)
                 );
             }
         }
@@ -207,23 +206,23 @@ mod tests {
 
     /// Colour pairs that some readers can distinguish only by shape or position. No figure may use
     /// such a pair for two values of one variable.
-    const CONFUSABLE_PAIRS: [(Token, Token); 5] = [
-        (Token::Blue, Token::Purple),
-        (Token::Blue, Token::Cyan),
-        (Token::Green, Token::Gray),
-        (Token::Purple, Token::Gray),
-        (Token::Cyan, Token::Gray),
+    const CONFUSABLE_PAIRS: [(Color, Color); 5] = [
+        (Color::Blue, Color::Purple),
+        (Color::Blue, Color::Cyan),
+        (Color::Green, Color::Gray),
+        (Color::Purple, Color::Gray),
+        (Color::Cyan, Color::Gray),
     ];
 
     #[test]
     fn hues_stay_apart_for_every_kind_of_colour_vision() {
-        use Token::*;
+        use Color::*;
         let hues = [Blue, Green, Red, Orange, Yellow, Purple, Cyan, Gray];
         for theme in [Theme::Light, Theme::Dark] {
             for (i, &a) in hues.iter().enumerate() {
                 for &b in hues[i + 1..].iter().filter(|&&b| !CONFUSABLE_PAIRS.contains(&(a, b))) {
                     for (vision, matrix) in VISIONS {
-                        let difference = distance(color(a, theme), color(b, theme), &matrix);
+                        let difference = distance(rgb(a, theme), rgb(b, theme), &matrix);
                         assert!(
                             difference.round() >= 16.0,
                             "{a:?} and {b:?}, {theme:?}, {vision}: {difference:.1}"

@@ -133,7 +133,7 @@ pub(crate) fn text_box(at: Point, text: &str, font: Font, anchor: Anchor) -> Rec
 #[cfg(test)]
 mod tests {
     use crate::Target;
-    use crate::{Hit, Item, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+    use crate::{Color, Hit, Item, Point, Rect, Scene, Shape, Style, TextStyle};
 
     fn validation_errors(draw: impl FnOnce(&mut Scene)) -> String {
         let mut scene = Scene::default();
@@ -147,14 +147,14 @@ mod tests {
         let at = Point::new(50.0, 25.0);
         let errors = validation_errors(|scene| {
             scene.clip(Rect::new(0.0, 0.0, 100.0, 50.0), |scene| {
-                scene.mark(at, Shape::Check, 5.0, Style::stroke(Token::Blue, 2.0));
+                scene.mark(at, Shape::Check, 5.0, Style::stroke(Color::Blue, 2.0));
                 scene.text(Point::new(90.0, 25.0), "cut at the clip", TextStyle::new(12.0));
             });
             scene
                 .path()
                 .move_to(at)
                 .line_to(Point::default())
-                .draw(Style::stroke(Token::Ink, 1.25));
+                .draw(Style::stroke(Color::Ink, 1.25));
             scene.text_middle(at, "x=7", TextStyle::new(12.0).middle());
             scene.add_hit(Hit::new(
                 Target::parse("n:A"),
@@ -168,10 +168,10 @@ mod tests {
     #[test]
     fn each_problem_is_reported() {
         let at = Point::new(50.0, 25.0);
-        let ink = Style::stroke(Token::Ink, 1.25);
+        let ink = Style::stroke(Color::Ink, 1.25);
         assert!(validation_errors(|s| s.circle(at, f32::NAN, ink)).contains("not finite"));
         assert!(
-            validation_errors(|s| s.line(at, at, Style::stroke(Token::Ink, 0.0)))
+            validation_errors(|s| s.line(at, at, Style::stroke(Color::Ink, 0.0)))
                 .contains("without a width")
         );
         assert!(

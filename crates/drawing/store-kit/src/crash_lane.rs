@@ -6,7 +6,7 @@ use diagram_kit::lanes::HAIRLINE;
 use i18n::tr;
 use machine::Time;
 use scene::layout::Lanes;
-use scene::{Point, Rect, Scene, TextStyle, Token, metrics};
+use scene::{Color, Point, Rect, Scene, TextStyle, metrics};
 
 /// The height of the lane.
 pub const HEIGHT: f32 = 18.0;
@@ -40,7 +40,7 @@ pub fn draw(report: &ClusterReport<'_>, lane: &Lanes, head: Rect, scene: &mut Sc
     };
     for (index, &(crash, bar)) in spans.iter().enumerate() {
         line(scene, free_from, bar.x);
-        bars::draw_scheduled_box(scene, bar.inset(0.0, 3.0), Token::Red, now_x);
+        bars::draw_scheduled_box(scene, bar.inset(0.0, 3.0), Color::Red, now_x);
         let next = spans.get(index + 1).map_or(row.right(), |(_, next)| next.x);
         free_from = free_from.max(bar.right());
         let name = report.name(crash.node);

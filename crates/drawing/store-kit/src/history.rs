@@ -1,6 +1,6 @@
 //! The marks that annotate the bars of a client history.
 
-use scene::{Point, Rect, Scene, Shape, Style, Token};
+use scene::{Color, Point, Rect, Scene, Shape, Style};
 
 /// The gap between a bar and a mark or line next to it.
 const GAP: f32 = 3.0;
@@ -11,7 +11,7 @@ const TIP_INSET: f32 = 12.0;
 /// Draws an operation's linearization point under its bar.
 pub fn draw_linearization_point(scene: &mut Scene, x: f32, bar: Rect) {
     let at = Point::new(x, bar.bottom() + GAP);
-    scene.mark(at, Shape::Tick, 3.5, Style::stroke(Token::Blue, 2.0));
+    scene.mark(at, Shape::Tick, 3.5, Style::stroke(Color::Blue, 2.0));
 }
 
 /// Draws a line from the end of one bar to the start of another, and returns its corners. The line
@@ -33,6 +33,6 @@ pub fn order_line(scene: &mut Scene, from: Rect, to: Rect, is_lane_empty: bool) 
         let tip = Point::new(x, if to.y <= from.y { to.bottom() } else { to.y });
         [start, Point::new(start.x, y), Point::new(x, y), tip]
     };
-    scene.path().polyline(corners).draw(Style::stroke(Token::Red, 1.75));
+    scene.path().polyline(corners).draw(Style::stroke(Color::Red, 1.75));
     corners
 }

@@ -16,7 +16,7 @@ use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, metrics};
 
 /// The smallest radius that has room for the word "empty".
 const WORD_RADIUS_MIN: f32 = 21.0;
@@ -83,7 +83,7 @@ impl ReplicaRow {
                 was_down: report.was_down(id),
             };
             let rect = self.draw_node(scene, id, &node, Side::Below);
-            self.draw_tag(scene, self.column(id.index()), tag, Token::Red);
+            self.draw_tag(scene, self.column(id.index()), tag, Color::Red);
             let content = if status == Status::Crashed {
                 String::new()
             } else {
@@ -130,12 +130,12 @@ impl ReplicaRow {
         clients.iter().enumerate().map(place_client).collect()
     }
 
-    fn draw_tag(&self, scene: &mut Scene, column: Rect, tag: &str, token: Token) {
-        let style = TextStyle::new(13.0).token(token);
+    fn draw_tag(&self, scene: &mut Scene, column: Rect, tag: &str, color: Color) {
+        let style = TextStyle::new(13.0).color(color);
         let at = column.center().offset(0.0, -1.15 * self.radius - 9.0);
         let rect = Rect::around(at, metrics::text_width(tag, style.font) / 2.0 + 5.0, 8.5);
         if !tag.is_empty() && scene.bounds().covers(rect) && is_free(scene, rect.inset(0.0, 2.0)) {
-            let outline = Style::stroke(style.token, 1.0).filled(Token::Surface);
+            let outline = Style::stroke(style.color, 1.0).filled(Color::Surface);
             labelled_box(scene, rect, outline, &[(&[tag], style)]);
         }
     }

@@ -8,7 +8,7 @@ use diagram_kit::parts::label::is_free;
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, Time};
-use scene::{Hit, Point, Rect, Scene, Style, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style};
 use sim::{BlockedLinks, LossReason};
 
 /// The largest numbers of messages that are drawn, and of those that get a token.
@@ -86,12 +86,12 @@ impl Route {
     }
 
     /// Draws a share of the route as an arrow, which gets its head when it is complete.
-    pub fn draw_arrow(self, scene: &mut Scene, share: f32, token: Token, width: f32) {
+    pub fn draw_arrow(self, scene: &mut Scene, share: f32, color: Color, width: f32) {
         let size = 4.0 + width;
         let neck = (1.0 - self.share_of(size)).max(0.0);
-        self.draw(scene, share * neck, Style::stroke(token, width));
+        self.draw(scene, share * neck, Style::stroke(color, width));
         if share >= 1.0 && is_free(scene, Rect::around(self.point(neck), size - 2.5, size - 3.0)) {
-            scene.arrow_head(self.point(neck), self.ends.1, size, Style::fill(token));
+            scene.arrow_head(self.point(neck), self.ends.1, size, Style::fill(color));
         }
     }
 
@@ -168,7 +168,7 @@ impl RowTraffic<'_> {
         for &(client, _) in self.clients {
             let server = self.monitor.snapshot().nodes[client.index()].receiver;
             if let Some(route) = self.route((client, server)) {
-                route.draw(scene, 1.0, Style::stroke(Token::Line, 1.5));
+                route.draw(scene, 1.0, Style::stroke(Color::Line, 1.5));
             }
         }
     }
@@ -265,7 +265,7 @@ impl RowTraffic<'_> {
 
 /// Draws the route of a lost message up to its cross, which is at a share of that route.
 fn draw_loss(scene: &mut Scene, id: u32, (route, share): (Route, f32), token: Option<Value>) {
-    route.draw(scene, share, Style::stroke(Token::Muted, 1.0).dashed());
+    route.draw(scene, share, Style::stroke(Color::Muted, 1.0).dashed());
     let target = RunTarget::Message(id);
     let (behind, at) = route.chord(share);
     let rect = match token.filter(|_| share >= route.share_of(CHORD)) {

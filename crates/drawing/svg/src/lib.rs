@@ -10,7 +10,7 @@ mod write;
 pub use escape::{escape, escape_content};
 
 use escape::push_escaped;
-use scene::{Hit, Scene, Style, Token};
+use scene::{Color, Hit, Scene, Style};
 use sheet::StyleSheet;
 use write::{Body, push_attribute, push_length};
 
@@ -47,7 +47,7 @@ pub fn to_svg(scene: &Scene, options: &Options) -> String {
     let mut sheet = StyleSheet::new(options.theme, options.standalone);
     let mut body = Body::new(&mut sheet);
     if options.standalone {
-        body.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
+        body.rect(scene.bounds(), 0.0, Style::fill(Color::Surface));
     }
     body.items(scene);
     let body = body.finish();

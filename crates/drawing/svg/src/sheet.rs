@@ -1,8 +1,8 @@
 //! The style sheet of a picture. An element has one CSS class for each of its colours, and one for
 //! the rest of its style, so that the dark theme overrides each colour only once.
 //!
-//! A class name encodes its style: `f7` is fill token 7. A *token* is a colour that is named by its
-//! role. Widths and sizes are in hundredths of a pixel. The letters are:
+//! A class name encodes its style: `f7` is the fill with the [`Color`] at index 7.
+//! Widths and sizes are in hundredths of a pixel. The letters are:
 //!
 //! - for colours: `f` fill, `s` stroke;
 //! - for shapes: `w` width, `d` dashed, `o` dotted, `a` alpha;
@@ -14,7 +14,7 @@
 
 use scene::number::push_pixels as push_number;
 use scene::tokens::{self, Theme};
-use scene::{Anchor, Dash, Font, SeriesId, Style, Token};
+use scene::{Anchor, Color, Dash, Font, SeriesId, Style};
 
 use crate::Coloring;
 
@@ -61,8 +61,8 @@ impl StyleSheet {
 
     /// Writes a `class` attribute for a fill and stroke.
     pub(crate) fn push_style(&mut self, out: &mut String, style: Style) {
-        let fill = style.fill.map(|token| self.color_rule('f', "fill", token));
-        let stroke = style.stroke.map(|token| self.color_rule('s', "stroke", token));
+        let fill = style.fill.map(|color| self.color_rule('f', "fill", color));
+        let stroke = style.stroke.map(|color| self.color_rule('s', "stroke", color));
         self.push_classes(out, [fill, stroke, shape_rule(style)]);
     }
 
@@ -72,9 +72,9 @@ impl StyleSheet {
         out: &mut String,
         font: Font,
         anchor: Anchor,
-        token: Token,
+        color: Color,
     ) {
-        let fill = self.color_rule('f', "fill", token);
+        let fill = self.color_rule('f', "fill", color);
         self.push_classes(out, [Some(fill), None, Some(text_rule(font, anchor))]);
     }
 
@@ -133,15 +133,15 @@ impl StyleSheet {
         out.push('"');
     }
 
-    fn color_rule(&self, prefix: char, property: &str, token: Token) -> Rule {
+    fn color_rule(&self, prefix: char, property: &str, color: Color) -> Rule {
         let declaration = |theme: Option<Theme>| match theme {
-            Some(theme) => format!("{property}:{}", tokens::color(token, theme).hex()),
-            None => format!("{property}:var(--{})", tokens::name(token)),
+            Some(theme) => format!("{property}:{}", tokens::rgb(color, theme).hex()),
+            None => format!("{property}:var(--{})", tokens::name(color)),
         };
         let (declarations, dark) = (declaration(self.theme), declaration(Some(Theme::Dark)));
         let dark = if dark == declarations { String::new() } else { dark };
         let mut rule = Rule { declarations, dark, ..Rule::default() };
-        push_key(&mut rule.class, prefix, token as u32);
+        push_key(&mut rule.class, prefix, color as u32);
         rule
     }
 }

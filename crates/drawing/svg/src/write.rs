@@ -5,7 +5,7 @@
 
 use scene::metrics::{is_measured, text_width};
 use scene::number::push_pixels;
-use scene::{Anchor, Font, Item, Point, Pose, Rect, Scene, Segment, Shape, Style, Token};
+use scene::{Anchor, Color, Font, Item, Point, Pose, Rect, Scene, Segment, Shape, Style};
 
 use crate::escape::push_escaped;
 use crate::sheet::StyleSheet;
@@ -56,8 +56,8 @@ impl<'a> Body<'a> {
             Item::Path { path, style } => {
                 self.segments(&scene.segments[path.start as usize..path.end as usize], *style);
             }
-            Item::Text { at, text, font, anchor, token } => {
-                self.text(*at, text, (*font, *anchor, *token));
+            Item::Text { at, text, font, anchor, color } => {
+                self.text(*at, text, (*font, *anchor, *color));
             }
             Item::Mark { shape, style, .. } => self.marks(batch, *shape, *style),
             // A nested svg clips without an id, which would have to be unique in a page.
@@ -128,9 +128,9 @@ impl<'a> Body<'a> {
         self.out.push_str("\"/>\n");
     }
 
-    fn text(&mut self, at: Point, text: &str, (font, anchor, token): (Font, Anchor, Token)) {
+    fn text(&mut self, at: Point, text: &str, (font, anchor, color): (Font, Anchor, Color)) {
         self.out.push_str("<text");
-        self.sheet.push_text_style(&mut self.out, font, anchor, token);
+        self.sheet.push_text_style(&mut self.out, font, anchor, color);
         push_attribute(&mut self.out, "x", at.x);
         push_attribute(&mut self.out, "y", at.y);
         // `textLength` forces the width that the layout used, whatever font the reader has. It is

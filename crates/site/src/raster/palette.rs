@@ -4,7 +4,7 @@
 //! much larger. This palette keeps the flat colours exact, and rounds only the edges of shapes.
 
 use resvg::tiny_skia::{Pixmap, PremultipliedColorU8};
-use scene::Token;
+use scene::Color;
 use scene::tokens::{self, Rgb, Theme};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -18,11 +18,11 @@ const SHADES: u32 = 10;
 /// The size limit of a GIF's colour table.
 const COLORS_MAX: usize = 256;
 
-type Color = [u8; 3];
+type Channels = [u8; 3];
 
 pub struct Palette {
     /// At most 256 colours. The first is a placeholder for [`TRANSPARENT`].
-    colors: Vec<Color>,
+    colors: Vec<Channels>,
     /// The index for each 24-bit colour, or [`TRANSPARENT`] if it has not been needed yet.
     cache: Vec<u8>,
 }
@@ -30,19 +30,19 @@ pub struct Palette {
 impl Palette {
     /// Chooses the shades of the theme's colours, and then the commonest colours of `samples`.
     pub fn new(theme: Theme, samples: &[Pixmap]) -> Self {
-        let color = |token| {
-            let Rgb(red, green, blue) = tokens::color(token, theme);
+        let channels_of = |color| {
+            let Rgb(red, green, blue) = tokens::rgb(color, theme);
             [red, green, blue]
         };
-        let surface = color(Token::Surface);
-        let shades = tokens::ALL
-            .into_iter()
-            .flat_map(|token| (1..=SHADES).map(move |share| blend(surface, color(token), share)));
+        let surface = channels_of(Color::Surface);
+        let shades = tokens::ALL.into_iter().flat_map(|color| {
+            (1..=SHADES).map(move |share| blend(surface, channels_of(color), share))
+        });
         let mut counts = BTreeMap::new();
         for run in samples.iter().flat_map(|sample| sample.pixels().chunk_by(|a, b| a == b)) {
             *counts.entry(channels(run[0])).or_insert(0) += run.len();
         }
-        let mut common: Vec<Color> = counts.keys().copied().collect();
+        let mut common: Vec<Channels> = counts.keys().copied().collect();
         common.sort_by_key(|color| Reverse(counts[color]));
         // Entry 0 only reserves the index `TRANSPARENT`, so every search starts at entry 1.
         let mut colors = vec![surface];
@@ -64,7 +64,7 @@ impl Palette {
         picture.pixels().iter().map(|pixel| self.index(channels(*pixel))).collect()
     }
 
-    fn index(&mut self, color: Color) -> u8 {
+    fn index(&mut self, color: Channels) -> u8 {
         let [red, green, blue] = color;
         let cached = &mut self.cache[u32::from_be_bytes([0, red, green, blue]) as usize];
         if *cached == TRANSPARENT {
@@ -78,12 +78,12 @@ impl Palette {
     }
 }
 
-fn channels(pixel: PremultipliedColorU8) -> Color {
+fn channels(pixel: PremultipliedColorU8) -> Channels {
     [pixel.red(), pixel.green(), pixel.blue()]
 }
 
 /// Returns the colour that lies `share` of [`SHADES`] steps from `from` towards `to`.
-fn blend(from: Color, to: Color, share: u32) -> Color {
+fn blend(from: Channels, to: Rgb, share: u32) -> Channels {
     let mix = |channel: usize| {
         u32::from(from[channel]) * (SHADES - share) + u32::from(to[channel]) * share
     };

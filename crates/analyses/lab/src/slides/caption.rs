@@ -6,7 +6,7 @@
 use figure::{Cue, CueKind};
 use machine::Time;
 use scene::metrics::{LINE_BREAK, is_breaking_space, mark_line_breaks, text_width};
-use scene::{Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Point, Rect, Scene, Style, TextStyle};
 
 /// The distance of the text from the sides of a slide.
 pub const MARGIN_X: f32 = 20.0;
@@ -116,8 +116,8 @@ impl Band {
     pub fn append_to(&self, scene: &mut Scene, page: &Page, number: &str) {
         let area = Rect::new(0.0, scene.height, scene.width, self.height());
         scene.height = area.bottom();
-        scene.rect(area, 0.0, Style::fill(Token::Surface));
-        scene.rect(Rect { h: 1.0, ..area }, 0.0, Style::fill(Token::Line));
+        scene.rect(area, 0.0, Style::fill(Color::Surface));
+        scene.rect(Rect { h: 1.0, ..area }, 0.0, Style::fill(Color::Line));
         let spacing = self.font_size * LINE_SPACING;
         let middle_y = area.center().y;
         let number_anchor = Point::new(area.right() - MARGIN_X, middle_y);

@@ -5,7 +5,7 @@ use super::caption::{Band, Caption, MARGIN_X, Page};
 use figure::image::{BOOK_SIZE, PrintedLink, append_scene};
 use figure::{Headline, Report, Tone, VerdictStatus};
 use scene::metrics::{ellipsize, text_width};
-use scene::{Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Point, Rect, Scene, Style, TextStyle};
 
 /// The size at which a slide is laid out. A larger slide enlarges this layout, so that its labels
 /// can be read on a projector.
@@ -102,7 +102,7 @@ impl Layout {
         append_scene(&mut scene, picture, Point::new(0.0, title_row.bottom()));
         // The rows cover anything that the picture draws beyond its edges.
         for row in [title_row, result_row] {
-            scene.rect(row, 0.0, Style::fill(Token::Surface));
+            scene.rect(row, 0.0, Style::fill(Color::Surface));
         }
         let style = TextStyle::new(self.band.font_size()).bold();
         let title = ellipsize(texts.title, style.font, width - 2.0 * MARGIN_X - TIME_WIDTH);
@@ -131,8 +131,8 @@ impl Layout {
             let title: String = initial.chain(characters).collect();
             let marked = |status| format!("{} {title}", crate::glyph(status));
             match tone {
-                Tone::Holds => (marked(VerdictStatus::Holds), style.token(Token::Blue)),
-                Tone::Violated => (marked(VerdictStatus::Violated), style.token(Token::Red)),
+                Tone::Holds => (marked(VerdictStatus::Holds), style.color(Color::Blue)),
+                Tone::Violated => (marked(VerdictStatus::Violated), style.color(Color::Red)),
                 Tone::Waiting => (title, style.muted()),
                 Tone::Measured => (title, style),
             }

@@ -16,7 +16,7 @@ use i18n::{tr, translate};
 use params::Link;
 use quantity::Quantity;
 use scene::chart::{Axis, Cell, HeatMap, LineChart, Sample, Series, SeriesStyle};
-use scene::{Address, Scene, Shape, Token};
+use scene::{Address, Color, Scene, Shape};
 use varied_param::VariedParam;
 
 /// The width that each tick of the x axis needs, in CSS pixels.
@@ -85,17 +85,17 @@ struct Curve<'a> {
     name: &'static str,
     trace: SeriesStyle,
     shape: Shape,
-    token: Token,
+    color: Color,
 }
 
 /// The shapes and colours that distinguish the curves of one chart.
-const MARKERS: [(Shape, Token); 3] =
-    [(Shape::Circle, Token::Ink), (Shape::Square, Token::Orange), (Shape::Triangle, Token::Purple)];
+const MARKERS: [(Shape, Color); 3] =
+    [(Shape::Circle, Color::Ink), (Shape::Square, Color::Orange), (Shape::Triangle, Color::Purple)];
 
 impl<'a> Curve<'a> {
     fn single(quantity: Quantity<'a>) -> Self {
-        let (shape, token) = (Shape::Circle, Token::Blue);
-        Self { quantity, name: "", trace: SeriesStyle::Points, shape, token }
+        let (shape, color) = (Shape::Circle, Color::Blue);
+        Self { quantity, name: "", trace: SeriesStyle::Points, shape, color }
     }
 
     /// Returns the curves of a chart whose metrics the runs have. If each measured curve has its
@@ -115,18 +115,18 @@ impl<'a> Curve<'a> {
         let is_paired = closed_forms.len() == measured.len();
         let markers = MARKERS.into_iter().cycle();
         let mut curves = Vec::new();
-        for ((curve, quantity), (shape, token)) in measured.into_iter().zip(markers.clone()) {
+        for ((curve, quantity), (shape, color)) in measured.into_iter().zip(markers.clone()) {
             let (name, trace) = (curve.name, SeriesStyle::Points);
-            curves.push(Self { quantity, name, trace, shape, token });
+            curves.push(Self { quantity, name, trace, shape, color });
         }
-        for ((curve, quantity), (shape, token)) in closed_forms.into_iter().zip(markers) {
-            let token = if is_paired { token } else { Token::Muted };
+        for ((curve, quantity), (shape, color)) in closed_forms.into_iter().zip(markers) {
+            let color = if is_paired { color } else { Color::Muted };
             curves.push(Self {
                 quantity,
                 name: curve.name,
                 trace: SeriesStyle::Expected,
                 shape,
-                token,
+                color,
             });
         }
         Ok(curves)
@@ -145,14 +145,14 @@ impl<'a> Curve<'a> {
                 }
             };
             let samples = sorted_by_x(positions.iter().zip(rows).map(sample).collect());
-            let Self { shape, token, .. } = *self;
+            let Self { shape, color, .. } = *self;
             let is_line =
                 samples.windows(2).any(|pair| pair.iter().all(|sample| sample.y.is_some()));
             is_line.then(|| Series {
                 name: translate(name).to_owned(),
                 trace,
                 shape,
-                token,
+                color,
                 samples,
             })
         };
@@ -179,8 +179,8 @@ impl<'a> Curve<'a> {
             });
         }
         let samples = sorted_by_x(samples);
-        let Self { trace, shape, token, .. } = *self;
-        Series { name: translate(self.name).to_owned(), trace, shape, token, samples }
+        let Self { trace, shape, color, .. } = *self;
+        Series { name: translate(self.name).to_owned(), trace, shape, color, samples }
     }
 }
 

@@ -4,7 +4,7 @@
 use crate::{compiled, replay};
 use figure::sketch::{Fill, Sketch};
 use params::Link;
-use scene::Token;
+use scene::Color;
 use std::collections::BTreeMap;
 
 const WORDS: [&str; 4] = ["tea", "milk", "juice", "water"];
@@ -31,7 +31,7 @@ fn a_named_value_has_one_colour_in_the_whole_chapter() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../content/chapter");
     let paths =
         std::fs::read_dir(folder).expect("the chapter").map(|it| it.expect("a file").path());
-    let mut colours: BTreeMap<&str, Option<Token>> = BTreeMap::new();
+    let mut colours: BTreeMap<&str, Option<Color>> = BTreeMap::new();
     for path in paths.filter(|it| it.extension().is_some_and(|it| it == "md")) {
         let text = std::fs::read_to_string(path).expect("a text");
         for block in text.split("```bivalent\n").skip(1).filter_map(|it| it.split("```").next()) {
@@ -56,7 +56,7 @@ fn a_named_value_has_one_colour_in_the_whole_chapter() {
             }
         }
     }
-    assert_eq!(colours["tea"], Some(Token::Blue));
+    assert_eq!(colours["tea"], Some(Color::Blue));
 }
 
 /// The example of Dynamo's paper, in which D3 and D4 are concurrent and D5 supersedes both.
@@ -84,7 +84,7 @@ fn siblings_are_newest_values_until_a_write_supersedes_them() {
     let circles = [0, 1, 2].map(|node| circle_before(&sketch, 5, node));
     assert_eq!(circles, [("D2", Fill::Hollow), ("D3", Fill::Solid), ("D4", Fill::Solid)]);
     let mut results = sketch.requests.iter().map(|it| it.result.as_ref().expect("a result"));
-    assert!(results.all(|it| it.token == Token::Blue));
+    assert!(results.all(|it| it.color == Color::Blue));
     for (node, text) in [(1, "D3"), (2, "D4")] {
         let looks = &sketch.actors[node].looks;
         let (_, last) = looks.iter().rfind(|it| it.1.value.text == text).expect("a look");

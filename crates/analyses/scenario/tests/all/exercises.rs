@@ -2,7 +2,7 @@
 
 use crate::sliders::{live, opened};
 use figure::{Figure, Frame, VerdictStatus};
-use scene::{Item, Scene, Token};
+use scene::{Color, Item, Scene};
 
 const CHAPTER: &str = include_str!("../../../../../content/chapter/11-exercises.md");
 
@@ -106,7 +106,7 @@ fn every_wrong_quorum_of_the_team_fails_in_the_picture() {
         assert_eq!(has_sum, w + r > 3, "W = {w}, R = {r}");
         let sketch = &figure.sheet().expect("a sketch").runs[0].1;
         let results = sketch.requests.iter().filter_map(|it| it.result.as_ref());
-        let mut failures = results.filter(|it| it.token == Token::Red);
+        let mut failures = results.filter(|it| it.color == Color::Red);
         let reason = if w + r <= 3 { "stale" } else { "timed out" };
         assert_eq!(failures.any(|it| it.text.ends_with(reason)), !is_solved, "W = {w}, R = {r}");
     }

@@ -5,7 +5,7 @@ use figure::sketch::{Look, Sketch};
 use figure::{Figure, Frame};
 use machine::Time;
 use scene::metrics::text_width;
-use scene::{Item, Point, Rect, Scene, Token};
+use scene::{Color, Item, Point, Rect, Scene};
 
 /// Returns a view at the moment on which its figure rests, at the height that it needs.
 pub fn resting_picture(figure: &mut Figure, view: Option<usize>, width: f32) -> Scene {
@@ -163,7 +163,7 @@ fn a_remark_touches_its_circle_or_is_tied_to_it() {
             let rect = labels.iter().find(|it| it.0 == remark).expect(remark).1;
             let circles = || labels.iter().filter(|it| it.0 == value).map(|it| it.1.center());
             let is_tie = |item: &Item| {
-                matches!(item, Item::Line { from, to, style } if style.stroke == Some(Token::Ink)
+                matches!(item, Item::Line { from, to, style } if style.stroke == Some(Color::Ink)
                     && rect.distance(*from) < 5.0
                     && circles().any(|it| it.distance(*to) < 14.0))
             };

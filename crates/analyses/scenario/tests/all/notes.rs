@@ -7,7 +7,7 @@ use figure::notes::{self, LinkedNote, NOTE_LENGTH_MAX, NOTES_MAX};
 use figure::{Action, Figure};
 use machine::Time;
 use params::Link;
-use scene::{Item, Point, Rect, Scene, Token};
+use scene::{Color, Item, Point, Rect, Scene};
 
 const STALE: &str = "cap?nodes=2&r=1&w=1&stored=on&detail=brief; hold messages from A to B; \
     Alice writes 2 at A; Bob reads at B; expect Bob reads 1; release";
@@ -41,7 +41,7 @@ fn annotated(text: &str) -> String {
 
 fn boxes(scene: &Scene) -> Vec<Rect> {
     let boxes = scene.items.iter().filter_map(|item| match item {
-        Item::Rect { rect, style, .. } if style.fill == Some(Token::Yellow) => Some(*rect),
+        Item::Rect { rect, style, .. } if style.fill == Some(Color::Yellow) => Some(*rect),
         _ => None,
     });
     boxes.collect()

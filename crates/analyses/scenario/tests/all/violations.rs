@@ -4,7 +4,7 @@ use crate::sliders::{all_texts, live, opened};
 use figure::sketch::{Sketch, Status};
 use figure::{Clock, Figure, Verdict, VerdictStatus};
 use machine::Time;
-use scene::Token;
+use scene::Color;
 
 /// The verdicts about liveness, about a configuration or about many runs, which no event violates.
 const WITHOUT_EVENT: &str = "available termination decided fair totality converged convergence \
@@ -40,7 +40,7 @@ fn red_remarks(sketch: &Sketch) -> Vec<(Time, &str)> {
     let changes = sketch.actors.iter().flat_map(|actor| actor.looks.array_windows());
     let new = changes.filter(|[(_, old), (_, new)]| old.remark != new.remark);
     let remarks = new.filter_map(|[_, (at, look)]| Some((*at, look.remark.as_ref()?)));
-    remarks.filter(|(_, it)| it.1 == Token::Red).map(|(at, it)| (at, &*it.0)).collect()
+    remarks.filter(|(_, it)| it.1 == Color::Red).map(|(at, it)| (at, &*it.0)).collect()
 }
 
 fn is_marked(sketch: &Sketch, verdict: &Verdict, clock: Clock) -> bool {

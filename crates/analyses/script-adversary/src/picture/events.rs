@@ -9,7 +9,7 @@ use crate::step::Step;
 use crate::world::{Request, Violation, World};
 use challenge_format::Workload;
 use i18n::tr;
-use scene::{Point, Rect, Shape, Style, TEXT, Token};
+use scene::{Color, Point, Rect, Shape, Style, TEXT};
 
 /// The share of a lane's height that a partition shades on each side of the lane's line.
 const PARTITION_HALF_SHARE: f32 = 0.46;
@@ -83,26 +83,26 @@ impl Picture<'_> {
         for node in world.nodes() {
             for steps in self.periods(|world| world.isolated.contains(node)) {
                 let rect = self.band(node, steps, self.layout.lane_height * PARTITION_HALF_SHARE);
-                self.scene.rect(rect, 4.0_f32.min(rect.w / 2.0), Style::fill(Token::Red).alpha(22));
+                self.scene.rect(rect, 4.0_f32.min(rect.w / 2.0), Style::fill(Color::Red).alpha(22));
                 let long = tr!("cut off by a partition");
                 let fits = labels::width(long) <= rect.w / 2.0;
                 let text = if fits { long } else { tr!("cut off") };
                 let at = Point::new(rect.x + labels::width(text) / 2.0, rect.center().y);
-                self.note(at, Rank::Event, text.to_owned(), Token::Red);
+                self.note(at, Rank::Event, text.to_owned(), Color::Red);
             }
             for steps in self.periods(|world| world.crashed.contains(node)) {
                 let rect = self.band(node, steps, self.layout.half_band() / 2.0);
-                self.scene.rect(rect, 0.0, Style::fill(Token::Gray).alpha(70));
+                self.scene.rect(rect, 0.0, Style::fill(Color::Gray).alpha(70));
             }
         }
         for (index, request) in world.requests.iter().enumerate() {
             let rect = self.band(request.node, self.request_steps(index), self.layout.half_band());
             let is_wrong = self.shown == self.replay.recording.end() && self.is_violating(index);
-            let (token, radius) =
-                (if is_wrong { Token::Red } else { Token::Cyan }, rect.w.min(8.0));
-            let outline = Style::stroke(token, 1.5);
+            let (color, radius) =
+                (if is_wrong { Color::Red } else { Color::Cyan }, rect.w.min(8.0));
+            let outline = Style::stroke(color, 1.5);
             let outline = if request.is_answered { outline } else { outline.dashed() };
-            for style in [Style::fill(Token::Surface), Style::fill(token).alpha(28), outline] {
+            for style in [Style::fill(Color::Surface), Style::fill(color).alpha(28), outline] {
                 self.scene.rect(rect, radius / 2.0, style);
             }
             self.labels.keep_free(rect);
@@ -114,7 +114,7 @@ impl Picture<'_> {
                 None => {
                     let rank = if is_wrong { Rank::Decisive } else { Rank::Event };
                     let text = if world.model.workload == Workload::Set { long } else { short };
-                    self.note(rect.center(), rank, text, Token::Ink);
+                    self.note(rect.center(), rank, text, Color::Ink);
                 }
             }
         }
@@ -139,15 +139,15 @@ impl Picture<'_> {
     }
 
     /// Asks for a label near a point of a lane.
-    fn note(&mut self, at: Point, rank: Rank, text: String, token: Token) {
-        self.labels.add(Label::near(at, self.layout.half_band(), rank, text, token));
+    fn note(&mut self, at: Point, rank: Rank, text: String, color: Color) {
+        self.labels.add(Label::near(at, self.layout.half_band(), rank, text, color));
     }
 
     /// Draws a mark on a lane, with a label.
-    fn mark(&mut self, at: Point, (shape, style): (Shape, Style), text: String, token: Token) {
+    fn mark(&mut self, at: Point, (shape, style): (Shape, Style), text: String, color: Color) {
         self.scene.mark(at, shape, 4.5, style);
         self.labels.keep_free(Rect::around(at, 4.0, 4.0));
-        let mut label = Label::near(at, self.layout.half_band(), Rank::Event, text, token);
+        let mut label = Label::near(at, self.layout.half_band(), Rank::Event, text, color);
         if self.layout.lane_height < LOW_LANE {
             let beside = at.offset(-labels::width(&label.text) / 2.0 - 6.0, 0.0);
             label.spots.splice(0..0, [beside, beside.lerp(at, 2.0)]);
@@ -162,41 +162,41 @@ impl Picture<'_> {
             let Some(step) = recording.decision_step(node) else { continue };
             let value = recording.worlds[step].decisions[usize::from(node)];
             if let Some(value) = value.filter(|_| step <= self.shown) {
-                let mark = (Shape::Circle, Style::stroke(Token::Ink, 1.5).filled(Token::Yellow));
-                self.mark(self.layout.point(node, step), mark, tr!("decides {value}"), Token::Ink);
+                let mark = (Shape::Circle, Style::stroke(Color::Ink, 1.5).filled(Color::Yellow));
+                self.mark(self.layout.point(node, step), mark, tr!("decides {value}"), Color::Ink);
             }
         }
         for step in 1..=self.shown {
-            let (node, mark, text, token) = match recording.step(step) {
+            let (node, mark, text, color) = match recording.step(step) {
                 Step::Propose { node, value } => {
-                    let mark = (Shape::Square, Style::fill(Token::Cyan));
-                    (node, mark, tr!("input {value}"), Token::Ink)
+                    let mark = (Shape::Square, Style::fill(Color::Cyan));
+                    (node, mark, tr!("input {value}"), Color::Ink)
                 }
                 Step::Crash(node) => {
-                    let mark = (Shape::Cross, Style::stroke(Token::Ink, 2.5));
-                    (node, mark, tr!("crashes").to_owned(), Token::Ink)
+                    let mark = (Shape::Cross, Style::stroke(Color::Ink, 2.5));
+                    (node, mark, tr!("crashes").to_owned(), Color::Ink)
                 }
                 Step::Restart(node) => {
-                    let mark = (Shape::Triangle, Style::fill(Token::Ink));
-                    (node, mark, tr!("restarts").to_owned(), Token::Ink)
+                    let mark = (Shape::Triangle, Style::fill(Color::Ink));
+                    (node, mark, tr!("restarts").to_owned(), Color::Ink)
                 }
                 _ => continue,
             };
-            self.mark(self.layout.point(node, step), mark, text, token);
+            self.mark(self.layout.point(node, step), mark, text, color);
         }
         if let Some(step) = self.replay.turning_point.filter(|step| *step <= self.shown)
             && let Some((node, _)) = recording.input(step)
         {
             let at = self.layout.point(node, step);
-            self.scene.circle(at, 7.0, Style::stroke(Token::Red, 2.0));
-            self.note(at, Rank::Verdict, tr!("turning point").to_owned(), Token::Red);
+            self.scene.circle(at, 7.0, Style::stroke(Color::Red, 2.0));
+            self.note(at, Rank::Verdict, tr!("turning point").to_owned(), Color::Red);
         }
         if let Some((node, text)) = self.verdict().filter(|_| self.shown == recording.end()) {
             let at = self.layout.point(node, self.shown);
             if !self.is_in_band(node, self.shown) {
-                self.scene.circle(at, 4.0, Style::fill(Token::Red));
+                self.scene.circle(at, 4.0, Style::fill(Color::Red));
             }
-            self.note(at, Rank::Verdict, text, Token::Red);
+            self.note(at, Rank::Verdict, text, Color::Red);
         }
     }
 

@@ -8,7 +8,7 @@ use crate::replay::Outcome;
 use crate::step::Step;
 use i18n::tr;
 use scene::label::first_fit;
-use scene::{HAIRLINE, Point, Rect, Shape, Style, TEXT, TextStyle, Token, metrics};
+use scene::{Color, HAIRLINE, Point, Rect, Shape, Style, TEXT, TextStyle, metrics};
 
 /// The smallest distance between two numbers of the step axis, in pixels.
 const TICK_DISTANCE: f32 = 30.0;
@@ -20,9 +20,9 @@ const AVOIDED_Y: f32 = 42.0;
 /// Returns the mark of a configuration, as in the diagram `bivalence`.
 fn glyph(valency: Valency) -> (Shape, Style, f32) {
     match valency {
-        Valency::Both => (Shape::Diamond, Style::fill(Token::Purple), 1.0),
-        Valency::Zero => (Shape::Circle, Style::fill(Token::Green), 0.8),
-        Valency::One => (Shape::Square, Style::fill(Token::Orange), 0.8),
+        Valency::Both => (Shape::Diamond, Style::fill(Color::Purple), 1.0),
+        Valency::Zero => (Shape::Circle, Style::fill(Color::Green), 0.8),
+        Valency::One => (Shape::Square, Style::fill(Color::Orange), 0.8),
     }
 }
 
@@ -31,14 +31,14 @@ impl Picture<'_> {
         let lanes = self.layout.lanes;
         let width = self.layout.step_width.clamp(3.0, 60.0);
         let column = Rect { x: self.layout.x(self.shown) - width / 2.0, w: width, ..lanes };
-        self.scene.rect(column, 0.0, Style::fill(Token::Gray).alpha(30));
+        self.scene.rect(column, 0.0, Style::fill(Color::Gray).alpha(30));
         for node in self.replay.recording.run.world.nodes() {
             let (y, letter) = (self.layout.y(node), node_name(node));
             self.scene.line(Point::new(lanes.x, y), Point::new(lanes.right(), y), HAIRLINE);
             let center = Point::new(lanes.x / 2.0 - 1.0, y);
             let half_height = (self.layout.lane_height / 2.0).min(12.0);
             let outline = Rect::around(center, lanes.x / 2.0 - 4.0, half_height);
-            self.scene.rect(outline, half_height, Style::stroke(Token::Ink, 1.5));
+            self.scene.rect(outline, half_height, Style::stroke(Color::Ink, 1.5));
             let name =
                 if self.layout.is_wide { format!("{letter} ({node})") } else { letter.into() };
             self.write(center, &[&name], TEXT.bold().middle());
@@ -97,32 +97,32 @@ impl Picture<'_> {
                 ),
                 _ => (tr!("repeats forever").to_owned(), tr!("repeats")),
             };
-            self.draw_bracket((first, recording.end()), &[&long, short], Token::Red);
+            self.draw_bracket((first, recording.end()), &[&long, short], Color::Red);
         }
         for step in 1..=self.shown {
-            let (texts, token) = match recording.step(step) {
-                Step::Calm => ([tr!("the network is calm"), tr!("calm")], Token::Green),
-                Step::Settle => ([tr!("final reads"), tr!("reads")], Token::Muted),
+            let (texts, color) = match recording.step(step) {
+                Step::Calm => ([tr!("the network is calm"), tr!("calm")], Color::Green),
+                Step::Settle => ([tr!("final reads"), tr!("reads")], Color::Muted),
                 _ => continue,
             };
             let top = Point::new(self.layout.x(step), lanes.y);
-            self.scene.line(top, top.offset(0.0, lanes.h), Style::stroke(token, 1.5).dashed());
-            self.write(top.offset(0.0, -ROW / 2.0 - 2.0), &texts, TEXT.bold().token(token));
+            self.scene.line(top, top.offset(0.0, lanes.h), Style::stroke(color, 1.5).dashed());
+            self.write(top.offset(0.0, -ROW / 2.0 - 2.0), &texts, TEXT.bold().color(color));
             if recording.step(step) == Step::Settle && recording.settling_cycle > 0 {
                 let steps = (step - recording.settling_cycle, step - 1);
                 let texts = [tr!("can repeat forever"), tr!("repeats")];
-                self.draw_bracket(steps, &texts[usize::from(!self.layout.is_wide)..], token);
+                self.draw_bracket(steps, &texts[usize::from(!self.layout.is_wide)..], color);
             }
         }
     }
 
-    fn draw_bracket(&mut self, (first, last): (usize, usize), texts: &[&str], token: Token) {
+    fn draw_bracket(&mut self, (first, last): (usize, usize), texts: &[&str], color: Color) {
         let y = self.layout.lanes.y - 1.0;
         let [from, to] = [first, last + 1].map(|step| Point::new(self.layout.left(step), y));
         let corners = [from.offset(0.0, 5.0), from, to, to.offset(0.0, 5.0)];
-        self.scene.path().polyline(corners).draw(Style::stroke(token, 2.0));
+        self.scene.path().polyline(corners).draw(Style::stroke(color, 2.0));
         let center = from.lerp(to, 0.5).offset(0.0, -ROW / 2.0 - 1.0);
-        self.write(center, texts, TEXT.bold().token(token));
+        self.write(center, texts, TEXT.bold().color(color));
     }
 
     fn draw_glyph(&mut self, at: Point, valency: Valency, size: f32) {
@@ -149,7 +149,7 @@ impl Picture<'_> {
                 }
                 if y > STRIP_Y {
                     let fork = Point::new(self.layout.x(step - 1), STRIP_Y);
-                    self.scene.line(fork, at, Style::stroke(Token::Gray, 1.25));
+                    self.scene.line(fork, at, Style::stroke(Color::Gray, 1.25));
                 }
                 self.draw_glyph(at, valency, size);
                 previous = Some((at.x, valency));

@@ -1,6 +1,6 @@
 //! Places the labels on the lanes so that none overlap. Minor labels are dropped first.
 
-use scene::{Point, Rect, Scene, Style, TEXT, Token, metrics};
+use scene::{Color, Point, Rect, Scene, Style, TEXT, metrics};
 
 const HALF_HEIGHT: f32 = 8.5;
 const PADDING: f32 = 4.0;
@@ -34,7 +34,7 @@ pub enum Rank {
 pub struct Label {
     pub rank: Rank,
     pub text: String,
-    pub token: Token,
+    pub color: Color,
     /// The point that the text describes.
     pub subject: Point,
     /// The centres that suit the label, best first.
@@ -48,12 +48,12 @@ pub fn width(text: &str) -> f32 {
 
 impl Label {
     /// Returns a label above, below or beside a point. `gap` is its vertical distance.
-    pub fn near(subject: Point, gap: f32, rank: Rank, text: String, token: Token) -> Self {
+    pub fn near(subject: Point, gap: f32, rank: Rank, text: String, color: Color) -> Self {
         let (dx, dy) = (width(&text) / 2.0, gap + HALF_HEIGHT + 1.0);
         let offsets = [0.0, dx, -dx].into_iter().flat_map(|dx| [(dx, -dy), (dx, dy)]);
         let offsets = offsets.chain([(dx + 8.0, 0.0), (-dx - 8.0, 0.0)]);
         let spots = offsets.map(|(dx, dy)| subject.offset(dx, dy)).collect();
-        Self { rank, text, token, subject, spots }
+        Self { rank, text, color, subject, spots }
     }
 }
 
@@ -94,7 +94,7 @@ impl Labels {
         for (label, rect) in drawn.iter().filter(|(label, _)| label.rank <= Rank::Event) {
             let is_on_spot = label.spots.iter().any(|spot| rect.contains(*spot));
             if !is_on_spot {
-                let line = Style::stroke(label.token, 1.0).dotted();
+                let line = Style::stroke(label.color, 1.0).dotted();
                 scene.line(rect.nearest(label.subject), label.subject, line);
             }
         }
@@ -125,14 +125,14 @@ impl Labels {
 }
 
 fn draw_label(scene: &mut Scene, label: &Label, rect: Rect) {
-    let (plain, token) = (TEXT.middle(), label.token);
+    let (plain, color) = (TEXT.middle(), label.color);
     let (background, style) = match label.rank {
-        Rank::Verdict | Rank::Current => (Style::fill(token), plain.bold().token(Token::Surface)),
+        Rank::Verdict | Rank::Current => (Style::fill(color), plain.bold().color(Color::Surface)),
         Rank::Decisive => {
-            (Style::stroke(token, 1.5).filled(Token::Surface), plain.bold().token(token))
+            (Style::stroke(color, 1.5).filled(Color::Surface), plain.bold().color(color))
         }
-        Rank::Event => (Style::fill(Token::Surface).alpha(230), plain.bold().token(token)),
-        Rank::Pending | Rank::Minor => (Style::fill(Token::Surface).alpha(230), plain.token(token)),
+        Rank::Event => (Style::fill(Color::Surface).alpha(230), plain.bold().color(color)),
+        Rank::Pending | Rank::Minor => (Style::fill(Color::Surface).alpha(230), plain.color(color)),
     };
     scene.rect(rect, HALF_HEIGHT, background);
     scene.text_middle(rect.center(), metrics::ellipsize(&label.text, style.font, WIDTH_MAX), style);

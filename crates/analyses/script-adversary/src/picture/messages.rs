@@ -4,7 +4,7 @@ use super::Picture;
 use super::labels::{self, Label, Rank};
 use crate::recording::Flight;
 use i18n::tr;
-use scene::{Point, Rect, Shape, Style, Token};
+use scene::{Color, Point, Rect, Shape, Style};
 
 /// The share of a lane's height by which a message that does not arrive stays short of its lane.
 const GAP_SHARE: f32 = 0.38;
@@ -66,15 +66,15 @@ impl Picture<'_> {
 
     /// Draws the ring at which the reader can deliver a pending event, and asks for its label.
     fn draw_slot(&mut self, flight: &Flight, at: Point) {
-        let (shape, token) = match flight.event.is_timer() {
-            true => (Shape::TriangleDown, Token::Muted),
-            false => (Shape::Circle, Token::Blue),
+        let (shape, color) = match flight.event.is_timer() {
+            true => (Shape::TriangleDown, Color::Muted),
+            false => (Shape::Circle, Color::Blue),
         };
         let world = &self.replay.recording.run.world;
         let is_ready = world.find(flight.origin).is_some_and(|pending| world.is_ready(pending));
-        let ring = Style::stroke(token, 1.5).filled(Token::Surface);
+        let ring = Style::stroke(color, 1.5).filled(Color::Surface);
         self.scene.circle(at, SLOT_RADIUS, if is_ready { ring } else { ring.dotted() });
-        self.scene.mark(at, shape, 3.5, Style::fill(token));
+        self.scene.mark(at, shape, 3.5, Style::fill(color));
         self.labels.keep_free(Rect::around(at, SLOT_RADIUS, SLOT_RADIUS));
     }
 
@@ -82,24 +82,24 @@ impl Picture<'_> {
         let (node, rank) = (flight.event.to, self.rank(flight));
         let text = tr!("timer “{label}”", label = flight.label);
         if let Some(step) = flight.arrival.filter(|step| *step <= self.shown) {
-            let token = match rank {
-                Rank::Decisive => Token::Red,
-                Rank::Current => Token::Blue,
-                _ => Token::Muted,
+            let color = match rank {
+                Rank::Decisive => Color::Red,
+                Rank::Current => Color::Blue,
+                _ => Color::Muted,
             };
             let rise = if self.is_in_band(node, step) { self.layout.half_band() } else { 0.0 };
             let at = self.layout.point(node, step);
             let size = (self.layout.step_width / 2.0).clamp(2.5, 4.0);
             let tip = at.offset(0.0, -rise - size);
-            self.scene.mark(tip, Shape::TriangleDown, size, Style::fill(token));
+            self.scene.mark(tip, Shape::TriangleDown, size, Style::fill(color));
             let text = if rank == Rank::Minor { tr!("timer").to_owned() } else { text };
             self.labels.keep_free(Rect::around(tip, size, size));
             let gap = self.layout.half_band().max(rise + 2.0 * size);
-            self.add_label(flight, Label::near(at, gap, rank, text, token));
+            self.add_label(flight, Label::near(at, gap, rank, text, color));
         } else if let Some(at) = self.slot(flight).filter(|_| rank == Rank::Pending) {
             self.draw_slot(flight, at);
             let spots = vec![at.offset(-labels::width(&text) / 2.0 - SLOT_RADIUS - 3.0, 0.0)];
-            self.labels.add(Label { rank, text, token: Token::Muted, subject: at, spots });
+            self.labels.add(Label { rank, text, color: Color::Muted, subject: at, spots });
         }
     }
 
@@ -148,7 +148,7 @@ impl Picture<'_> {
             (rank, _) => rank,
         };
         let line = self.line_style(rank, end);
-        let token = line.stroke.unwrap_or(Token::Blue);
+        let color = line.stroke.unwrap_or(Color::Blue);
         let segments: u8 = if rise > 0.0 { 12 } else { 1 };
         let points = (0..=segments).map(|it| along(share * f32::from(it) / f32::from(segments)));
         self.scene.path().polyline(points).draw(line);
@@ -156,10 +156,10 @@ impl Picture<'_> {
         if let Some(at) = slot.filter(|_| is_complete) {
             self.draw_slot(flight, at);
         } else if is_complete && matches!(end, End::Loss(_)) {
-            self.scene.mark(tip, Shape::Cross, 2.0 + line.width, Style::stroke(Token::Red, 2.0));
+            self.scene.mark(tip, Shape::Cross, 2.0 + line.width, Style::stroke(Color::Red, 2.0));
             self.labels.keep_free(Rect::around(tip, 3.0, 3.0));
         } else if from.distance(tip) > 4.0 {
-            let head = Style::fill(token).alpha(line.alpha);
+            let head = Style::fill(color).alpha(line.alpha);
             self.scene.arrow_head(along(share * 0.9), tip, 2.0 + line.width, head);
         }
         let text = match end {
@@ -173,8 +173,8 @@ impl Picture<'_> {
         if let Some(at) = slot.filter(|_| is_complete) {
             spots.insert(0, at.offset(-labels::width(&text) / 2.0 - SLOT_RADIUS - 3.0, 0.0));
         }
-        let token = if token == Token::Gray { Token::Muted } else { token };
-        self.add_label(flight, Label { rank, text, token, subject: along(share * 0.5), spots });
+        let color = if color == Color::Gray { Color::Muted } else { color };
+        self.add_label(flight, Label { rank, text, color, subject: along(share * 0.5), spots });
     }
 
     /// Asks for a label. Among dense arrows, an old minor label could belong to any of them.
@@ -187,11 +187,11 @@ impl Picture<'_> {
 
     fn line_style(&self, rank: Rank, end: End) -> Style {
         let line = match rank {
-            Rank::Decisive => Style::stroke(Token::Red, 2.25),
-            Rank::Current => Style::stroke(Token::Blue, 2.5),
-            _ if end == End::Pending => Style::stroke(Token::Gray, 1.0),
-            _ if self.layout.step_width < NARROW_STEP => Style::stroke(Token::Blue, 1.0).alpha(150),
-            _ => Style::stroke(Token::Blue, 1.5),
+            Rank::Decisive => Style::stroke(Color::Red, 2.25),
+            Rank::Current => Style::stroke(Color::Blue, 2.5),
+            _ if end == End::Pending => Style::stroke(Color::Gray, 1.0),
+            _ if self.layout.step_width < NARROW_STEP => Style::stroke(Color::Blue, 1.0).alpha(150),
+            _ => Style::stroke(Color::Blue, 1.5),
         };
         match end {
             End::Pending => line.dashed(),

@@ -5,7 +5,7 @@
 
 use crate::painting::{Paint, Paintings, PuzzleTarget};
 use i18n::tr;
-use scene::{Hit, Point, Rect, Scene, Style, TEXT, TextStyle, Token, metrics, tokens};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TEXT, TextStyle, metrics, tokens};
 
 /// The height of the hint, and the room that it leaves for the labels of its cell.
 const HINT_HEIGHT: f32 = 22.0;
@@ -27,19 +27,19 @@ pub struct Cell<'a> {
 
 /// Returns the colour and the symbol of a paint.
 #[must_use]
-pub fn look(paint: Option<Paint>) -> (Token, &'static str) {
+pub fn look(paint: Option<Paint>) -> (Color, &'static str) {
     match paint {
-        Some(Paint::Zero) => (Token::Green, "0"),
-        Some(Paint::One) => (Token::Orange, "1"),
-        Some(Paint::Bivalent) => (Token::Purple, "0|1"),
-        None => (Token::Surface, "?"),
+        Some(Paint::Zero) => (Color::Green, "0"),
+        Some(Paint::One) => (Color::Orange, "1"),
+        Some(Paint::Bivalent) => (Color::Purple, "0|1"),
+        None => (Color::Surface, "?"),
     }
 }
 
 /// Draws the shape of a cell, without its labels. An `outline` of 0 means none.
 pub fn shape(scene: &mut Scene, rect: Rect, paint: Option<Paint>, outline: f32) {
     let fill = Style::fill(look(paint).0);
-    let style = if outline > 0.0 { fill.outlined(Token::Ink, outline) } else { fill };
+    let style = if outline > 0.0 { fill.outlined(Color::Ink, outline) } else { fill };
     let corner = (rect.h / 2.0).min(rect.w / 2.0).min(13.0);
     match paint {
         Some(Paint::Zero) => scene.rect(rect, corner, style),
@@ -56,7 +56,7 @@ pub fn shape(scene: &mut Scene, rect: Rect, paint: Option<Paint>, outline: f32) 
             ];
             scene.path().polyline(points.map(|(x, y)| Point::new(x, y))).close().draw(style);
         }
-        None => scene.rect(rect, 4.0, fill.outlined(Token::Ink, outline.min(1.5)).dashed()),
+        None => scene.rect(rect, 4.0, fill.outlined(Color::Ink, outline.min(1.5)).dashed()),
     }
 }
 
@@ -71,9 +71,9 @@ pub fn draw(scene: &mut Scene, rect: Rect, cell: &Cell<'_>, paintings: &Painting
     if cell.target == PuzzleTarget::Free(0) && paintings.is_untouched() && !scene.print {
         room = hint(scene, room);
     }
-    let (token, symbol) = look(cell.paint);
-    let style = TEXT.middle().token(tokens::text_on(token));
-    let bold = TextStyle::new(14.0).bold().middle().token(style.token);
+    let (color, symbol) = look(cell.paint);
+    let style = TEXT.middle().color(tokens::text_on(color));
+    let bold = TextStyle::new(14.0).bold().middle().color(style.color);
     let line = |offset: f32| Rect::around(room.center().offset(0.0, offset), room.w / 2.0, 8.0);
     scene.fit_text(
         line(if cell.detail.is_empty() { 0.0 } else { -8.0 }),
@@ -93,7 +93,7 @@ fn hint(scene: &mut Scene, room: Rect) -> Rect {
     let is_inside = rest.w >= LABEL_WIDTH_MIN;
     let below = Point::new(room.center().x, room.bottom() + HINT_HEIGHT / 2.0 + 4.0);
     let center = if is_inside { left.center().offset(2.0, 0.0) } else { below };
-    let style = Style::fill(Token::Surface).outlined(Token::Ink, 1.0);
+    let style = Style::fill(Color::Surface).outlined(Color::Ink, 1.0);
     scene.rect(Rect::around(center, width / 2.0, HINT_HEIGHT / 2.0), HINT_HEIGHT / 2.0, style);
     scene.text_middle(center, text, TEXT.middle());
     if is_inside { rest } else { room }

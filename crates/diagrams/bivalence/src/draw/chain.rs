@@ -3,7 +3,7 @@
 use super::{Picture, glyph, taken_style};
 use crate::text;
 use i18n::tr;
-use scene::{Point, Rect, Scene, Style, TEXT, Token};
+use scene::{Color, Point, Rect, Scene, Style, TEXT};
 
 /// The smallest and the largest distance between two rows.
 const ROW_MIN: f32 = 40.0;
@@ -33,7 +33,7 @@ pub fn draw(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
             let (from, line) = (place(step - 1), taken_style(turns[step as usize - 1].by));
             let tip = at.toward(from, reach);
             scene.line(from.toward(at, reach), tip.toward(from, 4.0), line);
-            scene.arrow_head(from, tip, 4.5, Style::fill(line.stroke.unwrap_or(Token::Red)));
+            scene.arrow_head(from, tip, 4.5, Style::fill(line.stroke.unwrap_or(Color::Red)));
         }
         glyph::draw(scene, at, picture.status(step), (size, glyph::OPAQUE));
     }
@@ -41,6 +41,6 @@ pub fn draw(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     scene.fit_text(title, &[&status], TEXT.bold().middle());
     if picture.is_endless() {
         let room = Rect::around(place(now + 1), w / 2.0 + 3.0, h / 2.0);
-        scene.fit_text(room, &[tr!("and so on forever")], TEXT.bold().middle().token(Token::Red));
+        scene.fit_text(room, &[tr!("and so on forever")], TEXT.bold().middle().color(Color::Red));
     }
 }

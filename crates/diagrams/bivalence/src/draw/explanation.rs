@@ -16,7 +16,7 @@ use crate::text;
 use figure::sentences;
 use i18n::{tr, translate};
 use model_checker::valency::Valency;
-use scene::{Font, Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
+use scene::{Color, Font, Hit, Point, Rect, Scene, Style, TextStyle, metrics};
 
 /// The smallest area that shows all steps in a grid instead of in tabs.
 const GRID_WIDTH: f32 = 760.0;
@@ -76,7 +76,7 @@ fn draw_all(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     draw_commuting(picture, scene, commuting);
     draw_delay(picture, scene, delay);
     super::probability::draw(picture, scene, probability);
-    let hairline = Style::stroke(Token::Line, 1.25);
+    let hairline = Style::stroke(Color::Line, 1.25);
     scene.line(
         Point::new(probability.x, area.y),
         Point::new(probability.x, area.bottom()),
@@ -98,7 +98,7 @@ fn draw_tabs(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         scene.text_middle(at, label, if is_selected { text_style } else { text_style.muted() });
         if is_selected {
             let underline = at.offset(0.0, 9.0);
-            scene.line(underline, underline.offset(width, 0.0), Style::stroke(Token::Ink, 1.5));
+            scene.line(underline, underline.offset(width, 0.0), Style::stroke(Color::Ink, 1.5));
         }
         let rect = Rect::new(x - hit_padding, area.y + 1.0, width + 2.0 * hit_padding, hit_height);
         scene.add_hit(Hit::new(BivalenceTarget::Lens(id), tr!("Proof step: {label}"), rect));
@@ -204,10 +204,10 @@ fn draw_detour(
     let length = path.len();
     for (index, (label, status)) in path.into_iter().enumerate() {
         let to = Point::new(x, top.y + row_height * (index as f32 + 1.0));
-        let style = Style::stroke(Token::Red, 2.25);
+        let style = Style::stroke(Color::Red, 2.25);
         scene.line(from.toward(to, radius + EDGE_GAP), to.toward(from, radius + EDGE_GAP), style);
         let at = from.lerp(to, 0.5);
-        let text_style = TextStyle::new(13.0).bold().token(Token::Red);
+        let text_style = TextStyle::new(13.0).bold().color(Color::Red);
         if index == 0 {
             scene.text_middle(at.offset(-LABEL_DX, -LABEL_RISE), label, text_style.end());
         } else if row_height > LABELLED_ROW_MIN || index + 1 == length {
@@ -225,13 +225,13 @@ fn draw_edge(
     (name, is_chosen): (&str, bool),
 ) {
     let style = if is_chosen {
-        Style::stroke(Token::Red, 2.25)
+        Style::stroke(Color::Red, 2.25)
     } else {
-        Style::stroke(Token::Gray, 1.5).dashed()
+        Style::stroke(Color::Gray, 1.5).dashed()
     };
     scene.line(from.toward(to, radius + EDGE_GAP), to.toward(from, radius + EDGE_GAP), style);
     let text_style = if is_chosen {
-        TextStyle::new(13.0).bold().token(Token::Red)
+        TextStyle::new(13.0).bold().color(Color::Red)
     } else {
         TextStyle::new(13.0).muted()
     };
@@ -268,7 +268,7 @@ fn draw_commuting(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         (left, down, &names[1]),
         (right, down, &names[0]),
     ] {
-        let style = Style::stroke(Token::Gray, 1.75);
+        let style = Style::stroke(Color::Gray, 1.75);
         let tip = to.toward(from, radius + EDGE_GAP);
         scene.line(from.toward(to, radius + EDGE_GAP), tip, style);
         scene.arrow_head(from, tip, 4.5, style);
@@ -315,9 +315,9 @@ fn draw_inputs(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
             (Point::new(x(index) + radius + 2.0, y), Point::new(x(index + 1) - radius - 2.0, y));
         let changes_valency = first_change == Some(index);
         let style = if changes_valency {
-            Style::stroke(Token::Ink, 2.25)
+            Style::stroke(Color::Ink, 2.25)
         } else {
-            Style::stroke(Token::Line, 1.25)
+            Style::stroke(Color::Line, 1.25)
         };
         scene.line(from, to, style);
     }
@@ -328,7 +328,7 @@ fn draw_inputs(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
             scene.circle(
                 position,
                 radius * glyph::DIAMOND_SCALE + ring_gap,
-                Style::stroke(Token::Ink, 1.5),
+                Style::stroke(Color::Ink, 1.5),
             );
         }
         glyph::draw(

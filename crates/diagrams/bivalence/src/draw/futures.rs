@@ -9,15 +9,15 @@ use crate::text;
 use diagram_kit::lanes::draw_arrow_end;
 use i18n::tr;
 use model_checker::valency::Valency;
-use scene::{Hit, Point, Rect, Scene, Style, TEXT, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TEXT};
 
 /// The size of a state's symbol, and the distance from its centre to the end of a line.
 const SIZE: f32 = 15.0;
 const CLEARANCE: f32 = 21.0;
 /// Half the height of a label.
 const HALF_LINE: f32 = 9.0;
-const EDGE: Style = Style::stroke(Token::Gray, 1.5);
-const TAKEN: Style = Style::stroke(Token::Ink, 2.5);
+const EDGE: Style = Style::stroke(Color::Gray, 1.5);
+const TAKEN: Style = Style::stroke(Color::Ink, 2.5);
 
 fn delivery_label((to, from): Endpoints) -> String {
     match suspected(from) {
@@ -152,7 +152,7 @@ fn draw_delivery(scene: &mut Scene, before: Point, after: Point, letter: char) {
     let (from, to) = (before.toward(after, CLEARANCE), after.toward(before, CLEARANCE));
     draw_arrow(scene, from, to, TAKEN);
     let middle = from.lerp(to, 0.45);
-    scene.circle(middle, 13.0, TAKEN.filled(Token::Surface));
+    scene.circle(middle, 13.0, TAKEN.filled(Color::Surface));
     scene.text_middle(middle, letter.to_string(), TEXT.bold().middle());
 }
 

@@ -5,13 +5,13 @@ use crate::target::BivalenceTarget;
 use crate::text;
 use i18n::tr;
 use model_checker::valency::Valency;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, tokens};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle, tokens};
 
 /// The alpha of a symbol that is not faded.
 pub const OPAQUE: u8 = 255;
 
 /// The style and the width of the ring that marks a decision.
-pub const DECIDED: Style = Style::stroke(Token::Ink, 2.0).filled(Token::Surface);
+pub const DECIDED: Style = Style::stroke(Color::Ink, 2.0).filled(Color::Surface);
 const RING_WIDTH: f32 = 4.5;
 
 /// The smallest symbol that has room for its label.
@@ -25,19 +25,19 @@ pub const NON_DIAMOND_SCALE: f32 = 0.82;
 
 /// Returns the shape, colour and label of a valency.
 #[must_use]
-pub fn of(valency: Valency) -> (Shape, Token, &'static str) {
+pub fn of(valency: Valency) -> (Shape, Color, &'static str) {
     match valency {
-        Valency::Bivalent => (Shape::Diamond, Token::Purple, "0|1"),
-        Valency::Zero => (Shape::Circle, Token::Green, "0"),
-        Valency::One => (Shape::Square, Token::Orange, "1"),
-        Valency::Undecidable => (Shape::Circle, Token::Gray, "\u{2013}"),
-        Valency::Unknown => (Shape::Circle, Token::Gray, "?"),
+        Valency::Bivalent => (Shape::Diamond, Color::Purple, "0|1"),
+        Valency::Zero => (Shape::Circle, Color::Green, "0"),
+        Valency::One => (Shape::Square, Color::Orange, "1"),
+        Valency::Undecidable => (Shape::Circle, Color::Gray, "\u{2013}"),
+        Valency::Unknown => (Shape::Circle, Color::Gray, "?"),
     }
 }
 
 /// Draws a configuration. A ring marks a decision, and a cross marks two conflicting decisions.
 pub fn draw(scene: &mut Scene, at: Point, status: ConfigStatus, (size, alpha): (f32, u8)) {
-    let (shape, token, label) = of(status.valency);
+    let (shape, color, label) = of(status.valency);
     let hit_radius = if status.decided == 0 { size } else { size + RING_WIDTH };
     let symbol = symbol_id(status);
     let hit = Hit::pointer_only(
@@ -50,25 +50,25 @@ pub fn draw(scene: &mut Scene, at: Point, status: ConfigStatus, (size, alpha): (
         scene.circle(at, size + RING_WIDTH, DECIDED.alpha(alpha));
     }
     if status.decided == BOTH_DECIDED {
-        scene.mark(at, Shape::Cross, size, Style::stroke(Token::Red, 2.5));
+        scene.mark(at, Shape::Cross, size, Style::stroke(Color::Red, 2.5));
         return;
     }
     let radius = if shape == Shape::Diamond { size } else { size * NON_DIAMOND_SCALE };
     let style = match status.valency {
         Valency::Undecidable | Valency::Unknown => {
-            Style::stroke(token, 1.5).filled(Token::Surface).alpha(alpha)
+            Style::stroke(color, 1.5).filled(Color::Surface).alpha(alpha)
         }
-        _ => Style::fill(token).alpha(alpha),
+        _ => Style::fill(color).alpha(alpha),
     };
     scene.mark(at, shape, radius, style);
     if size >= LABELLED_SIZE {
         let ink = match status.valency {
-            Valency::Undecidable | Valency::Unknown => Token::Ink,
+            Valency::Undecidable | Valency::Unknown => Color::Ink,
             // A faded mark is nearly the background colour, so it needs ordinary ink.
-            _ if alpha < OPAQUE && status.valency != Valency::Bivalent => Token::Ink,
-            _ => tokens::text_on(token),
+            _ if alpha < OPAQUE && status.valency != Valency::Bivalent => Color::Ink,
+            _ => tokens::text_on(color),
         };
-        scene.text_middle(at, label, TextStyle::new(11.0).bold().middle().token(ink));
+        scene.text_middle(at, label, TextStyle::new(11.0).bold().middle().color(ink));
     }
 }
 
@@ -86,17 +86,17 @@ pub fn symbol_id(status: ConfigStatus) -> &'static str {
 
 /// Draws a small, unlabelled mark for a valency.
 pub fn dot(scene: &mut Scene, at: Point, valency: Valency, size: f32) {
-    let (shape, token, _) = of(valency);
+    let (shape, color, _) = of(valency);
     let style = match valency {
-        Valency::Undecidable | Valency::Unknown => Style::stroke(token, 1.0),
-        _ => Style::fill(token),
+        Valency::Undecidable | Valency::Unknown => Style::stroke(color, 1.0),
+        _ => Style::fill(color),
     };
     scene.mark(at, shape, size, style);
 }
 
 /// Draws a configuration, with the values that can still be decided if it is large enough.
 pub fn draw_node(scene: &mut Scene, at: Point, status: ConfigStatus, radius: f32) {
-    let (shape, token, label) = of(status.valency);
+    let (shape, color, label) = of(status.valency);
     if status.decided != 0 {
         scene.circle(at, radius * DIAMOND_SCALE, DECIDED);
     }
@@ -104,15 +104,15 @@ pub fn draw_node(scene: &mut Scene, at: Point, status: ConfigStatus, radius: f32
     let size = if is_diamond { radius } else { radius * NON_DIAMOND_SCALE };
     // Dark digits need a pale ground.
     let is_hollow = !is_diamond && radius >= 13.0;
-    let hollow = Style::stroke(token, 3.0).filled(Token::Surface);
-    scene.mark(at, shape, size, if is_hollow { hollow } else { Style::fill(token) });
+    let hollow = Style::stroke(color, 3.0).filled(Color::Surface);
+    scene.mark(at, shape, size, if is_hollow { hollow } else { Style::fill(color) });
     if radius >= 13.0 {
         let style = TextStyle::new(if scene.width > 800.0 { 15.0 } else { 13.0 }).bold().middle();
-        let ink = if is_hollow { Token::Ink } else { tokens::text_on(token) };
+        let ink = if is_hollow { Color::Ink } else { tokens::text_on(color) };
         scene.text_middle(
             at,
             if is_diamond && radius >= 24.0 { tr!("0 or 1") } else { label },
-            style.token(ink),
+            style.color(ink),
         );
     }
     let (symbol, reach) = (symbol_id(status), radius * DIAMOND_SCALE);

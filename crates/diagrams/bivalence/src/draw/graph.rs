@@ -18,7 +18,7 @@ use diagram_kit::parts::label::try_fit;
 use i18n::tr;
 use model_checker::valency::Valency;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics, number, sin_cos};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, metrics, number, sin_cos};
 
 /// The number of edges up to which the unzoomed graph draws all of them.
 const EDGES_MAX: f32 = 120.0;
@@ -85,7 +85,7 @@ fn draw_zoom(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     ] {
         if direction == "in" || picture.camera.zoom > 1 {
             let button = Rect { x: right - width, w: width, ..area };
-            scene.rect(button, 5.0, Style::stroke(Token::Line, 1.0));
+            scene.rect(button, 5.0, Style::stroke(Color::Line, 1.0));
             scene.text_middle(button.center(), symbol, TextStyle::new(12.0).middle());
             scene.add_hit(Hit::new(BivalenceTarget::Zoom(direction), label, button));
             right -= width + 4.0;
@@ -170,7 +170,7 @@ impl<'a> Layout<'a> {
             let from = self.position(state);
             if self.bands.field.contains(from) {
                 for edge in state_graph.search().graph().actions(state) {
-                    scene.line(from, self.position(edge.to), Style::stroke(Token::Line, 0.75));
+                    scene.line(from, self.position(edge.to), Style::stroke(Color::Line, 0.75));
                 }
             }
         }
@@ -184,13 +184,13 @@ impl<'a> Layout<'a> {
         let size = (room.sqrt() * 0.26).clamp(0.8, 5.0);
         // Draw one colour at a time, so that equal marks can be painted in one batch.
         for (valency, ..) in BANDS {
-            let (shape, token, _) = glyph::of(valency);
+            let (shape, color, _) = glyph::of(valency);
             // At zoom 1, only one state of each valency has a hit region.
             let mut has_hit = false;
             for &state in layers.layers.iter().flatten() {
                 let at = (state_graph.valency(state) == valency).then(|| self.position(state));
                 let Some(at) = at.filter(|at| self.bands.field.contains(*at)) else { continue };
-                scene.mark(at, shape, size, Style::fill(token).alpha(UNVISITED));
+                scene.mark(at, shape, size, Style::fill(color).alpha(UNVISITED));
                 if self.view.zoom > 1.0 || !std::mem::replace(&mut has_hit, true) {
                     let (target, label) =
                         (BivalenceTarget::State(state), text::possible_decisions(valency));
@@ -232,7 +232,7 @@ impl<'a> Layout<'a> {
         let lag = scene.glide.steps;
         let previous = now.saturating_add_signed(-lag.signum() as i32).min(run.len());
         let at = self.position(run.state(now)).lerp(self.position(run.state(previous)), lag.abs());
-        scene.circle(at, size * 1.2 + 3.0, Style::stroke(Token::Ink, 1.75));
+        scene.circle(at, size * 1.2 + 3.0, Style::stroke(Color::Ink, 1.75));
         if self.picture.camera.zoom == 1 {
             let distance = size * 1.2 + 11.0;
             let start = self.position(run.start);
@@ -267,7 +267,7 @@ impl<'a> Layout<'a> {
         let end = if has_head { tip.toward(bend, size * 0.7) } else { to };
         scene.path().move_to(from).cubic_to(bend, bend, end).draw(style);
         if has_head {
-            let head = Style::fill(style.stroke.unwrap_or(Token::Red));
+            let head = Style::fill(style.stroke.unwrap_or(Color::Red));
             scene.arrow_head(bend, tip, 2.0 + size * 0.4, head);
         }
     }
@@ -277,8 +277,8 @@ impl<'a> Layout<'a> {
         let (from, to) = (self.position(edge.0), self.position(edge.1));
         let (name, length) =
             (message_name(turn.delivery.to, turn.delivery.from), from.distance(to).max(1.0));
-        let token = taken_style(turn.by).stroke.unwrap_or(Token::Red);
-        let style = TextStyle::new(self.bands.text_size - 1.0).middle().token(token);
+        let color = taken_style(turn.by).stroke.unwrap_or(Color::Red);
+        let style = TextStyle::new(self.bands.text_size - 1.0).middle().color(color);
         let (x, y) = ((to.y - from.y) / length, (from.x - to.x) / length);
         let distance = x.abs() * metrics::text_width(&name, style.font) / 2.0 + 12.0;
         let at = from.lerp(to, 0.5).offset(x * distance, y * distance);
@@ -293,7 +293,7 @@ impl<'a> Layout<'a> {
         let to = Point::new(from.x, band.center().y);
         let tip = to.toward(from, 17.0);
         scene.line(from, tip.toward(from, 4.0), EXIT);
-        scene.arrow_head(from, tip, 4.5, Style::fill(Token::Gray));
+        scene.arrow_head(from, tip, 4.5, Style::fill(Color::Gray));
         draw_node(scene, to, state_graph.status(reached), 15.0);
         let states = layers.count(valency);
         let number = number::integer(states as i64);
@@ -312,8 +312,8 @@ impl<'a> Layout<'a> {
         let middle = Point::new(self.view.x(1.0 - self.ring_radius), y);
         let half_width = self.ring_radius * self.view.body.w * 0.74 - size;
         let room = Rect::around(middle, half_width.min(75.0), self.ring_height() * 0.55);
-        let token = taken_style(chooser).stroke.unwrap_or(Token::Red);
-        let style = TextStyle::new(self.bands.text_size).bold().middle().token(token);
+        let color = taken_style(chooser).stroke.unwrap_or(Color::Red);
+        let style = TextStyle::new(self.bands.text_size).bold().middle().color(color);
         scene.fit_text(room, &[label], style);
     }
 }

@@ -15,7 +15,7 @@ use diagram_kit::cast::{self, Fill, Line, MESSAGE_RADIUS, Node, Side, Status, Va
 use i18n::tr;
 use machine::NodeId;
 use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, Style, TEXT, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TEXT, TextStyle};
 
 /// The height of a tally, with the gap to its process.
 const TALLY_HEIGHT: f32 = 29.0;
@@ -84,7 +84,7 @@ impl Triangle {
         let w = before + slots + result + 2.0;
         let x = (self.centres[node.index()].x - w / 2.0).min(room.right() - w).max(room.x);
         let backdrop = Rect { x, w, ..room };
-        scene.rect(backdrop, 6.0, Style::fill(Token::Surface).outlined(Token::Line, 1.0));
+        scene.rect(backdrop, 6.0, Style::fill(Color::Surface).outlined(Color::Line, 1.0));
         let (left, rest) = backdrop.split_left(before);
         let (middle, right) = rest.split_left(slots);
         cast::slots(scene, middle.center(), tally.needed, &tally.counted);
@@ -123,7 +123,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let centres = &triangle.centres[..usize::from(PROCESSES) + usize::from(has_dealer)];
     for (index, &from) in centres.iter().enumerate() {
         for &to in &centres[..index] {
-            scene.line(from, to, Style::stroke(Token::Line, 1.0));
+            scene.line(from, to, Style::stroke(Color::Line, 1.0));
         }
     }
     draw_round(picture, triangle.area, scene);

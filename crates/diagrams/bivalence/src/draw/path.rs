@@ -14,10 +14,10 @@ use crate::text;
 use i18n::tr;
 use model_checker::valency::Valency;
 use scene::label::{extent, is_free};
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TEXT, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TEXT, TextStyle};
 
 /// The style of a branch that the run did not take.
-pub const EXIT: Style = Style::stroke(Token::Gray, 1.5);
+pub const EXIT: Style = Style::stroke(Color::Gray, 1.5);
 
 /// The smallest and the largest number of columns that share the width.
 const COLUMNS_MIN: usize = 7;
@@ -117,7 +117,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
             (false, _) => tr!("same state"),
         };
         let at = middle.offset(0.0, if is_low { 0.0 } else { 13.0 });
-        view.draw_label(scene, at, label, TEXT.bold().token(Token::Red));
+        view.draw_label(scene, at, label, TEXT.bold().color(Color::Red));
     }
     let status = picture.status(motion.step);
     let label = match status.decided {
@@ -166,7 +166,7 @@ impl PathView<'_> {
                 if pair[1] < pair[0] && !is_growing {
                     loop_middle.get_or_insert(route[1].lerp(route[2], 0.5));
                     let inside = Rect::new(to.x, to.y, from.x - to.x, depth);
-                    scene.rect(inside, 0.0, Style::fill(Token::Red).alpha(TINT));
+                    scene.rect(inside, 0.0, Style::fill(Color::Red).alpha(TINT));
                 }
             }
             let middle = route.len() / 2;
@@ -192,7 +192,7 @@ impl PathView<'_> {
             if left <= length + 0.1 {
                 let (tip, head) = (leg[0].toward(leg[1], left), (self.size * 0.55).min(5.0));
                 scene.line(leg[0], tip.toward(leg[0], head.min(left)), style);
-                let fill = Style::fill(style.stroke.unwrap_or(Token::Gray));
+                let fill = Style::fill(style.stroke.unwrap_or(Color::Gray));
                 return scene.arrow_head(leg[0].toward(leg[1], -1.0), tip, head, fill);
             }
             scene.line(leg[0], leg[1], style);
@@ -260,7 +260,7 @@ impl PathView<'_> {
         at.x = at.x.max(field.x + half).min(field.right() - half);
         let backdrop = Rect::around(at, half, 8.5);
         if is_free(scene, backdrop) {
-            scene.rect(backdrop, 6.0, Style::fill(Token::Surface));
+            scene.rect(backdrop, 6.0, Style::fill(Color::Surface));
             scene.text_middle(at, label, style);
         }
     }
@@ -268,14 +268,14 @@ impl PathView<'_> {
 
 /// Draws a configuration. A univalent one shows its value if it is large enough.
 fn draw_symbol(scene: &mut Scene, at: Point, status: ConfigStatus, size: f32, alpha: u8) {
-    let (shape, token, label) = glyph::of(status.valency);
+    let (shape, color, label) = glyph::of(status.valency);
     if status.decided != 0 {
         scene.circle(at, size * 1.4, glyph::DECIDED);
     }
     if shape == Shape::Diamond || size < LABELLED {
-        scene.mark(at, shape, size, Style::fill(token).alpha(alpha));
+        scene.mark(at, shape, size, Style::fill(color).alpha(alpha));
     } else {
-        scene.mark(at, shape, size, Style::stroke(token, 2.25).filled(Token::Surface));
+        scene.mark(at, shape, size, Style::stroke(color, 2.25).filled(Color::Surface));
         scene.text_middle(at, label, TEXT.bold().middle());
     }
     let (symbol, rect) = (glyph::symbol_id(status), Rect::around(at, size, size));

@@ -8,7 +8,7 @@ use crate::text;
 use consistency::analysis::statistics::wilson_interval;
 use i18n::tr;
 use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle};
-use scene::{Rect, Scene, Shape, Token};
+use scene::{Color, Rect, Scene, Shape};
 
 /// The space below the chart.
 const CAPTION_HEIGHT: f32 = 42.0;
@@ -38,14 +38,14 @@ pub(super) fn draw(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         exact(
             curves,
             tr!("series" => "chance"),
-            (SeriesStyle::Expected, Token::Ink),
+            (SeriesStyle::Expected, Color::Ink),
             &curves.random,
         ),
         measured(curves),
         exact(
             curves,
             tr!("series" => "adversary"),
-            (SeriesStyle::Curve, Token::Red),
+            (SeriesStyle::Curve, Color::Red),
             &curves.adversary,
         ),
     ];
@@ -57,7 +57,7 @@ pub(super) fn draw(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
 fn exact(
     curves: &UndecidedCurves,
     name: &str,
-    (trace, token): (SeriesStyle, Token),
+    (trace, color): (SeriesStyle, Color),
     shares: &[f64],
 ) -> Series {
     let sample = |(index, share): (usize, &f64)| Sample {
@@ -66,7 +66,7 @@ fn exact(
         ..Sample::at(index as f64, 100.0 * share)
     };
     let samples = shares.iter().enumerate().map(sample).collect();
-    Series { name: name.to_owned(), trace, shape: Shape::Diamond, token, samples }
+    Series { name: name.to_owned(), trace, shape: Shape::Diamond, color, samples }
 }
 
 /// Returns the series measured under the random scheduler, with confidence intervals.

@@ -9,7 +9,7 @@ use diagram_kit::parts::label::{first_fit, labelled_box};
 use figure::RunTarget;
 use i18n::tr;
 use machine::NodeId;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
 
 /// The width from which the view uses larger text and longer arrows.
 const WIDE: f32 = 560.0;
@@ -53,8 +53,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         if !messages.is_empty() {
             let [from, to] =
                 [inbox.x - 3.0, card.right() + 3.0].map(|x| Point::new(x, card.center().y));
-            scene.line(from, to, Style::stroke(Token::Gray, 1.5));
-            scene.arrow_head(from, to, 4.5, Style::stroke(Token::Gray, 1.5));
+            scene.line(from, to, Style::stroke(Color::Gray, 1.5));
+            scene.arrow_head(from, to, 4.5, Style::stroke(Color::Gray, 1.5));
         }
         draw_inbox(scene, (inbox, style), &messages, snapshot.step);
     }
@@ -69,23 +69,23 @@ fn draw_card(
     let (process, activity) = (name(node), activity(idle_for));
     let brief = summary.value.map_or(process.clone(), |value| tr!("{process} prefers {value}"));
     let (title, fill, style) = match (summary.decided, summary.value.zip(summary.since)) {
-        _ if summary.dead => (tr!("{process} has crashed"), Token::Surface, style.muted()),
+        _ if summary.dead => (tr!("{process} has crashed"), Color::Surface, style.muted()),
         (Some(value), _) => {
-            (tr!("{process} decided {value}"), Token::Yellow, style.token(Token::Night))
+            (tr!("{process} decided {value}"), Color::Yellow, style.color(Color::Night))
         }
         (None, Some((value, round))) => {
-            (tr!("{process} prefers {value} since round {round}"), Token::Surface, style)
+            (tr!("{process} prefers {value} since round {round}"), Color::Surface, style)
         }
-        (None, None) => (brief.clone(), Token::Surface, style),
+        (None, None) => (brief.clone(), Color::Surface, style),
     };
     let brief = if summary.decided.is_some() { &process } else { &brief };
-    let small = TextStyle::new(13.0).token(style.token);
+    let small = TextStyle::new(13.0).color(style.color);
     let round = summary.round.map_or(summary.phase.clone(), |round| tr!("round {round}"));
     // Each line lists its alternative texts, longest first.
     let lines: [(&[&str], _); 3] =
         [(&[&title, brief, &process], style.bold()), (&[&round], style), (&[&activity], small)];
     let line_count = if summary.dead { 1 } else { 3 };
-    labelled_box(scene, card, Style::stroke(Token::Ink, 1.5).filled(fill), &lines[..line_count]);
+    labelled_box(scene, card, Style::stroke(Color::Ink, 1.5).filled(fill), &lines[..line_count]);
     let label = if summary.dead {
         title
     } else {
@@ -140,9 +140,9 @@ fn draw_inbox(
         scene.rect(
             rect,
             6.0,
-            Style::fill(Token::Blue).alpha(if message.is_ready { 28 } else { 10 }),
+            Style::fill(Color::Blue).alpha(if message.is_ready { 28 } else { 10 }),
         );
-        labelled_box(scene, text_area, Style::fill(Token::Surface).alpha(0), &lines);
+        labelled_box(scene, text_area, Style::fill(Color::Surface).alpha(0), &lines);
         draw_message_mark(scene, mark.center().offset(2.0, 0.0), message.is_ready);
         let label = tr!("Message from {from} to {to}");
         let symbol = if message.is_ready { "ready" } else { "later" };
@@ -153,7 +153,7 @@ fn draw_inbox(
 
 /// Draws the mark of a message, filled if the message can be processed now.
 pub fn draw_message_mark(scene: &mut Scene, at: Point, is_ready: bool) {
-    let style = Style::stroke(Token::Ink, 1.25);
-    let style = if is_ready { style.filled(Token::Ink) } else { style };
+    let style = Style::stroke(Color::Ink, 1.25);
+    let style = if is_ready { style.filled(Color::Ink) } else { style };
     scene.mark(at, Shape::Circle, 3.0, style);
 }

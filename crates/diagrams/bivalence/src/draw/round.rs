@@ -18,7 +18,7 @@ use i18n::tr;
 use machine::NodeId;
 use protocols::consensus::Note;
 use protocols::consensus::ben_or::Payload;
-use scene::{Hit, Point, Rect, Scene, Style, TEXT, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TEXT, TextStyle};
 
 /// The number of stages from one vote to the next.
 const STAGES: u32 = 2;
@@ -26,8 +26,8 @@ const STAGES: u32 = 2;
 /// The radii of a process and of a message.
 const RADIUS: f32 = 17.0;
 const MESSAGE_RADIUS: f32 = 10.0;
-const HEARD: Style = Style::stroke(Token::Ink, 2.0);
-const DELAYED: Style = Style::stroke(Token::Red, 1.5).dashed();
+const HEARD: Style = Style::stroke(Color::Ink, 2.0);
+const DELAYED: Style = Style::stroke(Color::Red, 1.5).dashed();
 
 fn processes() -> impl Iterator<Item = NodeId> {
     (0..PROCESSES).map(NodeId)
@@ -81,8 +81,8 @@ pub fn draw(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         return;
     }
     for (at, text) in delayed {
-        scene.circle(at, MESSAGE_RADIUS, Style::stroke(Token::Red, 1.5).filled(Token::Surface));
-        scene.text_middle(at, text, TEXT.bold().middle().token(Token::Red));
+        scene.circle(at, MESSAGE_RADIUS, Style::stroke(Color::Red, 1.5).filled(Color::Surface));
+        scene.text_middle(at, text, TEXT.bold().middle().color(Color::Red));
     }
     for (dx, style, label) in [(-125.0, HEARD, tr!("in time")), (15.0, DELAYED, tr!("delayed"))] {
         let at = Point::new(grid.center().x + dx, area.bottom() - 10.0);
@@ -147,7 +147,7 @@ impl Round<'_> {
 
     fn draw_lane(&self, scene: &mut Scene, node: NodeId) {
         let start = self.at(node, 0);
-        scene.line(start, self.at(node, self.last), Style::stroke(Token::Line, 1.25));
+        scene.line(start, self.at(node, self.last), Style::stroke(Color::Line, 1.25));
         let room = Rect::around(start.offset(-RADIUS - 15.0, 0.0), 13.0, 12.0);
         scene.fit_text(room, &[&name(node)], TextStyle::new(15.0).bold().middle());
         scene.add_hit(Hit::new(sketch::target(node), name(node), room));
@@ -155,7 +155,7 @@ impl Round<'_> {
             let at = self.at(node, stage);
             if let Some(value) = self.value(node, stage) {
                 let ink = draw_disc(scene, Rect::around(at, RADIUS, RADIUS), &value);
-                scene.text_middle(at, value.text, TextStyle::new(16.0).bold().middle().token(ink));
+                scene.text_middle(at, value.text, TextStyle::new(16.0).bold().middle().color(ink));
             }
             if let Some(label) = self.source(node, stage) {
                 let side = if node.0 == 0 { -1.0 } else { 1.0 };
@@ -189,11 +189,11 @@ impl Round<'_> {
             let goal = self.at(to, stage + 1).offset(-RADIUS - 2.0, 0.0);
             if self.heard.iter().any(is_it) {
                 scene.line(start, goal.toward(start, 4.0), HEARD);
-                scene.arrow_head(start, goal, 6.0, Style::fill(Token::Ink));
+                scene.arrow_head(start, goal, 6.0, Style::fill(Color::Ink));
                 continue;
             }
             if self.picture.snapshot.messages.iter().any(is_it) {
-                scene.line(start, goal, Style::stroke(Token::Gray, 1.5).dotted());
+                scene.line(start, goal, Style::stroke(Color::Gray, 1.5).dotted());
                 continue;
             }
             if !self.misses(to, stage, &value) {

@@ -14,7 +14,7 @@ use crate::text;
 use figure::RunTarget;
 use i18n::tr;
 use model_checker::valency::Valency;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, metrics};
 
 /// The text style of a delivery's label.
 const NAME: TextStyle = TextStyle::new(13.0).bold();
@@ -31,7 +31,7 @@ const COLUMN_WIDTH_MAX: f32 = 82.0;
 const FADED: u8 = 130;
 
 /// The line style of a delivery that can happen next.
-pub const PENDING: Style = Style::stroke(Token::Gray, 1.25).dashed();
+pub const PENDING: Style = Style::stroke(Color::Gray, 1.25).dashed();
 
 /// The smallest width that is reserved at each side for the labels of deliveries.
 const LABEL_WIDTH_MIN: f32 = 50.0;
@@ -49,7 +49,7 @@ const METER_PITCH: f32 = 10.0;
 
 /// Returns the line style of a delivery that the given scheduler chose.
 pub fn taken_style(chooser: Chooser) -> Style {
-    Style::stroke(if chooser == Chooser::Random { Token::Gray } else { Token::Red }, 2.25)
+    Style::stroke(if chooser == Chooser::Random { Color::Gray } else { Color::Red }, 2.25)
 }
 
 /// The positions and sizes of the tree's rows.
@@ -137,7 +137,7 @@ fn draw_earlier_stub(picture: &Picture<'_>, scene: &mut Scene, first: Point, rad
     }
     let stub_length = 14.0;
     let top = first.offset(0.0, -radius - stub_length);
-    scene.line(top, first.offset(0.0, -radius), Style::stroke(Token::Red, 2.25).dashed());
+    scene.line(top, first.offset(0.0, -radius), Style::stroke(Color::Red, 2.25).dashed());
     let text = tr!("{count} earlier delivery" | "{count} earlier" % hidden);
     scene.text_middle(top.offset(10.0, 2.0), text, TextStyle::new(11.0).muted());
     // The hit region covers the stub and its label.
@@ -177,7 +177,7 @@ fn draw_level(
     let is_current = row + 1 == picture.snapshot.levels.len();
     if is_current {
         let ring_radius = layout.path_radius * glyph::DIAMOND_SCALE + RING_GAP;
-        scene.circle(position, ring_radius, Style::stroke(Token::Ink, 1.75));
+        scene.circle(position, ring_radius, Style::stroke(Color::Ink, 1.75));
         let hit = Hit::pointer_only(
             RunTarget::Playhead,
             tr!("Current configuration"),
@@ -202,8 +202,8 @@ fn label_taken(
     (from, to): (Point, Point),
     (branch, chooser): (&Branch, Chooser),
 ) {
-    let token = if chooser == Chooser::Random { Token::Muted } else { Token::Red };
-    let text_style = NAME.token(token);
+    let color = if chooser == Chooser::Random { Color::Muted } else { Color::Red };
+    let text_style = NAME.color(color);
     // Put the label on the side away from the arrow.
     let points_left = to.x < from.x;
     let text_style = if points_left { text_style.end() } else { text_style };
@@ -225,7 +225,7 @@ fn draw_sibling(
     (level, branch): (&Level, &Branch),
 ) {
     let end = to.offset(0.0, -layout.sibling_radius - 2.0);
-    curve(scene, from.offset(0.0, layout.path_radius), end, Style::stroke(Token::Line, 1.25));
+    curve(scene, from.offset(0.0, layout.path_radius), end, Style::stroke(Color::Line, 1.25));
     // A bivalent alternative would have served the adversary equally well. The others are faded.
     let alpha = if branch.status.valency == Valency::Bivalent { glyph::OPAQUE } else { FADED };
     glyph::draw(scene, to, branch.status, (layout.sibling_radius, alpha));
@@ -256,7 +256,7 @@ fn draw_pending(
         let picked =
             picture.snapshot.delay.as_ref().is_some_and(|delay| delay.pair == branch.pair());
         if picked {
-            let ring = Style::stroke(Token::Ink, 1.0).dotted();
+            let ring = Style::stroke(Color::Ink, 1.0).dotted();
             let ring_radius = layout.sibling_radius * glyph::DIAMOND_SCALE + 5.0;
             scene.circle(to, ring_radius, ring);
             let rect = Rect::around(to, ring_radius, ring_radius);

@@ -13,7 +13,7 @@ use crate::wall::{Brick, PaintedWall, Wall, WallKind, WallTarget, text};
 use figure::names::node::marked;
 use i18n::tr;
 use machine::NodeId;
-use scene::{Hit, Rect, Scene, Shape, Style, TEXT, TextStyle, Token};
+use scene::{Color, Hit, Rect, Scene, Shape, Style, TEXT, TextStyle};
 
 /// The heights of the title, of a run's number, and of the row of results.
 const TITLE: f32 = 20.0;
@@ -146,12 +146,12 @@ fn draw_column(
     let foot = Rect { y: bricks.bottom(), h: RESULTS, ..bricks };
     let agrees = painted.wall.agrees(index, &painted.painting);
     let (column, is_refuted) = (head.union(foot), agrees == Some(false));
-    let tint = if is_refuted { Token::Red } else { Token::Gray };
+    let tint = if is_refuted { Color::Red } else { Color::Gray };
     scene.rect(column, 7.0, Style::fill(tint).alpha(28));
     if painted.paintings.run == Some(index) {
-        scene.rect(column, 7.0, Style::stroke(Token::Ink, 3.0));
+        scene.rect(column, 7.0, Style::stroke(Color::Ink, 3.0));
     } else if is_refuted {
-        scene.rect(column, 7.0, Style::stroke(Token::Red, 2.0));
+        scene.rect(column, 7.0, Style::stroke(Color::Red, 2.0));
     }
     let ((title, picture), number) = (head.split_top(NUMBER), index + 1);
     scene.fit_text(title, &[&tr!("run {number}"), &number.to_string()], TEXT.muted().middle());
@@ -170,10 +170,10 @@ fn draw_column(
         let wordings = [tr!("crashed"), "\u{d7}"];
         scene.fit_text(grid.place(index, node).inset(0.0, 9.0), &wordings, TEXT.muted().middle());
     }
-    let style = if is_refuted { TEXT.bold().token(Token::Red) } else { TEXT.muted() };
+    let style = if is_refuted { TEXT.bold().color(Color::Red) } else { TEXT.muted() };
     match agrees {
         Some(false) if foot.w < 62.0 => {
-            scene.mark(foot.center(), Shape::Cross, 5.0, Style::stroke(Token::Red, 2.5));
+            scene.mark(foot.center(), Shape::Cross, 5.0, Style::stroke(Color::Red, 2.5));
         }
         _ => _ = scene.fit_text(foot, &[text::agreement(agrees), "="], style.middle()),
     }
@@ -203,15 +203,15 @@ fn draw_introduction(wall: &Wall, area: Rect, scene: &mut Scene) {
     for brick in &wall.bricks {
         let (place, is_shared) = (grid.brick(brick), brick.runs.len() > 1);
         if is_shared {
-            scene.rect(place, 5.0, Style::fill(Token::Yellow));
+            scene.rect(place, 5.0, Style::fill(Color::Yellow));
         }
-        scene.rect(place, 5.0, Style::stroke(Token::Ink, 1.25));
-        let ink = if is_shared { Token::Night } else { Token::Ink };
+        scene.rect(place, 5.0, Style::stroke(Color::Ink, 1.25));
+        let ink = if is_shared { Color::Night } else { Color::Ink };
         let wordings = text::knowledge(brick, wall.kind);
         scene.fit_text(
             place.inset(4.0, 0.0),
             &[&wordings[0]],
-            TextStyle::new(14.0).middle().token(ink),
+            TextStyle::new(14.0).middle().color(ink),
         );
         if brick.runs.start > 0 {
             continue;

@@ -10,14 +10,14 @@ use crate::text;
 use diagram_kit::lanes::draw_arrow_end;
 use i18n::tr;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Point, Rect, Scene, Style, TEXT, Token};
+use scene::{Color, Point, Rect, Scene, Style, TEXT};
 
 const CELL_HEIGHT: f32 = 40.0;
 /// The radius of a state of the column's run.
 const STATE_RADIUS: f32 = 6.0;
-const EDGE: Style = Style::stroke(Token::Gray, 1.5);
+const EDGE: Style = Style::stroke(Color::Gray, 1.5);
 /// The style of the deliveries whose two orders are compared.
-const COMPARED: Style = Style::stroke(Token::Ink, 2.5);
+const COMPARED: Style = Style::stroke(Color::Ink, 2.5);
 
 /// Draws the chain, and returns the part of `area` that remains.
 pub fn draw(claims: &Claims<'_>, scene: &mut Scene, area: Rect) -> Rect {
@@ -65,7 +65,7 @@ fn draw_column(claims: &Claims<'_>, scene: &mut Scene, area: Rect) {
         let at = state(row);
         let center = Point::new(right.center().x, at.y);
         cells.push(Rect::around(center, cell_width / 2.0, CELL_HEIGHT.min(pitch - 8.0) / 2.0));
-        scene.circle(at, STATE_RADIUS, EDGE.filled(Token::Surface));
+        scene.circle(at, STATE_RADIUS, EDGE.filled(Color::Surface));
         let is_compared = shown.is_some_and(|index| row == index || row == index + 1);
         let ends = (at.offset(STATE_RADIUS + 2.0, 0.0), Point::new(right.x - 3.0, at.y));
         draw_delivery(scene, ends, is_compared.then_some(MOVED));
@@ -97,7 +97,7 @@ fn draw_delivery(scene: &mut Scene, (from, to): (Point, Point), letter: Option<c
 fn draw_cells(claims: &Claims<'_>, scene: &mut Scene, cells: &[Rect]) {
     if let Some(Jump { index, .. }) = claims.jumps.first() {
         let frame = cells[*index].union(cells[index + 1]).inset(-3.0, -3.0);
-        scene.rect(frame, 5.0, Style::stroke(Token::Red, 1.5));
+        scene.rect(frame, 5.0, Style::stroke(Color::Red, 1.5));
     }
     for (index, (rect, paint)) in cells.iter().zip(&claims.paints).enumerate() {
         let ground = claims.ground(index);

@@ -13,7 +13,7 @@ use diagram_kit::sketch::{draw_disc, draw_equality};
 use i18n::tr;
 use machine::NodeId;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Point, Rect, Scene, Shape, Style, TEXT, TextStyle, Token, tokens};
+use scene::{Color, Point, Rect, Scene, Shape, Style, TEXT, TextStyle, tokens};
 
 /// The largest distance between two messages in an inbox.
 const PITCH_MAX: f32 = 22.0;
@@ -27,14 +27,14 @@ pub fn sign_label(is_alike: bool) -> &'static str {
 
 /// Draws the cross that marks two contradictory claims.
 pub fn draw_cross(scene: &mut Scene, at: Point) {
-    scene.circle(at, 9.0, Style::fill(Token::Red).outlined(Token::Surface, 1.5));
-    scene.mark(at, Shape::Cross, 4.0, Style::stroke(Token::Surface, 2.0));
+    scene.circle(at, 9.0, Style::fill(Color::Red).outlined(Color::Surface, 1.5));
+    scene.mark(at, Shape::Cross, 4.0, Style::stroke(Color::Surface, 2.0));
 }
 
 /// Draws the message m or k.
 pub fn draw_letter(scene: &mut Scene, at: Point, radius: f32, letter: char) {
-    scene.circle(at, radius, Style::fill(Token::Ink));
-    let style = TextStyle::new(12.0).bold().middle().token(Token::Surface);
+    scene.circle(at, radius, Style::fill(Color::Ink));
+    let style = TextStyle::new(12.0).bold().middle().color(Color::Surface);
     scene.text_middle(at, letter.to_string(), style);
 }
 
@@ -70,10 +70,10 @@ pub fn draw(claims: &Claims<'_>, jump: &Jump, scene: &mut Scene, area: Rect) {
 
 /// Draws the claim that a run's first state forces a decision.
 pub fn draw_claim(scene: &mut Scene, chip: Rect, paint: Option<Paint>) {
-    let (token, value) = cell::look(paint);
+    let (color, value) = cell::look(paint);
     cell::shape(scene, chip, paint, 0.0);
     let wordings = [&*tr!("claim: forces {value}"), &tr!("claim: {value}")];
-    scene.fit_text(chip, &wordings, TEXT.bold().middle().token(tokens::text_on(token)));
+    scene.fit_text(chip, &wordings, TEXT.bold().middle().color(tokens::text_on(color)));
 }
 
 /// Draws a node's name and its two inboxes, with the sign between them.
@@ -92,13 +92,13 @@ fn draw_inbox(
     frame: Rect,
     (node, side): (NodeId, usize),
 ) {
-    let token = if comparison.is_alike(node) { Token::Yellow } else { Token::Line };
-    scene.rect(frame, 7.0, Style::fill(token).alpha(50));
-    scene.rect(frame, 7.0, Style::stroke(token, 1.5));
+    let color = if comparison.is_alike(node) { Color::Yellow } else { Color::Line };
+    scene.rect(frame, 7.0, Style::fill(color).alpha(50));
+    scene.rect(frame, 7.0, Style::stroke(color, 1.5));
     let run = &comparison.runs[side];
     let outcome = match run.decision(node) {
         _ if comparison.silent == Some(node) => {
-            Some((tr!("node" => "silent").to_owned(), TEXT.token(Token::Red)))
+            Some((tr!("node" => "silent").to_owned(), TEXT.color(Color::Red)))
         }
         decision => decision.map(|value| (tr!("decides {value}", value = bit(value)), TEXT)),
     };
@@ -140,5 +140,5 @@ fn draw_message(
     let Msg::BenOr(payload) = message.payload else { return };
     let Some((value, _)) = notation::ben_or(payload) else { return };
     let ink = draw_disc(scene, Rect::around(at, radius, radius), &value);
-    scene.text_middle(at, value.text, TextStyle::new(12.0).bold().middle().token(ink));
+    scene.text_middle(at, value.text, TextStyle::new(12.0).bold().middle().color(ink));
 }

@@ -13,7 +13,7 @@ use figure::{Headline, MenuItem, Metric, TextAlternative, Tone, Verdict, Verdict
 use i18n::tr;
 use machine::{NodeId, Time};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Rect, Scene, TEXT, Target, TextStyle, Token};
+use scene::{Color, Rect, Scene, TEXT, Target, TextStyle};
 
 /// The largest size of the picture.
 const WIDTH_MAX: f32 = 540.0;
@@ -65,7 +65,7 @@ impl Puzzle for Orders {
         for (node, row) in self.others.into_iter().zip([upper, lower]) {
             inboxes::draw_row(&self.comparison, scene, row, node);
         }
-        scene.fit_text(foot, &[&self.conclusion()], TEXT.bold().middle().token(Token::Red));
+        scene.fit_text(foot, &[&self.conclusion()], TEXT.bold().middle().color(Color::Red));
     }
 
     fn headline(&self) -> Headline {

@@ -4,7 +4,7 @@ use crate::helpers::{finish, open};
 use content::lessons;
 use figure::{Action, Figure, Frame};
 use machine::Time;
-use scene::{Item, Point, Rect, Scene, Style, Token};
+use scene::{Color, Item, Point, Rect, Scene, Style};
 
 fn open_at(link: &str, at: Time) -> Figure {
     let mut figure = open(link);
@@ -189,7 +189,7 @@ fn the_logs_show_an_entry_until_a_new_leader_truncates_it() {
                 &ev=ic1-1@0.6,pB@0.85,ic2-1@0.86,h@2";
     let red_entries = |scene: &Scene| {
         let is_red = |style: &Style| {
-            *style == Style::stroke(Token::Red, 1.25).dashed().filled(Token::Surface)
+            *style == Style::stroke(Color::Red, 1.25).dashed().filled(Color::Surface)
         };
         let boxes = scene
             .items
@@ -215,7 +215,7 @@ fn the_logs_show_an_entry_until_a_new_leader_truncates_it() {
     let after = draw(&mut open_at(link, Time::s(4)), "logs", PAGE);
     assert!(!shows(&after, "x = 2") && shows(&after, "truncated at"));
     assert_eq!(red_entries(&after), 0);
-    let is_filled = |it: &Item| matches!(it, Item::Rect { style, rect, .. } if style.fill == Some(Token::Blue) && rect.w > 30.0 && rect.w <= rect.h);
+    let is_filled = |it: &Item| matches!(it, Item::Rect { style, rect, .. } if style.fill == Some(Color::Blue) && rect.w > 30.0 && rect.w <= rect.h);
     assert!(!during.items.iter().chain(&after.items).any(is_filled));
 }
 

@@ -5,7 +5,7 @@ use figure::VerdictStatus;
 use figure::knowledge::Incomparable;
 use figure::sketch::{Ending, Fill, Message, Sketch, Status};
 use machine::Time;
-use scene::Token;
+use scene::Color;
 
 pub fn sketch(link: &str) -> Sketch {
     let figure = measured(&format!("{link}&view=sketch"));
@@ -17,7 +17,7 @@ fn outcome(link: &str) -> Vec<String> {
     let sketch = sketch(link);
     let looks = sketch.actors.iter().map(|it| it.look(sketch.outcome.unwrap_or(sketch.end)));
     let texts = looks.flatten().map(|look| match (look.status, &look.remark) {
-        (Status::Running, Some((text, Token::Red))) => format!("{} {text}!", look.value.text),
+        (Status::Running, Some((text, Color::Red))) => format!("{} {text}!", look.value.text),
         (Status::Running, Some((text, _))) => format!("{} {text}", look.value.text),
         (Status::Running, None) => look.value.text.clone(),
         (status, _) => format!("{status:?}"),
@@ -178,10 +178,10 @@ fn different_decisions_have_different_colours() {
     ] {
         let sketch = sketch(link);
         let values = sketch.actors.iter().map(|it| &it.look(sketch.end).unwrap().value);
-        let mut colours: Vec<_> = values.map(|it| (&*it.text, it.fill, it.token())).collect();
+        let mut colours: Vec<_> = values.map(|it| (&*it.text, it.fill, it.color())).collect();
         colours.sort_by_key(|it| it.0);
         colours.dedup();
-        assert_eq!(colours, [("0", Fill::Solid, Token::Green), ("1", Fill::Solid, Token::Orange)]);
+        assert_eq!(colours, [("0", Fill::Solid, Color::Green), ("1", Fill::Solid, Color::Orange)]);
     }
 }
 

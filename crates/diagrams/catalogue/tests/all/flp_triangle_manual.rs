@@ -142,7 +142,7 @@ fn a_brief_sketch_has_textbook_labels_and_one_colour_for_each_value() {
     assert_eq!(looks.collect::<Vec<_>>(), expected.map(|(fill, text)| (fill, text.to_owned())));
     let mut colours: Vec<_> = (1..=5)
         .map(|value| brief(&format!("ev=iA-{value}@0")).messages.pop().expect("a decision"))
-        .map(|message| format!("{:?}", message.value.token()))
+        .map(|message| format!("{:?}", message.value.color()))
         .collect();
     colours.sort();
     colours.dedup();

@@ -7,7 +7,7 @@ use crate::resting::label_problems;
 use figure::{Figure, Frame};
 use machine::Time;
 use scene::metrics::text_width;
-use scene::{Item, Point, Rect, Scene, Target, Token};
+use scene::{Color, Item, Point, Rect, Scene, Target};
 
 fn start() -> Figure {
     let mut figure = opening("frontier");
@@ -23,7 +23,7 @@ fn position(scene: &Scene, label: &str) -> Point {
 /// Returns the end of the bar that is level with a design's mark.
 fn bar_end(scene: &Scene, mark: Point) -> f32 {
     let end = scene.items.iter().find_map(|item| match item {
-        Item::Line { from, to, style } if style.stroke == Some(Token::Orange) => {
+        Item::Line { from, to, style } if style.stroke == Some(Color::Orange) => {
             [from, to].iter().all(|it| (it.y - mark.y).abs() < 0.01).then_some(to.x)
         }
         _ => None,

@@ -54,7 +54,7 @@ fn the_bar_of_pacelc_shrinks_with_the_latency() {
     let longest = |figure: &mut Figure| {
         finish(figure);
         let bar = |item| match item {
-            Item::Rect { rect, style, .. } if style == scene::Style::fill(scene::Token::Orange) => {
+            Item::Rect { rect, style, .. } if style == scene::Style::fill(scene::Color::Orange) => {
                 rect.w
             }
             _ => 0.0,

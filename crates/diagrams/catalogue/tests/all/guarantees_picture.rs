@@ -7,7 +7,7 @@ use crate::slider_helpers::means;
 use content::lessons;
 use figure::{CueKind, Figure};
 use machine::Time;
-use scene::{Item, Rect, Scene, Token};
+use scene::{Color, Item, Rect, Scene};
 
 const ID: &str = "guarantees";
 
@@ -21,8 +21,8 @@ fn held(figure: &mut Figure, service: &str, us: u64) -> Option<(u32, bool)> {
     let scene = draw(figure, 0, SIZES[0]);
     let x = area(&scene, service).center().x;
     scene.items.iter().find_map(|item| match item {
-        Item::Text { at, text, token, .. } if (at.x - x).abs() < 1.0 => {
-            Some((text.parse().ok()?, *token == scene::tokens::text_on(Token::Blue)))
+        Item::Text { at, text, color, .. } if (at.x - x).abs() < 1.0 => {
+            Some((text.parse().ok()?, *color == scene::tokens::text_on(Color::Blue)))
         }
         _ => None,
     })

@@ -11,7 +11,7 @@ use figure::Figure;
 use machine::Time;
 use params::Kind;
 use sampling::scaled;
-use scene::{Item, Style, Target, Token};
+use scene::{Color, Item, Style, Target};
 
 fn mechanisms() -> impl Iterator<Item = &'static str> {
     let Kind::Choice(mechanisms) = ENTRY.specs[0].kind else { panic!("the mechanism comes first") };
@@ -160,7 +160,7 @@ fn a_rejected_token_tests_fencing() {
 #[test]
 fn a_replica_changes_its_fill_only_when_a_message_reaches_it() {
     let mut figure = opening("guardian");
-    let outline = Style::stroke(Token::Blue, 1.5);
+    let outline = Style::stroke(Color::Blue, 1.5);
     // The write reaches A at 802 ms and B at 822 ms. Only the run without majorities commits it.
     for (ms, pale_and_solid) in
         [(801, [0, 0]), (810, [2, 0]), (830, [4, 0]), (843, [3, 1]), (1944, [2, 2])]
@@ -170,7 +170,7 @@ fn a_replica_changes_its_fill_only_when_a_message_reaches_it() {
         let count = |fill| {
             items.iter().filter(|it| matches!(it, Item::Rect { style, rect, .. } if *style == outline.filled(fill) && rect.h > 26.0)).count()
         };
-        assert_eq!([Token::Day, Token::Blue].map(count), pale_and_solid, "{ms} ms");
+        assert_eq!([Color::Day, Color::Blue].map(count), pale_and_solid, "{ms} ms");
     }
 }
 

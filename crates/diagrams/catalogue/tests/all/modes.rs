@@ -381,7 +381,7 @@ fn the_timeline_names_each_side_and_calls_none_connected_during_a_partition() {
 fn no_promise_has_the_outline_of_an_occupied_mode() {
     let mut figure = crate::helpers::opening("modes");
     let view = figure.entry().view_index(Some("promises")).expect("a view").expect("an index");
-    let outline = scene::Style::stroke(scene::Token::Ink, 2.0);
+    let outline = scene::Style::stroke(scene::Color::Ink, 2.0);
     for item in draw(&mut figure, view, SIZES[0]).items {
         assert!(!matches!(item, Item::Rect { style, .. } if style == outline), "{item:?}");
     }

@@ -7,7 +7,7 @@ use crate::slider_helpers::{adjusted, apply_cure, means, sampled_run};
 use content::lessons;
 use figure::{Action, CueKind, FactKind, Tone};
 use machine::Time;
-use scene::{Item, Style, Token};
+use scene::{Color, Item, Style};
 
 const HEALTHY: &str = "partitions?kind=healthy&det=fixed&hb=250ms&len=10s";
 
@@ -134,7 +134,7 @@ fn the_slow_messages_follow_the_latency_by_any_route() {
 fn a_restart_is_no_heartbeat_and_does_not_lengthen_the_timeout() {
     let mut figure = run(&format!("{HEALTHY}&to=750ms&ev=oBA@0,xA@2,rA@3"));
     let is_heartbeat =
-        |it: &Item| matches!(it, Item::Circle { style, .. } if *style == Style::fill(Token::Green));
+        |it: &Item| matches!(it, Item::Circle { style, .. } if *style == Style::fill(Color::Green));
     assert!(draw(&mut run(HEALTHY), 0, SIZES[0]).items.iter().any(is_heartbeat));
     assert!(!draw(&mut figure, 0, SIZES[0]).items.iter().any(is_heartbeat));
     for cue in figure.narration().cues.iter().filter(|it| it.text.starts_with("After")) {
@@ -208,7 +208,7 @@ fn the_timer_runs_out_after_the_lost_heartbeats_which_stay_marked() {
         (figure.end(), 4, "timed out"),
     ] {
         figure.seek(at);
-        let is_cross = |item: &&Item| matches!(item, Item::Mark { shape: scene::Shape::Cross, style, .. } if style.stroke == Some(Token::Red));
+        let is_cross = |item: &&Item| matches!(item, Item::Mark { shape: scene::Shape::Cross, style, .. } if style.stroke == Some(Color::Red));
         assert_eq!(
             draw(&mut figure, 0, SIZES[0]).items.iter().filter(is_cross).count(),
             crosses,

@@ -5,7 +5,7 @@ use crate::helpers::{assert_none, finish, open, run};
 use crate::random_runs::example_links;
 use figure::{Figure, second_link};
 use machine::Time;
-use scene::{Dash, Item, Point, Rect, Scene, Shape, Token};
+use scene::{Color, Dash, Item, Point, Rect, Scene, Shape};
 
 const STORE: &str = "cap?n=3&stored=on&pace=manual&part=none&jitter=0&r=1&w=1&sync=0&repair=off";
 
@@ -164,7 +164,7 @@ fn an_observer_has_its_events_at_the_same_places_in_both_runs() {
     let mut figure = pair("pC@0.9,ic3-0@1", "pC@0.9,ic1-1@1,ic3-0@2");
     let scene = frame(&mut figure, 700.0, 12);
     let bands = scene.items.iter().filter_map(|item| match item {
-        Item::Line { from, style, .. } if style.stroke == Some(Token::Yellow) => Some(from.y),
+        Item::Line { from, style, .. } if style.stroke == Some(Color::Yellow) => Some(from.y),
         _ => None,
     });
     let arrivals = |y: f32| -> Vec<f32> {

@@ -3,7 +3,7 @@
 use crate::helpers::run;
 use figure::sketch::{Ending, Fill, Sketch, Status};
 use machine::Time;
-use scene::Token;
+use scene::Color;
 
 const CAP: &str = "cap?stored=on&clients=2&pace=manual&part=none&jitter=0&sync=0";
 const MANUAL: &str = "pace=manual&values=ordered&jitter=0";
@@ -84,7 +84,7 @@ fn a_sketch_marks_a_new_old_inversion_and_rests_on_it() {
     );
     assert_eq!(requests(&sketch), ["writes 2", "reads 2", "reads 1: older"]);
     let result = sketch.requests[3].result.as_ref().expect("a result");
-    assert_eq!((sketch.outcome, result.token), (Some(result.at), Token::Red));
+    assert_eq!((sketch.outcome, result.color), (Some(result.at), Color::Red));
 }
 
 #[test]
@@ -147,7 +147,7 @@ fn different_decisions_have_different_colours() {
     let values = sketch.actors.iter().filter_map(|it| it.look(sketch.end)).map(|it| &it.value);
     let decisions: Vec<_> = values.filter(|it| !it.text.is_empty()).collect();
     assert!(decisions.iter().any(|it| it.text != decisions[0].text));
-    assert!(decisions.iter().all(|it| (it.token() == Token::Green) == (it.text == "0")));
+    assert!(decisions.iter().all(|it| (it.color() == Color::Green) == (it.text == "0")));
 }
 
 #[test]

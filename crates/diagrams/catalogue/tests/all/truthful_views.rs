@@ -5,7 +5,7 @@ use crate::helpers::{assert_none, finish, measured, opening, released_opening, r
 use figure::sketch::Fill;
 use figure::{Figure, Frame, ValueRole};
 use machine::Time;
-use scene::{Item, Scene, Token};
+use scene::{Color, Item, Scene};
 
 fn view(figure: &mut Figure, id: &str, (width, height): (f32, f32)) -> Scene {
     let (mut scene, view) = (Scene::default(), figure.entry().view_index(Some(id)).expect(id));
@@ -22,19 +22,19 @@ fn texts(scene: &Scene) -> Vec<&str> {
 
 /// Returns the value and the colour of each node in the sketch. A hollow node has no colour.
 /// A pale node is left out, because its value is not confirmed.
-fn sketched_values(figure: &Figure, now: Time) -> Vec<(String, Option<Token>)> {
+fn sketched_values(figure: &Figure, now: Time) -> Vec<(String, Option<Color>)> {
     let (_, sketch) = &figure.sheet().expect("a sketch").runs[0];
     let nodes = sketch.actors.iter().filter(|actor| actor.home.is_none());
     let values = nodes.map(|node| &node.look(now).expect("a look").value);
     let values = values.filter(|it| it.fill != Fill::Pale);
-    values.map(|it| (it.text.clone(), (it.fill != Fill::Hollow).then(|| it.token()))).collect()
+    values.map(|it| (it.text.clone(), (it.fill != Fill::Hollow).then(|| it.color()))).collect()
 }
 
 #[test]
 fn the_sketch_of_pacelc_has_a_blue_majority_and_a_hollow_minority() {
     for figure in [opening("pacelc"), released_opening("pacelc")] {
         let colours = sketched_values(&figure, figure.now()).into_iter().map(|(_, colour)| colour);
-        let blue = Some(Token::Blue);
+        let blue = Some(Color::Blue);
         assert_eq!(colours.collect::<Vec<_>>(), [blue, blue, blue, None, None]);
     }
 }
@@ -50,7 +50,7 @@ fn only_the_newest_value_of_a_long_run_is_blue() {
         let newest = values.iter().find(|it| it.role == ValueRole::Newest).expect("a write");
         for (value, colour) in sketched_values(&figure, now) {
             let is_newest = newest.text == format!("x = {value}");
-            assert_eq!(colour, is_newest.then_some(Token::Blue), "{value} at {now} s");
+            assert_eq!(colour, is_newest.then_some(Color::Blue), "{value} at {now} s");
             counts[usize::from(is_newest)] += 1;
         }
     }
@@ -94,9 +94,9 @@ fn the_cheapest_lifetime_is_visible_beside_a_ruinous_one() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn the_selected_series_is_painted_last_and_thickest() {
-    for (link, id, token) in [
-        ("partitions?det=fixed", "detectors", Token::Ink),
-        ("partitions?det=jk", "detectors", Token::Blue),
+    for (link, id, color) in [
+        ("partitions?det=fixed", "detectors", Color::Ink),
+        ("partitions?det=jk", "detectors", Color::Blue),
     ] {
         let scene = view(&mut measured(link), id, SIZES[0]);
         let (mut lines, mut is_series) = (Vec::new(), false);
@@ -108,8 +108,8 @@ fn the_selected_series_is_painted_last_and_thickest() {
             }
         }
         let (last, earlier) = lines.split_last().expect("lines");
-        assert_eq!(last.stroke, Some(token), "{link}, {id}");
-        let others: Vec<_> = earlier.iter().filter(|it| it.stroke != Some(token)).collect();
+        assert_eq!(last.stroke, Some(color), "{link}, {id}");
+        let others: Vec<_> = earlier.iter().filter(|it| it.stroke != Some(color)).collect();
         assert!(others.len() >= 5 && others.iter().all(|it| 2.0 * it.width < last.width), "{link}");
     }
 }

@@ -5,7 +5,7 @@ use crate::first_screen::{SIZES, draw};
 use figure::curves::Curves;
 use figure::{Figure, RunTarget, ValueRole};
 use scene::metrics::text_width;
-use scene::{Anchor, Item, Point, Rect, Scene, Style, Token};
+use scene::{Anchor, Color, Item, Point, Rect, Scene, Style};
 use std::collections::BTreeSet;
 
 /// The picture's size on a desktop and on a phone.
@@ -116,7 +116,7 @@ fn strong_lines(scene: &Scene) -> Vec<StrongLine> {
             Item::Clip(rect) => clips.push(rect),
             Item::EndClip => _ = clips.pop(),
             Item::Line { from, to, style }
-                if is_opaque(style) && style.stroke != Some(Token::Line) =>
+                if is_opaque(style) && style.stroke != Some(Color::Line) =>
             {
                 lines.push(StrongLine { order, ends: [from, to], clip: clips[clips.len() - 1] });
             }
@@ -239,7 +239,7 @@ fn other_colours(figure: &Figure, scene: &Scene) -> Vec<String> {
     let is_on_blue = |order: usize, rect: Rect| {
         let disc = scene.items[..order].iter().rev().find_map(|item| match *item {
             Item::Circle { center, radius, style } if center.distance(rect.center()) < radius => {
-                style.fill.map(|fill| fill == Token::Blue && style.alpha == u8::MAX)
+                style.fill.map(|fill| fill == Color::Blue && style.alpha == u8::MAX)
             }
             _ => None,
         });

@@ -10,7 +10,7 @@ use machine::{NodeId, Time};
 use protocols::detector::attestation::SUBJECT;
 use scene::label::try_fit;
 use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, Style, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style};
 
 /// The position of each node as shares of the width and the height, and the side of its name.
 type Layout = &'static [(f32, f32, Side)];
@@ -58,7 +58,7 @@ pub fn draw(story: Story<'_>, playhead: Time, area: Rect, scene: &mut Scene) {
     let network = Network { story, now: run.time(playhead), layout, span, radius };
     for (from, to) in &run.links {
         let (from, to) = network.path(*from, *to);
-        scene.line(from, to, Style::stroke(Token::Line, 1.25));
+        scene.line(from, to, Style::stroke(Color::Line, 1.25));
     }
     network.draw_client(scene, client.inset(2.0, (client.h - Client::HEIGHT).max(0.0) / 2.0));
     for (node, (.., side)) in run.nodes.iter().zip(layout) {
@@ -90,7 +90,7 @@ impl Network<'_> {
         let wait = if is_over { tr!("waited {duration}") } else { tr!("waits {duration}") };
         let outcome: &[&str] = if self.now > run.crash { &[&wait, &duration] } else { &[] };
         let (target, names) = (CostTarget::Client.into(), &[tr!("Client")]);
-        Client { target, names, outcome, token: Token::Red, status: Status::Running }
+        Client { target, names, outcome, color: Color::Red, status: Status::Running }
             .draw(scene, room);
         let label = labelled(names[0], outcome.first().unwrap_or(&""));
         scene.add_hit(Hit::new(CostTarget::Client, label, room).symbol("client"));
@@ -123,7 +123,7 @@ impl Network<'_> {
                 scene,
                 (at, self.radius),
                 left,
-                if is_stale { Token::Red } else { Token::Blue },
+                if is_stale { Color::Red } else { Color::Blue },
             );
             let ring = Rect::around(at, self.radius + 6.0, self.radius + 6.0);
             let hit =

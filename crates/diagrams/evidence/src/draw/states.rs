@@ -15,7 +15,7 @@ use figure::names::node::marked;
 use i18n::{tr, translate};
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Rect, Scene, Style, Token, number};
+use scene::{Color, Hit, Rect, Scene, Style, number};
 
 /// The number of recent leases that are tokens.
 const TOKENS_MAX: usize = 6;
@@ -24,39 +24,39 @@ const NARROW_CARD: f32 = 140.0;
 
 /// Returns the colour of a state, and the keys of the wordings of its meaning. A state that the run
 /// cannot reach has no colour.
-fn meaning(state: State, checks: Validator) -> (Option<Token>, &'static [&'static str]) {
+fn meaning(state: State, checks: Validator) -> (Option<Color>, &'static [&'static str]) {
     let is_raft = matches!(checks, Validator::Majority | Validator::Leader);
-    let (token, wordings): (_, &[_]) = match state {
+    let (color, wordings): (_, &[_]) = match state {
         State::Expiring | State::Expired if checks == Validator::Majority => {
             return (None, &[tr!(const "votes never expire"), tr!(const "not for votes")]);
         }
         State::Issued if is_raft => {
-            (Token::Gray, &[tr!(const "a majority has agreed"), tr!(const "has a majority")])
+            (Color::Gray, &[tr!(const "a majority has agreed"), tr!(const "has a majority")])
         }
         State::Issued => {
-            (Token::Gray, &[tr!(const "on its way to the holder"), tr!(const "on its way")])
+            (Color::Gray, &[tr!(const "on its way to the holder"), tr!(const "on its way")])
         }
-        State::Checked => (Token::Gray, &[tr!(const "not used yet")]),
+        State::Checked => (Color::Gray, &[tr!(const "not used yet")]),
         State::Active | State::Renewed => {
-            (Token::Green, &[tr!(const "the holder may act"), tr!(const "may be used")])
+            (Color::Green, &[tr!(const "the holder may act"), tr!(const "may be used")])
         }
         State::Expiring => {
-            (Token::Yellow, &[tr!(const "renewal is overdue"), tr!(const "nearly over")])
+            (Color::Yellow, &[tr!(const "renewal is overdue"), tr!(const "nearly over")])
         }
         State::Expired => (
-            Token::Red,
+            Color::Red,
             &[
                 tr!(const "the holder must not act"),
                 tr!(const "must not be used"),
                 tr!(const "invalid"),
             ],
         ),
-        State::Revoked => (Token::Gray, &[tr!(const "taken back early"), tr!(const "ended early")]),
+        State::Revoked => (Color::Gray, &[tr!(const "taken back early"), tr!(const "ended early")]),
         State::Superseded => {
-            (Token::Red, &[tr!(const "another term has begun"), tr!(const "its term is over")])
+            (Color::Red, &[tr!(const "another term has begun"), tr!(const "its term is over")])
         }
     };
-    (Some(token), wordings)
+    (Some(color), wordings)
 }
 
 /// Returns the name of a state as the title of its box.
@@ -96,8 +96,8 @@ fn layout(picture: &Picture<'_>, area: Rect, line_height: f32) -> [StateBox; 6] 
             let grid = area.inset(20.0, 14.0);
             grid.column(phase, 3, area.w * 0.11).row(side, 2, grid.h * 0.2)
         };
-        let (token, _) = meaning(state, picture.context.params.checks);
-        let is_large = matches!(token, Some(Token::Green | Token::Red));
+        let (color, _) = meaning(state, picture.context.params.checks);
+        let is_large = matches!(color, Some(Color::Green | Color::Red));
         let rect = cell.centered(cell.w, line_height * if is_large { 7.5 } else { 3.3 });
         let margin = if is_large { (rect.h - 4.8 * line_height) / 4.0 } else { 0.0 };
         let (head, rest) =
@@ -128,21 +128,21 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         }
     }
     for (index, &StateBox { state, rect, lines, .. }) in boxes.iter().enumerate() {
-        let (token, keys) = meaning(state, params.checks);
+        let (color, keys) = meaning(state, params.checks);
         let wordings: Vec<_> = keys.iter().map(|key| translate(key)).collect();
-        match token {
-            Some(token) => bars::draw_box(scene, rect, token),
-            None => scene.rect(rect, 10.0, Style::stroke(Token::Gray, 1.25).dashed()),
+        match color {
+            Some(color) => bars::draw_box(scene, rect, color),
+            None => scene.rect(rect, 10.0, Style::stroke(Color::Gray, 1.25).dashed()),
         }
-        if token == Some(Token::Red) {
-            scene.rect(rect, bars::corner_radius(rect), Style::stroke(Token::Red, 3.0));
+        if color == Some(Color::Red) {
+            scene.rect(rect, bars::corner_radius(rect), Style::stroke(Color::Red, 3.0));
         }
         let name = title(state);
         // The numbers follow a lease that runs out.
         let title = [1, 2, 4, 3, 5]
             .get(index)
             .map_or(name.to_owned(), |number| tr!("numbered title" => "{number}. {name}"));
-        let style = if token.is_some() { style.middle() } else { style.middle().muted() };
+        let style = if color.is_some() { style.middle() } else { style.middle().muted() };
         scene.fit_text(lines[0], &[&title], style.bold());
         if !tokens.iter().any(|(.., token)| token.contains(lines[1].center())) {
             scene.fit_text(lines[1], &wordings, style);
@@ -206,42 +206,42 @@ fn draw_token(picture: &Picture<'_>, lease: usize, state: State, rect: Rect, sce
     let (long, short, ink) = match (evidence.end_time(), late) {
         (Some(_), Some(late)) => {
             let late = duration(late);
-            (tr!("used {late} too late"), tr!("used {late} late"), Token::Red)
+            (tr!("used {late} too late"), tr!("used {late} late"), Color::Red)
         }
         (Some(_), _) if is_rejected => {
-            (tr!("the storage rejected it").into(), tr!("lease" => "rejected").into(), Token::Ink)
+            (tr!("the storage rejected it").into(), tr!("lease" => "rejected").into(), Color::Ink)
         }
         (Some(_), _) if is_relied_on => {
-            (tr!("{holder} still relies on it"), tr!("still in use").into(), Token::Red)
+            (tr!("{holder} still relies on it"), tr!("still in use").into(), Color::Red)
         }
         (Some(ended), _) => (
             tr!("ended at {time}", time = duration(ended)),
             tr!("lease" => "ended").into(),
-            Token::Muted,
+            Color::Muted,
         ),
         (None, _) if evidence.kind == EvidenceKind::Votes => {
-            (tr!("has no time limit").into(), tr!("no limit").into(), Token::Ink)
+            (tr!("has no time limit").into(), tr!("no limit").into(), Color::Ink)
         }
         (None, _) => {
             let seconds = number::seconds(left.as_us(), 1);
-            (String::new(), tr!("{seconds} s left"), Token::Ink)
+            (String::new(), tr!("{seconds} s left"), Color::Ink)
         }
     };
     let is_large = rect.h >= 2.0 * style.font.line_height();
-    let outline = Style::stroke(if ink == Token::Red { ink } else { Token::Ink }, 1.25);
+    let outline = Style::stroke(if ink == Color::Red { ink } else { Color::Ink }, 1.25);
     let name = match evidence.kind {
         EvidenceKind::Lock => tr!("{holder}'s lease"),
         _ => tr!("{holder}'s term {term}", term = evidence.epoch),
     };
     // A narrow card has the short wording, which leaves a margin.
     let status = &[&*long, &short][usize::from(rect.w < NARROW_CARD)..];
-    let lines: [(&[&str], _); 2] = [(&[&name], style.bold()), (status, style.token(ink))];
-    labelled_box(scene, rect, outline.filled(Token::Surface), &lines[..=usize::from(is_large)]);
+    let lines: [(&[&str], _); 2] = [(&[&name], style.bold()), (status, style.color(ink))];
+    labelled_box(scene, rect, outline.filled(Color::Surface), &lines[..=usize::from(is_large)]);
     if is_large && evidence.ends.is_none() && evidence.kind != EvidenceKind::Votes {
         let [_, gauge] = rect.inset(8.0, 3.0).rows([Share(1.0), Fixed(rect.h * 0.07)], 0.0);
         let share = (left.as_us() as f32 / lifetime.as_us().max(1) as f32).min(1.0);
-        scene.rect(gauge, 2.0, Style::fill(Token::Line));
-        scene.rect(Rect { w: gauge.w * share, ..gauge }, 2.0, Style::fill(Token::Green));
+        scene.rect(gauge, 2.0, Style::fill(Color::Line));
+        scene.rect(Rect { w: gauge.w * share, ..gauge }, 2.0, Style::fill(Color::Green));
     }
     let label = text::name_in_state(evidence, state);
     let hit = Hit::new(EvidenceTarget::Lease(lease), label, rect);

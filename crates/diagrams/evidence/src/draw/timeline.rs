@@ -24,7 +24,7 @@ use machine::{NodeId, Time};
 use notes::Note;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
 use sim::{Input, Intervention};
 use store_kit::cluster::Outage;
 use store_kit::cluster::param_groups::Pace;
@@ -203,7 +203,7 @@ impl Timeline<'_> {
         let y = row.center().y + self.outward(row.center().y, (row.h + h) / 2.0 + 3.0) - h / 2.0;
         let side = Rect { y, h, ..row };
         let Some(bar) = bars::span(&self.lanes, side, outage.from, outage.to) else { return };
-        bars::draw_scheduled_box(scene, bar, Token::Gray, self.lanes.x(self.picture.now.as_us()));
+        bars::draw_scheduled_box(scene, bar, Color::Gray, self.lanes.x(self.picture.now.as_us()));
         self.taken.push(bar);
         let (node, name) = (outage.node, marked(outage.node));
         let (symbol, status) =
@@ -261,11 +261,11 @@ impl Timeline<'_> {
         };
         let lane = if self.replicas.contains(&node) { node } else { self.replicas[0] };
         let Some(foot) = self.point(lane, input.at) else { return };
-        let token = if input.at > self.picture.now { Token::Muted } else { Token::Red };
+        let color = if input.at > self.picture.now { Color::Muted } else { Color::Red };
         let (pin, head) =
-            self.draw_pin(scene, foot, self.outward(foot.y, self.outer_height / 2.0), token);
+            self.draw_pin(scene, foot, self.outward(foot.y, self.outer_height / 2.0), color);
         scene.add_hit(Hit::pointer_only(EvidenceTarget::Fault(index), &*long, pin));
-        self.notes.push(Note::new(head, [long, short.to_owned()], self.text.token(token), None));
+        self.notes.push(Note::new(head, [long, short.to_owned()], self.text.color(color), None));
     }
 
     /// Draws a pin that reaches `length` beyond the bar at `middle`, downwards if that is positive.
@@ -275,15 +275,15 @@ impl Timeline<'_> {
         scene: &mut Scene,
         middle: Point,
         length: f32,
-        token: Token,
+        color: Color,
     ) -> (Rect, Rect) {
         let foot = middle.offset(0.0, (self.first_row.h / 2.0).copysign(length));
         let head = Rect::around(foot.offset(0.0, length), 4.0, 4.0);
         // Without a bar, the pin starts on the line of the lane.
         let has_bar = scene.hits.iter().any(|hit| hit.rect.contains(middle));
         let foot = if has_bar { foot } else { middle };
-        scene.line(foot, head.center(), Style::stroke(token, 1.5));
-        scene.circle(head.center(), 4.0, Style::fill(token));
+        scene.line(foot, head.center(), Style::stroke(color, 1.5));
+        scene.circle(head.center(), 4.0, Style::fill(color));
         let pin = head.union(Rect::around(foot, 1.0, 0.0));
         self.taken.push(pin);
         (pin, head)

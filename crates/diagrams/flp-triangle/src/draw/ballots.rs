@@ -23,7 +23,7 @@ use machine::{NodeId, NodeSet};
 use protocols::consensus::Consensus as _;
 use protocols::consensus::paxos::{Ballot, Paxos, State};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 
 /// The largest width of the picture, and of a box with a promise or a value.
 const WIDTH_MAX: f32 = 840.0;
@@ -103,13 +103,13 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     }
     if let Some((ballot, members)) = promising_majority(picture) {
         let labels = [&*tr!("a majority has promised ballot {ballot}"), tr!("majority")];
-        draw_majority(&layout, (0, Token::Ink), members, &labels, scene);
+        draw_majority(&layout, (0, Color::Ink), members, &labels, scene);
     }
     if let Some(Chosen { ballot, value, acceptors, .. }) = choice {
         let value = bit(value);
         let long = tr!("a majority accepted {value} in ballot {ballot}, so {value} is chosen");
         let labels = [&*long, &tr!("majority: {value} is chosen")];
-        draw_majority(&layout, (1, Token::Ink), acceptors, &labels, scene);
+        draw_majority(&layout, (1, Color::Ink), acceptors, &labels, scene);
     }
     (if is_manual { exchanges::draw } else { links::draw })(picture, &layout, scene);
 }
@@ -193,15 +193,15 @@ fn draw_process(
     ];
     for (row, (name, content, is_solid)) in rows.into_iter().enumerate() {
         let (body, ink) = match is_down {
-            true => (Style::stroke(Token::Gray, 1.5).filled(Token::Surface).dashed(), Token::Gray),
+            true => (Style::stroke(Color::Gray, 1.5).filled(Color::Surface).dashed(), Color::Gray),
             false => {
-                styles(choice.filter(|_| is_solid).map(|it| circle(it.value, Fill::Solid).token()))
+                styles(choice.filter(|_| is_solid).map(|it| circle(it.value, Fill::Solid).color()))
             }
         };
         let plain =
-            layout.text.token(if ink == Token::Ink && !is_solid { Token::Muted } else { ink });
+            layout.text.color(if ink == Color::Ink && !is_solid { Color::Muted } else { ink });
         let (content, style) = match &content {
-            Some([long, short]) => ([long.as_str(), short], layout.text.token(ink).bold()),
+            Some([long, short]) => ([long.as_str(), short], layout.text.color(ink).bold()),
             None => ([tr!("nothing"); 2], plain),
         };
         let rect = layout.box_of(row, node);
@@ -213,7 +213,7 @@ fn draw_process(
 /// Draws the bracket of a majority below a row of boxes.
 fn draw_majority(
     layout: &Layout,
-    (row, token): (usize, Token),
+    (row, color): (usize, Color),
     members: NodeSet,
     labels: &[&str],
     scene: &mut Scene,
@@ -221,10 +221,10 @@ fn draw_majority(
     let boxes: Vec<Rect> = members.iter().map(|node| layout.box_of(row, node)).collect();
     let (Some(first), Some(last)) = (boxes.first(), boxes.last()) else { return };
     let ticks: Vec<f32> = boxes.iter().map(|rect| rect.center().x).collect();
-    glyph::bracket(scene, &ticks, first.bottom(), token);
+    glyph::bracket(scene, &ticks, first.bottom(), color);
     let area = Rect::new(first.x, first.bottom(), last.right() - first.x, BRACKET_HEIGHT - 2.0);
     let (_, room) = area.split_top(9.0);
-    scene.fit_text(room, labels, layout.text.bold().token(token));
+    scene.fit_text(room, labels, layout.text.bold().color(color));
     let hit = Hit::pointer_only(TriangleTarget::Majority(row as u8 + 1), labels[0], area);
     scene.add_hit(hit.symbol("majority"));
 }

@@ -9,7 +9,7 @@ use figure::VerdictStatus::{self, Holds, Unknown, Violated};
 use i18n::tr;
 use scene::layout::Span::Share;
 use scene::number::duration;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
 
 /// The width of a verdict's tick or cross, with the gap after it.
 const MARK_WIDTH: f32 = 15.0;
@@ -32,13 +32,13 @@ pub fn draw(picture: &Picture<'_>, boxes: [Rect; 3], text: TextStyle, scene: &mu
             // The other protocols are safe under any loss and any crash.
             _ => report.witness() == Witness::Rounds && report.voids_guarantees(),
         };
-        let (token, mark) = match status {
-            Holds if is_lucky => (Token::Ink, None),
-            Holds => (Token::Blue, Some(Shape::Check)),
-            Violated => (Token::Red, Some(Shape::Cross)),
-            Unknown => (Token::Ink, None),
+        let (color, mark) = match status {
+            Holds if is_lucky => (Color::Ink, None),
+            Holds => (Color::Blue, Some(Shape::Check)),
+            Violated => (Color::Red, Some(Shape::Cross)),
+            Unknown => (Color::Ink, None),
         };
-        draw_box(picture.params, corner, (rect, token), scene);
+        draw_box(picture.params, corner, (rect, color), scene);
         let [title, line] =
             rect.inset(3.0, ((rect.h - 32.0) / 4.0).max(0.0)).rows([Share(1.1), Share(1.0)], 0.0);
         let name = corner.label();
@@ -56,10 +56,10 @@ pub fn draw(picture: &Picture<'_>, boxes: [Rect; 3], text: TextStyle, scene: &mu
         let names: &[&str] = if corner.holds(picture.params) { &[&kept, name] } else { &given_up };
         scene.fit_text(title, names, TextStyle::new(text.font.size + 2.0).bold().middle());
         let (_, room) = line.split_left(if mark.is_some() { MARK_WIDTH } else { 0.0 });
-        let drawn = scene.fit_text(room, &[&long, short], text.middle().token(token));
+        let drawn = scene.fit_text(room, &[&long, short], text.middle().color(color));
         if let Some(shape) = mark {
             let at = Point::new(drawn.x - MARK_WIDTH * 0.6, line.center().y);
-            scene.mark(at, shape, 4.0, Style::stroke(token, 2.0));
+            scene.mark(at, shape, 4.0, Style::stroke(color, 2.0));
         }
     }
 }
@@ -68,11 +68,11 @@ pub fn draw(picture: &Picture<'_>, boxes: [Rect; 3], text: TextStyle, scene: &mu
 pub fn draw_box(
     params: &Params,
     assumption: Assumption,
-    (rect, token): (Rect, Token),
+    (rect, color): (Rect, Color),
     scene: &mut Scene,
 ) {
     let kept = assumption.holds(params);
-    glyph::property(scene, rect, (kept, token));
+    glyph::property(scene, rect, (kept, color));
     let (name, meaning) = (assumption.label(), assumption.short_meaning());
     let (label, symbol) = match kept {
         true => (tr!("{name}, {meaning}: kept"), "assumed"),

@@ -6,7 +6,7 @@ use i18n::tr;
 use machine::Time;
 use scene::label::try_fit;
 use scene::number::duration;
-use scene::{Point, Rect, Scene, Style, TEXT, TextStyle, Token};
+use scene::{Color, Point, Rect, Scene, Style, TEXT, TextStyle};
 
 /// The size of the bar that divides the run into round trips.
 const BAR_WIDTH: f32 = 110.0;
@@ -37,11 +37,11 @@ fn draw_round_trips(picture: &Picture<'_>, bar: Rect, scene: &mut Scene) {
     let width = |time: Time| bar.w * time.min(length).as_us() as f32 / length.as_us() as f32;
     let last = length.as_us().saturating_sub(1) / trip.as_us();
     let begun = picture.now().as_us() / trip.as_us() + 1;
-    scene.rect(bar, 0.0, Style::fill(Token::Gray).alpha(70));
-    scene.rect(Rect { w: width(trip * begun).max(0.5), ..bar }, 0.0, Style::fill(Token::Muted));
+    scene.rect(bar, 0.0, Style::fill(Color::Gray).alpha(70));
+    scene.rect(Rect { w: width(trip * begun).max(0.5), ..bar }, 0.0, Style::fill(Color::Muted));
     for index in (1..=last).take_while(|_| width(trip) >= ROUND_TRIP_WIDTH_MIN) {
         let gap = Rect { x: bar.x + width(trip * index) - 0.5, w: 1.0, ..bar };
-        scene.rect(gap, 0.0, Style::fill(Token::Surface));
+        scene.rect(gap, 0.0, Style::fill(Color::Surface));
     }
     let (time, room) = (duration(trip.as_us()), Rect { h: 26.0, ..bar }.inset(-1.0, 0.0));
     let at = Point::new(bar.x, bar.bottom() + 10.0);

@@ -16,13 +16,13 @@ use figure::RunTarget;
 use i18n::tr;
 use protocols::consensus::ben_or::round_and_phase;
 use scene::label::{extent, is_free, try_fit};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 use sim::LossReason;
 
 /// The share of a link at which a message is held back, and at which it is lost.
 const HELD_SHARE: f32 = HELD_PERCENT as f32 / 100.0;
 const LOST_SHARE: f32 = 0.45;
-const NOTE: TextStyle = TextStyle::new(13.0).bold().middle().token(Token::Red);
+const NOTE: TextStyle = TextStyle::new(13.0).bold().middle().color(Color::Red);
 
 /// A word, and the place of the object that it names.
 type Note = (&'static str, Point);
@@ -76,7 +76,7 @@ impl Ring {
         if matches!(flight.msg, Msg::Paxos(_)) {
             value.text = Protocol::message_label(&flight.msg);
         } else if self.is_small {
-            value = Value { tint: value.tint.or(Some(Token::Gray)), ..Value::new("", Fill::Solid) };
+            value = Value { tint: value.tint.or(Some(Color::Gray)), ..Value::new("", Fill::Solid) };
         } else if value.fill == Fill::Pale && self.has_long_links() {
             value.text = words;
         }
@@ -203,18 +203,18 @@ fn draw_held(
     let margin = radius.min(from.distance(to) / 5.0);
     let place = |share| from.toward(to, margin).lerp(to.toward(from, margin), share);
     let at = place(share);
-    scene.line(at, to, Style::stroke(Token::Red, 1.25).dotted());
+    scene.line(at, to, Style::stroke(Color::Red, 1.25).dotted());
     let mut rect = Rect::around(at, radius, radius);
     if value.text.is_empty() {
         cast::token(scene, rect, value);
     } else {
         rect = glyph::token(scene, at, value).inset(-1.0, -1.0);
     }
-    scene.rect(rect, rect.h / 2.0, Style::stroke(Token::Red, 3.5));
+    scene.rect(rect, rect.h / 2.0, Style::stroke(Color::Red, 3.5));
     let barrier = (share <= HELD_SHARE).then(|| place(HELD_SHARE).toward(to, radius * 1.6));
     if let Some(barrier) = barrier {
         let [left, right] = [-radius, radius].map(|by| aside(barrier, path, by));
-        scene.line(left, right, Style::stroke(Token::Red, 4.5));
+        scene.line(left, right, Style::stroke(Color::Red, 4.5));
     }
     (rect, barrier)
 }

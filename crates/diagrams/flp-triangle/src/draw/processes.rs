@@ -12,7 +12,7 @@ use figure::names::node::marked;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use scene::label::{extent, is_free};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, sin_cos};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, sin_cos};
 use std::f32::consts::TAU;
 
 /// The height of a tally, with the gap to its process.
@@ -105,7 +105,7 @@ impl Ring {
             scene.rect(
                 plate.inset(-4.0, -3.0),
                 6.0,
-                Style::fill(Token::Surface).outlined(Token::Line, 1.0),
+                Style::fill(Color::Surface).outlined(Color::Line, 1.0),
             );
         }
         cast::slots(
@@ -133,8 +133,8 @@ fn draw_dots(centre: Point, tally: &Tally, scene: &mut Scene) {
     for index in 0..tally.needed {
         let at = centre.offset(DOT_STEP * (index as f32 + 0.5 - tally.needed as f32 / 2.0), 0.0);
         let fill =
-            tally.counted.get(index).map_or(Token::Surface, |it| it.tint.unwrap_or(Token::Gray));
-        scene.circle(at, 3.25, Style::stroke(Token::Gray, 1.0).filled(fill));
+            tally.counted.get(index).map_or(Color::Surface, |it| it.tint.unwrap_or(Color::Gray));
+        scene.circle(at, 3.25, Style::stroke(Color::Gray, 1.0).filled(fill));
     }
 }
 
@@ -143,7 +143,7 @@ pub fn draw(picture: &Picture<'_>, field: Rect, scene: &mut Scene) {
     let ring = Ring::new(picture.params.processes as usize, field, scene);
     for (index, &from) in ring.centres.iter().enumerate() {
         for &to in &ring.centres[..index] {
-            scene.line(from, to, Style::stroke(Token::Line, 1.0));
+            scene.line(from, to, Style::stroke(Color::Line, 1.0));
         }
     }
     let all = NodeSet::first(ring.centres.len());
@@ -179,7 +179,7 @@ fn draw_process(picture: &Picture<'_>, ring: &Ring, node: NodeId, scene: &mut Sc
         && let Some(due) = world.timer(node, Timer::BenOr(())).filter(|_| decision.is_none())
     {
         let remaining = 1.0 - cast::progress(due.saturating_sub(timeout), due, now);
-        cast::timer(scene, (at, ring.radius), remaining, Token::Gray);
+        cast::timer(scene, (at, ring.radius), remaining, Color::Gray);
     }
     let status = if state.is_some() { Status::Running } else { Status::Crashed };
     let (name, was_down) = (&marked(node), picture.has_crashed(node));

@@ -17,7 +17,7 @@ use protocols::consensus::ben_or::Payload;
 use protocols::consensus::{Bit, Note};
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Anchor, Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Anchor, Color, Hit, Point, Rect, Scene, Style, TextStyle};
 
 /// The number of processes.
 pub const PROCESSES: usize = 3;
@@ -86,13 +86,13 @@ fn draw_return(rect: Rect, text: TextStyle, scene: &mut Scene) {
     let room = Rect::around(Point::new(rect.center().x, y), rect.w / 2.0 - 24.0, LINE / 2.0);
     let wordings = [tr!("Same votes again")];
     let label = scene.fit_text(room, &wordings, text.bold().middle()).inset(-8.0, 0.0);
-    let line = Style::stroke(Token::Muted, 1.5);
+    let line = Style::stroke(Color::Muted, 1.5);
     scene
         .path()
         .polyline([start, corner.offset(rect.w, 0.0), Point::new(label.right(), y)])
         .draw(line);
     scene.path().polyline([Point::new(label.x, y), corner, tip.offset(0.0, 4.0)]).draw(line);
-    scene.arrow_head(corner, tip, 5.0, Style::fill(Token::Muted));
+    scene.arrow_head(corner, tip, 5.0, Style::fill(Color::Muted));
 }
 
 impl Round<'_> {
@@ -183,15 +183,15 @@ impl Round<'_> {
         share: f32,
         scene: &mut Scene,
     ) {
-        let (token, symbol) =
-            if is_held { (Token::Red, LATE.symbol) } else { (Token::Ink, MESSAGE.symbol) };
+        let (color, symbol) =
+            if is_held { (Color::Red, LATE.symbol) } else { (Color::Ink, MESSAGE.symbol) };
         let tip = from.lerp(to, share);
         if from.distance(tip) > 8.0 {
-            let line = if is_held { LATE.line } else { Style::stroke(token, 1.5) };
+            let line = if is_held { LATE.line } else { Style::stroke(color, 1.5) };
             scene.line(from, tip.toward(from, 6.0), line);
-            scene.arrow_head(from, tip, 6.0, Style::fill(token));
+            scene.arrow_head(from, tip, 6.0, Style::fill(color));
         }
-        scene.circle(from, 3.5, Style::fill(token));
+        scene.circle(from, 3.5, Style::fill(color));
         // The labels of the first phase come earlier, which keeps them clear of those of the second.
         let (lane_share, shift) = if is_first_phase { (0.36, 3.0) } else { (0.53, -14.0) };
         let label_share = lane_share * self.lanes.height() / (to.y - from.y).abs();
@@ -206,7 +206,7 @@ impl Round<'_> {
             scene.fit_text(
                 room,
                 &[tr!("too late"), tr!("late")],
-                self.text.bold().middle().token(token),
+                self.text.bold().middle().color(color),
             );
         }
     }

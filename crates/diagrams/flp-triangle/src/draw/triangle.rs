@@ -12,7 +12,7 @@ use crate::report::ReportInput;
 use crate::target::TriangleTarget;
 use i18n::tr;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 
 /// The greatest distance from which a dragged knob snaps to a position.
 const SNAP_DISTANCE: f32 = 56.0;
@@ -92,8 +92,8 @@ pub fn draw(
 ) -> TriangleLayout {
     let drawing = Drawing::new(picture.params, area, is_compact);
     let [top_left, left, right, top_right] = drawing.outline;
-    scene.rect(area, 8.0, Style::fill(Token::Gray).alpha(20));
-    scene.path().polyline(drawing.outline).close().draw(Style::fill(Token::Surface));
+    scene.rect(area, 8.0, Style::fill(Color::Gray).alpha(20));
+    scene.path().polyline(drawing.outline).close().draw(Style::fill(Color::Surface));
     let style = if is_compact { drawing.text } else { TextStyle::new(16.0).middle() };
     scene.fit_text(drawing.title, &[tr!("Properties of the whole run")], style.bold());
     let edges = [(left, right), (top_right, right), (top_left, left)];
@@ -181,7 +181,7 @@ impl<'a> Drawing<'a> {
     /// Draws the edge opposite a corner. Returns the position of the knob on the edge.
     fn draw_edge(&self, scene: &mut Scene, corner: usize, (from, to): (Point, Point)) -> Point {
         let is_chosen = !CORNERS[corner].holds(self.params);
-        scene.line(from, to, if is_chosen { Style::stroke(Token::Ink, 3.5) } else { EDGE });
+        scene.line(from, to, if is_chosen { Style::stroke(Color::Ink, 3.5) } else { EDGE });
         // A slim triangle has room for a label only beside the upper part of a slope.
         let slope_share = if self.is_compact { 0.44 } else { (self.area.w / 900.0).min(0.44) };
         let share = if corner == TOP { 0.5 } else { slope_share };
@@ -263,11 +263,11 @@ impl<'a> Drawing<'a> {
             (Assumption::Determinism, determinism, tr!("coin tosses")),
         ] {
             let is_kept = assumption.holds(self.params);
-            let (text, style, token) = match is_kept {
-                true => (assumption.short_meaning(), style, Token::Gray),
-                false => (opposite, style.bold().token(Token::Ink), Token::Ink),
+            let (text, style, color) = match is_kept {
+                true => (assumption.short_meaning(), style, Color::Gray),
+                false => (opposite, style.bold().color(Color::Ink), Color::Ink),
             };
-            corners::draw_box(self.params, assumption, (rect, token), scene);
+            corners::draw_box(self.params, assumption, (rect, color), scene);
             scene.fit_text(rect.inset(3.0, 0.0), &[text], style.middle());
         }
     }

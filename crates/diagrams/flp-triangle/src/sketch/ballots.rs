@@ -17,7 +17,7 @@ use i18n::tr;
 use machine::Time;
 use protocols::consensus::paxos::{Message, Paxos, State};
 use protocols::consensus::{Bit, Consensus as _};
-use scene::Token::{self, Ink, Red};
+use scene::Color::{self, Ink, Red};
 
 /// Returns the textbook name of a message, with the contents that no earlier label has.
 pub fn label(message: Message) -> String {
@@ -60,9 +60,9 @@ pub fn redraw(sketch: &mut Sketch, run: &Run, detail: Detail) {
             while let Some(step) = steps.next_if(|step| step.at == at) {
                 lane.follow(step);
             }
-            for (choice, token) in choices.into_iter().filter(|_| detail.is_brief()) {
+            for (choice, color) in choices.into_iter().filter(|_| detail.is_brief()) {
                 if let Some(choice) = choice.filter(|it| (it.at, it.last.index()) == (at, index)) {
-                    lane.mark_choice(choice.value, token);
+                    lane.mark_choice(choice.value, color);
                 }
             }
             while let Some((_, status)) = statuses.next_if(|(since, _)| *since == at) {
@@ -215,10 +215,10 @@ impl<'a> Lane<'a> {
     }
 
     /// Adds to the remark of the latest acceptance that it has completed a majority.
-    fn mark_choice(&mut self, value: Bit, token: Token) {
-        let (earlier, token) = self.look.remark.take().unwrap_or((String::new(), token));
+    fn mark_choice(&mut self, value: Bit, color: Color) {
+        let (earlier, color) = self.look.remark.take().unwrap_or((String::new(), color));
         let choice = tr!("{value} is chosen", value = bit(value));
-        self.look.remark = Some((attributes(&[&earlier, &choice]), token));
+        self.look.remark = Some((attributes(&[&earlier, &choice]), color));
     }
 
     /// Returns the words for a step, unless its arrows and its circle show all of it.
@@ -227,7 +227,7 @@ impl<'a> Lane<'a> {
         step: &Step<Protocol>,
         old: &State,
         new: &State,
-    ) -> Option<(String, Token)> {
+    ) -> Option<(String, Color)> {
         let [known, decision] = [old, new].map(Paxos::decision);
         let own = new.commanded().or(self.input);
         let sent = step.sent.first().and_then(|flight| match flight.msg {

@@ -6,7 +6,7 @@ use crate::params::Axis;
 use crate::story::Story;
 use crate::target::FrontierTarget;
 use machine::Time;
-use scene::{Hit, Point, Rect, Scene, Style, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style};
 
 /// Half the length of the tick at the end of a bar, which must show beyond the diamond.
 const TICK: f32 = 15.0;
@@ -53,15 +53,15 @@ impl Geometry {
             if index == 0 { Point { y: mark.y, ..at } } else { Point { x: mark.x, ..at } }
         };
         let [from, to] = [0.0, waited].map(|value| level(self.point([value; 2])));
-        let token = if story.has_failed(now) { Token::Red } else { WAITING };
-        scene.line(from, to, Style::stroke(token, 4.0));
+        let color = if story.has_failed(now) { Color::Red } else { WAITING };
+        scene.line(from, to, Style::stroke(color, 4.0));
         if waited > self.ends[index] {
-            scene.arrow_head(from, to.toward(from, -8.0), 8.0, Style::fill(token));
+            scene.arrow_head(from, to.toward(from, -8.0), 8.0, Style::fill(color));
         } else {
             let (dx, dy) = if index == 0 { (0.0, TICK) } else { (TICK, 0.0) };
             let [start, end] =
                 [to.offset(-dx, -dy), to.offset(dx, dy)].map(|it| self.rect.nearest(it));
-            scene.line(start, end, Style::stroke(token, 2.25));
+            scene.line(start, end, Style::stroke(color, 2.25));
         }
         let added: Vec<_> = scene.items.drain(count..).collect();
         added.into_iter().for_each(|item| scene.items.insert(self.layer, item));

@@ -5,7 +5,7 @@ use crate::params::Axis;
 use crate::target::FrontierTarget;
 use diagram_kit::parts::label::extent;
 use i18n::tr;
-use scene::{Hit, LegendTarget, Point, Rect, Shape, Style, TextStyle, Token};
+use scene::{Color, Hit, LegendTarget, Point, Rect, Shape, Style, TextStyle};
 
 /// The number of designs up to which the dots are large.
 const FEW_DESIGNS: usize = 500;
@@ -100,7 +100,7 @@ impl Canvas<'_> {
             && !self.plot.occupied.iter().any(|it| it.overlaps(room))
             && self.plot.rect.contains(Point::new(room.x, at.y))
         {
-            self.scene.rect(Rect { w: room.w - 16.0, ..room }, 4.0, Style::fill(Token::Surface));
+            self.scene.rect(Rect { w: room.w - 16.0, ..room }, 4.0, Style::fill(Color::Surface));
             self.scene.text_middle(at, text, style);
             let at = Point::new(room.x + 8.0, at.y);
             self.scene.mark(at, Shape::Triangle, 5.5, PRODUCT);

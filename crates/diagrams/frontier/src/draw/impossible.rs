@@ -7,7 +7,7 @@ use super::{Canvas, IMPOSSIBLE};
 use crate::bounds::impossible_regions;
 use crate::diagram::latency_bound_ms;
 use i18n::tr;
-use scene::{Point, Rect, Style, Token};
+use scene::{Color, Point, Rect, Style};
 
 /// The room that a label needs inside a region.
 const LABEL_WIDTH: f32 = 120.0;
@@ -52,7 +52,7 @@ impl Canvas<'_> {
             self.add_hit(bound.target, bound.statement, outline.inside, "proved");
             main = main.or(Some(outline));
         }
-        self.plot.draw_line(self.scene, &main?.edge, Style::stroke(Token::Red, 2.0));
+        self.plot.draw_line(self.scene, &main?.edge, Style::stroke(Color::Red, 2.0));
         main
     }
 
@@ -74,7 +74,7 @@ impl Canvas<'_> {
         };
         let is_large = label.is_some() && inside.w > LABEL_WIDTH && inside.h > LABEL_HEIGHT;
         let top = [inside.center().offset(0.0, -LABEL_HEIGHT / 4.0)];
-        let (text, down) = ((wordings[0], Token::Red), Point::new(0.0, 1.0));
+        let (text, down) = ((wordings[0], Color::Red), Point::new(0.0, 1.0));
         if !is_large || self.plot.draw_label(self.scene, text, &top, down).is_none() {
             let (anchors, toward) = if label.is_none() {
                 // The label stands on the horizontal axis, to the right of the triangle.
@@ -86,7 +86,7 @@ impl Canvas<'_> {
             };
             // The fastest design is at the origin, and its mark is drawn later.
             self.plot.occupied.push(Rect::around(self.plot.point(0.0, 0.0), 12.0, 12.0));
-            self.label(wordings, Token::Red, &anchors, toward);
+            self.label(wordings, Color::Red, &anchors, toward);
         } else {
             self.labels_left -= 1;
         }

@@ -13,7 +13,7 @@ use crate::store::StoreKind;
 use crate::target::FrontierTarget;
 use i18n::{tr, translate};
 use scene::chart::format_short;
-use scene::{Point, Rect, Shape, Style, Target, Token};
+use scene::{Color, Point, Rect, Shape, Style, Target};
 
 /// The distance up to which two designs share a mark.
 const GROUP_RADIUS: f32 = 12.0;
@@ -49,7 +49,7 @@ impl Canvas<'_> {
         };
         if user.is_none() && designs.user_design().is_some() {
             let (text, at) = (tr!("Too few data\nto place the design"), self.plot.point(0.5, 0.7));
-            self.label(&[text], Token::Blue, &[at], Point::new(0.0, 1.0));
+            self.label(&[text], Color::Blue, &[at], Point::new(0.0, 1.0));
         }
         for group in groups.iter().filter(|group| is_detailed || group.has_user) {
             self.name(group, groups.iter().all(|it| it.at.y <= group.at.y), rank);
@@ -59,7 +59,7 @@ impl Canvas<'_> {
             if !self.shows_all {
                 self.label(
                     &[tr!("A better design"), tr!("Better")],
-                    Token::Ink,
+                    Color::Ink,
                     &[at],
                     Point::new(-10.0, 0.0),
                 );
@@ -69,7 +69,7 @@ impl Canvas<'_> {
         if let Some(at) = previous {
             self.label(
                 &[tr!("Previous design"), tr!("Before")],
-                Token::Blue,
+                Color::Blue,
                 &[at],
                 Point::new(-14.0, -8.0),
             );
@@ -177,10 +177,10 @@ impl Canvas<'_> {
         }
         if from.distance(to) > ARROW_LENGTH_MIN {
             let tip = to.toward(from, 8.0);
-            self.scene.line(from, tip, Style::stroke(Token::Surface, 7.0));
+            self.scene.line(from, tip, Style::stroke(Color::Surface, 7.0));
             let shaft = [from, tip.toward(from, 6.0)];
-            self.plot.draw_line(self.scene, &shaft, Style::stroke(Token::Blue, 2.5));
-            self.scene.arrow_head(from, tip, 8.0, Style::fill(Token::Blue));
+            self.plot.draw_line(self.scene, &shaft, Style::stroke(Color::Blue, 2.5));
+            self.scene.arrow_head(from, tip, 8.0, Style::fill(Color::Blue));
         }
         to
     }
@@ -220,9 +220,9 @@ impl Canvas<'_> {
                 self.with_replicas(name, replicas)
             }));
         }
-        let (token, name) = match group.has_user {
-            true => (Token::Blue, user_name(self.scene)),
-            false => (Token::Ink, translate(group.products[0].0.name)),
+        let (color, name) = match group.has_user {
+            true => (Color::Blue, user_name(self.scene)),
+            false => (Color::Ink, translate(group.products[0].0.name)),
         };
         let toward = match (is_sparse, group.has_user) {
             (true, true) => Point::new(10.0, -10.0),
@@ -248,6 +248,6 @@ impl Canvas<'_> {
         }
         let model = if group.has_user || narrow { name } else { &tr!("{name} model") };
         let wordings = [&placed, &names, &lines[0], model, name, &name.replace(' ', "\n")];
-        self.label(&wordings[usize::from(placed == names)..], token, &[group.at], toward);
+        self.label(&wordings[usize::from(placed == names)..], color, &[group.at], toward);
     }
 }

@@ -11,7 +11,7 @@ use figure::RunTarget;
 use figure::run::{FaultEvent, Run as _};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
-use scene::{Hit, Point, Rect, Scene, Style, Target, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, Target};
 use store_kit::cluster::client_box::ClientBox;
 use store_kit::cluster::{
     ClientOperation, ClusterMonitor, ClusterReport, Outage, Role, Run, draw_partition_mark,
@@ -86,7 +86,7 @@ impl<'a> Live<'a> {
             scene.circle(
                 body.center(),
                 body.w / 2.0 + 8.0,
-                Style::stroke(Token::Cyan, 2.0).dashed(),
+                Style::stroke(Color::Cyan, 2.0).dashed(),
             );
         }
         let name = if is_user { self.report.name(id) } else { replica(id) };
@@ -102,7 +102,7 @@ impl<'a> Live<'a> {
             if blocked.is_blocked(a, b) || blocked.is_blocked(b, a) {
                 let (from, to) = (places.nodes[a.index()], places.nodes[b.index()]);
                 let rect = Rect::around(from.lerp(to, 0.5), 6.0, 8.0);
-                scene.line(from, to, Style::stroke(Token::Red, 1.0).dashed());
+                scene.line(from, to, Style::stroke(Color::Red, 1.0).dashed());
                 draw_partition_mark(scene, rect.center());
                 let label = tr!("Messages between these regions are lost.");
                 scene.add_hit(
@@ -116,7 +116,7 @@ impl<'a> Live<'a> {
                     scene.line(
                         at.offset(-dx, -dy),
                         at.offset(dx, dy),
-                        Style::stroke(Token::Gray, 1.5),
+                        Style::stroke(Color::Gray, 1.5),
                     );
                 }
                 let label =
@@ -151,7 +151,7 @@ impl<'a> Live<'a> {
             let outcome = ClientBox::new(std::slice::from_ref(request), request.id.client, now);
             let (at, toward) =
                 (places.body(request.id.client).center(), Point::new(0.0, places.radius + 3.0));
-            room.draw_label(scene, (&outcome.activity[0], outcome.token), &[at], toward);
+            room.draw_label(scene, (&outcome.activity[0], outcome.color), &[at], toward);
         }
         for flight in &snapshot.in_flight {
             let target: Target = RunTarget::Message(flight.id).into();

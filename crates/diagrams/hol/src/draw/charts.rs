@@ -11,12 +11,12 @@ use i18n::tr;
 use machine::Time;
 use scene::chart::{Axis, LineChart, Rule, Sample, Series, SeriesStyle, format_short};
 use scene::number::duration;
-use scene::{Rect, Scene, Shape, Token};
+use scene::{Color, Rect, Scene, Shape};
 
 /// The marker shape and colour of TCP and QUIC.
-const MARKERS: [(Shape, Token); 2] = [(Shape::Circle, Token::Ink), (Shape::Square, Token::Orange)];
+const MARKERS: [(Shape, Color); 2] = [(Shape::Circle, Color::Ink), (Shape::Square, Color::Orange)];
 /// The marker shape and colour of TCP and of a second flow.
-const FLOW_MARKERS: [(Shape, Token); 2] = [MARKERS[0], (Shape::Diamond, Token::Green)];
+const FLOW_MARKERS: [(Shape, Color); 2] = [MARKERS[0], (Shape::Diamond, Color::Green)];
 /// The height below which a chart has fewer ticks.
 const LOW_CHART: f32 = 220.0;
 /// The number of intervals at which the delivered data is sampled.
@@ -132,7 +132,7 @@ impl Picture<'_> {
         let due =
             (0..).zip(&self.lanes[QUIC].due).filter_map(|(frame, at)| Some(((*at)?, size(frame))));
         let due = self.cumulative(due).into_iter().map(sample);
-        let marker = (Shape::Circle, Token::Muted);
+        let marker = (Shape::Circle, Color::Muted);
         series.push(named_series(
             tr!("without loss"),
             SeriesStyle::Expected,
@@ -169,10 +169,10 @@ impl Picture<'_> {
 fn named_series(
     name: &str,
     trace: SeriesStyle,
-    (shape, token): (Shape, Token),
+    (shape, color): (Shape, Color),
     samples: Vec<Sample>,
 ) -> Series {
-    Series { name: name.to_owned(), trace, shape, token, samples }
+    Series { name: name.to_owned(), trace, shape, color, samples }
 }
 
 /// Returns an axis from zero to the largest value.

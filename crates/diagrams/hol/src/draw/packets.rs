@@ -9,12 +9,12 @@ use crate::text;
 use diagram_kit::parts::pill::pill;
 use diagram_kit::parts::symbols;
 use i18n::tr;
-use scene::{Hit, Point, Rect, Scene, Style, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style};
 
 /// The line style of a packet on the wire.
-pub const PACKET_LINE: Style = Style::stroke(Token::Ink, 1.0).alpha(130);
+pub const PACKET_LINE: Style = Style::stroke(Color::Ink, 1.0).alpha(130);
 /// The line style of a retransmitted packet, and the outline of its box.
-pub const RETRANSMISSION: Style = Style::stroke(Token::Ink, 2.0);
+pub const RETRANSMISSION: Style = Style::stroke(Color::Ink, 2.0);
 /// The distance in pixels below which two lines look like one, if it holds at both ends.
 const LINE_GAP_MIN: f32 = 0.5;
 
@@ -57,15 +57,15 @@ impl Plot<'_> {
             packets().find(|packet| packet.lost.is_some() && packet.ended <= self.picture.now);
         let lost = lost.map(|packet| {
             let at = self.loss_point(packet, wire).offset(0.0, lost_label_drop);
-            (at, tr!("packet {number} lost", number = packet.shown_number()), Token::Red)
+            (at, tr!("packet {number} lost", number = packet.shown_number()), Color::Red)
         });
         let resent = packets().find(|packet| packet.is_retransmission).map(|packet| {
             let at = Point::new(self.x(packet.sent), wire.y + resent_label_drop);
-            (at, tr!("packet {number} resent", number = packet.shown_number()), Token::Ink)
+            (at, tr!("packet {number} resent", number = packet.shown_number()), Color::Ink)
         });
-        for (at, label, token) in lost.into_iter().chain(resent) {
+        for (at, label, color) in lost.into_iter().chain(resent) {
             if wire.h > LABELLED_HEIGHT && wire.inset(LABEL_HALF_WIDTH, 0.0).contains(at) {
-                pill(scene, at, &label, token, false);
+                pill(scene, at, &label, color, false);
             }
         }
     }

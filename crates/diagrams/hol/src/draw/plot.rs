@@ -15,12 +15,12 @@ use crate::text;
 use i18n::tr;
 use machine::Time;
 use scene::layout::Lanes;
-use scene::{Hit, LegendTarget, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, LegendTarget, Point, Rect, Scene, Style, TextStyle};
 
 /// The style of data that is overdue.
-pub const MISSING: Style = Style::fill(Token::Red);
+pub const MISSING: Style = Style::fill(Color::Red);
 /// The style of data that has arrived but is blocked by missing data.
-pub const WAITING: Style = Style::fill(Token::Yellow).outlined(Token::Ink, 1.0);
+pub const WAITING: Style = Style::fill(Color::Yellow).outlined(Color::Ink, 1.0);
 
 /// The width above which the heading also describes the transport.
 const DESCRIBED_WIDTH: f32 = 680.0;
@@ -104,7 +104,7 @@ impl Plot<'_> {
 
     /// Draws a row for each stream, labelled with the stream's colour and number.
     pub fn draw_rows(&self, area: Rect, scene: &mut Scene) {
-        let hairline = Style::stroke(Token::Line, 1.0);
+        let hairline = Style::stroke(Color::Line, 1.0);
         for stream in 0..=self.picture.workload.streams {
             let y = area.y + stream as f32 * self.row_height;
             scene.line(Point::new(area.x, y), Point::new(area.right(), y), hairline);

@@ -1,11 +1,11 @@
 //! The colour and pattern of each stream. Patterns keep streams distinguishable without colour.
 
-use scene::{Point, Rect, Scene, Style, Token, tokens};
+use scene::{Color, Point, Rect, Scene, Style, tokens};
 
 /// The stream colours, which repeat with different patterns. Red and yellow are reserved for
 /// missing and blocked data.
-const HUES: [Token; 6] =
-    [Token::Blue, Token::Green, Token::Orange, Token::Purple, Token::Cyan, Token::Gray];
+const HUES: [Color; 6] =
+    [Color::Blue, Color::Green, Color::Orange, Color::Purple, Color::Cyan, Color::Gray];
 
 /// A fill pattern: line segments whose coordinates are fractions of a box's width and height.
 type Pattern = &'static [[(f32, f32); 2]];

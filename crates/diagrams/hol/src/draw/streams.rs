@@ -22,7 +22,7 @@ use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::number::duration;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
 use sim::LossReason;
 
 /// The corner radius of rows, bands and packets.
@@ -175,7 +175,7 @@ fn draw_band(rect: Rect, tint: Style, is_open: bool, scene: &mut Scene) {
     let (top, middle, bottom) = (rect.y, rect.center().y, rect.bottom());
     let outline =
         [(rect.x, top), (end, top), (rect.right(), middle), (end, bottom), (rect.x, bottom)];
-    for style in [Style::fill(Token::Surface), tint, Style::stroke(Token::Gray, 1.0).alpha(110)] {
+    for style in [Style::fill(Color::Surface), tint, Style::stroke(Color::Gray, 1.0).alpha(110)] {
         scene.path().polyline(outline.map(|(x, y)| Point::new(x, y))).close().draw(style);
     }
 }
@@ -235,7 +235,7 @@ impl Panel<'_> {
     fn draw_bands(&self, stream: u32, row: Rect, scene: &mut Scene) -> Vec<Rect> {
         let Picture { workload, lanes, now, .. } = self.picture;
         let lane = &lanes[self.transport];
-        scene.rect(row.centered(row.w, 1.0), 0.0, Style::fill(Token::Line));
+        scene.rect(row.centered(row.w, 1.0), 0.0, Style::fill(Color::Line));
         let name = text::stream_label(stream, self.transport);
         let whole = Rect { x: self.area.x, w: self.area.w, ..row };
         let target = lane_target(HolTarget::Stream, self.transport, stream);
@@ -244,23 +244,23 @@ impl Panel<'_> {
         let first_due = lane.due.get(stream as usize).copied().flatten();
         if let Some(start) = first_due.filter(|at| at <= now) {
             let flowing = self.period_rect(row, start, *now);
-            scene.rect(flowing.centered(flowing.w, 2.0), 0.0, Style::fill(Token::Green));
+            scene.rect(flowing.centered(flowing.w, 2.0), 0.0, Style::fill(Color::Green));
         }
         let [missing, waiting] = bars(workload, lane, stream, (Time::us(self.rows.from_us), *now));
         let mut blocked = Vec::new();
-        for (bars, token, alpha, kind, symbol) in [
-            (waiting, Token::Yellow, 130, HolTarget::Waiting as TargetConstructor, "waits"),
-            (missing, Token::Red, 60, HolTarget::Missing, "missing"),
+        for (bars, color, alpha, kind, symbol) in [
+            (waiting, Color::Yellow, 130, HolTarget::Waiting as TargetConstructor, "waits"),
+            (missing, Color::Red, 60, HolTarget::Missing, "missing"),
         ] {
             for bar in bars {
                 let rect = self.period_rect(row, bar.from, bar.to);
                 if rect.w > 0.0 {
-                    draw_band(rect, Style::fill(token).alpha(alpha), bar.to >= *now, scene);
+                    draw_band(rect, Style::fill(color).alpha(alpha), bar.to >= *now, scene);
                     let target = lane_target(kind, self.transport, bar.frame);
                     let label = text::bar_label(stream, symbol);
                     scene.add_hit(Hit::pointer_only(target, label, rect).symbol(symbol));
                     blocked.retain(|band: &Rect| !band.overlaps(rect));
-                    blocked.extend((token == Token::Yellow).then_some(rect));
+                    blocked.extend((color == Color::Yellow).then_some(rect));
                 }
             }
         }
@@ -392,27 +392,27 @@ impl Panel<'_> {
     /// Draws a packet's box. Its number, and a cross for a loss, appear if they fit.
     fn draw_packet(&self, rect: Rect, outcome: Outcome, number: u32, scene: &mut Scene) {
         let text = self.text.middle();
-        let hollow = |token, width| Style::stroke(token, width).filled(Token::Surface);
+        let hollow = |color, width| Style::stroke(color, width).filled(Color::Surface);
         let (body, style) = match outcome {
-            Outcome::Lost => (Style::fill(Token::Red), text.bold().token(Token::Surface)),
+            Outcome::Lost => (Style::fill(Color::Red), text.bold().color(Color::Surface)),
             Outcome::Held => {
-                (Style::fill(Token::Yellow).outlined(Token::Ink, 1.25), text.token(Token::Night))
+                (Style::fill(Color::Yellow).outlined(Color::Ink, 1.25), text.color(Color::Night))
             }
-            Outcome::Released => (hollow(Token::Green, 1.25).dashed(), text),
+            Outcome::Released => (hollow(Color::Green, 1.25).dashed(), text),
             Outcome::Delivering => (
-                Style::fill(Token::Green).outlined(Token::Ink, 1.25),
-                text.token(scene::tokens::text_on(Token::Green)),
+                Style::fill(Color::Green).outlined(Color::Ink, 1.25),
+                text.color(scene::tokens::text_on(Color::Green)),
             ),
-            Outcome::Resent => (hollow(Token::Ink, 2.0), text.bold()),
-            Outcome::Delivered => (hollow(Token::Green, 1.25), text),
+            Outcome::Resent => (hollow(Color::Ink, 2.0), text.bold()),
+            Outcome::Delivered => (hollow(Color::Green, 1.25), text),
         };
         scene.rect(rect, CORNER_RADIUS, body);
         if outcome == Outcome::Released {
-            scene.rect(rect, CORNER_RADIUS, Style::fill(Token::Yellow).alpha(80));
+            scene.rect(rect, CORNER_RADIUS, Style::fill(Color::Yellow).alpha(80));
         }
         let label = number.to_string();
         let spare_width = rect.w - text_width(&label, style.font);
-        let cross = Style::stroke(Token::Surface, 2.0);
+        let cross = Style::stroke(Color::Surface, 2.0);
         let is_too_small = rect.h < NUMBERED_HEIGHT - 0.5 || spare_width < 3.0;
         let fits_cross = rect.w.min(rect.h) >= 9.0;
         let fits_cross_and_label = spare_width >= 15.0;

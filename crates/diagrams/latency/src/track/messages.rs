@@ -11,7 +11,7 @@ use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use scene::label::try_fit;
-use scene::{Hit, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Scene, Style, TextStyle};
 use sim::LossReason;
 use store_kit::cluster::{LoggedMessage, MessageKind, Purpose, SHOWN_KEY, message_style, text};
 use store_kit::geography::{Pins, ROUTE};
@@ -76,7 +76,7 @@ impl Track<'_> {
                 if hop.from == hop.to || !(hop.sent..hop.ended).contains(&self.now()) {
                     continue;
                 }
-                let message = Message { target, value: self.token(racer, hop) };
+                let message = Message { target, value: self.color(racer, hop) };
                 let share = progress(hop.sent, hop.ended, self.now());
                 let rect = message.draw(scene, self.lane(hop, pins), share);
                 scene.add_hit(Hit::pointer_only(message.target, &hop.label, rect).symbol("waited"));
@@ -128,7 +128,7 @@ impl Track<'_> {
         for racer in self.racers() {
             let lost = racer.messages().filter(|(_, hop)| hop.is_lost && hop.ended <= self.now());
             losses.extend(lost.map(|(target, hop)| Loss {
-                message: Message { target, value: self.token(racer, hop) },
+                message: Message { target, value: self.color(racer, hop) },
                 ends: (hop.from, hop.to),
                 found_down: hop.found_down,
             }));
@@ -144,7 +144,7 @@ impl Track<'_> {
         let logged = logged
             .filter(|it| it.loss != Some(LossReason::Cut) || blocked.is_blocked(it.from, it.to));
         losses.extend(logged.filter(|it| it.sent >= start).map(|it| Loss {
-            message: Message { target: RunTarget::Message(it.id).into(), value: report.token(it) },
+            message: Message { target: RunTarget::Message(it.id).into(), value: report.color(it) },
             ends: (it.from, it.to),
             found_down: it.loss == Some(LossReason::Down),
         }));
@@ -175,14 +175,14 @@ impl Track<'_> {
                 // On a short link, a token would be in the way of the next attempt.
                 let has_room =
                     path.0.distance(path.1) > 4.0 * cast::half_width(&message.value) + 28.0;
-                scene.line(path.0, path.1, Style::stroke(Token::Red, 1.25).dashed());
+                scene.line(path.0, path.1, Style::stroke(Color::Red, 1.25).dashed());
                 let rect = if has_room {
                     message.draw_lost(scene, path)
                 } else {
                     cast::cross(scene, path.1)
                 };
                 let (word, style) =
-                    (tr!("message" => "lost"), TextStyle::new(13.0).middle().token(Token::Red));
+                    (tr!("message" => "lost"), TextStyle::new(13.0).middle().color(Color::Red));
                 // A loss at a crashed replica has that replica's mark instead of a word.
                 [-15.0, 15.0].into_iter().filter(|_| !found_down).find_map(|dy| {
                     try_fit(scene, scene.bounds(), path.1.offset(0.0, dy), &[word], style)

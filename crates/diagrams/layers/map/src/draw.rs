@@ -21,7 +21,7 @@ use i18n::{tr, translate};
 use layers_shared::target::LayersTarget;
 use layers_workbench::{self as workbench, Phase};
 use machine::Time;
-use scene::{Hit, Rect, Scene, Style, TextStyle, Token, tokens};
+use scene::{Color, Hit, Rect, Scene, Style, TextStyle, tokens};
 
 /// The legend symbols of the map, and of the workbench's messages and Byzantine processes.
 pub const SYMBOLS: &[LegendSymbol] = &[
@@ -54,7 +54,7 @@ pub const SYMBOLS: &[LegendSymbol] = &[
         horizontal_line(scene, edge_style(Relation::Classifies));
     }),
     symbol("assumed", tr!(const "assumption"), |scene| {
-        scene.rect(BOX, 7.0, Style::fill(Token::Ink));
+        scene.rect(BOX, 7.0, Style::fill(Color::Ink));
     }),
     symbol("band", tr!(const "round or view"), |scene| scene.rect(BOX, 0.0, glyph::BAND)),
     symbol("liar", tr!(const "Byzantine node, which may send false messages"), |scene| {
@@ -110,18 +110,18 @@ pub const SYMBOLS: &[LegendSymbol] = &[
 const BOX: Rect =
     Rect { x: 2.0, y: 2.0, w: LEGEND_SAMPLE_SIZE.0 - 4.0, h: LEGEND_SAMPLE_SIZE.1 - 4.0 };
 /// The background of the selected tab.
-const CHIP: Style = Style::fill(Token::Gray).alpha(70);
+const CHIP: Style = Style::fill(Color::Gray).alpha(70);
 /// The outline of a result of the search.
-const FOUND: Style = Style::stroke(Token::Orange, 3.0);
+const FOUND: Style = Style::stroke(Color::Orange, 3.0);
 const SMALL: TextStyle = TextStyle::new(11.0);
 /// The title of each layer, its colour and its legend symbol.
 const TITLES: [&str; 3] = [tr!(const "Limits"), tr!(const "Patterns"), tr!(const "Protocols")];
-const COLOURS: [Token; 3] = [Token::Blue, Token::Green, Token::Yellow];
+const COLOURS: [Color; 3] = [Color::Blue, Color::Green, Color::Yellow];
 const LAYER_SYMBOL_IDS: [&str; 3] = ["truth", "design", "running"];
 /// The height of a row, which is the minimum for a tap target.
 const ROW_HEIGHT: f32 = 24.0;
 /// The outline of a node that does not apply, and a line that carries nothing.
-const OFF: Style = Style::stroke(Token::Gray, 1.0).dashed();
+const OFF: Style = Style::stroke(Color::Gray, 1.0).dashed();
 
 /// The data needed to draw the map at one step of the route.
 pub struct MapView<'a> {
@@ -179,16 +179,16 @@ fn assumption_hit(key: &'static str, is_assumed: bool, rect: Rect) -> Hit {
 
 fn edge_style(relation: Relation) -> Style {
     match relation {
-        Relation::Forces => Style::stroke(Token::Ink, 2.5),
-        Relation::Enables => Style::stroke(Token::Ink, 1.5),
-        Relation::Escapes => Style::stroke(Token::Green, 2.5),
-        Relation::Classifies => Style::stroke(Token::Ink, 1.5).dotted(),
+        Relation::Forces => Style::stroke(Color::Ink, 2.5),
+        Relation::Enables => Style::stroke(Color::Ink, 1.5),
+        Relation::Escapes => Style::stroke(Color::Green, 2.5),
+        Relation::Classifies => Style::stroke(Color::Ink, 1.5).dotted(),
     }
 }
 
 /// Draws a node's box, from off at `level` 0 to on at 1. It is pale unless it `is_chosen`, that is,
 /// on the path of the chosen limit. Returns the colour of its text.
-fn node_box(scene: &mut Scene, rect: Rect, layer: Layer, level: f32, is_chosen: bool) -> Token {
+fn node_box(scene: &mut Scene, rect: Rect, layer: Layer, level: f32, is_chosen: bool) -> Color {
     let colour = COLOURS[layer as usize];
     // Solid green is too dark for small text.
     let opacity = if is_chosen { [1.0, 0.35, 1.0] } else { [0.12, 0.17, 0.35] }[layer as usize];
@@ -199,12 +199,12 @@ fn node_box(scene: &mut Scene, rect: Rect, layer: Layer, level: f32, is_chosen: 
         scene.rect(rect, 5.0, faded(Style::fill(colour), level * opacity));
     }
     if level > 0.0 && is_chosen {
-        let outline = if layer == Layer::Implementation { Token::Ink } else { colour };
+        let outline = if layer == Layer::Implementation { Color::Ink } else { colour };
         scene.rect(rect, 5.0, faded(Style::stroke(outline, 1.25), level));
     }
     match level {
-        ..0.5 => Token::Muted,
-        _ if opacity < 1.0 => Token::Ink,
+        ..0.5 => Color::Muted,
+        _ if opacity < 1.0 => Color::Ink,
         _ => tokens::text_on(colour),
     }
 }
@@ -215,7 +215,7 @@ fn faded(style: Style, opacity: f32) -> Style {
 
 /// Frames the box of the node that is selected or narrated.
 fn frame(scene: &mut Scene, rect: Rect) {
-    scene.rect(rect.inset(-3.0, -3.0), 7.0, Style::stroke(Token::Ink, 1.75));
+    scene.rect(rect.inset(-3.0, -3.0), 7.0, Style::stroke(Color::Ink, 1.75));
 }
 
 fn phase_box(scene: &mut Scene, phase: Phase) {
@@ -223,7 +223,7 @@ fn phase_box(scene: &mut Scene, phase: Phase) {
 }
 
 fn button(scene: &mut Scene, cell: Rect, target: LayersTarget<'_>, label: &str) {
-    scene.rect(cell.inset(1.0, 2.0), 5.0, Style::stroke(Token::Muted, 1.0));
+    scene.rect(cell.inset(1.0, 2.0), 5.0, Style::stroke(Color::Muted, 1.0));
     scene.fit_text(cell.inset(3.0, 2.0), &[label], SMALL.middle());
     scene.add_hit(Hit::new(target, label, cell));
 }

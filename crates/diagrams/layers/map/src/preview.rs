@@ -18,7 +18,7 @@ use i18n::tr;
 use layers_shared::params::{Scheduler, Subject};
 use layers_workbench::{Workbench, WorkbenchOutcome, build_run, node_count};
 use machine::Time;
-use scene::Token;
+use scene::Color;
 
 /// The largest number of nodes that are legible beside the map.
 const NODES_MAX: u64 = 4;
@@ -28,7 +28,7 @@ pub struct Preview {
     /// The run, which ends with its outcome.
     pub sketch: Sketch,
     /// The outcome in a few words, with its colour.
-    pub outcome: (String, Token),
+    pub outcome: (String, Color),
     /// A sentence about the last events.
     pub ending: String,
     /// The time in the recorded run by which a store's write is over. Other protocols have none.
@@ -60,7 +60,7 @@ impl Preview {
         let text = tr!("{decided} of {total} decide", total = sketch.node_count());
         let ending = tr!("After the last messages, {count} honest node has decided."
             | "After the last messages, {count} honest nodes have decided." % decided);
-        Self { sketch, outcome: (text, Token::Ink), ending, written: None }
+        Self { sketch, outcome: (text, Color::Ink), ending, written: None }
     }
 
     /// Moves the run to two or three periods of `length` each, from `start` on. The last period has

@@ -15,7 +15,7 @@ use machine::{NodeId, Time};
 use protocols::transaction::{
     Isolation, Items, Message, Note, Program, RESOLVER, State, Transactions, Version,
 };
-use scene::Token;
+use scene::Color;
 use sim::{Delay, Input, NodeNames, Setup};
 
 /// The delay of the slow link that provokes a fractured read.
@@ -148,9 +148,9 @@ impl Script for Transactions {
                 _ => continue,
             };
             let result = end.map(|(at, _, end)| {
-                let (text, token) = match (note, end) {
+                let (text, color) = match (note, end) {
                     (_, Note::Read(items)) => {
-                        (tr!("reads {items}", items = listed(items)), Token::Ink)
+                        (tr!("reads {items}", items = listed(items)), Color::Ink)
                     }
                     (Note::Writing(items), Note::Committed) => {
                         let items = listed(items);
@@ -158,13 +158,13 @@ impl Script for Transactions {
                             Program::Add(amount) => tr!("adds {amount}, commits {items}"),
                             _ => tr!("commits {items}"),
                         };
-                        (text, Token::Blue)
+                        (text, Color::Blue)
                     }
-                    _ => (tr!("aborts").to_owned(), Token::Ink),
+                    _ => (tr!("aborts").to_owned(), Color::Ink),
                 };
                 match anomaly.filter(|it| (it.at, it.client) == (*at, *node)) {
-                    Some(it) => RequestResult { at: *at, text: it.label(&text), token: Token::Red },
-                    None => RequestResult { at: *at, text, token },
+                    Some(it) => RequestResult { at: *at, text: it.label(&text), color: Color::Red },
+                    None => RequestResult { at: *at, text, color },
                 }
             });
             let actor = &mut sketch.actors[client];
@@ -173,7 +173,7 @@ impl Script for Transactions {
             {
                 actor.show(
                     it.at,
-                    Look { remark: Some((it.text.clone(), it.token)), ..Look::default() },
+                    Look { remark: Some((it.text.clone(), it.color)), ..Look::default() },
                 );
             }
             let (target, server) =

@@ -10,7 +10,7 @@ use layers_shared::network;
 use layers_shared::params::Params;
 use machine::{NodeId, Time};
 use protocols::merkle_proof::{MerkleProof, Message, Note, PROVER, Proof, State, VERIFIER, root};
-use scene::Token;
+use scene::Color;
 use sim::{Input, NodeNames, Setup};
 use std::ops::Range;
 
@@ -69,7 +69,7 @@ impl Script for MerkleProof {
         let (value, text) = match (state.level, self.trusted_root) {
             _ if node == PROVER => {
                 let text = tr!("stores {count} leaf" | "stores {count} leaves" % self.leaves.len());
-                let remark = is_altered.then(|| (tr!("alters leaf {index}"), Token::Red));
+                let remark = is_altered.then(|| (tr!("alters leaf {index}"), Color::Red));
                 return Look { state: text, remark, ..Look::default() };
             }
             (level @ 1.., _) => (hash, sibling_label(&self.siblings(index)[level - 1])),
@@ -81,9 +81,9 @@ impl Script for MerkleProof {
         };
         let remark = match state.is_accepted {
             None => return Look { value, state: text, ..Look::default() },
-            Some(true) if is_altered => (tr!("accepts an altered leaf"), Token::Red),
-            Some(true) => (tr!("same root: accepts"), Token::Blue),
-            Some(false) => (tr!("not the trusted root: rejects"), Token::Ink),
+            Some(true) if is_altered => (tr!("accepts an altered leaf"), Color::Red),
+            Some(true) => (tr!("same root: accepts"), Color::Blue),
+            Some(false) => (tr!("not the trusted root: rejects"), Color::Ink),
         };
         Look { value, remark: Some((remark.0.to_owned(), remark.1)), ..Look::default() }
     }

@@ -8,7 +8,7 @@ use figure::sketch::{Detail, Ending, Look, Sheet, Sketch, Value};
 use i18n::tr;
 use layers_shared::params::{Params, Subject};
 use machine::{NodeId, Time};
-use scene::{Scene, Target, Token};
+use scene::{Color, Scene, Target};
 use sim::{InFlightMessage, ProcessState, Setup, SimEvent, World};
 
 struct ScriptLabels<'a, S> {
@@ -71,7 +71,7 @@ fn merge_servers(sketch: &mut Sketch) {
     for at in std::iter::successors(Some(Time::ZERO), next_change) {
         let values = servers.iter().filter_map(|it| it.look(at)).map(|it| it.value.text.clone());
         let values = text::series(values.filter(|it| !it.is_empty()).collect());
-        store.show(at, Look { remark: Some((values, Token::Ink)), ..Look::default() });
+        store.show(at, Look { remark: Some((values, Color::Ink)), ..Look::default() });
     }
     for client in &mut sketch.actors {
         client.home = Some(0);

@@ -43,7 +43,7 @@ use layers_shared::STEP;
 use layers_shared::params::Params;
 use machine::{NodeId, NodeSet, Time};
 use protocols::byzantine::MessageClaim;
-use scene::{Rect, Scene, Shape, Style, Token};
+use scene::{Color, Rect, Scene, Shape, Style};
 
 pub use attacks::AttackTrials;
 pub use finding::WorkbenchOutcome;
@@ -66,27 +66,27 @@ const LISTED_MAX: usize = 4;
 /// The style of a proposal.
 pub const PROPOSAL: MessageStyle = MessageStyle {
     symbol: "proposal",
-    line: Style::stroke(Token::Ink, 2.0),
-    head: (Shape::Circle, 2.4, Style::fill(Token::Ink)),
+    line: Style::stroke(Color::Ink, 2.0),
+    head: (Shape::Circle, 2.4, Style::fill(Color::Ink)),
 };
 
 /// The style of a vote.
 pub const VOTE: MessageStyle = MessageStyle {
     symbol: "vote",
-    line: Style { alpha: 170, ..Style::stroke(Token::Muted, 1.0) },
-    head: (Shape::Circle, 1.6, Style::fill(Token::Muted)),
+    line: Style { alpha: 170, ..Style::stroke(Color::Muted, 1.0) },
+    head: (Shape::Circle, 1.6, Style::fill(Color::Muted)),
 };
 
 /// The style of a message that forwards collected votes as proof.
 pub const PROOF: MessageStyle = MessageStyle {
     symbol: "proof",
-    line: Style::stroke(Token::Blue, 1.75),
-    head: (Shape::Square, 2.2, Style::fill(Token::Blue)),
+    line: Style::stroke(Color::Blue, 1.75),
+    head: (Shape::Square, 2.2, Style::fill(Color::Blue)),
 };
 
 /// The style of all other messages.
 pub const OTHER: MessageStyle =
-    MessageStyle { symbol: "ask", line: Style::stroke(Token::Ink, 1.0).dotted(), ..VOTE };
+    MessageStyle { symbol: "ask", line: Style::stroke(Color::Ink, 1.0).dotted(), ..VOTE };
 
 /// A run of any protocol on the workbench.
 pub type WorkbenchRun = ConsensusRun<Protocol>;

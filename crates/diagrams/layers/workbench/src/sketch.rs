@@ -15,7 +15,7 @@ use protocols::byzantine::traitors::Attacked;
 use protocols::byzantine::{ByzantineStrategy, ByzantineSystem, MessageClaim, hotstuff, pbft};
 use protocols::consensus::gossip;
 use protocols::consensus::rounds::{Faults, Rounds};
-use scene::Token;
+use scene::Color;
 
 /// Erases the faults of a system for an honest node, and returns the system's protocol.
 fn erase_faults<M>(system: &mut ByzantineSystem<M>, is_honest: bool) -> &mut M {
@@ -132,7 +132,7 @@ fn contents(msg: &Msg) -> String {
 
 /// Returns the circle of the decision to abort.
 pub fn aborted(text: &str) -> Value {
-    Value { tint: Some(Token::Gray), ..Value::new(text, Fill::Solid) }
+    Value { tint: Some(Color::Gray), ..Value::new(text, Fill::Solid) }
 }
 
 impl Workbench<'_> {

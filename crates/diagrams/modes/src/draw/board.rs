@@ -13,7 +13,7 @@ use figure::{RunTarget, ServerPair};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::{client, modes};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 use store_kit::cluster::text;
 use store_kit::cluster::{DrawContext, server};
 
@@ -29,12 +29,12 @@ const SMALL: TextStyle = TextStyle::new(13.0);
 
 /// Draws a timer's gauge, filled to the share `remaining`. An expired timer is dashed and red.
 pub fn draw_gauge(scene: &mut Scene, rect: Rect, remaining: f32) {
-    scene.rect(Rect { w: rect.w * remaining, ..rect }, 0.0, Style::fill(Token::Green).alpha(90));
-    let expired = Style::stroke(Token::Red, 1.25).dashed();
+    scene.rect(Rect { w: rect.w * remaining, ..rect }, 0.0, Style::fill(Color::Green).alpha(90));
+    let expired = Style::stroke(Color::Red, 1.25).dashed();
     scene.rect(
         rect,
         0.0,
-        if remaining > 0.0 { Style::stroke(Token::Muted, 1.25) } else { expired },
+        if remaining > 0.0 { Style::stroke(Color::Muted, 1.25) } else { expired },
     );
 }
 
@@ -82,12 +82,12 @@ fn draw_peer_timer(
     draw_gauge(scene, rect, remaining.as_us() as f32 / context.params.detection.as_us() as f32);
     let (name, other, time) =
         (text::server(replica.0), text::server(peer.0), duration_text(remaining));
-    let (label, shown, token) = if remaining == Time::ZERO {
-        (tr!("{name} has no running timeout for {other}"), tr!("timed out"), Token::Red)
+    let (label, shown, color) = if remaining == Time::ZERO {
+        (tr!("{name} has no running timeout for {other}"), tr!("timed out"), Color::Red)
     } else {
-        (tr!("{name}'s timeout for {other} expires in {time}"), &*time, Token::Ink)
+        (tr!("{name}'s timeout for {other} expires in {time}"), &*time, Color::Ink)
     };
-    try_fit(scene, rect, rect.center(), &[shown], SMALL.middle().token(token));
+    try_fit(scene, rect, rect.center(), &[shown], SMALL.middle().color(color));
     scene.add_hit(
         Hit::pointer_only(ModesTarget::PeerTimer(ServerPair(replica, peer)), label, rect)
             .symbol("news"),

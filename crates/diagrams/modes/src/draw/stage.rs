@@ -23,7 +23,7 @@ use layout::Layout;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{self, Pace};
 use protocols::store::modes::{self, Mode};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 use store_kit::cluster::SHOWN_KEY;
 use store_kit::replica_row::draw_client;
 
@@ -35,7 +35,7 @@ const DETAILED_MAX: usize = 5;
 const LABELLED_RADIUS_MIN: f32 = 18.0;
 /// The share of the timeout that is left when the next heartbeat is due.
 const OVERDUE: f32 = 0.75;
-const ALARM: TextStyle = TextStyle::new(13.0).middle().token(Token::Red);
+const ALARM: TextStyle = TextStyle::new(13.0).middle().color(Color::Red);
 
 struct Stage<'a> {
     picture: &'a Picture<'a>,
@@ -105,11 +105,11 @@ impl Stage<'_> {
         let (style, symbol) = match (self.is_blocked((a, b)), self.is_blocked((b, a))) {
             (false, false) => (HAIRLINE, "link"),
             (true, true) if self.end_at_boundary((a, b)).is_some() => (HAIRLINE.alpha(48), ""),
-            (true, true) => (Style::stroke(Token::Red, 1.25).dashed(), "cut"),
+            (true, true) => (Style::stroke(Color::Red, 1.25).dashed(), "cut"),
             (forward_fails, _) => {
                 let (tail, tip) = if forward_fails { (to, from) } else { (from, to) };
-                scene.arrow_head(tail, tip, 6.0, Style::fill(Token::Purple));
-                (Style::stroke(Token::Purple, 1.25).dashed(), "one-way")
+                scene.arrow_head(tail, tip, 6.0, Style::fill(Color::Purple));
+                (Style::stroke(Color::Purple, 1.25).dashed(), "one-way")
             }
         };
         scene.line(from, to, style);
@@ -182,8 +182,8 @@ impl Stage<'_> {
         let share = cast::progress(Time::ZERO, self.picture.params.detection, left);
         let is_draining = period.is_cut_off() || share < 0.5;
         if is_draining || period.mode == Mode::Target && self.watched.contains(period.server) {
-            let token = if is_draining { Token::Red } else { Token::Gray };
-            cast::timer(scene, (at, radius), share, token);
+            let color = if is_draining { Color::Red } else { Color::Gray };
+            cast::timer(scene, (at, radius), share, color);
             let label = tr!("times out in {time}", time = duration_text(left));
             let top = Rect::around(at.offset(0.0, -radius - 5.0), 4.0, 3.0);
             scene.add_hit(Hit::pointer_only(ClusterTarget::Timer, label, top).symbol("timeout"));

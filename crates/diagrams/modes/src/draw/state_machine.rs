@@ -17,7 +17,7 @@ use diagram_kit::state_diagram::draw_arrow;
 use i18n::tr;
 use machine::{NodeId, Time};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 
 /// The height of the state machine if its boxes form a row.
 pub const ROW_HEIGHT: f32 = 72.0;
@@ -104,16 +104,16 @@ impl StateMachine<'_> {
         let (members, corner) =
             (periods::members(&self.picture.current, mode), bars::corner_radius(rect));
         let (ink, outline) = if members.is_empty() {
-            (Token::Muted, Style::stroke(Token::Line, 1.25))
+            (Color::Muted, Style::stroke(Color::Line, 1.25))
         } else {
             scene.rect(rect, corner, bars::tint(COLOURS[mode]));
-            (Token::Ink, Style::stroke(Token::Ink, if mode == self.latest.1 { 2.25 } else { 1.0 }))
+            (Color::Ink, Style::stroke(Color::Ink, if mode == self.latest.1 { 2.25 } else { 1.0 }))
         };
         scene.rect(rect, corner, outline);
         let [title, promise] = self.lines(rect);
-        let style = if title.h < 19.0 { SMALL } else { bars::label_style(scene) }.bold().token(ink);
+        let style = if title.h < 19.0 { SMALL } else { bars::label_style(scene) }.bold().color(ink);
         scene.fit_text(title, &[name], style);
-        scene.fit_text(promise, &promises, SMALL.token(ink));
+        scene.fit_text(promise, &promises, SMALL.color(ink));
         if !members.is_empty() {
             let names: Vec<_> = members.iter().map(|id| self.picture.report.name(id)).collect();
             let count = tr!(
@@ -139,7 +139,7 @@ impl StateMachine<'_> {
             draw_mode_bar(scene, rect, FLOOR, false);
             SMALL
         } else {
-            scene.rect(rect, bars::corner_radius(rect), Style::stroke(Token::Line, 1.25).dashed());
+            scene.rect(rect, bars::corner_radius(rect), Style::stroke(Color::Line, 1.25).dashed());
             SMALL.muted()
         };
         let promises = match self.picture.params.policy {
@@ -234,7 +234,7 @@ impl StateMachine<'_> {
             let [tail, tip] = [0, corners.len() / 2].map(|it| Rect::around(corners[it], 2.0, 4.0));
             (corners, tail.union(tip))
         };
-        draw_arrow(scene, &corners, if is_latest { Token::Ink } else { Token::Gray });
+        draw_arrow(scene, &corners, if is_latest { Color::Ink } else { Color::Gray });
         let label = tr!("Change of mode: {trigger}", trigger = triggers[0]);
         scene.add_hit(Hit::pointer_only(ModesTarget::Trigger, label, rect));
     }

@@ -19,7 +19,7 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 
 /// The largest height of a row, and the gap between two rows.
 const ROW_HEIGHT_MAX: f32 = 41.0;
@@ -180,7 +180,7 @@ impl<'a> Timeline<'a> {
                 scene.line(
                     Point::new(now.x, row.y),
                     Point::new(now.x, end),
-                    Style::stroke(Token::Ink, 1.5),
+                    Style::stroke(Color::Ink, 1.5),
                 );
             }
         }
@@ -219,7 +219,7 @@ impl<'a> Timeline<'a> {
     }
 
     /// Returns the colour and three wordings of a period of the connectivity that `servers` share.
-    fn describe_network(&self, period: &ModePeriod, servers: NodeSet) -> (Token, [String; 3]) {
+    fn describe_network(&self, period: &ModePeriod, servers: NodeSet) -> (Color, [String; 3]) {
         let report = &self.picture.whole_run;
         let (names, count) = (list(report.names, servers), servers.len());
         let all_have = |fault| {
@@ -227,39 +227,39 @@ impl<'a> Timeline<'a> {
                 .iter()
                 .all(|server| Fault::of(report, &ModePeriod { server, ..*period }) == fault)
         };
-        let (token, long, medium, short) = match period.majority {
+        let (color, long, medium, short) = match period.majority {
             Some(true) => (
-                Token::Muted,
+                Color::Muted,
                 tr!("{names} can reach a majority" | "{names} can reach a majority" % count),
                 String::new(),
                 if self.is_split(period) { tr!("majority") } else { tr!("connected") },
             ),
             None => (
-                Token::Gray,
+                Color::Gray,
                 tr!("{names} crashed" | "{names} crashed" % count),
                 String::new(),
                 tr!("down"),
             ),
             Some(false) if all_have(Fault::Partition) => (
-                Token::Red,
+                Color::Red,
                 tr!("a partition cuts off {names}"),
                 tr!("{names} cut off"),
                 tr!("partition"),
             ),
             Some(false) if all_have(Fault::OneWay) => (
-                Token::Red,
+                Color::Red,
                 tr!("a one-way partition blocks messages from {names}"),
                 tr!("one-way partition").to_owned(),
                 tr!("one-way"),
             ),
             Some(false) => (
-                Token::Red,
+                Color::Red,
                 tr!("{names} cannot reach a majority" | "{names} cannot reach a majority" % count),
                 String::new(),
                 tr!("no majority"),
             ),
         };
-        (token, [long, medium, short.to_owned()])
+        (color, [long, medium, short.to_owned()])
     }
 
     fn draw_network(&self, scene: &mut Scene, row: Rect, servers: NodeSet) {
@@ -269,16 +269,16 @@ impl<'a> Timeline<'a> {
             let Some(bar) = bars::span(&self.lanes, row, period.start, period.end) else {
                 continue;
             };
-            let (token, wordings) = self.describe_network(period, servers);
+            let (color, wordings) = self.describe_network(period, servers);
             let (past, future) = bar.split_left((now_x - bar.x).max(0.0).min(bar.w));
-            let style = if token == Token::Red { self.text.bold() } else { self.text };
+            let style = if color == Color::Red { self.text.bold() } else { self.text };
             let bar = if period.majority == Some(true) {
                 // A working network is only a line, which sets it apart from the modes.
                 let y = past.bottom() - 1.0;
                 scene.line(
                     Point::new(past.x, y),
                     Point::new(past.right(), y),
-                    Style::stroke(Token::Line, 2.0),
+                    Style::stroke(Color::Line, 2.0),
                 );
                 past
             } else {
@@ -286,7 +286,7 @@ impl<'a> Timeline<'a> {
                 bars::draw_scheduled_box(
                     scene,
                     bar,
-                    token,
+                    color,
                     if bar == past { f32::MAX } else { now_x },
                 );
                 bar
@@ -297,7 +297,7 @@ impl<'a> Timeline<'a> {
             let [sentence, medium, short] = &wordings;
             let is_whole = period.majority == Some(true) && !self.is_split(period);
             let labels = &[&**sentence, medium, short][usize::from(is_whole)..];
-            bars::label(scene, bar.inset(3.0, 0.0), labels, style.token(token));
+            bars::label(scene, bar.inset(3.0, 0.0), labels, style.color(color));
             for server in servers.iter() {
                 let target = ModesTarget::Connectivity(Server(server), period.start.as_us());
                 scene.add_hit(Hit::pointer_only(target, &**sentence, bar).symbol("truth"));
@@ -314,7 +314,7 @@ impl<'a> Timeline<'a> {
             let (name, term) = (report.name(tenure.leader), tenure.term);
             let wordings =
                 [&*tr!("{name} leads term {term}"), &*tr!("{name}, term {term}"), &*name];
-            bars::draw_box(scene, bar, Token::Blue);
+            bars::draw_box(scene, bar, Color::Blue);
             bars::label(scene, bar.inset(3.0, 0.0), &wordings, self.text);
         }
     }
@@ -385,13 +385,13 @@ impl<'a> Timeline<'a> {
             ]
         };
         let [left, right] = [bar.x, bar.right()].map(|x| Point::new(x, bar.center().y));
-        let (line, reach) = (Style::stroke(Token::Red, 1.25), bar.h / 2.0 + ROW_GAP);
+        let (line, reach) = (Style::stroke(Color::Red, 1.25), bar.h / 2.0 + ROW_GAP);
         for end in [left, right] {
             scene.line(end.offset(0.0, -reach), end.offset(0.0, reach), line.dotted());
         }
-        scene.line(left, right, Style::stroke(Token::Red, 2.0));
+        scene.line(left, right, Style::stroke(Color::Red, 2.0));
         let wordings: Vec<&str> = wordings.iter().map(String::as_str).collect();
-        self.annotate(scene, bar, &wordings, self.text.bold().token(Token::Red));
+        self.annotate(scene, bar, &wordings, self.text.bold().color(Color::Red));
         if ongoing.is_none() && detected.is_some() {
             self.draw_timer_start(scene, &period, left);
         }
@@ -414,8 +414,8 @@ impl<'a> Timeline<'a> {
         let (wordings, style) =
             ([&*text, tr!("timeout began")], TextStyle::new(13.0).muted().end());
         if try_fit(scene, scene.bounds(), at.offset(-8.0, 0.0), &wordings, style).is_some() {
-            scene.line(at, fault, Style::stroke(Token::Gray, 2.0));
-            scene.circle(at, 3.0, Style::fill(Token::Gray));
+            scene.line(at, fault, Style::stroke(Color::Gray, 2.0));
+            scene.circle(at, 3.0, Style::fill(Color::Gray));
         }
     }
 

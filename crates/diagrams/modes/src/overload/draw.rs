@@ -17,7 +17,7 @@ use i18n::{tr, translate};
 use machine::{Ratio, Time};
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
 
 const TEXT: TextStyle = TextStyle::new(13.0);
 /// The largest number of points on a curve.
@@ -30,7 +30,7 @@ struct Curve {
     id: &'static str,
     /// The label on a wide and on a narrow picture.
     names: [&'static str; 2],
-    token: Token,
+    color: Color,
     style: Style,
     /// Returns the value at the last of the samples.
     value: fn(&[Sample], &Load) -> f64,
@@ -39,22 +39,22 @@ struct Curve {
 const SENT: Curve = Curve {
     id: "sent",
     names: [tr!(const "sent, with retries"), tr!(const "sent")],
-    token: Token::Red,
-    style: Style::stroke(Token::Red, 1.75),
+    color: Color::Red,
+    style: Style::stroke(Color::Red, 1.75),
     value: |samples, _| sample::rate(samples, Total::Sent),
 };
 const NEW: Curve = Curve {
     id: "new",
     names: [tr!(const "new requests"), tr!(const "new")],
-    token: Token::Muted,
-    style: Style::stroke(Token::Muted, 1.25),
+    color: Color::Muted,
+    style: Style::stroke(Color::Muted, 1.25),
     value: |samples, _| sample::rate(samples, Total::Requests),
 };
 const GOODPUT: Curve = Curve {
     id: "goodput",
     names: [tr!(const "answered in time (goodput)"), tr!(const "answered in time")],
-    token: Token::Blue,
-    style: Style::stroke(Token::Blue, 3.0),
+    color: Color::Blue,
+    style: Style::stroke(Color::Blue, 3.0),
     value: |samples, _| sample::rate(samples, Total::Succeeded),
 };
 
@@ -62,15 +62,15 @@ const CURVES: &[Curve] = &[
     Curve {
         id: "contended",
         names: [tr!(const "capacity with contention"), tr!(const "actual capacity")],
-        token: Token::Purple,
-        style: Style::stroke(Token::Purple, 2.0).dashed(),
+        color: Color::Purple,
+        style: Style::stroke(Color::Purple, 2.0).dashed(),
         value: sample::effective_capacity,
     },
     Curve {
         id: "capacity",
         names: [tr!(const "capacity"), tr!(const "capacity")],
-        token: Token::Ink,
-        style: Style::stroke(Token::Ink, 1.25).dashed(),
+        color: Color::Ink,
+        style: Style::stroke(Color::Ink, 1.25).dashed(),
         value: |samples, _| per_second(samples[samples.len() - 1].conditions.capacity),
     },
     SENT,
@@ -79,24 +79,24 @@ const CURVES: &[Curve] = &[
 ];
 
 /// A kind of band: its wordings, its colour, its target, and the samples that it covers.
-type Band = ([&'static str; 2], Token, ModesTarget<'static>, fn(&Sample) -> bool);
+type Band = ([&'static str; 2], Color, ModesTarget<'static>, fn(&Sample) -> bool);
 
 const BANDS: [Band; 4] = [
-    ([tr!(const "network outage"), tr!(const "outage")], Token::Gray, ModesTarget::Outage, |it| {
+    ([tr!(const "network outage"), tr!(const "outage")], Color::Gray, ModesTarget::Outage, |it| {
         it.conditions.outage
     }),
-    ([tr!(const "server down"), tr!(const "down")], Token::Gray, ModesTarget::Outage, |it| {
+    ([tr!(const "server down"), tr!(const "down")], Color::Gray, ModesTarget::Outage, |it| {
         it.conditions.down
     }),
     (
         [tr!(const "requests paused"), tr!(const "paused")],
-        Token::Yellow,
+        Color::Yellow,
         ModesTarget::Pause,
         |it| it.conditions.load == 0,
     ),
     (
         [tr!(const "breaker open"), tr!(const "breaker")],
-        Token::Yellow,
+        Color::Yellow,
         ModesTarget::Breaker,
         |it| it.breaker_open,
     ),
@@ -105,7 +105,7 @@ const BANDS: [Band; 4] = [
 /// Draws the run up to `now`. The system has one picture, so other views repeat it with a note.
 pub fn draw(run: &LoadRun, now: Time, is_main_view: bool, scene: &mut Scene) {
     let bounds = scene.bounds();
-    scene.rect(bounds, 0.0, Style::fill(Token::Surface));
+    scene.rect(bounds, 0.0, Style::fill(Color::Surface));
     let text = bars::label_style(scene);
     let (margin, labels_width) =
         if bounds.is_narrow() { (4.0, 92.0) } else { (16.0, 11.0 * text.font.size) };
@@ -155,15 +155,15 @@ fn draw_system(run: &LoadRun, now: Time, area: Rect, scene: &mut Scene) {
         (server, "A", [state, tr!("Server")], last.conditions.down),
     ] {
         let (rect, ink) =
-            (rect.centered(rect.w, 48.0), if is_down { Token::Gray } else { Token::Ink });
-        let outline = Style::stroke(ink, 1.5).filled(Token::Surface);
+            (rect.centered(rect.w, 48.0), if is_down { Color::Gray } else { Color::Ink });
+        let outline = Style::stroke(ink, 1.5).filled(Color::Surface);
         let body = if is_down { outline.dashed() } else { outline };
         let shown = marked(name);
         labelled_box(
             scene,
             rect,
             body,
-            &[(&roles, text.bold().token(ink)), (&[&shown], TEXT.muted())],
+            &[(&roles, text.bold().color(ink)), (&[&shown], TEXT.muted())],
         );
         scene.add_hit(Hit::new(
             RunTarget::Process(name),
@@ -173,18 +173,18 @@ fn draw_system(run: &LoadRun, now: Time, area: Rect, scene: &mut Scene) {
     }
     let y = row.center().y;
     for (from, to) in [(clients.right(), queue.x), (queue.right(), server.x)] {
-        let token = if last.conditions.is_reachable() { Token::Ink } else { Token::Line };
-        draw_arrow(scene, &[Point::new(from, y), Point::new(to, y)], token);
+        let color = if last.conditions.is_reachable() { Color::Ink } else { Color::Line };
+        draw_arrow(scene, &[Point::new(from, y), Point::new(to, y)], color);
     }
     let gauge = draw_queue(samples, params, queue, scene);
     super::waiting::draw(run, now, gauge, scene);
 
     let wordings = describe_answers(samples, params);
     let is_failing = last.is_failing() && last.conditions.load > 0;
-    let style = if is_failing { text.bold().token(Token::Red) } else { text };
+    let style = if is_failing { text.bold().color(Color::Red) } else { text };
     let [tail, tip] = [server, clients].map(|rect| Point::new(rect.center().x, y + 24.0));
     let [a, b] = [tail, tip].map(|end| Point::new(end.x, way_back.bottom()));
-    draw_arrow(scene, &[tail, a, b, tip], style.token);
+    draw_arrow(scene, &[tail, a, b, tip], style.color);
     let (_, room) =
         Rect { x: b.x, w: (a.x - b.x).max(0.0), ..way_back }.inset(8.0, 2.0).split_top(8.0);
     scene.fit_text(room, &wordings, style.middle());
@@ -227,7 +227,7 @@ fn draw_queue(samples: &[Sample], params: &Load, area: Rect, scene: &mut Scene) 
         let w = gauge.w * (count / limit as f64).min(1.0) as f32;
         Rect { x: gauge.right() - w, w, ..gauge }
     };
-    scene.rect(front(queued as f64), 0.0, Style::fill(Token::Blue));
+    scene.rect(front(queued as f64), 0.0, Style::fill(Color::Blue));
     let timely = last.longest_timely_queue(params);
     if params.order == QueueOrder::Newest {
         scene.fit_text(
@@ -242,17 +242,17 @@ fn draw_queue(samples: &[Sample], params: &Load, area: Rect, scene: &mut Scene) 
         scene.rect(
             Rect { x: tail, w: (head - tail).max(0.0), ..gauge },
             0.0,
-            Style::fill(Token::Red),
+            Style::fill(Color::Red),
         );
         let (top, bottom) = (Point::new(edge, gauge.y), Point::new(edge, gauge.bottom() + 3.0));
-        scene.line(top, bottom, Style::stroke(Token::Ink, 1.5));
+        scene.line(top, bottom, Style::stroke(Color::Ink, 1.5));
         let count = number::decimal(timely, 0);
         let long = tr!("a queue of over {count} outlasts the timeout");
         let rect =
             scene.fit_text(note, &[&long, &tr!("too late beyond {count}")], TEXT.muted().middle());
         scene.add_hit(Hit::pointer_only(ModesTarget::Curve("timeout"), long, rect));
     }
-    scene.rect(gauge, 0.0, Style::stroke(Token::Ink, 1.25));
+    scene.rect(gauge, 0.0, Style::stroke(Color::Ink, 1.25));
     let label = tr!("Queue: {queued} of {limit}");
     let rect = scene.fit_text(title, &[&label], TEXT.bold().middle()).union(gauge);
     for target in [ModesTarget::Curve("queue"), ModesTarget::Queue] {
@@ -323,13 +323,13 @@ impl<'a> Chart<'a> {
     }
 
     /// Shades each stretch of consecutive samples that a kind of band covers.
-    fn draw_bands(&self, &(wordings, token, target, applies): &Band, scene: &mut Scene) {
+    fn draw_bands(&self, &(wordings, color, target, applies): &Band, scene: &mut Scene) {
         let wordings = wordings.map(translate);
         let stretches = self.samples.chunk_by(|a, b| applies(a) == applies(b));
         for stretch in stretches.filter(|stretch| applies(&stretch[0])) {
             let (from, to) = (stretch[0].at, stretch[stretch.len() - 1].at + sample::INTERVAL);
             let Some(band) = bars::span(&self.lanes, self.lanes.rect, from, to) else { continue };
-            scene.rect(band, 0.0, Style::fill(token).alpha(50));
+            scene.rect(band, 0.0, Style::fill(color).alpha(50));
             // A band that overlaps an earlier one has its label on the second line.
             [9.0, 25.0].into_iter().find_map(|dy| {
                 let (at, style) = (Point::new(band.center().x, band.y + dy), TEXT.bold().middle());
@@ -346,11 +346,11 @@ impl<'a> Chart<'a> {
         // A circuit breaker can hold back new requests, so that fewer are sent.
         let upper = sent.iter().zip(&new).map(|(sent, new)| Point::new(sent.x, sent.y.min(new.y)));
         let retries = upper.chain(new.iter().rev().copied());
-        scene.path().polyline(retries).close().draw(Style::fill(Token::Red).alpha(44));
+        scene.path().polyline(retries).close().draw(Style::fill(Color::Red).alpha(44));
         let base =
             [goodput[goodput.len() - 1], goodput[0]].map(|end| Point::new(end.x, self.y(0.0)));
         let area = goodput.iter().copied().chain(base);
-        scene.path().polyline(area).close().draw(Style::fill(Token::Blue).alpha(44));
+        scene.path().polyline(area).close().draw(Style::fill(Color::Blue).alpha(44));
         for &curve in &self.curves {
             scene.path().polyline(self.points(curve)).draw(curve.style);
         }
@@ -370,7 +370,7 @@ impl<'a> Chart<'a> {
         let span = bars::span(&self.lanes, self.lanes.rect, first.at, last.at)?;
         let [retries, failures] = [(sent, new.min(capacity)), (new.max(capacity), succeeded)]
             .map(|(y, bottom)| Rect { y, h: (bottom - y).max(0.0), ..span }.inset(0.0, 6.0));
-        let style = text.bold().token(Token::Red).middle();
+        let style = text.bold().color(Color::Red).middle();
         let is_cause = !sample::is_overloaded(self.samples, self.params)
             && last.has_backlog(self.params)
             && sample::rate(self.samples, Total::Sent)
@@ -401,7 +401,7 @@ impl<'a> Chart<'a> {
         for (end, curve, label, height) in labels {
             top = (end.y - height / 2.0).min(self.lanes.rect.bottom() - needed).max(top);
             let room = Rect::new(end.x + 6.0, top, width, height);
-            let rect = scene.fit_text(room, &[&label], text.bold().token(curve.token));
+            let rect = scene.fit_text(room, &[&label], text.bold().color(curve.color));
             scene.add_hit(Hit::pointer_only(ModesTarget::Curve(curve.id), label, rect));
             (top, needed) = (top + height, needed - height);
         }

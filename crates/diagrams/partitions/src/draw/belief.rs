@@ -5,7 +5,7 @@ use crate::belief::{half_life, probability_up};
 use crate::target::DetectorTarget;
 use i18n::tr;
 use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle, format_short};
-use scene::{Rect, Scene, Shape, Token, number};
+use scene::{Color, Rect, Scene, Shape, number};
 
 /// The largest number of missed heartbeats on the x axis.
 const MISSED_MAX: u32 = 10;
@@ -14,11 +14,11 @@ const MISSED_MAX: u32 = 10;
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let params = picture.params;
     let (up, loss) = params.belief_inputs();
-    let curve = |name: String, (trace, shape, token), value: &dyn Fn(u32) -> f64| Series {
+    let curve = |name: String, (trace, shape, color), value: &dyn Fn(u32) -> f64| Series {
         name,
         trace,
         shape,
-        token,
+        color,
         samples: (0..=MISSED_MAX)
             .map(|missed| Sample {
                 label: tr!(
@@ -36,12 +36,12 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let series = [
         curve(
             tr!("Bayes, {share} % lost", share = percent((loss * 1e6) as u64)),
-            (SeriesStyle::Points, Shape::Circle, Token::Blue),
+            (SeriesStyle::Points, Shape::Circle, Color::Blue),
             &|missed| probability_up(up, loss, missed),
         ),
         curve(
             tr!("half-life rule of thumb").to_owned(),
-            (SeriesStyle::Expected, Shape::Diamond, Token::Gray),
+            (SeriesStyle::Expected, Shape::Diamond, Color::Gray),
             &half_life,
         ),
     ];

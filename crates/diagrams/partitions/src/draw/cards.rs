@@ -4,7 +4,7 @@ use crate::ground_truth::FaultKind;
 use crate::target::DetectorTarget;
 use i18n::{tr, translate};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
 
 /// The title of each kind, and its title with a description, in the order of [`FaultKind::ALL`].
 const TEXTS: [(&str, &str); 5] = [
@@ -26,8 +26,8 @@ pub fn draw(current: FaultKind, area: Rect, scene: &mut Scene) {
         let is_current = kind == current;
         let style = TextStyle::new(13.0).middle();
         let (style, outline) = match is_current {
-            true => (style.bold(), Style::stroke(Token::Ink, 1.5)),
-            false => (style.muted(), Style::stroke(Token::Line, 1.0)),
+            true => (style.bold(), Style::stroke(Color::Ink, 1.5)),
+            false => (style.muted(), Style::stroke(Color::Line, 1.0)),
         };
         if is_current || !area.is_narrow() {
             scene.rect(rect, CORNER_RADIUS, outline);
@@ -49,7 +49,7 @@ pub fn draw(current: FaultKind, area: Rect, scene: &mut Scene) {
 fn draw_link(kind: FaultKind, is_current: bool, rect: Rect, scene: &mut Scene) {
     let (left, right) = (Point::new(rect.x, rect.y), Point::new(rect.right(), rect.y));
     let outward = if kind == FaultKind::Asymmetric { FaultKind::Healthy } else { kind };
-    let style = Style::stroke(if is_current { Token::Ink } else { Token::Gray }, 1.25);
+    let style = Style::stroke(if is_current { Color::Ink } else { Color::Gray }, 1.25);
     draw_arrow(outward, (left, right), style, scene);
     draw_arrow(kind, (right.offset(0.0, rect.h), left.offset(0.0, rect.h)), style, scene);
 }

@@ -11,7 +11,7 @@ use i18n::tr;
 use machine::NodeId;
 use protocols::store::raft::Role;
 use scene::layout::{Ring, ring};
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
 
 /// The distance of each direction of a link from the line between the nodes.
 const DIRECTION_OFFSET: f32 = 3.0;
@@ -218,13 +218,13 @@ impl ProcessMarker {
         node_body(scene, Rect::around(at, radius, radius), &Value::default(), self.status);
         match self.role {
             Some(Role::Leader) => {
-                scene.circle(at, radius - ROLE_RING_INSET, Style::stroke(Token::Blue, 1.5));
+                scene.circle(at, radius - ROLE_RING_INSET, Style::stroke(Color::Blue, 1.5));
             }
             Some(Role::Candidate | Role::PreCandidate) => {
                 scene.circle(
                     at,
                     radius - ROLE_RING_INSET,
-                    Style::stroke(Token::Muted, 1.25).dashed(),
+                    Style::stroke(Color::Muted, 1.25).dashed(),
                 );
             }
             _ => {}
@@ -234,21 +234,21 @@ impl ProcessMarker {
 
 /// Draws a badge with the number of nodes that suspect a process.
 pub fn badge(scene: &mut Scene, at: Point, count: usize) {
-    scene.circle(at, BADGE_RADIUS, Style::fill(Token::Ink));
-    let text_style = TextStyle::new(11.0).bold().middle().token(Token::Surface);
+    scene.circle(at, BADGE_RADIUS, Style::fill(Color::Ink));
+    let text_style = TextStyle::new(11.0).bold().middle().color(Color::Surface);
     scene.text_middle(at, count.to_string(), text_style);
 }
 
 /// Draws one direction of a link.
 pub fn link(scene: &mut Scene, (from, to): (Point, Point), state: LinkState) {
-    let (token, style) = match state {
-        LinkState::Good => (Token::Line, diagram_kit::lanes::HAIRLINE),
-        LinkState::Poor => (Token::Yellow, Style::stroke(Token::Muted, 1.25).dashed()),
-        LinkState::FlappingUp => (Token::Orange, Style::stroke(Token::Orange, 1.25).dashed()),
-        LinkState::Dead => (Token::Red, Style::stroke(Token::Red, 1.5).dotted()),
+    let (color, style) = match state {
+        LinkState::Good => (Color::Line, diagram_kit::lanes::HAIRLINE),
+        LinkState::Poor => (Color::Yellow, Style::stroke(Color::Muted, 1.25).dashed()),
+        LinkState::FlappingUp => (Color::Orange, Style::stroke(Color::Orange, 1.25).dashed()),
+        LinkState::Dead => (Color::Red, Style::stroke(Color::Red, 1.5).dotted()),
     };
     if state == LinkState::Poor {
-        scene.line(from, to, Style::stroke(Token::Yellow, 4.0));
+        scene.line(from, to, Style::stroke(Color::Yellow, 4.0));
     }
     if state == LinkState::Dead {
         // A dead link has a gap with a cross in the middle.
@@ -256,9 +256,9 @@ pub fn link(scene: &mut Scene, (from, to): (Point, Point), state: LinkState) {
         let half_gap = 5.0;
         scene.line(from, middle.toward(from, half_gap), style);
         scene.line(middle.toward(to, half_gap), to, style);
-        scene.mark(middle, Shape::Cross, 4.0, Style::stroke(Token::Red, 1.5));
+        scene.mark(middle, Shape::Cross, 4.0, Style::stroke(Color::Red, 1.5));
     } else {
         scene.line(from, to, style);
-        scene.arrow_head(from, to, 3.5, Style::stroke(token, 1.25));
+        scene.arrow_head(from, to, 3.5, Style::stroke(color, 1.25));
     }
 }

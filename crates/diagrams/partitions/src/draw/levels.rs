@@ -17,7 +17,7 @@ use machine::Time;
 use protocols::detector::estimate::Method;
 use scene::chart::{Axis, LineChart, Rule, Sample, Series, SeriesStyle};
 use scene::number::decimal;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 use std::ops::Range;
 
 /// The highest level that is drawn, in percent of the threshold.
@@ -108,12 +108,12 @@ fn curve(picture: &Picture<'_>, method: Method, window: &Range<Time>) -> Series 
         }
         samples.push(sample);
     }
-    let (shape, token) = marker(method);
+    let (shape, color) = marker(method);
     Series {
         name: text::short(method).to_owned(),
         trace: SeriesStyle::Curve,
         shape,
-        token,
+        color,
         samples,
     }
 }
@@ -138,17 +138,17 @@ fn downsample(levels: &[SuspicionLevels], method: usize, column: Time) -> Vec<&S
 /// Returns the style of a link state in the row that shows the link over time.
 pub fn link_state_style(state: LinkState) -> Style {
     match state {
-        LinkState::Good => Style::fill(Token::Green).alpha(90),
-        LinkState::Poor => Style::fill(Token::Yellow).outlined(Token::Ink, 1.0),
-        LinkState::FlappingUp => Style::fill(Token::Orange).alpha(60),
-        LinkState::Dead => Style::fill(Token::Red),
+        LinkState::Good => Style::fill(Color::Green).alpha(90),
+        LinkState::Poor => Style::fill(Color::Yellow).outlined(Color::Ink, 1.0),
+        LinkState::FlappingUp => Style::fill(Color::Orange).alpha(60),
+        LinkState::Dead => Style::fill(Color::Red),
     }
 }
 
 /// Draws a period of suspicion. `token` is red for a false suspicion, and gray for a correct one.
-pub fn suspicion(scene: &mut Scene, rect: Rect, token: Token) {
-    scene.rect(rect, 0.0, Style::fill(token).alpha(70));
-    scene.rect(Rect { h: 3.0, ..rect }, 0.0, Style::fill(token));
+pub fn suspicion(scene: &mut Scene, rect: Rect, color: Color) {
+    scene.rect(rect, 0.0, Style::fill(color).alpha(70));
+    scene.rect(Rect { h: 3.0, ..rect }, 0.0, Style::fill(color));
 }
 
 /// The rows below the chart, which share its time axis.
@@ -196,7 +196,7 @@ impl Rows<'_> {
             let rect = Rect::new(left, bar.y, right - left, bar.h);
             let (link_state, is_down) = current;
             let style =
-                if is_down { Style::fill(Token::Gray) } else { link_state_style(link_state) };
+                if is_down { Style::fill(Color::Gray) } else { link_state_style(link_state) };
             scene.rect(rect, 0.0, style);
         }
         let label = tr!("The link from {from} to {to}, over time");
@@ -220,10 +220,10 @@ impl Rows<'_> {
             }
             // A period counts as correct if the node is down at its end.
             let is_correct = self.picture.truth.down(until).contains(of);
-            let (token, symbol_id) =
-                if is_correct { (Token::Gray, "rightly") } else { (Token::Red, "wrongly") };
+            let (color, symbol_id) =
+                if is_correct { (Color::Gray, "rightly") } else { (Color::Red, "wrongly") };
             let rect = Rect::new(self.x(at), bar.y, self.x(until) - self.x(at), bar.h);
-            suspicion(scene, rect, token);
+            suspicion(scene, rect, color);
             let label = tr!("{detector}: {monitor} suspects {peer} from {at} s on");
             scene.add_hit(
                 Hit::pointer_only(DetectorTarget::Detector(method as usize), label, rect)
@@ -243,25 +243,25 @@ impl Rows<'_> {
     /// Draws a row's name and marker, with a box around those of the selected detector.
     fn draw_row_header(&self, bar: Rect, method: Method, scene: &mut Scene) {
         let is_selected = method == self.picture.params.method();
-        let (shape, token) = marker(method);
+        let (shape, color) = marker(method);
         let text_style = TextStyle::new(13.0).end();
         let text_style = if is_selected { text_style.bold() } else { text_style };
         let middle = Point::new(bar.x - LABEL_GAP, bar.center().y);
         let marker_width = 12.0;
         scene.text_middle(middle.offset(-marker_width, 0.0), text::short(method), text_style);
         let style = match shape {
-            scene::Shape::Check => Style::stroke(token, 2.0),
-            _ => Style::fill(token),
+            scene::Shape::Check => Style::stroke(color, 2.0),
+            _ => Style::fill(color),
         };
         scene.mark(middle, shape, 4.0, style);
         if is_selected {
             let (box_left, box_width) = (bar.x - 96.0, 94.0);
             let rect = Rect::new(box_left, bar.y - 2.0, box_width, ROW_HEIGHT - 1.0);
-            scene.rect(rect, 6.0, Style::stroke(Token::Ink, 1.25));
+            scene.rect(rect, 6.0, Style::stroke(Color::Ink, 1.25));
         }
         let y = bar.bottom() + 2.0;
         let plot_right = self.rect.right() - 22.0;
         let ends = (Point::new(bar.x, y), Point::new(plot_right, y));
-        scene.line(ends.0, ends.1, Style::stroke(Token::Line, 1.25));
+        scene.line(ends.0, ends.1, Style::stroke(Color::Line, 1.25));
     }
 }

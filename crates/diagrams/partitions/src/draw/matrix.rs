@@ -12,7 +12,7 @@ use figure::ServerPair;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Rect, Scene, Style, TextStyle};
 
 /// The height of a node's name, with its distance from the node.
 const NAME_HEIGHT: f32 = 16.0;
@@ -46,7 +46,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
             scene,
         );
         let [name, cells] = split(beliefs.row(by.index(), count, gap));
-        scene.rect(cells, 5.0, Style::fill(Token::Gray).alpha(14));
+        scene.rect(cells, 5.0, Style::fill(Color::Gray).alpha(14));
         scene.fit_text(name, &[&tr!("{node} believes"), &node], text.bold());
         if down.contains(by) {
             let note = tr!("nothing, because {node} has crashed");
@@ -57,7 +57,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         scene.line(
             itself.offset(-5.0, 0.0),
             itself.offset(5.0, 0.0),
-            Style::stroke(Token::Gray, 1.0),
+            Style::stroke(Color::Gray, 1.0),
         );
         for of in NodeSet::first(count).iter().filter(|of| *of != by) {
             let link = picture.truth.link_state((of, by), picture.now());
@@ -115,12 +115,12 @@ fn draw_belief(
     scene: &mut Scene,
 ) {
     let (style, ink, note) = match outcome {
-        DetectionOutcome::CorrectlyTrusted => (Style::fill(Token::Gray).alpha(0), Token::Muted, ""),
-        DetectionOutcome::Detected => (CRASHED, Token::Surface, tr!("(correct)")),
+        DetectionOutcome::CorrectlyTrusted => (Style::fill(Color::Gray).alpha(0), Color::Muted, ""),
+        DetectionOutcome::Detected => (CRASHED, Color::Surface, tr!("(correct)")),
         DetectionOutcome::Partitioned | DetectionOutcome::FalseAlarm => {
-            (WRONG, Token::Surface, tr!("(wrong)"))
+            (WRONG, Color::Surface, tr!("(wrong)"))
         }
-        DetectionOutcome::Missed => (Style::stroke(Token::Red, 1.5), Token::Red, tr!("(wrong)")),
+        DetectionOutcome::Missed => (Style::stroke(Color::Red, 1.5), Color::Red, tr!("(wrong)")),
     };
     let node = text::id(of);
     let (up, crashed) = (tr!("{node} is up"), tr!("{node} has crashed"));
@@ -133,7 +133,7 @@ fn draw_belief(
     };
     let beliefs = &beliefs[usize::from(scene.is_narrow())..];
     scene.rect(cell, 5.0, style);
-    let text = TextStyle::new(if cell.w >= 130.0 { 15.0 } else { 13.0 }).middle().token(ink);
+    let text = TextStyle::new(if cell.w >= 130.0 { 15.0 } else { 13.0 }).middle().color(ink);
     let has_note = !note.is_empty() && cell.h >= 2.0 * text.font.line_height() && cell.w >= 51.0;
     let lines = if has_note { 2 } else { 1 };
     let room = cell.centered(cell.w - 2.0, lines as f32 * text.font.line_height());

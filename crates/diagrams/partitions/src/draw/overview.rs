@@ -23,7 +23,7 @@ use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::number::duration;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
 
 /// The highest suspicion level that the curve shows, in thousandths of the threshold.
 const LEVEL_MAX: f32 = 1_600.0;
@@ -130,7 +130,7 @@ impl Timeline<'_> {
             format!("+{count}"),
         ];
         scene.fit_text(label, &names.each_ref().map(String::as_str), TextStyle::new(13.0));
-        scene.rect(row, CORNER_RADIUS, Style::fill(Token::Gray).alpha(14));
+        scene.rect(row, CORNER_RADIUS, Style::fill(Color::Gray).alpha(14));
         let visible = starts.iter().map(|at| at.as_us()).filter(|at| *at >= self.scale.from_us);
         let mut xs: Vec<f32> = visible.map(|at| self.scale.x(at).round()).collect();
         xs.dedup();
@@ -151,7 +151,7 @@ impl Timeline<'_> {
     fn draw_period(&self, rect: Rect, style: Style, labels: &[&str], scene: &mut Scene) -> bool {
         scene.rect(rect, CORNER_RADIUS, style);
         let is_solid = style == WRONG || style == CRASHED;
-        let text = if is_solid { self.text.bold().token(Token::Surface) } else { self.text };
+        let text = if is_solid { self.text.bold().color(Color::Surface) } else { self.text };
         let room = rect.inset((rect.w / 20.0).min(5.0), 0.0);
         rect.w >= CROSS_WIDTH
             && try_fit(scene, room, rect.center(), labels, text.middle()).is_some()
@@ -172,7 +172,7 @@ impl Timeline<'_> {
 
     /// Draws the true state of the monitored node and of its link, sampled about once per pixel.
     fn draw_truth(&self, row: Rect, scene: &mut Scene) {
-        scene.rect(row, CORNER_RADIUS, Style::fill(Token::Gray).alpha(14));
+        scene.rect(row, CORNER_RADIUS, Style::fill(Color::Gray).alpha(14));
         let (by, of) = self.picture.params.pair();
         let up_periods = self.picture.truth.record.up_periods(of);
         let Lanes { from_us, to_us, .. } = self.scale;
@@ -234,34 +234,34 @@ impl Timeline<'_> {
         let spans_crash = |a: &Point, b: &Point| crash_xs.iter().any(|x| (a.x..b.x).contains(x));
         let pieces = points.chunk_by(|a, b| !(spans_crash(a, b) || is_clipped(a) && is_clipped(b)));
         for piece in pieces.filter(|piece| piece.len() > 1) {
-            scene.path().polyline(piece.iter().copied()).draw(Style::stroke(Token::Ink, 1.5));
+            scene.path().polyline(piece.iter().copied()).draw(Style::stroke(Color::Ink, 1.5));
             let tip = piece[piece.len() - 1];
             // A point some way back gives the arrowhead a steady direction.
             let tail = piece.iter().rfind(|point| point.distance(tip) > 12.0);
             if let Some(tail) = tail.filter(|_| is_clipped(&tip)) {
-                scene.arrow_head(*tail, tip, 5.5, Style::fill(Token::Ink));
+                scene.arrow_head(*tail, tip, 5.5, Style::fill(Color::Ink));
             }
         }
         // The label of the threshold hides the part of the curve behind it.
         let width = text_width(&label, style.font) + 4.0;
         let room = Rect::new(row.x, threshold_y - 18.0, width.min(row.w), 17.0);
-        scene.rect(room, 0.0, Style::fill(Token::Surface));
+        scene.rect(room, 0.0, Style::fill(Color::Surface));
         scene.fit_text(room, &[&label], style.muted());
         let rise = points.windows(2).rfind(|it| it[0].y > threshold_y && it[1].y <= threshold_y);
         if let Some(crossing) = rise.map(|it| Point::new(it[1].x, threshold_y)) {
             scene.line(
                 crossing,
                 Point::new(crossing.x, beliefs_y),
-                Style::stroke(Token::Ink, 1.25).dotted(),
+                Style::stroke(Color::Ink, 1.25).dotted(),
             );
-            scene.circle(crossing, 4.0, Style::fill(Token::Ink));
+            scene.circle(crossing, 4.0, Style::fill(Color::Ink));
         }
         if method == Method::Fixed {
             let y = (y(0.43 * THRESHOLD) - 18.0).max(threshold_y + 4.0);
             self.draw_heartbeats(row.bottom(), &points, Rect { y, h: 16.0, ..row }, scene);
         }
         let ends = [row.x, row.right()].map(|x| Point::new(x, threshold_y));
-        scene.line(ends[0], ends[1], Style::stroke(Token::Muted, 1.25).dashed());
+        scene.line(ends[0], ends[1], Style::stroke(Color::Muted, 1.25).dashed());
         let target = DetectorTarget::Detector(method as usize);
         scene.add_hit(Hit::pointer_only(target, tr!("Suspicion level"), row));
     }
@@ -297,7 +297,7 @@ impl Timeline<'_> {
         let mut marks = arrivals.map(|at| Point::new(self.scale.x(at.as_us()), y)).peekable();
         let has_heartbeats = marks.peek().is_some();
         for at in marks.take_while(|_| is_sparse) {
-            scene.circle(at, (line.w / 200.0).clamp(2.0, 3.0), Style::fill(Token::Green));
+            scene.circle(at, (line.w / 200.0).clamp(2.0, 3.0), Style::fill(Color::Green));
         }
         let (_, line) = line.split_left(line.w * 0.07);
         let obstacle = curve.iter().find(|at| at.x >= line.x && at.y < line.bottom());
@@ -331,7 +331,7 @@ impl Timeline<'_> {
                 let labels =
                     [&*tr!("{node} has crashed (wrong)"), tr!("crashed (wrong)"), tr!("crashed")];
                 if !self.draw_period(rect, WRONG, &labels, scene) && rect.w >= CROSS_WIDTH {
-                    let cross = Style::stroke(Token::Surface, 2.0);
+                    let cross = Style::stroke(Color::Surface, 2.0);
                     scene.mark(rect.center(), Shape::Cross, 4.0, cross);
                 }
             }
@@ -346,7 +346,7 @@ impl Timeline<'_> {
     /// Draws the periods in which `by` trusts and suspects `of`, and those in which `by` is down.
     fn draw_belief(&self, row: Rect, scene: &mut Scene) {
         let (by, of) = self.picture.params.pair();
-        scene.rect(row, CORNER_RADIUS, Style::fill(Token::Gray).alpha(14));
+        scene.rect(row, CORNER_RADIUS, Style::fill(Color::Gray).alpha(14));
         let (record, now) = (self.picture.truth.record, self.picture.now());
         let outputs = record.outputs((by, of), self.picture.params.method(), now);
         let up_periods = record.up_periods(of);
@@ -359,7 +359,7 @@ impl Timeline<'_> {
             if let Some(rect) = self.period_rect(row, (end, restart)) {
                 let labels =
                     [&*tr!("nothing: {monitor} itself is down"), &tr!("{monitor} is down")];
-                self.draw_period(rect, Style::stroke(Token::Gray, 1.0).dashed(), &labels, scene);
+                self.draw_period(rect, Style::stroke(Color::Gray, 1.0).dashed(), &labels, scene);
             }
             let changes = outputs.iter().copied().filter(|(at, _)| (start..end).contains(at));
             // A node starts out trusting. Each change ends one period, and `end` ends the last.
@@ -390,7 +390,7 @@ fn describe_truth(state: Option<FaultKind>, of: NodeId) -> (Style, String, [&'st
             (UP, String::new(), [tr!("link works"), tr!("link" => "works")])
         }
         Some(FaultKind::Degraded) => (
-            Style::fill(Token::Yellow).alpha(110),
+            Style::fill(Color::Yellow).alpha(110),
             tr!("{node} is up, link is poor"),
             [tr!("poor link"), tr!("link" => "poor")],
         ),

@@ -7,7 +7,7 @@ use crate::text;
 use i18n::tr;
 use protocols::detector::estimate::Method;
 use scene::chart::format_short;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics, number};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle, metrics, number};
 
 /// The space at the sides of the table and below it.
 const MARGIN: f32 = 8.0;
@@ -74,12 +74,12 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
 }
 
 fn draw_row_header(scenario: Scenario, line: Rect, width: f32, scene: &mut Scene) {
-    let (token, shape) = scenario.marker();
-    let style = Style::stroke(Token::Line, 1.25);
+    let (color, shape) = scenario.marker();
+    let style = Style::stroke(Color::Line, 1.25);
     scene.line(Point::new(line.x, line.y), Point::new(line.right(), line.y), style);
     let style = match shape {
-        Shape::Arrow | Shape::Cross => Style::stroke(token, 2.0),
-        _ => Style::fill(token).outlined(Token::Ink, 1.0),
+        Shape::Arrow | Shape::Cross => Style::stroke(color, 2.0),
+        _ => Style::fill(color).outlined(Color::Ink, 1.0),
     };
     // On a phone, the name needs the room of the marker.
     let marker_width = if scene.is_narrow() { 0.0 } else { 21.0 };
@@ -111,6 +111,6 @@ fn draw_cell(scenario: Scenario, cell: &Cell, bounds: Rect, scene: &mut Scene) {
         } else {
             Point::new(center.x, bounds.bottom() - 6.0)
         };
-        scene.mark(at, Shape::Check, 4.0, Style::stroke(Token::Green, 2.0));
+        scene.mark(at, Shape::Check, 4.0, Style::stroke(Color::Green, 2.0));
     }
 }

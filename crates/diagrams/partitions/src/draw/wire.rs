@@ -16,7 +16,7 @@ use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::detector::estimate::Method;
 use scene::label::try_fit;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 
 /// The distance of each direction of the link from the line between the nodes.
 const DIRECTION_OFFSET: f32 = 12.0;
@@ -110,7 +110,7 @@ fn draw_past_crash(node: &Node<'_>, (at, radius): (Point, f32), scene: &mut Scen
     if node.was_down && node.status != Status::Crashed {
         node.draw_name(scene, Rect::around(at, radius, radius), &[], &|_| false);
         let end = at.offset(-radius * 0.7, -(radius + TIMER_ROOM).max(LABEL_OFFSET));
-        let style = TextStyle::new(13.0).token(Token::Red).end();
+        let style = TextStyle::new(13.0).color(Color::Red).end();
         try_fit(scene, scene.bounds(), end, &[tr!("was down")], style);
     }
 }
@@ -128,7 +128,7 @@ fn draw_timer(
     let level = state.detectors.level_milli(&params.detectors(), params.method(), of);
     let remaining = 1.0 - level as f32 / 1e3;
     if remaining > 0.0 {
-        timer(scene, (at, radius), remaining, Token::Green);
+        timer(scene, (at, radius), remaining, Color::Green);
     }
     if (by, of) == params.pair() && !scene.is_narrow() {
         let label = if remaining > 0.0 { tr!("time left") } else { tr!("timed out") };
@@ -179,7 +179,7 @@ fn draw_opinion(
         false => tr!("{by} trusts {of}"),
     };
     let is_wrong = suspects.minus(picture.truth.down(picture.now())).contains(other);
-    let rect = scene.fit_text(room, &[&text], if is_wrong { TEXT.token(Token::Red) } else { TEXT });
+    let rect = scene.fit_text(room, &[&text], if is_wrong { TEXT.color(Color::Red) } else { TEXT });
     scene.add_hit(Hit::pointer_only(
         DetectorTarget::Suspicion(ServerPair(node, other)),
         text,
@@ -255,29 +255,29 @@ fn draw_direction(
     scene: &mut Scene,
 ) {
     let ((sender, receiver), params, now) = (nodes, picture.params, picture.now());
-    let (state, line) = (link_state(picture, nodes), Style::stroke(Token::Gray, 1.25));
+    let (state, line) = (link_state(picture, nodes), Style::stroke(Color::Gray, 1.25));
     // SWIM sends probes, and a ring sends heartbeats over only some of the links.
     let has_heartbeats = params.method() != Method::Swim && params.topology == HeartbeatChoice::All;
     let down = picture.truth.down(now);
     let is_silent = down.contains(sender) || picture.run.playhead().paused(sender);
-    let (wordings, token) = match state {
-        _ if is_silent => ([tr!("nothing is sent"), tr!("silence")], Token::Muted),
-        LinkState::Dead if has_heartbeats => ([tr!("heartbeats lost"), tr!("lost")], Token::Red),
-        LinkState::Dead => ([tr!("messages are lost"), tr!("lost")], Token::Red),
+    let (wordings, color) = match state {
+        _ if is_silent => ([tr!("nothing is sent"), tr!("silence")], Color::Muted),
+        LinkState::Dead if has_heartbeats => ([tr!("heartbeats lost"), tr!("lost")], Color::Red),
+        LinkState::Dead => ([tr!("messages are lost"), tr!("lost")], Color::Red),
         _ if picture.run.playhead().is_holding(sender, receiver) => {
-            ([tr!("messages are held"), tr!("held")], Token::Ink)
+            ([tr!("messages are held"), tr!("held")], Color::Ink)
         }
-        LinkState::Poor => ([tr!("messages are late or lost"), tr!("late or lost")], Token::Ink),
+        LinkState::Poor => ([tr!("messages are late or lost"), tr!("late or lost")], Color::Ink),
         _ if !has_heartbeats || down.contains(receiver) => {
-            ([tr!("the link works"), tr!("link" => "works")], Token::Muted)
+            ([tr!("the link works"), tr!("link" => "works")], Color::Muted)
         }
         _ if params.background_loss > Ratio::ZERO => {
-            ([tr!("some heartbeats are lost"), tr!("heartbeats")], Token::Ink)
+            ([tr!("some heartbeats are lost"), tr!("heartbeats")], Color::Ink)
         }
-        _ => ([tr!("heartbeats arrive"), tr!("heartbeats")], Token::Muted),
+        _ => ([tr!("heartbeats arrive"), tr!("heartbeats")], Color::Muted),
     };
-    let style = if token == Token::Red { TEXT.bold() } else { TEXT };
-    scene.fit_text(room, &wordings, style.token(token));
+    let style = if color == Color::Red { TEXT.bold() } else { TEXT };
+    scene.fit_text(room, &wordings, style.color(color));
     if state == LinkState::Dead {
         scene.line(from, messages::path_to_loss((from, to)).1, line);
         scene.line(from.lerp(to, 0.5), to, line.dotted());
@@ -288,6 +288,6 @@ fn draw_direction(
             to.toward(from, 4.0),
             if state == LinkState::Poor { line.dashed() } else { line },
         );
-        scene.arrow_head(from, to, 5.0, Style::fill(Token::Gray).alpha(line.alpha));
+        scene.arrow_head(from, to, 5.0, Style::fill(Color::Gray).alpha(line.alpha));
     }
 }

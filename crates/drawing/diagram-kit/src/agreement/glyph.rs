@@ -2,13 +2,13 @@
 
 use super::notation;
 use protocols::consensus::Bit;
-use scene::{Point, Scene, Shape, Style, TextStyle, Token};
+use scene::{Color, Point, Scene, Shape, Style, TextStyle};
 
 /// The style of the cross that marks a crash.
-pub const CRASHED: Style = Style::stroke(Token::Gray, 2.0);
+pub const CRASHED: Style = Style::stroke(Color::Gray, 2.0);
 
 /// The background of every second round or view.
-pub const BAND: Style = Style::fill(Token::Gray).alpha(26);
+pub const BAND: Style = Style::fill(Color::Gray).alpha(26);
 
 /// The smallest symbol that has room for its digit.
 const LABELLED_SIZE: f32 = 7.0;
@@ -45,23 +45,23 @@ pub fn value(scene: &mut Scene, at: Point, (value, size): (Bit, f32)) {
 }
 
 /// Returns the style of a symbol, which is hollow without a `fill`, and the colour of its text.
-pub fn styles(fill: Option<Token>) -> (Style, Token) {
+pub fn styles(fill: Option<Color>) -> (Style, Color) {
     match fill {
-        Some(token) => (Style::stroke(token, 1.5).filled(token), scene::tokens::text_on(token)),
-        None => (Style::stroke(Token::Ink, 1.5).filled(Token::Surface), Token::Ink),
+        Some(color) => (Style::stroke(color, 1.5).filled(color), scene::tokens::text_on(color)),
+        None => (Style::stroke(Color::Ink, 1.5).filled(Color::Surface), Color::Ink),
     }
 }
 
 /// Draws the decision to abort, as a grey disc with a bar.
 pub fn abort(scene: &mut Scene, at: Point, size: f32) {
-    let (body, ink) = styles(Some(Token::Gray));
+    let (body, ink) = styles(Some(Color::Gray));
     scene.circle(at, size * DECISION_SCALE, body);
     scene.line(at.offset(-size * 0.7, 0.0), at.offset(size * 0.7, 0.0), Style::stroke(ink, 2.5));
 }
 
 /// Draws a decision as a solid symbol, with the decided value if `bit` is given.
 pub fn decision(scene: &mut Scene, at: Point, (bit, size): (Option<Bit>, f32)) {
-    let (fill, size) = (bit.and_then(notation::tint).or(Some(Token::Blue)), size * DECISION_SCALE);
+    let (fill, size) = (bit.and_then(notation::tint).or(Some(Color::Blue)), size * DECISION_SCALE);
     if let Some(bit) = bit {
         return draw_value(scene, at, (bit, size), fill);
     }
@@ -70,30 +70,30 @@ pub fn decision(scene: &mut Scene, at: Point, (bit, size): (Option<Bit>, f32)) {
     scene.mark(at, Shape::Check, size * 0.45, Style::stroke(ink, 2.0));
 }
 
-fn draw_value(scene: &mut Scene, at: Point, (value, size): (Bit, f32), fill: Option<Token>) {
+fn draw_value(scene: &mut Scene, at: Point, (value, size): (Bit, f32), fill: Option<Color>) {
     let (body, ink) = styles(fill);
     scene.mark(at, shape(value), size, body);
     if size >= LABELLED_SIZE {
         scene.text_middle(
             at,
             notation::bit(value),
-            TextStyle::new(13.0).bold().middle().token(ink),
+            TextStyle::new(13.0).bold().middle().color(ink),
         );
     }
 }
 
 /// Draws a stable checkpoint with its sequence number.
 pub fn checkpoint(scene: &mut Scene, at: Point, number: u32) {
-    scene.mark(at, Shape::Square, 8.0, Style::fill(Token::Surface).outlined(Token::Blue, 1.75));
+    scene.mark(at, Shape::Square, 8.0, Style::fill(Color::Surface).outlined(Color::Blue, 1.75));
     scene.text_middle(at, number.to_string(), TextStyle::new(13.0).bold().middle());
 }
 
 /// Draws the tick that marks the start of a round.
 pub fn round(scene: &mut Scene, at: Point) {
-    scene.mark(at, Shape::Tick, 7.0, Style::stroke(Token::Ink, 1.25));
+    scene.mark(at, Shape::Tick, 7.0, Style::stroke(Color::Ink, 1.25));
 }
 
 /// Draws the cross that marks a Byzantine process.
 pub fn byzantine(scene: &mut Scene, at: Point, size: f32) {
-    scene.mark(at, Shape::Cross, size, Style::stroke(Token::Red, size / 2.0));
+    scene.mark(at, Shape::Cross, size, Style::stroke(Color::Red, size / 2.0));
 }

@@ -15,12 +15,12 @@ use figure::names::node::marked;
 use i18n::tr;
 use machine::{Machine, NodeId, Time};
 use protocols::consensus::Note;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, Target, Token, layout, metrics};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, Target, layout, metrics};
 
 /// The shading of the period in which message delays are unbounded.
-pub const UNBOUNDED: Style = Style::fill(Token::Red).alpha(16);
+pub const UNBOUNDED: Style = Style::fill(Color::Red).alpha(16);
 /// The line at the global stabilization time (GST), which ends that period.
-pub const GST: Style = Style::stroke(Token::Red, 1.5);
+pub const GST: Style = Style::stroke(Color::Red, 1.5);
 
 /// The space left of the lanes, for the names and proposals of the processes.
 const NAMES_WIDTH: f32 = 68.0;
@@ -36,7 +36,7 @@ const CAPTION_WIDTH: f32 = 63.0;
 const DECISION_RADIUS: f32 = 12.0;
 
 /// The line of a message without a label.
-const FAINT: Style = Style::stroke(Token::Gray, 1.0).alpha(70);
+const FAINT: Style = Style::stroke(Color::Gray, 1.0).alpha(70);
 
 /// A function that returns the label of a message, given its content and its arrow.
 type Labeller<'a, P> = &'a dyn Fn(&<P as Machine>::Msg, &Message) -> Option<String>;
@@ -286,7 +286,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         }
         let before = Rect { w: x - rect.x, ..rect };
         let texts = [tr!("no limit on delays yet"), tr!("long delays")];
-        let style = TEXT.token(Token::Red).end();
+        let style = TEXT.color(Color::Red).end();
         // The label leaves the window together with its period.
         try_fit(scene, before, Point::new(x - 4.0, rect.y + 9.0), &texts, style);
     }
@@ -397,7 +397,7 @@ fn crash_bands(events: &[RecordedEvent], now: Time) -> Vec<Band> {
             let label = tr!("{name} has crashed", name = marked(node));
             let hit = Hit::pointer_only(RunTarget::Process(&name), label, Rect::default());
             let (texts, hit) = (vec![tr!("crashed").to_owned()], hit.symbol("crashed"));
-            let outline = Style::stroke(Token::Gray, 1.25).dashed();
+            let outline = Style::stroke(Color::Gray, 1.25).dashed();
             bands.push(Band { node, period: (at, now), texts, outline, hit });
         } else if *kind == EventKind::Restarted
             && let Some(band) = bands.iter_mut().rfind(|band| band.node == node)

@@ -6,7 +6,7 @@ use crate::lanes::HAIRLINE;
 use crate::parts::symbols::{self, MIDDLE, horizontal_line, symbol, vertical_line};
 use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
-use scene::{Rect, Scene, Shape, Style, Token};
+use scene::{Color, Rect, Scene, Shape, Style};
 
 /// The symbols in legend order. Each diagram adds symbols for its own kinds of message.
 pub const LEGEND: &[LegendSymbol] = &[
@@ -30,7 +30,7 @@ pub const LEGEND: &[LegendSymbol] = &[
 ];
 
 fn crashed(scene: &mut Scene) {
-    scene.rect(Rect::around(MIDDLE, 12.0, 7.0), 4.0, Style::stroke(Token::Gray, 1.25).dashed());
+    scene.rect(Rect::around(MIDDLE, 12.0, 7.0), 4.0, Style::stroke(Color::Gray, 1.25).dashed());
     scene.mark(MIDDLE.offset(-8.0, 0.0), Shape::Cross, 5.0, glyph::CRASHED);
 }
 

@@ -7,7 +7,7 @@ use figure::sketch::{Fill, Value};
 use i18n::tr;
 use protocols::consensus::Bit;
 use protocols::consensus::ben_or::{Msg, Payload};
-use scene::Token;
+use scene::Color;
 
 /// Formats a value, which an author can name.
 pub fn bit(value: Bit) -> String {
@@ -16,8 +16,8 @@ pub fn bit(value: Bit) -> String {
 
 /// Returns the colour of a value. Set agreement and Paxos have further values besides 0 and 1.
 /// The values from 1 to 5 have different colours, and that of 4 is the default.
-pub fn tint(value: Bit) -> Option<Token> {
-    [Token::Green, Token::Orange, Token::Purple, Token::Cyan].get(usize::from(value % 5)).copied()
+pub fn tint(value: Bit) -> Option<Color> {
+    [Color::Green, Color::Orange, Color::Purple, Color::Cyan].get(usize::from(value % 5)).copied()
 }
 
 /// Returns the circle of a value.

@@ -11,7 +11,7 @@ use figure::sketch::{Detail, Ending, Fill, Look, Sketch, Status, Value};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::{Bit, Note};
-use scene::Token;
+use scene::Color;
 use sim::{InFlightMessage, NodeNames, SimEvent, World};
 
 /// A consensus protocol whose runs can be sketched and compared.
@@ -227,7 +227,7 @@ impl<P: SketchedConsensus> Labels<P> for ConsensusLabels<'_, P> {
                 _ => tr!("done").to_owned(),
             };
             let disagree = shows_values && self.decided.len() > self.style.decisions_max;
-            look.remark = Some((remark, if disagree { Token::Red } else { Token::Ink }));
+            look.remark = Some((remark, if disagree { Color::Red } else { Color::Ink }));
             look.value.fill = Fill::Solid;
         }
         if let Some(state) = world.state(node) {

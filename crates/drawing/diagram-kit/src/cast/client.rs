@@ -4,7 +4,7 @@ use super::node::CRASHED;
 use super::{Status, fills_page, name_style};
 use scene::label::try_fit;
 use scene::metrics::text_width;
-use scene::{Point, Rect, Scene, Style, Target, TextStyle, Token};
+use scene::{Color, Point, Rect, Scene, Style, Target, TextStyle};
 
 /// The height of the outcome, and of the name.
 const LINE_HEIGHT: f32 = 19.0;
@@ -25,7 +25,7 @@ pub struct Client<'a> {
     /// The wordings of its last outcome, longest first, such as "got 1: stale". There may be none.
     pub outcome: &'a [&'a str],
     /// The colour of the outcome.
-    pub token: Token,
+    pub color: Color,
     /// The client's condition.
     pub status: Status,
 }
@@ -60,7 +60,7 @@ impl Client<'_> {
     /// Draws the client into `room`. A client among many shows only the texts that fit.
     pub fn draw(&self, scene: &mut Scene, room: Rect) {
         let mut name = name_style(scene, &self.target);
-        let mut outcome = SMALL.bold().token(self.token);
+        let mut outcome = SMALL.bold().color(self.color);
         let (text_room, reach) = if room.h >= STACKED_HEIGHT_MIN {
             let size = Self::body(room).h / 2.0;
             person(scene, room.center(), size, self.status);
@@ -90,7 +90,7 @@ impl Client<'_> {
     fn draw_narrow(&self, scene: &mut Scene, room: Rect, outcome: TextStyle) {
         let (top, bottom) = room.split_top(room.h - SMALL.font.line_height());
         try_fit(scene, room, bottom.center(), self.names, SMALL.muted());
-        if self.token != Token::Red
+        if self.color != Color::Red
             || try_fit(scene, room, top.center(), self.outcome, outcome).is_none()
         {
             person(scene, top.center(), top.h.min(top.w) / 2.0, self.status);
@@ -100,7 +100,7 @@ impl Client<'_> {
 
 /// Draws the symbol of a client, which extends `size` pixels above and below `center`.
 pub fn person(scene: &mut Scene, center: Point, size: f32, status: Status) {
-    let running = Style::stroke(Token::Ink, 1.5).filled(Token::Surface);
+    let running = Style::stroke(Color::Ink, 1.5).filled(Color::Surface);
     let style = if status == Status::Crashed { CRASHED } else { running };
     let at = |x: f32, y: f32| center.offset(x * size, y * size);
     scene.circle(at(0.0, -0.5), 0.46 * size, style);

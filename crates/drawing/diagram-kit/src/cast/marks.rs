@@ -1,7 +1,7 @@
 //! The zigzag of a partition, the ring of a timer, and the slots for awaited replies.
 
 use super::{Value, token};
-use scene::{Point, Rect, Scene, Style, Token};
+use scene::{Color, Point, Rect, Scene, Style};
 
 /// The two ends of a straight line.
 pub type Line = (Point, Point);
@@ -32,7 +32,7 @@ pub fn zigzag(scene: &mut Scene, line @ (from, to): Line, share: f32, texts: &[R
     let corners: Vec<Point> = (0..=(f32::from(teeth) * share).ceil() as u16).map(corner).collect();
     let is_clear =
         |a: &Point, b: &Point| !texts.iter().any(|it| [*a, *b].iter().any(|at| it.contains(*at)));
-    let style = Style::stroke(Token::Red, 2.75);
+    let style = Style::stroke(Color::Red, 2.75);
     if corners.chunk_by(is_clear).count() > 1 {
         scene.path().polyline(corners.iter().copied()).draw(style.alpha(56));
     }
@@ -43,14 +43,14 @@ pub fn zigzag(scene: &mut Scene, line @ (from, to): Line, share: f32, texts: &[R
 
 /// Draws a ring around the node with this centre and radius. It drains clockwise, and `remaining`
 /// is the share that is left.
-pub fn timer(scene: &mut Scene, (at, radius): (Point, f32), remaining: f32, token: Token) {
+pub fn timer(scene: &mut Scene, (at, radius): (Point, f32), remaining: f32, color: Color) {
     let (steps, radius) = ((RING_SEGMENTS * remaining) as u32 + 1, radius + TIMER_GAP);
     let point = |step: u32| {
         let turn = remaining * step as f32 / steps as f32;
         let (sin, cos) = scene::sin_cos(-std::f32::consts::TAU * turn);
         at.offset(sin * radius, -cos * radius)
     };
-    scene.path().polyline((0..=steps).map(point)).draw(Style::stroke(token, 3.0));
+    scene.path().polyline((0..=steps).map(point)).draw(Style::stroke(color, 3.0));
 }
 
 /// Returns the width of a row of `count` slots.
@@ -67,7 +67,7 @@ pub fn slots(scene: &mut Scene, center: Point, needed: usize, replies: &[Value])
         if let Some(reply) = replies.get(index) {
             token(scene, Rect::around(at, SLOT_RADIUS, SLOT_RADIUS), reply);
         } else {
-            scene.circle(at, SLOT_RADIUS, Style::stroke(Token::Gray, 1.25).dashed());
+            scene.circle(at, SLOT_RADIUS, Style::stroke(Color::Gray, 1.25).dashed());
         }
     }
     row

@@ -4,7 +4,7 @@ use super::{Fill, Line, Value, aside, disc};
 use machine::Time;
 use scene::label::is_free;
 use scene::metrics::text_width;
-use scene::{Point, Rect, Scene, Shape, Style, Target, TextStyle, Token};
+use scene::{Color, Point, Rect, Scene, Shape, Style, Target, TextStyle};
 
 /// Half the height of a token.
 pub const MESSAGE_RADIUS: f32 = 11.5;
@@ -80,25 +80,25 @@ pub fn half_width(value: &Value) -> f32 {
 pub fn token(scene: &mut Scene, body: Rect, value: &Value) {
     let ink = disc(scene, body, value);
     if body.h > MESSAGE_RADIUS && !value.text.is_empty() {
-        scene.text_middle(body.center(), &value.text, TEXT.token(ink));
+        scene.text_middle(body.center(), &value.text, TEXT.color(ink));
     }
 }
 
 /// Draws the streak behind a token, which shows its direction.
 pub fn trail(scene: &mut Scene, (from, to): Line, value: &Value) {
-    let token = if value.fill == Fill::Hollow { Token::Gray } else { value.token() };
-    scene.line(from, to, Style::stroke(token, 7.0).alpha(64));
+    let color = if value.fill == Fill::Hollow { Color::Gray } else { value.color() };
+    scene.line(from, to, Style::stroke(color, 7.0).alpha(64));
 }
 
 /// Draws a routine message, and returns the rectangle for its hit region.
 pub fn faint_dot(scene: &mut Scene, at: Point) -> Rect {
-    scene.mark(at, Shape::Circle, FAINT_RADIUS, Style::fill(Token::Muted).alpha(100));
+    scene.mark(at, Shape::Circle, FAINT_RADIUS, Style::fill(Color::Muted).alpha(100));
     Rect::around(at, END_GAP, END_GAP)
 }
 
 /// Draws the cross at which a message is lost, and returns the rectangle for its hit region.
 pub fn cross(scene: &mut Scene, at: Point) -> Rect {
-    scene.mark(at, Shape::Cross, 4.5, Style::stroke(Token::Red, 2.75));
+    scene.mark(at, Shape::Cross, 4.5, Style::stroke(Color::Red, 2.75));
     Rect::around(at, END_GAP, END_GAP)
 }
 

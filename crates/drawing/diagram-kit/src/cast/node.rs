@@ -4,7 +4,7 @@ use super::{Fill, Status, Value, name_style};
 use i18n::tr;
 use scene::label::{extent, is_free};
 use scene::metrics::{text_width, wrap};
-use scene::{Point, Rect, Scene, Shape, Style, Target, TextStyle, Token};
+use scene::{Color, Point, Rect, Scene, Shape, Style, Target, TextStyle};
 
 /// The radius of a node in a picture that fills a page, in a column of text, and on a phone.
 const PAGE_RADIUS: f32 = 33.0;
@@ -21,7 +21,7 @@ const PALE_ALPHA: u8 = 72;
 const SMALL: TextStyle = TextStyle::new(13.0).middle();
 
 /// The outline of a crashed node or client.
-pub const CRASHED: Style = Style::stroke(Token::Gray, 1.5).filled(Token::Surface).dashed();
+pub const CRASHED: Style = Style::stroke(Color::Gray, 1.5).filled(Color::Surface).dashed();
 
 /// Returns true if a picture is as large as on a diagram's own page.
 pub fn fills_page(scene: &Scene) -> bool {
@@ -107,8 +107,8 @@ impl Node<'_> {
         if self.was_down && self.status != Status::Crashed {
             let corner = body.center().offset(0.36 * body.w, -0.36 * body.h);
             scene.circle(corner, 0.14 * body.w, CRASHED);
-            scene.mark(corner, Shape::Cross, 0.07 * body.w, Style::stroke(Token::Red, 2.0));
-            write(scene, tr!("was down"), SMALL.token(Token::Red), 2);
+            scene.mark(corner, Shape::Cross, 0.07 * body.w, Style::stroke(Color::Red, 2.0));
+            write(scene, tr!("was down"), SMALL.color(Color::Red), 2);
         }
         is_named
     }
@@ -138,7 +138,7 @@ pub fn node_body(
     let (center, radius) = (body.center(), body.w / 2.0);
     if status == Status::Crashed {
         scene.circle(center, radius, CRASHED);
-        scene.mark(center, Shape::Cross, radius * 0.36, Style::stroke(Token::Red, 3.0));
+        scene.mark(center, Shape::Cross, radius * 0.36, Style::stroke(Color::Red, 3.0));
         return None;
     }
     // A long value has no room for its key.
@@ -157,36 +157,36 @@ pub fn node_body(
     // A single line keeps the whole width, for an author's name of the value.
     let width = if lines.len() > 1 { width + 0.5 } else { body.w };
     let room = Rect::around(center, width.min(body.w - 4.0) / 2.0, height / 2.0);
-    let text = scene.fit_text(room, &[text], style.token(ink));
+    let text = scene.fit_text(room, &[text], style.color(ink));
     if status == Status::Byzantine {
-        scene.rect(body, radius, Style::stroke(Token::Red, 3.0));
+        scene.rect(body, radius, Style::stroke(Color::Red, 3.0));
         for side in [-1.0, 1.0] {
             let at = |x: f32, y: f32| center.offset(side * x * radius, -y * radius);
             let horn = [at(0.45, 0.89), at(0.98, 1.15), at(0.85, 0.53)];
-            scene.path().polyline(horn).close().draw(Style::fill(Token::Red));
+            scene.path().polyline(horn).close().draw(Style::fill(Color::Red));
         }
     } else if status == Status::Paused {
         let corner = Point::new(body.right() + 2.0, body.y + 2.0);
-        scene.mark(corner, Shape::Bars, 5.0, Style::stroke(Token::Red, 3.0));
+        scene.mark(corner, Shape::Bars, 5.0, Style::stroke(Color::Red, 3.0));
     }
     Some((body, text))
 }
 
 /// Draws the shape of a node or a message, and returns the colour for the text in it.
-pub fn disc(scene: &mut Scene, body: Rect, value: &Value) -> Token {
-    let (token, radius) = (value.token(), body.h / 2.0);
+pub fn disc(scene: &mut Scene, body: Rect, value: &Value) -> Color {
+    let (color, radius) = (value.color(), body.h / 2.0);
     let (outline, fill) = match value.fill {
-        Fill::Hollow => (Token::Ink, Token::Surface),
-        Fill::Pale => (token, Token::Day),
-        Fill::Solid => (token, token),
+        Fill::Hollow => (Color::Ink, Color::Surface),
+        Fill::Pale => (color, Color::Day),
+        Fill::Solid => (color, color),
     };
     scene.rect(body, radius, Style::stroke(outline, 1.5).filled(fill));
     if value.fill == Fill::Pale {
-        scene.rect(body, radius, Style::fill(token).alpha(PALE_ALPHA));
-    } else if fill == Token::Orange {
+        scene.rect(body, radius, Style::fill(color).alpha(PALE_ALPHA));
+    } else if fill == Color::Orange {
         // Orange and green are the same grey in print, so orange also has a ring.
         let inset = radius / 8.0;
-        let ring = Style::stroke(Token::Surface, inset / 2.0);
+        let ring = Style::stroke(Color::Surface, inset / 2.0);
         scene.rect(body.inset(inset, inset), radius - inset, ring);
     }
     scene::tokens::text_on(fill)

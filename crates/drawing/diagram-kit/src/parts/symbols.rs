@@ -3,7 +3,7 @@
 use crate::{cast, lanes};
 use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol, page_text};
 use i18n::tr;
-use scene::{Point, Rect, Scene, Shape, Style, Token};
+use scene::{Color, Point, Rect, Scene, Shape, Style};
 
 /// The centre of a legend sample.
 pub const MIDDLE: Point = Point { x: LEGEND_SAMPLE_SIZE.0 / 2.0, y: LEGEND_SAMPLE_SIZE.1 / 2.0 };
@@ -33,24 +33,24 @@ pub fn vertical_line(scene: &mut Scene, style: Style) {
 
 /// Draws a running process.
 pub fn process(scene: &mut Scene) {
-    scene.circle(MIDDLE, 6.5, Style::stroke(Token::Ink, 1.5).filled(Token::Surface));
+    scene.circle(MIDDLE, 6.5, Style::stroke(Color::Ink, 1.5).filled(Color::Surface));
 }
 
 /// Draws a replica that stores the newest value.
 pub fn newest(scene: &mut Scene) {
-    scene.circle(MIDDLE, 7.0, Style::fill(Token::Blue));
+    scene.circle(MIDDLE, 7.0, Style::fill(Color::Blue));
 }
 
 /// Draws a leader.
 pub fn leader(scene: &mut Scene) {
-    scene.circle(MIDDLE, 4.5, Style::stroke(Token::Ink, 1.5).filled(Token::Surface));
-    scene.circle(MIDDLE, 7.5, Style::stroke(Token::Ink, 1.5));
+    scene.circle(MIDDLE, 4.5, Style::stroke(Color::Ink, 1.5).filled(Color::Surface));
+    scene.circle(MIDDLE, 7.5, Style::stroke(Color::Ink, 1.5));
 }
 
 /// Draws a candidate.
 pub fn candidate(scene: &mut Scene) {
-    scene.circle(MIDDLE, 4.5, Style::stroke(Token::Ink, 1.5).filled(Token::Surface));
-    scene.circle(MIDDLE, 7.5, Style::stroke(Token::Ink, 1.5).dashed());
+    scene.circle(MIDDLE, 4.5, Style::stroke(Color::Ink, 1.5).filled(Color::Surface));
+    scene.circle(MIDDLE, 7.5, Style::stroke(Color::Ink, 1.5).dashed());
 }
 
 /// Draws a crashed process.
@@ -62,13 +62,13 @@ pub fn crashed(scene: &mut Scene) {
 /// Draws a paused process.
 pub fn paused(scene: &mut Scene) {
     process(scene);
-    scene.mark(MIDDLE, Shape::Bars, 2.5, Style::stroke(Token::Ink, 2.0));
+    scene.mark(MIDDLE, Shape::Bars, 2.5, Style::stroke(Color::Ink, 2.0));
 }
 
 /// Draws a green check mark if a guarantee was `kept`, and a red cross otherwise.
 pub fn check_or_cross(scene: &mut Scene, at: Point, kept: bool) {
     if kept {
-        scene.mark(at, Shape::Check, 4.5, Style::stroke(Token::Green, 2.0));
+        scene.mark(at, Shape::Check, 4.5, Style::stroke(Color::Green, 2.0));
     } else {
         lost_at(at, scene);
     }
@@ -81,11 +81,11 @@ pub fn lost(scene: &mut Scene) {
 
 /// Draws a lost message at the point `at`.
 pub fn lost_at(at: Point, scene: &mut Scene) {
-    scene.mark(at, Shape::Cross, 4.0, Style::stroke(Token::Red, 2.0));
+    scene.mark(at, Shape::Cross, 4.0, Style::stroke(Color::Red, 2.0));
 }
 
 /// Draws a transition of a state diagram.
 pub fn arrow(scene: &mut Scene, from: Point, to: Point) {
-    scene.line(from, to, Style::stroke(Token::Muted, 1.25));
-    scene.arrow_head(from, to, 5.0, Style::fill(Token::Muted));
+    scene.line(from, to, Style::stroke(Color::Muted, 1.25));
+    scene.arrow_head(from, to, 5.0, Style::fill(Color::Muted));
 }

@@ -10,7 +10,7 @@ use figure::sketch::{Log, Look, Value};
 use i18n::tr;
 use machine::Time;
 use scene::metrics::{text_width, wrap};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 
 /// The height that a state and a remark of one line each take from the space around them.
 const STACK_EXTRA: f32 = 2.0;
@@ -27,8 +27,8 @@ pub fn draw(
     let Some(look) = actor.look(now) else { return Vec::new() };
     let Place { center, radius, .. } = *place;
     if is_observer {
-        scene.circle(center, radius + HALO - 3.0, Style::stroke(Token::Yellow, 5.0));
-        scene.circle(center, radius + HALO - 0.5, Style::stroke(Token::Muted, 0.5));
+        scene.circle(center, radius + HALO - 3.0, Style::stroke(Color::Yellow, 5.0));
+        scene.circle(center, radius + HALO - 0.5, Style::stroke(Color::Muted, 0.5));
     }
     let body = Rect::around(center, radius, radius);
     let mut texts = Vec::new();
@@ -89,8 +89,8 @@ fn details(layout: &Layout, look: &Look) -> String {
 }
 
 fn remark(look: &Look) -> Option<(&str, TextStyle)> {
-    let (text, token) = look.remark.as_ref()?;
-    Some((text, TextStyle::new(15.0).middle().bold().token(*token)))
+    let (text, color) = look.remark.as_ref()?;
+    Some((text, TextStyle::new(15.0).middle().bold().color(*color)))
 }
 
 /// Returns true if an actor has a state that fits between it and its remark.
@@ -145,7 +145,7 @@ pub fn add_value_hits(scene: &mut Scene, body: Rect, value: &Value) {
 }
 
 /// Draws a [`cast::disc`] that linked words can find, and returns the colour for the text in it.
-pub fn draw_disc(scene: &mut Scene, body: Rect, value: &Value) -> Token {
+pub fn draw_disc(scene: &mut Scene, body: Rect, value: &Value) -> Color {
     add_value_hits(scene, body, value);
     cast::disc(scene, body, value)
 }

@@ -7,7 +7,7 @@ use figure::sketch::Sheet;
 use i18n::tr;
 use machine::Time;
 use scene::metrics::{text_width, wrap};
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
 
 const ENTRY: TextStyle = TextStyle::new(13.0);
 const LINE_HEIGHT: f32 = 18.0;
@@ -80,12 +80,12 @@ pub fn draw(scene: &mut Scene, sheet: &Sheet, [first, sign, second]: [Rect; 3], 
                     at,
                     [Shape::Triangle, Shape::TriangleDown][run],
                     4.0,
-                    Style::fill(Token::Muted),
+                    Style::fill(Color::Muted),
                 );
             }
             let frame = Rect { y: row.bottom(), h: box_height(observation, room.w), ..room };
-            scene.rect(frame, 8.0, Style::fill(Token::Yellow).alpha(50));
-            scene.rect(frame, 8.0, Style::stroke(Token::Yellow, 1.5));
+            scene.rect(frame, 8.0, Style::fill(Color::Yellow).alpha(50));
+            scene.rect(frame, 8.0, Style::stroke(Color::Yellow, 1.5));
             scene.add_hit(Hit::pointer_only(SketchTarget::Inbox, heading, frame));
             let mut line = Rect { h: LINE_HEIGHT, ..frame.inset(PADDING, PADDING) };
             for (text, differs) in lines(observation, run, now, room.w) {
@@ -109,7 +109,7 @@ fn draw_sign(scene: &mut Scene, sheet: &Sheet, at: Point, now: Time) {
 
 /// Draws "=" or "≠" between two inboxes. At the scale 1, the sign is 20 pixels wide.
 pub fn draw_equality(scene: &mut Scene, at: Point, scale: f32, is_equal: bool) {
-    let style = Style::stroke(Token::Ink, 3.0 * scale);
+    let style = Style::stroke(Color::Ink, 3.0 * scale);
     let point = |dx: f32, dy: f32| at.offset(dx * scale, dy * scale);
     for dy in [-4.0, 4.0] {
         scene.line(point(-10.0, dy), point(10.0, dy), style);

@@ -11,7 +11,7 @@ use crate::lanes::{HAIRLINE, draw_arrow_end};
 use figure::LegendSymbol;
 use figure::sketch::{Fill, Status, Value};
 use i18n::tr;
-use scene::{Point, Rect, Scene, Shape, Style, Token};
+use scene::{Color, Point, Rect, Scene, Shape, Style};
 
 const LEFT: Point = Point { x: 2.0, y: 9.0 };
 const CENTER: Point = Point { x: 15.0, y: 9.0 };
@@ -33,19 +33,19 @@ pub const SYMBOLS: [LegendSymbol; 24] = [
     symbol(tr!(const "Committed log entry, with its value and its term"), |it| entry(it, true)),
     symbol(tr!(const "Log entry that is not known to be committed"), |it| entry(it, false)),
     symbol(tr!(const "Client"), |it| cast::person(it, CENTER, 7.0, Status::Running)),
-    symbol(tr!(const "Message"), |it| arrow(it, styles::arrow(Token::Muted))),
-    symbol(tr!(const "Message with a new value"), |it| arrow(it, styles::arrow(Token::Blue))),
+    symbol(tr!(const "Message"), |it| arrow(it, styles::arrow(Color::Muted))),
+    symbol(tr!(const "Message with a new value"), |it| arrow(it, styles::arrow(Color::Blue))),
     symbol(tr!(const "Answer with an anomaly or a failure"), |it| {
-        arrow(it, styles::arrow(Token::Red));
+        arrow(it, styles::arrow(Color::Red));
     }),
-    symbol(HELD, |it| arrow(it, styles::arrow(Token::Muted).dashed())),
-    symbol(HELD, |it| arrow(it, styles::arrow(Token::Blue).dashed())),
+    symbol(HELD, |it| arrow(it, styles::arrow(Color::Muted).dashed())),
+    symbol(HELD, |it| arrow(it, styles::arrow(Color::Blue).dashed())),
     symbol(LOST, |it| draw_arrow_end(it, (LEFT, CENTER), HAIRLINE, true)),
     symbol(LOST, |it| _ = cast::cross(it, CENTER)),
-    symbol(REQUEST, |it| bar(it, Style::fill(Token::Blue))),
-    symbol(REQUEST, |it| bar(it, Style::fill(Token::Ink))),
+    symbol(REQUEST, |it| bar(it, Style::fill(Color::Blue))),
+    symbol(REQUEST, |it| bar(it, Style::fill(Color::Ink))),
     symbol(tr!(const "Request with an anomaly or a failure"), |it| {
-        bar(it, Style::fill(Token::Red));
+        bar(it, Style::fill(Color::Red));
     }),
     symbol(tr!(const "Request without an answer"), |it| bar(it, styles::PENDING)),
     symbol(CRASH, |it| it.mark(CENTER, Shape::Cross, 6.0, styles::CRASH)),
@@ -66,7 +66,7 @@ fn disc(scene: &mut Scene, fill: Fill) {
 }
 
 fn entry(scene: &mut Scene, is_committed: bool) {
-    cast::entry_box(scene, Rect::around(CENTER, 9.0, 7.0), Token::Blue, is_committed);
+    cast::entry_box(scene, Rect::around(CENTER, 9.0, 7.0), Color::Blue, is_committed);
 }
 
 fn arrow(scene: &mut Scene, style: Style) {

@@ -9,9 +9,9 @@ use crate::target::ClusterTarget;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;
 use machine::{NodeId, Time};
-use scene::{Hit, Point, Rect, Scene, Style, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style};
 
-const LINK: Style = Style::stroke(Token::Line, 1.75);
+const LINK: Style = Style::stroke(Color::Line, 1.75);
 /// Half the width of the hit region of an upright line.
 const HIT_REACH: f32 = 5.5;
 /// The length by which a barrier extends beyond the outermost link that it cuts.
@@ -95,7 +95,7 @@ impl<'a> Links<'a> {
             }
         }
         self.arrows()
-            .for_each(|(from, tip)| scene.arrow_head(from, tip, 6.0, Style::fill(Token::Red)));
+            .for_each(|(from, tip)| scene.arrow_head(from, tip, 6.0, Style::fill(Color::Red)));
         self.barriers.iter().for_each(|line| draw_barrier(scene, *line, texts));
     }
 }

@@ -5,7 +5,7 @@ use crate::cast;
 use figure::sketch::{Fill, Log, LogEntry};
 use i18n::tr;
 use scene::metrics::{ellipsize, text_width};
-use scene::{Point, Rect, Scene, Style, TEXT, TextStyle, Token};
+use scene::{Color, Point, Rect, Scene, Style, TEXT, TextStyle};
 
 /// The height of a box.
 pub const BOX_HEIGHT: f32 = 32.0;
@@ -88,14 +88,14 @@ impl<'a> LogRow<'a> {
         let placed = |rect: Rect| Rect { x: area.x + rect.x, y: area.y + rect.y, ..rect };
         if let Some(rect) = self.ellipsis.map(placed) {
             // The ellipsis hides the lane behind it.
-            scene.rect(rect.inset(0.0, rect.h / 4.0), 0.0, Style::fill(Token::Surface));
+            scene.rect(rect.inset(0.0, rect.h / 4.0), 0.0, Style::fill(Color::Surface));
             scene.text_middle(rect.center(), "…", TERM.muted());
         }
         for &(entry, rect) in &self.boxes {
             let (rect, term) = (placed(rect), term_text(self.log, entry.term));
             let value = &entry.value;
-            let token = if value.fill == Fill::Hollow { Token::Gray } else { value.token() };
-            cast::entry_box(scene, rect, token, entry.is_committed);
+            let color = if value.fill == Fill::Hollow { Color::Gray } else { value.color() };
+            cast::entry_box(scene, rect, color, entry.is_committed);
             add_value_hits(scene, rect, value);
             let (first, second) = if rect.h < BOX_HEIGHT {
                 rect.split_left(rect.w - text_width(&term, TERM.font) - 1.5 * PADDING)

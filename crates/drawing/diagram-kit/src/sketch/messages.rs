@@ -11,7 +11,7 @@ use crate::target::SketchTarget;
 use figure::sketch::{Ending, Fill, Message, Sketch};
 use i18n::tr;
 use machine::Time;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 
 const VALUE: TextStyle = TextStyle::new(13.0).middle().bold();
 /// The radius of a message that has no value or no room for it.
@@ -123,11 +123,11 @@ impl<'a> Placed<'a> {
     /// Draws the streak of a message that moves, or the tip of one that waits.
     fn draw_direction(&self, scene: &mut Scene) {
         let (at, half, value) = (self.body.center(), self.body.w / 2.0, &self.message.value);
-        let token = if value.fill == Fill::Hollow { Token::Gray } else { value.token() };
+        let color = if value.fill == Fill::Hollow { Color::Gray } else { value.color() };
         match self.stage {
             Stage::Ignored => {}
             Stage::Waiting => {
-                scene.arrow_head(at, self.ahead(half + 7.0), 5.0, Style::fill(token).alpha(127));
+                scene.arrow_head(at, self.ahead(half + 7.0), 5.0, Style::fill(color).alpha(127));
             }
             _ => cast::trail(scene, (at, self.ahead(-TAIL - half)), value),
         }
@@ -136,18 +136,18 @@ impl<'a> Placed<'a> {
     fn draw(&self, scene: &mut Scene) {
         let (body, Message { value, contents, .. }) = (self.body, self.message);
         let ink = if self.stage == Stage::Ignored {
-            let style = Style::stroke(Token::Gray, 1.5).dashed().filled(Token::Surface);
+            let style = Style::stroke(Color::Gray, 1.5).dashed().filled(Color::Surface);
             scene.rect(body, body.h / 2.0, style);
-            Token::Muted
+            Color::Muted
         } else {
             draw_disc(scene, body, value)
         };
         if self.stage == Stage::Waiting && !self.message.label.is_empty() {
             // These gaps make the outline dashed, so that one label explains all delayed messages.
-            scene.rect(body, body.h / 2.0, Style::stroke(Token::Surface, 2.0).dotted());
+            scene.rect(body, body.h / 2.0, Style::stroke(Color::Surface, 2.0).dotted());
         }
         if body.h > RADIUS {
-            scene.text_middle(body.center(), &value.text, VALUE.token(ink));
+            scene.text_middle(body.center(), &value.text, VALUE.color(ink));
         }
         if let Some(cross) = self.cross() {
             cast::cross(scene, cross);
@@ -206,7 +206,7 @@ impl<'a> Traffic<'a> {
         unwritten.truncate(CONTENTS_MAX[usize::from(!scene.is_narrow())]);
         // A label is the point of its sketch, so it gets its room first.
         machine::sort_by_key(&mut messages, |(it, label)| (label.is_empty(), age(it)));
-        let (style, mut labelled) = (LABEL.token(Token::Ink), Vec::new());
+        let (style, mut labelled) = (LABEL.color(Color::Ink), Vec::new());
         for (Placed { message, body, stage, .. }, label) in &messages {
             let contents = if *stage == Stage::Ignored { "" } else { &*message.contents };
             let whole = if label.is_empty() { contents } else { &tr!("{label}: {contents}") };

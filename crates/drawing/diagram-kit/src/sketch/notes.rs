@@ -7,7 +7,7 @@ use figure::sketch::{Note, Sketch};
 use i18n::tr;
 use machine::Time;
 use scene::metrics::{LINE_BREAK, text_width, wrap};
-use scene::{Point, Rect, Scene, Style, TEXT, Token};
+use scene::{Color, Point, Rect, Scene, Style, TEXT};
 
 /// The smallest width to which a note is wrapped.
 pub const WIDTH_MIN: f32 = 116.0;
@@ -56,9 +56,9 @@ pub fn half_size(text: &str, width: f32) -> Point {
 
 /// Draws an empty box.
 pub fn draw_box(scene: &mut Scene, rect: Rect) {
-    scene.rect(rect, 3.0, Style::fill(Token::Surface));
-    scene.rect(rect, 3.0, Style::fill(Token::Yellow).alpha(60));
-    scene.rect(rect, 3.0, Style::stroke(Token::Muted, 1.0));
+    scene.rect(rect, 3.0, Style::fill(Color::Surface));
+    scene.rect(rect, 3.0, Style::fill(Color::Yellow).alpha(60));
+    scene.rect(rect, 3.0, Style::stroke(Color::Muted, 1.0));
 }
 
 /// Returns the point inside a box at which its tail to `tip` starts.
@@ -76,9 +76,9 @@ pub fn draw_tail(scene: &mut Scene, rect: Rect, subject: Rect) {
     let (dx, dy) = (step.x - start.x, step.y - start.y);
     let corners = [start.offset(-dy, dx), tip, start.offset(dy, -dx)];
     for style in [
-        Style::fill(Token::Surface),
-        Style::fill(Token::Yellow).alpha(60),
-        Style::stroke(Token::Muted, 1.0),
+        Style::fill(Color::Surface),
+        Style::fill(Color::Yellow).alpha(60),
+        Style::stroke(Color::Muted, 1.0),
     ] {
         scene.path().polyline(corners).close().draw(style);
     }

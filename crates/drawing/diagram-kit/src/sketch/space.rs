@@ -4,7 +4,7 @@ use super::layout::Layout;
 use super::links::crossing;
 use crate::cast::Line;
 use scene::metrics::{text_width, wrap};
-use scene::{Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Point, Rect, Scene, Style, TextStyle};
 
 /// The distances from its object at which a label may be. Only an essential one goes far.
 pub const NEAR: &[f32] = &[8.0, 17.0, 28.0];
@@ -76,7 +76,7 @@ impl Space<'_> {
         let Some(room) = best.1 else { return false };
         let end = room.inset(-3.0, 0.0).nearest(center);
         let hub = object.inset(object.h / 2.0, object.h / 2.0).nearest(end);
-        scene.line(hub.toward(end, object.h / 2.0), end, Style::stroke(Token::Muted, 1.0));
+        scene.line(hub.toward(end, object.h / 2.0), end, Style::stroke(Color::Muted, 1.0));
         self.texts.push(scene.fit_text(room, &[text], style));
         true
     }

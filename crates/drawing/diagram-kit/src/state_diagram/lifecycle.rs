@@ -10,7 +10,7 @@ use figure::TextAlternative;
 use i18n::tr;
 use machine::Time;
 use scene::number::duration;
-use scene::{Hit, Rect, Scene, Style, Token, targets};
+use scene::{Color, Hit, Rect, Scene, Style, targets};
 
 targets! {
     /// The parts of a [`Lifecycle`] that a reader can point at.
@@ -30,7 +30,7 @@ pub struct LifecycleState {
     /// The meaning of the state, in a few words.
     pub meaning: String,
     /// The colour of the state, once the run has entered it.
-    pub token: Token,
+    pub color: Color,
     /// The first and the last cell of the state's box.
     pub cells: [usize; 2],
     /// The times at which the run has entered the state.
@@ -98,10 +98,10 @@ impl Lifecycle {
             let rect = cell(state.cells[0]).union(cell(state.cells[1]));
             let (radius, mut style) = (bars::corner_radius(rect), style.middle());
             if state.entries.is_empty() {
-                scene.rect(rect, radius, Style::stroke(Token::Gray, 1.25).dashed());
+                scene.rect(rect, radius, Style::stroke(Color::Gray, 1.25).dashed());
                 style = style.muted();
             } else {
-                bars::draw_box(scene, rect, state.token);
+                bars::draw_box(scene, rect, state.color);
             }
             let text = rect.centered(rect.w - 8.0, (rect.h - 8.0).min(4.8 * line));
             let (name, rest) = text.split_top(line);
@@ -109,9 +109,9 @@ impl Lifecycle {
             scene.fit_text(name, &[state.name], style.bold());
             scene.fit_text(meaning, &[&state.meaning], style);
             if state.is_current {
-                scene.rect(rect, radius, Style::stroke(Token::Ink, 3.0));
-                scene.rect(history.inset(0.0, -1.0), 6.0, Style::fill(Token::Ink));
-                style = style.token(Token::Surface);
+                scene.rect(rect, radius, Style::stroke(Color::Ink, 3.0));
+                scene.rect(history.inset(0.0, -1.0), 6.0, Style::fill(Color::Ink));
+                style = style.color(Color::Surface);
             }
             let [long, short] = state.history();
             scene.fit_text(history, &[&long, &short], style);

@@ -11,7 +11,7 @@ use super::text::TOO_LONG;
 use super::{CurvePoint, Curves, Progress, RUNS, Sample, Series, SliderCurve, Unit};
 use i18n::{tr, translate};
 use scene::metrics::{text_width, wrap};
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, targets};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle, targets};
 
 targets! {
     /// The parts of the view.
@@ -24,7 +24,7 @@ targets! {
 
 const TEXT: TextStyle = TextStyle::new(13.0);
 const LINE_HEIGHT: f32 = 18.0;
-const AXIS: Style = Style::stroke(Token::Muted, 1.25);
+const AXIS: Style = Style::stroke(Color::Muted, 1.25);
 /// The symbol of each quantity, which distinguishes the quantities without colour.
 const SHAPES: [Shape; 2] = [Shape::Circle, Shape::Diamond];
 /// The room for the labels of the vertical axes, and for those of the horizontal axis.
@@ -58,7 +58,7 @@ const AXIS_LINE_HEIGHT: f32 = 21.0;
 
 /// Draws the curve of one slider into the whole scene, or the reason why there is no curve.
 pub fn draw_chart(shown: Option<(&Curves, &SliderCurve)>, scene: &mut Scene) {
-    scene.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
+    scene.rect(scene.bounds(), 0.0, Style::fill(Color::Surface));
     let is_small = scene.bounds().w < SMALL_WIDTH;
     let area = scene.bounds().inset(if is_small { 8.0 } else { 20.0 }, 8.0);
     let Some((curves, curve)) = shown else {
@@ -192,7 +192,7 @@ impl<'a> Panel<'a> {
             if is_stacked {
                 let square = Rect::around(symbol, 6.0, 6.0);
                 scene.rect(square, 0.0, band_style(&all_series[index]));
-                scene.rect(square, 0.0, Style::stroke(Token::Muted, 0.75));
+                scene.rect(square, 0.0, Style::stroke(Color::Muted, 0.75));
             } else {
                 scene.mark(symbol, SHAPES[index % 2], 5.0, Style::fill(colour));
             }
@@ -237,7 +237,7 @@ impl<'a> Panel<'a> {
         }
         for tick in &self.scale.ticks {
             let at = Point::new(plot.x, self.y(tick.value));
-            let style = if tick.value > 0.0 { Style::stroke(Token::Line, 0.75) } else { AXIS };
+            let style = if tick.value > 0.0 { Style::stroke(Color::Line, 0.75) } else { AXIS };
             scene.line(at, at.offset(plot.w, 0.0), style);
             let label = match tick.value {
                 1e6.. => scene::chart::format_short(tick.value / 1e6) + "M",
@@ -253,7 +253,7 @@ impl<'a> Panel<'a> {
             }
         }
         let present = Point::new(self.x(self.curve.present), plot.y);
-        scene.line(present, present.offset(0.0, plot.h), Style::stroke(Token::Ink, 1.25).dashed());
+        scene.line(present, present.offset(0.0, plot.h), Style::stroke(Color::Ink, 1.25).dashed());
         for point in self.curve.points.iter().enumerate() {
             if self.is_stacked {
                 self.draw_stacked_runs(scene, point);
@@ -311,7 +311,7 @@ impl<'a> Panel<'a> {
         let all_series = &self.curves.plan.measure.series;
         let runs = self.curves.runs(&point.1.link);
         let value = |values: &Sample, series: usize| values.get(series).copied().flatten();
-        let symbol = (Shape::Circle, Token::Ink);
+        let symbol = (Shape::Circle, Color::Ink);
         if all_series[self.series[0]].unit == Unit::PercentOfRuns {
             let share = 100.0 / runs.clone().count() as f64;
             let mut height = share / 2.0;
@@ -341,7 +341,7 @@ impl<'a> Panel<'a> {
         scene: &mut Scene,
         (index, point): (usize, &CurvePoint),
         Dot { seed, height, is_spread }: Dot,
-        ((shape, colour), text): ((Shape, Token), &str),
+        ((shape, colour), text): ((Shape, Color), &str),
     ) {
         let (spec, width, run) = (self.curve.spec, self.column_width(), seed as usize - 1);
         let offset = if is_spread { width * (run as f32 / (RUNS - 1) as f32 - 0.5) } else { 0.0 };

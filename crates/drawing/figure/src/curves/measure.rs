@@ -7,7 +7,7 @@ use super::{Plot, Remark};
 use consistency::analysis::statistics::{Summary, wilson_interval};
 use i18n::{tr, translate};
 use scene::chart::format_short;
-use scene::{Token, number};
+use scene::{Color, number};
 use serde::Serialize;
 
 /// The quantities that the curves of a diagram's sliders chart. All its texts are message keys.
@@ -62,7 +62,7 @@ pub struct Series {
     /// The unit of the values.
     pub unit: Unit,
     /// The colour.
-    pub colour: Token,
+    pub colour: Color,
 }
 
 impl Series {

@@ -4,7 +4,7 @@
 //! as lines. Each band or line is a *part* of the plot.
 
 use super::{Curves, Measure, Series, SliderCurve};
-use scene::{Point, Rect, Token};
+use scene::{Color, Point, Rect};
 
 /// One chart of a measure.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -82,8 +82,8 @@ impl Series {
     /// Returns the opacity of the quantity's band, out of 255. A fault stands out most.
     pub(super) const fn band_alpha(&self) -> u8 {
         match self.colour {
-            Token::Red | Token::Gray => 140,
-            Token::Yellow => 80,
+            Color::Red | Color::Gray => 140,
+            Color::Yellow => 80,
             _ => 32,
         }
     }

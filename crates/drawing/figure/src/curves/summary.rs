@@ -12,7 +12,7 @@ use super::{Curves, Progress, SliderCurve, Unit, grid};
 use i18n::{tr, translate};
 use scene::chart::format_short;
 use scene::metrics::text_width;
-use scene::{Point, Rect, TextStyle, Token, number, tokens};
+use scene::{Color, Point, Rect, TextStyle, number, tokens};
 use serde::Serialize;
 
 const TEXT: TextStyle = TextStyle::new(13.0);
@@ -115,7 +115,7 @@ pub struct Label {
 }
 
 impl Label {
-    fn new(text: String, colour: Token, bold: bool) -> Self {
+    fn new(text: String, colour: Color, bold: bool) -> Self {
         let (name, colour) = (text.clone(), tokens::name(colour));
         let width = text_width(&text, if bold { TEXT.bold() } else { TEXT }.font);
         Self { name, text, x: 0.0, y: 0.0, width, colour, bold, outlined: false, pointer: None }
@@ -236,12 +236,12 @@ impl Curves {
                 dashed: !is_band && rank > 0,
             });
             // Text in these colours would have too little contrast.
-            let is_pale = matches!(series.colour, Token::Gray | Token::Yellow | Token::Green);
-            let colour = if is_pale { Token::Ink } else { series.colour };
+            let is_pale = matches!(series.colour, Color::Gray | Color::Yellow | Color::Green);
+            let colour = if is_pale { Color::Ink } else { series.colour };
             if rank == 0 || series.unit.symbol() != measure.series[shown[0]].unit.symbol() {
                 view.add_scale(
                     (series.unit, top),
-                    if rank == 0 { Token::Muted } else { colour },
+                    if rank == 0 { Color::Muted } else { colour },
                     rank == 0,
                 );
             }
@@ -301,8 +301,8 @@ impl ChartView {
     fn replace_plot(&mut self, curve: &SliderCurve, outcome: &str) {
         let [from, to] = curve.ends().map(|end| curve.spec.display(end));
         let share = tr!("{label}: {value}", label = outcome, value = Unit::Percent.format(100.0));
-        let share = Label { name: String::new(), ..Label::new(share, Token::Ink, true) };
-        let range = Label::new(tr!("at every value from {from} to {to}"), Token::Ink, false);
+        let share = Label { name: String::new(), ..Label::new(share, Color::Ink, true) };
+        let range = Label::new(tr!("at every value from {from} to {to}"), Color::Ink, false);
         self.labels = vec![
             Label { y: 0.5 * LINE_HEIGHT, ..share },
             Label { y: 1.5 * LINE_HEIGHT + 1.0, name: String::new(), ..range },
@@ -312,7 +312,7 @@ impl ChartView {
     }
 
     /// Adds a vertical axis from 0 to `top`, on the left or else on the right.
-    fn add_scale(&mut self, (unit, top): (Unit, f64), colour: Token, is_left: bool) {
+    fn add_scale(&mut self, (unit, top): (Unit, f64), colour: Color, is_left: bool) {
         let edge = if is_left { self.left - TICK } else { self.left + self.width };
         for share in [1.0, 0.0, 0.5] {
             let (value, y) = (top * f64::from(share), self.height * (1.0 - share));
@@ -338,7 +338,7 @@ impl ChartView {
         let between = if is_short { &values[..] } else { &values[values.len() / 2..][..1] };
         for &value in [first, last, curve.present].iter().chain(between) {
             let is_present = value == curve.present;
-            let colour = if is_present { Token::Ink } else { Token::Muted };
+            let colour = if is_present { Color::Ink } else { Color::Muted };
             // The title already names the things that a whole number counts.
             let is_count = matches!(curve.spec.kind, params::Kind::Count { .. });
             let text = if is_count { value.to_string() } else { curve.spec.display(value) };
@@ -407,7 +407,7 @@ impl ChartView {
             label.pointer = pointer;
             label.outlined = !is_band || pointer.is_some();
             if !label.outlined {
-                label.colour = tokens::name(Token::Ink);
+                label.colour = tokens::name(Color::Ink);
             }
             self.labels.push(label);
         }

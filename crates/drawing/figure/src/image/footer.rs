@@ -7,7 +7,7 @@ use super::append_scene;
 use crate::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
 use scene::metrics::{ellipsize, text_width, wrap};
-use scene::{Address, Hit, Item, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Address, Color, Hit, Item, Point, Rect, Scene, Shape, Style, TextStyle};
 use std::mem::discriminant;
 
 /// The distance of the legend and the link from the sides.
@@ -53,7 +53,7 @@ fn append_legend(scene: &mut Scene, drawn: &[(&str, Scene)]) {
     }
     let width = scene.width - 2.0 * MARGIN;
     let mut y = scene.height + ABOVE_RULE;
-    let rule = Style::stroke(Token::Line, 1.0);
+    let rule = Style::stroke(Color::Line, 1.0);
     scene.line(Point::new(MARGIN, y), Point::new(MARGIN + width, y), rule);
     y += BELOW_RULE;
     let columns = (width / COLUMN_WIDTH_MIN).floor().max(1.0);
@@ -103,12 +103,12 @@ fn sketch_sample(symbol: &LegendSymbol, scene: &Scene) -> Option<Scene> {
         let (kind, style) = (discriminant(part), style_of(part).copied());
         items.iter_mut().any(|it| discriminant(it) == kind && style_of(it).copied() == style)
     };
-    let tints = [Token::Blue, Token::Green, Token::Orange, Token::Purple, Token::Cyan];
+    let tints = [Color::Blue, Color::Green, Color::Orange, Color::Purple, Color::Cyan];
     tints.into_iter().find_map(|tint| {
         let mut sample = sample(symbol);
         for style in sample.items.iter_mut().filter_map(style_of) {
             let tokens = style.fill.iter_mut().chain(&mut style.stroke);
-            tokens.filter(|it| **it == Token::Blue).for_each(|it| *it = tint);
+            tokens.filter(|it| **it == Color::Blue).for_each(|it| *it = tint);
         }
         sample.items.iter_mut().all(&mut is_present).then_some(sample)
     })
@@ -127,7 +127,7 @@ fn style_of(item: &mut Item) -> Option<&mut Style> {
 
 /// Returns the shape of an item, which is `None` for a line or a path, and its first colour that is
 /// not the background. Text, clips and series markers have no appearance.
-fn appearance(item: &Item) -> Option<(Option<Shape>, Token)> {
+fn appearance(item: &Item) -> Option<(Option<Shape>, Color)> {
     let (shape, style) = match item {
         Item::Rect { style, .. } => (Some(Shape::Square), style),
         Item::Circle { style, .. } => (Some(Shape::Circle), style),
@@ -135,7 +135,7 @@ fn appearance(item: &Item) -> Option<(Option<Shape>, Token)> {
         Item::Line { style, .. } | Item::Path { style, .. } => (None, style),
         _ => return None,
     };
-    let color = style.fill.into_iter().chain(style.stroke).find(|token| *token != Token::Surface);
+    let color = style.fill.into_iter().chain(style.stroke).find(|color| *color != Color::Surface);
     Some((shape, color?))
 }
 

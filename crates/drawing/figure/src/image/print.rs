@@ -3,7 +3,7 @@
 use super::{PrintedLink, append_scene, footer, replay_url, scene_to_svg};
 use crate::sketch::Medium;
 use crate::{Figure, Frame};
-use scene::{Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Point, Rect, Scene, Style, TextStyle};
 use svg::Coloring;
 
 /// The default size in CSS pixels. At a width of 12 cm, a main picture's labels are about 7 pt.
@@ -165,7 +165,7 @@ fn titled(mut picture: Scene, title: &str) -> Scene {
         unfitted: std::mem::take(&mut picture.unfitted),
         ..Scene::default()
     };
-    scene.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
+    scene.rect(scene.bounds(), 0.0, Style::fill(Color::Surface));
     let row = Rect::new(8.0, 4.0, scene.width - 16.0, TITLE_HEIGHT - 4.0);
     scene.fit_text(row, &[title], TextStyle::new(16.0).bold().middle());
     append_scene(&mut scene, picture, Point::new(0.0, TITLE_HEIGHT));

@@ -3,7 +3,7 @@
 //! Each view is drawn as if it were alone in a smaller picture.
 
 use crate::Frame;
-use scene::{Item, Point, Rect, Scene, Style, Token, append_scene};
+use scene::{Color, Item, Point, Rect, Scene, Style, append_scene};
 
 /// The smallest width of all views. A narrower picture shows only the main picture.
 /// web/js/figure/canvas.js has the same number.
@@ -11,7 +11,7 @@ pub const ALL_VIEWS_WIDTH_MIN: f32 = 620.0;
 /// The smallest height that a main picture needs.
 const MAIN_HEIGHT_MIN: f32 = 330.0;
 
-const DIVIDER: Style = Style::stroke(Token::Line, 1.25);
+const DIVIDER: Style = Style::stroke(Color::Line, 1.25);
 
 /// Draws the layout into an empty scene. `side_views` has their indices, and `draw_view` draws one view.
 pub fn draw(
@@ -70,7 +70,7 @@ fn append_side_view(scene: &mut Scene, mut part: Scene, area: Rect) {
     scene.is_provisional |= part.is_provisional;
     scene.time_axis = scene.time_axis.or(part.time_axis);
     scene.unfitted.append(&mut part.unfitted);
-    scene.rect(area, 0.0, Style::fill(Token::Surface));
+    scene.rect(area, 0.0, Style::fill(Color::Surface));
     scene.items.push(Item::Clip(area));
     // An author's names replace the ids later, within the room of each text.
     let first = scene.items.len();

@@ -4,7 +4,7 @@
 use super::{Actor, Look, Sketch, Status};
 use i18n::tr;
 use machine::Time;
-use scene::{Token, number};
+use scene::{Color, number};
 
 /// The link keys that set the latency.
 pub const LATENCY_KEYS: [&str; 2] = ["lat", "scale"];
@@ -17,11 +17,11 @@ pub fn duration_text(duration: Time) -> String {
 
 /// Adds a duration to the words for a result, unless they state it. The words for a red result end
 /// with its fault, so the duration follows in brackets.
-fn add_duration(text: &mut String, token: Token, time: &str) {
+fn add_duration(text: &mut String, color: Color, time: &str) {
     if !text.contains(time) {
         let request = &*text;
-        *text = match token {
-            Token::Red => tr!("{request} ({time})"),
+        *text = match color {
+            Color::Red => tr!("{request} ({time})"),
             _ => tr!("{request} in {time}"),
         };
     }
@@ -44,11 +44,11 @@ impl Sketch {
         for request in &mut self.requests {
             let Some(result) = &mut request.result else { continue };
             let time = duration_text(result.at - request.begun);
-            add_duration(&mut result.text, result.token, &time);
+            add_duration(&mut result.text, result.color, &time);
             let looks = self.actors[request.client].looks.iter_mut();
             let mut remarks = looks.filter(|(at, _)| *at == result.at);
-            if let Some((text, token)) = remarks.next().and_then(|(_, it)| it.remark.as_mut()) {
-                add_duration(text, *token, &time);
+            if let Some((text, color)) = remarks.next().and_then(|(_, it)| it.remark.as_mut()) {
+                add_duration(text, *color, &time);
             }
         }
         let has_request = self.requests.iter().any(|it| it.begun >= self.start);

@@ -4,11 +4,11 @@
 use super::{Actor, Ending, Look, Sketch, Status};
 use crate::{Verdict, VerdictStatus};
 use machine::Time;
-use scene::Token;
+use scene::Color;
 
 impl Actor {
     /// Returns the actor's remark, if that remark begins at a time.
-    fn new_remark(&self, at: Time) -> Option<&(String, Token)> {
+    fn new_remark(&self, at: Time) -> Option<&(String, Color)> {
         let mut changes = self.looks.array_windows();
         changes.find_map(|[(_, old), (since, new)]| {
             new.remark.as_ref().filter(|_| *since == at && old.remark != new.remark)
@@ -16,7 +16,7 @@ impl Actor {
     }
 
     fn has_new_red_remark(&self, at: Time) -> bool {
-        self.new_remark(at).is_some_and(|(_, token)| *token == Token::Red)
+        self.new_remark(at).is_some_and(|(_, color)| *color == Color::Red)
     }
 
     /// Returns the index of the look that begins at a time, after adding one if there is none. A
@@ -42,7 +42,7 @@ impl Actor {
                 && (own.remark.is_some() || look.value.text == own.value.text)
         };
         for (_, look) in self.looks[first..].iter_mut().take_while(|(_, it)| continues(it)) {
-            look.remark = Some((text.to_owned(), Token::Red));
+            look.remark = Some((text.to_owned(), Color::Red));
         }
     }
 }
@@ -52,7 +52,7 @@ impl Sketch {
     #[must_use]
     pub fn has_red_mark(&self, at: Time) -> bool {
         let mut results = self.requests.iter().filter_map(|it| it.result.as_ref());
-        results.any(|it| (it.at, it.token) == (at, Token::Red))
+        results.any(|it| (it.at, it.color) == (at, Color::Red))
             || self.actors.iter().any(|actor| actor.has_new_red_remark(at))
     }
 
@@ -69,10 +69,10 @@ impl Sketch {
     /// violation to the words for that result.
     pub fn mark_request(&mut self, index: usize, reword: &dyn Fn(&str) -> String) {
         let Some(request) = self.requests.get_mut(index) else { return };
-        let Some(result) = request.result.as_mut().filter(|it| it.token != Token::Red) else {
+        let Some(result) = request.result.as_mut().filter(|it| it.color != Color::Red) else {
             return;
         };
-        (result.text, result.token) = (reword(&result.text), Token::Red);
+        (result.text, result.color) = (reword(&result.text), Color::Red);
         let client = &mut self.actors[request.client];
         if let Some(text) = client.new_remark(result.at).map(|(text, _)| reword(text)) {
             client.show_violation(result.at, &text);

@@ -1,13 +1,13 @@
 //! A plotters backend that draws into a scene.
 //!
 //! Plotters uses integer coordinates and colours, whereas a scene uses fractional pixels and
-//! *tokens*, which are colours named by their role. One plotters unit is a twentieth of a pixel, so
+//! [`Color`]s, which are named by their role. One plotters unit is a twentieth of a pixel, so
 //! a 1.25 px hairline is a whole number of units. A plotters colour carries indices instead of a
-//! real colour: the token in red, the dash pattern in green and the glyph (a point's shape) in
+//! real colour: the [`Color`] in red, the dash pattern in green and the glyph (a point's shape) in
 //! blue. The `encode_` functions pack them, and the backend unpacks them when plotters calls it.
 
 use crate::builder::TextStyle;
-use crate::item::{Anchor, Dash, Font, Point, Rect, Scene, Shape, Style, Token};
+use crate::item::{Anchor, Color, Dash, Font, Point, Rect, Scene, Shape, Style};
 use crate::metrics::text_width;
 use crate::tokens;
 use plotters::drawing::{DrawingAreaErrorKind, IntoDrawingArea};
@@ -44,10 +44,10 @@ pub fn point((x, y): BackendCoord) -> Point {
 /// Encodes a style for plotters. `glyph` is the shape that replaces plotters' circles. Without a
 /// glyph, circles are not drawn.
 pub fn encode_style(style: Style, glyph: Option<Shape>) -> ShapeStyle {
-    let token = style.fill.or(style.stroke).map_or(0, |token| token as u8);
+    let color = style.fill.or(style.stroke).map_or(0, |color| color as u8);
     // The code 0 means no glyph.
     let glyph = glyph.map_or(0, |shape| shape as u8 + 1);
-    let color = RGBAColor(token, style.dash as u8, glyph, f64::from(style.alpha) / 255.0);
+    let color = RGBAColor(color, style.dash as u8, glyph, f64::from(style.alpha) / 255.0);
     let stroke_width = units(style.width).unsigned_abs();
     ShapeStyle { color, filled: style.fill.is_some(), stroke_width }
 }
@@ -73,14 +73,14 @@ fn encode_text_style(text_style: TextStyle, v_pos: VPos) -> PlottersTextStyle<'s
     };
     let style = if text_style.font.bold { FontStyle::Bold } else { FontStyle::Normal };
     let size = f64::from(text_style.font.size * UNITS_PER_PIXEL);
-    let color = BackendColor { rgb: (text_style.token as u8, 0, 0), alpha: 1.0 };
+    let color = BackendColor { rgb: (text_style.color as u8, 0, 0), alpha: 1.0 };
     let font = FontDesc::new(FontFamily::SansSerif, size, style);
     PlottersTextStyle { font, color, pos: Pos { h_pos, v_pos } }
 }
 
-fn decode_token(color: BackendColor) -> Token {
-    let (token_index, _, _) = color.rgb;
-    tokens::ALL[usize::from(token_index)]
+fn decode_color(color: BackendColor) -> Color {
+    let (index, _, _) = color.rgb;
+    tokens::ALL[usize::from(index)]
 }
 
 fn decode_glyph(color: BackendColor) -> Option<Shape> {
@@ -90,7 +90,7 @@ fn decode_glyph(color: BackendColor) -> Option<Shape> {
 
 fn decode_fill(style: &impl BackendStyle) -> Style {
     let color = style.color();
-    Style::fill(decode_token(color)).alpha((color.alpha * 255.0).round() as u8)
+    Style::fill(decode_color(color)).alpha((color.alpha * 255.0).round() as u8)
 }
 
 fn decode_stroke(style: &impl BackendStyle) -> Style {
@@ -167,7 +167,7 @@ impl DrawingBackend for SceneBackend<'_> {
     ) -> DrawResult {
         let color = style.color();
         if let Some(shape) = decode_glyph(color) {
-            let style = super::glyph(shape, decode_token(color));
+            let style = super::glyph(shape, decode_color(color));
             self.0.mark(point(center), shape, radius as f32 / UNITS_PER_PIXEL, style);
         }
         Ok(())
@@ -204,7 +204,7 @@ impl DrawingBackend for SceneBackend<'_> {
             VPos::Center => font.baseline_offset(),
             VPos::Bottom => 0.0,
         };
-        let text_style = TextStyle { font, anchor, token: decode_token(style.color()) };
+        let text_style = TextStyle { font, anchor, color: decode_color(style.color()) };
         self.0.text(point(at).offset(0.0, baseline), text, text_style);
         Ok(())
     }
@@ -233,9 +233,9 @@ mod tests {
         for (number, shape) in Shape::ALL.into_iter().enumerate() {
             assert_eq!(shape as usize, number, "a glyph is encoded as its index");
         }
-        let stroke = Style::stroke(Token::Orange, 1.25).dashed().alpha(77);
+        let stroke = Style::stroke(Color::Orange, 1.25).dashed().alpha(77);
         assert_eq!(decode_stroke(&encode_style(stroke, None)), stroke);
-        let fill = Style::fill(Token::Night).alpha(46);
+        let fill = Style::fill(Color::Night).alpha(46);
         assert_eq!(decode_fill(&encode_style(fill, Some(Shape::Arrow))), fill);
     }
 
@@ -244,11 +244,11 @@ mod tests {
         let mut scene = Scene::default();
         scene.clear(40.0, 40.0);
         let area = SceneBackend(&mut scene).into_drawing_area();
-        let line = encode_style(Style::stroke(Token::Blue, 2.0).dotted(), None);
+        let line = encode_style(Style::stroke(Color::Blue, 2.0).dotted(), None);
         area.draw(&PathElement::new([(0, 0), (400, 205)], line)).expect("a path");
         area.draw(&Polygon::new([(0, 0), (9, 0), (0, 9)], line)).expect("a polygon");
         for glyph in [None, Some(Shape::Diamond)] {
-            let style = encode_style(Style::fill(Token::Red), glyph);
+            let style = encode_style(Style::fill(Color::Red), glyph);
             area.draw(&Circle::new((20, 20), 110, style)).expect("a circle");
         }
         drop(area);
@@ -257,8 +257,8 @@ mod tests {
         else {
             panic!("{:?}", scene.items);
         };
-        assert_eq!(*style, Style::stroke(Token::Blue, 2.0).dotted());
-        assert_eq!(fill.fill, Some(Token::Blue));
+        assert_eq!(*style, Style::stroke(Color::Blue, 2.0).dotted());
+        assert_eq!(fill.fill, Some(Color::Blue));
         assert!(matches!(mark, Item::Mark { shape: Shape::Diamond, size: 5.5, .. }), "{mark:?}");
         assert_eq!(scene.segments[1], crate::Segment::Line(Point::new(20.0, 10.25)));
     }

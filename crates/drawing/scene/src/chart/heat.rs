@@ -7,7 +7,7 @@
 use super::backend::{draw_text, encode_style, units};
 use super::plane::{AxisCoord, Plane};
 use super::{Axis, NOTE_OFFSET, SMALL, TITLE, Tick, format_short};
-use crate::item::{Hit, Point, Rect, Scene, Style, Token};
+use crate::item::{Color, Hit, Point, Rect, Scene, Style};
 use crate::metrics::{ellipsize, text_width};
 use crate::target::Target;
 use i18n::tr;
@@ -196,7 +196,7 @@ impl Cell {
 
     /// Returns the cell's background, or a dotted outline if it has no value.
     fn background(&self, bounds: &[Tick]) -> Rectangle<(f64, f64)> {
-        let style = self.value.map_or(Style::stroke(Token::Line, 1.25).dotted(), |value| {
+        let style = self.value.map_or(Style::stroke(Color::Line, 1.25).dotted(), |value| {
             let class = bounds.iter().skip(1).filter(|upper| value >= upper.value).count();
             // A value on the highest bound still belongs to the last class.
             let last_class = bounds.len().saturating_sub(2);
@@ -223,7 +223,7 @@ impl Cell {
 
 /// Returns the background style with the given opacity.
 fn background(alpha: u8) -> Style {
-    Style::fill(Token::Blue).alpha(alpha)
+    Style::fill(Color::Blue).alpha(alpha)
 }
 
 /// Returns the opacity of a class, which rises linearly from the lowest class to the highest.

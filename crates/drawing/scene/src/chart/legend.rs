@@ -69,14 +69,14 @@ impl LegendEntry<'_> {
     }
 
     fn draw(&self, scene: &mut Scene, rect: Rect) {
-        let Series { name, trace, shape, token, .. } = self.series;
+        let Series { name, trace, shape, color, .. } = self.series;
         let left = Point::new(rect.x, rect.center().y);
         let length = SAMPLE_WIDTH - SAMPLE_GAP;
-        if let Some(line) = trace.line(*token, self.emphasis) {
+        if let Some(line) = trace.line(*color, self.emphasis) {
             scene.line(left, left.offset(length, 0.0), line);
         }
         if trace.has_glyphs() {
-            scene.mark(left.offset(length / 2.0, 0.0), *shape, GLYPH_RADIUS, glyph(*shape, *token));
+            scene.mark(left.offset(length / 2.0, 0.0), *shape, GLYPH_RADIUS, glyph(*shape, *color));
         }
         let name = ellipsize(name, self.style().font, rect.w - SAMPLE_WIDTH);
         if !name.is_empty() {

@@ -10,7 +10,7 @@ use super::legend::{self, LegendEntry};
 use super::plane::{AxisCoord, Mesh, MeshLine, Plane};
 use super::series::{Emphasis, PlacedSeries, Series, SeriesStyle};
 use super::{Axis, NOTE_OFFSET, SMALL, TITLE};
-use crate::item::{Point, Rect, Scene, SeriesId, Style, Token};
+use crate::item::{Color, Point, Rect, Scene, SeriesId, Style};
 use crate::metrics::{ellipsize, text_width};
 use plotters::style::text_anchor::VPos;
 use plotters_backend::DrawingBackend;
@@ -223,7 +223,7 @@ impl LineChart<'_> {
 
     /// Draws the reference lines and their labels.
     fn draw_rules(&self, scene: &mut Scene, (area, plane): (Rect, &Plane<'_>)) {
-        let style = encode_style(Style::stroke(Token::Ink, 1.25).dashed(), None);
+        let style = encode_style(Style::stroke(Color::Ink, 1.25).dashed(), None);
         plane.mesh(scene, Mesh::ReferenceLines, &mut |backend, line| line.draw(backend, &style));
         for rule in self.visible_rules() {
             let (Rule::Level(value, label) | Rule::Moment(value, label)) = rule;
@@ -250,8 +250,8 @@ impl LineChart<'_> {
 
     /// Draws the grid lines, the ticks, their labels and the title of the x axis.
     fn draw_axes(&self, scene: &mut Scene, rect: Rect, (area, plane): (Rect, &Plane<'_>)) {
-        let hairline = encode_style(Style::stroke(Token::Line, 1.25), None);
-        let tick_style = encode_style(Style::stroke(Token::Muted, 1.25), None);
+        let hairline = encode_style(Style::stroke(Color::Line, 1.25), None);
+        let tick_style = encode_style(Style::stroke(Color::Muted, 1.25), None);
         let is_categorical = self.x.is_named();
         // Plotters reports a grid line for each tick, which also gives the position of its label.
         let (mut tick_xs, mut tick_ys) = (Vec::new(), Vec::new());

@@ -1,7 +1,7 @@
 //! Charts as scene items: line charts with confidence bands, heat maps and legends.
 //!
 //! The plotters library maps values to positions, chooses ticks and draws grids, series and cells.
-//! The module `backend` turns its output into scene items. Glyphs, tokens, legends and hit regions
+//! The module `backend` turns its output into scene items. Glyphs, colours, legends and hit regions
 //! come from this crate.
 //!
 //! Axis titles name the quantity and its unit. Colour is never the only cue: series have glyphs,
@@ -26,7 +26,7 @@ pub use lines::{LineChart, Rule};
 pub use series::{Sample, Series, SeriesStyle};
 
 use crate::builder::TextStyle;
-use crate::item::{Shape, Style, Token};
+use crate::item::{Color, Shape, Style};
 
 /// The text style of tick labels, notes and cells.
 const SMALL: TextStyle = TextStyle::new(11.5);
@@ -39,9 +39,9 @@ const NOTE_OFFSET: f32 = 17.0;
 
 /// Returns the style of a point's glyph. A shape that consists only of lines is stroked, and any
 /// other is filled.
-fn glyph(shape: Shape, token: Token) -> Style {
+fn glyph(shape: Shape, color: Color) -> Style {
     match shape {
-        Shape::Cross | Shape::Check | Shape::Tick | Shape::Arrow => Style::stroke(token, 2.0),
-        _ => Style::fill(token).outlined(Token::Surface, 1.25),
+        Shape::Cross | Shape::Check | Shape::Tick | Shape::Arrow => Style::stroke(color, 2.0),
+        _ => Style::fill(color).outlined(Color::Surface, 1.25),
     }
 }

@@ -6,7 +6,7 @@
 
 use super::backend::{encode_style, units};
 use super::plane::Plane;
-use crate::item::{Hit, Point, Rect, Scene, Shape, Style, Token};
+use crate::item::{Color, Hit, Point, Rect, Scene, Shape, Style};
 use crate::target::Target;
 use plotters::element::{Circle, ErrorBar, PathElement, Polygon};
 use plotters::series::{LineSeries, PointSeries};
@@ -22,7 +22,7 @@ pub struct Series {
     /// The glyph for the points.
     pub shape: Shape,
     /// The colour.
-    pub token: Token,
+    pub color: Color,
     /// The points, from left to right.
     pub samples: Vec<Sample>,
 }
@@ -53,7 +53,7 @@ pub(super) enum Emphasis {
 
 impl SeriesStyle {
     /// Returns the style of the line that joins the points, if there is one.
-    pub(super) fn line(self, token: Token, emphasis: Emphasis) -> Option<Style> {
+    pub(super) fn line(self, color: Color, emphasis: Emphasis) -> Option<Style> {
         let width = match emphasis {
             Emphasis::Selected => 3.5,
             Emphasis::Equal if self != Self::Thin => 2.0,
@@ -61,8 +61,8 @@ impl SeriesStyle {
         };
         match self {
             Self::Cloud => None,
-            Self::Points | Self::Curve | Self::Thin => Some(Style::stroke(token, width)),
-            Self::Expected => Some(Style::stroke(token, width).dashed()),
+            Self::Points | Self::Curve | Self::Thin => Some(Style::stroke(color, width)),
+            Self::Expected => Some(Style::stroke(color, width).dashed()),
         }
     }
 
@@ -99,8 +99,8 @@ impl Series {
     /// Creates an unnamed series of measurements.
     #[must_use]
     pub fn points(samples: Vec<Sample>) -> Self {
-        let (shape, token) = (Shape::Circle, Token::Blue);
-        Self { name: String::new(), trace: SeriesStyle::Points, shape, token, samples }
+        let (shape, color) = (Shape::Circle, Color::Blue);
+        Self { name: String::new(), trace: SeriesStyle::Points, shape, color, samples }
     }
 }
 
@@ -150,7 +150,7 @@ impl PlacedSeries<'_> {
         let samples = &self.series.samples;
         let is_connected = !self.is_categorical && samples.len() > 1;
         let line =
-            self.series.trace.line(self.series.token, self.emphasis).filter(|_| is_connected);
+            self.series.trace.line(self.series.color, self.emphasis).filter(|_| is_connected);
         for stretch in
             samples.split(|sample| sample.value().is_none()).filter(|stretch| !stretch.is_empty())
         {
@@ -170,13 +170,13 @@ impl PlacedSeries<'_> {
 
     /// Draws the band and the line of consecutive points that all have values.
     fn draw_line(&self, scene: &mut Scene, stretch: &[Sample], line: Style) {
-        let token = self.series.token;
+        let color = self.series.color;
         if stretch.iter().any(|sample| sample.band.is_some()) {
             let intervals = || stretch.iter().map(|sample| (sample.x, interval(sample)));
             let upper = intervals().map(|(x, (_, high))| (x, high));
             let lower = intervals().rev().map(|(x, (low, _))| (x, low));
             let outline: Vec<_> = upper.chain(lower).collect();
-            let fill = encode_style(Style::fill(token).alpha(BAND_ALPHA), None);
+            let fill = encode_style(Style::fill(color).alpha(BAND_ALPHA), None);
             self.plane.draw(scene, [Polygon::new(outline, fill)]);
         }
         let points = stretch.iter().map(|sample| self.coordinates(sample));
@@ -187,27 +187,27 @@ impl PlacedSeries<'_> {
     /// zero instead, if the y axis starts there.
     fn draw_unconnected(&self, scene: &mut Scene, sample: &Sample) {
         let (x, y) = self.coordinates(sample);
-        let token = self.series.token;
+        let color = self.series.color;
         if sample.band.is_some() {
             let (low, high) = interval(sample);
-            let style = encode_style(Style::stroke(token, 1.25), None);
+            let style = encode_style(Style::stroke(color, 1.25), None);
             let width = 2 * units(GLYPH_RADIUS).unsigned_abs();
             self.plane.draw(scene, [ErrorBar::new_vertical(x, low, y, high, style, width)]);
         } else if self.starts_at_zero {
-            let style = encode_style(Style::stroke(token, 2.0), None);
+            let style = encode_style(Style::stroke(color, 2.0), None);
             self.plane.draw(scene, [PathElement::new([(x, 0.0), (x, y)], style)]);
         }
     }
 
     fn draw_glyphs(&self, scene: &mut Scene, stretch: &[Sample]) {
-        let Series { trace, shape, token, .. } = *self.series;
+        let Series { trace, shape, color, .. } = *self.series;
         let marked = match trace {
             SeriesStyle::Points | SeriesStyle::Cloud => stretch,
             SeriesStyle::Curve => &stretch[stretch.len() - 1..],
             SeriesStyle::Thin | SeriesStyle::Expected => &[],
         };
         let points = marked.iter().map(|sample| self.coordinates(sample));
-        let style: ShapeStyle = encode_style(Style::fill(token), Some(shape));
+        let style: ShapeStyle = encode_style(Style::fill(color), Some(shape));
         // The backend replaces each circle with the shape that the style encodes.
         let circles = PointSeries::<_, _, Circle<_, _>, _>::new(points, units(GLYPH_RADIUS), style);
         self.plane.draw(scene, circles);

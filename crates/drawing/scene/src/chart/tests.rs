@@ -1,7 +1,7 @@
 //! Tests of the scenes that line charts and heat maps produce.
 
 use super::{Axis, Cell, HeatMap, LineChart, Rule, Sample, Series, SeriesStyle};
-use crate::item::{Item, Rect, Scene, SeriesId, Shape, Token};
+use crate::item::{Color, Item, Rect, Scene, SeriesId, Shape};
 use crate::metrics::text_width;
 use crate::target::Target;
 
@@ -116,7 +116,7 @@ fn comparison_chart(width: f32) -> Scene {
             Sample { x, y: Some(y), band: None, label: format!("{name} at {x} %"), target }
         };
         let samples = [0.5, 2.0, 8.0].into_iter().enumerate().map(sample).collect();
-        Series { name: name.to_owned(), trace, shape, token: Token::Blue, samples }
+        Series { name: name.to_owned(), trace, shape, color: Color::Blue, samples }
     };
     let series = [
         of("TCP", SeriesStyle::Points, Shape::Circle, 0.6),

@@ -8,7 +8,7 @@ use figure::names::node::marked;
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome, Value};
-use scene::{Rect, Scene, Token};
+use scene::{Color, Rect, Scene};
 
 /// Returns a client's latest operation as of `now`.
 pub fn latest_operation(
@@ -23,17 +23,17 @@ pub fn latest_operation(
 
 /// Returns the colour of an operation: red if it has failed or was stale, and blue if it has
 /// written or read the `newest` value.
-pub fn operation_token(operation: &ClientOperation, newest: Option<Value>, now: Time) -> Token {
+pub fn operation_color(operation: &ClientOperation, newest: Option<Value>, now: Time) -> Color {
     match (operation.op, operation.ended_by(now)) {
-        (_, Some(Outcome::Refused | Outcome::Unknown)) => Token::Red,
-        (_, Some(_)) if operation.is_old_read() || operation.returns_forgery() => Token::Red,
+        (_, Some(Outcome::Refused | Outcome::Unknown)) => Color::Red,
+        (_, Some(_)) if operation.is_old_read() || operation.returns_forgery() => Color::Red,
         (Op::Write(SHOWN_KEY, value), _) | (Op::Read(SHOWN_KEY), Some(Outcome::Read(value, _)))
             if Some(value) == newest =>
         {
-            Token::Blue
+            Color::Blue
         }
-        (Op::Write(SHOWN_KEY, _), None) if !operation.is_stored_by(now) => Token::Blue,
-        _ => Token::Ink,
+        (Op::Write(SHOWN_KEY, _), None) if !operation.is_stored_by(now) => Color::Blue,
+        _ => Color::Ink,
     }
 }
 
@@ -66,7 +66,7 @@ pub struct ClientBox {
     /// The wordings of the client's latest operation, longest first.
     pub activity: [String; 2],
     /// The colour of that operation.
-    pub token: Token,
+    pub color: Color,
 }
 
 impl ClientBox {
@@ -74,10 +74,10 @@ impl ClientBox {
     pub fn new(operations: &[ClientOperation], client: NodeId, now: Time) -> Self {
         let latest = latest_operation(operations, client, now).filter(|it| !it.is_preparation());
         let Some(latest) = latest else {
-            return Self { activity: Default::default(), token: Token::Muted };
+            return Self { activity: Default::default(), color: Color::Muted };
         };
-        let token = operation_token(latest, newest_value(operations, now), now);
-        Self { activity: activity(latest, now), token }
+        let color = operation_color(latest, newest_value(operations, now), now);
+        Self { activity: activity(latest, now), color }
     }
 
     /// Returns the accessible name of the box, given the client's name and its home replica.
@@ -89,7 +89,7 @@ impl ClientBox {
     pub fn draw(&self, scene: &mut Scene, room: Rect, names: [&str; 2]) {
         let target = RunTarget::Process(names[1]).into();
         let outcome = &self.activity.each_ref().map(String::as_str);
-        Client { target, names: &names, outcome, token: self.token, status: Status::Running }
+        Client { target, names: &names, outcome, color: self.color, status: Status::Running }
             .draw(scene, room);
     }
 }

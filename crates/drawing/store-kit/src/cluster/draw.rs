@@ -28,7 +28,7 @@ use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::Value;
 use protocols::store::reason::Source;
-use scene::{Point, Rect, Scene, Shape, Style, Target, Token};
+use scene::{Color, Point, Rect, Scene, Shape, Style, Target};
 use sim::NodeNames;
 
 pub use entries::draw_log_sample;
@@ -104,7 +104,7 @@ impl ViewInput<'_> {
     /// Draws the view that `frame` requests. Returns the layout if that is the cluster.
     pub fn draw(&self, frame: Frame, scene: &mut Scene) -> Option<Layout> {
         let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(canvas, 0.0, Style::fill(Token::Surface));
+        scene.rect(canvas, 0.0, Style::fill(Color::Surface));
         self.draw_view(frame.view.unwrap_or(shared_view::CLUSTER), canvas, scene)
     }
 
@@ -123,17 +123,17 @@ impl ViewInput<'_> {
 
 /// Returns the shape, size and style of the mark for a kind of message.
 fn glyph(kind: MessageKind) -> (Shape, f32, Style) {
-    let hollow = |token| Style::stroke(token, 1.5).filled(Token::Surface);
+    let hollow = |color| Style::stroke(color, 1.5).filled(Color::Surface);
     match kind {
-        MessageKind::Read => (Shape::Diamond, 5.0, hollow(Token::Cyan)),
-        MessageKind::Write => (Shape::Square, 4.5, Style::fill(Token::Blue)),
-        MessageKind::Response => (Shape::Circle, 4.0, hollow(Token::Cyan)),
-        MessageKind::Query => (Shape::Triangle, 5.0, hollow(Token::Ink)),
-        MessageKind::Vote => (Shape::TriangleDown, 5.0, Style::fill(Token::Ink)),
-        MessageKind::Append => (Shape::Circle, 4.5, Style::fill(Token::Blue)),
-        MessageKind::Ack => (Shape::Circle, 4.0, hollow(Token::Blue)),
-        MessageKind::Heartbeat => (Shape::Circle, 2.5, Style::fill(Token::Muted).alpha(130)),
-        MessageKind::Gossip => (Shape::Diamond, 4.0, Style::fill(Token::Muted).alpha(130)),
+        MessageKind::Read => (Shape::Diamond, 5.0, hollow(Color::Cyan)),
+        MessageKind::Write => (Shape::Square, 4.5, Style::fill(Color::Blue)),
+        MessageKind::Response => (Shape::Circle, 4.0, hollow(Color::Cyan)),
+        MessageKind::Query => (Shape::Triangle, 5.0, hollow(Color::Ink)),
+        MessageKind::Vote => (Shape::TriangleDown, 5.0, Style::fill(Color::Ink)),
+        MessageKind::Append => (Shape::Circle, 4.5, Style::fill(Color::Blue)),
+        MessageKind::Ack => (Shape::Circle, 4.0, hollow(Color::Blue)),
+        MessageKind::Heartbeat => (Shape::Circle, 2.5, Style::fill(Color::Muted).alpha(130)),
+        MessageKind::Gossip => (Shape::Diamond, 4.0, Style::fill(Color::Muted).alpha(130)),
     }
 }
 
@@ -144,15 +144,15 @@ fn glyph(kind: MessageKind) -> (Shape, f32, Style) {
 pub fn message_style(kind: MessageKind) -> MessageStyle {
     let (shape, size, style) = glyph(kind);
     let line = match kind {
-        MessageKind::Read => Style::stroke(Token::Cyan, 1.5),
-        MessageKind::Write => Style::stroke(Token::Blue, 1.5),
-        MessageKind::Response => Style::stroke(Token::Cyan, 1.25).dashed(),
-        MessageKind::Append => Style::stroke(Token::Blue, 1.25),
-        MessageKind::Ack => Style::stroke(Token::Blue, 1.0).dashed(),
-        MessageKind::Query => Style::stroke(Token::Ink, 1.0).alpha(190),
-        MessageKind::Vote => Style::stroke(Token::Ink, 1.0).alpha(190).dashed(),
+        MessageKind::Read => Style::stroke(Color::Cyan, 1.5),
+        MessageKind::Write => Style::stroke(Color::Blue, 1.5),
+        MessageKind::Response => Style::stroke(Color::Cyan, 1.25).dashed(),
+        MessageKind::Append => Style::stroke(Color::Blue, 1.25),
+        MessageKind::Ack => Style::stroke(Color::Blue, 1.0).dashed(),
+        MessageKind::Query => Style::stroke(Color::Ink, 1.0).alpha(190),
+        MessageKind::Vote => Style::stroke(Color::Ink, 1.0).alpha(190).dashed(),
         MessageKind::Heartbeat | MessageKind::Gossip => {
-            Style::stroke(Token::Muted, 1.0).alpha(110).dotted()
+            Style::stroke(Color::Muted, 1.0).alpha(110).dotted()
         }
     };
     MessageStyle { symbol: message_symbol(kind), line, head: (shape, size * 0.6, style) }

@@ -8,11 +8,11 @@ use diagram_kit::lanes::HAIRLINE;
 use diagram_kit::parts::symbols::{self, MIDDLE, symbol};
 use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
-use scene::{Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Point, Rect, Scene, Style, TextStyle};
 
 /// The outlines of an operation that succeeded, and of one that failed.
-const SUCCEEDED: Style = Style::stroke(Token::Ink, 1.0);
-const FAILED: Style = Style::stroke(Token::Red, 2.0);
+const SUCCEEDED: Style = Style::stroke(Color::Ink, 1.0);
+const FAILED: Style = Style::stroke(Color::Red, 2.0);
 
 /// All symbols of these views, in legend order.
 pub const LEGEND: &[LegendSymbol] = &[
@@ -21,7 +21,7 @@ pub const LEGEND: &[LegendSymbol] = &[
     symbol("leader", tr!(const "leader, or holder of the lock"), symbols::leader),
     symbol("candidate", tr!(const "candidate"), symbols::candidate),
     symbol("timer", tr!(const "time left on the election timer"), |scene| {
-        cast::timer(scene, (MIDDLE, 2.5), 0.7, Token::Orange);
+        cast::timer(scene, (MIDDLE, 2.5), 0.7, Color::Orange);
     }),
     symbol("log", tr!(const "latest log entries (filled if committed)"), draw::draw_log_sample),
     symbol("crashed", tr!(const "crashed"), symbols::crashed),
@@ -65,7 +65,7 @@ pub const LEGEND: &[LegendSymbol] = &[
         "lost-writes",
         tr!(const "acknowledged writes that no replica stores any more"),
         |scene| {
-            scene.rect(Rect::around(MIDDLE, 12.0, 6.0), 6.0, Style::fill(Token::Red));
+            scene.rect(Rect::around(MIDDLE, 12.0, 6.0), 6.0, Style::fill(Color::Red));
         },
     ),
     symbol("wrote", tr!(const "write, from request to response"), |scene| {
@@ -102,21 +102,21 @@ fn version(scene: &mut Scene) {
 }
 
 fn one_way(scene: &mut Scene) {
-    let style = Style::stroke(Token::Purple, 1.25).dashed();
+    let style = Style::stroke(Color::Purple, 1.25).dashed();
     line(scene, style);
     let tip = Point::new(LEGEND_SAMPLE_SIZE.0 - 2.0, MIDDLE.y);
-    scene.arrow_head(Point::new(2.0, MIDDLE.y), tip, 4.0, Style::fill(Token::Purple));
+    scene.arrow_head(Point::new(2.0, MIDDLE.y), tip, 4.0, Style::fill(Color::Purple));
 }
 
 fn partition_sides(scene: &mut Scene) {
     for x in [-7.0, 7.0] {
         let rect = Rect::around(MIDDLE.offset(x, 0.0), 5.5, 7.0);
-        scene.rect(rect, 2.0, Style::fill(Token::Gray).alpha(70));
+        scene.rect(rect, 2.0, Style::fill(Color::Gray).alpha(70));
     }
 }
 
 fn bar(scene: &mut Scene, text: &str, outline: Style) {
-    scene.rect(Rect::around(MIDDLE, 12.0, 7.0), 3.0, outline.filled(Token::Surface));
+    scene.rect(Rect::around(MIDDLE, 12.0, 7.0), 3.0, outline.filled(Color::Surface));
     if !text.is_empty() {
         scene.text_middle(MIDDLE, text, TextStyle::new(11.0).middle());
     }

@@ -13,7 +13,7 @@ use i18n::tr;
 use machine::Time;
 use params::Parameters;
 use protocols::store::client::{ClientNote, Note, OpId, Outcome, Value};
-use scene::Token;
+use scene::Color;
 use sim::{Input, Intervention, Observer, SimEvent, World};
 
 /// The conditions of a sample in which clients keep sending requests.
@@ -28,7 +28,7 @@ const FAILED: Series = Series {
     id: "failed",
     label: tr!(const "failed requests"),
     unit: Unit::Percent,
-    colour: Token::Gray,
+    colour: Color::Gray,
 };
 
 /// The share of the finished requests that were reads of an outdated value.
@@ -36,7 +36,7 @@ const STALE: Series = Series {
     id: "stale",
     label: tr!(const "stale reads"),
     unit: Unit::Percent,
-    colour: Token::Red,
+    colour: Color::Red,
 };
 
 /// The share of the finished requests that neither failed nor were stale reads.
@@ -44,7 +44,7 @@ const CORRECT: Series = Series {
     id: "correct",
     label: tr!(const "correct requests"),
     unit: Unit::Percent,
-    colour: Token::Blue,
+    colour: Color::Blue,
 };
 
 /// Returns the measure whose values [`request_shares`] gives.
@@ -87,7 +87,7 @@ pub fn measure_with_retries() -> Measure {
     let mut measure = request_measure();
     measure.series[2].label = tr!(const "correct at the first attempt");
     let label = tr!(const "correct after a retry");
-    measure.series.push(Series { id: "retried", label, colour: Token::Yellow, ..CORRECT });
+    measure.series.push(Series { id: "retried", label, colour: Color::Yellow, ..CORRECT });
     measure.plots[0].parts.insert(2, ("retried", tr!(const "retried")));
     measure
 }

@@ -4,7 +4,7 @@
 //! A [`Projection`] then shifts and scales those to pixels.
 
 use geo::Coordinates;
-use scene::{Point, Rect, Scene, Style, Token};
+use scene::{Color, Point, Rect, Scene, Style};
 
 /// The coastlines from Natural Earth, in quarter degrees from 169° west and 84° north.
 const LAND: &str = include_str!("../../../../../static/map/land.svg");
@@ -113,7 +113,7 @@ impl Projection {
             }
             path = path.close();
         }
-        path.draw(Style::fill(Token::Line).alpha(90));
+        path.draw(Style::fill(Color::Line).alpha(90));
     }
 }
 

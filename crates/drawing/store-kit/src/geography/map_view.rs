@@ -19,7 +19,7 @@ use geo::Coordinates;
 use i18n::tr;
 use machine::NodeId;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 
 /// The legend symbols that the map adds to those of the cluster views.
 pub const LEGEND: &[LegendSymbol] = &[
@@ -38,7 +38,7 @@ const LABELS_MAX: usize = 2;
 const FULL_HEIGHT: f32 = 290.0;
 /// The distance between a link and the arrow for each of its directions.
 const LANE_OFFSET: f32 = 5.0;
-const LINK: Style = Style::stroke(Token::Gray, 1.0);
+const LINK: Style = Style::stroke(Color::Gray, 1.0);
 const NOTE: TextStyle = TextStyle::new(13.0).muted();
 
 /// The input for drawing the map view.
@@ -86,7 +86,7 @@ impl<S: ObservableStore> MapView<'_, S> {
         let mut terms = trip.terms(self.shows_latency);
         terms.extend(self.draw_better_route(&points, &pins, scene));
         // Under steady traffic, the client is already busy with a later request than the heading's.
-        let blank = ClientBox { activity: Default::default(), token: Token::Muted };
+        let blank = ClientBox { activity: Default::default(), color: Color::Muted };
         pins.draw(self.run, self.monitor, (!self.is_scripted).then_some(&blank), scene);
         let is_unused = |region: &usize| !scene.print && !sites.servers.contains(region);
         let unused: Vec<usize> = (0..regions.len()).filter(is_unused).collect();
@@ -102,8 +102,8 @@ impl<S: ObservableStore> MapView<'_, S> {
         if let Some(region) = self.better_leader.filter(|region| !sites.servers.contains(region)) {
             let text = format!("{}\n{}", regions[region].label(), tr!("better leader"));
             let at = points[region];
-            room.draw_callout(scene, (&text, Token::Ink), at, Point::new(12.0, -8.0));
-            scene.circle(at, 7.0, Style::fill(Token::Yellow).outlined(Token::Ink, 1.75));
+            room.draw_callout(scene, (&text, Color::Ink), at, Point::new(12.0, -8.0));
+            scene.circle(at, 7.0, Style::fill(Color::Yellow).outlined(Color::Ink, 1.75));
         }
         if let Some(region) = self.better_leader {
             room.keep_clear(pins.of(sites.home(sites.own_client_index)), points[region]);
@@ -219,9 +219,9 @@ impl<S: ObservableStore> MapView<'_, S> {
         }
         if let Some(leader) = trip.unreachable_leader() {
             let (from, stop) = (pins.of(home), pins.stop(self.monitor, (home, leader)));
-            let (cross, red) = (stop.toward(from, 16.0), Style::stroke(Token::Red, 2.5));
+            let (cross, red) = (stop.toward(from, 16.0), Style::stroke(Color::Red, 2.5));
             scene.line(from, cross.toward(from, 18.0), red);
-            scene.arrow_head(from, cross.toward(from, 11.0), 6.5, Style::fill(Token::Red));
+            scene.arrow_head(from, cross.toward(from, 11.0), 6.5, Style::fill(Color::Red));
             cast::cross(scene, cross);
             let label = tr!("The request cannot reach the leader.");
             scene.add_hit(link_hit(MapTarget::AwaitedRoute, label, from, cross));
@@ -234,7 +234,7 @@ impl<S: ObservableStore> MapView<'_, S> {
     fn draw_better_route(&self, at: &[Point], pins: &Pins<'_>, scene: &mut Scene) -> Option<Term> {
         let (sites, region) = (self.sites, self.better_leader?);
         let home = sites.home(sites.own_client_index);
-        scene.line(pins.of(home), at[region], Style::stroke(Token::Ink, 1.5).dashed());
+        scene.line(pins.of(home), at[region], Style::stroke(Color::Ink, 1.5).dashed());
         let name = sites.matrix.regions()[region].label();
         Some(Term {
             number: None,
@@ -396,6 +396,6 @@ fn draw_arrow(from: Point, tip: Point, scene: &mut Scene) {
 
 fn draw_plus(at: Point, scene: &mut Scene) {
     for (dx, dy) in [(4.0, 0.0), (0.0, 4.0)] {
-        scene.line(at.offset(-dx, -dy), at.offset(dx, dy), Style::stroke(Token::Gray, 1.5));
+        scene.line(at.offset(-dx, -dy), at.offset(dx, dy), Style::stroke(Color::Gray, 1.5));
     }
 }

@@ -16,10 +16,10 @@ use figure::names::node;
 use i18n::tr;
 use machine::{NodeId, Time};
 use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
 
 /// The colour of the messages that a request waits for.
-pub const ROUTE: Token = Token::Cyan;
+pub const ROUTE: Color = Color::Cyan;
 const TEXT: TextStyle = TextStyle::new(13.0).bold().middle();
 /// The room around a replica for the ring of a leader.
 const RING: f32 = 5.0;
@@ -117,7 +117,7 @@ impl<'a> Pins<'a> {
             if blocked.is_blocked(a, b) || blocked.is_blocked(b, a) {
                 let (from, to) = (self.of(a), self.of(b));
                 let rect = Rect::around(from.lerp(to, 0.5), 6.0, 8.0);
-                scene.line(from, to, Style::stroke(Token::Red, 1.0).dashed());
+                scene.line(from, to, Style::stroke(Color::Red, 1.0).dashed());
                 draw_partition_mark(scene, rect.center());
                 scene.add_hit(hit(rect));
             }
@@ -187,12 +187,12 @@ impl<'a> Pins<'a> {
             let is_highest = self.servers.iter().all(|other| other.y >= at.y - self.radius);
             let toward = Point::new(0.0, if is_highest { -reach } else { reach });
             let draw = |room: &mut Plot, text: &str, scene: &mut Scene| {
-                let rect = room.draw_label(scene, (text, Token::Ink), &[*at], toward);
+                let rect = room.draw_label(scene, (text, Color::Ink), &[*at], toward);
                 // A name that is far from its replica gets a pointer.
                 if let Some(end) =
                     rect.map(|it| it.nearest(*at)).filter(|it| it.distance(*at) > 1.5 * reach)
                 {
-                    scene.line(at.toward(end, self.radius), end, Style::stroke(Token::Muted, 1.0));
+                    scene.line(at.toward(end, self.radius), end, Style::stroke(Color::Muted, 1.0));
                 }
                 rect.is_some()
             };
@@ -200,7 +200,7 @@ impl<'a> Pins<'a> {
                 // On a crowded map, a name may cross a link or need a pointer, but is not left out.
                 room.occupied[links.clone()].fill(Rect::new(0.0, 0.0, 0.0, 0.0));
                 let count = room.occupied.len();
-                room.draw_callout(scene, (place, Token::Ink), *at, toward);
+                room.draw_callout(scene, (place, Color::Ink), *at, toward);
                 if room.occupied.len() == count && !draw(&mut room, &id, scene) {
                     scene.report_dropped(&[region]);
                 }
@@ -209,7 +209,7 @@ impl<'a> Pins<'a> {
         if let Some(line) = boundary {
             let anchors =
                 [0.0, 0.3, 1.0].map(|it| Point::new(line.center().x, line.y + it * line.h));
-            room.draw_label(scene, (tr!("partition"), Token::Red), &anchors, Point::new(0.0, -3.0));
+            room.draw_label(scene, (tr!("partition"), Color::Red), &anchors, Point::new(0.0, -3.0));
         }
         room
     }

@@ -13,7 +13,7 @@ use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome};
 use protocols::store::reason::Obstacle;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Point, Rect, Scene, Style, TextStyle, Token, number};
+use scene::{Color, Point, Rect, Scene, Style, TextStyle, number};
 use sim::LossReason;
 
 /// The largest number of legs that have a number and a description.
@@ -241,7 +241,7 @@ impl<'a> Trip<'a> {
 /// Draws the number of a leg in a square, because a number in a circle is a value.
 pub fn draw_badge(number: usize, at: Point, scene: &mut Scene) {
     scene.rect(Rect::around(at, BADGE_RADIUS - 1.0, BADGE_RADIUS - 1.0), 2.0, Style::fill(ROUTE));
-    let style = TextStyle::new(13.0).bold().middle().token(Token::Surface);
+    let style = TextStyle::new(13.0).bold().middle().color(Color::Surface);
     scene.text_middle(at, number.to_string(), style);
 }
 
@@ -265,8 +265,8 @@ pub fn draw_terms(terms: &[Term], area: Rect, scene: &mut Scene) {
         if let Some(number) = term.number {
             draw_badge(number, Point::new(badge.x + BADGE_RADIUS, badge.center().y), scene);
         }
-        let token = if term.number.is_some() { ROUTE } else { Token::Ink };
-        scene.fit_text(time, &[&number::duration(term.time.as_us())], style.bold().token(token));
+        let color = if term.number.is_some() { ROUTE } else { Color::Ink };
+        scene.fit_text(time, &[&number::duration(term.time.as_us())], style.bold().color(color));
         scene.fit_text(text, &term.wordings.each_ref().map(String::as_str), TextStyle::new(13.0));
     }
 }

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::{env, fs};
 
 use scene::chart::{Axis, Cell, HeatMap, LineChart, Rule, Sample, Series, SeriesStyle};
-use scene::{Anchor, Hit, Point, Rect, Scene, Shape, Style, Target, TextStyle, Token};
+use scene::{Anchor, Color, Hit, Point, Rect, Scene, Shape, Style, Target, TextStyle};
 use svg::{Coloring, Options, to_svg};
 
 #[test]
@@ -44,7 +44,7 @@ fn a_line_chart() {
         name: "what is expected".to_owned(),
         trace: SeriesStyle::Expected,
         shape: Shape::Circle,
-        token: Token::Ink,
+        color: Color::Ink,
         samples: [(50.0, 590.0), (100.0, 260.0), (200.0, 300.0), (400.0, 600.0)]
             .map(|(x, y)| Sample::at(x, y))
             .to_vec(),
@@ -107,7 +107,7 @@ fn consecutive_marks_are_one_path() {
     let mut scene = Scene::default();
     scene.clear(500.0, 100.0);
     for i in 0..100 {
-        scene.mark(Point::new(5.0 * i as f32, 50.0), Shape::Square, 3.0, Style::fill(Token::Ink));
+        scene.mark(Point::new(5.0 * i as f32, 50.0), Shape::Square, 3.0, Style::fill(Color::Ink));
     }
     let text = to_svg(&scene, &Options::default());
     assert_eq!(text.matches("<path").count(), 1);
@@ -128,12 +128,12 @@ fn sample() -> Scene {
     let mut scene = Scene::default();
     scene.clear(320.0, 200.0);
     let (a, b) = (Point::new(80.0, 80.0), Point::new(240.0, 80.0));
-    scene.rect(Rect::new(0.0, 20.0, 160.0, 120.0), 0.0, Style::fill(Token::Green).alpha(26));
-    scene.rect(Rect::new(160.0, 20.0, 160.0, 120.0), 6.0, Style::fill(Token::Blue).alpha(26));
-    let node = Style::fill(Token::Surface).outlined(Token::Ink, 1.75);
-    scene.line(a, b, Style::stroke(Token::Line, 1.25).dashed());
-    scene.line(a.offset(0.0, 12.0), b.offset(0.0, 12.0), Style::stroke(Token::Line, 1.25).dashed());
-    scene.line(a.offset(0.0, -12.0), b, Style::stroke(Token::Gray, 1.0).dotted());
+    scene.rect(Rect::new(0.0, 20.0, 160.0, 120.0), 0.0, Style::fill(Color::Green).alpha(26));
+    scene.rect(Rect::new(160.0, 20.0, 160.0, 120.0), 6.0, Style::fill(Color::Blue).alpha(26));
+    let node = Style::fill(Color::Surface).outlined(Color::Ink, 1.75);
+    scene.line(a, b, Style::stroke(Color::Line, 1.25).dashed());
+    scene.line(a.offset(0.0, 12.0), b.offset(0.0, 12.0), Style::stroke(Color::Line, 1.25).dashed());
+    scene.line(a.offset(0.0, -12.0), b, Style::stroke(Color::Gray, 1.0).dotted());
     for (name, at) in [("A", a), ("B", b)] {
         scene.circle(at, 23.0, node);
         scene.text_middle(at, name, TextStyle::new(16.0).bold().middle());
@@ -151,23 +151,23 @@ fn sample() -> Scene {
     scene
         .path()
         .smooth(&[Point::new(150.0, 20.0), Point::new(165.0, 80.0), Point::new(155.0, 140.0)])
-        .draw(Style::stroke(Token::Red, 2.0));
+        .draw(Style::stroke(Color::Red, 2.0));
     scene
         .path()
         .move_to(Point::new(-4.0, 150.0))
         .line_to(Point::new(20.0, 150.0))
         .cubic_to(Point::new(20.0, 160.0), Point::new(0.0, 160.5), Point::new(-4.25, 170.125))
         .close()
-        .draw(Style::fill(Token::Yellow).outlined(Token::Ink, 1.25));
+        .draw(Style::fill(Color::Yellow).outlined(Color::Ink, 1.25));
     all_shapes(&mut scene);
-    scene.arrow_head(a, a.lerp(b, 0.7), 6.0, Style::stroke(Token::Red, 2.0));
+    scene.arrow_head(a, a.lerp(b, 0.7), 6.0, Style::stroke(Color::Red, 2.0));
     scene.clip(Rect::new(10.0, 175.0, 100.0, 20.0), |scene| {
-        scene.circle(Point::new(10.0, 185.0), 12.0, Style::fill(Token::Purple));
+        scene.circle(Point::new(10.0, 185.0), 12.0, Style::fill(Color::Purple));
     });
     scene.text(
         Point::new(160.0, 16.0),
         "cut \"now\" & here",
-        TextStyle::new(12.0).middle().token(Token::Red),
+        TextStyle::new(12.0).middle().color(Color::Red),
     );
     scene.text(
         Point::new(310.0, 190.0),
@@ -184,7 +184,7 @@ fn all_shapes(scene: &mut Scene) {
     for (i, shape) in shapes.into_iter().enumerate() {
         let at = Point::new(36.0 + 28.0 * i as f32, 158.0);
         let filled = shape.is_closed() || shape == Circle;
-        let style = if filled { Style::fill(Token::Cyan) } else { Style::stroke(Token::Cyan, 2.0) };
+        let style = if filled { Style::fill(Color::Cyan) } else { Style::stroke(Color::Cyan, 2.0) };
         scene.mark(at, shape, 6.0, style);
     }
 }

@@ -16,7 +16,7 @@ use figure::RunTarget;
 use i18n::tr;
 use model_checker::valency::Valency;
 use scene::label::{extent, is_free, try_fit};
-use scene::{Hit, Point, Rect, Scene, Style, TEXT, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TEXT, TextStyle};
 
 /// The shares of a lane at which the ready message, and the first one behind it, wait.
 const FRONT: f32 = 0.68;
@@ -24,7 +24,7 @@ const BEHIND: f32 = 0.2;
 /// The radius of a token that has no room for its text.
 const DOT_RADIUS: f32 = 5.5;
 /// The veil over a message that does not count at present.
-const FADE: Style = Style::fill(Token::Surface).alpha(125);
+const FADE: Style = Style::fill(Color::Surface).alpha(125);
 
 /// The role of a message in one frame. An earlier role has the first claim to its room.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -135,7 +135,7 @@ impl Painter<'_> {
         let head = Rect::around(end, 6.0, 6.0);
         self.bodies.push((head, None));
         scene.add_hit(hit(message, head).along(start.lerp(end, share), tip));
-        scene.arrow_head(start, tip, 4.5, Style::fill(style.stroke.unwrap_or(Token::Gray)));
+        scene.arrow_head(start, tip, 4.5, Style::fill(style.stroke.unwrap_or(Color::Gray)));
     }
 
     fn draw_message(&mut self, scene: &mut Scene, it: &PendingMessage, role: Role, share: f32) {
@@ -193,7 +193,7 @@ impl Painter<'_> {
                 let start = body.nearest(end);
                 scene.line(start, start.lerp(end, motion.travel), taken_style(chooser));
             }
-            scene.rect(body, 10.0, PENDING.filled(Token::Surface));
+            scene.rect(body, 10.0, PENDING.filled(Color::Surface));
             scene.text_middle(at, label, TEXT.middle());
             self.mark_move(scene, body, pair);
             self.bodies.push((body, Some(pair)));
@@ -215,7 +215,7 @@ impl Painter<'_> {
             }
         } else if self.chooser(pair) == Some(Chooser::Adversary) {
             let note = tr!("adversary's pick").to_owned();
-            self.notes.push((body, note, TEXT.bold().token(Token::Red)));
+            self.notes.push((body, note, TEXT.bold().color(Color::Red)));
         }
     }
 

@@ -5,7 +5,7 @@ use crate::draw::cell;
 use crate::painting::Paint;
 use crate::wall::{PaintedWall, WallKind, WallTarget, text};
 use i18n::tr;
-use scene::{Hit, Rect, Scene, Shape, Style, TEXT, Token};
+use scene::{Color, Hit, Rect, Scene, Shape, Style, TEXT};
 
 /// The heights of the row, and of the buttons' own row below a narrow wall.
 const ROW: f32 = 76.0;
@@ -60,7 +60,7 @@ pub fn draw(painted: &PaintedWall<'_>, area: Rect, is_wide: bool, scene: &mut Sc
             if target == WallTarget::Preset && painted.painting == painted.wall.preset() {
                 (tr!("FloodMin is painted"), TEXT.muted())
             } else {
-                scene.rect(rect, 6.0, Style::stroke(Token::Muted, 1.25));
+                scene.rect(rect, 6.0, Style::stroke(Color::Muted, 1.25));
                 (label, TEXT)
             };
         scene.fit_text(rect.inset(4.0, 0.0), &[label], style.middle());
@@ -91,16 +91,16 @@ fn draw_thumbnails(painted: &PaintedWall<'_>, row: Rect, scene: &mut Scene) {
             // A ring and a stroke stand for the digits.
             let (shape, size) =
                 if paint == Some(Paint::Zero) { (Shape::Circle, 2.0) } else { (Shape::Tick, 3.0) };
-            scene.mark(rect.center(), shape, size, Style::stroke(Token::Night, 1.0));
+            scene.mark(rect.center(), shape, size, Style::stroke(Color::Night, 1.0));
         }
         for run in (0..grid.runs).filter(|run| wall.agrees(*run, &painting) == Some(false)) {
             let bar = Rect { y: caption.y + 1.0, h: 3.0, ..grid.column(run) };
-            scene.rect(bar, 0.0, Style::fill(Token::Red));
+            scene.rect(bar, 0.0, Style::fill(Color::Red));
         }
         let count = wall.disagreements(&painting);
         let wordings = [text::disagreements(count), tr!("{count} fails" | "{count} fail" % count)];
         let room = Rect { y: caption.y + 6.0, h: 16.0, ..place };
-        let style = TEXT.middle().token(Token::Red);
+        let style = TEXT.middle().color(Color::Red);
         scene.fit_text(room, &[&wordings[0], &wordings[1]], style);
         let digits: String = painting.iter().map(|paint| cell::look(*paint).1).collect();
         let name = tr!("Painting {digits}: {count} run disagrees"

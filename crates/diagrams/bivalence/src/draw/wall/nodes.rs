@@ -6,7 +6,7 @@ use crate::wall::{PaintedWall, text};
 use figure::names::node::marked;
 use i18n::tr;
 use machine::NodeId;
-use scene::{HAIRLINE, Point, Rect, Scene, Style, TEXT, TextStyle, Token, tokens};
+use scene::{Color, HAIRLINE, Point, Rect, Scene, Style, TEXT, TextStyle, tokens};
 
 /// The radius of a small node.
 const RADIUS: f32 = 10.0;
@@ -15,24 +15,24 @@ const TRAVEL: f32 = 0.85;
 
 /// Draws a node with its proposal. A node that crashes is dashed.
 fn disc(run: &WallRun, node: NodeId, (at, radius): (Point, f32), scene: &mut Scene) {
-    let style = Style::stroke(Token::Ink, radius / 8.0).filled(Token::Surface);
+    let style = Style::stroke(Color::Ink, radius / 8.0).filled(Color::Surface);
     scene.circle(at, radius, if run.network.crashes(node) { style.dashed() } else { style });
     let style = TextStyle::new(radius.max(13.0)).bold().middle();
     scene.text_middle(at, run.proposals[node.index()].to_string(), style);
 }
 
-fn arrow(from: Point, to: Point, (token, width): (Token, f32), scene: &mut Scene) {
-    scene.line(from, to.toward(from, 3.0), Style::stroke(token, width));
-    scene.arrow_head(from, to, 2.0 + width, Style::fill(token));
+fn arrow(from: Point, to: Point, (color, width): (Color, f32), scene: &mut Scene) {
+    scene.line(from, to.toward(from, 3.0), Style::stroke(color, width));
+    scene.arrow_head(from, to, 2.0 + width, Style::fill(color));
 }
 
 /// Returns the colour and the width of a small arrow. In a synchronous round, only the messages of a
 /// crashing node are in doubt, so all others are faint.
-fn small_arrow_style(run: &WallRun, sender: NodeId) -> (Token, f32) {
+fn small_arrow_style(run: &WallRun, sender: NodeId) -> (Color, f32) {
     match run.network {
-        Network::Hears(_) => (Token::Muted, 1.25),
-        network if network.crashes(sender) => (Token::Ink, 2.0),
-        _ => (Token::Gray, 1.0),
+        Network::Hears(_) => (Color::Muted, 1.25),
+        network if network.crashes(sender) => (Color::Ink, 2.0),
+        _ => (Color::Gray, 1.0),
     }
 }
 
@@ -47,21 +47,21 @@ pub fn stack_place(area: Rect, node: NodeId) -> Point {
 pub fn stack(run: &WallRun, area: Rect, scene: &mut Scene) {
     for delivery in run.deliveries.iter().filter(|it| it.round == 0) {
         let (from, to) = (stack_place(area, delivery.from), stack_place(area, delivery.to));
-        let (sign, (token, width)) =
+        let (sign, (color, width)) =
             ((to.y - from.y).signum(), small_arrow_style(run, delivery.from));
         let ends = |dx: f32, dy: f32| {
             (from.offset(sign * dx, sign * dy), to.offset(sign * dx, -sign * dy))
         };
         if delivery.from.0.abs_diff(delivery.to.0) == 1 {
             let (start, tip) = ends(3.5, RADIUS + 0.5);
-            arrow(start, tip, (token, width), scene);
+            arrow(start, tip, (color, width), scene);
             continue;
         }
         // The arrow bends around the middle node.
         let ((start, tip), (first, second)) = (ends(9.0, 6.0), ends(16.5, 24.0));
         let path = scene.path().move_to(start).cubic_to(first, second, tip.toward(second, 3.0));
-        path.draw(Style::stroke(token, width));
-        scene.arrow_head(second, tip, 2.0 + width, Style::fill(token));
+        path.draw(Style::stroke(color, width));
+        scene.arrow_head(second, tip, 2.0 + width, Style::fill(color));
     }
     for node in NODES {
         disc(run, node, (stack_place(area, node), RADIUS), scene);
@@ -92,7 +92,7 @@ pub fn triangle(
         let shifted = |point: Point| point.offset((to.y - from.y) * side, (from.x - to.x) * side);
         let gap = radius + ring + 1.0;
         let style = if focus == Some(delivery.to) {
-            (Token::Ink, 2.6)
+            (Color::Ink, 2.6)
         } else {
             small_arrow_style(run, delivery.from)
         };
@@ -100,7 +100,7 @@ pub fn triangle(
     }
     for (node, at) in NODES.into_iter().zip(places) {
         if focus.is_some_and(|focus| focus != node) {
-            scene.circle(at, radius + ring, Style::fill(Token::Yellow));
+            scene.circle(at, radius + ring, Style::fill(Color::Yellow));
         }
         disc(run, node, (at, radius), scene);
         if !has_names {
@@ -135,8 +135,8 @@ pub fn lanes(painted: &PaintedWall<'_>, index: usize, area: Rect, scene: &mut Sc
             let paint = brick.paint(&painted.painting);
             if progress >= 1.0 {
                 cell::shape(scene, room, paint, if paint.is_some() { 0.0 } else { 1.0 });
-                let (token, symbol) = cell::look(paint);
-                let style = TEXT.bold().middle().token(tokens::text_on(token));
+                let (color, symbol) = cell::look(paint);
+                let style = TEXT.bold().middle().color(tokens::text_on(color));
                 scene.fit_text(room, &[text::decision(paint), symbol], style);
             }
         } else {
@@ -149,7 +149,7 @@ pub fn lanes(painted: &PaintedWall<'_>, index: usize, area: Rect, scene: &mut Sc
         let (from, to) =
             (place(delivery.from, delivery.round), place(delivery.to, delivery.round + 1));
         if share > 0.05 {
-            arrow(from, from.lerp(to, share), (Token::Ink, 1.5), scene);
+            arrow(from, from.lerp(to, share), (Color::Ink, 1.5), scene);
         }
     }
 }

@@ -24,7 +24,7 @@ use machine::{NodeId, Time};
 use protocols::store::client::{Op, OpId, Outcome, WireMessage};
 use protocols::store::lock::PeerMessage;
 use protocols::store::reason::Reason;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, Token, number};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, number};
 use store_kit::cluster::param_groups::Pace;
 use store_kit::cluster::{ClientOperation, ClusterReport, Outage, SHOWN_KEY, newest_value};
 
@@ -102,37 +102,37 @@ impl Timeline<'_> {
             };
             let is_late = action.late.is_some();
             let (fill, ink, outline) = if is_late {
-                (Fill::Pale, Token::Red, Token::Red)
+                (Fill::Pale, Color::Red, Color::Red)
             } else if Some(written) == newest {
-                (Fill::Solid, scene::tokens::text_on(Token::Blue), Token::Blue)
+                (Fill::Solid, scene::tokens::text_on(Color::Blue), Color::Blue)
             } else {
                 // Many dark outlines would dominate the picture.
                 (
                     Fill::Hollow,
-                    Token::Ink,
-                    if writes.len() > ARROWS_MAX { Token::Line } else { Token::Ink },
+                    Color::Ink,
+                    if writes.len() > ARROWS_MAX { Color::Line } else { Color::Ink },
                 )
             };
             if operation.op.key() == SHOWN_KEY && stored.is_none() {
                 stored = Some(Value {
                     text: value_text(written),
                     fill,
-                    tint: is_late.then_some(Token::Red),
+                    tint: is_late.then_some(Color::Red),
                 });
             }
             if let Some(bar) = bars::span(&self.lanes, row, action.at, until) {
                 let style = Style::stroke(outline, 1.5).filled(if fill == Fill::Solid {
                     outline
                 } else {
-                    Token::Surface
+                    Color::Surface
                 });
                 scene.rect(bar, bars::corner_radius(bar), style);
                 if is_late {
-                    scene.rect(bar, bars::corner_radius(bar), bars::tint(Token::Red));
-                    scene.rect(bar, bars::corner_radius(bar), Style::stroke(Token::Red, 3.5));
+                    scene.rect(bar, bars::corner_radius(bar), bars::tint(Color::Red));
+                    scene.rect(bar, bars::corner_radius(bar), Style::stroke(Color::Red, 3.5));
                 }
                 let wordings = [&*value(operation), &value_text(written)];
-                bars::label(scene, bar, &wordings, self.text.bold().token(ink));
+                bars::label(scene, bar, &wordings, self.text.bold().color(ink));
                 let label = text::describe_action(picture.ledger, action);
                 let hit = Hit::pointer_only(EvidenceTarget::Act(index), label, bar);
                 scene.add_hit(hit.symbol(if is_late { "late" } else { "acted" }));
@@ -161,19 +161,19 @@ impl Timeline<'_> {
     }
 
     /// Draws an arrow from a replica's lane to the storage, and returns the area for its note.
-    fn draw_arrow(&mut self, scene: &mut Scene, from: Point, token: Token) -> Rect {
+    fn draw_arrow(&mut self, scene: &mut Scene, from: Point, color: Color) -> Rect {
         let [tail, tip] = self.way_to_storage(from);
         let (tail, tip) = (tail.offset(-SLANT, 0.0), tip.offset(SLANT, 0.0));
-        draw_arrow(scene, &[tail, tip], token);
+        draw_arrow(scene, &[tail, tip], color);
         self.taken.push(Rect::around(tail, 2.0, 0.0).union(Rect::around(tip, 2.0, 0.0)));
         self.gap_at(from).inset(2.0 - SLANT, 0.0)
     }
 
     /// Draws a pin on the inner side of a lane, for an action that stays at the replica. Returns
     /// the area of the pin and that of its head.
-    fn draw_inner_pin(&mut self, scene: &mut Scene, foot: Point, token: Token) -> (Rect, Rect) {
+    fn draw_inner_pin(&mut self, scene: &mut Scene, foot: Point, color: Color) -> (Rect, Rect) {
         let length = -self.outward(foot.y, self.gap_at(foot).h / 2.0);
-        self.draw_pin(scene, foot, length, token)
+        self.draw_pin(scene, foot, length, color)
     }
 
     /// Draws an arrow for the writes that were made under a valid lease.
@@ -185,7 +185,7 @@ impl Timeline<'_> {
                 continue;
             };
             let (gap, evidence) =
-                (self.draw_arrow(scene, from, Token::Ink), &ledger.evidence[action.evidence]);
+                (self.draw_arrow(scene, from, Color::Ink), &ledger.evidence[action.evidence]);
             let value = value(operation);
             let wordings = if self.picture.context.params.checks == Validator::Storage {
                 [
@@ -210,15 +210,15 @@ impl Timeline<'_> {
         report: &ClusterReport<'_>,
         writes: &[(usize, &ClientOperation)],
     ) -> Option<(NodeId, Time)> {
-        let (ledger, red) = (self.picture.ledger, self.text.bold().token(Token::Red));
+        let (ledger, red) = (self.picture.ledger, self.text.bold().color(Color::Red));
         let index = ledger.actions.iter().rposition(|action| action.late.is_some())?;
         let action = &ledger.actions[index];
         let (from, holder) = (self.action_point(action)?, ledger.evidence[action.evidence].holder);
         let (shape, anchor) = if action.act.shared {
-            let gap = self.draw_arrow(scene, from, Token::Red);
+            let gap = self.draw_arrow(scene, from, Color::Red);
             (gap, gap)
         } else {
-            self.draw_inner_pin(scene, from, Token::Red)
+            self.draw_inner_pin(scene, from, Color::Red)
         };
         let operation = operation_of(report, action);
         let written = operation.map(value).unwrap_or_default();
@@ -246,7 +246,7 @@ impl Timeline<'_> {
             let (lost, owner) =
                 (value(lost), marked(ledger.evidence[ledger.actions[*previous].evidence].holder));
             let wordings = [tr!("overwrites\n{owner}'s {lost}"), tr!("{lost}\nis lost")];
-            let style = self.text.token(Token::Red);
+            let style = self.text.color(Color::Red);
             self.notes.push(Note::starting_at(Point::new(from.x + 4.0, y), wordings, style));
         }
         action.act.shared.then_some((holder, action.at))
@@ -256,8 +256,8 @@ impl Timeline<'_> {
     fn draw_stopped_arrow(&mut self, scene: &mut Scene, from: Point) -> Rect {
         let ([tail, tip], gap) = (self.way_to_storage(from), self.gap_at(from));
         let cross = tip.toward(tail, 10.0);
-        scene.line(tail, cross, Style::stroke(Token::Red, 1.75).dashed());
-        scene.mark(cross, Shape::Cross, 6.0, Style::stroke(Token::Ink, 2.5));
+        scene.line(tail, cross, Style::stroke(Color::Red, 1.75).dashed());
+        scene.mark(cross, Shape::Cross, 6.0, Style::stroke(Color::Ink, 2.5));
         self.taken.push(gap);
         gap
     }
@@ -315,7 +315,7 @@ impl Timeline<'_> {
         // This arrow is upright, because a slant could carry its tip past the rejection.
         let (ends, gap, lease) =
             (self.way_to_storage(from), self.gap_at(from), &ledger.evidence[action.evidence]);
-        draw_arrow(scene, &ends, Token::Ink);
+        draw_arrow(scene, &ends, Color::Ink);
         self.taken.push(gap.union(Rect::around(ends[0], 2.0, 0.0)));
         let wordings =
             [tr!("loads the data\nwith token {token}", token = lease.epoch), text::epoch(lease)];
@@ -372,7 +372,7 @@ impl Timeline<'_> {
             traced.or_else(|| pauses.find_map(|it| Some((it.node, self.interrupted_write(it)?))));
         let Some(foot) = check.and_then(|(holder, at)| self.point(holder, at)) else { return };
         let length = self.outward(foot.y, self.outer_height / 2.0);
-        let (pin, head) = self.draw_pin(scene, foot, length, Token::Ink);
+        let (pin, head) = self.draw_pin(scene, foot, length, Color::Ink);
         let wordings =
             [tr!("checks its lease"), tr!("lease holder" => "checks")].map(str::to_owned);
         let hit = Hit::pointer_only(EvidenceTarget::Check, tr!("The holder checks its lease"), pin);
@@ -405,7 +405,7 @@ impl Timeline<'_> {
             ),
         };
         let foot = self.point(report.receiver(read), at)?;
-        let (pin, head) = self.draw_inner_pin(scene, foot, Token::Ink);
+        let (pin, head) = self.draw_inner_pin(scene, foot, Color::Ink);
         let hit = Hit::pointer_only(RunTarget::Operation(index), &*long, pin);
         self.notes.push(Note::new(head, [long, short.to_owned()], self.text, Some(hit)));
         Some(())

@@ -11,7 +11,7 @@ use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;
 use machine::NodeId;
-use scene::{Hit, Point, Rect, Scene, Token};
+use scene::{Color, Hit, Point, Rect, Scene};
 use store_kit::cluster::{NEVER_WRITTEN, ObservableStore, newest_value, server};
 
 /// The space around a node for its timer and for the mark of a pause.
@@ -79,7 +79,7 @@ impl Timeline<'_> {
         let lease = self.picture.ledger.evidence.iter().rfind(|it| it.holder == replica);
         if let Some(lease) = lease.filter(|it| it.kind == EvidenceKind::Lock && it.ends.is_none()) {
             let expiry = lease.renewed + lifetime::real_duration(context.params);
-            timer(scene, (at, radius), 1.0 - progress(lease.renewed, expiry, now), Token::Green);
+            timer(scene, (at, radius), 1.0 - progress(lease.renewed, expiry, now), Color::Green);
         }
     }
 

@@ -11,7 +11,7 @@ use figure::names::node::marked;
 use i18n::tr;
 use machine::Time;
 use scene::label::{extent, try_fit};
-use scene::{Hit, Point, Rect, Scene, Style, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style};
 
 /// The width below which a part of a lease's bar is merged with its neighbour.
 const SLIVER_WIDTH: f32 = 12.0;
@@ -21,10 +21,10 @@ const RENEWAL_SPACING: f32 = 6.0;
 
 impl Timeline<'_> {
     /// Draws a bar that hides the line of its lane.
-    fn draw_bar(scene: &mut Scene, bar: Rect, token: Token, is_dashed: bool) {
-        scene.rect(bar, bars::corner_radius(bar), Style::fill(Token::Surface));
-        scene.rect(bar, bars::corner_radius(bar), bars::tint(token));
-        let outline = Style::stroke(token, 1.5);
+    fn draw_bar(scene: &mut Scene, bar: Rect, color: Color, is_dashed: bool) {
+        scene.rect(bar, bars::corner_radius(bar), Style::fill(Color::Surface));
+        scene.rect(bar, bars::corner_radius(bar), bars::tint(color));
+        let outline = Style::stroke(color, 1.5);
         scene.rect(
             bar,
             bars::corner_radius(bar),
@@ -33,9 +33,9 @@ impl Timeline<'_> {
     }
 
     /// Labels a bar with a bold title above its details, or else with the details alone.
-    fn label(&self, scene: &mut Scene, bar: Rect, [titles, details]: [&[&str]; 2], ink: Token) {
+    fn label(&self, scene: &mut Scene, bar: Rect, [titles, details]: [&[&str]; 2], ink: Color) {
         let (lines, style) = (bar.centered(bar.w, 2.0 * self.text.font.line_height()), self.text);
-        let has_title = bars::label(scene, lines.row(0, 2, 0.0), titles, style.bold().token(ink));
+        let has_title = bars::label(scene, lines.row(0, 2, 0.0), titles, style.bold().color(ink));
         bars::label(scene, if has_title { lines.row(1, 2, 0.0) } else { bar }, details, style);
     }
 
@@ -52,7 +52,7 @@ impl Timeline<'_> {
             Self::draw_bar(
                 scene,
                 bar,
-                if is_relied_on { Token::Green } else { Token::Gray },
+                if is_relied_on { Color::Green } else { Color::Gray },
                 false,
             );
             if !is_relied_on {
@@ -60,7 +60,7 @@ impl Timeline<'_> {
                     0 => tr!("granted, but {holder} cannot rely on it"),
                     _ => tr!("{holder} no longer relies on it"),
                 };
-                self.label(scene, bar, [&[&name], &[&note, tr!("lease" => "unused")]], Token::Ink);
+                self.label(scene, bar, [&[&name], &[&note, tr!("lease" => "unused")]], Color::Ink);
                 continue;
             }
             let detail = if self.picture.context.params.checks == Validator::Storage {
@@ -75,7 +75,7 @@ impl Timeline<'_> {
                 _ => [tr!("{holder} is the leader"), tr!("leader").to_owned()],
             };
             let details = [&*detail, &name, &evidence.epoch.to_string()];
-            self.label(scene, bar, [&[&titles[0], &titles[1]], &details], Token::Ink);
+            self.label(scene, bar, [&[&titles[0], &titles[1]], &details], Color::Ink);
         }
         let is_used = parts.iter().any(|(_, is_relied_on)| *is_relied_on);
         let hit = Hit::pointer_only(EvidenceTarget::Lease(lease), text::name(evidence), whole);
@@ -116,7 +116,7 @@ impl Timeline<'_> {
         label(scene, last, end, &tr!("{length} without renewal"))
             .or_else(|| label(scene, last, end, &length))?;
         let corners = [inside(last, 3.0), inside(last, 8.0), inside(end, 8.0), inside(end, 3.0)];
-        scene.path().polyline(corners).draw(Style::stroke(Token::Muted, 1.25));
+        scene.path().polyline(corners).draw(Style::stroke(Color::Muted, 1.25));
         Some(())
     }
 
@@ -158,7 +158,7 @@ impl Timeline<'_> {
             && !has_result
             && let Some(bar) = bars::span(&self.lanes, row, picture.now, expiry)
         {
-            let outline = Style::stroke(Token::Green, 1.25).dashed().filled(Token::Surface);
+            let outline = Style::stroke(Color::Green, 1.25).dashed().filled(Color::Surface);
             scene.rect(bar, bars::corner_radius(bar), outline);
             bars::label(
                 scene,
@@ -177,7 +177,7 @@ impl Timeline<'_> {
             && let Some(last) = ledger.reliances.iter().rfind(|it| it.evidence == lease)
             && let Some(bar) = bars::span(&self.lanes, row, ended, last.until.min(now))
         {
-            Self::draw_bar(scene, bar, Token::Red, true);
+            Self::draw_bar(scene, bar, Color::Red, true);
             let name = text::state_name(state);
             let title =
                 if state == State::Expired { tr!("lease expired") } else { tr!("term is over") };
@@ -186,7 +186,7 @@ impl Timeline<'_> {
                 scene,
                 bar,
                 [&[title, name], &[&unaware, tr!("lease holder" => "unaware")]],
-                Token::Red,
+                Color::Red,
             );
             let label = text::name_in_state(evidence, state);
             let hit = Hit::pointer_only(EvidenceTarget::Lease(lease), label, bar);

@@ -17,7 +17,7 @@ use machine::{NodeId, Time};
 use protocols::store::client::{Op, WireMessage};
 use protocols::store::lock::PeerMessage;
 use scene::label::{extent, is_free, try_fit};
-use scene::{Hit, Rect, Scene, Style, Target, TextStyle, Token};
+use scene::{Color, Hit, Rect, Scene, Style, Target, TextStyle};
 use sim::LossReason;
 use store_kit::cluster::param_groups::Pace;
 use store_kit::cluster::text::assignment;
@@ -157,7 +157,7 @@ impl Timeline<'_> {
 
     /// Marks the lost writes, requests and renewals in view, and labels one of each kind.
     pub(super) fn draw_losses(&self, scene: &mut Scene, report: &ClusterReport<'_>) {
-        let (now, style) = (self.picture.now, TextStyle::new(13.0).token(Token::Red));
+        let (now, style) = (self.picture.now, TextStyle::new(13.0).color(Color::Red));
         let sent = report.record.messages.sent_during(Time::us(self.lanes.from_us), now);
         let losses = sent.iter().enumerate().filter_map(|(index, message)| {
             let (replica, share, label) = self.loss(&sent[..index], message)?;
@@ -187,7 +187,7 @@ impl Timeline<'_> {
                     let (from, to) = (mark, rect.nearest(mark));
                     if is_free(scene, Rect::around(from.lerp(to, 0.5), 1.0, 1.0)) && mark != anchor
                     {
-                        scene.line(from, to, Style::stroke(Token::Red, 1.0));
+                        scene.line(from, to, Style::stroke(Color::Red, 1.0));
                     }
                 }
             }

@@ -15,7 +15,7 @@ use figure::names::node::marked;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use protocols::consensus::paxos::Message;
-use scene::{Hit, Point, Rect, Scene, Style, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style};
 use sim::LossReason;
 
 /// The number of tracks, the distance between them, and the height that they need.
@@ -48,11 +48,11 @@ pub fn draw(picture: &Picture<'_>, layout: &Layout, scene: &mut Scene) {
         let share = progress(flight.sent, flight.apparent_due(now), now);
         let at = from.lerp(to, if flight.loss.is_some() { share / 2.0 } else { share });
         if track < TRACKS {
-            scene.line(from, to.toward(from, 4.0), Style::stroke(Token::Ink, 1.5));
-            scene.arrow_head(from, to, 5.0, Style::fill(Token::Ink));
-            scene.circle(from, 2.5, Style::fill(Token::Ink));
+            scene.line(from, to.toward(from, 4.0), Style::stroke(Color::Ink, 1.5));
+            scene.arrow_head(from, to, 5.0, Style::fill(Color::Ink));
+            scene.circle(from, 2.5, Style::fill(Color::Ink));
         }
-        scene.circle(at, 3.5, Style::fill(Token::Gray));
+        scene.circle(at, 3.5, Style::fill(Color::Gray));
         add_hit(flight, false, Rect::around(at, 6.0, 6.0), scene);
         if track == exchanges.len() {
             // The label is in the gap next to the proposer, where every arrow of this side passes.
@@ -84,5 +84,5 @@ fn draw_cuts(picture: &Picture<'_>, layout: &Layout, scene: &mut Scene) {
     let partition = tr!("partition: {sides}", sides = sides.join(" | "));
     let labels = [partition.as_str(), tr!("links cut")];
     let labels = &labels[usize::from(sides.len() < 2)..];
-    scene.fit_text(Rect { h: 16.0, ..layout.outer_link }, labels, layout.text.token(Token::Red));
+    scene.fit_text(Rect { h: 16.0, ..layout.outer_link }, labels, layout.text.color(Color::Red));
 }

@@ -13,7 +13,7 @@ use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use protocols::consensus::paxos::Message;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, metrics};
 use sim::{InFlightMessage, LossReason};
 
 /// The share of a track at which a message is held back, and at which it is lost.
@@ -67,7 +67,7 @@ pub fn draw(picture: &Picture<'_>, layout: &Layout, scene: &mut Scene) {
     if has_slow_link && labelled.iter().all(|(track, _)| track.is_some()) {
         let (at, label) = (left.lerp(right, 0.5), tr!("slow link"));
         let room = Rect::around(at, metrics::text_width(label, TEXT.font) / 2.0 + 6.0, 8.0);
-        scene.rect(room, 0.0, Style::fill(Token::Surface));
+        scene.rect(room, 0.0, Style::fill(Color::Surface));
         scene.fit_text(room, &[label], TEXT.muted());
     }
     labelled.iter().for_each(|(_, flight)| draw_message(picture, layout, flight, scene));
@@ -98,11 +98,11 @@ fn draw_message(
     scene: &mut Scene,
 ) {
     let is_held = picture.is_held(flight.due - flight.sent);
-    let token = if is_held { Token::Red } else { Token::Ink };
+    let color = if is_held { Color::Red } else { Color::Ink };
     let ((from, to), share) =
         (layout.track(flight.from, flight.to), share(picture, flight, is_held));
-    scene.line(from, to.toward(from, 4.0), Style::stroke(token, 1.5));
-    scene.arrow_head(from, to, 5.0, Style::fill(token));
+    scene.line(from, to.toward(from, 4.0), Style::stroke(color, 1.5));
+    scene.arrow_head(from, to, 5.0, Style::fill(color));
     let (value, length) =
         (glyph::word(&competition::label(&flight.msg), is_held), from.distance(to));
     let reach = cast::half_width(&value);
@@ -114,7 +114,7 @@ fn draw_message(
         scene.line(
             barrier.offset(0.0, -10.0),
             barrier.offset(0.0, 10.0),
-            Style::stroke(token, 4.0),
+            Style::stroke(color, 4.0),
         );
     }
     if !competition::touches_middle(flight.from, flight.to) {
@@ -133,7 +133,7 @@ fn draw_message(
     };
     let dy = if flight.from == MIDDLE { NOTE_DISTANCE } else { -NOTE_DISTANCE };
     let room = Rect::around(from.lerp(to, 0.5).offset(0.0, dy), length / 2.0, 8.0);
-    scene.fit_text(room, &[&notes[0], &notes[1]], TEXT.token(token));
+    scene.fit_text(room, &[&notes[0], &notes[1]], TEXT.color(color));
 }
 
 /// Lets the reader point at a message.

@@ -3,7 +3,7 @@
 use super::{DrawnPacket, Outcome, Panel};
 use diagram_kit::parts::label::try_fit;
 use i18n::tr;
-use scene::{Point, Scene, Style, Token};
+use scene::{Color, Point, Scene, Style};
 
 impl Panel<'_> {
     /// Names one packet of each outcome beside the rows. The oldest awaited loss comes first,
@@ -25,7 +25,7 @@ impl Panel<'_> {
         let (number, rect) = (packet.number, packet.rect);
         let (lost, short_lost) = (tr!("packet {number} is lost"), tr!("{number} lost"));
         let (wordings, style): (&[&str], _) = match packet.outcome {
-            Outcome::Lost => (&[&lost, &short_lost], self.text.bold().token(Token::Red)),
+            Outcome::Lost => (&[&lost, &short_lost], self.text.bold().color(Color::Red)),
             Outcome::Held => (&[tr!("arrived, but held back"), tr!("held back")], self.text),
             Outcome::Released | Outcome::Delivering => (&[tr!("delivered late")], self.text),
             Outcome::Resent => (&[tr!("retransmitted"), tr!("resent")], self.text),
@@ -49,7 +49,7 @@ impl Panel<'_> {
             try_fit(scene, scene.bounds(), Point::new(x, y), wordings, style).is_some()
         });
         if is_named {
-            scene.line(Point::new(x, end), Point::new(x, tip), Style::stroke(style.token, 1.25));
+            scene.line(Point::new(x, end), Point::new(x, tip), Style::stroke(style.color, 1.25));
         }
         is_named
     }

@@ -5,7 +5,7 @@ use crate::release::{Release, releases};
 use diagram_kit::cast::progress;
 use i18n::tr;
 use machine::Time;
-use scene::{Hit, Point, Rect, Scene, Style, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style};
 
 impl Panel<'_> {
     /// Returns the releases of a stream that are under way.
@@ -35,9 +35,9 @@ impl Panel<'_> {
             let start = (first + self.rows.x(scrolled_us) - self.rows.x(0)).max(row.x);
             let base = start + (row.right() - half - start) * progress(at, until, now);
             let [tail, neck, tip] = [first.max(row.x), base, base + half].map(|x| Point::new(x, y));
-            scene.line(tail, neck, Style::stroke(Token::Green, half * 0.6));
+            scene.line(tail, neck, Style::stroke(Color::Green, half * 0.6));
             let head = [neck.offset(0.0, -half), tip, neck.offset(0.0, half)];
-            scene.path().polyline(head).close().draw(Style::fill(Token::Green));
+            scene.path().polyline(head).close().draw(Style::fill(Color::Green));
             let hit =
                 Hit::pointer_only(target, tr!("delivered late"), Rect::around(neck, half, half));
             scene.add_hit(hit.symbol("given"));

@@ -15,7 +15,7 @@ use i18n::{tr, translate};
 use layers_shared::target::LayersTarget;
 use scene::layout::Span::Share;
 use scene::metrics::{text_width, wrap};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 
 /// The style of everything but a name.
 pub const PLAIN: TextStyle = TextStyle::new(13.0);
@@ -62,7 +62,7 @@ pub fn wire(
         }
     }
     if level > 0.5 {
-        let head = Style::fill(style.stroke.unwrap_or(Token::Ink));
+        let head = Style::fill(style.stroke.unwrap_or(Color::Ink));
         scene.arrow_head(to, tip, 2.5 + style.width, head);
     }
 }
@@ -201,8 +201,8 @@ impl<'a> Circuit<'a> {
         let is_highlighted = self.is_highlighted(node);
         // A pale box would vanish in a band of its own colour.
         let ink = if self.lit.is_some() && !is_highlighted && level >= 1.0 {
-            scene.rect(rect, 5.0, Style::stroke(Token::Gray, 1.0));
-            Token::Ink
+            scene.rect(rect, 5.0, Style::stroke(Color::Gray, 1.0));
+            Color::Ink
         } else {
             node_box(scene, rect, node.layer, level, is_highlighted)
         };
@@ -227,7 +227,7 @@ impl<'a> Circuit<'a> {
             }
             _ => status(params, node),
         };
-        self.draw_words(scene, room, (names, &detail), PLAIN.middle().token(ink));
+        self.draw_words(scene, room, (names, &detail), PLAIN.middle().color(ink));
         self.map.finish_node(scene, node, rect, rect);
     }
 

@@ -179,7 +179,7 @@ impl MapView<'_> {
         let [name_room, detail] =
             if has_detail { room.columns([Share(0.39), Share(0.61)], 2.0) } else { [room; 2] };
         let size = (rect.w / 27.5).clamp(11.0, 14.0);
-        let style = TextStyle::new(if has_detail { size } else { 12.5 }).token(ink);
+        let style = TextStyle::new(if has_detail { size } else { 12.5 }).color(ink);
         let is_bold = has_detail && text_width(name, style.bold().font) <= name_room.w;
         scene.fit_text(
             name_room,

@@ -16,7 +16,7 @@ use layers_shared::target::LayersTarget;
 use scene::label::try_fit;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, Style, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style};
 
 /// The width below which the stage is below the bands.
 const BESIDE_MIN: f32 = 540.0;
@@ -25,8 +25,8 @@ const TITLE_WIDTH: f32 = 66.0;
 const TALL_BAND_MIN: f32 = 70.0;
 /// The height of an outcome.
 const OUTCOME_HEIGHT: f32 = 16.0;
-const LIGHT: Style = Style::stroke(Token::Gray, 1.25);
-const HEAVY: Style = Style::stroke(Token::Ink, 2.25);
+const LIGHT: Style = Style::stroke(Color::Gray, 1.25);
+const HEAVY: Style = Style::stroke(Color::Ink, 2.25);
 
 impl MapView<'_> {
     /// Draws the main picture. `earlier` holds the settings before the last change.
@@ -90,10 +90,10 @@ impl Circuit<'_> {
             let assumes = |params: &Settings| params.values.assumes(switch.assumption);
             let (level, pill) = (self.level(0, &assumes), cell.inset(2.5, 2.0));
             scene.rect(pill, pill.h / 2.0, OFF);
-            let solid = Style::fill(Token::Ink).outlined(Token::Ink, 1.25);
+            let solid = Style::fill(Color::Ink).outlined(Color::Ink, 1.25);
             scene.rect(pill, pill.h / 2.0, faded(solid, level));
-            let ink = if level > 0.5 { Token::Surface } else { Token::Muted };
-            scene.text_middle(pill.center(), name, PLAIN.middle().token(ink));
+            let ink = if level > 0.5 { Color::Surface } else { Color::Muted };
+            scene.text_middle(pill.center(), name, PLAIN.middle().color(ink));
             let key = assumption_key(switch.assumption, true);
             let hit = assumption_hit(key, assumes(self.map.params), cell).symbol("assumed");
             scene.add_hit(Hit { focusable: true, ..hit });
@@ -145,18 +145,18 @@ impl Circuit<'_> {
             if self.is_highlighted(edge.to()) { HEAVY } else { LIGHT }
         });
         for &(node, rect) in &self.boxes {
-            scene.rect(rect, 5.0, Style::fill(Token::Surface));
+            scene.rect(rect, 5.0, Style::fill(Color::Surface));
             self.draw_node(scene, node, rect);
         }
         for act in story.ended_acts(self.map.now) {
             let Some(rect) = self.box_of(act.branch[2]) else {
                 continue;
             };
-            let (text, token) = &act.preview.outcome;
+            let (text, color) = &act.preview.outcome;
             let room = Rect { y: rect.bottom(), h: area.bottom() - rect.bottom(), ..rect };
             let style = if rect.w < 150.0 { PLAIN.bold() } else { self.name };
             let brief = if act.preview.written.is_some() { "" } else { tr!("done") };
-            scene.fit_text(room.inset(-4.0, 0.0), &[text, brief], style.middle().token(*token));
+            scene.fit_text(room.inset(-4.0, 0.0), &[text, brief], style.middle().color(*color));
         }
         let narrated = story.node_at(self.map.now).filter(|_| !scene.print);
         if let Some(rect) = narrated.or(self.map.params.texts.node()).and_then(|it| self.box_of(it))

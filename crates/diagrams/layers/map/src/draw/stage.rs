@@ -17,7 +17,7 @@ use i18n::tr;
 use layers_shared::target::LayersTarget;
 use machine::Time;
 use scene::label::try_fit;
-use scene::{Hit, Point, Rect, Scene, Style, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style};
 
 /// The height below which the title moves into a corner. A store's run has little room there.
 const TALL_MIN: f32 = 230.0;
@@ -54,7 +54,7 @@ pub fn draw(params: &Settings, act: &Act, now: Time, area: Rect, scene: &mut Sce
     };
     let ink = node_box(scene, title_box, Layer::Implementation, 1.0, true);
     let wordings = [&heading, name, short_title(protocol)];
-    scene.fit_text(title_box.inset(2.0, 0.0), &wordings, PLAIN.bold().middle().token(ink));
+    scene.fit_text(title_box.inset(2.0, 0.0), &wordings, PLAIN.bold().middle().color(ink));
     let unmet = missing(params, protocol);
     if !unmet.is_empty() && !note.inset(1.0, 1.0).overlaps(body) {
         let text = tr!("This run assumes {needs}.", needs = listed(&unmet));
@@ -114,7 +114,7 @@ impl<'a> Stage<'a> {
         for (index, actor) in self.sketch.actors.iter().enumerate() {
             for other in (0..index).filter(|it| actor.home.is_none_or(|home| home == *it)) {
                 let (from, to) = self.link(index, other);
-                scene.line(from, to, Style::stroke(Token::Line, 1.5));
+                scene.line(from, to, Style::stroke(Color::Line, 1.5));
             }
         }
         if !self.sketch.cuts_at(now).is_empty() {
@@ -122,7 +122,7 @@ impl<'a> Stage<'a> {
             let line = (Point::new(x, area.y + 4.0), Point::new(x, area.bottom() - 4.0));
             cast::zigzag(scene, line, scene.beat.grown_share(self.sketch.start.as_us()), &[]);
             let at = line.1.offset(10.0, -6.0);
-            try_fit(scene, area, at, &[tr!("partition")], PLAIN.token(Token::Red));
+            try_fit(scene, area, at, &[tr!("partition")], PLAIN.color(Color::Red));
         }
     }
 
@@ -131,15 +131,15 @@ impl<'a> Stage<'a> {
         let Some(look) = actor.look(now) else { return };
         let (target, status) = (actor.target.clone(), look.status);
         scene.add_hit(Hit::pointer_only(target.clone(), actor.description(now), place));
-        let (remark, token) = match &look.remark {
-            _ if status == Status::Byzantine => (tr!("Byzantine"), Token::Red),
-            Some((text, token)) => (text.as_str(), *token),
-            None => (look.state.as_str(), Token::Muted),
+        let (remark, color) = match &look.remark {
+            _ if status == Status::Byzantine => (tr!("Byzantine"), Color::Red),
+            Some((text, color)) => (text.as_str(), *color),
+            None => (look.state.as_str(), Color::Muted),
         };
         let (center, middle) = (place.center(), self.area.center());
         let mut reach = self.radius * if status == Status::Byzantine { 1.2 } else { 1.0 } + 10.0;
         if actor.home.is_some() {
-            Client { target, names: &[&actor.name], outcome: &[], token, status }
+            Client { target, names: &[&actor.name], outcome: &[], color, status }
                 .draw(scene, place);
         } else {
             let has_client = self.sketch.actors.iter().any(|it| it.home == Some(index));
@@ -155,8 +155,8 @@ impl<'a> Stage<'a> {
             reach *= if index > ISOLATED { -1.0 } else { 1.0 };
         }
         // A remark can be wider than a client's room, so it moves away from the edge.
-        let mut style = PLAIN.middle().token(token);
-        if token != Token::Muted {
+        let mut style = PLAIN.middle().color(color);
+        if color != Color::Muted {
             style = style.bold();
             style.font.size = if cast::fills_page(scene) { 16.0 } else { 13.0 };
         }

@@ -19,7 +19,7 @@ use protocols::store::consensus_server::ConsensusServer;
 use protocols::store::dynamo::Dynamo;
 use protocols::store::raft::Raft;
 use protocols::store::register::Abd;
-use scene::Token;
+use scene::Color;
 use sim::{Delay, Input, Intervention, Network, NodeNames, Setup};
 
 one_of! {
@@ -107,26 +107,26 @@ fn store(server: AnyServer, is_partitioned: bool) -> Preview {
     let (mut sketch, answer) = run(System { server, workload }, inputs.collect(), &[]);
     sketch.start_at(READY);
     let node = &sketch.actors[ISOLATED].name;
-    let (label, token, ending) = match answer {
+    let (label, color, ending) = match answer {
         Some(Outcome::Read(NEW_VALUE, _)) => {
-            (tr!("fresh read"), Token::Blue, tr!("{node} answers with the new value."))
+            (tr!("fresh read"), Color::Blue, tr!("{node} answers with the new value."))
         }
         Some(Outcome::Read(..)) => {
-            (tr!("stale read"), Token::Red, tr!("{node} answers at once, but with the old value."))
+            (tr!("stale read"), Color::Red, tr!("{node} answers at once, but with the old value."))
         }
         Some(Outcome::Refused) => (
             tr!("read refused"),
-            Token::Red,
+            Color::Red,
             tr!("{node} refuses the read instead of risking an old value."),
         ),
         _ => (
             tr!("no answer"),
-            Token::Red,
+            Color::Red,
             tr!("{node} waits for a majority, and the read times out."),
         ),
     };
     Preview {
-        outcome: (label.to_owned(), token),
+        outcome: (label.to_owned(), color),
         ending,
         written: Some(WRITTEN),
         ..Preview::new(sketch)

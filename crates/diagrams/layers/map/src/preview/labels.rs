@@ -9,7 +9,7 @@ use machine::{Machine, NodeId, NodeSet, Time};
 use protocols::consensus::{self, paxos};
 use protocols::store::client::{ClientNote, Note, Op, Outcome, Process, System, WireMessage};
 use protocols::store::{dynamo, raft, register};
-use scene::Token;
+use scene::Color;
 use sim::{InFlightMessage, SimEvent, World};
 
 type Cluster = System<AnyServer>;
@@ -56,13 +56,13 @@ impl ClusterLabels {
         }
     }
 
-    fn remark(&self, outcome: Outcome) -> (String, Token) {
+    fn remark(&self, outcome: Outcome) -> (String, Color) {
         match outcome {
-            Outcome::Written => (tr!("wrote {value}", value = self.newest), Token::Blue),
-            Outcome::Read(value, _) if value == self.newest => (tr!("got {value}"), Token::Blue),
-            Outcome::Read(value, _) => (tr!("got {value}: stale"), Token::Red),
-            Outcome::Refused => (tr!("refused").to_owned(), Token::Red),
-            Outcome::Unknown => (tr!("no answer").to_owned(), Token::Red),
+            Outcome::Written => (tr!("wrote {value}", value = self.newest), Color::Blue),
+            Outcome::Read(value, _) if value == self.newest => (tr!("got {value}"), Color::Blue),
+            Outcome::Read(value, _) => (tr!("got {value}: stale"), Color::Red),
+            Outcome::Refused => (tr!("refused").to_owned(), Color::Red),
+            Outcome::Unknown => (tr!("no answer").to_owned(), Color::Red),
         }
     }
 
@@ -108,10 +108,10 @@ impl Labels<Cluster> for ClusterLabels {
         match *note {
             Note::Client(ClientNote::Invoked(_, Op::Write(_, value))) => {
                 self.newest = value;
-                self.looks[index].remark = Some((tr!("writing {value}…"), Token::Blue));
+                self.looks[index].remark = Some((tr!("writing {value}…"), Color::Blue));
             }
             Note::Client(ClientNote::Invoked(..)) => {
-                self.looks[index].remark = Some((tr!("reading…").to_owned(), Token::Ink));
+                self.looks[index].remark = Some((tr!("reading…").to_owned(), Color::Ink));
             }
             Note::Client(ClientNote::Returned(_, outcome)) => {
                 self.looks[index].remark = Some(self.remark(outcome));
@@ -125,7 +125,7 @@ impl Labels<Cluster> for ClusterLabels {
                 }
                 consensus::Note::Decided(value) => {
                     self.looks[index].value = circle(value, Fill::Solid);
-                    self.looks[index].remark = Some((tr!("decides {value}"), Token::Ink));
+                    self.looks[index].remark = Some((tr!("decides {value}"), Color::Ink));
                 }
                 _ => {}
             },

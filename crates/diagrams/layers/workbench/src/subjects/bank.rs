@@ -13,7 +13,7 @@ use layers_shared::params::{Params, PaymentRule};
 use machine::NodeSet;
 use protocols::consensus::Bit;
 use protocols::crdt::escrow::{self, Bank, Rule};
-use scene::{Token, number};
+use scene::{Color, number};
 use sim::ProcessState;
 
 /// The claim that the bank's balance is not negative.
@@ -90,11 +90,11 @@ fn sketch(bench: Workbench<'_>, detail: Detail) -> Sketch {
 fn branch_look(bank: &Bank, state: &escrow::State) -> Look {
     let (amount, total, refused) = (bank.known_funds(state), state.paid, state.refused);
     let remark = match (amount, total, refused) {
-        (..0, ..) => Some((tr!("overdrawn").to_owned(), Token::Red)),
+        (..0, ..) => Some((tr!("overdrawn").to_owned(), Color::Red)),
         (_, 0, 0) => None,
-        (_, 1, 0) => Some((tr!("paid {total}"), Token::Ink)),
-        (_, _, 0) => Some((tr!("paid {total} in all"), Token::Ink)),
-        _ => Some((tr!("paid {total}, refused {refused}"), Token::Ink)),
+        (_, 1, 0) => Some((tr!("paid {total}"), Color::Ink)),
+        (_, _, 0) => Some((tr!("paid {total} in all"), Color::Ink)),
+        _ => Some((tr!("paid {total}, refused {refused}"), Color::Ink)),
     };
     Look { value: Value::new(number::integer(amount), Fill::Hollow), remark, ..Look::default() }
 }

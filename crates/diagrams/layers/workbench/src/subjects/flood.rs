@@ -22,7 +22,7 @@ use protocols::consensus::Bit;
 use protocols::consensus::flood_min::FloodMin;
 use protocols::consensus::rounds::Rounds;
 use run_chain::ChainRun;
-use scene::{Style, Token};
+use scene::{Color, Style};
 use sim::{Intervention, PlannedIntervention, Setup, World};
 
 /// FloodMin, or a run of the chain that proves that one round is not enough.
@@ -106,7 +106,7 @@ fn message_style(msg: &Msg, vote: MessageStyle) -> MessageStyle {
     match msg {
         // The outcome of flooding depends on which processes the smallest value reaches.
         Msg::Flood(it) if it.payload().minimum == 0 => {
-            MessageStyle { line: Style::stroke(Token::Blue, 2.0).alpha(vote.line.alpha), ..vote }
+            MessageStyle { line: Style::stroke(Color::Blue, 2.0).alpha(vote.line.alpha), ..vote }
         }
         _ => vote,
     }

@@ -17,7 +17,7 @@ use layers_shared::{STEP, fastest_delay};
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::{Bit, Consensus as _};
 use quorum_vote::QuorumVote;
-use scene::Token;
+use scene::Color;
 use sim::{Delay, Intervention, Network, PlannedIntervention, Setup, World};
 
 /// The quorum vote, which has its own parameters for its size and its faults.
@@ -85,7 +85,7 @@ fn show_tally(state: &quorum_vote::State, look: &mut Look) {
         }
     } else {
         let [zeros, ones] = voters.map(NodeSet::len);
-        look.remark = Some((tr!("undecided").to_owned(), Token::Ink));
+        look.remark = Some((tr!("undecided").to_owned(), Color::Ink));
         look.state = tr!("votes split {zeros} to {ones}");
     }
 }
@@ -103,7 +103,7 @@ fn show_double_vote(sketch: &mut Sketch, node: usize) {
     let has_room = sketch.actors.len() <= LISTED_MAX;
     for (since, look) in &mut sketch.actors[node].looks {
         if *since >= first.sent && look.status == Status::Byzantine {
-            look.remark = Some((tr!("votes both ways").to_owned(), Token::Red));
+            look.remark = Some((tr!("votes both ways").to_owned(), Color::Red));
             if has_room {
                 look.state =
                     tr!("0 to {zeros}, 1 to {ones}", zeros = list(zeros), ones = list(ones));

@@ -9,7 +9,7 @@ use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
-use scene::{Hit, Point, Rect, Scene, Token};
+use scene::{Color, Hit, Point, Rect, Scene};
 use sim::LossReason;
 use store_kit::cluster::{MessageKind, Purpose, message_style};
 
@@ -22,7 +22,7 @@ const CROSS_GAP: f32 = 10.0;
 
 /// Returns the token of a heartbeat.
 fn heartbeat(text: &str) -> Value {
-    Value { tint: Some(Token::Gray), ..Value::new(text, Fill::Solid) }
+    Value { tint: Some(Color::Gray), ..Value::new(text, Fill::Solid) }
 }
 
 impl Stage<'_> {
@@ -137,7 +137,7 @@ impl Stage<'_> {
                     && self.watched.contains(lost.from)
                     && open.any(|it| Some(it.id) == lost.operation)
             {
-                draw(lost.id, ends, Some(self.fitted(report.token(lost), ends)));
+                draw(lost.id, ends, Some(self.fitted(report.color(lost), ends)));
             }
         }
         let since = report.now.saturating_sub(self.picture.params.detection);

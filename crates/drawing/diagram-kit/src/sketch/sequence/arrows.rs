@@ -10,7 +10,7 @@ use super::styles;
 use crate::lanes::LOSS_GAP;
 use figure::sketch::{Ending, Fill, Message};
 use i18n::tr;
-use scene::{Point, Rect, Style, TEXT, Token};
+use scene::{Color, Point, Rect, Style, TEXT};
 
 /// The distance between a cross and the barrier or the crashed node's lane that stops its message.
 const CROSS_GAP: f32 = 9.0;
@@ -103,13 +103,13 @@ impl Builder<'_> {
     fn arrow_style(&self, message: &Message) -> Style {
         let requests = self.sketch.requests.iter().filter(|request| request.client == message.to);
         let result = requests.filter_map(|it| it.result.as_ref()).find(|it| it.at == message.ended);
-        let token = match result {
-            Some(result) if result.token == Token::Red => Token::Red,
-            _ if self.sketch.violations.contains(&(message.to, message.ended)) => Token::Red,
-            _ if message.value.fill == Fill::Hollow => Token::Muted,
-            _ => message.value.token(),
+        let color = match result {
+            Some(result) if result.color == Color::Red => Color::Red,
+            _ if self.sketch.violations.contains(&(message.to, message.ended)) => Color::Red,
+            _ if message.value.fill == Fill::Hollow => Color::Muted,
+            _ => message.value.color(),
         };
-        let style = styles::arrow(token);
+        let style = styles::arrow(color);
         // Under a scheduler every message waits for its turn, so only one with a label is held back.
         if message.held.is_some() && !message.label.is_empty() { style.dashed() } else { style }
     }
@@ -146,8 +146,8 @@ impl Builder<'_> {
         }
         for (text, arrow, lines) in groups {
             let message = &self.sketch.messages[arrow.message];
-            let is_blue = arrow.style.stroke == Some(Token::Blue);
-            let style = if is_blue { TEXT.token(Token::Blue) } else { TEXT.muted() };
+            let is_blue = arrow.style.stroke == Some(Color::Blue);
+            let style = if is_blue { TEXT.color(Color::Blue) } else { TEXT.muted() };
             let label = Label::new(&text, style, self.times(message.sent, message.ended));
             placer.place(label, &Subject::Lines(&lines));
         }

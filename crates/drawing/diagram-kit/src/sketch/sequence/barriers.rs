@@ -6,7 +6,7 @@ use super::panel::Builder;
 use figure::sketch::Message;
 use i18n::tr;
 use machine::Time;
-use scene::{Point, TEXT, Token};
+use scene::{Color, Point, TEXT};
 
 /// One zigzag line.
 pub struct Barrier {
@@ -56,7 +56,7 @@ impl Builder<'_> {
     pub fn label_barriers(barriers: &[Barrier], placer: &mut Placer<'_>) {
         for group in barriers.chunk_by(|a, b| b.times[0] < a.times[1] || a.times == b.times) {
             let lines: Vec<Line> = group.iter().map(|it| it.line).collect();
-            let label = Label::new(tr!("partition"), TEXT.bold().token(Token::Red), group[0].times);
+            let label = Label::new(tr!("partition"), TEXT.bold().color(Color::Red), group[0].times);
             placer.place(label, &Subject::Lines(&lines));
         }
     }

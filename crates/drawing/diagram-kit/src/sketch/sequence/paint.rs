@@ -14,7 +14,7 @@ use figure::sketch::{Ending, Fill, Sketch, Status};
 use i18n::tr;
 use machine::Time;
 use scene::metrics::wrap;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style};
 
 /// The length of one stroke of a zigzag along its line, and its distance from that line.
 const TOOTH: (f32, f32) = (7.0, 3.0);
@@ -59,7 +59,7 @@ impl Painter<'_> {
         let is_symbol = |rect: Rect| panel.changes.iter().any(|it| it.1 == rect);
         let remarks = labels.clone().filter(|it| it.owner.is_some_and(is_symbol));
         for (from, to) in remarks.filter_map(|it| it.tie(panel.labels.iter())) {
-            scene.line(self.point(from), self.point(to), Style::stroke(Token::Ink, 1.0));
+            scene.line(self.point(from), self.point(to), Style::stroke(Color::Ink, 1.0));
         }
         labels.for_each(|label| self.draw_label(scene, label));
         self.add_time_bands(scene);
@@ -142,8 +142,8 @@ impl Painter<'_> {
             let style = match (look.status, look.value.fill) {
                 (Status::Crashed, _) => HAIRLINE.dashed(),
                 (Status::Paused, _) => styles::PAUSED,
-                (_, Fill::Solid) => Style::stroke(look.value.token(), 3.0),
-                (_, Fill::Pale) => Style::stroke(look.value.token(), 3.0).alpha(80),
+                (_, Fill::Solid) => Style::stroke(look.value.color(), 3.0),
+                (_, Fill::Pale) => Style::stroke(look.value.color(), 3.0).alpha(80),
                 (_, Fill::Hollow) => HAIRLINE,
             };
             stroke(from, to, style);
@@ -216,7 +216,7 @@ impl Painter<'_> {
         }
         let rect = self.rect(Rect { w: bar.w.min(self.head() + BAR - bar.x), ..bar });
         let (text, style) = match request.result.as_ref().filter(|result| result.at <= self.now) {
-            Some(result) => (&result.text, Style::fill(result.token)),
+            Some(result) => (&result.text, Style::fill(result.color)),
             None => (&request.text, styles::PENDING),
         };
         scene.rect(rect, BAR, style);
@@ -233,10 +233,10 @@ impl Painter<'_> {
             let ring = rect.inset(-2.0, -2.0);
             let is_round = matches!(change.symbol, Symbol::Value(_) | Symbol::Dot);
             let radius = if is_round { ring.w.min(ring.h) / 2.0 } else { 3.0 };
-            scene.rect(ring, radius, Style::stroke(Token::Red, 2.5));
+            scene.rect(ring, radius, Style::stroke(Color::Red, 2.5));
         }
         match &change.symbol {
-            Symbol::Dot => scene.circle(center, rect.w / 2.0, Style::fill(Token::Ink)),
+            Symbol::Dot => scene.circle(center, rect.w / 2.0, Style::fill(Color::Ink)),
             Symbol::Crash => scene.mark(center, Shape::Cross, 6.0, styles::CRASH),
             Symbol::Cut => {
                 styles::draw_cut(scene, rect);
@@ -252,7 +252,7 @@ impl Painter<'_> {
                 let lines = self.grid.disc(value).1;
                 let mut at = center.offset(0.0, (1.0 - lines.len() as f32) * LINE_HEIGHT / 2.0);
                 for line in lines {
-                    scene.text_middle(at, line, NAME.token(ink));
+                    scene.text_middle(at, line, NAME.color(ink));
                     at.y += LINE_HEIGHT;
                 }
             }
@@ -261,7 +261,7 @@ impl Painter<'_> {
 
     fn draw_label(&self, scene: &mut Scene, label: &Label) {
         let (text, style) = match label.result.as_ref().filter(|result| result.at <= self.now) {
-            Some(result) => (&result.text, label.style.token(result.token)),
+            Some(result) => (&result.text, label.style.color(result.color)),
             None => (&label.text, label.style),
         };
         let Some(rect) = label.rect else { return scene.report_dropped(&[text]) };

@@ -8,7 +8,7 @@ use super::labels::{Label, Placer, Subject};
 use super::story::{Change, Place, Story, Symbol};
 use figure::sketch::{Ending, Message, Sketch};
 use machine::Time;
-use scene::{Point, Rect, TEXT, Token};
+use scene::{Color, Point, Rect, TEXT};
 
 /// Half the thickness of a request's bar.
 pub const BAR: f32 = 4.5;
@@ -207,7 +207,7 @@ impl Builder<'_> {
         let request = &self.sketch.requests[index];
         let result = request.result.as_ref().filter(|result| result.at <= self.axis.until());
         let times = self.times(request.begun, result.map_or(Time::MAX, |result| result.at));
-        let mut label = Label::new(&request.text, TEXT.bold().token(Token::Muted), times);
+        let mut label = Label::new(&request.text, TEXT.bold().color(Color::Muted), times);
         label.result = result.cloned();
         label
     }

@@ -4,7 +4,7 @@ use super::cuts::{self, Order};
 use figure::sketch::{Actor, Ending, Fill, Log, Look, Sheet, Sketch, Status, Value};
 use i18n::tr;
 use machine::Time;
-use scene::{TEXT, TextStyle, Token};
+use scene::{Color, TEXT, TextStyle};
 
 /// The symbol of a change on a lane.
 #[derive(Clone, PartialEq)]
@@ -145,9 +145,9 @@ impl Change {
     fn of_cuts(at: Time, lanes: &[usize], notes: Vec<(usize, String, bool)>) -> Vec<Self> {
         let mut changes: Vec<Self> = Vec::new();
         for (actor, text, is_cut) in notes.into_iter().filter(|it| lanes.contains(&it.0)) {
-            let (symbol, token) =
-                if is_cut { (Symbol::Cut, Token::Red) } else { (Symbol::Dot, Token::Ink) };
-            let note = (text, TEXT.bold().token(token));
+            let (symbol, color) =
+                if is_cut { (Symbol::Cut, Color::Red) } else { (Symbol::Dot, Color::Ink) };
+            let note = (text, TEXT.bold().color(color));
             match changes.iter_mut().find(|it| it.actor == actor) {
                 Some(change) => change.notes.push(note),
                 None => changes.push(Self {
@@ -164,7 +164,7 @@ impl Change {
 
     /// Returns the difference between two looks, if a lane shows it.
     fn between(sketch: &Sketch, actor: usize, at: Time, [old, new]: [&Look; 2]) -> Option<Self> {
-        let fault = TEXT.bold().token(Token::Red);
+        let fault = TEXT.bold().color(Color::Red);
         let status = match (old.status, new.status) {
             (Status::Crashed, Status::Crashed) => return None,
             (old, new) if old == new => None,
@@ -184,7 +184,7 @@ impl Change {
         // A remark that only changes its colour is no new event.
         let is_repeated = |text: &String| old.remark.as_ref().is_some_and(|it| it.0 == *text);
         let remark = new.remark.clone().filter(|(text, _)| !is_repeated(text) && !has_bars);
-        notes.extend(remark.map(|(text, token)| (text, TEXT.bold().token(token))));
+        notes.extend(remark.map(|(text, color)| (text, TEXT.bold().color(color))));
         notes.extend((new.state != old.state).then(|| (new.state.clone(), TEXT)));
         // A value that has become outdated has a thinner lane, and no second symbol.
         let is_outdated = |stale: &Value, fresh: &Value| {
@@ -224,7 +224,7 @@ impl Change {
             look.remark = None;
         }
         if look.status == Status::Crashed {
-            (look.status, look.remark) = (Status::Running, Some((tr!("down").into(), Token::Red)));
+            (look.status, look.remark) = (Status::Running, Some((tr!("down").into(), Color::Red)));
         }
         Self::between(sketch, actor, Time::ZERO, [&Look::default(), &look])
     }

@@ -1,21 +1,21 @@
 //! The styles that a sequence shares with its legend.
 
-use scene::{Point, Rect, Scene, Style, Token};
+use scene::{Color, Point, Rect, Scene, Style};
 
 /// The zigzag of a wall or of a cut link.
-pub const CUT: Style = Style::stroke(Token::Red, 2.0);
+pub const CUT: Style = Style::stroke(Color::Red, 2.0);
 /// The cross of a crash.
-pub const CRASH: Style = Style::stroke(Token::Red, 3.0);
+pub const CRASH: Style = Style::stroke(Color::Red, 3.0);
 /// The lane of a paused node.
-pub const PAUSED: Style = Style::stroke(Token::Red, 3.0).dotted();
+pub const PAUSED: Style = Style::stroke(Color::Red, 3.0).dotted();
 /// The band behind an observer's lane.
-pub const OBSERVER: Style = Style::stroke(Token::Yellow, 11.0).alpha(125);
+pub const OBSERVER: Style = Style::stroke(Color::Yellow, 11.0).alpha(125);
 /// The bar of a request that has no answer yet.
-pub const PENDING: Style = Style::stroke(Token::Muted, 1.5).filled(Token::Surface);
+pub const PENDING: Style = Style::stroke(Color::Muted, 1.5).filled(Color::Surface);
 
 /// Returns the style of an arrow.
-pub const fn arrow(token: Token) -> Style {
-    Style::stroke(token, 1.5)
+pub const fn arrow(color: Color) -> Style {
+    Style::stroke(color, 1.5)
 }
 
 /// Draws a short zigzag that fills a rectangle.

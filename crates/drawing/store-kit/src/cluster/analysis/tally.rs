@@ -5,7 +5,7 @@ use crate::cluster::record::Record;
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::Outcome;
-use scene::Token;
+use scene::Color;
 
 /// Counts of operations by outcome.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -81,18 +81,18 @@ impl Tally {
         (any_side_refused, any_side_stale): (bool, bool),
         is_linearizable: bool,
         has_majority: bool,
-    ) -> (Option<Token>, &'static str) {
+    ) -> (Option<Color>, &'static str) {
         let failed = self.refused + self.unanswered;
         let (has_failures, has_stale_reads) = (failed > 0, self.stale > 0);
         match (has_failures, has_stale_reads) {
-            (true, true) => (Some(Token::Gray), tr!("neither: refusals and stale reads")),
-            (true, false) if !is_linearizable => (Some(Token::Gray), tr!("neither: some refusals")),
+            (true, true) => (Some(Color::Gray), tr!("neither: refusals and stale reads")),
+            (true, false) if !is_linearizable => (Some(Color::Gray), tr!("neither: some refusals")),
             (true, false) if self.refused == 0 && self.answered > failed => {
                 (None, tr!("some requests time out"))
             }
-            (true, false) if self.answered > failed => (Some(Token::Blue), tr!("CP: refuses some")),
-            (true, false) => (Some(Token::Blue), tr!("CP: refuses")),
-            (false, true) => (Some(Token::Green), tr!("AP: stale reads")),
+            (true, false) if self.answered > failed => (Some(Color::Blue), tr!("CP: refuses some")),
+            (true, false) => (Some(Color::Blue), tr!("CP: refuses")),
+            (false, true) => (Some(Color::Green), tr!("AP: stale reads")),
             (false, false) if self.answered == 0 && self.pending > 0 => {
                 (None, tr!("waiting for an answer"))
             }
@@ -101,12 +101,12 @@ impl Tally {
             }
             (false, false) if self.answered == 0 => (None, tr!("no requests yet")),
             // This side served every request correctly, so the other sides show the store's choice.
-            (false, false) if any_side_stale => (Some(Token::Green), tr!("AP: answers")),
+            (false, false) if any_side_stale => (Some(Color::Green), tr!("AP: answers")),
             (false, false) if any_side_refused && is_linearizable && has_majority => {
-                (Some(Token::Blue), tr!("CP: serves (has a majority)"))
+                (Some(Color::Blue), tr!("CP: serves (has a majority)"))
             }
             (false, false) if any_side_refused && is_linearizable => {
-                (Some(Token::Blue), tr!("CP: serves"))
+                (Some(Color::Blue), tr!("CP: serves"))
             }
             (false, false) => (None, tr!("side of a partition" => "answers")),
         }
@@ -119,7 +119,7 @@ pub struct PartitionSide {
     /// The replicas on this side.
     pub side: NodeSet,
     /// The chapter's colour for the side's behaviour, once that behaviour has been observed.
-    pub token: Option<Token>,
+    pub color: Option<Color>,
     /// A summary of the behaviour, such as `CP: refuses`.
     pub title: String,
     /// The count of answered requests, in a long and a short form.
@@ -151,7 +151,7 @@ impl HistoryAnalysis {
         let is_linearizable = self.violation_at(now).is_none();
         let describe_side = |(side, tally): (&NodeSet, &Tally)| {
             let has_majority = 2 * side.intersection(voters).len() > voters.len();
-            let (token, title) =
+            let (color, title) =
                 tally.classify((any_side_refused, any_side_stale), is_linearizable, has_majority);
             let share = format!("{}/{}", tally.answered, tally.begun());
             let details = match tally.pending {
@@ -160,7 +160,7 @@ impl HistoryAnalysis {
                     [tr!("{share} answered, {pending} pending"), tr!("{share}, {pending} pending")]
                 }
             };
-            PartitionSide { side: *side, token, title: title.to_owned(), details }
+            PartitionSide { side: *side, color, title: title.to_owned(), details }
         };
         connectivity.components.iter().zip(&tallies).map(describe_side).collect()
     }

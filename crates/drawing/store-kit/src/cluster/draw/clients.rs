@@ -13,7 +13,7 @@ use diagram_kit::target::ClusterTarget;
 use i18n::tr;
 use machine::NodeId;
 use protocols::store::client::{Op, Outcome};
-use scene::{Hit, Point, Rect, Scene, TextStyle, Token, metrics};
+use scene::{Color, Hit, Point, Rect, Scene, TextStyle, metrics};
 
 impl LargeCluster<'_> {
     /// Draws a client with its latest operation, and its link to the server asked.
@@ -45,12 +45,12 @@ impl LargeCluster<'_> {
     pub fn draw_read_note(&self, scene: &mut Scene, id: NodeId) -> Option<Rect> {
         let (operations, now) = (self.input.analysis.operations(), self.input.snapshot.at);
         let read = latest_operation(operations, id, now).filter(|it| it.answered_by(now))?;
-        let (text, token) = match self.input.cache_hit_time(id, now) {
-            Some(_) => (tr!("from the cache").to_owned(), Token::Ink),
-            None => (self.expected_value(read)?, Token::Blue),
+        let (text, color) = match self.input.cache_hit_time(id, now) {
+            Some(_) => (tr!("from the cache").to_owned(), Color::Ink),
+            None => (self.expected_value(read)?, Color::Blue),
         };
         let client = self.layout.clients[id.index() - self.input.snapshot.servers];
-        let style = TextStyle::new(13.0).middle().token(token);
+        let style = TextStyle::new(13.0).middle().color(color);
         let half_width = metrics::text_width(&text, style.font) / 2.0;
         let x = client.center().x.min(self.area.right() - half_width - 1.0);
         let at = Point::new(x.max(self.area.x + half_width + 1.0), client.y - 8.0);
@@ -98,7 +98,7 @@ impl LargeCluster<'_> {
             let x = client.center().x.min(self.area.right() - half_width);
             let at = Point::new(x.max(self.area.x + half_width), y);
             let has_room = self.has_room(scene, Rect::around(at, half_width, 11.0), None);
-            has_room.then(|| pill(scene, at, text, Token::Red, true)).flatten()
+            has_room.then(|| pill(scene, at, text, Color::Red, true)).flatten()
         });
         match drawn {
             Some(rect) => {

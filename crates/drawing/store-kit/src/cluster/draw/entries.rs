@@ -6,7 +6,7 @@ use diagram_kit::cast::entry_box;
 use diagram_kit::parts::symbols::MIDDLE;
 use diagram_kit::parts::text::name;
 use i18n::tr;
-use scene::{Rect, Scene, Token};
+use scene::{Color, Rect, Scene};
 use sim::NodeNames;
 
 /// Returns a long and a short label for the content of an entry.
@@ -37,6 +37,6 @@ pub fn describe_log(log: &LogView) -> String {
 /// Draws the legend symbol of a log.
 pub fn draw_log_sample(scene: &mut Scene) {
     for (x, committed) in [(-7.0, true), (7.0, false)] {
-        entry_box(scene, Rect::around(MIDDLE.offset(x, 0.0), 6.0, 5.0), Token::Blue, committed);
+        entry_box(scene, Rect::around(MIDDLE.offset(x, 0.0), 6.0, 5.0), Color::Blue, committed);
     }
 }

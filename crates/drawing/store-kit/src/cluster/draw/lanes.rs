@@ -18,7 +18,7 @@ use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::Outcome;
 use scene::layout::Lanes;
-use scene::{Hit, Point, Rect, Scene, Style, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style};
 
 /// With more processes, clients have no lanes of their own.
 const LANES_MAX: usize = 16;
@@ -209,14 +209,14 @@ fn role_band(input: &ViewInput<'_>, node: NodeId, span: (Time, Time), role: &Eve
             "leader",
             Some(tr!("leader in term {term}")),
             tr!("leader"),
-            Style::stroke(Token::Blue, 1.25),
+            Style::stroke(Color::Blue, 1.25),
         ),
         EventKind::StartedElection(term) => {
             let long = Some(tr!("candidate in term {term}"));
-            ("candidate", long, tr!("candidate"), Style::stroke(Token::Orange, 1.25))
+            ("candidate", long, tr!("candidate"), Style::stroke(Color::Orange, 1.25))
         }
-        EventKind::Paused => ("paused", None, tr!("paused"), Style::stroke(Token::Gray, 1.25)),
-        _ => ("crashed", None, tr!("crashed"), Style::stroke(Token::Gray, 1.25).dashed()),
+        EventKind::Paused => ("paused", None, tr!("paused"), Style::stroke(Color::Gray, 1.25)),
+        _ => ("crashed", None, tr!("crashed"), Style::stroke(Color::Gray, 1.25).dashed()),
     };
     let texts = long.into_iter().chain([short.to_owned()]).collect();
     let label = text::describe_event(input.names, node, role);
@@ -232,10 +232,10 @@ fn request_bands(input: &ViewInput<'_>, (from, to): (Time, Time)) -> Vec<Band> {
     let bands = latest.filter(|(_, op)| op.ended.is_none_or(|at| at >= from)).map(|(index, op)| {
         let (outcome, texts) = (op.ended_by(now), text::operation_labels(op, now));
         let outline = match outcome {
-            None => Style::stroke(Token::Cyan, 1.25).dashed(),
-            Some(Outcome::Refused | Outcome::Unknown) => Style::stroke(Token::Red, 2.0),
-            Some(_) if op.is_old_read() => Style::stroke(Token::Red, 2.0),
-            Some(_) => Style::stroke(Token::Cyan, 1.25),
+            None => Style::stroke(Color::Cyan, 1.25).dashed(),
+            Some(Outcome::Refused | Outcome::Unknown) => Style::stroke(Color::Red, 2.0),
+            Some(_) if op.is_old_read() => Style::stroke(Color::Red, 2.0),
+            Some(_) => Style::stroke(Color::Cyan, 1.25),
         };
         let hit = Hit::pointer_only(RunTarget::Operation(index), &texts[0], Rect::default());
         let hit = hit.symbol(bar_symbol(op.op, outcome, false));
@@ -256,7 +256,7 @@ fn draw_partitions(input: &ViewInput<'_>, lanes: &Lanes, scene: &mut Scene) {
             continue;
         }
         let shade = Rect { x: left, w: right - left, ..rect };
-        scene.rect(shade, 0.0, Style::fill(Token::Red).alpha(14));
+        scene.rect(shade, 0.0, Style::fill(Color::Red).alpha(14));
         // The first component is the largest. All others count as cut off from it.
         let cut_off = change.components.iter().skip(1).flat_map(|side| side.iter());
         let names: Vec<String> = cut_off.map(|node| name(input.names, node)).collect();
@@ -265,7 +265,7 @@ fn draw_partitions(input: &ViewInput<'_>, lanes: &Lanes, scene: &mut Scene) {
             _ => String::new(),
         };
         let above = Rect::new(rect.x, rect.y - LABEL_HEIGHT, rect.w, LABEL_HEIGHT);
-        let (at, style) = (Point::new(left + 2.0, rect.y - 9.0), TEXT.bold().token(Token::Red));
+        let (at, style) = (Point::new(left + 2.0, rect.y - 9.0), TEXT.bold().color(Color::Red));
         let bounds = try_fit(scene, above, at, &[&long, tr!("partition")], style);
         let label = tr!("The network is partitioned during this period.");
         let bounds = bounds.unwrap_or(Rect { h: 3.0, ..shade });

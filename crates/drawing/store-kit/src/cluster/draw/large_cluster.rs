@@ -17,7 +17,7 @@ use figure::{RunTarget, ServerPair};
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 
 /// The heights of the row of titles above the zones, and of the row for a key below them.
 const TITLE_HEIGHT: f32 = 21.0;
@@ -118,7 +118,7 @@ impl LargeCluster<'_> {
             // A side may be drawn as several zones. Each title counts the voters of the whole side.
             let index = sides.iter().position(|it| !it.side.intersection(*members).is_empty());
             let side = index.map_or(*members, |index| sides[index].side);
-            scene.rect(*rect, 8.0, Style::fill(Token::Gray).alpha(18));
+            scene.rect(*rect, 8.0, Style::fill(Color::Gray).alpha(18));
             let side_voters = side.intersection(voters).len();
             let name = match (2 * side_voters).cmp(&voters.len()) {
                 _ if !self.input.snapshot.blocked_links.any() => tr!("No partition"),
@@ -199,7 +199,7 @@ impl LargeCluster<'_> {
             )
         };
         let at = Point::new(x, gap.y - TITLE_HEIGHT / 2.0);
-        let style = TextStyle::new(14.0).bold().middle().token(Token::Red);
+        let style = TextStyle::new(14.0).bold().middle().color(Color::Red);
         // The label of one boundary also explains its neighbour.
         let text = try_fit(scene, self.area, at, &[name, short_name], style);
         for bounds in text.into_iter().chain([gap]) {
@@ -246,7 +246,7 @@ impl LargeCluster<'_> {
                 "link"
             }
             (true, true) if is_within_zone || focusable => {
-                scene.line(from, to, Style::stroke(Token::Red, 1.25).dashed());
+                scene.line(from, to, Style::stroke(Color::Red, 1.25).dashed());
                 let cross = from.lerp(to, 0.5);
                 symbols::lost_at(cross, scene);
                 if self.input.snapshot.servers <= LABELLED_LINKS_MAX {
@@ -268,8 +268,8 @@ impl LargeCluster<'_> {
             }
             (forward_fails, _) => {
                 let (start, tip) = if forward_fails { (to, from) } else { (from, to) };
-                scene.line(start, tip, Style::stroke(Token::Purple, 1.5).dashed());
-                scene.arrow_head(start, tip, 6.0, Style::fill(Token::Purple));
+                scene.line(start, tip, Style::stroke(Color::Purple, 1.5).dashed());
+                scene.arrow_head(start, tip, 6.0, Style::fill(Color::Purple));
                 "one-way"
             }
         };

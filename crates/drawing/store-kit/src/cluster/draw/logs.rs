@@ -23,7 +23,7 @@ use i18n::{tr, translate};
 use machine::NodeId;
 use protocols::store::client::Op;
 use protocols::store::reason::Reason;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics, number};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, metrics, number};
 
 const SMALL: TextStyle = TextStyle::new(13.0);
 
@@ -108,7 +108,7 @@ fn any_log(node: &ProcessView) -> Option<&LogView> {
 
 /// The kinds of cell in a table: the message key of the meaning, the colour, and true for a filled
 /// cell.
-type Legend = Vec<(&'static str, Token, bool)>;
+type Legend = Vec<(&'static str, Color, bool)>;
 
 /// Returns true if the newest `leader` removes an entry of `log` on contact.
 fn conflicts(log: &LogView, entry: &LogEntry, leader: Option<&LogView>) -> bool {
@@ -123,11 +123,11 @@ fn conflicts(log: &LogView, entry: &LogEntry, leader: Option<&LogView>) -> bool 
 
 /// Draws the box of an entry that conflicts, and adds its kind to the legend.
 fn draw_conflict(scene: &mut Scene, rect: Rect, is_committed: bool, legend: &mut Legend) {
-    cast::entry_box(scene, rect, Token::Red, is_committed);
+    cast::entry_box(scene, rect, Color::Red, is_committed);
     let meaning =
         if is_committed { tr!(const "committed, but conflicts") } else { tr!(const "conflicts") };
-    if !legend.contains(&(meaning, Token::Red, is_committed)) {
-        legend.push((meaning, Token::Red, is_committed));
+    if !legend.contains(&(meaning, Color::Red, is_committed)) {
+        legend.push((meaning, Color::Red, is_committed));
     }
 }
 
@@ -178,14 +178,14 @@ impl Table<'_> {
         }
         // The circle is the header of a row, so it has the name even after a crash.
         let ink = cast::disc(scene, Rect::around(at, radius, radius), &value);
-        let ink = if status == Status::Crashed { Token::Gray } else { ink };
+        let ink = if status == Status::Crashed { Color::Gray } else { ink };
         let name = &self.input.names.name(id);
         try_fit(
             scene,
             Rect::around(at, radius, radius),
             at,
             &[name],
-            TextStyle::new(13.0).bold().middle().token(ink),
+            TextStyle::new(13.0).bold().middle().color(ink),
         );
         let role = match (node.status, node.server.role) {
             (ProcessStatus::Running, Role::Peer | Role::Follower) => match node.server.special_role
@@ -205,7 +205,7 @@ impl Table<'_> {
         let has_third_line = self.area.is_narrow() && rect.h >= TWO_LINES_HEIGHT + LINE_HEIGHT;
         if is_cut_off && has_third_line && term.is_some() {
             let below = at.offset(0.0, LINE_HEIGHT);
-            first_fit(scene, bounds, below, &[tr!("cut off")], SMALL.token(Token::Red));
+            first_fit(scene, bounds, below, &[tr!("cut off")], SMALL.color(Color::Red));
             (at.y, is_cut_off) = (at.y - LINE_HEIGHT / 2.0, false);
         }
         let (long, short) = match (term, is_cut_off) {
@@ -213,7 +213,7 @@ impl Table<'_> {
             (None, true) => (String::new(), tr!("cut off").to_owned()),
             (term, false) => (String::new(), term.unwrap_or_default()),
         };
-        let style = SMALL.token(if is_cut_off { Token::Red } else { Token::Muted });
+        let style = SMALL.color(if is_cut_off { Color::Red } else { Color::Muted });
         let lines: [(&[&str], TextStyle); 2] = [(&[role], SMALL), (&[&long, &short], style)];
         Self::draw_lines(scene, bounds, at, lines);
         let hit = Hit::new(target(self.input.names, id), server::label(self.input, id), bounds);
@@ -258,7 +258,7 @@ impl Table<'_> {
     fn draw_legend(&self, scene: &mut Scene, legend: &Legend) {
         let (indent, text_offset, item_spacing) = (10.0, 14.0, 36.0);
         let mut at = Point::new(self.area.x + indent, self.grid.bottom() + LEGEND_OFFSET);
-        for &(meaning, token, filled) in legend {
+        for &(meaning, color, filled) in legend {
             let meaning = translate(meaning);
             let width = metrics::text_width(meaning, SMALL.font);
             if at.x + text_offset + width > self.area.right() {
@@ -266,7 +266,7 @@ impl Table<'_> {
             }
             let text_at = at.offset(text_offset, 0.0);
             if first_fit(scene, self.area, text_at, &[meaning], SMALL.muted()).is_some() {
-                cast::entry_box(scene, Rect::around(at, 9.0, 6.0), token, filled);
+                cast::entry_box(scene, Rect::around(at, 9.0, 6.0), color, filled);
             }
             at.x += width + item_spacing;
         }
@@ -283,8 +283,8 @@ impl Table<'_> {
         let leaders = nodes.iter().filter(|node| node.server.role == Role::Leader);
         let leader = leaders.filter_map(|node| node.log.as_ref()).max_by_key(|log| log.term);
         let mut legend = vec![
-            (tr!(const "known committed"), Token::Blue, true),
-            (tr!(const "not known committed"), Token::Blue, false),
+            (tr!(const "known committed"), Color::Blue, true),
+            (tr!(const "not known committed"), Color::Blue, false),
         ];
         for row in 0..self.rows.len() {
             match &self.node(row).log {
@@ -339,7 +339,7 @@ impl Table<'_> {
             if conflicts(log, entry, leader) {
                 draw_conflict(scene, rect, is_known || self.is_executed(entry), legend);
             } else {
-                cast::entry_box(scene, rect, Token::Blue, is_known);
+                cast::entry_box(scene, rect, Color::Blue, is_known);
             }
             let title = self.draw_entry_text(scene, rect, (log, entry), SMALL);
             let label = sentences(&title, &describe_log(log));
@@ -347,18 +347,18 @@ impl Table<'_> {
             if entry.index == log.commit {
                 // A bar after the entry marks the commit index.
                 let top = Point::new(rect.right() + 3.0, rect.y - 2.0);
-                scene.line(top, top.offset(0.0, rect.h + 4.0), Style::stroke(Token::Ink, 2.5));
+                scene.line(top, top.offset(0.0, rect.h + 4.0), Style::stroke(Color::Ink, 2.5));
             }
         }
         let commit = match log.commit {
             0 => tr!("knows of no commit").to_owned(),
             index => tr!("committed up to entry {index}"),
         };
-        let (event, token) = match snapshot {
-            Some(_) => (tr!("installed a snapshot").to_owned(), Token::Blue),
-            None => (self.latest_truncation(self.rows[row]).unwrap_or_default(), Token::Red),
+        let (event, color) = match snapshot {
+            Some(_) => (tr!("installed a snapshot").to_owned(), Color::Blue),
+            None => (self.latest_truncation(self.rows[row]).unwrap_or_default(), Color::Red),
         };
-        self.draw_remark(scene, row, [(&[&commit], SMALL), (&[&event], SMALL.token(token))]);
+        self.draw_remark(scene, row, [(&[&commit], SMALL), (&[&event], SMALL.color(color))]);
     }
 
     /// Draws the log on a crashed replica's disk from the index `first`, in grey. A committed
@@ -378,7 +378,7 @@ impl Table<'_> {
             if conflicts(log, entry, leader) && self.is_executed(entry) {
                 draw_conflict(scene, rect, true, legend);
             } else {
-                scene.rect(rect, 3.0, Style::stroke(Token::Gray, 1.25).dotted());
+                scene.rect(rect, 3.0, Style::stroke(Color::Gray, 1.25).dotted());
             }
             let title = self.draw_entry_text(scene, rect, (log, entry), SMALL.muted());
             let label = sentences(&title, tr!("This entry is on the disk of a crashed replica."));

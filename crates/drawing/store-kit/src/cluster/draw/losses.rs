@@ -16,7 +16,7 @@ use figure::RunTarget;
 use i18n::tr;
 use machine::NodeId;
 use protocols::store::client::Value;
-use scene::{Hit, Point, Scene, TextStyle, Token};
+use scene::{Color, Hit, Point, Scene, TextStyle};
 use sim::LossReason;
 
 /// The largest numbers of losses that are drawn, and of those that keep their tokens.
@@ -27,7 +27,7 @@ const TOKENS_MAX: usize = 6;
 const BOUNDARY_GAP: f32 = 14.0;
 const CROSS_GAP: f32 = 12.0;
 
-const LABEL: TextStyle = TextStyle::new(13.0).bold().token(Token::Red);
+const LABEL: TextStyle = TextStyle::new(13.0).bold().color(Color::Red);
 
 /// A lost message.
 pub struct Loss {

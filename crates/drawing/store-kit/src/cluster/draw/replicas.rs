@@ -19,7 +19,7 @@ use diagram_kit::target::ClusterTarget;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use protocols::store::reason::Reason;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, metrics};
 
 const SMALL: TextStyle = TextStyle::new(13.0);
 
@@ -185,7 +185,7 @@ impl LargeCluster<'_> {
 
     fn draw_timer(&self, scene: &mut Scene, id: NodeId, remaining: f32) {
         let (at, reach) = (self.position(id), self.layout.radius + TIMER_GAP);
-        cast::timer(scene, (at, self.layout.radius), remaining, Token::Orange);
+        cast::timer(scene, (at, self.layout.radius), remaining, Color::Orange);
         let label =
             tr!("Election timer: the replica starts an election unless a leader resets it.");
         let top = Rect::around(at.offset(0.0, -reach), 4.0, 3.0);
@@ -197,12 +197,12 @@ impl LargeCluster<'_> {
         let node = self.node(id);
         let opposite_log = -self.log_direction(id);
         let server = &node.server;
-        let (word, token) = match (node.status, server.role) {
-            (ProcessStatus::Crashed, _) => (tr!("crashed"), Token::Muted),
-            (ProcessStatus::Paused, _) => (tr!("paused"), Token::Muted),
-            _ if !server.special_role.is_empty() => (server.special_role, Token::Ink),
+        let (word, color) = match (node.status, server.role) {
+            (ProcessStatus::Crashed, _) => (tr!("crashed"), Color::Muted),
+            (ProcessStatus::Paused, _) => (tr!("paused"), Color::Muted),
+            _ if !server.special_role.is_empty() => (server.special_role, Color::Ink),
             // In a store without logs, the leader is the holder of the lock.
-            (_, Role::Leader) if node.log.is_none() => (tr!("holder"), Token::Ink),
+            (_, Role::Leader) if node.log.is_none() => (tr!("holder"), Color::Ink),
             // A low picture of a script is about the two sides of its partition.
             (_, Role::Leader)
                 if self.layout.is_compact
@@ -211,9 +211,9 @@ impl LargeCluster<'_> {
             {
                 return;
             }
-            (_, Role::Leader) => (tr!("leader"), Token::Ink),
-            _ if self.candidates.contains(id) => (tr!("candidate"), Token::Ink),
-            _ if !server.has_value && !server.version.is_empty() => (&*server.version, Token::Ink),
+            (_, Role::Leader) => (tr!("leader"), Color::Ink),
+            _ if self.candidates.contains(id) => (tr!("candidate"), Color::Ink),
+            _ if !server.has_value && !server.version.is_empty() => (&*server.version, Color::Ink),
             _ => return,
         };
         let is_rival = |other: NodeId| other != id && self.node(other).server.role == Role::Leader;
@@ -231,7 +231,7 @@ impl LargeCluster<'_> {
         };
         let mut texts = long.as_deref().into_iter().chain([word]);
         let Some(rect) =
-            texts.find_map(|text| self.draw_tag(scene, (id, opposite_log), text, token))
+            texts.find_map(|text| self.draw_tag(scene, (id, opposite_log), text, color))
         else {
             return server::draw_state_mark(scene, (self.position(id), self.layout.radius), node);
         };
@@ -244,7 +244,7 @@ impl LargeCluster<'_> {
     /// Tags a replica with the value in its cache.
     fn draw_cache(&self, scene: &mut Scene, id: NodeId) {
         let Some(text) = server::cache_label(self.node(id)) else { return };
-        if let Some(rect) = self.draw_tag(scene, (id, ABOVE), &text, Token::Ink) {
+        if let Some(rect) = self.draw_tag(scene, (id, ABOVE), &text, Color::Ink) {
             let hit = Hit::pointer_only(target(self.input.names, id), text, rect);
             scene.add_hit(hit.symbol(state_symbol(self.node(id))));
         }
@@ -280,7 +280,7 @@ impl LargeCluster<'_> {
         for (slot, entry) in writes.skip(skipped).enumerate() {
             let x = x + CAPTION_WIDTH + ENTRY_WIDTH * slot as f32;
             let rect = Rect { x, w: ENTRY_WIDTH - 2.0, ..row };
-            cast::entry_box(scene, rect, Token::Blue, entry.index <= log.commit);
+            cast::entry_box(scene, rect, Color::Blue, entry.index <= log.commit);
             let [long, short] = entry_labels(self.input.names, entry.content);
             try_fit(scene, rect, rect.center(), &[&long, &short], SMALL.middle());
         }
@@ -304,7 +304,7 @@ impl LargeCluster<'_> {
         {
             let text = tr!("{count} uncommitted", count = log.last - log.commit);
             if let Some(rect) =
-                self.draw_tag(scene, (id, self.log_direction(id)), &text, Token::Ink)
+                self.draw_tag(scene, (id, self.log_direction(id)), &text, Color::Ink)
             {
                 let hit = Hit::pointer_only(target(self.input.names, id), text, rect);
                 scene.add_hit(hit.symbol(state_symbol(node)));
@@ -322,15 +322,15 @@ impl LargeCluster<'_> {
         let is_writing = self.input.is_scripted
             && node.server.role == Role::Leader
             && log.entries.last().is_some_and(|it| matches!(it.content, EntryContent::Write(..)));
-        let (title, token) = if self.candidates.contains(id) {
+        let (title, color) = if self.candidates.contains(id) {
             (
                 tr!("{received} of {count} vote" | "{received} of {count} votes" % needed),
-                Token::Gray,
+                Color::Gray,
             )
         } else if is_writing {
             (
                 tr!("{received} of {count} copy" | "{received} of {count} copies" % needed),
-                Token::Blue,
+                Color::Blue,
             )
         } else {
             return;
@@ -338,7 +338,7 @@ impl LargeCluster<'_> {
         let width = metrics::text_width(&title, SMALL.font).max(cast::slots_width(needed));
         let Some(at) = self.note_position(scene, id, width / 2.0) else { return };
         scene.text_middle(at.offset(0.0, -10.0), title, SMALL.middle());
-        let reply = Value { tint: Some(token), ..Value::new("", Fill::Solid) };
+        let reply = Value { tint: Some(color), ..Value::new("", Fill::Solid) };
         cast::slots(scene, at.offset(0.0, 8.0), needed, &vec![reply; received]);
     }
 
@@ -362,7 +362,7 @@ impl LargeCluster<'_> {
     }
 
     fn label_timer(&self, scene: &mut Scene, id: NodeId) {
-        let (note, style) = (tr!("election\ntimer"), SMALL.token(Token::Orange).middle());
+        let (note, style) = (tr!("election\ntimer"), SMALL.color(Color::Orange).middle());
         let width =
             note.lines().map(|line| metrics::text_width(line, style.font)).fold(0.0, f32::max);
         let Some(at) = self.note_position(scene, id, width / 2.0) else { return };
@@ -414,7 +414,7 @@ impl LargeCluster<'_> {
         scene: &mut Scene,
         (id, direction): (NodeId, f32),
         word: &str,
-        token: Token,
+        color: Color,
     ) -> Option<Rect> {
         let half_width = metrics::text_width(word, SMALL.font) / 2.0 + TAG_PADDING;
         let (at, radius) = (self.position(id), self.layout.radius);
@@ -426,8 +426,8 @@ impl LargeCluster<'_> {
         let bounds = self.group_area(id).inset(-4.0, -4.0);
         let fits = |rect: &Rect| bounds.covers(*rect) && self.has_room(scene, *rect, Some(id));
         let rect = candidates.into_iter().find(fits)?;
-        let style = Style::stroke(token, 1.0).filled(Token::Surface);
-        labelled_box(scene, rect, style, &[(&[word], SMALL.token(token))]);
+        let style = Style::stroke(color, 1.0).filled(Color::Surface);
+        labelled_box(scene, rect, style, &[(&[word], SMALL.color(color))]);
         Some(rect)
     }
 }

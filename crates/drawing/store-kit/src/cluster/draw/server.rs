@@ -11,7 +11,7 @@ use diagram_kit::parts::text::{attributes, name, replica};
 use diagram_kit::target::ClusterTarget;
 use i18n::tr;
 use machine::NodeId;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, metrics};
 
 /// The distances from a replica's rim to the rings that mark its role and its selection.
 const ROLE_GAP: f32 = 4.0;
@@ -77,7 +77,7 @@ pub fn draw_body(
     }
     cast::node_body(scene, rect, &shown, status);
     if input.selected.contains(id) {
-        scene.circle(at, radius + SELECTION_GAP, Style::stroke(Token::Cyan, 2.0).dashed());
+        scene.circle(at, radius + SELECTION_GAP, Style::stroke(Color::Cyan, 2.0).dashed());
     }
     // This region lies under the replica's own. It serves the legend and the highlights.
     if shown.fill == Fill::Solid {
@@ -92,7 +92,7 @@ pub fn draw_body(
 
 /// Marks a replica that has no room for a word about its role.
 pub fn draw_state_mark(scene: &mut Scene, (at, radius): (Point, f32), node: &ProcessView) {
-    let ring = Style::stroke(Token::Ink, 1.5);
+    let ring = Style::stroke(Color::Ink, 1.5);
     match (node.status, node.server.role) {
         (ProcessStatus::Running, Role::Leader) => scene.circle(at, radius + ROLE_GAP, ring),
         (ProcessStatus::Running, Role::Candidate) => {

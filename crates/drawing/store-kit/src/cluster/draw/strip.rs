@@ -8,7 +8,7 @@
 
 use super::ViewInput;
 use crate::cluster::analysis::ClientOperation;
-use crate::cluster::client_box::operation_token;
+use crate::cluster::client_box::operation_color;
 use crate::cluster::{NEVER_WRITTEN, text};
 use crate::history::{draw_linearization_point, order_line};
 use diagram_kit::lanes::{HAIRLINE, playhead};
@@ -20,7 +20,7 @@ use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome};
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics, number};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, metrics, number};
 
 /// The heights of the space above the lanes, of the row that replaces it if the lanes are too full
 /// for annotations, and of the axis below them.
@@ -80,7 +80,7 @@ struct Bar {
     labels: [String; 3],
     /// The wording that fits into the bar, which is slim if there is none.
     inner_label: Option<usize>,
-    token: Token,
+    color: Color,
     is_witness: bool,
 }
 
@@ -237,15 +237,15 @@ impl Strip<'_> {
                 return None;
             }
             let is_violating = pair.map_or(is_witness, |(_, later)| later == index);
-            let token =
-                if is_violating { Token::Red } else { operation_token(op, self.input.newest, now) };
+            let color =
+                if is_violating { Color::Red } else { operation_color(op, self.input.newest, now) };
             let [long, _, word] = text::operation_labels(op, now);
             let [plain, short, _] = plain_labels(op, now);
             let is_empty = matches!(op.outcome, Some(Outcome::Read(NEVER_WRITTEN, _)));
             let labels = [long, plain, if is_empty && op.answered_by(now) { word } else { short }];
             let left = self.x(op.invoked);
             let width = self.x(op.ended.map_or(now, |at| at.min(now))) - left;
-            let font = label_style(token).font;
+            let font = label_style(color).font;
             let fits = |text: &String| metrics::text_width(text, font) + BOX_PADDING <= width;
             let wordings = &labels[..if self.is_full { 3 } else { 2 }];
             let inner_label =
@@ -257,7 +257,7 @@ impl Strip<'_> {
             let (left, width) = (left - growth / 2.0, width + growth);
             let rect =
                 Rect::new(left.min(self.area.right() - width), y - height / 2.0, width, height);
-            Some(Bar { index, rect, labels, inner_label, token, is_witness })
+            Some(Bar { index, rect, labels, inner_label, color, is_witness })
         };
         visible.enumerate().filter_map(place).collect()
     }
@@ -291,7 +291,7 @@ impl Strip<'_> {
             if left < right {
                 let Rect { y, h, .. } = self.lanes.rect;
                 let band = Rect::new(left, y - MARGIN_HEIGHT, right - left, h + MARGIN_HEIGHT);
-                scene.rect(band, 0.0, Style::fill(Token::Red).alpha(18));
+                scene.rect(band, 0.0, Style::fill(Color::Red).alpha(18));
                 let label = tr!("The network is partitioned during this period.");
                 scene.add_hit(
                     Hit::pointer_only(ClusterTarget::Partition, label, band).symbol("cut"),
@@ -316,7 +316,7 @@ impl Strip<'_> {
         let way = Rect::new(first.right() + 1.0, second.center().y, length - 2.0, 1.0);
         let follows_lane = length > 16.0 && self.bars.iter().all(|bar| !bar.rect.overlaps(way));
         let corners @ [start, turn, bend, tip] = order_line(scene, first, second, follows_lane);
-        scene.arrow_head(bend, tip, 5.0, Style::fill(Token::Red));
+        scene.arrow_head(bend, tip, 5.0, Style::fill(Color::Red));
         let dot = |at| Rect::around(at, 1.0, 1.0);
         self.obstacles.extend([
             dot(start).union(dot(turn)),
@@ -347,7 +347,7 @@ impl Strip<'_> {
             );
             (tr!("{duration} later"), label)
         };
-        let ([_, turn, bend, _], style) = (corners, SMALL.token(Token::Red));
+        let ([_, turn, bend, _], style) = (corners, SMALL.color(Color::Red));
         let above = |at: Point| at.offset(0.0, 3.0 - LABEL_RISE);
         let positions = [
             (above(turn.lerp(bend, 0.5)), style.middle()),
@@ -383,7 +383,7 @@ impl Strip<'_> {
                 && is_free(scene, rect.inset(-LABEL_GAP, -1.0))
         })?;
         if obstacles.is_empty() {
-            scene.rect(extent(at, text, style).inset(-3.0, -1.0), 3.0, Style::fill(Token::Surface));
+            scene.rect(extent(at, text, style).inset(-3.0, -1.0), 3.0, Style::fill(Color::Surface));
         }
         try_fit(scene, self.area, at, &[text], style)
     }
@@ -405,21 +405,21 @@ impl Strip<'_> {
 
     /// Draws a bar, with its label if it is a box.
     fn draw_body(&self, scene: &mut Scene, bar: &Bar) {
-        let Bar { rect, token, .. } = *bar;
+        let Bar { rect, color, .. } = *bar;
         let outcome = self.input.analysis.operations()[bar.index].ended_by(self.input.snapshot.at);
-        let color = if token == Token::Ink { Token::Gray } else { token };
+        let color = if color == Color::Ink { Color::Gray } else { color };
         let Some(wording) = bar.inner_label else {
-            let alpha = if outcome.is_some() && token != Token::Ink { 255 } else { 140 };
+            let alpha = if outcome.is_some() && color != Color::Ink { 255 } else { 140 };
             return scene.rect(rect, rect.h / 2.0, Style::fill(color).alpha(alpha));
         };
-        let outline = Style::stroke(color, if token == Token::Red { 2.5 } else { 1.5 });
-        let style = label_style(token).middle();
+        let outline = Style::stroke(color, if color == Color::Red { 2.5 } else { 1.5 });
+        let style = label_style(color).middle();
         let (body, style) = match outcome {
-            None => (outline.dashed().filled(Token::Surface), style),
-            Some(Outcome::Written) if token == Token::Blue => {
-                (outline.filled(token), style.token(Token::Surface))
+            None => (outline.dashed().filled(Color::Surface), style),
+            Some(Outcome::Written) if color == Color::Blue => {
+                (outline.filled(color), style.color(Color::Surface))
             }
-            Some(_) => (outline.filled(Token::Surface), style),
+            Some(_) => (outline.filled(Color::Surface), style),
         };
         scene.rect(rect, 5.0, body);
         let item = scene.items.len();
@@ -433,7 +433,7 @@ impl Strip<'_> {
 
     /// Labels a slim bar, and adds the hit region of any bar. A required label may cover other bars.
     fn label_bar(&self, scene: &mut Scene, bar: &Bar, is_required: bool) {
-        let (texts, style) = (bar.labels.each_ref().map(String::as_str), label_style(bar.token));
+        let (texts, style) = (bar.labels.each_ref().map(String::as_str), label_style(bar.color));
         let (rect, mut label) = (bar.rect, None);
         if bar.inner_label.is_none() {
             let y = rect.center().y - if self.is_tall() { LABEL_RISE } else { 0.0 };
@@ -468,10 +468,10 @@ fn plain_labels(op: &ClientOperation, now: Time) -> [String; 3] {
 }
 
 /// Returns the style of the label of an operation with this colour.
-fn label_style(token: Token) -> TextStyle {
-    match token {
-        Token::Red => SMALL.bold().token(token),
-        Token::Ink => SMALL.muted(),
-        _ => SMALL.token(token),
+fn label_style(color: Color) -> TextStyle {
+    match color {
+        Color::Red => SMALL.bold().color(color),
+        Color::Ink => SMALL.muted(),
+        _ => SMALL.color(color),
     }
 }

@@ -10,7 +10,7 @@ use super::nodes::{LEADER, NodeState};
 use super::payload::{Kind, Payload, Tag};
 use i18n::tr;
 use params::Detail as Level;
-use scene::Token;
+use scene::Color;
 
 /// A product's word for its leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -114,7 +114,7 @@ impl Detail {
     pub fn state(self, mut state: NodeState) -> NodeState {
         if self.is_product() {
             state.tag.take_if(|tag| matches!(tag, Tag::Term(_) | Tag::Epoch(_)));
-            state.role.take_if(|(_, token)| *token == Token::Muted);
+            state.role.take_if(|(_, color)| *color == Color::Muted);
         }
         if self.level.is_brief() {
             state.shows_log =

@@ -13,7 +13,7 @@ use figure::sketch::{self, Look};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome, Value, WireMessage};
-use scene::Token;
+use scene::Color;
 use sim::{InFlightMessage, MsgId};
 
 /// The labels of one run.
@@ -37,11 +37,11 @@ impl<'a, S> StoreLabels<'a, S> {
         let client_look = |(at, activity): (Time, Activity<'_>)| {
             let remark = match activity {
                 Activity::Quiet => None,
-                Activity::Waiting => Some((tr!("still waiting…").into(), Token::Muted)),
+                Activity::Waiting => Some((tr!("still waiting…").into(), Color::Muted)),
                 Activity::Ended(it) if Some(it) == initial && it.answered_by(at) => None,
                 Activity::Ended(operation) => {
-                    let Ended { remark, token, .. } = wording.ended(operation);
-                    Some((remark, token))
+                    let Ended { remark, color, .. } = wording.ended(operation);
+                    Some((remark, color))
                 }
             };
             (at, Look { remark, ..Look::default() }, None)

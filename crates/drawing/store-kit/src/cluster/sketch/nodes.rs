@@ -13,16 +13,16 @@ use machine::NodeId;
 use protocols::consensus::Bit;
 use protocols::store::client::{Key, Value};
 use protocols::store::dynamo::Versions;
-use scene::Token;
+use scene::Color;
 
 /// The role of a server that orders the writes.
-pub const LEADER: (&str, Token) = (tr!(const "leader"), Token::Ink);
+pub const LEADER: (&str, Color) = (tr!(const "leader"), Color::Ink);
 
 /// The role of a server that asks for votes.
-pub const CANDIDATE: (&str, Token) = (tr!(const "candidate"), Token::Muted);
+pub const CANDIDATE: (&str, Color) = (tr!(const "candidate"), Color::Muted);
 
 /// The role of a server that asks whether it would get the votes.
-pub const PRE_CANDIDATE: (&str, Token) = (tr!(const "pre-candidate"), Token::Muted);
+pub const PRE_CANDIDATE: (&str, Color) = (tr!(const "pre-candidate"), Color::Muted);
 
 /// The registers that a sketch shows: x, y and z. Each key is its own index.
 pub const KEYS: [Key; 3] = [SHOWN_KEY, 1, 2];
@@ -43,7 +43,7 @@ pub struct NodeState {
     /// The decision in a consensus protocol.
     pub decision: Option<Bit>,
     /// The key of the word for the server's role, with its colour.
-    pub role: Option<(&'static str, Token)>,
+    pub role: Option<(&'static str, Color)>,
     /// The state by which the server decides between leaders or between writes.
     pub tag: Option<Tag>,
     /// The end of the server's log.
@@ -242,7 +242,7 @@ impl Node {
     }
 
     /// Returns the server's role.
-    pub fn role(&self) -> Option<(&'static str, Token)> {
+    pub fn role(&self) -> Option<(&'static str, Color)> {
         self.state.role
     }
 
@@ -293,7 +293,7 @@ impl Node {
 
     fn circle(&self, key: Key, values: &Values, detail: Detail) -> sketch::Value {
         if let Some(bit) = self.state.decision {
-            let tint = Some(if bit == 0 { Token::Green } else { Token::Orange });
+            let tint = Some(if bit == 0 { Color::Green } else { Color::Orange });
             return sketch::Value { tint, ..sketch::Value::new(bit.to_string(), Fill::Solid) };
         }
         let held = self.state.held(key);
@@ -324,7 +324,7 @@ impl Node {
         (!keys.is_empty()).then(|| tr!("leader for {keys}"))
     }
 
-    fn remark(&self, values: &Values, detail: Detail) -> Option<(String, Token)> {
+    fn remark(&self, values: &Values, detail: Detail) -> Option<(String, Color)> {
         let state = &self.state;
         let has_several_leaders = state.led_keys.is_some() && values.has_other_keys();
         let vote = state.vote.map(|(_, it)| tr!("votes for {node}", node = text::server(it.0)));
@@ -334,49 +334,49 @@ impl Node {
         };
         Some(match (self.incident, state.role, state.tag) {
             (Some(Incident::Overwritten(value)), ..) if detail.is_product() => {
-                (tr!("undoes {value}", value = values.word(value)), Token::Red)
+                (tr!("undoes {value}", value = values.word(value)), Color::Red)
             }
             // The entry that replaces the value may be a no-op, which a brief sketch hides.
             (Some(Incident::Overwritten(value)), ..)
                 if detail.is_brief_protocol() && !has_newer(value) =>
             {
-                (tr!("discards {value}", value = values.word(value)), Token::Red)
+                (tr!("discards {value}", value = values.word(value)), Color::Red)
             }
             (Some(Incident::Overwritten(value)), ..) => {
-                (tr!("{value} overwritten", value = values.word(value)), Token::Red)
+                (tr!("{value} overwritten", value = values.word(value)), Color::Red)
             }
             (Some(Incident::Duplicate(value)), ..) => {
-                (tr!("ignores duplicate {value}", value = values.word(value)), Token::Ink)
+                (tr!("ignores duplicate {value}", value = values.word(value)), Color::Ink)
             }
-            (Some(Incident::LeaseExpired), ..) => (tr!("old lease expired").into(), Token::Ink),
+            (Some(Incident::LeaseExpired), ..) => (tr!("old lease expired").into(), Color::Ink),
             (Some(Incident::Fenced(epoch)), ..) => match self.shown_value(values) {
                 Some(value) => (
                     tr!("refuses token {epoch}, keeps {value}", value = values.word(value)),
-                    Token::Blue,
+                    Color::Blue,
                 ),
-                None => (tr!("refuses token {epoch}"), Token::Blue),
+                None => (tr!("refuses token {epoch}"), Color::Blue),
             },
-            (Some(Incident::SteppedDown), ..) => (tr!("stepped down").into(), Token::Ink),
-            (Some(Incident::Follows), ..) => (tr!("follower").into(), Token::Muted),
+            (Some(Incident::SteppedDown), ..) => (tr!("stepped down").into(), Color::Ink),
+            (Some(Incident::Follows), ..) => (tr!("follower").into(), Color::Muted),
             (Some(Incident::Tally(votes, needed)), ..) => (
                 tr!("{count} vote, needs {needed}" | "{count} votes, needs {needed}" % votes),
-                Token::Red,
+                Color::Red,
             ),
             // A sketch about logs has the term in the remark, which leaves room for the boxes.
             (Some(Incident::TimedOut(_)), _, Some(Tag::Term(term))) if detail.lists_logs() => {
-                (tr!("times out, term {term}"), Token::Ink)
+                (tr!("times out, term {term}"), Color::Ink)
             }
-            (Some(Incident::TimedOut(false)), ..) => (tr!("times out").into(), Token::Ink),
-            (Some(Incident::TimedOut(true)), ..) => (tr!("times out again").into(), Token::Ink),
+            (Some(Incident::TimedOut(false)), ..) => (tr!("times out").into(), Color::Ink),
+            (Some(Incident::TimedOut(true)), ..) => (tr!("times out again").into(), Color::Ink),
             (_, Some(CANDIDATE), Some(Tag::Term(term))) if detail.lists_logs() => {
                 (tr!("candidate, term {term}"), CANDIDATE.1)
             }
             _ if has_several_leaders => (self.leadership(values)?, LEADER.1),
             (_, Some(LEADER), _) => (detail.leader(self.has_followed).into(), LEADER.1),
-            (_, Some((role, token)), _) => (translate(role).into(), token),
-            _ if vote.is_some() => (vote?, Token::Muted),
+            (_, Some((role, color)), _) => (translate(role).into(), color),
+            _ if vote.is_some() => (vote?, Color::Muted),
             _ if detail.shows_commits && self.awaits_confirmation(self.latest_key) => {
-                (tr!("not confirmed").into(), Token::Muted)
+                (tr!("not confirmed").into(), Color::Muted)
             }
             _ => return None,
         })

@@ -12,7 +12,7 @@ use i18n::tr;
 use machine::Time;
 use protocols::store::client::{Op, Outcome, Value};
 use protocols::store::reason::Obstacle;
-use scene::{Token, number};
+use scene::{Color, number};
 
 /// The duration from which a product's sketch states a request's wait, which its bar does not show.
 const LONG_WAIT: Time = Time::s(1);
@@ -35,7 +35,7 @@ pub struct Ended {
     label: String,
     /// The remark of its client, such as "got 1: stale".
     pub remark: String,
-    pub token: Token,
+    pub color: Color,
 }
 
 impl Wording<'_> {
@@ -44,8 +44,8 @@ impl Wording<'_> {
         let begun = self.report.operations().iter().take_while(|it| it.invoked <= end);
         let request = |(index, operation): (usize, &ClientOperation)| {
             let result = operation.ended.filter(|at| *at <= end).map(|at| {
-                let Ended { label, token, .. } = self.ended(operation);
-                RequestResult { at, text: self.with_pause(index, label), token }
+                let Ended { label, color, .. } = self.ended(operation);
+                RequestResult { at, text: self.with_pause(index, label), color }
             });
             Request {
                 target: RunTarget::Operation(index).into(),
@@ -84,7 +84,7 @@ impl Wording<'_> {
 
     pub fn ended(&self, operation: &ClientOperation) -> Ended {
         let request = self.pending(operation.op);
-        let ([label, remark], token) = match (operation.op, operation.outcome) {
+        let ([label, remark], color) = match (operation.op, operation.outcome) {
             (_, Some(Outcome::Read(value, _))) => self.read(operation, value),
             (Op::Write(_, written), Some(Outcome::Written)) => {
                 let value = self.values.word(written);
@@ -95,21 +95,21 @@ impl Wording<'_> {
                     }
                     None => [request, tr!("wrote {value}")],
                 };
-                (words, self.token(operation, written))
+                (words, self.color(operation, written))
             }
             (_, Some(Outcome::Refused)) => {
                 // The rejection of an old token is the purpose of fencing, and no fault.
                 let is_fenced = matches!(self.obstacle(operation), Some(Obstacle::Fenced(_)));
-                let token = if is_fenced { Token::Muted } else { Token::Red };
-                ([self.refusal(operation, &request), tr!("refused").into()], token)
+                let color = if is_fenced { Color::Muted } else { Color::Red };
+                ([self.refusal(operation, &request), tr!("refused").into()], color)
             }
             // A product's server can also end a write with an error, as when it steps down.
             (Op::Write(..), _) if self.detail.is_product() => {
-                ([tr!("{request}: not confirmed"), tr!("not confirmed").into()], Token::Red)
+                ([tr!("{request}: not confirmed"), tr!("not confirmed").into()], Color::Red)
             }
-            _ => ([tr!("{request}: timed out"), tr!("timed out").into()], Token::Red),
+            _ => ([tr!("{request}: timed out"), tr!("timed out").into()], Color::Red),
         };
-        Ended { label, remark, token }
+        Ended { label, remark, color }
     }
 
     /// Returns the recorded obstacle at which a request has failed.
@@ -136,7 +136,7 @@ impl Wording<'_> {
     }
 
     /// Returns the label, the remark and the colour of a read that has returned `result`.
-    fn read(&self, operation: &ClientOperation, result: Value) -> ([String; 2], Token) {
+    fn read(&self, operation: &ClientOperation, result: Value) -> ([String; 2], Color) {
         let value = match (operation.outcome, operation.op.key()) {
             (Some(Outcome::Read(_, 2..)), _) => {
                 let written = operation.siblings.into_iter().filter(|it| *it != NEVER_WRITTEN);
@@ -149,20 +149,20 @@ impl Wording<'_> {
             (_, key) => text::register(key, result),
         };
         if self.values.is_forged(result) {
-            ([tr!("reads {value}: forged"), tr!("got {value}: forged")], Token::Red)
+            ([tr!("reads {value}: forged"), tr!("got {value}: forged")], Color::Red)
         } else if let Some(lost) = self.lost_value(operation) {
-            ([tr!("reads {value}: {lost} is lost"), tr!("got {value}: stale")], Token::Red)
+            ([tr!("reads {value}: {lost} is lost"), tr!("got {value}: stale")], Color::Red)
         } else if operation.stale.is_some() {
-            ([tr!("reads {value}: stale"), tr!("got {value}: stale")], Token::Red)
+            ([tr!("reads {value}: stale"), tr!("got {value}: stale")], Color::Red)
         } else if operation.inversion.is_some() {
-            ([tr!("reads {value}: older"), tr!("got {value}: older")], Token::Red)
+            ([tr!("reads {value}: older"), tr!("got {value}: older")], Color::Red)
         } else if let Some(time) = self.duration(operation) {
             (
                 [tr!("reads {value} in {time}"), tr!("got {value} in {time}")],
-                self.token(operation, result),
+                self.color(operation, result),
             )
         } else {
-            ([tr!("reads {value}"), tr!("got {value}")], self.token(operation, result))
+            ([tr!("reads {value}"), tr!("got {value}")], self.color(operation, result))
         }
     }
 
@@ -183,11 +183,11 @@ impl Wording<'_> {
     }
 
     /// Returns the colour of the words about a value. The other tints are too light for text.
-    fn token(&self, operation: &ClientOperation, value: Value) -> Token {
+    fn token(&self, operation: &ClientOperation, value: Value) -> Color {
         let ended = operation.ended.unwrap_or(operation.invoked);
         let sibling = self.values.latest(&operation.siblings).filter(|it| *it != NEVER_WRITTEN);
         let value = sibling.unwrap_or(value);
         let circle = self.values.faded(self.values.circle(value), Some(value), ended);
-        if circle.fill == Fill::Solid && circle.tint.is_none() { Token::Blue } else { Token::Ink }
+        if circle.fill == Fill::Solid && circle.tint.is_none() { Color::Blue } else { Color::Ink }
     }
 }

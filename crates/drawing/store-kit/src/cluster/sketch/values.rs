@@ -17,11 +17,11 @@ use figure::sketch::{self, Fill};
 use i18n::tr;
 use machine::Time;
 use protocols::store::client::{Key, Op, Outcome, Value};
-use scene::Token;
+use scene::Color;
 use std::collections::BTreeMap;
 
 /// The colours of a register's values, from the last value backwards. `None` is blue.
-const TINTS: [Option<Token>; 3] = [None, Some(Token::Green), Some(Token::Orange)];
+const TINTS: [Option<Color>; 3] = [None, Some(Color::Green), Some(Color::Orange)];
 
 /// The place of a write among the writes to its register.
 #[derive(Clone, Copy)]

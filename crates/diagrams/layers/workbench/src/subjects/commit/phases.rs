@@ -6,7 +6,7 @@ use diagram_kit::agreement::{ConsensusRun, EventKind, Record, RecordedEvent};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Note;
-use scene::{Style, Token};
+use scene::{Color, Style};
 
 /// The phase of a running process. A participant has none before it votes, and the coordinator has
 /// none before the transaction starts.
@@ -54,11 +54,11 @@ impl Phase {
     /// Returns the outline of the phase's band.
     pub fn outline(self) -> Style {
         match self {
-            Self::Collecting => Style::stroke(Token::Purple, 1.25),
-            Self::Prepared => Style::stroke(Token::Blue, 1.25),
-            Self::Blocked => Style::stroke(Token::Red, 2.5),
-            Self::Committed => Style::stroke(Token::Green, 1.25),
-            Self::Aborted => Style::stroke(Token::Gray, 1.25),
+            Self::Collecting => Style::stroke(Color::Purple, 1.25),
+            Self::Prepared => Style::stroke(Color::Blue, 1.25),
+            Self::Blocked => Style::stroke(Color::Red, 2.5),
+            Self::Committed => Style::stroke(Color::Green, 1.25),
+            Self::Aborted => Style::stroke(Color::Gray, 1.25),
         }
     }
 }

@@ -14,7 +14,7 @@ use figure::sketch::{Detail, Ending, Fill, Look, Sketch, Status, Value};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::consensus::Note;
-use scene::Token;
+use scene::Color;
 
 /// Returns the sketch with every message.
 pub fn full(bench: Workbench<'_>) -> Sketch {
@@ -36,7 +36,7 @@ pub fn brief(bench: Workbench<'_>, detail: Detail) -> Sketch {
         let value = match period.phase {
             Phase::Collecting => Value::default(),
             Phase::Prepared | Phase::Blocked => {
-                Value { tint: Some(Token::Orange), ..Value::new(tr!("in doubt"), Fill::Pale) }
+                Value { tint: Some(Color::Orange), ..Value::new(tr!("in doubt"), Fill::Pale) }
             }
             Phase::Committed => Value::new(tr!("commit"), Fill::Solid),
             Phase::Aborted => Value::new(tr!("abort"), Fill::Hollow),
@@ -128,13 +128,13 @@ fn with_looks(
     })
 }
 
-fn role(node: NodeId) -> Option<(String, Token)> {
-    (node == COORDINATOR).then(|| (tr!("coordinator").to_owned(), Token::Ink))
+fn role(node: NodeId) -> Option<(String, Color)> {
+    (node == COORDINATOR).then(|| (tr!("coordinator").to_owned(), Color::Ink))
 }
 
-fn remark(period: &Period) -> Option<(String, Token)> {
+fn remark(period: &Period) -> Option<(String, Color)> {
     let blocked = period.phase == Phase::Blocked;
-    blocked.then(|| (tr!("blocked").to_owned(), Token::Red)).or_else(|| role(period.node))
+    blocked.then(|| (tr!("blocked").to_owned(), Color::Red)).or_else(|| role(period.node))
 }
 
 /// Returns true if a process timed out at the time of its latest event.

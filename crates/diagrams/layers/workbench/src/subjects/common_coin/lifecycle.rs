@@ -17,7 +17,7 @@ use machine::NodeSet;
 use protocols::byzantine::{cachin, rabin};
 use protocols::consensus::{Bit, Note};
 use scene::layout::Span;
-use scene::{Hit, Rect, Scene, Style, Token};
+use scene::{Color, Hit, Rect, Scene, Style};
 use sim::ProcessState::{Down, Up};
 
 /// The largest size of the diagram, the length of an arrow, and the width of a token with its gap.
@@ -118,12 +118,12 @@ impl Workbench<'_> {
         for (index, tokens) in self.coin_tokens(needed).iter().enumerate() {
             let (rect, (name, descriptions)) = (boxes[index], states[index]);
             let (label, row) = rect.split_left(rect.w - slots * TOKEN_WIDTH);
-            scene.rect(rect, 8.0, Style::stroke(Token::Gray, 1.25));
+            scene.rect(rect, 8.0, Style::stroke(Color::Gray, 1.25));
             label_state(scene, label.centered(label.w, 46.0), (name, &descriptions), TEXT);
             for (slot, (round, text)) in tokens.iter().take(slots as usize).enumerate() {
                 let cell = row.column(slot, slots as usize, 0.0).centered(TOKEN_WIDTH - 6.0, 44.0);
                 let ink = disc(scene, cell, &Value::new("", fills[index]));
-                label_state(scene, cell, (&tr!("Coin {round}"), &[text]), TEXT.token(ink));
+                label_state(scene, cell, (&tr!("Coin {round}"), &[text]), TEXT.color(ink));
                 let label = tr!("Coin of round {round}: {state}, {text}", state = name);
                 scene.add_hit(Hit::new(AgreementTarget::Round(*round), label, cell));
             }

@@ -18,7 +18,7 @@ use layers_shared::STEP;
 use layers_shared::params::{CHAIN_RUNS, Params};
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::{Bit, Consensus};
-use scene::{Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Color, Rect, Scene, Shape, Style, TextStyle};
 use sim::{Intervention, Observer, PlannedIntervention, Setup, SimEvent, World};
 
 /// The number of processes in the chain.
@@ -202,8 +202,8 @@ pub fn draw(params: &Params, setup: &Setup<Protocol>, area: Rect, scene: &mut Sc
     }
     let w = grid.w / columns.len() as f32;
     let cell = |run: usize, row| Rect { x: grid.x + w * run as f32, w, ..grid.row(row, ROWS, 0.0) };
-    let token = if columns[current].disagrees() { Token::Red } else { Token::Ink };
-    scene.rect(cell(current, 1).union(cell(current, ROWS - 1)), 4.0, Style::stroke(token, 1.5));
+    let color = if columns[current].disagrees() { Color::Red } else { Color::Ink };
+    scene.rect(cell(current, 1).union(cell(current, ROWS - 1)), 4.0, Style::stroke(color, 1.5));
     for (index, column) in columns.iter().enumerate() {
         let (run, style) = (ChainRun(first + index as u64), LABEL.middle());
         let (number, proposal) = (run.0 + 1, column.0[victim.index()].proposal);
@@ -215,7 +215,7 @@ pub fn draw(params: &Params, setup: &Setup<Protocol>, area: Rect, scene: &mut Sc
             columns.get(index + 1).map(|next| column.observers(next)).unwrap_or_default();
         for row in observers.iter().map(|node| HEADER_ROWS + node.index()) {
             let [from, to] = [index, index + 1].map(|index| cell(index, row).center());
-            scene.line(from, to, Style::stroke(Token::Ink, 3.0));
+            scene.line(from, to, Style::stroke(Color::Ink, 3.0));
         }
         for (node, process) in column.0.iter().enumerate() {
             draw_decision(scene, process, cell(index, HEADER_ROWS + node));
@@ -223,8 +223,8 @@ pub fn draw(params: &Params, setup: &Setup<Protocol>, area: Rect, scene: &mut Sc
     }
 }
 
-fn tint(value: Bit) -> Token {
-    circle(value, Fill::Solid).token()
+fn tint(value: Bit) -> Color {
+    circle(value, Fill::Solid).color()
 }
 
 fn draw_decision(scene: &mut Scene, process: &Process, decision: Rect) {
@@ -232,9 +232,9 @@ fn draw_decision(scene: &mut Scene, process: &Process, decision: Rect) {
     if let Some(value) = process.decision {
         let body = Rect::around(decision.center(), radius, radius.max(8.0));
         scene.rect(body, radius, Style::fill(tint(value)));
-        let style = style.token(scene::tokens::text_on(tint(value)));
+        let style = style.color(scene::tokens::text_on(tint(value)));
         try_fit(scene, decision, decision.center(), &[&bit(value)], style);
     } else if process.has_crashed {
-        scene.mark(decision.center(), Shape::Cross, radius * 0.6, Style::stroke(Token::Red, 2.0));
+        scene.mark(decision.center(), Shape::Cross, radius * 0.6, Style::stroke(Color::Red, 2.0));
     }
 }

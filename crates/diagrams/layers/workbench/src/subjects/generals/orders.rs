@@ -13,7 +13,7 @@ use machine::{NodeId, Time};
 use protocols::byzantine::MessageClaim;
 use protocols::byzantine::oral_messages::COMMANDER;
 use protocols::consensus::Consensus as _;
-use scene::{Hit, Rect, Style, TEXT, Token, metrics};
+use scene::{Color, Hit, Rect, Style, TEXT, metrics};
 
 /// The width of the picture outside the lanes, and the space between a decision and its band.
 const MARGINS: f32 = 82.0;
@@ -21,8 +21,8 @@ const BAND_GAP: f32 = 15.0;
 
 /// Returns the style of a message. A colour follows the order 0, on which the outcome depends.
 pub(super) fn style(claim: MessageClaim) -> MessageStyle {
-    let token = if claim == MessageClaim::Proposal(ORDER) { Token::Ink } else { Token::Blue };
-    MessageStyle { line: Style::stroke(token, 2.0), ..PROPOSAL }
+    let color = if claim == MessageClaim::Proposal(ORDER) { Color::Ink } else { Color::Blue };
+    MessageStyle { line: Style::stroke(color, 2.0), ..PROPOSAL }
 }
 
 impl Workbench<'_> {
@@ -74,7 +74,7 @@ impl Workbench<'_> {
                 node,
                 period: (start, self.now),
                 texts: vec![text.to_owned()],
-                outline: Style::stroke(Token::Gray, 1.0),
+                outline: Style::stroke(Color::Gray, 1.0),
                 hit: hit.symbol("decided"),
             })
         };

@@ -57,7 +57,7 @@ impl Table<'_> {
             let (rect, text) = (self.cell(row, column), text::assignment(SHOWN_KEY, *value));
             let fill = if Some(*value) == self.input.newest { Fill::Solid } else { Fill::Hollow };
             let ink = cast::disc(scene, rect, &cast::Value::new("", fill));
-            let style = SMALL.middle().token(ink);
+            let style = SMALL.middle().color(ink);
             let note = if server.siblings > 1 {
                 tr!("concurrent")
             } else if is_stale {

@@ -11,7 +11,7 @@ use protocols::store::client::{Key, Value};
 use protocols::store::dynamo::{
     self, ConflictResolution, Dynamo, Heartbeats, Timestamps, Versions,
 };
-use scene::Token;
+use scene::Color;
 
 /// Returns true if the store's sketch is concise. Only the models of products send heartbeats.
 fn is_concise(store: &Dynamo) -> bool {
@@ -113,7 +113,7 @@ impl SketchedStore for Dynamo {
             shown.versions = KEYS.map(|key| versions(key).cloned().unwrap_or_default()).into();
         }
         if self.fallback_vnodes.is_some() && state.suspected().len() > 1 {
-            shown.role = Some((tr!(const "runs fallback vnodes"), Token::Ink));
+            shown.role = Some((tr!(const "runs fallback vnodes"), Color::Ink));
         }
         NodeState { tag: versions(SHOWN_KEY).and_then(|it| timestamp(self, node, it)), ..shown }
     }

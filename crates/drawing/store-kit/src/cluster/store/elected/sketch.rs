@@ -7,7 +7,7 @@ use i18n::tr;
 use machine::NodeId;
 use protocols::store::elected::{Elected, PeerMessage};
 use protocols::store::raft::{GroupStatus, Message};
-use scene::Token;
+use scene::Color;
 
 impl Payloads for Elected {
     fn payload(&self, from: NodeId, to: NodeId, message: &PeerMessage) -> Payload {
@@ -40,7 +40,7 @@ impl SketchedStore for Elected {
         };
         // A standalone server's writes bypass its log.
         let log = log.filter(|_| state.group_status() != GroupStatus::Standalone);
-        NodeState { role: Some((word, Token::Ink)), log, ..values }
+        NodeState { role: Some((word, Color::Ink)), log, ..values }
     }
 
     fn has_warm_up(&self) -> bool {

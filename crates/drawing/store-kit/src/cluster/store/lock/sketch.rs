@@ -8,7 +8,7 @@ use crate::cluster::store::{NEVER_WRITTEN, SHOWN_KEY};
 use i18n::tr;
 use machine::NodeId;
 use protocols::store::lock::{Lock, PeerMessage, State};
-use scene::Token;
+use scene::Color;
 
 /// Returns the tag for a grant's number, which matters only if the storage checks it.
 fn token(lock: &Lock, epoch: u32) -> Option<Tag> {
@@ -53,7 +53,7 @@ impl SketchedStore for Lock {
                 let mut node =
                     replica(&|key| holder.versioned_value(key).unwrap_or_default().value);
                 node.values.retain(|value| *value != NEVER_WRITTEN);
-                let role = Some((tr!(const "has the lock"), Token::Ink));
+                let role = Some((tr!(const "has the lock"), Color::Ink));
                 NodeState { role, tag: token(self, lease.epoch), ..node }
             }
             State::Service(service) => {

@@ -8,7 +8,7 @@ use crate::cluster::sketch::stores::SketchedStore;
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::modes::{CatchUp, Mode, Modes, PeerMessage, Timer};
-use scene::Token;
+use scene::Color;
 
 impl<S: Payloads + CatchUp> Payloads for Modes<S> {
     fn payload(&self, from: NodeId, to: NodeId, message: &Self::Peer) -> Payload {
@@ -24,9 +24,9 @@ impl<S: Payloads + CatchUp> Payloads for Modes<S> {
 impl<S: SketchedStore + CatchUp> SketchedStore for Modes<S> {
     fn node_state(&self, node: NodeId, state: &Self::State) -> NodeState {
         let role = Some(match state.mode() {
-            Mode::Target => (tr!(const "normal mode"), Token::Muted),
-            Mode::Minority => (tr!(const "degraded mode"), Token::Red),
-            Mode::Recovery => (tr!(const "recovery mode"), Token::Ink),
+            Mode::Target => (tr!(const "normal mode"), Color::Muted),
+            Mode::Minority => (tr!(const "degraded mode"), Color::Red),
+            Mode::Recovery => (tr!(const "recovery mode"), Color::Ink),
         });
         let wrapped = self.store.node_state(node, state.store());
         NodeState { role, tag: None, vote: None, shows_log: false, ..wrapped }

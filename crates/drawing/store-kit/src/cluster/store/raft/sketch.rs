@@ -7,7 +7,7 @@ use crate::cluster::store::{NEVER_WRITTEN, ObservableStore, SHOWN_KEY};
 use i18n::tr;
 use machine::NodeId;
 use protocols::store::raft::{Append, Membership, Message, Raft, Role};
-use scene::Token;
+use scene::Color;
 
 fn append_payload(append: &Append) -> Payload {
     let entries = append.entries.as_slice();
@@ -68,8 +68,8 @@ impl SketchedStore for Raft {
             (Role::Leader, _) => Some(LEADER),
             (Role::PreCandidate, _) => Some(PRE_CANDIDATE),
             (Role::Candidate, _) => Some(CANDIDATE),
-            (_, Membership::Learner) => Some((tr!(const "learner"), Token::Muted)),
-            (_, Membership::NonMember) => Some((tr!(const "non-member"), Token::Muted)),
+            (_, Membership::Learner) => Some((tr!(const "learner"), Color::Muted)),
+            (_, Membership::NonMember) => Some((tr!(const "non-member"), Color::Muted)),
             _ => None,
         };
         // A follower only adopts the term that a message states.

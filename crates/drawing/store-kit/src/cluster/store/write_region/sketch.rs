@@ -7,7 +7,7 @@ use crate::cluster::store::ObservableStore;
 use i18n::tr;
 use machine::NodeId;
 use protocols::store::write_region::{Level, Message, State, WriteRegion};
-use scene::Token;
+use scene::Color;
 
 impl Payloads for WriteRegion {
     fn payload(&self, _from: NodeId, _to: NodeId, message: &Message) -> Payload {
@@ -30,7 +30,7 @@ impl SketchedStore for WriteRegion {
     fn node_state(&self, _node: NodeId, state: &State) -> NodeState {
         let has_shrunk = state.is_writer && state.quorum != self.regions();
         NodeState {
-            role: state.is_writer.then_some((tr!(const "write region"), Token::Ink)),
+            role: state.is_writer.then_some((tr!(const "write region"), Color::Ink)),
             tag: has_shrunk.then_some(Tag::InSync(state.quorum)),
             log: self.log_view(state),
             ..replica(&|key| state.log.value(key, state.committed))
