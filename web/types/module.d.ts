@@ -479,7 +479,7 @@ export class Player {
     /**
      * Returns the time at which playback from the beginning starts, after any preparation.
      */
-    story_start(): number;
+    episode_start(): number;
     /**
      * Takes up to `count` of the runs that the curves still need.
      */

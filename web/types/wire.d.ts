@@ -1,4 +1,4 @@
-// Made from the Rust types by `UPDATE=1 cargo test --test all declarations`.
+// Made from the Rust types by `cargo xtask regenerate records`.
 
 /**
  * The index of a site's contents: `catalogue.json`.
@@ -575,6 +575,11 @@ warning?: Issue,
 moment?: number, };
 
 /**
+ * The party that directs the playhead. If several apply, the last of this list directs it.
+ */
+export type Director = "reader" | "author" | "task" | "cycle";
+
+/**
  * The state of a page's playback just before a change.
  */
 export type PlaybackState = {
@@ -599,21 +604,13 @@ is_preview: boolean,
  */
 is_timeless: boolean,
 /**
- * True if the figure is bare, paired or repeating.
+ * The party that directs the playhead.
  */
-has_cycle: boolean,
-/**
- * True while the reader works on a task.
- */
-has_task: boolean,
+director: Director,
 /**
  * True if the reader prefers reduced motion.
  */
 reduces_motion: boolean,
-/**
- * True unless an author directs the playhead, for example with a story.
- */
-allows_replay: boolean,
 /**
  * True if the change belongs to the same gesture as the previous one, such as a slider's drag.
  */
@@ -988,7 +985,7 @@ earlier_result?: string,
  */
 unchanged?: string,
 /**
- * A sentence about the random faults before the finding, if none of them touched the story.
+ * A sentence about the random faults before the finding, if none of them touched the episode.
  */
 harmless_faults?: string,
 /**

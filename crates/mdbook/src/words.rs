@@ -18,7 +18,7 @@ use html5ever::tokenizer::{Tag as HtmlTag, TagKind};
 use machine::Time;
 use params::Link;
 use pulldown_cmark::{Event, LinkType, Parser, Tag, TagEnd};
-use scene::{Scene, Target, Token};
+use scene::{Color, Scene, Target};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::ops::Range;
@@ -77,8 +77,8 @@ impl Word {
         };
         let value = self.address.targets.iter().find_map(|it| it.strip_prefix("value:"))?;
         let number = match figure.sheet().ok()?.tint_of(value)? {
-            Token::Green => 0,
-            Token::Orange => 1,
+            Color::Green => 0,
+            Color::Orange => 1,
             _ => return None,
         };
         Some(self.error(&format!("the value {value} is not blue; use the look {stem}-{number}")))

@@ -11,8 +11,7 @@ use lab::{compare, sweep, why};
 /// The file of the declarations. wasm-bindgen generates the declarations of the classes separately.
 const FILE: &str = "web/types/wire.d.ts";
 
-const HEADER: &str =
-    "// Made from the Rust types by `UPDATE=1 cargo test --test all declarations`.\n";
+const HEADER: &str = "// Made from the Rust types by `cargo xtask regenerate records`.\n";
 
 /// Returns a type's declaration with its documentation. Every integer becomes a `number`, because
 /// `Spec` and links hold no integer above 2^53 - 1.
@@ -107,6 +106,7 @@ fn page_types() -> String {
         declared::<figure::Explanation>(),
         declared::<figure::Cure>(),
         declared::<figure::Adjustment>(),
+        declared::<figure::Director>(),
         declared::<figure::PlaybackState>(),
         declared::<figure::Reaction>(),
         declared::<figure::PlaybackCommand>(),
@@ -192,5 +192,5 @@ fn the_typescript_declarations_match_the_rust_types() {
         fs::write(&file, &generated).expect("the declarations are written");
     }
     let committed = fs::read_to_string(&file).unwrap_or_default();
-    assert!(committed == generated, "{FILE} is out of date; run this test with UPDATE=1");
+    assert!(committed == generated, "{FILE} is out of date; run `cargo xtask regenerate records`");
 }

@@ -1,4 +1,4 @@
-// Made by `UPDATE=1 cargo test -p catalogue --test all sketch_sizes -- --include-ignored`.
+// Made by `cargo xtask regenerate records`.
 
 /**
  * For each diagram with a sketch: the link of its opening, and its default numbers of nodes and clients. If only some of

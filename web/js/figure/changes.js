@@ -61,7 +61,7 @@ export function adjustParameter(figure, id, value, gesture) {
 }
 
 /**
- * Replays the example that a choice has opened. Its run has no earlier one, so the replay shows the whole story.
+ * Replays the example that a choice has opened. Its run has no earlier one, so the replay shows the whole episode.
  * @param {Figure} figure
  */
 function replayExample({ replay, stage, still, playback }) {
@@ -113,6 +113,17 @@ export function perform(figure, { kind, code }) {
 }
 
 /**
+ * Returns the party that directs the playhead.
+ * @param {Figure} figure
+ * @returns {PlaybackState["director"]}
+ */
+function director({ cycle, notes, replay }) {
+  if (cycle) return "cycle";
+  if (notes?.tasks?.isActive) return "task";
+  return replay.isAllowed ? "reader" : "author";
+}
+
+/**
  * @param {Figure} figure
  * @param {boolean} [continuesGesture]
  * @returns {PlaybackState}
@@ -125,10 +136,8 @@ function playbackState(figure, continuesGesture = false) {
     is_playing: playback.isPlaying,
     is_preview: playback.isPreview,
     is_timeless: figure.stage.isTimeless,
-    has_cycle: Boolean(figure.cycle),
-    has_task: Boolean(figure.notes?.tasks?.isActive),
+    director: director(figure),
     reduces_motion: figure.still,
-    allows_replay: figure.replay.isAllowed,
     continues_gesture: continuesGesture,
   };
 }

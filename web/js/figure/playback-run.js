@@ -7,7 +7,7 @@
 export function runOf(figure) {
   return {
     now: () => figure.call("now"),
-    start: () => figure.call("story_start"),
+    start: () => figure.call("episode_start"),
     end: () => figure.call("end"),
     computed: () => figure.call("computed"),
     isComputing: () => figure.loop.isRunPending,

@@ -88,7 +88,7 @@ export class Transport {
   /** Goes to the start of the story, or from there to the start of its preparation. */
   rewind() {
     const { figure } = this;
-    const start = figure.cycle ? 0 : figure.call("story_start");
+    const start = figure.cycle ? 0 : figure.call("episode_start");
     figure.seek(figure.moment > start ? start : 0);
   }
 

@@ -2,7 +2,7 @@
 
 use super::{Player, from_micros, to_micros};
 use crate::js::{to_js, to_js_or_undefined};
-use figure::{Action, Change, PlaybackState};
+use figure::{Action, Change, Director, PlaybackState};
 use js_sys::Reflect;
 use machine::Time;
 use wasm_bindgen::prelude::*;
@@ -20,10 +20,13 @@ fn playback_state(state: &JsValue) -> PlaybackState {
         is_playing: flag("is_playing"),
         is_preview: flag("is_preview"),
         is_timeless: flag("is_timeless"),
-        has_cycle: flag("has_cycle"),
-        has_task: flag("has_task"),
+        director: match field("director").as_string().as_deref() {
+            Some("author") => Director::Author,
+            Some("task") => Director::Task,
+            Some("cycle") => Director::Cycle,
+            _ => Director::Reader,
+        },
         reduces_motion: flag("reduces_motion"),
-        allows_replay: flag("allows_replay"),
         continues_gesture: flag("continues_gesture"),
     }
 }
@@ -32,8 +35,8 @@ fn playback_state(state: &JsValue) -> PlaybackState {
 impl Player {
     /// Returns the time at which playback from the beginning starts, after any preparation.
     #[must_use]
-    pub fn story_start(&self) -> f64 {
-        to_micros(self.figure.story_start())
+    pub fn episode_start(&self) -> f64 {
+        to_micros(self.figure.episode_start())
     }
 
     /// Returns the time from which a replay of the computed run leads to the time `result`.

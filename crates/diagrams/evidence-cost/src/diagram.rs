@@ -6,7 +6,7 @@
 use super::costs::{self, Cost, Costs};
 use super::draw::Charts;
 use super::finding::CostOutcome;
-use super::narration::Story;
+use super::narration::MeasuredRun;
 use super::params::{EvidenceKind, Params};
 use super::target::CostTarget;
 use super::trade_off::DragHandle;
@@ -162,7 +162,8 @@ impl ClusterDiagram for EvidenceCost {
 
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
         let params = at.params;
-        Story { params, cost: self.costs.selected(params), run: &self.costs.excerpt(params) }.cues()
+        MeasuredRun { params, cost: self.costs.selected(params), run: &self.costs.excerpt(params) }
+            .cues()
     }
 
     /// Narrates the run of the views Cluster and Messages, which always uses a lease.
@@ -231,7 +232,7 @@ impl ClusterDiagram for EvidenceCost {
         let costs =
             EvidenceKind::ALL.iter().flat_map(|kind| self.costs.cached_for_kind(params, *kind));
         let run = &self.costs.excerpt(params);
-        let story = Story { params, cost: self.costs.selected(params), run };
+        let measured_run = MeasuredRun { params, cost: self.costs.selected(params), run };
         Some(TextAlternative {
             caption: tr!("The cost of evidence among {count} replica"
                 | "The cost of evidence among {count} replicas" % params.replicas),
@@ -244,7 +245,7 @@ impl ClusterDiagram for EvidenceCost {
             ]
             .map(str::to_owned)
             .into(),
-            rows: costs.map(row).chain([story.table_row()]).collect(),
+            rows: costs.map(row).chain([measured_run.table_row()]).collect(),
         })
     }
 }

@@ -23,17 +23,17 @@ pub fn short_duration(time: Time) -> String {
 
 /// The selected measurement, with its run and its prices.
 #[derive(Clone, Copy)]
-pub struct Story<'a> {
+pub struct MeasuredRun<'a> {
     pub params: &'a Params,
     pub cost: Cost,
     pub run: &'a Excerpt,
 }
 
-impl Story<'_> {
+impl MeasuredRun<'_> {
     /// Returns the cues, on the playhead's clock.
     pub fn cues(&self) -> Vec<Cue> {
         let (renewal, renewed) = self.renewal();
-        // The losses of the main run do not concern this story.
+        // The losses of the main run do not concern this measured run.
         let renewal = Cue { has_fault_remark: true, ..renewal };
         let mut cues = vec![renewal, self.crash(), self.result()];
         let detection = if self.is_lease() { self.expiry() } else { self.first_detection() };
@@ -71,7 +71,7 @@ impl Story<'_> {
         ]
     }
 
-    /// Returns the story as a row of the text alternative.
+    /// Returns the measured run as a row of the text alternative.
     pub fn table_row(&self) -> Vec<String> {
         let (renewal, renewed) = self.renewal();
         let traffic = self.traffic(renewed).map(|cue| cue.text).unwrap_or_default();

@@ -4,7 +4,7 @@
 mod network;
 
 use super::excerpt::Trial;
-use super::narration::{Story, short_duration};
+use super::narration::{MeasuredRun, short_duration};
 use super::reason::lifetime;
 use super::target::CostTarget;
 use super::trade_off::draw_selected;
@@ -30,13 +30,13 @@ pub fn draw_crash(scene: &mut Scene, at: Point) {
 }
 
 /// Returns the shares of the renewals and of the wait that the playhead has passed.
-pub fn shares(story: Story<'_>, playhead: Time) -> [f32; 2] {
-    let (run, now) = (story.run, story.run.time(playhead));
+pub fn shares(measured_run: MeasuredRun<'_>, playhead: Time) -> [f32; 2] {
+    let (run, now) = (measured_run.run, measured_run.run.time(playhead));
     [progress(run.start, run.crash, now), progress(run.crash, run.end, now)]
 }
 
 /// Draws the strip at a time of the playhead.
-pub fn draw(story: Story<'_>, playhead: Time, area: Rect, scene: &mut Scene) {
+pub fn draw(measured_run: MeasuredRun<'_>, playhead: Time, area: Rect, scene: &mut Scene) {
     let floor = Point::new(area.x, area.bottom());
     scene.line(floor, floor.offset(area.w, 0.0), Style::stroke(Color::Line, 1.0));
     let (nodes, timeline) = if area.is_narrow() {
@@ -46,27 +46,29 @@ pub fn draw(story: Story<'_>, playhead: Time, area: Rect, scene: &mut Scene) {
         let (nodes, rest) = area.split_left(area.w * 0.59);
         let rest = rest.inset(12.0, (rest.h - 112.0).max(0.0) / 2.0);
         let (title, rest) = rest.split_top(2.0 * LINE);
-        draw_title(story, title, scene);
+        draw_title(measured_run, title, scene);
         (nodes, rest)
     };
     let (line, labels) = timeline.split_top(if area.is_narrow() { 14.0 } else { 24.0 });
-    let now = story.run.time(playhead);
-    draw_timeline(story, now, line, scene);
-    draw_costs(story, now, (timeline, labels), scene);
-    network::draw(story, playhead, nodes, scene);
+    let now = measured_run.run.time(playhead);
+    draw_timeline(measured_run, now, line, scene);
+    draw_costs(measured_run, now, (timeline, labels), scene);
+    network::draw(measured_run, playhead, nodes, scene);
 }
 
 /// Names the run beside the mark of the selected lifetime, below the result of any trial.
-fn draw_title(story: Story<'_>, mut room: Rect, scene: &mut Scene) {
-    if let Some(Trial { lost, sent, .. }) = story.run.trial {
+fn draw_title(measured_run: MeasuredRun<'_>, mut room: Rect, scene: &mut Scene) {
+    if let Some(Trial { lost, sent, .. }) = measured_run.run.trial {
         let wordings = [tr!("{lost} of {sent} messages lost in a trial"), tr!("{lost} lost")];
         let (first, second) = room.split_top(LINE);
         scene.fit_text(first, &wordings.each_ref().map(String::as_str), SMALL.color(Color::Red));
         room = second;
     }
-    let (shown, all) =
-        (story.run.nodes.len() - usize::from(story.is_lease()), story.params.replicas);
-    let short = tr!("Measured run, lifetime {lifetime}", lifetime = lifetime(story.params));
+    let (shown, all) = (
+        measured_run.run.nodes.len() - usize::from(measured_run.is_lease()),
+        measured_run.params.replicas,
+    );
+    let short = tr!("Measured run, lifetime {lifetime}", lifetime = lifetime(measured_run.params));
     let note = tr!("{shown} of {all} replicas drawn");
     let full = tr!("{label} ({note})", label = short);
     let wordings = [&full, &short, tr!("Measured run")];
@@ -78,8 +80,8 @@ fn draw_title(story: Story<'_>, mut room: Rect, scene: &mut Scene) {
 }
 
 /// Draws a tick for the messages of each instant before the crash, and a bar for the wait.
-fn draw_timeline(story: Story<'_>, now: Time, room: Rect, scene: &mut Scene) {
-    let run = story.run;
+fn draw_timeline(measured_run: MeasuredRun<'_>, now: Time, room: Rect, scene: &mut Scene) {
+    let run = measured_run.run;
     let at = |time| {
         Point::new(
             room.x + 2.0 + (room.w - 4.0) * progress(run.start, run.end, time),
@@ -106,12 +108,17 @@ fn draw_timeline(story: Story<'_>, now: Time, room: Rect, scene: &mut Scene) {
 }
 
 /// Writes each measured quantity and its yearly cost into `labels`, once the run has produced it.
-fn draw_costs(story: Story<'_>, now: Time, (whole, labels): (Rect, Rect), scene: &mut Scene) {
-    let Story { params, cost, run } = story;
+fn draw_costs(
+    measured_run: MeasuredRun<'_>,
+    now: Time,
+    (whole, labels): (Rect, Rect),
+    scene: &mut Scene,
+) {
+    let MeasuredRun { params, cost, run } = measured_run;
     let wait = short_duration(now.saturating_sub(run.crash));
-    let (renewals, has_suspicions) = story.renewal_cost();
+    let (renewals, has_suspicions) = measured_run.renewal_cost();
     let messages = match has_suspicions {
-        false => story.message_count(),
+        false => measured_run.message_count(),
         true => {
             [tr!("Messages, false suspicions"), tr!("With false suspicions"), tr!("Suspicions")]
                 .map(str::to_owned)
@@ -127,7 +134,7 @@ fn draw_costs(story: Story<'_>, now: Time, (whole, labels): (Rect, Rect), scene:
     let is_over = now >= run.end && cost.downtime.is_some();
     let parts = [
         (Color::Blue, is_renewed.then_some(messages), Some(renewals)),
-        (Color::Red, is_over.then_some(waits), story.wait_cost()),
+        (Color::Red, is_over.then_some(waits), measured_run.wait_cost()),
     ];
     let names = [tr!("Messages before the crash"), tr!("Wait after the crash")];
     for (index, (color, quantity, price)) in parts.into_iter().enumerate() {

@@ -8,7 +8,7 @@
 
 use super::costs::{self, Cost, Costs, dollars};
 use super::finding::CostOutcome;
-use super::narration::Story;
+use super::narration::MeasuredRun;
 use super::params::{EvidenceKind, Params};
 use super::strip;
 use super::target::CostTarget;
@@ -86,10 +86,11 @@ pub fn draw(
     area: Rect,
     scene: &mut Scene,
 ) -> DragHandle {
-    let story = Story { params, cost: costs.selected(params), run: &costs.excerpt(params) };
+    let measured_run =
+        MeasuredRun { params, cost: costs.selected(params), run: &costs.excerpt(params) };
     let (top, area) = area.split_top(strip::height(area));
-    strip::draw(story, playhead, top, scene);
-    let shares = strip::shares(story, playhead);
+    strip::draw(measured_run, playhead, top, scene);
+    let shares = strip::shares(measured_run, playhead);
     let has_prices = !area.is_narrow() || diagram_kit::bars::is_tall(scene);
     let footer_height = if has_prices { 21.0 } else { 0.0 };
     let (area, footer) = area.split_top((area.h - footer_height).max(0.0));

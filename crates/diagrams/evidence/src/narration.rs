@@ -50,7 +50,7 @@ pub fn narrate(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) ->
         // Every holder checks its lease in the same way, so one sentence is enough.
         let is_first_check = cues.iter().all(|cue| cue.kind != CueKind::LeaseCheck);
         cues.extend(check.filter(|_| is_first_check));
-        // A correct read adds nothing to the story, and the storage's rejection has its own cue.
+        // A correct read adds nothing to the episode, and the storage's rejection has its own cue.
         let is_fenced =
             |cue: &Cue| cue.basis.causes.iter().any(|cause| cause.kind == FactKind::Fenced);
         let response = response_cue(&narrator, report, operation)
@@ -129,7 +129,7 @@ fn fault_cues(
             cue.text = tr!("{holder} resumes, and stops acting as the leader.");
         }
     }
-    // A replica that never holds the lock has no part in the story, unless the reader crashes it.
+    // A replica that never holds the lock has no part in the episode, unless the reader crashes it.
     let replicas = NodeSet::first(params.replicas as usize).without(pause::REPLICA);
     let bystanders = replicas.minus(ledger.evidence.iter().map(|it| it.holder).collect());
     cues.retain(|cue| {
@@ -146,7 +146,7 @@ fn fault_cues(
     cues
 }
 
-/// Adds the first cue. The story of the scheduled pause skips the empty timeline before the
+/// Adds the first cue. The episode of the scheduled pause skips the empty timeline before the
 /// first grant or election.
 fn introduce(params: &Params, report: &ClusterReport<'_>, cues: &mut Vec<Cue>) {
     let text = match params.is_raft() {
@@ -156,9 +156,9 @@ fn introduce(params: &Params, report: &ClusterReport<'_>, cues: &mut Vec<Cue>) {
     let cue = |at| Cue::new(CueKind::Introduction, at, text).about([report.actor(pause::REPLICA)]);
     let first = cues.iter_mut().min_by_key(|cue| cue.at).filter(|_| params.pause > Time::ZERO);
     let introduction = match first {
-        Some(first) if first.kind == CueKind::Candidacy => cue(first.at).starting_story(),
+        Some(first) if first.kind == CueKind::Candidacy => cue(first.at).starting_episode(),
         Some(first) if first.kind == CueKind::LeaseGranted => {
-            first.starts_story = true;
+            first.starts_episode = true;
             cue(Time::ZERO)
         }
         _ => cue(Time::ZERO),
@@ -219,7 +219,7 @@ fn grant_and_end_cues(
     let (holder, epoch) = (marked(evidence.holder), evidence.epoch);
     let lease = duration(params.lease.as_us());
     let text = match evidence.kind {
-        // The story of the scheduled pause starts here, so this sentence also states the rule.
+        // The episode of the scheduled pause starts here, so this sentence also states the rule.
         EvidenceKind::Lock if epoch == 1 && params.pause > Time::ZERO => {
             tr!("{holder} gets a lease of {lease}. Only {holder} may write.")
         }

@@ -96,7 +96,8 @@ impl ReportInput<'_> {
             (Msg::Paxos(Message::Accepted(..)), Some(&Flight { sent, due, from, ref msg, .. })) => {
                 narrate(&FirstMessage { sent, due, sender: from, ..*first }, msg)
             }
-            // A process asks because it has heard of no decision, and a delay is the better story.
+            // A process asks because it has heard of no decision, and a delay is the better
+            // explanation.
             (Msg::Paxos(Message::Query), _) => {
                 self.delay_cue(end).unwrap_or_else(|| narrate(first, msg))
             }

@@ -7,6 +7,7 @@
 use super::designs::DesignCache;
 use super::draw::Chart;
 use super::finding::{Finding, FrontierOutcome, user_values};
+use super::followed_request::FollowedRequests;
 use super::map::Live;
 use super::measure;
 use super::narration;
@@ -15,7 +16,6 @@ use super::picture::Picture;
 use super::placement;
 use super::plans;
 use super::store::AnyStore;
-use super::story::Stories;
 use super::target::FrontierTarget;
 use super::text_alternative;
 use super::{ENTRY, ViewId};
@@ -45,7 +45,7 @@ pub const ON_FRONTIER: Claim = ("frontier", tr!(const "on the frontier"));
 pub struct Frontier {
     designs: DesignCache,
     map: Map,
-    stories: Stories,
+    followed_requests: FollowedRequests,
     picture: Picture,
 }
 
@@ -114,7 +114,7 @@ impl ClusterDiagram for Frontier {
     }
 
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
-        narration::narrate(at, self.stories.shown(at.params))
+        narration::narrate(at, self.followed_requests.shown(at.params))
     }
 
     /// The axes change only the chart, so the run is kept if nothing else has changed.
@@ -127,11 +127,12 @@ impl ClusterDiagram for Frontier {
 
     /// Keeps the designs, because the cache discards those that no longer fit the parameters.
     fn on_new_run(&mut self) {
-        self.stories = Stories::default();
+        self.followed_requests = FollowedRequests::default();
     }
 
     fn on_checked(&mut self, params: &Params, report: Option<&ClusterReport<'_>>) {
-        self.stories = report.map(|report| Stories::of(params, report)).unwrap_or_default();
+        self.followed_requests =
+            report.map(|report| FollowedRequests::of(params, report)).unwrap_or_default();
     }
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
@@ -160,8 +161,9 @@ impl ClusterDiagram for Frontier {
         scene.rect(area, 0.0, Style::fill(Color::Surface));
         match view {
             ViewId::Frontier => {
-                let (live, story) = (Live::new(run, context.monitor), self.stories.shown(params));
-                self.picture.draw(&chart, live, story, &self.map, scene);
+                let (live, followed_request) =
+                    (Live::new(run, context.monitor), self.followed_requests.shown(params));
+                self.picture.draw(&chart, live, followed_request, &self.map, scene);
             }
             ViewId::AllDesigns => _ = chart.draw(area, scene),
             ViewId::Map => {
@@ -182,7 +184,7 @@ impl ClusterDiagram for Frontier {
         Box::new(FrontierOutcome {
             at,
             designs: self.designs.get(at.params),
-            story: self.stories.shown(at.params),
+            followed_request: self.followed_requests.shown(at.params),
         })
     }
 
@@ -280,7 +282,7 @@ impl ClusterDiagram for Frontier {
         Some(text_alternative::text_alternative(
             params,
             &self.designs.get(params),
-            self.stories.shown(params),
+            self.followed_requests.shown(params),
         ))
     }
 }

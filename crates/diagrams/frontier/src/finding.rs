@@ -6,11 +6,11 @@
 
 use super::designs::Designs;
 use super::diagram::Frontier;
+use super::followed_request::{FollowedRequest, MOMENT};
 use super::measurement::{Coverage, Measurement};
 use super::params::{Axis, Params};
 use super::ranking::describe_gain;
 use super::reason;
-use super::story::{MOMENT, Story};
 use super::trials::{Period, first_period_end};
 use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, VerdictStatus, sentences};
 use i18n::tr;
@@ -122,7 +122,7 @@ pub struct FrontierOutcome<'a> {
     /// The designs.
     pub designs: Ref<'a, Designs>,
     /// The request that the main picture follows.
-    pub story: Option<&'a Story>,
+    pub followed_request: Option<&'a FollowedRequest>,
 }
 
 impl FrontierOutcome<'_> {
@@ -147,20 +147,23 @@ impl FrontierOutcome<'_> {
             .then(|| tr!("This run also violates availability.").to_owned())
     }
 
-    /// Describes the better design's gain on the axis of the story, if that gain is large.
+    /// Describes the better design's gain on the axis of the followed request, if that gain is
+    /// large.
     fn drawn_gain(&self) -> Option<String> {
-        let axis =
-            Some(self.story?.axis()).filter(|it| self.at.params.values.axes().contains(it))?;
+        let axis = Some(self.followed_request?.axis())
+            .filter(|it| self.at.params.values.axes().contains(it))?;
         let Finding::Behind(own, better) = self.finding() else { return None };
         (better.value(axis) < LARGE_GAIN * own.value(axis))
             .then(|| describe_gain(own, better, [axis; 2]))
     }
 
-    /// Explains why the diamond ignores the story, if random faults have hit a late request.
+    /// Explains why the diamond ignores the followed request, if random faults have hit a late
+    /// request.
     fn omitted_request(&self) -> Option<String> {
-        let (params, story) = (self.at.params, self.story?);
+        let (params, followed_request) = (self.at.params, self.followed_request?);
         let end = first_period_end(&params.values, params.texts.sites());
-        let is_omitted = story.ended > end && params.values.axes().contains(&story.axis());
+        let is_omitted =
+            followed_request.ended > end && params.values.axes().contains(&followed_request.axis());
         (is_omitted && matches!(self.finding(), Finding::TooNoisy)).then(|| {
             tr!(
                 "The diamond covers only the first {time} s of each run, so it misses the slow \
@@ -213,7 +216,8 @@ impl Outcome for FrontierOutcome<'_> {
     }
 
     fn moment(&self) -> Option<Time> {
-        Some(MOMENT.min(self.at.params.values.length)).max(self.story.map(|story| story.ended))
+        Some(MOMENT.min(self.at.params.values.length))
+            .max(self.followed_request.map(|followed_request| followed_request.ended))
     }
 
     fn reason(&self) -> Option<Reason> {

@@ -15,7 +15,7 @@
 //! - `finding` decides if the user's design is on the frontier, and `ranking` words that result.
 //! - `measure` samples the user's design for the sliders' curves.
 //! - `picture` puts the maps beside the chart, `map` draws one of them, and `placement` edits it.
-//! - `story` chooses the request that travels on a map, and `reason` answers "Why?".
+//! - `followed_request` chooses the request that travels on a map, and `reason` answers "Why?".
 //! - `draw` draws the chart, and `bounds` defines the regions that theorems rule out.
 //! - `scale` chooses the ranges of the axes, and `narration` describes the main run.
 //! - `text_alternative` presents the chart as a table.
@@ -34,6 +34,7 @@ mod bounds;
 mod diagram;
 mod draw;
 mod finding;
+mod followed_request;
 mod map;
 mod measure;
 mod narration;
@@ -42,7 +43,6 @@ mod picture;
 mod placement;
 mod reason;
 mod scale;
-mod story;
 mod target;
 mod text_alternative;
 

@@ -1,4 +1,5 @@
-//! Draws one design on a small map: its replicas, its users, and the route of its [story](Story).
+//! Draws one design on a small map: its replicas, its users, and the route of its [followed
+//! request](FollowedRequest).
 //!
 //! Only the map of the user's design is *live*: it shows the main run's faults, and its objects can
 //! be selected.
@@ -9,9 +10,9 @@ mod places;
 pub use live::Live;
 pub use places::Places;
 
+use super::followed_request::FollowedRequest;
 use super::measurement::Measurement;
 use super::params::Axis;
-use super::story::Story;
 use super::target::FrontierTarget;
 use diagram_kit::cast::{self, Fill, Message, Node, Status, Value};
 use diagram_kit::parts::label::try_fit;
@@ -22,7 +23,7 @@ use machine::{NodeId, NodeSet, Time};
 use scene::{Color, Hit, Point, Rect, Scene, Style, Target, TextStyle};
 use store_kit::geography::{Map, Sites};
 
-/// The colour of a story's route, of its stopwatch and of its bar in the chart.
+/// The colour of a followed request's route, of its stopwatch and of its bar in the chart.
 pub const WAITING: Color = Color::Orange;
 /// The height of the heading, and of the line below the map.
 const LINE_HEIGHT: f32 = 24.0;
@@ -39,8 +40,8 @@ pub struct DesignMap<'a> {
     pub note: &'a str,
     /// The replicas that act as leader.
     pub leaders: NodeSet,
-    /// The story, with the time to show in its run.
-    pub story: Option<(&'a Story, Time)>,
+    /// The followed request, with the time to show in its run.
+    pub followed_request: Option<(&'a FollowedRequest, Time)>,
     /// The design's values and the chart's axes, once the playhead rests.
     pub charted: Option<(&'a Measurement, [Axis; 2])>,
     /// The state of the main run, for the user's design.
@@ -86,14 +87,19 @@ impl DesignMap<'_> {
         self.draw_note(&mut room, scene);
         self.draw_names(&places, &mut room, scene);
         if let Some(live) = &self.live {
-            live.draw_other_requests(self.story.map(|(story, _)| story), &places, &mut room, scene);
+            live.draw_other_requests(
+                self.followed_request.map(|(followed_request, _)| followed_request),
+                &places,
+                &mut room,
+                scene,
+            );
         }
         self.draw_messages(&places, scene);
         places
     }
 
     fn followed_user(&self) -> Option<NodeId> {
-        self.story.map(|(story, _)| story.request.id.client)
+        self.followed_request.map(|(followed_request, _)| followed_request.request.id.client)
     }
 
     /// Draws the title and the stopwatch.
@@ -101,11 +107,14 @@ impl DesignMap<'_> {
         let (title, color) = self.title;
         let style = TextStyle::new(if cast::fills_page(scene) { 15.0 } else { 13.0 }).bold();
         scene.fit_text(area.split_left(22.0).1, &[title], style.color(color));
-        if let Some((story, now)) = self.story.filter(|(it, now)| *now >= it.request.invoked) {
-            let color = if story.has_failed(now) { Color::Red } else { WAITING };
+        if let Some((followed_request, now)) =
+            self.followed_request.filter(|(it, now)| *now >= it.request.invoked)
+        {
+            let color = if followed_request.has_failed(now) { Color::Red } else { WAITING };
             let at = Point::new(area.right() - 1.0, area.center().y);
-            let charted = self.charted.and_then(|(design, axes)| story.charted_time(design, axes));
-            let [long, short] = charted.unwrap_or_else(|| story.stopwatch(now));
+            let charted =
+                self.charted.and_then(|(design, axes)| followed_request.charted_time(design, axes));
+            let [long, short] = charted.unwrap_or_else(|| followed_request.stopwatch(now));
             try_fit(scene, area, at, &[&long, &short], style.end().color(color));
         }
     }
@@ -119,7 +128,7 @@ impl DesignMap<'_> {
         }
     }
 
-    /// Ties each user to its region, and draws the route as far as the story has come.
+    /// Ties each user to its region, and draws the route as far as the followed request has come.
     fn draw_route(&self, places: &Places, scene: &mut Scene) {
         for (region, at) in self.sites.clients.iter().zip(&places.nodes[self.sites.servers.len()..])
         {
@@ -127,15 +136,16 @@ impl DesignMap<'_> {
             scene.line(home, at.toward(home, places.radius), Style::stroke(Color::Gray, 1.0));
             scene.circle(home, 3.0, Style::fill(Color::Gray));
         }
-        let Some((story, now)) = self.story else { return };
-        for message in story.messages.iter().filter(|it| it.sent <= now) {
+        let Some((followed_request, now)) = self.followed_request else { return };
+        for message in followed_request.messages.iter().filter(|it| it.sent <= now) {
             let (from, to) = places.path((message.from, message.to), message.loss.is_some());
             let share = cast::progress(message.sent, message.ended.unwrap_or(now), now);
             scene.line(from, from.lerp(to.toward(from, 4.0), share), Style::stroke(WAITING, 2.25));
             if share >= 1.0 && message.loss.is_none() {
                 scene.arrow_head(from, to, 5.5, Style::fill(WAITING));
                 if self.live.is_some() {
-                    let ([label, _], head) = (story.stopwatch(now), to.toward(from, 5.0));
+                    let ([label, _], head) =
+                        (followed_request.stopwatch(now), to.toward(from, 5.0));
                     let (target, rect) =
                         (FrontierTarget::Hop(message.id), Rect::around(head, 2.0, 2.0));
                     scene.add_hit(Hit::pointer_only(target, label, rect).symbol("waiting-time"));
@@ -178,10 +188,15 @@ impl DesignMap<'_> {
         }
     }
 
-    /// Names the regions in use. A crowded map names only those of the leader and of the story's user.
+    /// Names the regions in use. A crowded map names only those of the leader and of the followed
+    /// request's user.
     fn draw_names(&self, places: &Places, room: &mut Plot, scene: &mut Scene) {
         let start = room.occupied.len();
-        for message in self.story.iter().flat_map(|(story, _)| &story.messages) {
+        for message in self
+            .followed_request
+            .iter()
+            .flat_map(|(followed_request, _)| &followed_request.messages)
+        {
             let (from, to) = places.path((message.from, message.to), false);
             room.keep_clear(from, to);
         }
@@ -232,16 +247,17 @@ impl DesignMap<'_> {
         }
     }
 
-    /// Draws the story's messages in flight. A lost message stays at its cross.
+    /// Draws the followed request's messages in flight. A lost message stays at its cross.
     fn draw_messages(&self, places: &Places, scene: &mut Scene) {
-        let Some((story, now)) = self.story else { return };
+        let Some((followed_request, now)) = self.followed_request else { return };
         // The key messages are those of the main run, whose ids mean nothing in another design's.
         let key_messages = std::mem::take(&mut scene.beat.key_messages);
-        for it in story.messages.iter().filter(|it| it.sent <= now) {
+        for it in followed_request.messages.iter().filter(|it| it.sent <= now) {
             let (path, ended) =
                 (places.path((it.from, it.to), it.loss.is_some()), it.ended.unwrap_or(now));
             let target = RunTarget::Message(it.id).into();
-            let message = Message { target, value: Value::new(story.word(it), Fill::Hollow) };
+            let message =
+                Message { target, value: Value::new(followed_request.word(it), Fill::Hollow) };
             let rect = match it.loss {
                 _ if now < ended => message.draw(scene, path, cast::progress(it.sent, ended, now)),
                 Some(_) => message.draw_lost(scene, path),

@@ -1,15 +1,16 @@
 //! The main picture: the map of the user's design and that of a *rival*, beside the chart.
 //!
 //! The rival is the design that the reader points at, or else a better design, or else the previous
-//! one. Both [stories](Story) start together, and each grows a bar towards its design in the chart.
+//! one. Both [followed requests](FollowedRequest) start together, and each grows a bar towards its
+//! design in the chart.
 
 use super::draw::{Chart, Geometry, PREVIOUS, UNBEATEN, USER, user_name};
+use super::followed_request::{FollowedRequest, FollowedRequests, MOMENT};
 use super::map::{self, DesignMap, Live, Places};
 use super::measurement::Measurement;
 use super::params::Params;
 use super::placement;
 use super::plans::Plan;
-use super::story::{MOMENT, Stories, Story};
 use super::target::FrontierTarget;
 use figure::Action;
 use i18n::tr;
@@ -46,7 +47,7 @@ pub struct Picture {
     /// The parameters to which the other fields belong.
     params: Option<Params>,
     chart: Option<DrawnChart>,
-    rival: Option<(Plan, Stories)>,
+    rival: Option<(Plan, FollowedRequests)>,
     /// The layout of the user's map, to which a drag refers.
     places: Option<Places>,
 }
@@ -62,7 +63,7 @@ impl Picture {
         &mut self,
         chart: &Chart<'_>,
         live: Live<'_>,
-        story: Option<&Story>,
+        followed_request: Option<&FollowedRequest>,
         coasts: &Map,
         scene: &mut Scene,
     ) {
@@ -91,24 +92,32 @@ impl Picture {
             None => usual.filter(|_| is_split),
         };
         let (sites, now) = (params.texts.sites(), live.report.now);
-        let is_resting = story.is_some_and(|it| now >= it.ended.max(MOMENT));
-        let story = story.map(|story| (story, now));
+        let is_resting = followed_request.is_some_and(|it| now >= it.ended.max(MOMENT));
+        let followed_request = followed_request.map(|followed_request| (followed_request, now));
         self.prepare_rival(params, rival.map(|(design, _)| &design.plan));
-        let rival_story =
-            self.rival.as_ref().and_then(|(_, it)| alongside(it.shown(params)?, story?));
-        if let Some((story, at)) = story.zip(geometry.user) {
-            geometry.draw_bar(story, at, FrontierTarget::Request, scene);
+        let rival_followed_request =
+            self.rival.as_ref().and_then(|(_, it)| alongside(it.shown(params)?, followed_request?));
+        if let Some((followed_request, at)) = followed_request.zip(geometry.user) {
+            geometry.draw_bar(followed_request, at, FrontierTarget::Request, scene);
         }
         if let Some((design, kind)) = rival {
-            if let Some(story) = rival_story {
+            if let Some(followed_request) = rival_followed_request {
                 geometry.draw_bar(
-                    story,
+                    followed_request,
                     geometry.position(design),
                     FrontierTarget::RivalRequest,
                     scene,
                 );
             }
-            draw_rival(params, (design, kind), rival_story, is_resting, coasts, rival_area, scene);
+            draw_rival(
+                params,
+                (design, kind),
+                rival_followed_request,
+                is_resting,
+                coasts,
+                rival_area,
+                scene,
+            );
         } else if is_split {
             map::draw_land(sites, None, coasts, rival_area, scene);
         }
@@ -120,10 +129,11 @@ impl Picture {
                 title.0,
                 Rect::around(key, 9.0, 9.0),
             ));
-            let (note, leaders) = (&note(params, &live, story), live.leaders());
+            let (note, leaders) = (&note(params, &live, followed_request), live.leaders());
             let charted = designs.user_design().zip(is_resting.then(|| params.values.axes()));
             let live = Some(live);
-            let map = DesignMap { sites, coasts, title, note, leaders, story, charted, live };
+            let map =
+                DesignMap { sites, coasts, title, note, leaders, followed_request, charted, live };
             self.places = Some(map.draw(own_area, scene));
         }
     }
@@ -153,7 +163,7 @@ impl Picture {
         if let Some(plan) = plan.filter(|_| !params.values.has_random_faults())
             && self.rival.as_ref().is_none_or(|(known, _)| known != plan)
         {
-            self.rival = Some((plan.clone(), Stories::of_design(params, plan)));
+            self.rival = Some((plan.clone(), FollowedRequests::of_design(params, plan)));
         }
     }
 
@@ -188,9 +198,12 @@ fn pointed_design<'a>(chart: &Chart<'a>, scene: &Scene) -> Option<&'a Measuremen
     pointed.filter(|it| designs.user_design().is_none_or(|own| own.plan != it.plan))
 }
 
-/// Returns a rival's story with the time at which it has run for as long as the user's story. It is
-/// complete when the playhead rests.
-fn alongside<'a>(rival: &'a Story, (own, now): (&Story, Time)) -> Option<(&'a Story, Time)> {
+/// Returns a rival's followed request with the time at which it has run for as long as the user's
+/// followed request. It is complete when the playhead rests.
+fn alongside<'a>(
+    rival: &'a FollowedRequest,
+    (own, now): (&FollowedRequest, Time),
+) -> Option<(&'a FollowedRequest, Time)> {
     let elapsed = (now >= own.request.invoked).then(|| now - own.request.invoked)?;
     let is_resting = now >= own.ended.max(MOMENT);
     Some((rival, if is_resting { rival.ended } else { rival.request.invoked + elapsed }))
@@ -199,7 +212,7 @@ fn alongside<'a>(rival: &'a Story, (own, now): (&Story, Time)) -> Option<(&'a St
 fn draw_rival(
     params: &Params,
     (design, kind): (&Measurement, RivalKind),
-    story: Option<(&Story, Time)>,
+    followed_request: Option<(&FollowedRequest, Time)>,
     is_resting: bool,
     coasts: &Map,
     area: Rect,
@@ -224,13 +237,26 @@ fn draw_rival(
     // A plan lists its leader's region first.
     let leaders = NodeSet::first(plan.store.has_leader().into());
     let title = (title, Color::Ink);
-    DesignMap { sites: &sites, coasts, title, note, leaders, story, charted, live: None }
-        .draw(area, scene);
+    DesignMap {
+        sites: &sites,
+        coasts,
+        title,
+        note,
+        leaders,
+        followed_request,
+        charted,
+        live: None,
+    }
+    .draw(area, scene);
 }
 
 /// Returns the line on the user's map, which counts the random faults or explains a missing route.
-fn note(params: &Params, live: &Live<'_>, story: Option<(&Story, Time)>) -> String {
-    if story.is_some_and(|(it, _)| {
+fn note(
+    params: &Params,
+    live: &Live<'_>,
+    followed_request: Option<(&FollowedRequest, Time)>,
+) -> String {
+    if followed_request.is_some_and(|(it, _)| {
         live.report.record.messages.sent_during(it.request.invoked, it.ended).is_empty()
     }) {
         return tr!("Too many messages to draw").to_owned();

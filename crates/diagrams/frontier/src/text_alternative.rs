@@ -2,10 +2,10 @@
 //! products, and the designs on the frontier.
 
 use super::designs::{Designs, Scope};
+use super::followed_request::FollowedRequest;
 use super::measurement::Measurement;
 use super::narration::{ending, opening};
 use super::params::{Axis, Params};
-use super::story::Story;
 use figure::{TextAlternative, sentences};
 use i18n::tr;
 
@@ -13,7 +13,7 @@ use i18n::tr;
 pub fn text_alternative(
     params: &Params,
     designs: &Designs,
-    story: Option<&Story>,
+    followed_request: Option<&FollowedRequest>,
 ) -> TextAlternative {
     let matrix = &params.texts.sites().matrix;
     let row = |design: &Measurement, label: &str| {
@@ -43,8 +43,9 @@ pub fn text_alternative(
             | "{done} of {count} designs measured" % designs.count(),
         done = designs.measured().count()
     );
-    if let Some(story) = story {
-        let request = sentences(&opening(params.texts.sites(), story), &ending(story));
+    if let Some(followed_request) = followed_request {
+        let request =
+            sentences(&opening(params.texts.sites(), followed_request), &ending(followed_request));
         caption = sentences(&tr!("title as a sentence" => "{caption}."), &request);
     }
     TextAlternative {

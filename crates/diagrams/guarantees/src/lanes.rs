@@ -36,7 +36,7 @@ pub struct Lanes<'a> {
     pub diagram: &'a Guarantees,
     pub canvas: Canvas<'a>,
     pub report: &'a ClusterReport<'a>,
-    /// The trips of the whole story.
+    /// The trips of the whole episode.
     pub trips: &'a [Trip<'a>],
     /// The request that the picture follows.
     pub trip: Option<&'a Trip<'a>>,

@@ -41,7 +41,7 @@ pub fn narrate(
     {
         let text = tr!("The store holds {value}.", value = assignment(key, value));
         let store = trips::path(graph, write).last().map(ChainTarget::Service);
-        cues.push(Cue::new(CueKind::Introduction, start, text).about(store).starting_story());
+        cues.push(Cue::new(CueKind::Introduction, start, text).about(store).starting_episode());
     }
     cues.extend(narrator.faults());
     let mut has_read = false;

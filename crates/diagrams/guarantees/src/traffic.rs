@@ -65,20 +65,20 @@ impl Lanes<'_> {
         self.trip.map(|trip| trip.request).or_else(latest)
     }
 
-    /// Returns true if a request is the preparation, and the story has started.
+    /// Returns true if a request is the preparation, and the episode has started.
     fn is_skipped(&self, request: &ClientOperation) -> bool {
         trips::preparation(self.report)
             .is_some_and(|(write, start)| write.id == request.id && start <= self.report.now)
     }
 
-    /// Returns the latest trips of the story that have begun, last first.
+    /// Returns the latest trips of the episode that have begun, last first.
     pub(super) fn recent_trips(&self) -> impl Iterator<Item = &Trip<'_>> {
         let begun = self.trips.iter().rev().filter(|it| it.request.invoked <= self.report.now);
         begun.take(RECENT_TRIPS).filter(|it| !self.is_skipped(it.request))
     }
 
     /// Returns the look of a value. It is solid until a replica stores a later write of its key,
-    /// except that the value with which the story starts is never solid.
+    /// except that the value with which the episode starts is never solid.
     pub(super) fn value(&self, key: Key, value: Value) -> cast::Value {
         let (now, own) = (self.report.now, Op::Write(key, value));
         let newest = self.report.operations().iter().rfind(|it| {
@@ -148,7 +148,7 @@ impl Lanes<'_> {
                         }
                     };
                     if !flights.iter().any(is_repeated) {
-                        let value = self.color(request.op, leg.reply, has_room);
+                        let value = self.token(request.op, leg.reply, has_room);
                         let message = Message { target: leg.target.clone(), value };
                         let label = leg
                             .reply

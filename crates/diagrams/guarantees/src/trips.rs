@@ -133,8 +133,9 @@ pub fn is_scripted(report: &ClusterReport<'_>) -> bool {
     !report.record.messages.sent_during(Time::ZERO, Time::MAX).is_empty()
 }
 
-/// Returns a script's *preparation*, and the time at which the story starts after it. That is a first
-/// write whose value a client reads from a healthy cluster, before a second write replaces it.
+/// Returns a script's *preparation*, and the time at which the episode starts after it. That is a
+/// first write whose value a client reads from a healthy cluster, before a second write replaces
+/// it.
 pub fn preparation<'a>(report: &ClusterReport<'a>) -> Option<(&'a ClientOperation, Time)> {
     let [write, read, overwrite, ..] = report.operations() else { return None };
     let (Op::Write(key, _), Op::Read(_), Op::Write(..)) = (write.op, read.op, overwrite.op) else {

@@ -9,12 +9,12 @@ use super::cards::{self, INVARIANT, THREAT};
 use super::cause;
 use super::config::Store;
 use super::diagram::Guardian;
+use super::episode::Episode;
 use super::evidence::{Act, Attempt, Attempts};
 use super::finding::{Finding, invariant_verdict, moment};
 use super::pair::{Pair, retarget};
 use super::params::{Guard, Params};
 use super::replicas::ClusterView;
-use super::story::Story;
 use super::target::GuardianTarget;
 use super::violation::{self, Wording};
 use figure::run::Run as _;
@@ -55,8 +55,9 @@ pub fn draw(context: &DrawContext<'_, Guardian>, pair: &mut Pair, scene: &mut Sc
     if scene.is_narrow() {
         cards::draw(THREAT, threat, top.row(1, lines, 0.0), scene);
     }
-    let story = Story::of(params, context.run.inputs(), &context.monitor.report(context.run, now));
-    let shown @ [followed, _] = shown_attempts(params, reports[0], pair, story, now);
+    let episode =
+        Episode::of(params, context.run.inputs(), &context.monitor.report(context.run, now));
+    let shown @ [followed, _] = shown_attempts(params, reports[0], pair, episode, now);
     let verdict = reports[0].map(|report| invariant_verdict(params.guard, &report));
     let is_violated = verdict.is_some_and(|it| it.status == VerdictStatus::Violated);
     let revived = match followed.map(|it| it.act) {
@@ -80,7 +81,8 @@ pub fn draw(context: &DrawContext<'_, Guardian>, pair: &mut Pair, scene: &mut Sc
         };
         let first_hit = scene.hits.len();
         let (attempt, revived) = (shown[index], revived.filter(|_| !on));
-        let panel = Panel { params, on, monitor, run, attempts, attempt, story, revived, is_still };
+        let panel =
+            Panel { params, on, monitor, run, attempts, attempt, episode, revived, is_still };
         let drawn = panel.draw(reports[1 - index].as_ref(), area, threat, scene);
         if on == params.on {
             centers = drawn;
@@ -97,7 +99,7 @@ pub fn shown_attempts<'a>(
     params: &Params,
     without: Option<ClusterReport<'_>>,
     pair: &'a Pair,
-    story: Story,
+    episode: Episode,
     now: Time,
 ) -> [Option<&'a Attempt>; 2] {
     let follows_requests = params.is_manual()
@@ -105,8 +107,8 @@ pub fn shown_attempts<'a>(
     let times @ [violated, _] = violation_times(params, without, pair);
     let followed = pair.attempts(false).followed(now, times, follows_requests);
     let is_preparation =
-        |it: &Attempt| violated.is_none() && it.began < story.start && story.start <= now;
-    // A notable attempt of the preparation gives way to any attempt of the story.
+        |it: &Attempt| violated.is_none() && it.began < episode.start && episode.start <= now;
+    // A notable attempt of the preparation gives way to any attempt of the episode.
     let followed = followed
         .filter(|it| !is_preparation(it))
         .or_else(|| pair.attempts(false).counterpart(None, now));
@@ -166,8 +168,8 @@ pub struct Panel<'a> {
     pub attempts: &'a Attempts,
     /// The attempt that the panel shows.
     pub attempt: Option<&'a Attempt>,
-    /// The story of the main run.
-    pub story: Story,
+    /// The episode of the main run.
+    pub episode: Episode,
     /// The deleted value that has come back in this run.
     pub revived: Option<Value>,
     /// True in print and at the finding's moment, where unrelated messages would freeze halfway,
@@ -181,9 +183,10 @@ impl Panel<'_> {
         if self.on == self.params.on { target } else { GuardianTarget::InControlRun(target).into() }
     }
 
-    /// Returns true if a value never has a solid fill, because it precedes the story or was deleted.
+    /// Returns true if a value never has a solid fill, because it precedes the episode or was
+    /// deleted.
     pub fn is_old(&self, value: Value) -> bool {
-        [self.story.initial, self.revived].contains(&Some(value))
+        [self.episode.initial, self.revived].contains(&Some(value))
     }
 
     /// Draws the run, and returns the centres of its replicas.

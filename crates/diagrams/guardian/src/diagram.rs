@@ -11,13 +11,13 @@ use super::chain;
 use super::comparison;
 use super::config::{Store, StoreState, cluster_config};
 use super::draw::Picture;
+use super::episode::Episode;
 use super::finding::{MainFinding, invariant_verdict};
 use super::measure;
 use super::narration::{self, NarratedRun};
 use super::pair::Pair;
 use super::params::{Guard, Params};
 use super::seed_search::{self, SeedSearch};
-use super::story::Story;
 use super::target::GuardianTarget;
 use super::{ENTRY, ViewId, violation};
 use diagram_kit::target::FigureTarget;
@@ -56,7 +56,7 @@ pub struct Guardian {
     search: Option<SeedSearch>,
     /// The centres of the replicas, if the main picture was drawn last.
     centers: Vec<Point>,
-    /// The value that precedes the story of the main picture, if that was drawn last.
+    /// The value that precedes the episode of the main picture, if that was drawn last.
     initial: Option<Value>,
 }
 
@@ -198,7 +198,7 @@ impl ClusterDiagram for Guardian {
         if ViewId::of(frame) == ViewId::Comparison {
             scene.rect(scene.bounds(), 0.0, Style::fill(Color::Surface));
             let report = context.monitor.report(context.run, now);
-            self.initial = Story::of(context.params, context.run.inputs(), &report).initial;
+            self.initial = Episode::of(context.params, context.run.inputs(), &report).initial;
             self.centers = comparison::draw(&context, pair, scene);
         } else {
             (self.centers, self.initial) = (Vec::new(), None);
@@ -249,11 +249,11 @@ impl ClusterDiagram for Guardian {
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
         let ClusterAt { params, run, report } = at;
         let mut pair = Pair::cached(&self.pair, params, run.inputs());
-        let story = Story::of(params, run.inputs(), &report);
-        // A story moves the key messages of both runs, so it cannot wait for the auxiliary work.
-        let has_story = story.start > Time::ZERO || params.guard == Guard::Pbft;
-        pair.is_narrated |= has_story;
-        if has_story {
+        let episode = Episode::of(params, run.inputs(), &report);
+        // An episode moves the key messages of both runs, so it cannot wait for the auxiliary work.
+        let has_episode = episode.start > Time::ZERO || params.guard == Guard::Pbft;
+        pair.is_narrated |= has_episode;
+        if has_episode {
             pair.control.catch_up(report.now);
         }
         let other = pair.control.report(report.now);
@@ -261,7 +261,7 @@ impl ClusterDiagram for Guardian {
         // Steady traffic has too many attempts to narrate one.
         let without = without.filter(|_| params.is_manual() || params.guard == Guard::Pbft);
         let decisive = without
-            .map(|_| comparison::shown_attempts(params, without, &pair, story, report.now))
+            .map(|_| comparison::shown_attempts(params, without, &pair, episode, report.now))
             .unwrap_or_default();
         let narrated = |on, run, report| {
             let cause = cause::find(&Params { on, ..params.clone() }, report, &pair);
@@ -270,7 +270,7 @@ impl ClusterDiagram for Guardian {
                 run,
                 report,
                 cause,
-                story,
+                episode,
                 decisive[usize::from(on)],
             )
         };

@@ -8,7 +8,8 @@
 //! - `diagram` builds the protocol for each mechanism and computes the verdicts and metrics.
 //! - `params` declares the parameters, including the list of mechanisms.
 //! - `chain` describes each mechanism: its threat, invariant, evidence and action.
-//! - `cards` labels its links, `story` finds the start of playback, and `narration` narrates both runs.
+//! - `cards` labels its links, `episode` finds the start of playback, and `narration` narrates both
+//!   runs.
 //! - `violation` names a violation, and `cause` finds the recorded action behind it.
 //! - `pair` holds the control run, and `finding` decides the result of either run.
 //! - `seed_search` searches many short runs for a small counterexample.
@@ -30,6 +31,7 @@ mod comparison;
 mod config;
 mod diagram;
 mod draw;
+mod episode;
 mod evidence;
 mod finding;
 mod measure;
@@ -42,7 +44,6 @@ mod replicas;
 mod retries;
 mod ring;
 mod seed_search;
-mod story;
 mod target;
 mod traffic;
 mod violation;

@@ -8,10 +8,10 @@ mod beats;
 
 use super::cause::ViolationCause;
 use super::config::Store;
+use super::episode::Episode;
 use super::evidence::Attempt;
 use super::finding::invariant_verdict;
 use super::params::{Guard, Params};
-use super::story::Story;
 use super::target::GuardianTarget;
 use super::violation;
 use figure::names::node::marked;
@@ -25,7 +25,8 @@ use store_kit::cluster::text::{assignment, stale_read};
 use store_kit::cluster::{ClientOperation, ClusterReport, EventKind, Narrator, Run};
 use store_kit::request_cues;
 
-/// The largest number of requests in a story that shows the messages of each between the servers.
+/// The largest number of requests in an episode that shows the messages of each between the
+/// servers.
 const DETAILED_MAX: usize = 2;
 
 /// One of the two runs.
@@ -37,7 +38,7 @@ pub struct NarratedRun<'a> {
     narrator: Narrator<'a>,
     /// The recorded cause of the run's violation.
     cause: Option<ViolationCause>,
-    story: Story,
+    episode: Episode,
     /// The time after which a client retries.
     timeout: Time,
     /// The attempt that the picture shows at the end of the run.
@@ -51,7 +52,7 @@ impl<'a> NarratedRun<'a> {
         run: &'a Run<Store>,
         report: &'a ClusterReport<'a>,
         cause: Option<ViolationCause>,
-        story: Story,
+        episode: Episode,
         decisive: Option<&'a Attempt>,
     ) -> Self {
         let timeout = run.setup().machine.workload.timeout;
@@ -61,7 +62,7 @@ impl<'a> NarratedRun<'a> {
             report,
             narrator: Narrator::new(run, report),
             cause,
-            story,
+            episode,
             timeout,
             decisive,
         }
@@ -119,8 +120,8 @@ impl<'a> NarratedRun<'a> {
                 None => cue.optional(),
             });
         }
-        if self.story.starts_split {
-            cues.retain(|cue| !cue.is_optional || cue.at < self.story.start);
+        if self.episode.starts_split {
+            cues.retain(|cue| !cue.is_optional || cue.at < self.episode.start);
             cues.extend(self.leader_check());
         }
         // A deletion or a membership change is the subject of its script.
@@ -129,9 +130,9 @@ impl<'a> NarratedRun<'a> {
         if let Some(cue) = cues.iter_mut().find(is_subject).filter(|_| self.decisive.is_some()) {
             cue.is_optional = false;
         }
-        // Random crashes can go on after a story's last request, and only lengthen its playback.
+        // Random crashes can go on after an episode's last request, and only lengthen its playback.
         let ended = self.report.operations().last().and_then(|it| it.ended).unwrap_or(Time::MAX);
-        for cue in cues.iter_mut().filter(|_| self.story.has_random_crashes) {
+        for cue in cues.iter_mut().filter(|_| self.episode.has_random_crashes) {
             cue.is_optional |= cue.kind == CueKind::Restart
                 || cue.at > ended && matches!(cue.kind, CueKind::Crash | CueKind::Elected);
         }
@@ -258,7 +259,7 @@ fn joined(cue: Cue, other: Cue) -> Cue {
     cue.about(other.actors).showing(other.key_messages)
 }
 
-/// Returns the cues for the start of the runs, and for a story that starts with two leaders.
+/// Returns the cues for the start of the runs, and for an episode that starts with two leaders.
 fn introduction(
     params: &Params,
     main: &NarratedRun<'_>,
@@ -272,8 +273,8 @@ fn introduction(
         tr!("Two runs get the same faults. Only one has {mechanism}.")
     };
     let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, text).about(main.servers())];
-    let (start, leaders) = (main.story.start, main.leaders(main.story.start));
-    if main.story.starts_split
+    let (start, leaders) = (main.episode.start, main.leaders(main.episode.start));
+    if main.episode.starts_split
         && let [(old_term, old), (new_term, new)] = leaders[..]
         && old_term < new_term
         && control.is_none_or(|run| run.leaders(start) == leaders)
@@ -318,7 +319,7 @@ pub fn narrate<'a>(
     let mut main_responses = steady.clone();
     cues.extend(steady.into_iter().map(|cue| main.attribute(cue)));
     let mut control_responses = Vec::new();
-    let start = main.story.start;
+    let start = main.episode.start;
     let is_short = requested.iter().filter(|it| it.invoked >= start).count() <= DETAILED_MAX;
     for operation in requested {
         let other =
@@ -350,9 +351,9 @@ pub fn narrate<'a>(
         cues.extend(run.action_cue(guard, invariant_verdict(guard, run.report).since));
     }
     // A violation is never preparation.
-    let is_in_story = |cue: &&mut Cue| cue.at >= start || cue.kind == CueKind::Violation;
-    if let Some(first) = cues.iter_mut().filter(is_in_story).min_by_key(|cue| cue.at) {
-        first.starts_story = start > Time::ZERO;
+    let is_in_episode = |cue: &&mut Cue| cue.at >= start || cue.kind == CueKind::Violation;
+    if let Some(first) = cues.iter_mut().filter(is_in_episode).min_by_key(|cue| cue.at) {
+        first.starts_episode = start > Time::ZERO;
     }
     cues
 }
@@ -383,7 +384,7 @@ fn responses(main: Request<'_>, control: Option<Request<'_>>) -> Vec<Cue> {
         }
         let (without, with) = if main_run.on { (other, cue) } else { (cue, other) };
         if let Some(Outcome::Read(value, _)) = request.outcome
-            && main_run.story.starts_split
+            && main_run.episode.starts_split
             && (request.outcome, request.ended) == (copy.outcome, copy.ended)
             && (without.kind, with.kind) == (CueKind::StaleRead, CueKind::ReadResult)
         {
@@ -399,7 +400,7 @@ fn responses(main: Request<'_>, control: Option<Request<'_>>) -> Vec<Cue> {
         let is_confirmed_write =
             matches!(success.op, Op::Write(..)) && success.answered_by(Time::MAX);
         if let Some(failed) = loser.response(failure).filter(|_| is_confirmed_write) {
-            if main_run.story.starts_split && loser.on {
+            if main_run.episode.starts_split && loser.on {
                 let text = tr!("With the mechanism, the write is not confirmed.");
                 let cue =
                     Cue::new(CueKind::ConfirmedInOneRun, failed.at, text).about(failed.actors);

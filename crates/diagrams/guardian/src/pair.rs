@@ -26,7 +26,8 @@ pub fn retarget(hits: &mut [Hit]) {
 pub struct Pair {
     /// The control run.
     pub control: ControlRun<Store>,
-    /// True once a story, a picture or the auxiliary work has used the control run, which is then narrated.
+    /// True once an episode, a picture or the auxiliary work has used the control run, which is
+    /// then narrated.
     pub is_narrated: bool,
     /// The search for the step that the mechanism would have prevented in the run that lacks it.
     pub bisection: Bisection,

@@ -57,8 +57,8 @@ impl ClusterView<'_> {
         let (sides, changed) = network.map(|it| (&it.components[..], it.at)).unwrap_or_default();
         ring.partition(sides);
         let traffic = Traffic { panel: self.panel, report, ring: &ring, changed };
-        let mut losses = report.record.story_losses(report.operations(), report.now);
-        losses.retain(|it| it.sent >= self.panel.story.start);
+        let mut losses = report.record.episode_losses(report.operations(), report.now);
+        losses.retain(|it| it.sent >= self.panel.episode.start);
         traffic.draw_links(scene);
         clients.iter().for_each(|id| self.draw_client(&ring, id, scene));
         for id in servers.iter() {
@@ -267,10 +267,10 @@ impl ClusterView<'_> {
         operation.ended >= Some(since) && (is_wrong || self.is_revived(value))
     }
 
-    /// Returns a client's latest request of the story, and its outcome.
+    /// Returns a client's latest request of the episode, and its outcome.
     fn activity(&self, id: NodeId) -> (Option<&ClientOperation>, ClientBox) {
         let (operations, now, start) =
-            (self.report.operations(), self.report.now, self.panel.story.start);
+            (self.report.operations(), self.report.now, self.panel.episode.start);
         let latest = latest_operation(operations, id, now)
             .filter(|it| now < start || !it.answered_by(start));
         let mut client = ClientBox::new(if latest.is_some() { operations } else { &[] }, id, now);

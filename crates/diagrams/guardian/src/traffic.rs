@@ -105,10 +105,10 @@ impl Traffic<'_> {
         scene.beat.key_messages.contains(&self.panel.own(RunTarget::Message(id).into()))
     }
 
-    /// Draws the losses of the story's requests, and those that have only just happened.
-    pub fn draw_losses(&self, story_losses: &[&LoggedMessage], scene: &mut Scene) {
+    /// Draws the losses of the episode's requests, and those that have only just happened.
+    pub fn draw_losses(&self, episode_losses: &[&LoggedMessage], scene: &mut Scene) {
         let (snapshot, mut losses) = (self.panel.monitor.snapshot(), Vec::new());
-        for it in story_losses {
+        for it in episode_losses {
             let (ends, is_cut) = ((it.from, it.to), it.loss == Some(LossReason::Cut));
             if !is_cut || self.is_blocked(ends) && it.purpose != Purpose::Heartbeat {
                 let has_room =

@@ -35,11 +35,11 @@ pub fn narrate(
             | "{count} replicas store the data. You are in {region}." % sites.servers.len(),
         region = sites.own_region_name()
     );
-    let start = story_start(params, run, report);
+    let start = episode_start(params, run, report);
     let actors = NodeSet::first(report.servers()).iter().chain([sites.own_client()]);
     let opening =
         Cue::new(CueKind::Introduction, start, text).about(actors.map(|it| report.actor(it)));
-    let mut cues = vec![if start > Time::ZERO { opening.starting_story() } else { opening }];
+    let mut cues = vec![if start > Time::ZERO { opening.starting_episode() } else { opening }];
     cues.extend(narrator.faults());
     // The first election is part of the configuration.
     cues.extend(narrator.elections().into_iter().skip(1));
@@ -82,7 +82,7 @@ pub fn narrate(
     for race in races {
         cues.extend(narrate_race(race, params, report));
     }
-    // Random crashes go on after a script has ended, but they are no part of its story.
+    // Random crashes go on after a script has ended, but they are no part of its episode.
     if is_scripted(params) && params.values.has_random_faults() {
         let last_input = run.inputs().last().map(|input| input.at);
         let answers = report.operations().iter().map(|it| it.ended.unwrap_or(run.end()));
@@ -103,9 +103,9 @@ pub fn has_preparation(params: &Params, inputs: &[Input]) -> bool {
         && node != params.texts.sites().own_client()
 }
 
-/// Returns the time at which the story starts. If a script opens with two writes of another client,
-/// the first is preparation: it only stores the value that the second replaces.
-pub fn story_start(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) -> Time {
+/// Returns the time at which the episode starts. If a script opens with two writes of another
+/// client, the first is preparation: it only stores the value that the second replaces.
+pub fn episode_start(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) -> Time {
     let ([first, second, ..], [a, b, ..]) = (report.operations(), run.inputs()) else {
         return Time::ZERO;
     };
@@ -230,7 +230,7 @@ fn narrate_race(race: &Race, params: &Params, report: &ClusterReport<'_>) -> Vec
     }
     let name = if slower.read.value.is_some() { tr!("last answer") } else { tr!("read failed") };
     let mut last = result_cue(slower, params, report);
-    // The result is about the reader's own read, so the story ends with it.
+    // The result is about the reader's own read, so the episode ends with it.
     if slower.is_control && own.read.value.is_some() && first_end < last_end {
         let time = duration(own.read.latency().as_us());
         last.text = sentences(&last.text, &tr!("Your read took {time}."));

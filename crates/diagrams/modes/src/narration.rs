@@ -102,7 +102,7 @@ fn close_gaps(params: &Params, cues: &mut [Cue]) {
     }
 }
 
-/// Returns the cue about heartbeats. After a calm preparation, it recurs to start the story.
+/// Returns the cue about heartbeats. After a calm preparation, it recurs to start the episode.
 fn introduction(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport<'_>) -> Vec<Cue> {
     let cue = |period @ (at, until): (Time, Time)| {
         Cue::new(CueKind::Introduction, at, tr!("Replicas in normal mode exchange heartbeats."))
@@ -110,15 +110,15 @@ fn introduction(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport
             .about(NodeSet::first(report.servers()).iter().map(|id| report.actor(id)))
             .showing(messages::first_heartbeat(report, period))
     };
-    let story = narrator.story_start().and_then(|first_step| {
+    let episode = narrator.episode_start().and_then(|first_step| {
         let stored = report.operations().first()?.ended?;
         let faults = report.reachability_changes().filter(|at| *at > Time::ZERO);
         let until =
             faults.chain(report.mode_changes().map(|it| it.0)).fold(first_step.at, Time::min);
         let at = until.saturating_sub(params.detection / 4 + params.network.latency).max(stored);
-        (at < until).then(|| cue((at, until)).starting_story())
+        (at < until).then(|| cue((at, until)).starting_episode())
     });
-    [cue((Time::ZERO, params.detection / 2))].into_iter().chain(story).collect()
+    [cue((Time::ZERO, params.detection / 2))].into_iter().chain(episode).collect()
 }
 
 /// Returns true if a read goes to a replica that is cut off, and still in normal mode.

@@ -8,11 +8,11 @@ use super::auxiliary::Auxiliary;
 use super::class::{self, DuringPartition, PA_EC, PA_EL, PC_EL};
 use super::cost::Cost;
 use super::finding::{Finding, PacelcOutcome};
+use super::leaf_runs::LeafRuns;
 use super::measurements::{Measurement, ShownRun};
 use super::network::Shared;
 use super::params::{Homes, Params, Settings};
 use super::requests::Phases;
-use super::story::Story;
 use super::target::PacelcTarget;
 use super::tree::Tree;
 use super::{
@@ -50,7 +50,7 @@ pub struct Pacelc {
     /// The number of times that the main run was rewound, once that run is computed and checked.
     checked: Option<u32>,
     /// The runs in the leaves, which are replayed when a picture or a narration first needs them.
-    story: OnceCell<Story>,
+    leaf_runs: OnceCell<LeafRuns>,
     map: Map,
 }
 
@@ -80,24 +80,25 @@ pub fn discards_writes(params: &Params) -> bool {
 
 impl Pacelc {
     /// Returns the runs in the leaves, unless the main run is unfinished.
-    fn story(&self, mut at: ClusterAt<'_, Self>) -> Option<&Story> {
+    fn leaf_runs(&self, mut at: ClusterAt<'_, Self>) -> Option<&LeafRuns> {
         at.report.now = Time::MAX;
         let is_checked = self.checked == Some(at.report.record.rewinds);
-        is_checked.then(|| self.story.get_or_init(|| Story::of(at)))
+        is_checked.then(|| self.leaf_runs.get_or_init(|| LeafRuns::of(at)))
     }
 
     fn draw_tree(&self, context: &DrawContext<'_, Self>, scene: &mut Scene) {
         let (params, run, monitor) = (context.params, context.run, &*context.monitor);
         let mut at = ClusterAt { params, run, report: monitor.report(run, monitor.snapshot().at) };
         at.report.numbers_clients = Self::numbers_clients(params);
-        let (phases, story, empty) = (&self.phases, self.story(at), Story::default());
+        let (phases, leaf_runs, empty) = (&self.phases, self.leaf_runs(at), LeafRuns::default());
         let lost_writes = match Finding::of(params, &at.report, phases).0 {
             Finding::LostWrites(count) => Some(count),
             _ => None,
         };
-        scene.is_provisional |= story.is_none();
+        scene.is_provisional |= leaf_runs.is_none();
         let outages = &at.report.record.outages(Time::MAX);
-        let shared = Shared { at, monitor, phases, story: story.unwrap_or(&empty), outages };
+        let shared =
+            Shared { at, monitor, phases, leaf_runs: leaf_runs.unwrap_or(&empty), outages };
         Tree { shared, auxiliary: &self.auxiliary, lost_writes }.draw(scene.bounds(), scene);
     }
 
@@ -262,7 +263,7 @@ impl ClusterDiagram for Pacelc {
     fn on_checked(&mut self, _: &Params, report: Option<&ClusterReport<'_>>) {
         let checked = report.map(|it| it.record.rewinds);
         if checked != self.checked {
-            (self.checked, self.story) = (checked, OnceCell::new());
+            (self.checked, self.leaf_runs) = (checked, OnceCell::new());
         }
     }
 
@@ -272,7 +273,10 @@ impl ClusterDiagram for Pacelc {
 
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
         // A scenario's narration is only about its author's store.
-        narration::narrate(at, if at.params.values.is_scenario() { None } else { self.story(at) })
+        narration::narrate(
+            at,
+            if at.params.values.is_scenario() { None } else { self.leaf_runs(at) },
+        )
     }
 
     /// Only the tree shows the stores that are not chosen.
@@ -281,7 +285,7 @@ impl ClusterDiagram for Pacelc {
     }
 
     fn other_outcomes(&self, at: ClusterAt<'_, Self>) -> Vec<client::Outcome> {
-        let controls = self.story(at).into_iter().flat_map(|story| &story.controls);
+        let controls = self.leaf_runs(at).into_iter().flat_map(|leaf_runs| &leaf_runs.controls);
         let exchanges = controls.flat_map(|control| &control.exchanges);
         exchanges.filter_map(|it| it.request.ended_by(at.report.now)).collect()
     }

@@ -15,7 +15,7 @@
 //!   `cost` prices the results.
 //! - `auxiliary` schedules all auxiliary runs, and `encoding` packs their results for transfer.
 //! - `followed` picks the requests that the picture follows, and `narration` describes them.
-//! - `story` gives those requests to the store of each leaf, and `replay` records one such run.
+//! - `leaf_runs` gives those requests to the store of each leaf, and `replay` records one such run.
 //! - `causes` words the recorded causes of requests, and `reason` answers "Why?".
 //! - `tree`, `leaf` and `meter` draw the decision tree, and `network` and `layout` each leaf's run.
 //!   `table` lists all stores, and `text_alternative` the stores or the leaves.
@@ -36,6 +36,7 @@ mod followed;
 mod headline;
 mod layout;
 mod leaf;
+mod leaf_runs;
 mod measurements;
 mod meter;
 mod narration;
@@ -45,7 +46,6 @@ mod reason;
 mod replay;
 mod requests;
 mod short_run;
-mod story;
 mod table;
 mod target;
 mod text_alternative;

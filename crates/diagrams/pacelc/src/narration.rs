@@ -7,17 +7,17 @@ use super::causes::{Causes, ReadPath};
 use super::class::{self, DuringPartition, Otherwise};
 use super::diagram::{Pacelc, discards_writes};
 use super::followed::{self, has_failed, is_read, latency};
+use super::leaf_runs::{LeafRuns, message_target};
 use super::replay::Exchange;
 use super::requests::{PARTITIONED, Phase, Phases};
-use super::story::{Story, message_target};
 use figure::{Basis, Cue, CueKind, Fact, FactKind, KeyMessage, sentences};
 use i18n::tr;
 use machine::{NodeSet, Ratio, Time};
 use protocols::store::client::{Op, Outcome};
 use store_kit::cluster::{ClientOperation, ClusterAt, ClusterReport, Narrator, ids, text};
 
-/// Returns the cues of a run. With the `story` of the tree, they have its key messages.
-pub fn narrate(at: ClusterAt<'_, Pacelc>, story: Option<&Story>) -> Vec<Cue> {
+/// Returns the cues of a run. With the tree's `leaf_runs`, they have its key messages.
+pub fn narrate(at: ClusterAt<'_, Pacelc>, leaf_runs: Option<&LeafRuns>) -> Vec<Cue> {
     let (params, report) = (at.params, &at.report);
     let narrator = &Narrator::new(at.run, report);
     if params.values.is_scenario() {
@@ -39,7 +39,7 @@ pub fn narrate(at: ClusterAt<'_, Pacelc>, story: Option<&Story>) -> Vec<Cue> {
     cues.extend(narrator.faults().into_iter().filter_map(|cue| match cue.kind {
         CueKind::Converged => None,
         // The leaves do not draw the messages that follow a heal.
-        CueKind::Heal if story.is_some() => {
+        CueKind::Heal if leaf_runs.is_some() => {
             let heal = Cue::new(cue.kind, cue.at, tr!("The partition heals.")).about(servers());
             Some(Cue { is_optional: is_plain, ..heal.named(cue.name).outcome() })
         }
@@ -71,11 +71,11 @@ pub fn narrate(at: ClusterAt<'_, Pacelc>, story: Option<&Story>) -> Vec<Cue> {
         };
         let branch = phases.branch(request.invoked);
         let mut own = request_cues(causes, request, is_example);
-        if let Some(story) = story {
-            add_story(&mut own, causes, story, (request, branch), is_example);
+        if let Some(leaf_runs) = leaf_runs {
+            add_leaf_runs(&mut own, causes, leaf_runs, (request, branch), is_example);
             let is_later =
                 |cue: &Cue| cue.kind == CueKind::Introduction || cue.at > request.invoked;
-            own[0].starts_story = is_example && cues.iter().all(is_later);
+            own[0].starts_episode = is_example && cues.iter().all(is_later);
         }
         // An example's write leads straight into its read.
         if let Some(write) =
@@ -124,14 +124,15 @@ fn request_cues(causes: Causes<'_>, request: &ClientOperation, is_example: bool)
 
 /// Adds the key messages of both leaves of a branch to the cues of a request. If the two generic
 /// stores show their trade-off, the outcome states it.
-fn add_story(
+fn add_leaf_runs(
     cues: &mut [Cue],
     causes: Causes<'_>,
-    story: &Story,
+    leaf_runs: &LeafRuns,
     (request, branch): (&ClientOperation, usize),
     is_example: bool,
 ) {
-    let (main, control) = (story.main.exchange(request), story.controls[branch].exchange(request));
+    let (main, control) =
+        (leaf_runs.main.exchange(request), leaf_runs.controls[branch].exchange(request));
     let mut keys = main.map(|it| key_messages(it, None)).unwrap_or_default();
     let control =
         control.filter(|it| is_example && is_read(request) && it.request.invoked == it.due);

@@ -6,10 +6,10 @@
 use super::diagram::Pacelc;
 use super::followed::{self, has_failed, is_read, latency, waited};
 use super::layout::Layout;
+use super::leaf_runs::{LeafRuns, message_target};
 use super::meter::{self, Quantity};
 use super::replay::{Exchange, Replay};
 use super::requests::{PARTITIONED, Phases};
-use super::story::{Story, message_target};
 use super::target::PacelcTarget;
 use diagram_kit::cast::{self, Fill, Line, Message, Node, Side, Status};
 use diagram_kit::lanes::{HAIRLINE, LOST};
@@ -39,7 +39,7 @@ pub struct Shared<'a> {
     /// The phases of the main run.
     pub phases: &'a Phases,
     /// The replays.
-    pub story: &'a Story,
+    pub leaf_runs: &'a LeafRuns,
     /// The crashes and the pauses, which all runs share.
     pub outages: &'a [Outage],
 }
@@ -66,14 +66,14 @@ impl<'a> Network<'a> {
         area: Rect,
         scene: &mut Scene,
     ) -> Self {
-        let Shared { at: ClusterAt { report, .. }, phases, story, .. } = shared;
+        let Shared { at: ClusterAt { report, .. }, phases, leaf_runs, .. } = shared;
         let (replay, now) =
-            (if is_chosen { &story.main } else { &story.controls[branch] }, report.now);
+            (if is_chosen { &leaf_runs.main } else { &leaf_runs.controls[branch] }, report.now);
         let own = || replay.exchanges.iter().filter(|it| phases.branch(it.due) == branch);
         let mut begun: Vec<_> = own().filter(|it| it.request.invoked <= now).collect();
         let is_imminent = phases.branch(now) == branch && own().next().is_some();
         let mut time = begun.iter().map(|it| it.end.min(now)).max().or(is_imminent.then_some(now));
-        let mut followed = story.followed.iter();
+        let mut followed = leaf_runs.followed.iter();
         let latest = followed.rfind(|it| it.invoked <= now && phases.branch(it.invoked) == branch);
         let is_missing = latest.is_some_and(|it| replay.exchange(it).is_none());
         if is_missing {
@@ -316,7 +316,7 @@ impl<'a> Network<'a> {
         let value = cast::Value::new(content, fill.unwrap_or(Fill::Hollow));
         let node = Node { target: report.actor(id), name: "", value, status, was_down };
         let body = Rect::around(layout.position(id), layout.radius, layout.radius);
-        // A product's failover is part of its story.
+        // A product's failover is part of its episode.
         let view = &monitor.snapshot().nodes[id.index()].server;
         if params.values.has_product()
             && self.is_chosen
@@ -399,7 +399,7 @@ impl<'a> Network<'a> {
             for logged in exchange.messages.iter().filter(|it| it.sent <= time) {
                 let (ended, path) = (logged.ended.unwrap_or(Time::MAX), self.path(logged, side));
                 if time < ended {
-                    let message = self.color(exchange, logged, time);
+                    let message = self.token(exchange, logged, time);
                     let progress = cast::progress(logged.sent, ended, time);
                     let is_write = matches!(logged.purpose, Purpose::Write(_) | Purpose::Copy(_));
                     let rect = match is_write || main.contains(&logged) {
@@ -416,7 +416,7 @@ impl<'a> Network<'a> {
                     && logged.loss.is_some()
                     && (!is_cut(&logged) || cut == Some(logged))
                 {
-                    let message = self.color(exchange, logged, time);
+                    let message = self.token(exchange, logged, time);
                     let rect = match is_copy(&logged) {
                         true => message.draw_lost(scene, path),
                         false => cast::cross(scene, path.1),

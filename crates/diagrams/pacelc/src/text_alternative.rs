@@ -4,11 +4,11 @@ use super::auxiliary::Auxiliary;
 use super::cost::Cost;
 use super::diagram::Pacelc;
 use super::experiment::Shares;
+use super::leaf_runs::LeafRuns;
 use super::measurements::Measurement;
 use super::params::Params;
 use super::replay::Exchange;
 use super::requests::Phases;
-use super::story::Story;
 use super::{class, followed, leaf};
 use diagram_kit::parts::text::attributes;
 use figure::{TextAlternative, VerdictStatus};
@@ -26,7 +26,7 @@ pub fn percent(share: f64) -> String {
 /// Returns a table with a row for each request that a leaf has begun by the playhead.
 pub fn leaves(mut at: ClusterAt<'_, Pacelc>) -> TextAlternative {
     let now = std::mem::replace(&mut at.report.now, Time::MAX);
-    let (story, phases) = (Story::of(at), Phases::of(at.report.record));
+    let (leaf_runs, phases) = (LeafRuns::of(at), Phases::of(at.report.record));
     let (chosen, mut rows) = (at.params.values.switches(), Vec::new());
     let names = [
         tr!("Partition: consistent"),
@@ -37,7 +37,7 @@ pub fn leaves(mut at: ClusterAt<'_, Pacelc>) -> TextAlternative {
     // The leaves without a partition play first.
     for index in [2, 3, 0, 1] {
         let is_chosen = leaf::ALL[index].applied_to(chosen) == chosen;
-        let replay = if is_chosen { &story.main } else { &story.controls[index / 2] };
+        let replay = if is_chosen { &leaf_runs.main } else { &leaf_runs.controls[index / 2] };
         for Exchange { request, due, .. } in &replay.exchanges {
             if phases.branch(*due) == index / 2 && request.invoked <= now {
                 let client = request.id.client;

@@ -144,24 +144,25 @@ impl Tree<'_> {
 
     /// Returns the longest latency of an answered read in the two leaves of a branch.
     fn slowest_read(&self, branch: usize) -> Option<Time> {
-        let Shared { phases, story, .. } = self.shared;
-        let all = story.main.exchanges.iter().chain(&story.controls[branch].exchanges);
+        let Shared { phases, leaf_runs, .. } = self.shared;
+        let all = leaf_runs.main.exchanges.iter().chain(&leaf_runs.controls[branch].exchanges);
         let own = all.filter(|it| phases.branch(it.due) == branch).map(|it| &it.request);
         own.filter(|it| is_read(it) && !has_failed(it)).map(latency).max()
     }
 
     /// Returns the card of the leaf with an index.
     fn card(&self, index: usize, main_requests: &[Request], is_playing: bool) -> Card {
-        let Shared { at, phases, story, .. } = self.shared;
+        let Shared { at, phases, leaf_runs, .. } = self.shared;
         let (leaf, settings, now) = (&leaf::ALL[index], &at.params.values, at.report.now);
-        let (class, control) = (leaf.applied_to(settings.switches()), &story.controls[index / 2]);
+        let (class, control) =
+            (leaf.applied_to(settings.switches()), &leaf_runs.controls[index / 2]);
         let (requests, source) = match self.auxiliary.repeated(class) {
             _ if class == settings.switches() => (main_requests, Source::MainRun),
             _ if !settings.is_steady() => (&control.requests[..], Source::ControlRun),
             (requests, true) => (requests, Source::Repetition),
             (requests, false) => (requests, Source::Outdated),
         };
-        let awaits_read = [&story.main, control].iter().any(|replay| {
+        let awaits_read = [&leaf_runs.main, control].iter().any(|replay| {
             let mut reads = replay.exchanges.iter().filter(|it| is_read(&it.request));
             let first = reads.find(|it| phases.branch(it.due) == index / 2);
             first.is_some_and(|it| it.request.ended > Some(now))

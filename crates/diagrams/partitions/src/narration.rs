@@ -50,7 +50,8 @@ impl ReportInput<'_> {
             let next = reactions.first().map_or(end, |reaction| reaction.at);
             cues.push(trigger.clone().until(until).showing(self.affected_messages(trigger, next)));
             cues.extend(reactions);
-            // Among many random crashes, the story follows the selected nodes and the interventions.
+            // Among many random crashes, the episode follows the selected nodes and the
+            // interventions.
             if self.params.crashes > 0 && inputs.iter().all(|input| input.at != trigger.at) {
                 for cue in &mut cues[first..] {
                     cue.is_optional = !cue.actors.iter().all(|actor| actors(pair).contains(actor));
@@ -229,7 +230,7 @@ impl ReportInput<'_> {
         let all_changes = all_changes
             .filter(|change| change.note.method == self.params.method() && !change.reset_by_crash);
         let selected = all_changes.clone().find(|change| pair(change) == self.params.pair());
-        // Random losses between other nodes would only delay the story of the selected pair.
+        // Random losses between other nodes would only delay the episode of the selected pair.
         let is_distraction = from == Time::ZERO
             && self.params.background_loss > Ratio::ZERO
             && self

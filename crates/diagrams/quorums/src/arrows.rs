@@ -47,7 +47,7 @@ impl Gathering<'_> {
                 && let Some(route) = traffic.route(ends)
             {
                 drawn.push(ends);
-                let is_newest = report.color(it).fill == Fill::Solid;
+                let is_newest = report.token(it).fill == Fill::Solid;
                 let (color, width) =
                     if is_newest { (Color::Blue, bold) } else { (Color::Gray, 1.25) };
                 route.draw_arrow(scene, progress(it.sent, ended, report.now), color, width);
@@ -80,9 +80,9 @@ impl Gathering<'_> {
         for it in lost {
             let mut later =
                 self.messages.iter().filter(|other| other.id > it.id && link(other) == link(it));
-            let color = (has_tokens && later.clone().next().is_none()).then(|| report.color(it));
+            let token = (has_tokens && later.clone().next().is_none()).then(|| report.token(it));
             let is_reused = later.any(|other| other.loss.is_none());
-            traffic.draw_lost(report.record, it, color, is_reused, scene);
+            traffic.draw_lost(report.record, it, token, is_reused, scene);
         }
     }
 

@@ -28,7 +28,7 @@ pub fn narrate(params: &Params, run: &Run<Abd>, report: &ClusterReport<'_>) -> V
     };
     let replicas = NodeSet::first(report.servers()).iter().map(|it| report.actor(it));
     let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, introduction).about(replicas)];
-    cues.extend(story_start(params, &narrator, report));
+    cues.extend(episode_start(params, &narrator, report));
     // These replicas never catch up on their own, so a heal has no outcome.
     let faults = narrator.faults().into_iter().filter(|cue| !cue.is_outcome);
     cues.extend(
@@ -75,12 +75,12 @@ pub fn narrate(params: &Params, run: &Run<Abd>, report: &ClusterReport<'_>) -> V
 
 /// Returns the first cue after the initial write. If that write has contacted only one quorum, the
 /// cue names the replicas that it has reached, because the others may be empty.
-fn story_start(
+fn episode_start(
     params: &Params,
     narrator: &Narrator<'_>,
     report: &ClusterReport<'_>,
 ) -> Option<Cue> {
-    let (mut cue, write) = (narrator.story_start()?, report.operations().first()?);
+    let (mut cue, write) = (narrator.episode_start()?, report.operations().first()?);
     if params.values.thrifty
         && let Op::Write(key, value) = write.op
         && let Some((_, members)) = replies::quorum(report, write)

@@ -72,8 +72,8 @@ pub use crate::kinds::{CueKind, FactKind};
 pub use crate::legend::{LEGEND_SAMPLE_SIZE, LegendSymbol, concat_legends};
 pub use crate::live::ALL_VIEWS_WIDTH_MIN;
 pub use crate::live::{
-    Change, FaultReport, FaultTest, Figure, PlaybackCommand, PlaybackState, Reaction, Removal,
-    SufficientFault, second_link,
+    Change, Director, FaultReport, FaultTest, Figure, PlaybackCommand, PlaybackState, Reaction,
+    Removal, SufficientFault, second_link,
 };
 pub use crate::milestone::{Milestone, MilestoneId, MilestoneResult};
 pub use crate::narration::{Cue, KeyMessage, Narration, Reason, sentences};

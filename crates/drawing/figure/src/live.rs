@@ -34,7 +34,7 @@ mod unchanged;
 pub use self::all_views::ALL_VIEWS_WIDTH_MIN;
 pub use self::fault_test::{FaultReport, FaultTest, Removal, SufficientFault};
 pub use self::pair::second_link;
-pub use self::reaction::{Change, PlaybackCommand, PlaybackState, Reaction};
+pub use self::reaction::{Change, Director, PlaybackCommand, PlaybackState, Reaction};
 
 use self::any_params::{Params, TypedParams};
 use self::comparison::Comparison;

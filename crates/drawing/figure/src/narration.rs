@@ -91,7 +91,7 @@ pub struct Cue {
     pub key_messages: Vec<KeyMessage>,
     /// True if the time before the cue is preparation.
     #[serde(skip)]
-    pub starts_story: bool,
+    pub starts_episode: bool,
     /// True if the text reports the effect of random faults, so that the figure need not do so.
     #[serde(skip)]
     pub has_fault_remark: bool,
@@ -116,7 +116,7 @@ impl Cue {
             basis: Basis::default(),
             actors: Vec::new(),
             key_messages: Vec::new(),
-            starts_story: false,
+            starts_episode: false,
             has_fault_remark: false,
         }
     }
@@ -199,7 +199,7 @@ impl Cue {
         self.until = self.until.max(later.until);
         self.actors.append(&mut later.actors);
         self.key_messages.append(&mut later.key_messages);
-        self.starts_story |= later.starts_story;
+        self.starts_episode |= later.starts_episode;
         self.has_fault_remark |= later.has_fault_remark;
         self.is_outcome |= later.is_outcome;
         self.is_optional &= later.is_optional;
@@ -212,7 +212,7 @@ impl Cue {
 pub struct Narration {
     /// The cues, in strictly increasing order of time.
     pub cues: Vec<Cue>,
-    /// The cues before the [start of the story](Self::story_start), which playback skips.
+    /// The cues before the [start of the episode](Self::episode_start), which playback skips.
     #[serde(skip)]
     pub preparation: Vec<Cue>,
     /// Times in the run, each with the milliseconds after which automatic playback reaches it.
@@ -227,9 +227,9 @@ impl Narration {
     pub fn new(mut cues: Vec<Cue>, end: Time) -> Self {
         cues.retain(|cue| cue.at <= end);
         machine::sort_by_key(&mut cues, |cue| cue.at);
-        let start = cues.iter().find(|cue| cue.starts_story).map_or(Time::ZERO, |cue| cue.at);
-        let story = cues.split_off(cues.partition_point(|cue| cue.at < start));
-        Self { preparation: Self::paced(cues, end).cues, ..Self::shortened(story, end) }
+        let start = cues.iter().find(|cue| cue.starts_episode).map_or(Time::ZERO, |cue| cue.at);
+        let episode = cues.split_off(cues.partition_point(|cue| cue.at < start));
+        Self { preparation: Self::paced(cues, end).cues, ..Self::shortened(episode, end) }
     }
 
     /// Paces a sorted list of cues, without those that would make playback too long.

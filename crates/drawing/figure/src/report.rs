@@ -128,7 +128,7 @@ pub struct Report {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub unchanged: Option<&'static str>,
-    /// A sentence about the random faults before the finding, if none of them touched the story.
+    /// A sentence about the random faults before the finding, if none of them touched the episode.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub harmless_faults: Option<String>,

@@ -28,6 +28,7 @@ mod analysis;
 mod colored_values;
 mod detection;
 pub mod elections;
+mod episode;
 pub mod explanation;
 mod finding;
 mod forgery;
@@ -39,7 +40,6 @@ mod reason;
 mod report;
 mod setback;
 mod stale_reads;
-mod story;
 
 mod adapter;
 pub mod client_box;
@@ -64,6 +64,7 @@ pub use control_run::ControlRun;
 pub use diagram::{ClusterAt, ClusterDiagram, DrawContext};
 pub use diagram_kit::parts::text::ids;
 pub use draw::{draw_partition_mark, message_style};
+pub use episode::token as message_token;
 pub use finding::{StoreFinding, fits_caption, with_remark};
 pub use legend::LEGEND;
 pub use narration::Narrator;
@@ -75,7 +76,6 @@ pub use sketch::payload::Kind as Purpose;
 pub use sketch::stores::{StoredValues, stored_values};
 pub use sketch::{LeaderTitle, ProductSketch};
 pub use snapshot::EndedMessage;
-pub use story::token as message_token;
 
 pub use monitor::{ClusterMonitor, VIEWS};
 #[doc(hidden)]

@@ -83,7 +83,7 @@ fn channels(pixel: PremultipliedColorU8) -> Channels {
 }
 
 /// Returns the colour that lies `share` of [`SHADES`] steps from `from` towards `to`.
-fn blend(from: Channels, to: Rgb, share: u32) -> Channels {
+fn blend(from: Channels, to: Channels, share: u32) -> Channels {
     let mix = |channel: usize| {
         u32::from(from[channel]) * (SHADES - share) + u32::from(to[channel]) * share
     };

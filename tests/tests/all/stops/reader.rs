@@ -6,7 +6,7 @@ use super::rules::Evidence;
 use content::lessons;
 use figure::curves::grid;
 use figure::image::SLICE;
-use figure::{Change, Clock, Entry, Figure, Frame, PlaybackState, Reaction, Tone};
+use figure::{Change, Clock, Director, Entry, Figure, Frame, PlaybackState, Reaction, Tone};
 use machine::Time;
 use params::{Kind, Link, Spec};
 use scene::Scene;
@@ -257,8 +257,12 @@ impl Start {
         let (now, was_at_end) = (figure.now(), figure.now() >= figure.end());
         let change =
             if self.is_bare { Change::Setting(id, value) } else { Change::Control(id, value) };
-        let paused =
-            PlaybackState { moment: now, intended_moment: now, ..PlaybackState::default() };
+        let paused = PlaybackState {
+            moment: now,
+            intended_moment: now,
+            director: Director::Author,
+            ..PlaybackState::default()
+        };
         let Reaction { warning, moment, .. } = figure.react(change, paused);
         while figure.work(SLICE) {}
         figure.seek(moment.min(figure.end()));

@@ -51,7 +51,7 @@ fn a_named_value_has_one_colour_in_the_whole_chapter() {
                 let Some(first) = circles.peek().copied() else { continue };
                 // A consensus value has a tint even while it is hollow, and a store's first value has none.
                 let filled = circles.find(|it| it.fill != Fill::Hollow);
-                let colour = filled.map(figure::sketch::Value::token).or(first.tint);
+                let colour = filled.map(figure::sketch::Value::color).or(first.tint);
                 assert_eq!(*colours.entry(word).or_insert(colour), colour, "{word} in\n{block}");
             }
         }

@@ -2,7 +2,7 @@
 //! this crate because one of the kinds needs the compiler of scenarios.
 
 use crate::sliders::live;
-use figure::{Action, Change, Figure, PlaybackCommand, PlaybackState, Reaction};
+use figure::{Action, Change, Director, Figure, PlaybackCommand, PlaybackState, Reaction};
 use machine::Time;
 
 /// A run with random requests.
@@ -28,7 +28,7 @@ type Page = fn(&mut PlaybackState);
 
 const PAUSED: Page = |_| {};
 const PLAYING: Page = |state| state.is_playing = true;
-const CYCLE: Page = |state| state.has_cycle = true;
+const CYCLE: Page = |state| state.director = Director::Cycle;
 const TIMELESS: Page = |state| state.is_timeless = true;
 const REDUCED_MOTION: Page = |state| state.reduces_motion = true;
 
@@ -47,6 +47,7 @@ fn pair(link: &str, against: &str) -> Figure {
 fn react(figure: &mut Figure, change: Change<'_>, page: Page) -> Reaction {
     let moment = figure.now();
     let mut state = PlaybackState { moment, intended_moment: moment, ..PlaybackState::default() };
+    state.director = Director::Author;
     page(&mut state);
     figure.react(change, state)
 }
@@ -143,7 +144,7 @@ fn a_reader_who_is_watching_goes_on_watching() {
 
 #[test]
 fn the_interventions_of_a_phrase_restart_only_a_playing_figure() {
-    let repeating: Page = |state| (state.is_playing, state.has_cycle) = (true, true);
+    let repeating: Page = |state| (state.is_playing, state.director) = (true, Director::Cycle);
     for link in [SCRIPT, &scenario_link()] {
         let crash = |page| after(&mut live(link), Change::Phrase("ev=xA@1"), page);
         assert_eq!([crash(PAUSED), crash(CYCLE)], [at(START); 2]);
@@ -218,7 +219,7 @@ fn steps_do_not_play_while_the_caption_explains_the_change() {
 
 #[test]
 fn added_steps_play_or_are_skipped() {
-    let in_task: Page = |state| (state.reduces_motion, state.has_task) = (true, true);
+    let in_task: Page = |state| (state.reduces_motion, state.director) = (true, Director::Task);
     let let_adversary_play = Action::Intervene("a".to_owned());
     for (page, command) in [
         (PAUSED, PlaybackCommand::Play),

@@ -3,7 +3,7 @@
 //! `tests/scripts/CHALLENGE/` holds correct solutions, and a *mutant* is one of them with one small
 //! change. Some mutants are still correct, so `tests/mutants.tsv` records an outcome for each. Its
 //! `won` means that the mutant has also survived a far larger search. To rewrite the file, run
-//! `UPDATE=1 cargo test -p script-adversary --test all mutants::the_file_lists -- --include-ignored`.
+//! `cargo xtask regenerate mutants`.
 
 mod mutator;
 mod tokens;

@@ -291,7 +291,7 @@ fn the_older_value_fades_when_the_first_replica_stores_the_new_one() {
 #[test]
 fn the_page_starts_with_a_stored_value_and_suspects_only_the_other_side() {
     let mut cap = opening();
-    assert_eq!(cap.narration().story_start(), Time::ms(850));
+    assert_eq!(cap.narration().episode_start(), Time::ms(850));
     let lines = cap.take_log_lines();
     let suspicions: Vec<_> =
         lines.iter().filter_map(|it| it.text.split_once(" suspects ")).collect();

@@ -39,7 +39,7 @@ fn two_reads_start_together_and_each_bar_ends_at_its_design() {
     for mark in marks {
         assert!((bar_end(&scene, mark) - mark.x).abs() < 12.0, "{mark:?}");
     }
-    figure.seek(figure.story_start() + Time::ms(40));
+    figure.seek(figure.episode_start() + Time::ms(40));
     let scene = draw(&mut figure, 0, SIZES[0]);
     let [own, better] = marks.map(|mark| bar_end(&scene, mark));
     assert!((own - better).abs() < 0.01 && own < marks[1].x, "{own} {better}");
@@ -88,7 +88,7 @@ fn a_lost_read_stays_marked_at_the_result() {
     };
     assert!(figure.report().caption.is_some() && has_cross(&mut figure));
     assert!(picture(&mut figure, "designs").contains("no answer after 1"));
-    figure.seek(figure.story_start());
+    figure.seek(figure.episode_start());
     assert!(!has_cross(&mut figure));
 }
 
@@ -97,7 +97,7 @@ fn a_frame_of_a_playback_equals_the_paused_picture() {
     let mut figure = start();
     let mut frames = Scene { is_playing: true, ..Scene::default() };
     for (ms, (width, height)) in [(20, SIZES[0]), (60, SIZES[0]), (100, SIZES[2])] {
-        figure.seek(figure.story_start() + Time::ms(ms));
+        figure.seek(figure.episode_start() + Time::ms(ms));
         for _ in 0..2 {
             figure.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut frames);
         }

@@ -53,7 +53,7 @@ fn a_value_stays_solid_until_the_store_has_the_next_one() {
 fn the_story_starts_with_a_read_and_calls_a_value_stale_after_its_arrival() {
     let narration = opening(ID).narration();
     let verdict = narration.cues.iter().find(|cue| cue.kind == CueKind::StaleRead).expect("a cue");
-    assert_eq!([narration.story_start(), verdict.at], [900, 1_304].map(Time::ms));
+    assert_eq!([narration.episode_start(), verdict.at], [900, 1_304].map(Time::ms));
 }
 
 #[test]

@@ -113,7 +113,7 @@ fn the_start_has_one_latency_for_the_result_and_its_leaf() {
 fn a_replica_is_pale_only_if_that_explains_an_outcome() {
     let has_note = |figure: &mut Figure| picture(figure, "tree").contains("Pale: not applied yet");
     let mut figure = opening("pacelc");
-    figure.seek(figure.story_start() + Time::ms(20));
+    figure.seek(figure.episode_start() + Time::ms(20));
     assert!(!has_note(&mut figure));
     assert!(has_note(&mut after_change("pacelc", "crash", "42")));
 }

@@ -35,7 +35,7 @@ fn an_opening_is_narrated_in_ten_to_twenty_seconds_and_legible_at_twenty_moments
         let narration = figure.narration();
         let (cues, duration) = (&narration.cues, narration.duration_ms());
         let named = cues.iter().filter(|cue| !cue.name.is_empty()).count();
-        let starts = cues.first().is_some_and(|cue| cue.at == narration.story_start());
+        let starts = cues.first().is_some_and(|cue| cue.at == narration.episode_start());
         if !(10_000..=20_000).contains(&duration) || !starts || !(2..=6).contains(&named) {
             problems.push(format!("{} plays for {duration} ms: {cues:?}", entry.id));
         }

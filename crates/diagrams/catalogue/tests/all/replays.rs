@@ -2,7 +2,7 @@
 
 use crate::helpers::{assert_none, finish, intervene, open, opening, selected, visible_controls};
 use figure::PlaybackCommand::{Keep, OfferReplay, ReplayToResult};
-use figure::{Change, Clock, CueKind, Figure, Frame, Narration, PlaybackState, Reaction};
+use figure::{Change, Clock, CueKind, Director, Figure, Frame, Narration, PlaybackState, Reaction};
 use machine::Time;
 use params::Kind;
 use scene::{Point, Scene, Target};
@@ -26,7 +26,6 @@ fn computed(link: &str) -> Figure {
 fn react(figure: &mut Figure, change: Change<'_>, page: Page) -> Reaction {
     let moment = figure.now();
     let mut state = PlaybackState { moment, intended_moment: moment, ..PlaybackState::default() };
-    state.allows_replay = true;
     page(&mut state);
     let reaction = figure.react(change, state);
     while figure.work(10_000) {}
@@ -40,9 +39,9 @@ fn a_choice_replays_and_a_slider_offers_the_replay() {
     assert_eq!(commands(|_| {}), [ReplayToResult, OfferReplay]);
     assert_eq!(commands(|it| it.reduces_motion = true), [OfferReplay; 2]);
     assert_eq!(commands(|it| it.is_playing = true), [ReplayToResult, Keep]);
-    assert_eq!(commands(|it| it.allows_replay = false), [Keep; 2]);
-    assert_eq!(commands(|it| it.has_cycle = true), [Keep; 2]);
-    assert_eq!(commands(|it| it.has_task = true), [Keep; 2]);
+    assert_eq!(commands(|it| it.director = Director::Author), [Keep; 2]);
+    assert_eq!(commands(|it| it.director = Director::Cycle), [Keep; 2]);
+    assert_eq!(commands(|it| it.director = Director::Task), [Keep; 2]);
     assert_eq!(commands(|it| it.is_timeless = true), [Keep; 2]);
     for change in
         [Change::Phrase("mode=cp"), Change::Setting("mode", "cp"), Change::Control("mode", "?")]
@@ -56,7 +55,7 @@ fn a_replay_starts_with_the_request_whose_outcome_differs_from_before_the_drag()
     let mut figure = computed(STALE);
     let mut first_cue = |change, page: Page| {
         let result = react(&mut figure, change, page).moment;
-        let start = Some(figure.replay_start(result)).filter(|at| *at != figure.story_start())?;
+        let start = Some(figure.replay_start(result)).filter(|at| *at != figure.episode_start())?;
         figure.narration().cue_at(start).map(|cue| cue.kind)
     };
     assert_eq!(first_cue(SLIDER, |_| {}), Some(CueKind::Read));

@@ -10,7 +10,7 @@ use std::path::Path;
 use std::{env, fs};
 
 const HEADER: &str = "\
-// Made by `UPDATE=1 cargo test -p catalogue --test all sketch_sizes -- --include-ignored`.
+// Made by `cargo xtask regenerate records`.
 
 /**
  * For each diagram with a sketch: the link of its opening, and its default numbers of nodes and clients. If only some of
@@ -45,7 +45,7 @@ fn assert_current(path: &str, generated: &str) {
         fs::write(&file, generated).expect("a writable file");
     }
     let committed = fs::read_to_string(&file).unwrap_or_default();
-    assert!(committed == generated, "{path} is out of date; run this test with UPDATE=1");
+    assert!(committed == generated, "{path} is out of date; run `cargo xtask regenerate records`");
 }
 
 /// Returns each setting that gives the diagram a sketch, with its numbers of nodes and clients.

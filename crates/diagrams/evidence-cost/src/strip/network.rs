@@ -1,7 +1,7 @@
 //! Draws the nodes of the selected measurement, their messages, and a client that shows the downtime.
 
 use crate::log::Flight;
-use crate::narration::{Story, short_duration};
+use crate::narration::{MeasuredRun, short_duration};
 use crate::target::CostTarget;
 use diagram_kit::cast::{self, Client, Fill, Line, Message, Node, Side, Status, Value, progress};
 use figure::names::node::marked;
@@ -34,7 +34,7 @@ const LOSS_SHARE: f32 = 0.75;
 const DOTS_MAX: usize = 60;
 
 struct Network<'a> {
-    story: Story<'a>,
+    measured_run: MeasuredRun<'a>,
     /// The time of the measurement.
     now: Time,
     layout: Layout,
@@ -44,18 +44,18 @@ struct Network<'a> {
 }
 
 /// Draws the network at a time of the playhead.
-pub fn draw(story: Story<'_>, playhead: Time, area: Rect, scene: &mut Scene) {
-    let run = story.run;
+pub fn draw(measured_run: MeasuredRun<'_>, playhead: Time, area: Rect, scene: &mut Scene) {
+    let run = measured_run.run;
     let (client, area) = area.split_left((area.w * 0.21).min(112.0));
     let (layout, radius, margin) = match run.nodes.len() {
-        _ if story.is_lease() => (ROW, (area.h / 2.0 - 20.0).min(area.w / 14.0), 4.0),
+        _ if measured_run.is_lease() => (ROW, (area.h / 2.0 - 20.0).min(area.w / 14.0), 4.0),
         3 => (TRIANGLE, area.h * 0.16, 22.0),
         4 => (DIAMOND, area.h * 0.16, 22.0),
         _ => (PENTAGON, area.h * 0.16, 22.0),
     };
     let radius = cast::node_radius(scene, radius).max(2.0);
     let span = area.split_left((area.w - margin).max(0.0)).0.inset(radius + 4.0, radius + 7.0);
-    let network = Network { story, now: run.time(playhead), layout, span, radius };
+    let network = Network { measured_run, now: run.time(playhead), layout, span, radius };
     for (from, to) in &run.links {
         let (from, to) = network.path(*from, *to);
         scene.line(from, to, Style::stroke(Color::Line, 1.25));
@@ -73,7 +73,7 @@ pub fn draw(story: Story<'_>, playhead: Time, area: Rect, scene: &mut Scene) {
 
 impl Network<'_> {
     fn center(&self, node: NodeId) -> Point {
-        let index = self.story.run.nodes.iter().position(|it| *it == node);
+        let index = self.measured_run.run.nodes.iter().position(|it| *it == node);
         let (x, y, _) = self.layout[index.unwrap_or_default()];
         Point::new(self.span.x + x * self.span.w, self.span.y + y * self.span.h)
     }
@@ -84,7 +84,7 @@ impl Network<'_> {
     }
 
     fn draw_client(&self, scene: &mut Scene, room: Rect) {
-        let run = self.story.run;
+        let run = self.measured_run.run;
         let duration = short_duration(self.now.saturating_sub(run.crash));
         let is_over = self.now >= run.end && !run.detections.is_empty();
         let wait = if is_over { tr!("waited {duration}") } else { tr!("waits {duration}") };
@@ -97,7 +97,7 @@ impl Network<'_> {
     }
 
     fn draw_node(&self, scene: &mut Scene, node: NodeId, side: Side) {
-        let (run, is_lease) = (self.story.run, self.story.is_lease());
+        let (run, is_lease) = (self.measured_run.run, self.measured_run.is_lease());
         let (state, at) = (run.state(node, self.now), self.center(node));
         let is_service = is_lease && node == run.nodes[1];
         let is_crashed = node == SUBJECT && self.now >= run.crash;
@@ -114,9 +114,9 @@ impl Network<'_> {
             _ if state.suspects => (tr!("state of a node" => "suspects"), "!", Fill::Hollow),
             _ => (tr!("state of a node" => "trusts"), "", Fill::Pale),
         };
-        let left = state
-            .evidence
-            .map(|(_, since)| 1.0 - progress(since, since + self.story.params.lifetime, self.now));
+        let left = state.evidence.map(|(_, since)| {
+            1.0 - progress(since, since + self.measured_run.params.lifetime, self.now)
+        });
         if let Some(left) = left.filter(|left| *left > 0.0) {
             let is_stale = self.now >= run.crash && matches!(state.evidence, Some((SUBJECT, _)));
             cast::timer(
@@ -148,7 +148,7 @@ impl Network<'_> {
     }
 
     fn draw_messages(&self, scene: &mut Scene) {
-        let (run, mut dots) = (self.story.run, 0);
+        let (run, mut dots) = (self.measured_run.run, 0);
         let sent = run.log.flights.iter().take_while(|it| it.sent <= self.now);
         for flight in sent.filter(|it| self.now < it.ended && run.shows(it)) {
             let mut message = token(CostTarget::Message(flight.id), flight);
@@ -174,7 +174,7 @@ impl Network<'_> {
 
     /// Draws the trial's lost messages after a share of their way.
     fn draw_losses(&self, scene: &mut Scene, share: f32) {
-        for flight in self.story.run.trial.iter().flat_map(|trial| &trial.losses) {
+        for flight in self.measured_run.run.trial.iter().flat_map(|trial| &trial.losses) {
             let message = token(CostTarget::Loss(flight.id), flight);
             let (from, to) = self.path(flight.from, flight.to);
             let path = (from, from.lerp(to, LOSS_SHARE));

@@ -1,9 +1,9 @@
 //! The bar that measures one request on the chart's axis of latency, level with its design's mark.
 
+use crate::followed_request::FollowedRequest;
 use crate::map::WAITING;
 use crate::measurement::Measurement;
 use crate::params::Axis;
-use crate::story::Story;
 use crate::target::FrontierTarget;
 use machine::Time;
 use scene::{Color, Hit, Point, Rect, Scene, Style};
@@ -37,23 +37,24 @@ impl Geometry {
         self.point(self.axes.map(|axis| design.value(axis)))
     }
 
-    /// Draws the time that a story has taken so far, towards the mark at `mark`. A bar that leaves
-    /// the chart ends in an arrow. Call this before anything else is added to the chart's scene.
+    /// Draws the time that a followed request has taken so far, towards the mark at `mark`. A bar
+    /// that leaves the chart ends in an arrow. Call this before anything else is added to the
+    /// chart's scene.
     pub fn draw_bar(
         &self,
-        (story, now): (&Story, Time),
+        (followed_request, now): (&FollowedRequest, Time),
         mark: Point,
         target: FrontierTarget,
         scene: &mut Scene,
     ) {
-        let index = self.axes.iter().position(|axis| *axis == story.axis());
-        let Some(index) = index.filter(|_| now >= story.request.invoked) else { return };
-        let (waited, count) = (story.waited(now).as_ms_f64(), scene.items.len());
+        let index = self.axes.iter().position(|axis| *axis == followed_request.axis());
+        let Some(index) = index.filter(|_| now >= followed_request.request.invoked) else { return };
+        let (waited, count) = (followed_request.waited(now).as_ms_f64(), scene.items.len());
         let level = |at: Point| {
             if index == 0 { Point { y: mark.y, ..at } } else { Point { x: mark.x, ..at } }
         };
         let [from, to] = [0.0, waited].map(|value| level(self.point([value; 2])));
-        let color = if story.has_failed(now) { Color::Red } else { WAITING };
+        let color = if followed_request.has_failed(now) { Color::Red } else { WAITING };
         scene.line(from, to, Style::stroke(color, 4.0));
         if waited > self.ends[index] {
             scene.arrow_head(from, to.toward(from, -8.0), 8.0, Style::fill(color));
@@ -65,7 +66,7 @@ impl Geometry {
         }
         let added: Vec<_> = scene.items.drain(count..).collect();
         added.into_iter().for_each(|item| scene.items.insert(self.layer, item));
-        let ([label, _], rect) = (story.stopwatch(now), Rect::around(from, 2.0, 2.0));
+        let ([label, _], rect) = (followed_request.stopwatch(now), Rect::around(from, 2.0, 2.0));
         // The region ends early, so that the design's own mark keeps its clicks.
         let end = from.toward(to, (from.distance(to).min(from.distance(mark)) - TICK).max(0.0));
         let hit = Hit::pointer_only(target, label, rect.union(Rect::around(end, 2.0, 2.0)));

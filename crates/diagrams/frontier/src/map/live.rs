@@ -1,8 +1,8 @@
 //! The parts of a map that only the main run has: faults, other requests and selectable objects.
 
 use super::Places;
+use crate::followed_request::FollowedRequest;
 use crate::store::AnyStore;
-use crate::story::Story;
 use diagram_kit::cast::{self, Message, Status};
 use diagram_kit::parts::text::{attributes, replica};
 use diagram_kit::plot::Plot;
@@ -127,10 +127,11 @@ impl<'a> Live<'a> {
         }
     }
 
-    /// Draws the messages and the user that the caption is about, if they are not the story's.
+    /// Draws the messages and the user that the caption is about, if they are not the followed
+    /// request's.
     pub(super) fn draw_other_requests(
         &self,
-        story: Option<&Story>,
+        followed_request: Option<&FollowedRequest>,
         places: &Places,
         room: &mut Plot,
         scene: &mut Scene,
@@ -144,7 +145,8 @@ impl<'a> Live<'a> {
             .iter()
             .rfind(|it| Some(it.id.client) == user && it.ended_by(now).is_some());
         let is_notable = |it: &&ClientOperation| {
-            let is_followed = story.is_some_and(|story| story.request.id.client == it.id.client);
+            let is_followed = followed_request
+                .is_some_and(|followed_request| followed_request.request.id.client == it.id.client);
             !is_followed || !it.answered_by(now)
         };
         if let Some(request) = latest.filter(is_notable) {
@@ -155,7 +157,8 @@ impl<'a> Live<'a> {
         }
         for flight in &snapshot.in_flight {
             let target: Target = RunTarget::Message(flight.id).into();
-            let is_drawn = story.is_some_and(|it| it.messages.iter().any(|it| it.id == flight.id));
+            let is_drawn =
+                followed_request.is_some_and(|it| it.messages.iter().any(|it| it.id == flight.id));
             if !is_drawn && scene.beat.key_messages.contains(&target) {
                 let message =
                     Message { target, value: self.monitor.message_token(self.run, flight.id) };

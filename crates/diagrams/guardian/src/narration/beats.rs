@@ -99,7 +99,7 @@ impl<'a> NarratedRun<'a> {
             return Vec::from_iter(self.collection(attempt));
         };
         // A leader's attempt has the term of its entry.
-        if !self.story.starts_split || attempt.topic.0 == 0 {
+        if !self.episode.starts_split || attempt.topic.0 == 0 {
             return Vec::new();
         }
         let (name, value) = (self.report.name(attempt.actor), assignment(key, value));
@@ -115,7 +115,8 @@ impl<'a> NarratedRun<'a> {
         cues
     }
 
-    /// Returns the cue in which a leader has its leadership confirmed for the first read of a story.
+    /// Returns the cue in which a leader has its leadership confirmed for the first read of an
+    /// episode.
     pub(super) fn leader_check(&self) -> Option<Cue> {
         let read = self.report.operations().iter().find(|it| matches!(it.op, Op::Read(_)))?;
         let messages = self.report.request_messages(read);

@@ -3,7 +3,7 @@
 use super::Track;
 use crate::diagram::is_scripted;
 use crate::journey::Hop;
-use crate::narration::story_start;
+use crate::narration::episode_start;
 use crate::params::ConsistencyLevel;
 use crate::race::{Race, RacingRead};
 use diagram_kit::cast::{self, Fill, Line, Message, Node, Side, Status, Value, aside, progress};
@@ -21,7 +21,7 @@ const LANE_OFFSET: f32 = 3.5;
 /// The largest number of lost messages that stay on the map.
 const LOSSES_MAX: usize = 4;
 
-/// A lost message of the story.
+/// A lost message of the episode.
 struct Loss {
     message: Message,
     ends: (NodeId, NodeId),
@@ -76,7 +76,7 @@ impl Track<'_> {
                 if hop.from == hop.to || !(hop.sent..hop.ended).contains(&self.now()) {
                     continue;
                 }
-                let message = Message { target, value: self.color(racer, hop) };
+                let message = Message { target, value: self.token(racer, hop) };
                 let share = progress(hop.sent, hop.ended, self.now());
                 let rect = message.draw(scene, self.lane(hop, pins), share);
                 scene.add_hit(Hit::pointer_only(message.target, &hop.label, rect).symbol("waited"));
@@ -128,13 +128,13 @@ impl Track<'_> {
         for racer in self.racers() {
             let lost = racer.messages().filter(|(_, hop)| hop.is_lost && hop.ended <= self.now());
             losses.extend(lost.map(|(target, hop)| Loss {
-                message: Message { target, value: self.color(racer, hop) },
+                message: Message { target, value: self.token(racer, hop) },
                 ends: (hop.from, hop.to),
                 found_down: hop.found_down,
             }));
         }
-        let start = story_start(self.params, self.run, &report);
-        let logged = report.record.story_losses(report.operations(), report.now).into_iter();
+        let start = episode_start(self.params, self.run, &report);
+        let logged = report.record.episode_losses(report.operations(), report.now).into_iter();
         let checks = self.failed_checks().into_iter().map(|[_, lost]| lost);
         let logged = checks
             .filter(|it| it.ended <= Some(report.now))
@@ -144,14 +144,14 @@ impl Track<'_> {
         let logged = logged
             .filter(|it| it.loss != Some(LossReason::Cut) || blocked.is_blocked(it.from, it.to));
         losses.extend(logged.filter(|it| it.sent >= start).map(|it| Loss {
-            message: Message { target: RunTarget::Message(it.id).into(), value: report.color(it) },
+            message: Message { target: RunTarget::Message(it.id).into(), value: report.token(it) },
             ends: (it.from, it.to),
             found_down: it.loss == Some(LossReason::Down),
         }));
         losses
     }
 
-    /// Marks the replicas that were down when the story needed them, and one loss on each link.
+    /// Marks the replicas that were down when the episode needed them, and one loss on each link.
     pub(super) fn draw_faults(&self, pins: &Pins<'_>, scene: &mut Scene) {
         let (losses, report) = (self.losses(), self.monitor.report(self.run, self.now()));
         let down: NodeSet = losses.iter().filter(|it| it.found_down).map(|it| it.ends.1).collect();

@@ -6,12 +6,14 @@
 //! - `path` finds the chosen limit. `branch` selects the nodes of the main picture, `overview`
 //!   those of the full map, and `summary` has their short texts.
 //! - `focus` holds the selected node and the search text. `navigation` handles clicks and tasks.
-//! - `preview` runs one protocol, and `story` arranges the runs that the main picture plays.
+//! - `preview` runs one protocol, and `demonstration` arranges the runs that the main picture
+//!   plays.
 //! - `draw` draws the map and lists the legend symbols.
 //! - `narration` narrates the map, `finding` decides its result, and `report` has its verdicts and
 //!   metrics.
 
 mod branch;
+mod demonstration;
 mod draw;
 mod finding;
 mod focus;
@@ -23,7 +25,6 @@ mod path;
 mod preview;
 mod report;
 mod route;
-mod story;
 mod summary;
 
 pub use draw::{MapView, SYMBOLS};

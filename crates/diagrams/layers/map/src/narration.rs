@@ -1,15 +1,15 @@
-//! Narrates the story of the main picture.
+//! Narrates the demonstration of the main picture.
 //!
-//! Each period of the story has one *cue*, which names a box of the map and the event in its
-//! protocol's run. A *wave* is a group of messages that are sent at the same time.
+//! Each period of the demonstration has one *cue*, which names a box of the map and the event in
+//! its protocol's run. A *wave* is a group of messages that are sent at the same time.
 
+use super::demonstration::Act;
 use super::finding::Finding;
 use super::focus::Settings;
 use super::map::{Layer, MapNode};
 use super::path::is_unneeded;
 use super::preview::{ISOLATED, Preview};
 use super::route::Route;
-use super::story::Act;
 use super::summary::{summary, title};
 use figure::sketch::{Ending, Message, Status};
 use figure::{Cue, CueKind, KeyMessage, sentences};
@@ -21,11 +21,11 @@ use machine::Time;
 const WAVES_MAX: usize = 8;
 const WAVE_SIZE_MAX: usize = 4;
 
-/// Returns a cue for each period of a route's story.
+/// Returns a cue for each period of a route's demonstration.
 pub fn route_cues(params: &Settings, route: &Route) -> Vec<Cue> {
-    let (story, mut cues, mut at) = (route.story(params), Vec::new(), Time::ZERO);
-    while let Some((act, node)) = story.act_at(at).zip(story.node_at(at)) {
-        let (sketch, until) = (&act.preview.sketch, at + story.period);
+    let (demonstration, mut cues, mut at) = (route.demonstration(params), Vec::new(), Time::ZERO);
+    while let Some((act, node)) = demonstration.act_at(at).zip(demonstration.node_at(at)) {
+        let (sketch, until) = (&act.preview.sketch, at + demonstration.period);
         let [first, next] = [at, until].map(|t| sketch.messages.partition_point(|it| it.sent < t));
         let messages = key_messages(&sketch.messages[first..next]);
         let event = store_event(&act.preview, &messages);

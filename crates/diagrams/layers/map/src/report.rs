@@ -127,7 +127,7 @@ pub fn map_metrics(params: &Settings, navigation: &Navigation) -> Vec<Metric> {
 
 /// Returns the map as a table with a row for each node, and then for each run that has ended by `now`.
 pub fn map_table(params: &Settings, route: &Route, now: Time) -> TextAlternative {
-    let ended = route.story(params).ended_acts(now);
+    let ended = route.demonstration(params).ended_acts(now);
     let runs = ended.map(|act| {
         let (name, run) = (tr!("One run of {name}", name = title(act.branch[2])), &act.preview);
         [&name, act.branch[1].label(), "", &run.ending, ""].map(str::to_owned).into()

@@ -3,11 +3,11 @@
 //!
 //! The map links limits, such as FLP, to design patterns, and patterns to implementations. A
 //! [`Route`] implements [`Run`] with one step for each of its nodes. These steps are the clock on
-//! which the main picture plays its [`Story`].
+//! which the main picture plays its [`Demonstration`].
 
+use super::demonstration::Demonstration;
 use super::focus::Settings;
 use super::map::{Assumption, Edge, Layer, MapNode, Relation, map_node};
-use super::story::Story;
 use diagram_kit::parts::text::series;
 use figure::LogLine;
 use figure::run::Run;
@@ -110,7 +110,7 @@ pub struct Route {
     /// The nodes in order: the limit, its design patterns, and their implementations.
     pub nodes: Vec<&'static MapNode>,
     now: Time,
-    story: OnceCell<Story>,
+    demonstration: OnceCell<Demonstration>,
 }
 
 impl Route {
@@ -118,7 +118,7 @@ impl Route {
     /// the route consists of that node alone.
     pub fn new(params: &Settings) -> Self {
         if let Some(selected) = params.texts.node() {
-            return Self { nodes: vec![selected], now: Time::ZERO, story: OnceCell::new() };
+            return Self { nodes: vec![selected], now: Time::ZERO, demonstration: OnceCell::new() };
         }
         let mut nodes: Vec<&'static MapNode> =
             map_node(params.values.from.id()).into_iter().collect();
@@ -133,7 +133,7 @@ impl Route {
             nodes.extend(unvisited);
             index += 1;
         }
-        Self { nodes, now: Time::ZERO, story: OnceCell::new() }
+        Self { nodes, now: Time::ZERO, demonstration: OnceCell::new() }
     }
 
     /// Returns a log line for each node reached after `from`, up to and including `to`.
@@ -143,12 +143,13 @@ impl Route {
         reached.map(|(at, node)| LogLine::new(at, node.labelled_statement())).collect()
     }
 
-    /// Returns the story of the main picture. The first call simulates its runs.
-    pub(crate) fn story(&self, params: &Settings) -> &Story {
-        self.story.get_or_init(|| Story::new(params, self.end()))
+    /// Returns the demonstration of the main picture. The first call simulates its runs.
+    pub(crate) fn demonstration(&self, params: &Settings) -> &Demonstration {
+        self.demonstration.get_or_init(|| Demonstration::new(params, self.end()))
     }
 
-    /// A selected protocol takes one step, in which its story plays. Any other single node has none.
+    /// A selected protocol takes one step, in which its demonstration plays. Any other single node
+    /// has none.
     fn end(&self) -> Time {
         Time::s(self.nodes.len() as u64 - u64::from(self.nodes[0].layer != Layer::Implementation))
     }

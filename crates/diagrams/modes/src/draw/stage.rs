@@ -203,7 +203,7 @@ impl Stage<'_> {
             cast::node_body(scene, body, &node.value, node.status);
             self.label_fallback(scene, body, id, &node);
             let is_pale = node.value.fill == Fill::Pale;
-            // A restarted replica begins in degraded mode, so every crash touches the story.
+            // A restarted replica begins in degraded mode, so every crash touches the episode.
             let was_down =
                 self.is_scripted && outages.iter().any(|it| it.node == id && it.is_crash);
             self.draw_name(scene, body, period, Node { was_down, ..node });

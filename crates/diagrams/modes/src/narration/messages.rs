@@ -79,7 +79,7 @@ fn describe_copies(report: &ClusterReport<'_>, recovery: &Cue) -> Option<String>
 }
 
 /// Returns the key messages of a request. A successful request does without its acknowledgements
-/// and its blocked messages, because the story is about the modes. A stale read keeps them.
+/// and its blocked messages, because the episode is about the modes. A stale read keeps them.
 pub fn of_request(report: &ClusterReport<'_>, request: &ClientOperation) -> Vec<KeyMessage> {
     let is_brief = request.answered_by(report.now) && !request.is_old_read();
     let is_detail = |it: &LoggedMessage| match it.loss {

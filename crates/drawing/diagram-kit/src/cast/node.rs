@@ -57,7 +57,7 @@ pub struct Node<'a> {
     pub value: Value,
     /// The node's condition.
     pub status: Status,
-    /// True if the node runs again after a crash that touched the story.
+    /// True if the node runs again after a crash that touched the episode.
     pub was_down: bool,
 }
 

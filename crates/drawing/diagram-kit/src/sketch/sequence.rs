@@ -18,8 +18,8 @@ mod paint;
 mod panel;
 mod plan;
 mod reserve;
+mod run_lanes;
 mod scale;
-mod story;
 pub mod styles;
 
 use super::{LABEL, MARGIN, TITLE};
@@ -30,11 +30,11 @@ use i18n::tr;
 use machine::Time;
 use paint::Painter;
 use plan::{Plan, Row};
+use run_lanes::RunLanes;
 use scene::{Point, Rect, Scene, TEXT};
 use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
-use story::Story;
 
 /// The largest width of a sequence.
 const WIDTH_MAX: f32 = 1_100.0;
@@ -49,7 +49,7 @@ const PLANS_MAX: usize = 6;
 
 /// The events of a sheet, and its latest plans. No plan depends on the playhead.
 struct Layouts {
-    stories: Vec<Story>,
+    lanes_of_runs: Vec<RunLanes>,
     columns: Columns,
     plans: RefCell<Vec<Rc<Plan>>>,
 }
@@ -57,9 +57,10 @@ struct Layouts {
 impl Layouts {
     fn of(sheet: &Sheet) -> &Self {
         let layouts = sheet.layouts.get_or_init(|| {
-            let stories: Vec<_> = (0..sheet.runs.len()).map(|run| Story::new(sheet, run)).collect();
-            let columns = Columns::new(sheet, &stories);
-            Box::new(Self { stories, columns, plans: RefCell::default() })
+            let lanes_of_runs: Vec<_> =
+                (0..sheet.runs.len()).map(|run| RunLanes::new(sheet, run)).collect();
+            let columns = Columns::new(sheet, &lanes_of_runs);
+            Box::new(Self { lanes_of_runs, columns, plans: RefCell::default() })
         });
         layouts.downcast_ref().expect("only this view stores layouts")
     }
@@ -78,13 +79,13 @@ impl Layouts {
 
     /// Returns the plan of the whole run up to its rest, unless that is too long for a medium.
     fn whole_plan(&self, sheet: &Sheet, width: f32, medium: Medium) -> Option<Rc<Plan>> {
-        let grid = Grid::new(sheet, &self.stories, width);
+        let grid = Grid::new(sheet, &self.lanes_of_runs, width);
         Some(self.plan(sheet, grid, self.columns.whole(medium)?))
     }
 
     /// Returns the plan of a part for an area, unless the area is too low for the lanes.
     fn fitted_plan(&self, sheet: &Sheet, area: Rect, part: Range<usize>) -> Option<Rc<Plan>> {
-        let grid = Grid::new(sheet, &self.stories, area.w);
+        let grid = Grid::new(sheet, &self.lanes_of_runs, area.w);
         if part.start > 0 {
             return Some(self.plan(sheet, grid.within(area.h - NOTE_HEIGHT, 1)?, part));
         }
@@ -105,7 +106,7 @@ impl Layouts {
 /// Returns the height that a sheet needs at a width.
 pub fn height(sheet: &Sheet, width: f32, medium: Medium) -> f32 {
     let (layouts, width) = (Layouts::of(sheet), width.min(WIDTH_MAX));
-    let grid = Grid::new(sheet, &layouts.stories, width);
+    let grid = Grid::new(sheet, &layouts.lanes_of_runs, width);
     let whole = layouts.whole_plan(sheet, width, medium).map(|plan| plan.height());
     let limit = if medium == Medium::Print { PRINT_HEIGHT_MAX } else { HEIGHT_MAX };
     let page = grid.row_height(UPRIGHT_PAGE_HEIGHT / sheet.runs.len() as f32) + NOTE_HEIGHT;
@@ -140,7 +141,7 @@ pub fn draw(sheet: &Sheet, playhead: Time, scene: &mut Scene) {
             scene.text_middle(at, tr!("(continued)"), TEXT.muted());
         }
         for (run, panel) in row.panels.iter().enumerate() {
-            let ((title, sketch), story) = (&sheet.runs[run], &layouts.stories[run]);
+            let ((title, sketch), run_lanes) = (&sheet.runs[run], &layouts.lanes_of_runs[run]);
             if !title.is_empty() {
                 scene.fit_text(
                     Rect { y, h: grid.title, ..area }.inset(MARGIN, 0.0),
@@ -149,7 +150,7 @@ pub fn draw(sheet: &Sheet, playhead: Time, scene: &mut Scene) {
                 );
             }
             let (corner, is_single) = (Point::new(area.x, y + grid.title), sheet.runs.len() == 1);
-            Painter { sketch, story, grid, panel, corner, now, is_single }.draw(scene);
+            Painter { sketch, run_lanes, grid, panel, corner, now, is_single }.draw(scene);
             y += grid.panel_height(row.length);
         }
         y += grid.row_gap;

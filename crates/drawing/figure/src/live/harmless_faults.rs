@@ -1,4 +1,4 @@
-//! Reports random faults that did not touch the story, so that their slider does not seem broken.
+//! Reports random faults that did not touch the episode, so that their slider does not seem broken.
 //!
 //! The *control run* has the same settings and interventions, but no random faults. The faults up
 //! to the result are *harmless* if they destroyed no key message and left no mark in the main
@@ -25,7 +25,7 @@ const WIDE: Frame = Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.
 const LOST: &str = "lost";
 
 /// Returns the cues up to the time `at`, in order, except those that only announce a fault.
-fn story(run: &dyn Instance, at: Time) -> Vec<Cue> {
+fn episode(run: &dyn Instance, at: Time) -> Vec<Cue> {
     let mut cues = run.account(run.computed_until()).narrate();
     cues.retain(|cue| cue.at <= at && !matches!(cue.kind, CueKind::Crash | CueKind::Restart));
     machine::sort_by_key(&mut cues, |cue| cue.at);
@@ -93,7 +93,7 @@ impl Figure {
         if *calm == *self.params || run.faults().is_none() || self.timing.pair().is_some() {
             return None;
         }
-        let cues = story(run, at);
+        let cues = episode(run, at);
         let keys = cues.iter().flat_map(|cue| &cue.key_messages);
         let keys: Vec<RunTarget<'_>> = keys.filter_map(|it| it.target.decode()).collect();
         let is_key = |id| keys.contains(&RunTarget::Message(id));
@@ -118,7 +118,7 @@ impl Figure {
         marks.iter().all(is_expected).then(|| sentence(losses, crashes))
     }
 
-    /// Returns the moment of the control run's result, if that run has the story `cues`, and this
+    /// Returns the moment of the control run's result, if that run has the episode `cues`, and this
     /// run's answers and result at the time `at`.
     fn matching_moment(&self, control: &dyn Instance, cues: &[Cue], at: Time) -> Option<Time> {
         // A fault changes the random delays of later messages. A retry costs more than one delay.
@@ -129,7 +129,7 @@ impl Figure {
         let moment = moment.filter(|moment| is_near(*moment, at))?;
         let (own, other) = (self.instance.outcome(at), control.outcome(moment));
         let (headline, other_headline) = (own.headline(), other.headline());
-        // Under steady traffic, the numbers in the result's sentence are the story.
+        // Under steady traffic, the numbers in the result's sentence are the episode.
         let has_same_result = own.kind() == other.kind()
             && headline.tone != Tone::Waiting
             && headline.title == other_headline.title
@@ -142,7 +142,7 @@ impl Figure {
             && magnitudes.is_none_or(|(a, b)| (a - b).abs() <= MAGNITUDE_TOLERANCE * b)
             && has_same_answers([(&*self.instance, at), (control, moment)])
             && {
-                let others = story(control, moment);
+                let others = episode(control, moment);
                 cues.len() == others.len() && cues.iter().zip(&others).all(is_same)
             };
         is_match.then_some(moment)

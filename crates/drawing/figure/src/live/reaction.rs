@@ -33,6 +33,21 @@ pub enum Change<'a> {
     Action(&'a Action),
 }
 
+/// The party that directs the playhead. If several apply, the last of this list directs it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename_all = "kebab-case"))]
+pub enum Director {
+    /// The reader, whose changes of a control lead to replays.
+    #[default]
+    Reader,
+    /// An author, for example with a story or a shared clock.
+    Author,
+    /// A task, which is about the times of its own run.
+    Task,
+    /// The cycle of a bare, paired or repeating figure.
+    Cycle,
+}
+
 /// The state of a page's playback just before a change.
 #[derive(Clone, Copy, Debug, Default)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -49,16 +64,18 @@ pub struct PlaybackState {
     pub is_preview: bool,
     /// True if the picture does not depend on the playhead.
     pub is_timeless: bool,
-    /// True if the figure is bare, paired or repeating.
-    pub has_cycle: bool,
-    /// True while the reader works on a task.
-    pub has_task: bool,
+    /// The party that directs the playhead.
+    pub director: Director,
     /// True if the reader prefers reduced motion.
     pub reduces_motion: bool,
-    /// True unless an author directs the playhead, for example with a story.
-    pub allows_replay: bool,
     /// True if the change belongs to the same gesture as the previous one, such as a slider's drag.
     pub continues_gesture: bool,
+}
+
+impl PlaybackState {
+    fn has_cycle(self) -> bool {
+        self.director == Director::Cycle
+    }
 }
 
 /// The playhead and the playback after a change.
@@ -142,8 +159,7 @@ fn controlled_ids(change: Change<'_>) -> Option<Vec<String>> {
 impl Figure {
     /// Applies a reader's change, and decides the playhead and the playback that follow it.
     pub fn react(&mut self, change: Change<'_>, playback: PlaybackState) -> Reaction {
-        let PlaybackState { allows_replay, has_cycle, has_task, is_timeless, .. } = playback;
-        let can_replay = allows_replay && !has_cycle && !has_task && !is_timeless;
+        let can_replay = playback.director == Director::Reader && !playback.is_timeless;
         if let Some(ids) = controlled_ids(change).filter(|_| can_replay) {
             return self.react_with_replay(change, &ids, playback);
         }
@@ -179,7 +195,7 @@ impl Figure {
             _ => return reaction,
         };
         let is_new_run = self.params.preserved_since(&*earlier) != Preserved::Run;
-        // A main choice can give the same run another story, as a failure detector does.
+        // A main choice can give the same run another episode, as a failure detector does.
         let is_main = ids.iter().any(|id| self.entry.controls.contains(&id.as_str()));
         if is_choice && (is_new_run || is_main) && !playback.reduces_motion {
             // A playhead in the middle of a playback may not have reached the result yet.
@@ -218,10 +234,11 @@ impl Figure {
         let glides = self.counts_steps()
             && match change {
                 Change::Setting(..) | Change::Control(..) => !before.had_scenario,
-                Change::Action(Action::Set(_)) => !playback.has_cycle,
+                Change::Action(Action::Set(_)) => !playback.has_cycle(),
                 Change::Action(_) | Change::Phrase(_) => false,
             };
-        let shows_at_once = glides && !playback.has_cycle && !matches!(change, Change::Setting(..));
+        let shows_at_once =
+            glides && !playback.has_cycle() && !matches!(change, Change::Setting(..));
         let explained = shows_at_once.then(|| self.show_explanation(moment, &before)).flatten();
         let command = explained.unwrap_or_else(|| self.command_after(change, moment, &before));
         Reaction { warning, is_refused: false, moment, glides, shows_at_once, command }
@@ -246,7 +263,8 @@ impl Figure {
     /// Returns the time at which the page continues. `outcome` is the time to which a control has
     /// moved the playhead.
     fn moment_after(&self, change: Change<'_>, outcome: Option<Time>, before: &Before) -> Time {
-        let PlaybackState { moment, intended_moment, is_playing, has_cycle, .. } = before.playback;
+        let PlaybackState { moment, intended_moment, is_playing, .. } = before.playback;
+        let has_cycle = before.playback.has_cycle();
         // A reader who is watching the run goes on watching.
         let rests = !is_playing && !has_cycle;
         match change {
@@ -287,7 +305,8 @@ impl Figure {
 
     /// Returns the playback that follows a change, from `moment` on.
     fn command_after(&self, change: Change<'_>, moment: Time, before: &Before) -> PlaybackCommand {
-        let PlaybackState { is_playing, has_cycle, reduces_motion, .. } = before.playback;
+        let PlaybackState { is_playing, reduces_motion, .. } = before.playback;
+        let has_cycle = before.playback.has_cycle();
         match change {
             Change::Action(action) => self.command_after_action(action, moment, before.playback),
             Change::Phrase(query) if has_cycle && is_playing && replaces_inputs(query) => {
@@ -306,7 +325,7 @@ impl Figure {
     /// who has seen the end of a run that counts steps sees the next run from its beginning.
     fn restart_of_steps(&self, before: &Before) -> Option<Time> {
         let Before { playback, was_at_end, had_scenario, event_count } = *before;
-        let saw_end = was_at_end && !playback.is_preview && !playback.has_cycle;
+        let saw_end = was_at_end && !playback.is_preview && !playback.has_cycle();
         let is_new_run = self.event_count() != event_count;
         (self.counts_steps() && !had_scenario && saw_end && is_new_run).then_some(Time::ZERO)
     }
@@ -323,15 +342,17 @@ impl Figure {
             _ => return PlaybackCommand::Keep,
         };
         let has_consequence = is_intervention || replay_time(action).is_some();
-        if playback.has_cycle && has_consequence {
+        if playback.has_cycle() && has_consequence {
             return PlaybackCommand::ContinueCycle;
         }
-        if playback.has_cycle || playback.is_timeless {
+        if playback.has_cycle() || playback.is_timeless {
             return PlaybackCommand::Keep;
         }
         // A run that counts steps plays the steps that the action has added. With reduced motion,
         // it skips to their end, unless a task may need several actions at one step.
-        let skips = playback.reduces_motion && !playback.has_task && moment == playback.moment;
+        let skips = playback.reduces_motion
+            && playback.director != Director::Task
+            && moment == playback.moment;
         if self.counts_steps() && is_intervention && skips {
             PlaybackCommand::Seek(self.end())
         } else if moment >= self.end() {

@@ -11,17 +11,17 @@ use std::borrow::Cow;
 
 impl Figure {
     /// Returns the time at which playback from the beginning starts, after any preparation.
-    pub fn story_start(&self) -> Time {
-        self.current_narration().story_start()
+    pub fn episode_start(&self) -> Time {
+        self.current_narration().episode_start()
     }
 
     /// Returns the time from which a replay leads to the result at the time `result`. The run must be
-    /// computed. If no outcome up to that time differs, the replay starts with the story.
+    /// computed. If no outcome up to that time differs, the replay starts with the episode.
     pub fn replay_start(&self, result: Time) -> Time {
         let narration = self.current_narration();
         let difference = |earlier| first_difference(&narration.cues, earlier, result);
         let start = self.earlier_outcomes.as_deref().and_then(difference);
-        start.unwrap_or(narration.story_start()).max(self.picture_start()).min(result)
+        start.unwrap_or(narration.episode_start()).max(self.picture_start()).min(result)
     }
 
     /// Returns the kinds of the run's outcomes in time order, once the run is computed.
@@ -63,14 +63,14 @@ mod tests {
         Cue::new(kind, Time::ms(ms), "")
     }
 
-    fn story() -> Vec<Cue> {
+    fn episode() -> Vec<Cue> {
         let (commit, refusal) = (cue(Commit, 30).outcome(), cue(RequestRefused, 60).outcome());
         vec![cue(Partition, 10), cue(Write, 20), commit, cue(Read, 40), refusal]
     }
 
     #[test]
     fn a_replay_starts_with_the_request_whose_outcome_differs() {
-        let start = |earlier: &[CueKind], ms| first_difference(&story(), earlier, Time::ms(ms));
+        let start = |earlier: &[CueKind], ms| first_difference(&episode(), earlier, Time::ms(ms));
         assert_eq!(start(&[Commit, StaleRead], 60), Some(Time::ms(40)));
         assert_eq!(start(&[Commit], 60), Some(Time::ms(40)));
         assert_eq!(start(&[RequestRefused, StaleRead], 60), Some(Time::ms(10)));
@@ -81,7 +81,7 @@ mod tests {
     #[test]
     fn a_replay_includes_a_slow_request_and_a_recorded_cause() {
         let start = |cues: &[Cue]| first_difference(cues, &[Commit], Time::s(1));
-        let mut cues = story();
+        let mut cues = episode();
         cues[1].until = Time::ms(60);
         assert_eq!(start(&cues), Some(Time::ms(20)));
         cues[4].basis.events.push(Time::ms(15));

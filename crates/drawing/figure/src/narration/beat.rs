@@ -36,18 +36,19 @@ impl Cue {
         self
     }
 
-    /// Makes this the first cue of the story. The time before it is preparation, which playback skips.
+    /// Makes this the first cue of the episode. The time before it is preparation, which playback
+    /// skips.
     #[must_use]
-    pub fn starting_story(self) -> Self {
-        Self { starts_story: true, ..self }
+    pub fn starting_episode(self) -> Self {
+        Self { starts_episode: true, ..self }
     }
 }
 
 impl Narration {
-    /// Returns the time at which the story starts, after any preparation.
+    /// Returns the time at which the episode starts, after any preparation.
     #[must_use]
-    pub fn story_start(&self) -> Time {
-        self.cues.first().filter(|cue| cue.starts_story).map_or(Time::ZERO, |cue| cue.at)
+    pub fn episode_start(&self) -> Time {
+        self.cues.first().filter(|cue| cue.starts_episode).map_or(Time::ZERO, |cue| cue.at)
     }
 
     /// Returns the emphasis of the picture at `now`.
@@ -79,8 +80,8 @@ mod tests {
     fn write() -> Narration {
         let cue = |ms, text: &str| Cue::new(CueKind::Write, Time::ms(ms), text);
         let messages = [message(1, 100, 102), message(2, 102, 300), message(3, 300, 302)];
-        let story = cue(100, "Write.").showing(messages).starting_story();
-        Narration::new(vec![cue(0, "Elect."), story, cue(500, &"a".repeat(300))], Time::s(1))
+        let episode = cue(100, "Write.").showing(messages).starting_episode();
+        Narration::new(vec![cue(0, "Elect."), episode, cue(500, &"a".repeat(300))], Time::s(1))
     }
 
     #[test]
@@ -88,7 +89,7 @@ mod tests {
         let narration = write();
         let reached = [100, 102, 300, 302].map(|ms| narration.ms_until(Time::ms(ms)));
         assert_eq!(reached, [0, 1, 2, 3].map(|count| 1 + count * KEY_MESSAGE_MS));
-        assert_eq!((narration.story_start(), narration.cues.len()), (Time::ms(100), 2));
+        assert_eq!((narration.episode_start(), narration.cues.len()), (Time::ms(100), 2));
         assert_eq!(narration.cue_at(Time::ms(50)).map(|cue| &*cue.text), Some("Elect."));
     }
 

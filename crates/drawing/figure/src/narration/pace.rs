@@ -28,7 +28,7 @@ pub fn of(cues: &[Cue], end: Time) -> Vec<(Time, u32)> {
     let mut messages: Vec<&KeyMessage> = Vec::new();
     for (index, cue) in cues.iter().enumerate() {
         let next = cues.get(index + 1).map_or(end, |next| next.at);
-        play_until(cue.at, if cue.starts_story { 1 } else { SKIP_MS });
+        play_until(cue.at, if cue.starts_episode { 1 } else { SKIP_MS });
         messages.extend(&cue.key_messages);
         messages.retain(|message| message.ended > cue.at);
         // Time advances slowly during a sentence about an instant, so that the picture keeps moving.

@@ -49,7 +49,7 @@ pub struct ClientOperation {
     pub inversion: Option<usize>,
     /// The time at which a replica first showed a write's value, if that was before the answer.
     pub stored: Option<Time>,
-    /// True for the write that stores the value with which a script's story starts.
+    /// True for the write that stores the value with which a script's episode starts.
     pub is_initial: bool,
 }
 
@@ -87,7 +87,7 @@ impl ClientOperation {
 
 /// Returns the *newest value* as of `now`, which pictures draw with a solid fill. It is the value
 /// of the last write to the shown key that a replica has stored, and that has not been refused.
-/// The value with which a story starts is never the newest.
+/// The value with which an episode starts is never the newest.
 pub fn newest_value(operations: &[ClientOperation], now: Time) -> Option<Value> {
     let begun = &operations[..operations.partition_point(|operation| operation.invoked <= now)];
     let stored = begun.iter().filter(|it| it.is_stored_by(now) && !it.is_initial);

@@ -47,8 +47,8 @@ impl<'a> Narrator<'a> {
         // Without leaders, the notes are only the failure detector's suspicions.
         let notes = if self.report.has_leaders { self.notes() } else { Vec::new() };
         let votes = if self.is_scripted { self.refused_votes() } else { Vec::new() };
-        let start = self.story_start();
-        // A story does without the events that do not lead to its point.
+        let start = self.episode_start();
+        // An episode does without the events that do not lead to its point.
         let keeps_optional_cues = start.is_none();
         let parts = [
             Vec::from_iter(start),
@@ -81,15 +81,15 @@ impl<'a> Narrator<'a> {
         }
     }
 
-    /// Returns the cue with which a script's story starts, if its initial write has succeeded before
-    /// the first intervention. Playback skips the time before that cue.
-    pub fn story_start(&self) -> Option<Cue> {
+    /// Returns the cue with which a script's episode starts, if its initial write has succeeded
+    /// before the first intervention. Playback skips the time before that cue.
+    pub fn episode_start(&self) -> Option<Cue> {
         let write = self.report.operations().first().filter(|it| it.is_preparation())?;
         let at = self.inputs.first()?.at;
         let Op::Write(key, value) = write.op else { return None };
         let text = tr!("The store holds {value}.", value = text::assignment(key, value));
         let cue = Cue::new(CueKind::Introduction, at, self.with_owners(text));
-        write.answered_by(at).then(|| cue.about(self.all_servers()).starting_story())
+        write.answered_by(at).then(|| cue.about(self.all_servers()).starting_episode())
     }
 
     /// Adds a sentence that names the servers of the first key, unless any server may store it.

@@ -37,7 +37,7 @@ pub struct Record {
     pub messages: MessageLog,
     /// The time at which a replica first shows the value of each write.
     pub first_stores: Vec<(Time, OpId)>,
-    /// The time of the write that stores the value with which the story starts, if there is one.
+    /// The time of the write that stores the value with which the episode starts, if there is one.
     pub initial_write: Option<Time>,
     /// All other events, such as crashes and elections.
     pub events: Vec<RecordedEvent>,

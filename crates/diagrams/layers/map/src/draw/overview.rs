@@ -5,11 +5,11 @@
 use super::circuit::{Circuit, PLAIN, wire};
 use super::{COLOURS, MapView, OFF, TITLES, assumption_hit, faded, frame, stage};
 use crate::branch::{Branch, companion, contains};
+use crate::demonstration::Demonstration;
 use crate::focus::Settings;
 use crate::map::{EDGES, Edge, Layer};
 use crate::overview::{SWITCHES, switched_limit};
 use crate::route::{applies, assumptions};
-use crate::story::Story;
 use i18n::{tr, translate};
 use layers_shared::params::assumption_key;
 use layers_shared::target::LayersTarget;
@@ -31,7 +31,7 @@ const HEAVY: Style = Style::stroke(Color::Ink, 2.25);
 impl MapView<'_> {
     /// Draws the main picture. `earlier` holds the settings before the last change.
     pub fn draw_main(&self, earlier: &Settings, scene: &mut Scene) {
-        let story = self.route.story(self.params);
+        let demonstration = self.route.demonstration(self.params);
         let is_beside = scene.width >= BESIDE_MIN;
         let area = scene.bounds().inset(if is_beside { 8.0 } else { 4.0 }, 3.0);
         let mut circuit = Circuit::new(self, scene);
@@ -40,31 +40,31 @@ impl MapView<'_> {
         let gap = if is_beside { 16.0 } else { 3.0 };
         let body = area.split_top(switches[SWITCHES.len() - 1].bottom() + gap - area.y).1;
         let [bands, room] = if is_beside {
-            let share = if story.branches.len() > 2 { 1.15 } else { 0.86 };
+            let share = if demonstration.branches.len() > 2 { 1.15 } else { 0.86 };
             body.columns([Share(share), Share(1.0)], 12.0)
         } else {
             body.rows([Fixed((body.h * 0.48).max(145.0)), Share(1.0)], 2.0)
         };
-        let acts = match story.act_at(self.now) {
+        let acts = match demonstration.act_at(self.now) {
             Some(act) if !(scene.print && is_beside) => std::slice::from_ref(act),
-            _ => &story.acts,
+            _ => &demonstration.acts,
         };
         let mut lit: Vec<_> = acts.iter().flat_map(|act| act.branch).collect();
-        lit.extend(story.branches.iter().map(|it| it[0]));
+        lit.extend(demonstration.branches.iter().map(|it| it[0]));
         lit.extend(self.params.texts.node());
         if acts.is_empty() {
             let is_meant =
                 |it: &&Branch| contains(it, self.route.nodes[0]) && applies(self.params, it[2]);
-            lit.extend(story.branches.iter().find(is_meant).into_iter().flatten());
+            lit.extend(demonstration.branches.iter().find(is_meant).into_iter().flatten());
         }
         circuit.lit = Some(lit);
-        circuit.draw_bands(scene, story, bands);
+        circuit.draw_bands(scene, demonstration, bands);
         if is_beside {
             circuit.draw_premises(scene, &switches);
         }
         for (row, act) in acts.iter().enumerate() {
             let room = room.row(row, acts.len(), 10.0);
-            stage::draw(self.params, act, story.time(self.now), room, scene);
+            stage::draw(self.params, act, demonstration.time(self.now), room, scene);
         }
         if acts.is_empty() {
             let text = tr!("This protocol needs a larger picture. Run its example to see it.");
@@ -123,13 +123,17 @@ impl Circuit<'_> {
         }
     }
 
-    fn draw_bands(&mut self, scene: &mut Scene, story: &Story, area: Rect) {
-        let titles = [0, 1, 2].map(|layer| self.add_band(scene, &story.branches, layer, area));
+    fn draw_bands(&mut self, scene: &mut Scene, demonstration: &Demonstration, area: Rect) {
+        let titles =
+            [0, 1, 2].map(|layer| self.add_band(scene, &demonstration.branches, layer, area));
         let is_shown = |edge: &&Edge| {
-            story.branches.iter().any(|it| contains(it, edge.from()) && contains(it, edge.to()))
+            demonstration
+                .branches
+                .iter()
+                .any(|it| contains(it, edge.from()) && contains(it, edge.to()))
         };
         let edges: Vec<_> = EDGES.iter().filter(is_shown).collect();
-        self.companion = story.branches.iter().find_map(|it| Some((it[2], companion(it)?)));
+        self.companion = demonstration.branches.iter().find_map(|it| Some((it[2], companion(it)?)));
         self.add_folded_hits(scene, &edges, titles);
         let buttons = [
             (LayersTarget::Applicable(0), tr!("limits that apply")),
@@ -148,7 +152,7 @@ impl Circuit<'_> {
             scene.rect(rect, 5.0, Style::fill(Color::Surface));
             self.draw_node(scene, node, rect);
         }
-        for act in story.ended_acts(self.map.now) {
+        for act in demonstration.ended_acts(self.map.now) {
             let Some(rect) = self.box_of(act.branch[2]) else {
                 continue;
             };
@@ -158,7 +162,7 @@ impl Circuit<'_> {
             let brief = if act.preview.written.is_some() { "" } else { tr!("done") };
             scene.fit_text(room.inset(-4.0, 0.0), &[text, brief], style.middle().color(*color));
         }
-        let narrated = story.node_at(self.map.now).filter(|_| !scene.print);
+        let narrated = demonstration.node_at(self.map.now).filter(|_| !scene.print);
         if let Some(rect) = narrated.or(self.map.params.texts.node()).and_then(|it| self.box_of(it))
         {
             frame(scene, rect);

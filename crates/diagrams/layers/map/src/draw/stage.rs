@@ -5,11 +5,11 @@
 
 use super::circuit::PLAIN;
 use super::node_box;
+use crate::demonstration::Act;
 use crate::focus::Settings;
 use crate::map::Layer;
 use crate::preview::ISOLATED;
 use crate::route::{listed, missing};
-use crate::story::Act;
 use crate::summary::{short_title, title};
 use diagram_kit::cast::{self, Client, Line, Message, Node, Side, Status};
 use figure::sketch::{Ending, Sketch};

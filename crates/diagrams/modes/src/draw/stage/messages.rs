@@ -127,7 +127,7 @@ impl Stage<'_> {
             drawn.push(rect);
             scene.add_hit(Hit::pointer_only(target, tr!("message lost"), rect).symbol(LOST));
         };
-        for lost in report.record.story_losses(report.operations(), report.now) {
+        for lost in report.record.episode_losses(report.operations(), report.now) {
             let ends = (lost.from, lost.to);
             // A request at the boundary explains why its client still waits.
             let mut open =
@@ -137,7 +137,7 @@ impl Stage<'_> {
                     && self.watched.contains(lost.from)
                     && open.any(|it| Some(it.id) == lost.operation)
             {
-                draw(lost.id, ends, Some(self.fitted(report.color(lost), ends)));
+                draw(lost.id, ends, Some(self.fitted(report.token(lost), ends)));
             }
         }
         let since = report.now.saturating_sub(self.picture.params.detection);

@@ -26,7 +26,7 @@ impl Builder<'_> {
             let (left, right) =
                 (self.axis.x(*from).unwrap_or(0.0), self.axis.x(to).unwrap_or(self.length));
             let times = self.times(*from, to);
-            let order = &self.story.order;
+            let order = &self.run_lanes.order;
             for position in (0..order.nodes.len()).filter(|it| order.has_wall(cuts, *it)) {
                 let y = self.y(order.nodes[position]) - self.grid.pitch / 2.0;
                 let line = (Point::new(left, y), Point::new(right, y));
@@ -45,7 +45,7 @@ impl Builder<'_> {
         let times = self.times(message.sent, message.ended);
         let at = times
             .into_iter()
-            .find(|at| self.story.order.separates(self.sketch.cuts_at(*at), link))?;
+            .find(|at| self.run_lanes.order.separates(self.sketch.cuts_at(*at), link))?;
         let (from, to) = (self.y(message.from), self.y(message.to));
         let present = barriers.iter().filter(|it| (it.times[0]..=it.times[1]).contains(&at));
         let between = present.map(|it| it.line.0.y).filter(|y| (y - from) * (to - y) > 0.0);

@@ -1,6 +1,6 @@
 //! The order of the events of a sheet. Both runs of a pair share their columns.
 
-use super::story::Story;
+use super::run_lanes::RunLanes;
 use figure::sketch::{Medium, Sheet, Sketch};
 use machine::Time;
 use std::ops::Range;
@@ -20,15 +20,16 @@ pub struct Columns {
 }
 
 impl Columns {
-    pub fn new(sheet: &Sheet, stories: &[Story]) -> Self {
+    pub fn new(sheet: &Sheet, lanes_of_runs: &[RunLanes]) -> Self {
         let anchors = anchors(sheet);
         // An event's place is the latest anchor, and the time since that anchor.
         let place = |run: usize, at: Time| {
             let anchor = anchors.partition_point(|it| it[run] <= at) - 1;
             (anchor, at - anchors[anchor][run])
         };
-        let runs = sheet.runs.iter().zip(stories);
-        let times: Vec<_> = runs.map(|((_, it), story)| times(it, story, sheet.end())).collect();
+        let runs = sheet.runs.iter().zip(lanes_of_runs);
+        let times: Vec<_> =
+            runs.map(|((_, it), run_lanes)| times(it, run_lanes, sheet.end())).collect();
         let mut places = Vec::new();
         for (run, times) in times.iter().enumerate() {
             places.extend(times.iter().map(|at| place(run, *at)));
@@ -151,8 +152,8 @@ fn anchors(sheet: &Sheet) -> Vec<[Time; 2]> {
 }
 
 /// Returns the times of a run's events, in order.
-fn times(sketch: &Sketch, story: &Story, end: Time) -> Vec<Time> {
-    let mut times: Vec<Time> = story.changes.iter().map(|change| change.at).collect();
+fn times(sketch: &Sketch, run_lanes: &RunLanes, end: Time) -> Vec<Time> {
+    let mut times: Vec<Time> = run_lanes.changes.iter().map(|change| change.at).collect();
     times.extend(sketch.messages.iter().flat_map(|it| [it.sent, it.ended]));
     times.extend(sketch.requests.iter().map(|it| it.begun));
     times.extend(sketch.requests.iter().filter_map(|it| Some(it.result.as_ref()?.at)));

@@ -1,6 +1,6 @@
 //! The direction of time, and the sizes that all panels of a sequence share.
 
-use super::story::Story;
+use super::run_lanes::RunLanes;
 use super::{MARGIN, TITLE};
 use crate::sketch::log_row::LogRow;
 use figure::sketch::{Log, Sheet, Value};
@@ -56,18 +56,18 @@ pub struct Grid {
 
 impl Grid {
     /// Returns the grid for a width, if the height is free.
-    pub fn new(sheet: &Sheet, stories: &[Story], width: f32) -> Self {
+    pub fn new(sheet: &Sheet, lanes_of_runs: &[RunLanes], width: f32) -> Self {
         let (mut title, mut name, mut lanes) = (0.0_f32, 0.0_f32, 2.0_f32);
-        for ((text, sketch), story) in sheet.runs.iter().zip(stories) {
+        for ((text, sketch), run_lanes) in sheet.runs.iter().zip(lanes_of_runs) {
             if !text.is_empty() {
                 title = title.max(TITLE.font.wrapped_height(text, width - 2.0 * MARGIN) + 6.0);
             }
             let names =
-                story.lanes.iter().map(|it| text_width(&sketch.actors[*it].name, NAME.font));
+                run_lanes.lanes.iter().map(|it| text_width(&sketch.actors[*it].name, NAME.font));
             name = names.fold(name, f32::max).min(NAME_WIDTH_MAX);
-            lanes = lanes.max(story.lanes.len() as f32);
+            lanes = lanes.max(run_lanes.lanes.len() as f32);
         }
-        let (gaps, runs, header) = (lanes - 1.0, stories.len() as f32, name + 14.0);
+        let (gaps, runs, header) = (lanes - 1.0, lanes_of_runs.len() as f32, name + 14.0);
         let is_busy = sheet.runs.iter().any(|(_, sketch)| sketch.messages.len() > FEW_MESSAGES);
         let has_requests = sheet.runs.iter().any(|(_, sketch)| !sketch.requests.is_empty());
         // Rounds in which every node sends to every other need room for more labels.
@@ -90,7 +90,7 @@ impl Grid {
         }
         let upright = Self { is_upright: true, length: f32::MAX, ..level };
         let pitch = width / lanes;
-        if let Some(lines) = wrapped_name_lines(sheet, stories, pitch - 3.0) {
+        if let Some(lines) = wrapped_name_lines(sheet, lanes_of_runs, pitch - 3.0) {
             let header = lines as f32 * NAME.font.line_height() + 8.0;
             return Self { header, pitch, margin: pitch / 2.0, ..upright };
         }
@@ -180,10 +180,10 @@ impl Grid {
 }
 
 /// Returns the number of lines of the longest name at a width, if every word of every name fits.
-fn wrapped_name_lines(sheet: &Sheet, stories: &[Story], width: f32) -> Option<usize> {
+fn wrapped_name_lines(sheet: &Sheet, lanes_of_runs: &[RunLanes], width: f32) -> Option<usize> {
     let mut lines = 1;
-    for ((_, sketch), story) in sheet.runs.iter().zip(stories) {
-        for name in story.lanes.iter().map(|it| &sketch.actors[*it].name) {
+    for ((_, sketch), run_lanes) in sheet.runs.iter().zip(lanes_of_runs) {
+        for name in run_lanes.lanes.iter().map(|it| &sketch.actors[*it].name) {
             if name.split(' ').any(|word| text_width(word, NAME.font) > width) {
                 return None;
             }

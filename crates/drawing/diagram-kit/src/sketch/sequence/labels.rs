@@ -155,7 +155,7 @@ impl<'a> Placer<'a> {
         solids.extend(heads.map(|at| Rect::around(at, 5.0, 5.0)));
         let lines = arrows.iter().map(|it| (it.line, 0.0));
         let lines = lines.chain(barriers.iter().map(|it| (it.line, 3.0))).collect();
-        let (grid, lanes) = (builder.grid, builder.story.lanes.len());
+        let (grid, lanes) = (builder.grid, builder.run_lanes.lanes.len());
         // Labels keep off the edge if two lines of text still fit outside the lanes.
         let edge = (grid.y(0) - 2.0 * LINE_HEIGHT - 5.0).clamp(0.0, 3.0);
         let bounds = Rect::new(0.0, edge, builder.length, grid.breadth() - 2.0 * edge);

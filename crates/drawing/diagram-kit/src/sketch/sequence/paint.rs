@@ -4,7 +4,7 @@ use super::arrows::Arrow;
 use super::grid::{Grid, NAME};
 use super::labels::{LINE_HEIGHT, Label, Line, inside};
 use super::panel::{BAR, Panel};
-use super::story::{Change, Place, Story, Symbol};
+use super::run_lanes::{Change, Place, RunLanes, Symbol};
 use super::styles;
 use crate::lanes::{HAIRLINE, draw_arrow_end};
 use crate::sketch::actors::draw_disc;
@@ -22,7 +22,7 @@ const TOOTH: (f32, f32) = (7.0, 3.0);
 /// One panel at one time.
 pub struct Painter<'a> {
     pub sketch: &'a Sketch,
-    pub story: &'a Story,
+    pub run_lanes: &'a RunLanes,
     pub grid: &'a Grid,
     pub panel: &'a Panel,
     /// The top left corner of the names in the scene.
@@ -39,7 +39,7 @@ impl Painter<'_> {
         let is_shown = |it: &&Label| has_begun && it.since <= self.now && it.from_x <= head;
         let labels = panel.labels.iter().filter(is_shown);
         let gaps: Vec<Rect> = labels.clone().flat_map(Label::outline).copied().collect();
-        for lane in 0..self.story.lanes.len() {
+        for lane in 0..self.run_lanes.lanes.len() {
             self.draw_name(scene, lane);
             self.draw_lane(scene, lane, &gaps);
         }
@@ -96,7 +96,7 @@ impl Painter<'_> {
     }
 
     fn draw_name(&self, scene: &mut Scene, lane: usize) {
-        let (grid, actor) = (self.grid, &self.sketch.actors[self.story.lanes[lane]]);
+        let (grid, actor) = (self.grid, &self.sketch.actors[self.run_lanes.lanes[lane]]);
         let (y, line) = (grid.y(lane), NAME.font.line_height());
         let reach = (grid.name_lines as f32 * grid.pitch / 2.0).min(y).min(grid.breadth() - y);
         let (room, style) = if grid.is_upright {
@@ -119,11 +119,11 @@ impl Painter<'_> {
 
     fn draw_lane(&self, scene: &mut Scene, lane: usize, gaps: &[Rect]) {
         let (Panel { axis, length, .. }, head) = (self.panel, self.head());
-        let (index, y) = (self.story.lanes[lane], self.grid.y(lane));
+        let (index, y) = (self.run_lanes.lanes[lane], self.grid.y(lane));
         let mut stroke = |from: f32, to: f32, style| {
             self.line(scene, (Point::new(from, y), Point::new(to, y)), style, gaps);
         };
-        if self.story.observers.contains(&index) {
+        if self.run_lanes.observers.contains(&index) {
             stroke(0.0, *length, styles::OBSERVER);
         }
         let looks = &self.sketch.actors[index].looks;

@@ -5,7 +5,7 @@ use super::barriers::Barrier;
 use super::columns::Axis;
 use super::grid::{Grid, NAME};
 use super::labels::{Label, Placer, Subject};
-use super::story::{Change, Place, Story, Symbol};
+use super::run_lanes::{Change, Place, RunLanes, Symbol};
 use figure::sketch::{Ending, Message, Sketch};
 use machine::Time;
 use scene::{Color, Point, Rect, TEXT};
@@ -37,7 +37,7 @@ pub struct Panel {
 /// The inputs of a panel's layout.
 pub struct Builder<'a> {
     pub sketch: &'a Sketch,
-    pub story: &'a Story,
+    pub run_lanes: &'a RunLanes,
     pub grid: &'a Grid,
     pub axis: Axis,
     /// The length of the lanes that shows the initial states.
@@ -149,7 +149,7 @@ impl Builder<'_> {
 
     /// Returns the position of an actor's lane.
     pub fn y(&self, actor: usize) -> f32 {
-        self.grid.y(self.story.lane(actor))
+        self.grid.y(self.run_lanes.lane(actor))
     }
 
     /// Returns the times of the first and the last event of a period that are in the row.
@@ -160,7 +160,7 @@ impl Builder<'_> {
     fn changes(&self) -> Vec<(Change, Rect)> {
         let nodes = 0..self.sketch.node_count();
         let initial = nodes.filter_map(|it| Change::initial(self.sketch, it, self.axis.since));
-        let all = &self.story.changes;
+        let all = &self.run_lanes.changes;
         let later = all.iter().enumerate().skip(all.partition_point(|it| it.at < self.axis.since));
         let later = later.take_while(|(_, it)| it.at <= self.axis.until());
         let later = later.filter_map(|(index, it)| {
@@ -171,7 +171,7 @@ impl Builder<'_> {
             let rect = Rect::around(Point::new(x, self.y(change.actor)), half.x, half.y);
             (change, rect)
         };
-        let cuts = self.story.initial_cuts(self.sketch, self.axis.since);
+        let cuts = self.run_lanes.initial_cuts(self.sketch, self.axis.since);
         let values = self.lead - if cuts.is_empty() { 0.0 } else { CUT_LEAD };
         let cuts = cuts.into_iter().map(|it| (values + CUT_LEAD / 2.0, it));
         // The logs begin at the same place, so that their indices line up.

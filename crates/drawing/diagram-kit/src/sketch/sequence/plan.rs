@@ -7,7 +7,7 @@ use super::arrows::twin_spread;
 use super::grid::Grid;
 use super::labels::{LINE_HEIGHT, Label};
 use super::panel::{Builder, CUT_LEAD, LEAD_PADDING, Panel, shift, symbol_size};
-use super::story::{Change, Place, Symbol};
+use super::run_lanes::{Change, Place, Symbol};
 use super::{HEIGHT_MAX, Layouts};
 use figure::sketch::{Ending, Message, PRINT_HEIGHT_MAX, Sheet};
 use machine::Time;
@@ -134,7 +134,7 @@ impl Plan {
         {
             let builder = Builder {
                 sketch: &sheet.runs[0].1,
-                story: &layouts.stories[0],
+                run_lanes: &layouts.lanes_of_runs[0],
                 grid: &grid,
                 axis: panel.axis.clone(),
                 lead: spacing.lead(0),
@@ -253,8 +253,8 @@ impl<'a> Spacing<'a> {
     }
 
     fn add_run(&mut self, run: usize) {
-        let (sketch, story) = (&self.sheet.runs[run].1, &self.layouts.stories[run]);
-        for (index, change) in story.changes.iter().enumerate() {
+        let (sketch, run_lanes) = (&self.sheet.runs[run].1, &self.layouts.lanes_of_runs[run]);
+        for (index, change) in run_lanes.changes.iter().enumerate() {
             let half = symbol_size(self.grid, &change.symbol).x + 2.0;
             // Beside an upright lane, each note takes a line of its length.
             let has_room = self.grid.is_upright && !self.grid.is_tight();
@@ -262,7 +262,7 @@ impl<'a> Spacing<'a> {
             let half = half.max(notes * (LINE_HEIGHT / 2.0 + 4.0));
             if let Some(column) = self.touch(run, (change.actor, change.at), half) {
                 let trail = &mut self.columns[column].trail;
-                *trail = trail.max(shift(self.grid, &story.changes, index));
+                *trail = trail.max(shift(self.grid, &run_lanes.changes, index));
                 // A dot without a label is the subject of an author's note.
                 if has_room && change.symbol == Symbol::Dot && change.notes.is_empty() {
                     self.columns[column].margin = NOTE_MARGIN;
@@ -305,8 +305,9 @@ impl<'a> Spacing<'a> {
         else {
             return;
         };
-        let (story, runs) = (&self.layouts.stories[run], self.sheet.runs.len());
-        let depth = |actor| self.grid.y(story.lane(actor)) - self.grid.y(story.lane(message.from));
+        let (run_lanes, runs) = (&self.layouts.lanes_of_runs[run], self.sheet.runs.len());
+        let depth =
+            |actor| self.grid.y(run_lanes.lane(actor)) - self.grid.y(run_lanes.lane(message.from));
         let mut obstacles = Vec::new();
         for index in from + 1..to {
             for &(lane, half) in self.columns[index].touches.iter().filter(|it| it.0 % runs == run)
@@ -345,8 +346,8 @@ impl<'a> Spacing<'a> {
         if self.grid.is_tight() {
             return SLANT;
         }
-        let story = &self.layouts.stories[run];
-        let lanes = ends.map(|(actor, _)| story.lane(actor));
+        let run_lanes = &self.layouts.lanes_of_runs[run];
+        let lanes = ends.map(|(actor, _)| run_lanes.lane(actor));
         let span = lanes[0].abs_diff(lanes[1]);
         let mut slant = if self.grid.is_upright {
             // Wide lanes need more, or else a request and its reply leave no room for two labels.
@@ -355,17 +356,17 @@ impl<'a> Spacing<'a> {
             SLANT + SLANT_PER_LANE * span.saturating_sub(2) as f32
         };
         for ((_, at), end) in ends.into_iter().zip(lanes) {
-            let first = story.changes.partition_point(|it| it.at < at);
-            let later = story.changes.iter().enumerate().skip(first);
+            let first = run_lanes.changes.partition_point(|it| it.at < at);
+            let later = run_lanes.changes.iter().enumerate().skip(first);
             for (index, change) in later.take_while(|(_, it)| it.at == at) {
-                let lane = story.lane(change.actor);
+                let lane = run_lanes.lane(change.actor);
                 if lanes[0].min(lanes[1]) < lane && lane < lanes[0].max(lanes[1]) {
                     let half = symbol_size(self.grid, &change.symbol);
                     // An arrow needs more room to pass the corner of a box than to pass a circle.
                     let corner = if matches!(change.symbol, Symbol::Log(_)) { half.y } else { 0.0 };
                     let mut room = half.x + corner / 2.0 + 4.0;
                     if end == lanes[0] && change.place != Place::Column {
-                        room += shift(self.grid, &story.changes, index) + TOUCH;
+                        room += shift(self.grid, &run_lanes.changes, index) + TOUCH;
                     }
                     let distance =
                         lane.abs_diff(end) as f32 - if end == lanes[1] { shortfall } else { 0.0 };
@@ -409,7 +410,7 @@ impl<'a> Spacing<'a> {
         let (mut lead, mut cuts) = (0.0_f32, 0.0);
         for (run, (_, sketch)) in self.sheet.runs.iter().enumerate() {
             let since = self.layouts.columns.axis(run, sketch, column, &[]).since;
-            if !self.layouts.stories[run].initial_cuts(sketch, since).is_empty() {
+            if !self.layouts.lanes_of_runs[run].initial_cuts(sketch, since).is_empty() {
                 cuts = CUT_LEAD;
             }
             for change in
@@ -444,10 +445,10 @@ impl<'a> Spacing<'a> {
         };
         let xs: Vec<f32> = xs[..count].iter().map(|x| (lead + x * stretch).min(length)).collect();
         let panel = |run: usize| {
-            let (sketch, story) = (&self.sheet.runs[run].1, &self.layouts.stories[run]);
+            let (sketch, run_lanes) = (&self.sheet.runs[run].1, &self.layouts.lanes_of_runs[run]);
             let axis = self.layouts.columns.axis(run, sketch, start, &xs);
             let is_last = start + count == self.layouts.columns.resting_part().end;
-            Builder { sketch, story, grid: self.grid, axis, lead, length, is_last }.build()
+            Builder { sketch, run_lanes, grid: self.grid, axis, lead, length, is_last }.build()
         };
         let panels = (0..self.sheet.runs.len()).map(panel).collect();
         Row { columns: start..start + count, length, panels }

@@ -46,7 +46,7 @@ pub(super) struct LargeCluster<'a> {
     /// The candidates whose election is shown.
     pub candidates: NodeSet,
     /// The lost messages of the latest scripted requests.
-    pub story_losses: Vec<&'a LoggedMessage>,
+    pub episode_losses: Vec<&'a LoggedMessage>,
 }
 
 /// Draws the cluster into `area`, and returns its layout.
@@ -62,8 +62,8 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) -> Layout {
     let layout = ZoneLayout::new(input, body, cast::node_radius(scene, area.h));
     let candidates = super::elections::candidates(input);
     let snapshot = input.snapshot;
-    let story_losses = input.record.story_losses(input.analysis.operations(), snapshot.at);
-    let view = LargeCluster { input, layout, area, candidates, story_losses };
+    let episode_losses = input.record.episode_losses(input.analysis.operations(), snapshot.at);
+    let view = LargeCluster { input, layout, area, candidates, episode_losses };
     let clients = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
     view.draw_zones(scene);
     view.draw_links(scene);

@@ -8,7 +8,7 @@ use super::large_cluster::LargeCluster;
 use crate::cluster::analysis::connectivity_at;
 use crate::cluster::snapshot::EndedMessage;
 use crate::cluster::store::MessageKind;
-use crate::cluster::{Purpose, story};
+use crate::cluster::{Purpose, episode};
 use diagram_kit::cast::{self, Line, Message};
 use diagram_kit::lanes::LOST;
 use diagram_kit::parts::label::{extent, try_fit};
@@ -79,7 +79,7 @@ impl LargeCluster<'_> {
                 losses.push(Loss { id, sender: ends.0, is_blocked_value, purpose, path });
             }
         };
-        for message in &self.story_losses {
+        for message in &self.episode_losses {
             let is_current = network.is_partitioned && message.sent >= network.at;
             if is_current || message.loss != Some(LossReason::Cut) {
                 add(message.id, (message.from, message.to), Some(message.purpose));
@@ -120,7 +120,7 @@ impl LargeCluster<'_> {
             // In a low picture, the values of the replicas are enough to show a blocked write.
             let bounds = match loss.purpose.filter(|_| !self.layout.is_compact) {
                 Some(purpose) => {
-                    let value = story::token(purpose, operations, now);
+                    let value = episode::token(purpose, operations, now);
                     Message { target: target.into(), value }.draw_lost(scene, loss.path)
                 }
                 None => cast::cross(scene, loss.path.1),

@@ -92,8 +92,8 @@ impl LargeCluster<'_> {
                 && kind == MessageKind::Append
                 && losses.iter().any(|loss| loss.sender == from && loss.is_blocked_value);
             let is_aftermath = self.is_aftermath(message.id);
-            let is_story = self.input.record.initial_write.is_some();
-            if (is_repetition || is_aftermath && is_story) && !is_key
+            let is_episode = self.input.record.initial_write.is_some();
+            if (is_repetition || is_aftermath && is_episode) && !is_key
                 || is_routine && (is_blocked || self.layout.is_compact)
             {
                 return None;

@@ -9,9 +9,9 @@ use super::entries::{describe_log, entry_labels, term_label};
 use super::large_cluster::LargeCluster;
 use super::zones::LOG_HEIGHT;
 use super::{elections, server, state_symbol, target};
+use crate::cluster::episode;
 use crate::cluster::snapshot::{ProcessStatus, ProcessView};
 use crate::cluster::store::{EntryContent, Role};
-use crate::cluster::story;
 use diagram_kit::cast::{self, Fill, Node, Side, Value};
 use diagram_kit::parts::label::{labelled_box, try_fit};
 use diagram_kit::parts::text::attributes;
@@ -71,7 +71,7 @@ impl LargeCluster<'_> {
             let is_named = !is_crowded && self.draw_name(scene, id);
             server::draw_body(self.input, scene, circle(id), id, !is_named);
         }
-        for id in all.iter().filter(|id| story::was_down(&self.story_losses, *id)) {
+        for id in all.iter().filter(|id| episode::was_down(&self.episode_losses, *id)) {
             let node = Node { was_down: true, ..server::node(self.input, id, "") };
             self.draw_outside(scene, id, &node);
         }

@@ -176,7 +176,7 @@ fn window(input: &ViewInput<'_>, capacity: usize, is_narrow: bool) -> (Time, Tim
     let mut from = first.invoked;
     let mut span = history_length.max(span_min);
     if operations.len() <= capacity && operations[0].is_preparation() {
-        // A story also includes its partition, from the first cut until the replicas agree.
+        // An episode also includes its partition, from the first cut until the replicas agree.
         let changes = input.record.connectivity_changes.iter().skip(1).map(|it| it.at);
         let times =
             changes.chain(input.record.heals.iter().filter_map(|(_, converged)| *converged));
@@ -407,12 +407,12 @@ impl Strip<'_> {
     fn draw_body(&self, scene: &mut Scene, bar: &Bar) {
         let Bar { rect, color, .. } = *bar;
         let outcome = self.input.analysis.operations()[bar.index].ended_by(self.input.snapshot.at);
-        let color = if color == Color::Ink { Color::Gray } else { color };
+        let shade = if color == Color::Ink { Color::Gray } else { color };
         let Some(wording) = bar.inner_label else {
             let alpha = if outcome.is_some() && color != Color::Ink { 255 } else { 140 };
-            return scene.rect(rect, rect.h / 2.0, Style::fill(color).alpha(alpha));
+            return scene.rect(rect, rect.h / 2.0, Style::fill(shade).alpha(alpha));
         };
-        let outline = Style::stroke(color, if color == Color::Red { 2.5 } else { 1.5 });
+        let outline = Style::stroke(shade, if color == Color::Red { 2.5 } else { 1.5 });
         let style = label_style(color).middle();
         let (body, style) = match outcome {
             None => (outline.dashed().filled(Color::Surface), style),

@@ -11,7 +11,7 @@ use crate::cluster::sketch::stores::payload;
 use crate::cluster::snapshot::EndedMessage;
 use crate::cluster::store::{self, Msg, ObservableStore};
 use crate::cluster::text_alternative::{self, role_name};
-use crate::cluster::{Purpose, story, text};
+use crate::cluster::{Purpose, episode, text};
 use diagram_kit::cast;
 use diagram_kit::parts::menu::process_named;
 use diagram_kit::parts::text::{attributes, name, replica};
@@ -152,7 +152,7 @@ impl ClusterMonitor {
         let request = served.and_then(|id| operations.iter().rfind(|it| it.id == id));
         let purpose = payload(&run.setup().machine.server, from, to, msg).kind;
         let mut token =
-            story::token(purpose.within(request.map(|it| it.op)), operations, self.snapshot.at);
+            episode::token(purpose.within(request.map(|it| it.op)), operations, self.snapshot.at);
         if purpose == Purpose::Unnamed {
             token.text = text::message_label::<S>(msg);
         }

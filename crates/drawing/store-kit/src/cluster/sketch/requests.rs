@@ -183,7 +183,7 @@ impl Wording<'_> {
     }
 
     /// Returns the colour of the words about a value. The other tints are too light for text.
-    fn token(&self, operation: &ClientOperation, value: Value) -> Color {
+    fn color(&self, operation: &ClientOperation, value: Value) -> Color {
         let ended = operation.ended.unwrap_or(operation.invoked);
         let sibling = self.values.latest(&operation.siblings).filter(|it| *it != NEVER_WRITTEN);
         let value = sibling.unwrap_or(value);

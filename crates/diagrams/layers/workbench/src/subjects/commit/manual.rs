@@ -1,7 +1,7 @@
 //! Two-phase commit with a manual start: its interventions, their menus, and their narration.
 //!
 //! Nothing happens in such a run unless an intervention causes it. The transaction starts on a
-//! command, and no timer expires by itself, so a hold or a slow network cannot change the story.
+//! command, and no timer expires by itself, so a hold or a slow network cannot change the episode.
 
 use super::AUTOMATIC;
 use super::atomic_commit::{self, COORDINATOR, START, VOTE_NO};

@@ -7,7 +7,7 @@ use super::{Label, Placer, inside};
 use crate::sketch::links::crossing;
 use crate::sketch::notes::{self, WIDTH_MIN};
 use crate::sketch::sequence::panel::Builder;
-use crate::sketch::sequence::story::Change;
+use crate::sketch::sequence::run_lanes::Change;
 use scene::metrics::{LINE_BREAK, text_width};
 use scene::{Point, Rect, TEXT};
 

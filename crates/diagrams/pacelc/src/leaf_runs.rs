@@ -1,4 +1,4 @@
-//! The *story*: the followed requests, as the store of each leaf performs them.
+//! Performs the followed requests in the store of each leaf.
 //!
 //! The two chosen leaves show the main run. Each other leaf shows a *control run*, in which another
 //! store gets the main run's faults, successful writes and followed requests at the same times.
@@ -28,7 +28,7 @@ const REQUESTS_MAX: usize = 20_000;
 
 /// The runs that the four leaves show.
 #[derive(Default)]
-pub struct Story {
+pub struct LeafRuns {
     /// The followed requests of the main run, in time order.
     pub followed: Vec<ClientOperation>,
     /// The main run.
@@ -37,7 +37,7 @@ pub struct Story {
     pub controls: [Replay; 2],
 }
 
-impl Story {
+impl LeafRuns {
     /// Replays a run that has been computed and checked.
     pub fn of(at: ClusterAt<'_, Pacelc>) -> Self {
         let (settings, report, sites) = (&at.params.values, &at.report, at.params.texts.sites());
@@ -52,7 +52,7 @@ impl Story {
             replay
         };
         let ids: Vec<_> = replayed.iter().map(|it| (it.id, it.invoked)).collect();
-        let mut story = Self { main: replay(at.run.setup(), &ids), ..Self::default() };
+        let mut leaf_runs = Self { main: replay(at.run.setup(), &ids), ..Self::default() };
         for (index, leaf) in leaf::ALL.iter().enumerate() {
             let (class, branch) = (leaf.applied_to(settings.switches()), index / 2);
             if class != settings.switches() {
@@ -60,11 +60,11 @@ impl Story {
                 own.retain(|it| phases.branch(it.invoked) == branch);
                 let mut setup = control_setup(at, class::representative(class));
                 let ids = add_requests(&mut setup, at, &own);
-                story.controls[branch] = replay(&setup, &ids);
+                leaf_runs.controls[branch] = replay(&setup, &ids);
             }
         }
-        story.followed = followed.into_iter().cloned().collect();
-        story
+        leaf_runs.followed = followed.into_iter().cloned().collect();
+        leaf_runs
     }
 }
 

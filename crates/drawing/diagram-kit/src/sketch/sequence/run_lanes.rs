@@ -40,7 +40,7 @@ pub struct Change {
 }
 
 /// The contents of one run, apart from its messages, requests and partitions.
-pub struct Story {
+pub struct RunLanes {
     pub order: Order,
     /// The actor of each lane.
     pub lanes: Vec<usize>,
@@ -50,7 +50,7 @@ pub struct Story {
     pub changes: Vec<Change>,
 }
 
-impl Story {
+impl RunLanes {
     pub fn new(sheet: &Sheet, run: usize) -> Self {
         let sketch = &sheet.runs[run].1;
         let (mut observers, mut changes) = (Vec::new(), Vec::new());

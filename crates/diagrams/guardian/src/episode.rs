@@ -1,4 +1,4 @@
-//! Divides a script into its *preparation*, which playback skips, and its *story*.
+//! Divides a script into its *preparation*, which playback skips, and its *episode*.
 
 use super::params::{Guard, Params};
 use machine::Time;
@@ -9,7 +9,7 @@ use store_kit::cluster::param_groups::{Elections, Pace};
 
 /// The part of a run that playback shows.
 #[derive(Clone, Copy, Default)]
-pub struct Story {
+pub struct Episode {
     /// The end of the preparation.
     pub start: Time,
     /// The value that the preparation has stored.
@@ -27,8 +27,8 @@ impl Params {
     }
 }
 
-impl Story {
-    /// Returns the story of the main run, which has these interventions.
+impl Episode {
+    /// Returns the episode of the main run, which has these interventions.
     pub fn of(params: &Params, inputs: &[Input], report: &ClusterReport<'_>) -> Self {
         use Guard::{Fencing, Majority, Masking, Membership, ReadIndex, WriteBack};
         // An author who starts each election has also chosen the start of the picture.
@@ -42,12 +42,12 @@ impl Story {
             params.guard,
             Majority | ReadIndex | Fencing | WriteBack | Masking | Membership
         );
-        let story =
+        let episode =
             Self::after_first_write(inputs, report).filter(|_| needs_value).unwrap_or(whole);
-        Self { has_random_crashes: params.faults.crashes > 0, ..story }
+        Self { has_random_crashes: params.faults.crashes > 0, ..episode }
     }
 
-    /// Returns the story of a script that completes a write before its first fault.
+    /// Returns the episode of a script that completes a write before its first fault.
     fn after_first_write(inputs: &[Input], report: &ClusterReport<'_>) -> Option<Self> {
         use Intervention::{Command, Partition, Timeout};
         let write = report.operations().first()?;
@@ -62,7 +62,8 @@ impl Story {
             ] => (request, true),
             later => (later.first()?, false),
         };
-        let story = Self { start: next.at, initial: Some(value), starts_split, ..Self::default() };
-        (inputs[index].at == write.invoked && write.answered_by(next.at)).then_some(story)
+        let episode =
+            Self { start: next.at, initial: Some(value), starts_split, ..Self::default() };
+        (inputs[index].at == write.invoked && write.answered_by(next.at)).then_some(episode)
     }
 }

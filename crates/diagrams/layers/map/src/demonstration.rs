@@ -1,8 +1,9 @@
-//! The *story* of the main picture: a limit, and then the runs of one or two of its protocols.
+//! The *demonstration* of the main picture: a limit, and then the runs of one or two of its
+//! protocols.
 //!
-//! An *act* is one such run. The story divides the route's time into equal *periods*: one for the
-//! limit, and one each for the pattern and the protocol of every act. A route without steps
-//! shows only the end of its story.
+//! An *act* is one such run. The demonstration divides the route's time into equal *periods*: one
+//! for the limit, and one each for the pattern and the protocol of every act. A route without steps
+//! shows only the end of its demonstration.
 
 use crate::branch::{Branch, branches, contains};
 use crate::focus::Settings;
@@ -19,23 +20,23 @@ const ACTS_MAX: usize = 2;
 pub struct Act {
     /// The protocol, with its limit and its pattern.
     pub branch: Branch,
-    /// The run, on the story's clock.
+    /// The run, on the demonstration's clock.
     pub preview: Preview,
 }
 
 /// The branches of the main picture, and the runs that it plays.
-pub struct Story {
+pub struct Demonstration {
     /// The branches from left to right.
     pub branches: Vec<Branch>,
     /// The runs in order. There is none if the protocols need a larger picture.
     pub acts: Vec<Act>,
     /// The length of a period.
     pub period: Time,
-    /// The part of the story that is over when the route starts.
+    /// The part of the demonstration that is over when the route starts.
     skipped: Time,
 }
 
-impl Story {
+impl Demonstration {
     /// Runs the protocols that work under the assumptions, or the first protocol if none works.
     /// A selected pattern or protocol leaves only its own branch.
     pub fn new(params: &Settings, end: Time) -> Self {
@@ -46,7 +47,7 @@ impl Story {
         let working = offered.clone().filter(|it| applies(params, it[2]));
         let mut acts: Vec<_> = working.clone().filter_map(run).take(ACTS_MAX).collect();
         acts.dedup_by_key(|act| act.branch[1].id);
-        // The pattern that has lifted a limit is the whole story.
+        // The pattern that has lifted a limit is the whole demonstration.
         if let Some(&Act { branch: [limit, pattern, _], .. }) = acts.first()
             && !applies(params, limit)
             && !is_unneeded(params, limit, pattern)
@@ -64,7 +65,7 @@ impl Story {
         Self { branches, acts, period, skipped }
     }
 
-    /// Returns the story's time at the route's time `now`.
+    /// Returns the demonstration's time at the route's time `now`.
     pub fn time(&self, now: Time) -> Time {
         self.skipped + now
     }
@@ -79,7 +80,7 @@ impl Story {
         self.acts.iter().rfind(|act| act.preview.sketch.start <= self.time(now))
     }
 
-    /// Returns the node that the caption is about at `now`. The end of the story has none.
+    /// Returns the node that the caption is about at `now`. The end of the demonstration has none.
     pub fn node_at(&self, now: Time) -> Option<&'static MapNode> {
         let index = (self.time(now).as_us() / self.period.as_us()) as usize;
         let (act, layer) = index.checked_sub(1).map_or((0, 0), |it| (it / 2, 1 + it % 2));

@@ -1,4 +1,4 @@
-//! The messages and the faults that belong to the story of a script, and the tokens of messages.
+//! The messages and the faults that belong to the episode of a script, and the tokens of messages.
 
 use super::analysis::{ClientOperation, newest_value};
 use super::record::{LoggedMessage, Record};
@@ -71,7 +71,7 @@ impl Record {
     }
 
     /// Returns the lost messages of the scripted requests up to `now`, latest request first.
-    pub fn story_losses(&self, requests: &[ClientOperation], now: Time) -> Vec<&LoggedMessage> {
+    pub fn episode_losses(&self, requests: &[ClientOperation], now: Time) -> Vec<&LoggedMessage> {
         const REQUESTS_MAX: usize = 4;
         let begun = requests.iter().filter(|it| it.invoked <= now && !it.is_preparation());
         let messages = begun.rev().take(REQUESTS_MAX).flat_map(|it| self.request_messages(it));
@@ -97,7 +97,7 @@ impl<'a> ClusterReport<'a> {
 
     /// Returns true if a server was down when a message of a scripted request reached it.
     pub fn was_down(&self, node: NodeId) -> bool {
-        was_down(&self.record.story_losses(self.operations(), self.now), node)
+        was_down(&self.record.episode_losses(self.operations(), self.now), node)
     }
 
     /// Returns the token of a logged message.

@@ -1,7 +1,8 @@
-//! Chooses the one request of a run that the main picture follows: its *story*.
+//! Chooses the one request of a run that the main picture follows.
 //!
-//! The story is the slowest request that has ended by the [usual moment](MOMENT), unless a later
-//! request is much slower. As in the chart, a request that fails counts as taking the whole timeout.
+//! The followed request is the slowest request that has ended by the [usual moment](MOMENT), unless
+//! a later request is much slower. As in the chart, a request that fails counts as taking the whole
+//! timeout.
 
 use super::measurement::Measurement;
 use super::params::{Axis, Params};
@@ -15,19 +16,21 @@ use scene::chart::format_short;
 use scene::number::duration;
 use store_kit::cluster::{ClientOperation, ClusterMonitor, ClusterReport, LoggedMessage, Purpose};
 
-/// The time at which the playhead rests, unless the story ends later.
+/// The time at which the playhead rests, unless the followed request ends later.
 pub const MOMENT: Time = Time::s(3);
-/// The latency, in percent of that of the early story, above which a later request replaces it.
+/// The latency, in percent of that of the early followed request, above which a later request
+/// replaces it.
 const MUCH_SLOWER_PERCENT: u64 = 130;
-/// The largest relative difference at which a story stands for its design's value in the chart.
+/// The largest relative difference at which a followed request stands for its design's value in the
+/// chart.
 const SIMILAR_SHARE: f64 = 0.1;
-/// The largest number of messages in a story.
+/// The largest number of messages in a followed request.
 const MESSAGES_MAX: usize = 32;
 /// The limit of events for the run of another design, which is computed within one frame.
 const PREVIEW_EVENTS: u32 = 10_000;
 
 /// A request that has ended, with its messages.
-pub struct Story {
+pub struct FollowedRequest {
     /// The request.
     pub request: ClientOperation,
     /// The time of its answer or failure.
@@ -36,17 +39,17 @@ pub struct Story {
     pub messages: Vec<LoggedMessage>,
 }
 
-/// The stories of one run: that of a read, and that of a write.
+/// The followed requests of one run: that of a read, and that of a write.
 #[derive(Default)]
-pub struct Stories([Option<Story>; 2]);
+pub struct FollowedRequests([Option<FollowedRequest>; 2]);
 
-impl Stories {
-    /// Finds the stories of a checked run.
+impl FollowedRequests {
+    /// Finds the followed requests of a checked run.
     pub fn of(params: &Params, report: &ClusterReport<'_>) -> Self {
-        Self([false, true].map(|is_write| Story::find(params, report, is_write)))
+        Self([false, true].map(|is_write| FollowedRequest::find(params, report, is_write)))
     }
 
-    /// Runs another design, and finds its stories.
+    /// Runs another design, and finds its followed requests.
     pub fn of_design(params: &Params, plan: &Plan) -> Self {
         let mut run = trials::preview_run(params, plan, PREVIEW_EVENTS.into());
         let mut monitor = ClusterMonitor::new(plan.regions.len() as u64);
@@ -56,14 +59,14 @@ impl Stories {
     }
 
     /// Returns the read, unless only the write has an axis or the run has no read.
-    pub fn shown(&self, params: &Params) -> Option<&Story> {
+    pub fn shown(&self, params: &Params) -> Option<&FollowedRequest> {
         let (axes, [read, write]) = (params.values.axes(), self.0.each_ref().map(Option::as_ref));
         let prefers_write = axes.contains(&Axis::Write) && !axes.contains(&Axis::Read);
         if prefers_write { write.or(read) } else { read.or(write) }
     }
 }
 
-impl Story {
+impl FollowedRequest {
     fn find(params: &Params, report: &ClusterReport<'_>, is_write: bool) -> Option<Self> {
         let cost = |it: &&ClientOperation| match it.ended {
             Some(ended) if it.answered_by(ended) => ended - it.invoked,
@@ -135,9 +138,9 @@ impl Story {
         }
     }
 
-    /// Returns the wordings of a design's value on one of the chart's `axes`, if the story took about
-    /// that long. At rest they replace the stopwatch, because two nearly equal numbers look like a
-    /// contradiction.
+    /// Returns the wordings of a design's value on one of the chart's `axes`, if the followed
+    /// request took about that long. At rest they replace the stopwatch, because two nearly equal
+    /// numbers look like a contradiction.
     pub fn charted_time(&self, design: &Measurement, axes: [Axis; 2]) -> Option<[String; 2]> {
         let axis = axes.into_iter().find(|axis| *axis == self.axis())?;
         let waited = self.waited(self.ended).as_ms_f64();
