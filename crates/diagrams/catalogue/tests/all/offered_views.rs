@@ -2,7 +2,7 @@
 
 use crate::controls::{Move, apply, moves_of};
 use crate::helpers::{assert_none, open, opening, selected, visible_controls};
-use crate::view_checks::{Flaw, flaws};
+use crate::view_checks::flaws;
 use figure::curves::grid;
 use figure::{Entry, Figure};
 
@@ -48,27 +48,6 @@ fn every_offered_view_passes_all_checks_at_each_start_and_main_choice() {
         }
     }
     println!("{count} combinations of a run and a view");
-    assert_none(&problems);
-}
-
-#[test]
-#[ignore = "slow: cargo xtask test --full"]
-fn the_checks_find_the_known_flaws_of_other_views() {
-    let cases = [
-        ("flp-triangle", "sequence", Flaw::Tangle),
-        ("bivalence", "processes", Flaw::IllegibleText),
-        ("layers", "sketch", Flaw::Empty),
-        ("modes", "lanes", Flaw::MissesFinding),
-        // Without a chosen slider, the chart varies the latency target, which changes no run.
-        ("latency", "runs", Flaw::FlatChart),
-    ];
-    let mut problems = Vec::new();
-    for (id, view, expected) in cases {
-        let found = flaws(&mut page(id, None), view);
-        if found.iter().all(|it| it.0 != expected) {
-            problems.push(format!("{id} {view}: expected {expected:?}, found {found:?}"));
-        }
-    }
     assert_none(&problems);
 }
 

@@ -1,9 +1,11 @@
 //! The automatic checks of a view: cut or covered text, tangles, emptiness, a window that misses the
 //! finding, flat charts, and names or colours that differ from those of the main picture.
 
+mod tests;
+
 use crate::first_screen::{SIZES, draw};
 use figure::curves::Curves;
-use figure::{Figure, RunTarget, ValueRole};
+use figure::{Cue, Figure, RunTarget, ValueRole};
 use scene::metrics::text_width;
 use scene::{Anchor, Color, Item, Point, Rect, Scene, Style};
 use std::collections::BTreeSet;
@@ -53,27 +55,36 @@ pub fn flaws(figure: &mut Figure, id: &str) -> Vec<(Flaw, String)> {
     if entry.is_many_runs(Some(view)) {
         let curves = figure.curves().expect("a diagram with curves");
         curves.complete(entry);
-        found.extend(chart_flaws(curves));
+        found.extend(chart_flaws(&plots(curves)));
     }
+    let mut cues = figure.narration_of(Some(view)).cues;
+    cues.retain(|cue| cue.at <= figure.now());
+    let newest = figure.report().values.into_iter().find(|it| it.role == ValueRole::Newest);
+    let newest = newest.map(|it| it.text).unwrap_or_default();
     for (width, height) in DESKTOP_AND_PHONE {
         // A page makes room for the whole sequence.
         let needed = figure.needed_height(Some(view), width).unwrap_or(height);
         let scene = draw(figure, view, (width, height.max(needed)));
         let main = draw(figure, 0, (width, height));
-        let checks = [
-            (Flaw::IllegibleText, illegible_texts(&scene)),
-            (Flaw::Tangle, tangles(&scene)),
-            (Flaw::TextOnLine, struck_texts(&scene)),
-            (Flaw::Empty, emptiness(&scene)),
-            (Flaw::MissesFinding, missed_events(figure, view, &scene)),
-            (Flaw::OtherName, other_names(&scene, &main)),
-            (Flaw::OtherColour, other_colours(figure, &scene)),
-        ];
-        for (flaw, problems) in checks {
-            found.extend(problems.into_iter().map(|it| (flaw, format!("at {width} px: {it}"))));
-        }
+        let flaws = scene_flaws(&scene, &main, &cues, &newest).into_iter();
+        found.extend(flaws.map(|(flaw, text)| (flaw, format!("at {width} px: {text}"))));
     }
     found
+}
+
+/// Returns the problems of a scene, given the main picture, the cues up to the playhead, and the
+/// text of the newest value.
+fn scene_flaws(scene: &Scene, main: &Scene, cues: &[Cue], newest: &str) -> Vec<(Flaw, String)> {
+    let checks = [
+        (Flaw::IllegibleText, illegible_texts(scene)),
+        (Flaw::Tangle, tangles(scene)),
+        (Flaw::TextOnLine, struck_texts(scene)),
+        (Flaw::Empty, emptiness(scene)),
+        (Flaw::MissesFinding, missed_events(cues, scene)),
+        (Flaw::OtherName, other_names(scene, main)),
+        (Flaw::OtherColour, other_colours(newest, scene)),
+    ];
+    checks.into_iter().flat_map(|(flaw, all)| all.into_iter().map(move |it| (flaw, it))).collect()
 }
 
 fn illegible_texts(scene: &Scene) -> Vec<String> {
@@ -187,15 +198,14 @@ fn emptiness(scene: &Scene) -> Vec<String> {
 }
 
 /// Checks that a view with a time axis shows the last narrated events, which lead to the finding.
-fn missed_events(figure: &Figure, view: usize, scene: &Scene) -> Vec<String> {
+fn missed_events(cues: &[Cue], scene: &Scene) -> Vec<String> {
     if scene.is_excerpt {
         return vec!["the sequence is incomplete".to_owned()];
     }
     let Some((start, end)) = scene.time_axis else { return Vec::new() };
-    let cues =
-        figure.narration_of(Some(view)).cues.into_iter().filter(|cue| cue.at <= figure.now());
-    let is_outside = |cue: &figure::Cue| cue.until.as_us() < start || end < cue.at.as_us();
-    cues.rev()
+    let is_outside = |cue: &&Cue| cue.until.as_us() < start || end < cue.at.as_us();
+    cues.iter()
+        .rev()
         .take(LAST_EVENTS)
         .filter(is_outside)
         .map(|cue| format!("{} s: {}", cue.at, cue.text))
@@ -222,20 +232,8 @@ fn other_names(scene: &Scene, main: &Scene) -> Vec<String> {
     shown.intersection(&in_main).filter(differs).map(|id| format!("the name {id}")).collect()
 }
 
-#[test]
-fn an_id_that_the_main_picture_replaces_is_another_name() {
-    let picture = |link: &str| draw(&mut crate::helpers::run(link), 0, SIZES[0]);
-    let plain = picture("cap?len=1s");
-    assert_eq!(other_names(&plain, &picture("cap?len=1s&names=E:Oslo")), ["the name E"]);
-    assert_eq!(other_names(&plain, &plain), [""; 0]);
-}
-
 /// Checks that no solid blue node holds a value other than the newest.
-fn other_colours(figure: &Figure, scene: &Scene) -> Vec<String> {
-    let values = figure.report().values;
-    let Some(newest) = values.iter().find(|it| it.role == ValueRole::Newest) else {
-        return Vec::new();
-    };
+fn other_colours(newest: &str, scene: &Scene) -> Vec<String> {
     let is_on_blue = |order: usize, rect: Rect| {
         let disc = scene.items[..order].iter().rev().find_map(|item| match *item {
             Item::Circle { center, radius, style } if center.distance(rect.center()) < radius => {
@@ -246,40 +244,57 @@ fn other_colours(figure: &Figure, scene: &Scene) -> Vec<String> {
         disc == Some(true)
     };
     let is_older = |text: &str| {
-        let newest = newest.text.rsplit(' ').next().and_then(|it| it.parse::<u64>().ok());
+        let newest = newest.rsplit(' ').next().and_then(|it| it.parse::<u64>().ok());
         text.parse::<u64>().ok().zip(newest).is_some_and(|(value, newest)| value < newest)
     };
     texts(scene)
         .filter(|&(order, text, rect)| is_older(text) && is_on_blue(order, rect))
-        .map(|(_, text, _)| format!("{text} has the colour of {}", newest.text))
+        .map(|(_, text, _)| format!("{text} has the colour of {newest}"))
         .collect()
 }
 
-/// Checks that at least half of the plots vary along the slider, and that no point dwarfs all others.
-fn chart_flaws(curves: &Curves) -> Vec<(Flaw, String)> {
+/// A plot of a chart of many runs.
+struct Plot<'a> {
+    quantity: &'a str,
+    is_stacked: bool,
+    /// The means of each series, at the slider's stops.
+    series: Vec<Vec<f64>>,
+}
+
+fn plots(curves: &Curves) -> Vec<Plot<'_>> {
     let (measure, curve) = (&curves.plan().measure, curves.plan().curve.as_ref().expect("a curve"));
-    let sorted_means = |series: usize| {
+    let means = |series: usize| {
         let estimates = curve.points.iter().filter_map(|it| curves.estimate(&it.link, series));
-        let mut means: Vec<f64> = estimates.map(|it| it.mean).collect();
-        means.sort_by(f64::total_cmp);
-        means
+        estimates.map(|it| it.mean).collect()
     };
-    let varies = |series: usize| match sorted_means(series)[..] {
+    let plots = measure.plots.iter().map(|plot| Plot {
+        quantity: plot.quantity,
+        is_stacked: plot.is_stacked,
+        series: measure.indices(plot).into_iter().map(means).collect(),
+    });
+    plots.collect()
+}
+
+fn sorted(mut means: Vec<f64>) -> Vec<f64> {
+    means.sort_by(f64::total_cmp);
+    means
+}
+
+/// Checks that at least half of the plots vary along the slider, and that no point dwarfs all others.
+fn chart_flaws(plots: &[Plot<'_>]) -> Vec<(Flaw, String)> {
+    let varies = |means: &Vec<f64>| match sorted(means.clone())[..] {
         [least, .., most] => most - least > VARIATION_MIN * most,
         _ => false,
     };
-    let flat = measure.plots.iter().filter(|plot| !measure.indices(plot).into_iter().any(varies));
+    let flat = plots.iter().filter(|plot| !plot.series.iter().any(varies));
     let flat: Vec<_> = flat.map(|plot| plot.quantity).collect();
     let mut found = Vec::new();
-    if 2 * flat.len() > measure.plots.len() {
-        found.push((Flaw::FlatChart, format!("{flat:?} along {}", curve.spec.id)));
+    if 2 * flat.len() > plots.len() {
+        found.push((Flaw::FlatChart, format!("{flat:?}")));
     }
     // Bands always fill the axis.
-    let lines = measure.plots.iter().filter(|plot| !plot.is_stacked);
-    for plot in lines {
-        let mut means: Vec<f64> =
-            measure.indices(plot).into_iter().flat_map(sorted_means).collect();
-        means.sort_by(f64::total_cmp);
+    for plot in plots.iter().filter(|plot| !plot.is_stacked) {
+        let means = sorted(plot.series.concat());
         if matches!(means[..], [.., next, most] if most > OUTLIER_MAX * next) {
             found.push((Flaw::Outlier, plot.quantity.to_owned()));
         }
