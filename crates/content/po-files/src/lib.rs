@@ -17,6 +17,7 @@ mod plurals;
 mod po;
 pub mod tag;
 mod translation;
+mod usage;
 
 pub use former_wordings::{FORMER_WORDINGS, former_keys};
 pub use merge::{Domain, Message, write_domains, write_po};

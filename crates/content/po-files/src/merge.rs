@@ -1,7 +1,7 @@
 //! Merges the present messages into a language's PO files, as gettext's `msgmerge` does.
 
-use crate::former_keys;
 use crate::po::{Entry, File, PoError};
+use crate::{former_keys, usage};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The percentage of their words that two texts must share, for one to be a rewording of the other.
@@ -36,11 +36,12 @@ pub fn write_po(
     messages: &[Message],
     existing: Option<&str>,
 ) -> Result<String, PoError> {
-    let files = write_domains(language, &[Domain { messages, existing }]);
-    files.map(|files| files.concat()).map_err(|(_, error)| error)
+    let files = merge(language, &[Domain { messages, existing }]).map_err(|(_, error)| error)?;
+    Ok(files.iter().map(File::to_string).collect())
 }
 
-/// Does the work of [`write_po`] for several files. A translation follows its message to another file.
+/// Does the work of [`write_po`] for Bivalent's own files. A translation follows its message to
+/// another file. The files have no references and keep their order, so moving code changes none.
 ///
 /// # Errors
 /// Returns the index of the domain, with the error of [`write_po`].
@@ -48,6 +49,31 @@ pub fn write_domains(
     language: &str,
     domains: &[Domain<'_>],
 ) -> Result<Vec<String>, (usize, PoError)> {
+    let mut files = merge(language, domains)?;
+    for (index, (file, domain)) in files.iter_mut().zip(domains).enumerate() {
+        let earlier = open(language, domain.existing).map_err(|error| (index, error))?;
+        keep_order(&mut file.entries, &earlier.entries);
+        file.entries.iter_mut().for_each(usage::replace_references);
+    }
+    Ok(files.iter().map(File::to_string).collect())
+}
+
+/// Restores the order of the `earlier` entries. A new entry follows its predecessor in the sources,
+/// and the obsolete entries come last.
+fn keep_order(entries: &mut Vec<Entry>, earlier: &[Entry]) {
+    let earlier = earlier.iter().filter(|entry| !entry.is_obsolete);
+    let positions: BTreeMap<_, _> = earlier.map(|entry| &entry.key).zip(1..).collect();
+    let mut position = 0;
+    let ranked = entries.drain(..).map(|entry| {
+        position = positions.get(&entry.key).copied().unwrap_or(position);
+        ((entry.is_obsolete, if entry.is_obsolete { 0 } else { position }), entry)
+    });
+    let mut ranked: Vec<_> = ranked.collect();
+    ranked.sort_by_key(|(rank, _)| *rank);
+    entries.extend(ranked.into_iter().map(|(_, entry)| entry));
+}
+
+fn merge(language: &str, domains: &[Domain<'_>]) -> Result<Vec<File>, (usize, PoError)> {
     let mut files = Vec::new();
     let mut old: BTreeMap<String, (usize, Entry)> = BTreeMap::new();
     for (index, domain) in domains.iter().enumerate() {
@@ -91,7 +117,7 @@ pub fn write_domains(
         let obsolete = Entry { references: Vec::new(), is_obsolete: true, ..entry.clone() };
         files[*index].entries.push(obsolete);
     }
-    Ok(files.iter().map(File::to_string).collect())
+    Ok(files)
 }
 
 /// Reads or creates a file. An editor may have added a region to its language, as in `de_DE`.
@@ -191,6 +217,22 @@ mod tests {
         let counts =
             files.expect("files").into_iter().map(|it| statuses(&it).expect("valid").len());
         assert_eq!(counts.collect::<Vec<_>>(), [0, 1]);
+    }
+
+    #[test]
+    fn moving_code_changes_no_file_of_a_domain() {
+        let write = |messages: &[Message], existing| {
+            write_domains("de", &[Domain { messages, existing }]).expect("a file").concat()
+        };
+        let before = write(&messages(&["First", "Second", "Third"]), None);
+        let mut moved = messages(&["Third", "First", "Second"]);
+        moved[0].references = vec!["b.rs".to_owned()];
+        assert_eq!(write(&moved, Some(&before)), before);
+
+        let references = vec!["content/chapter/a.md".to_owned()];
+        moved.insert(2, Message { key: "New".to_owned(), references });
+        let inserted = "#, page-only, chapter\nmsgid \"New\"\nmsgstr \"\"\n\nmsgid \"Second";
+        assert_eq!(write(&moved, Some(&before)), before.replace("msgid \"Second", inserted));
     }
 
     #[test]

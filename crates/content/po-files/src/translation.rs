@@ -3,6 +3,7 @@
 use crate::content::comments;
 use crate::plurals::Plurals;
 use crate::po::{Entry, File, PoError, Status};
+use crate::usage::Usage;
 use crate::{FORMER_WORDINGS, chapter, placeholders};
 use i18n::{Catalogue, FIELD_SEPARATOR, RECORD_SEPARATOR};
 use scene::metrics::{LINE_BREAK, mark_line_breaks};
@@ -34,7 +35,7 @@ impl Translation {
         let mut messages = BTreeMap::new();
         for mut entry in entries.into_iter().filter(|it| it.status() == Some(Status::Translated)) {
             check(&entry, &plurals).map_err(|message| PoError::new(entry.line, message))?;
-            if entry.references.is_empty() || !entry.references.iter().all(|it| is_page_text(it)) {
+            if !Usage::PageOnly.applies_to(&entry) {
                 entry.forms = entry.forms.iter().map(|form| marked(form)).collect();
             }
             messages.insert(entry.key, entry.forms.join("\0"));
@@ -123,23 +124,18 @@ fn marked(form: &str) -> String {
     marked
 }
 
-/// Returns true if the texts of this file appear only in HTML, which the browser wraps.
-fn is_page_text(reference: &str) -> bool {
-    ["content/", "crates/site/", "web/js/"].iter().any(|folder| reference.starts_with(folder))
-}
-
 fn check(entry: &Entry, plurals: &Plurals) -> Result<(), String> {
-    let Entry { key, forms, references, .. } = entry;
+    let Entry { key, forms, .. } = entry;
     for (index, form) in forms.iter().enumerate() {
         // The reader has refused every control character other than line breaks and tabs.
         if let Some(char) = form.chars().find(|char| char.is_control() && !key.contains(*char)) {
             return Err(format!("the translation has the control character {char:?}"));
         }
         placeholders::check(key, form, key.contains('\0') && plurals.is_singular(index))?;
-        if references.iter().any(|reference| reference.starts_with("content/chapter/")) {
+        if Usage::Chapter.applies_to(entry) {
             chapter::check(key, form)?;
         }
-        if references.iter().any(|reference| reference.starts_with("content/challenges/")) {
+        if Usage::Challenge.applies_to(entry) {
             comments::check(key, form)?;
         }
     }
@@ -202,6 +198,8 @@ mod tests {
             ("de", "\"Content-Type: text/plain; charset=GBK\"", 3, "UTF-8"),
             ("de", chapter, 5, "<b>"),
             ("de", comment, 5, "as many lines"),
+            ("de", &chapter.replace(": content/chapter/a.md", ", chapter"), 5, "<b>"),
+            ("de", &comment.replace(": content/challenges/a.toml", ", challenge"), 5, "many lines"),
             ("", "", 2, "must name the language"),
         ] {
             let error = parse(language, entries).expect_err(message);
@@ -211,12 +209,13 @@ mod tests {
 
     #[test]
     fn only_the_texts_of_pictures_get_line_breaks() {
-        let text = |reference: &str| {
-            let entry = format!("#: {reference}\nmsgid \"a\"\nmsgstr \"分区。\"");
+        let text = |comment: &str| {
+            let entry = format!("{comment}\nmsgid \"a\"\nmsgstr \"分区。\"");
             parse("zh-Hans", &entry).expect("valid").messages["a"].clone()
         };
-        assert_eq!(text("crates/drawing/figure/src/a.rs"), "分\u{200b}区。\u{200b}");
-        assert_eq!(text("content/glossary.toml crates/site/templates/a.html"), "分区。");
+        assert_eq!(text("#: crates/drawing/figure/src/a.rs"), "分\u{200b}区。\u{200b}");
+        assert_eq!(text("#: content/glossary.toml crates/site/templates/a.html"), "分区。");
+        assert_eq!([text("#, page-only"), text("#")], ["分区。", "分\u{200b}区。\u{200b}"]);
     }
 
     const LATVIAN: &str = "n%10==1 && n%100!=11 ? 0 : n != 0 ? 1 : 2";
