@@ -15,3 +15,8 @@ pub mod script;
 pub mod site;
 pub mod threads;
 pub mod txn;
+
+/// Runs the code blocks of the recipes as doc tests.
+#[cfg(doctest)]
+#[doc = include_str!("../../docs/recipes.md")]
+struct Recipes;

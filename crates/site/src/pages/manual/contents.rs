@@ -51,11 +51,12 @@ macro_rules! topics {
 
 /// The pages that a new user reads in order.
 pub(super) const GUIDE: &[Topic] = topics![
-    "getting-started": "Run the site, play and change a run, and install the command.",
+    "getting-started": "Run the site, try one diagram, and install the command.",
+    "using-a-diagram": "The controls, keys and tools of a diagram's page.",
     "diagrams": "Find the diagram for a subject.",
     "making-figures": "Write a run in words, and explain it in small steps.",
     "databases": "The anomalies, availability and latency of twelve database products.",
-    "challenges": "Write a protocol for an adversary to break, set a challenge, and grade a class.",
+    "challenges": "Write a protocol for an adversary to break.",
     "deploying": "Build the site and publish it on a static host.",
     "accessibility": "Keyboard use, alt text, the checks that were made and the known gaps.",
 ];
@@ -66,6 +67,8 @@ const REFERENCE: &[Topic] = topics![
     "stories": "Your own steps, captions and questions, and the files of the site's lessons.",
     "embedding": "Put a live figure in a web page or an application.",
     "books": "Put figures in books, documentation sites and notebooks.",
+    "database-answers": "The questions, answers, evidence and settings of the database products.",
+    "challenge-files": "Set a challenge, grade a class, and read a result in detail.",
     "command-line": "Every command with its options and exit statuses, and sweeps over many runs.",
     "histories": "Check a history from your own system, and use your own latencies.",
     "model-checking": "Explore every schedule of a small model.",
