@@ -1,11 +1,19 @@
-//! The runs that the determinism tests compare.
+//! The diagrams that the tests visit, and the runs that the determinism tests compare.
 
 use catalogue::ENTRIES;
 use content::lessons;
 use figure::Figure;
 use params::Link;
 
-/// Returns links to every diagram with its defaults, with three seeds, and with each of its
+/// Returns all diagrams, or those that the variable `DIAGRAM` names.
+pub fn selected() -> Vec<&'static figure::Entry> {
+    let entries = ENTRIES.iter().copied().filter(|entry| sampling::includes_diagram(entry.id));
+    let entries: Vec<_> = entries.collect();
+    assert!(!entries.is_empty(), "DIAGRAM names no diagram");
+    entries
+}
+
+/// Returns links to every selected diagram with its defaults, with three seeds, and with each of its
 /// examples.
 pub fn links() -> Vec<String> {
     let of_entry = |entry: &'static figure::Entry| {
@@ -15,8 +23,7 @@ pub fn links() -> Vec<String> {
         let queries = [String::new()].into_iter().chain(seeds).chain(examples);
         queries.map(|query| format!("{}?{query}", entry.id))
     };
-    assert!(!ENTRIES.is_empty(), "nothing to run");
-    ENTRIES.iter().copied().flat_map(of_entry).collect()
+    selected().into_iter().flat_map(of_entry).collect()
 }
 
 /// Opens a link of a known diagram.

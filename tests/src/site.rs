@@ -93,9 +93,9 @@ pub fn modules() -> PathBuf {
     folder().join(modules_path())
 }
 
-/// Returns the gallery and each diagram's page, as folders relative to [`url()`].
+/// Returns the gallery and each selected diagram's page, as folders relative to [`url()`].
 #[must_use]
 pub fn pages() -> Vec<String> {
-    let diagrams = catalogue::ENTRIES.iter().map(|entry| format!("{}/", entry.id));
+    let diagrams = crate::runs::selected().into_iter().map(|entry| format!("{}/", entry.id));
     [String::new()].into_iter().chain(diagrams).collect()
 }

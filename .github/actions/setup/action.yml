@@ -37,6 +37,7 @@ runs:
         path: |
           target/*
           !target/dist
+          !target/tested-release
           !target/pages
           !target/*.stamp
         key: target-${{ inputs.cache }}-${{ hashFiles('Cargo.lock', 'Cargo.toml', 'rust-toolchain.toml', '.cargo/config.toml') }}

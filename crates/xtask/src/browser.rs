@@ -1,6 +1,6 @@
 //! Runs the browser tests. A *draft* is a fast, less optimised build of the site.
 
-use crate::test_programs::{self, Counts, TestRun, Tier};
+use crate::test_programs::{self, Counts, Program, TestRun, Tier};
 use anyhow::{Result, anyhow, ensure};
 use std::path::Path;
 use std::process::Stdio;
@@ -26,6 +26,10 @@ const ENGINE_SPECIFIC_TESTS: &[&str] = &[
     "keyboard::",
     "offline::",
 ];
+
+/// Parts of the reasons of the ignored tests that cannot run against a draft.
+const PRODUCTION_MARKS: [&str; 3] =
+    ["needs the packed release", "needs the production site", "pandoc"];
 
 /// The tests of a site that is about to be published.
 const PUBLISHED_SITE_TESTS: &[&str] =
@@ -80,17 +84,47 @@ pub(crate) fn on_draft(filter: &str, diagram: Option<&str>) -> Result<()> {
     let found = String::from_utf8_lossy(&listed.stdout).contains(": test");
     ensure!(found, "no test in tests/tests/browser has {filter:?} in its name");
     tools::install(&[Requirement::Browser(engine)])?;
+    build_draft(diagram)?;
+    run(engine, Tier::Full, &[filter], &[]).map(drop)
+}
+
+/// Builds the site for tests that need only a draft.
+pub(crate) fn build_draft(diagram: Option<&str>) -> Result<()> {
     site::build(BuildMode::Draft(diagram))?;
     // If `dist/` holds an up-to-date production build, the call above has kept it. The draft then
     // needs a folder of its own.
     if site::tested_draft() != site::dist() {
         site::build(BuildMode::TestedDraft)?;
     }
-    run(engine, Tier::Full, &[filter], &[]).map(drop)
+    Ok(())
+}
+
+/// Compiles the browser tests.
+pub(crate) fn programs() -> Result<Vec<Program>> {
+    test_programs::build(PROGRAM)
+}
+
+/// Limits a program to the tests that a draft can serve.
+pub(crate) fn leave_out_production_tests(program: &mut Program) -> Result<()> {
+    for mark in PRODUCTION_MARKS {
+        let marked = program.ignored_tests(mark)?;
+        program.retain_tests(|test| !marked.iter().any(|it| it == test))?;
+    }
+    Ok(())
 }
 
 fn run(engine: Engine, tier: Tier, filters: &[&str], variables: &[(&str, &str)]) -> Result<Counts> {
+    run_programs(engine, tier, filters, variables, &programs()?)
+}
+
+/// Runs compiled browser tests against the built site.
+pub(crate) fn run_programs(
+    engine: Engine,
+    tier: Tier,
+    filters: &[&str],
+    variables: &[(&str, &str)],
+    programs: &[Program],
+) -> Result<Counts> {
     let variables = &[&[(engine::VARIABLE, engine.name())], variables].concat();
-    TestRun { kind: engine.name(), threads: THREADS, tier, filters, variables }
-        .run(&test_programs::build(PROGRAM)?)
+    TestRun { kind: engine.name(), threads: THREADS, tier, filters, variables }.run(programs)
 }

@@ -1,6 +1,7 @@
 //! The checks of `cargo xtask test` and `cargo xtask check`. They run cheapest first, and stop at
 //! the first failure.
 
+use crate::outdated::Outdated;
 use crate::test_programs::{self, Counts, TestRun, Tier};
 use crate::{browser, release, scripts, size};
 use anyhow::{Context, Result, ensure};
@@ -47,9 +48,9 @@ pub(crate) enum Step {
     Release,
     /// All browser tests, in Chromium
     Chromium,
-    /// The engine-specific browser tests in Firefox, if it is installed
+    /// The engine-specific browser tests in Firefox; with --all-browsers, all of them
     Firefox,
-    /// The engine-specific browser tests in WebKit, if it is installed
+    /// The engine-specific browser tests in WebKit; with --all-browsers, all of them
     Webkit,
     /// The recipes for books, in real hosts; runs only when it is named
     Hosts,
@@ -82,7 +83,7 @@ const DEPLOYMENT_TESTS: &[&str] =
     &["no_wrong_mutant_wins", "after_any_control_change_a_figure_has_the_same_results_as_its_link"];
 
 /// Selects the native tests: everything but the browser tests and the doc tests.
-const NATIVE_TESTS: &[&str] = &["--lib", "--bins", "--test", "all"];
+pub(crate) const NATIVE_TESTS: &[&str] = &["--lib", "--bins", "--test", "all"];
 
 /// The options that add slow checks to the steps.
 #[derive(Clone, Copy, Default)]
@@ -101,6 +102,7 @@ impl Coverage {
     /// Returns the steps to run, in order: those in `only`, or else those of the tier.
     fn steps(self, only: &[Step]) -> Vec<Step> {
         let is_selected = |step: &Step| match only {
+            [] if matches!(step, Step::Firefox | Step::Webkit) => self.all_browsers,
             [] if self.is_full() => !NOT_IN_FULL_RUN.contains(step),
             [] => DEFAULT_STEPS.contains(step),
             _ => only.contains(step),
@@ -151,6 +153,7 @@ impl Step {
     /// Runs the step. A step that needs the site or the release builds it unless it is up to date.
     fn run(self, coverage: Coverage) -> Result<Counts> {
         let Coverage { all_seeds, all_browsers, .. } = coverage;
+        let outdated = Outdated::from_environment();
         let build_draft = || site::build(BuildMode::Draft(None));
         let build_site = || site::build(coverage.build_mode());
         let with_site = |check: &dyn Fn() -> Result<()>| build_site().and_then(|()| check());
@@ -178,8 +181,8 @@ impl Step {
             Self::Real => xtask::real::test(coverage.products),
             Self::Docs => docs(),
             Self::Site => with_site(&site::deny_warnings),
-            Self::Size => with_site(&|| size::check(&site::dist())),
-            Self::Types => with_site(&scripts::check_declarations),
+            Self::Size => with_site(&|| size::check(&site::dist(), outdated)),
+            Self::Types => with_site(&|| scripts::check_declarations(outdated)),
             Self::Html => with_site(&html),
             Self::Spelling => with_site(&spelling),
             Self::Release => with_site(&release::pack_for_tests),
@@ -215,7 +218,7 @@ pub(crate) fn test(only: &[Step], coverage: Coverage) -> Result<()> {
     if steps.contains(&Step::Draft) {
         compilers.extend(site::compile_in_background(BuildMode::Draft(None))?);
     }
-    steps.iter().try_for_each(|step| timer.run(*step, || step.run(coverage)))?;
+    steps.iter().try_for_each(|step| timer.run_as(*step, || step.run(coverage)))?;
     timer.finish();
     Ok(())
 }
@@ -225,27 +228,38 @@ pub(crate) fn check() -> Result<()> {
     let mut timer = StepTimer::start();
     tools::install(&[Requirement::Npm])?;
     for step in [Step::Format, Step::Scripts, Step::Lints] {
-        timer.run(step, || step.run(Coverage::default()))?;
+        timer.run_step(step)?;
     }
-    timer.run(Step::CoreTests, || native_tests(Tier::Quick, &[], Coverage::default()))?;
+    timer.run_as(Step::CoreTests, || native_tests(Tier::Quick, &[], Coverage::default()))?;
     timer.finish();
     Ok(())
 }
 
 /// The time that each step has taken, and the totals.
-struct StepTimer {
+pub(crate) struct StepTimer {
     start: Instant,
     table: String,
     tests: Counts,
 }
 
 impl StepTimer {
-    fn start() -> Self {
+    pub(crate) fn start() -> Self {
         Self { start: Instant::now(), table: String::new(), tests: Counts::default() }
     }
 
-    fn run(&mut self, step: Step, run: impl FnOnce() -> Result<Counts>) -> Result<()> {
+    /// Runs a step with its default options.
+    pub(crate) fn run_step(&mut self, step: Step) -> Result<()> {
+        self.run_as(step, || step.run(Coverage::default()))
+    }
+
+    fn run_as(&mut self, step: Step, run: impl FnOnce() -> Result<Counts>) -> Result<()> {
         let name = step.name();
+        let advice = || format!("{name} failed; repeat it with `cargo xtask test --only {name}`");
+        self.run(&name, run).with_context(advice)
+    }
+
+    /// Runs work under a heading, and records its time.
+    pub(crate) fn run(&mut self, name: &str, run: impl FnOnce() -> Result<Counts>) -> Result<()> {
         println!("\n=== {name}");
         let start = Instant::now();
         let result = run();
@@ -253,15 +267,13 @@ impl StepTimer {
         if result.is_err() {
             print!("\n{}", self.table);
         }
-        let Counts { passed, left_out } = result.with_context(|| {
-            format!("{name} failed; repeat it with `cargo xtask test --only {name}`")
-        })?;
+        let Counts { passed, left_out } = result?;
         self.tests.passed += passed;
         self.tests.left_out += left_out;
         Ok(())
     }
 
-    fn finish(self) {
+    pub(crate) fn finish(self) {
         let Counts { passed, left_out } = self.tests;
         let totals = match (passed, left_out) {
             (0, _) => String::new(),
@@ -283,7 +295,7 @@ fn native_tests(tier: Tier, filters: &[&str], coverage: Coverage) -> Result<Coun
 fn pages() -> Result<Counts> {
     let folder = release::pages::folder();
     ensure!(folder.is_dir(), "no site in {}; run `cargo xtask pages`", folder.display());
-    size::check(&folder)?;
+    size::check(&folder, Outdated::Fail)?;
     browser::on_published_site(&folder)
 }
 
@@ -340,16 +352,13 @@ mod tests {
     fn the_options_select_the_steps() {
         let default = Coverage::default();
         assert_eq!(names(default, &[]), "format scripts lints core-tests draft smoke-tests");
-        for coverage in [
-            Coverage { full: true, ..default },
-            Coverage { all_seeds: true, ..default },
-            Coverage { all_browsers: true, ..default },
+        let full = "format scripts licences lints tests docs site size types html spelling release";
+        for (coverage, engines) in [
+            (Coverage { full: true, ..default }, "chromium"),
+            (Coverage { all_seeds: true, ..default }, "chromium"),
+            (Coverage { all_browsers: true, ..default }, "chromium firefox webkit"),
         ] {
-            assert_eq!(
-                names(coverage, &[]),
-                "format scripts licences lints tests docs site size types html spelling release \
-                 chromium firefox webkit"
-            );
+            assert_eq!(names(coverage, &[]), format!("{full} {engines}"));
             assert_eq!(names(coverage, &[Step::Hosts, Step::Tests]), "tests hosts");
         }
         assert_eq!(names(default, &[Step::Size]), "size");

@@ -25,6 +25,12 @@ pub mod tools;
 
 pub use server;
 
+/// Returns the folder in which the tests pack their release. `cargo xtask dist` has another.
+#[must_use]
+pub fn tested_release() -> PathBuf {
+    root().join("target/tested-release")
+}
+
 /// Returns the workspace root: the nearest folder at or above the current one that holds
 /// Trunk.toml.
 ///

@@ -10,7 +10,13 @@ mod bench;
 #[cfg(unix)]
 mod browser;
 #[cfg(unix)]
+mod changed;
+#[cfg(unix)]
 mod checks;
+#[cfg(unix)]
+mod outdated;
+#[cfg(unix)]
+mod regenerate;
 #[cfg(unix)]
 mod release;
 #[cfg(unix)]

@@ -54,7 +54,7 @@ const SOURCES: &[&str] = &[
     "web",
 ];
 
-/// The folder of the packed release.
+/// The folder of the release that is packed for publication.
 fn output_folder() -> PathBuf {
     xtask::root().join("target/dist")
 }
@@ -68,41 +68,35 @@ fn release_name() -> String {
 /// Rust target. If a hosted folder is given, the release is added to it.
 pub(crate) fn dist(hosted: Option<&Path>, other_platforms: Option<&Path>) -> Result<()> {
     let other_platforms = other_platforms.map_or(Ok(Vec::new()), Commands::find_all)?;
-    pack(Profile::Release, &other_platforms)?;
+    pack(&output_folder(), Profile::Release, &other_platforms)?;
     hosted.map_or(Ok(()), |hosted| add_to(hosted, &output_folder().join(release_name())))
 }
 
 /// Packs the release for the tests, with the development build of the commands.
 pub(crate) fn pack_for_tests() -> Result<()> {
-    pack(Profile::Development, &[])
+    pack(&xtask::tested_release(), Profile::Development, &[])
 }
 
-/// Packs only the npm package into target/dist, for the tests of a draft.
+/// Packs only the npm package, for the tests of a draft.
 pub(crate) fn pack_npm_for_tests() -> Result<()> {
     let site = xtask::root().join("target/npm-site");
     xtask::files::recreate(&site)?;
     xtask::files::copy_into(&xtask::site::dist(), &site)?;
     add_documents(&site)?;
     // The other archives would belong to another build.
-    xtask::files::recreate(&output_folder())?;
-    npm::pack(&site, &output_folder())?;
+    xtask::files::recreate(&xtask::tested_release())?;
+    npm::pack(&site, &xtask::tested_release())?;
     fs::remove_dir_all(&site).with_context(|| site.display().to_string())
 }
 
-/// Packs the release into target/dist, unless none of its inputs has changed.
-fn pack(profile: Profile, other_platforms: &[Commands]) -> Result<()> {
+/// Packs the release into the folder `out`, unless none of its inputs has changed.
+fn pack(out: &Path, profile: Profile, other_platforms: &[Commands]) -> Result<()> {
     let root = xtask::root();
     let sources = SOURCES.iter().chain(&["dist"]).map(|path| root.join(path));
-    let sources =
-        sources.chain(other_platforms.iter().map(|commands| commands.folder.clone())).collect();
-    let file = root.join("target/dist.stamp");
-    // The requested mode comes first. An existing release build also satisfies the tests.
-    let modes: &[&str] = match profile {
-        Profile::Development => &["development", "release"],
-        Profile::Release => &["release"],
-    };
-    BuildStamp { file, sources, output: &output_folder(), modes }
-        .build(|| pack_into(&output_folder(), &Commands::build(profile)?, other_platforms))
+    let commands = other_platforms.iter().map(|commands| commands.folder.clone());
+    let sources = digest(&sources.chain(commands).collect::<Vec<_>>())?;
+    BuildStamp { file: out.with_extension("stamp"), sources, output: out, modes: &["packed"] }
+        .build(|| pack_into(out, &Commands::build(profile)?, other_platforms))
 }
 
 /// Copies a site into a hosted folder. The top level is replaced, and earlier releases in `v/`

@@ -1,7 +1,7 @@
 //! Checks the site's scripts: formatting, lints, and types against the modules' declarations.
 
+use crate::outdated::Outdated;
 use anyhow::{Context, Result, ensure};
-use std::env;
 use std::fs;
 use std::path::Path;
 use xtask::site::{self, STANDALONE};
@@ -42,17 +42,16 @@ pub(crate) fn check() -> Result<()> {
 }
 
 /// Checks that the committed declarations match the modules. The site must be built first.
-/// `UPDATE=1` rewrites the declarations.
-pub(crate) fn check_declarations() -> Result<()> {
+pub(crate) fn check_declarations(outdated: Outdated) -> Result<()> {
     // The module `lab` has the classes of all diagrams and of their workers.
     let lab = site::compile_tested_lab()?;
-    compare_declarations(&lab, "module")?;
+    compare_declarations(&lab, "module", outdated)?;
     let program = |name| lab.with_file_name(name).with_extension("wasm");
-    STANDALONE.iter().try_for_each(|name| compare_declarations(&program(name), name))
+    STANDALONE.iter().try_for_each(|name| compare_declarations(&program(name), name, outdated))
 }
 
 /// Compares the classes of a compiled program with `web/types/NAME.d.ts`.
-fn compare_declarations(program: &Path, name: &str) -> Result<()> {
+fn compare_declarations(program: &Path, name: &str, outdated: Outdated) -> Result<()> {
     let root = xtask::root();
     let out = root.join("target/types");
     let options = ["--target", "web", "--out-name", name, "--out-dir"];
@@ -63,13 +62,13 @@ fn compare_declarations(program: &Path, name: &str) -> Result<()> {
     let classes = generated.split(INTERNALS_START).next().unwrap_or_default();
     let generated = [HEADER, classes.trim_end(), FOOTER].concat();
     let file = root.join(FOLDER).join(&file_name);
-    if env::var_os("UPDATE").is_some() {
+    if outdated == Outdated::Rewrite {
         fs::write(&file, &generated).with_context(|| file.display().to_string())?;
     }
     let committed = fs::read_to_string(&file).unwrap_or_default();
     ensure!(
         committed == generated,
-        "{FOLDER}/{file_name} is out of date; rerun with UPDATE=1 to rewrite it"
+        "{FOLDER}/{file_name} is out of date; run `cargo xtask regenerate site`"
     );
     Ok(())
 }

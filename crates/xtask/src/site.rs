@@ -24,7 +24,7 @@ pub use modules::{SCENARIO_SUFFIX, STANDALONE, WEB_PROFILE, deny_warnings};
 
 use self::modules::{PLAIN_PROGRAMS, SCENARIO_PROGRAMS};
 use crate::process_group::ProcessGroup;
-use crate::stamp::BuildStamp;
+use crate::stamp::{BuildStamp, digest_without_tests};
 use crate::tools::{self, Requirement};
 use anyhow::{Context, Result};
 use serde_json::Value;
@@ -35,13 +35,29 @@ use std::{fs, thread};
 /// The environment variable that names a site for the browser tests to serve in place of [`dist`].
 pub const VARIABLE: &str = "BIVALENT_TESTED_SITE";
 
-/// Returns the files and folders from which the site is built.
+/// Returns the files and folders from which the site is built. The tests in them do not count.
 #[must_use]
 pub fn sources() -> Vec<PathBuf> {
     let files =
         ["CORRECTED-RESULTS.md", "Cargo.lock", "Cargo.toml", "Trunk.toml", "rust-toolchain.toml"];
     let folders = [".cargo", "content", "crates", "docs", "static", "web"];
     files.iter().chain(&folders).map(|source| crate::root().join(source)).collect()
+}
+
+/// Returns true if a diagram has this id. Each diagram has a folder and a program of that name.
+#[must_use]
+pub fn is_diagram(id: &str) -> bool {
+    let paths = [format!("crates/diagrams/{id}"), format!("web/src/bin/{id}.rs")];
+    paths.iter().all(|path| crate::root().join(path).exists())
+}
+
+/// Returns the ids of all diagrams.
+///
+/// # Errors
+/// Fails if their folder cannot be read.
+pub fn diagrams() -> Result<Vec<String>> {
+    let folders = fs::read_dir(crate::root().join("crates/diagrams"))?.flatten();
+    Ok(folders.map(|it| it.file_name().display().to_string()).filter(|id| is_diagram(id)).collect())
 }
 
 /// Returns the folder into which the site is built.
@@ -165,7 +181,8 @@ pub fn build(mode: BuildMode<'_>) -> Result<()> {
         BuildMode::TestedDraft => (tested_draft(), "draft-site", &["draft"]),
     };
     let file = crate::root().join(format!("target/{stamp_name}.stamp"));
-    let stamp = BuildStamp { file, sources: sources(), output: &output, modes };
+    let sources = digest_without_tests(&sources())?;
+    let stamp = BuildStamp { file, sources, output: &output, modes };
     let only = if let BuildMode::Draft(only) = mode { only } else { Some(TESTED_DIAGRAM) };
     stamp.build(|| match mode.lab_profile() {
         Some(profile) => compile(profile).and_then(|()| trunk(profile, &output)),

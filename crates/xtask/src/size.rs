@@ -6,14 +6,15 @@
 mod record;
 mod requested;
 
+use crate::outdated::Outdated;
 use anyhow::{Context, Result, ensure};
 use flate2::{Compression, write::GzEncoder};
 use record::{Record, Size};
 use requested::Window;
 use std::collections::BTreeSet;
+use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::{env, fs};
 use xtask::site;
 
 /// The maximum size of a page, in bytes, unless it has [its own](OWN_LIMITS).
@@ -65,8 +66,8 @@ struct Download {
 }
 
 /// Prints the sizes of each page of a production site. Fails if a page exceeds its hard limit, or
-/// has outgrown the record. `UPDATE=1` rewrites the record.
-pub(crate) fn check(site: &Path) -> Result<()> {
+/// has outgrown the record.
+pub(crate) fn check(site: &Path, outdated: Outdated) -> Result<()> {
     let pages = pages(site)?;
     // A draft does not compile the module `all`.
     let is_production = site::has_module(&site.join(site::assets_path(site)?), "all");
@@ -78,7 +79,7 @@ pub(crate) fn check(site: &Path) -> Result<()> {
     let on_phone = measure(site, chapters, requested::PHONE)?;
     let measured: Record =
         downloads.iter().map(|it| (it.page.address.clone(), it.portable)).collect();
-    if env::var_os("UPDATE").is_some() {
+    if outdated == Outdated::Rewrite {
         fs::write(&file, record::format(&measured)).with_context(|| file.display().to_string())?;
     }
     let recorded = record::parse(&fs::read_to_string(&file).unwrap_or_default());
@@ -164,7 +165,7 @@ mod tests {
 
     /// Returns the pages of a small site in two languages.
     fn sample_pages() -> BTreeSet<Page> {
-        let site = env::temp_dir().join(format!("bivalent-size-{}", std::process::id()));
+        let site = std::env::temp_dir().join(format!("bivalent-size-{}", std::process::id()));
         let english = ["", "cap", "compare", "databases", "docs", "docs/limits", "try"];
         let chinese = ["zh-Hans", "zh-Hans/cap", "zh-Hans/read", "zh-Hans/try"];
         for (language, folders) in [("en", &english[..]), ("zh-Hans", &chinese[..])] {

@@ -9,8 +9,8 @@ use std::path::{Path, PathBuf};
 pub struct BuildStamp<'a> {
     /// The path of the stamp file.
     pub file: PathBuf,
-    /// The source files and folders.
-    pub sources: Vec<PathBuf>,
+    /// The [`digest`] of the sources. It precedes the build, so an edit during a build causes another.
+    pub sources: String,
     /// The output folder.
     pub output: &'a Path,
     /// The requested build mode, followed by the other modes whose output is also acceptable.
@@ -35,8 +35,7 @@ impl BuildStamp<'_> {
     /// # Errors
     /// Fails if the build fails, or if a file cannot be read or written.
     pub fn build_silently(&self, build: impl FnOnce() -> Result<()>) -> Result<bool> {
-        // The sources are hashed first, so that an edit during the build causes another build.
-        let sources = digest(&self.sources)?;
+        let sources = &self.sources;
         let line = |mode: &str| {
             Ok::<_, anyhow::Error>(format!("{mode} {sources} {}", self.output_digest()?))
         };
@@ -67,10 +66,40 @@ impl BuildStamp<'_> {
 /// # Errors
 /// Fails if a file cannot be read.
 pub fn digest(paths: &[PathBuf]) -> Result<String> {
+    hash_all(paths, Tests::Included)
+}
+
+/// Like [`digest`], but leaves out the files of tests, and the unit tests at the end of a Rust file.
+///
+/// # Errors
+/// Fails if a file cannot be read.
+pub fn digest_without_tests(paths: &[PathBuf]) -> Result<String> {
+    hash_all(paths, Tests::LeftOut)
+}
+
+/// Returns true if a file or a folder holds only tests.
+#[must_use]
+pub fn holds_tests(path: &Path) -> bool {
+    path.ends_with("tests") || path.ends_with("tests.rs")
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Tests {
+    Included,
+    LeftOut,
+}
+
+/// Returns a Rust file up to its unit tests. Clippy forbids items after them.
+#[must_use]
+pub fn before_unit_tests(code: &str) -> &str {
+    code.split_once("\n#[cfg(test)]\nmod tests {").map_or(code, |(product, _)| product)
+}
+
+fn hash_all(paths: &[PathBuf], tests: Tests) -> Result<String> {
     // The standard library's hasher would be compiled unoptimised, and an unoptimised module is large.
     let mut hasher = Sha256::new();
     for path in paths {
-        hash_tree(path, &mut hasher).with_context(|| path.display().to_string())?;
+        hash_tree(path, tests, &mut hasher).with_context(|| path.display().to_string())?;
     }
     Ok(format!("{:.16x}", hasher.finalize()))
 }
@@ -81,13 +110,17 @@ fn hash_part(bytes: &[u8], hasher: &mut Sha256) {
     hasher.update(bytes);
 }
 
-fn hash_tree(path: &Path, hasher: &mut Sha256) -> Result<()> {
+fn hash_tree(path: &Path, tests: Tests, hasher: &mut Sha256) -> Result<()> {
     hash_part(path.file_name().unwrap_or_default().as_encoded_bytes(), hasher);
     if path.is_dir() {
         let mut children =
             fs::read_dir(path)?.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
+        children.retain(|path| tests == Tests::Included || !holds_tests(path));
         children.sort();
-        children.iter().try_for_each(|path| hash_tree(path, hasher))
+        children.iter().try_for_each(|path| hash_tree(path, tests, hasher))
+    } else if tests == Tests::LeftOut && path.extension().is_some_and(|it| it == "rs") {
+        hash_part(before_unit_tests(&fs::read_to_string(path)?).as_bytes(), hasher);
+        Ok(())
     } else {
         hash_part(&fs::read(path)?, hasher);
         Ok(())
@@ -111,7 +144,7 @@ mod tests {
         let count_after_build = |modes: &[&str]| {
             let stamp = BuildStamp {
                 file: root.join("target/stamp"),
-                sources: vec![source.clone()],
+                sources: digest(std::slice::from_ref(&source)).expect("the sources"),
                 output: &output,
                 modes,
             };
@@ -141,6 +174,22 @@ mod tests {
             [5, 6],
             "a draft does not serve as a production build"
         );
+        fs::remove_dir_all(&root).expect("the folder");
+    }
+
+    #[test]
+    fn an_edited_test_is_no_change_of_the_product() {
+        let root = std::env::temp_dir().join(format!("bivalent-digest-{}", std::process::id()));
+        let digest_after = |file: &str, text: &str| {
+            fs::create_dir_all(root.join(file).with_file_name("")).expect("a folder");
+            fs::write(root.join(file), text).expect("a file");
+            digest_without_tests(std::slice::from_ref(&root)).expect("a digest")
+        };
+        let before = digest_after("src/lib.rs", "fn a() {}\n");
+        assert_eq!(digest_after("tests/all/main.rs", "fn b() {}\n"), before);
+        assert_eq!(digest_after("src/tests.rs", "fn c() {}\n"), before);
+        assert_eq!(digest_after("src/lib.rs", "fn a() {}\n\n#[cfg(test)]\nmod tests {}\n"), before);
+        assert_ne!(digest_after("src/lib.rs", "fn d() {}\n"), before);
         fs::remove_dir_all(&root).expect("the folder");
     }
 }

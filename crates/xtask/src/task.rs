@@ -1,6 +1,7 @@
 //! The tasks of `cargo xtask`, with their options.
 
-use crate::{bench, browser, checks, release, scripts, serve, size};
+use crate::outdated::Outdated;
+use crate::{bench, browser, changed, checks, regenerate, release, scripts, serve, size};
 use anyhow::{Context, Result};
 use clap::Parser;
 use std::env;
@@ -30,6 +31,10 @@ enum Task {
         /// Also run the slowest tests and all browser tests, and check the production site and the release
         #[arg(long)]
         full: bool,
+        /// Run the checks that the changes since the commit BASE can affect, committed or not
+        #[arg(long, value_name = "BASE", num_args = 0..=1, default_missing_value = "HEAD")]
+        #[arg(conflicts_with_all = ["full", "only", "all_seeds", "all_browsers", "hosts", "real"])]
+        changed: Option<String>,
         /// Run only these steps
         #[arg(long, value_name = "STEP", value_delimiter = ',')]
         only: Vec<checks::Step>,
@@ -46,6 +51,11 @@ enum Task {
         #[arg(long, value_name = "PRODUCT", num_args = 0..)]
         #[arg(value_parser = clap::builder::PossibleValuesParser::new(xtask::real::products()))]
         real: Option<Vec<String>>,
+    },
+    /// Renew the generated files
+    Regenerate {
+        /// Renew only these groups of files
+        groups: Vec<regenerate::Group>,
     },
     /// Run browser tests against a draft of the site
     Browser {
@@ -121,15 +131,18 @@ pub fn run() -> ExitCode {
     let result = match Task::parse() {
         Task::Serve { diagram } => serve::run(diagram.as_deref()),
         Task::Check => checks::check(),
-        Task::Test { full, mut only, all_seeds, all_browsers, hosts, real } => {
+        Task::Test { changed: Some(base), .. } => changed::test(&base),
+        Task::Test { full, mut only, all_seeds, all_browsers, hosts, real, changed: None } => {
             only.extend(hosts.then_some(checks::Step::Hosts));
             only.extend(real.is_some().then_some(checks::Step::Real));
             let products = real.unwrap_or_default().leak();
             checks::test(&only, checks::Coverage { full, all_seeds, all_browsers, products })
         }
+        Task::Regenerate { groups } => regenerate::run(&groups),
         Task::Browser { test, diagram } => browser::on_draft(&test, diagram.as_deref()),
         Task::Bench => bench::run(),
-        Task::Types => site::build(BuildMode::Tested).and_then(|()| scripts::check_declarations()),
+        Task::Types => site::build(BuildMode::Tested)
+            .and_then(|()| scripts::check_declarations(Outdated::from_environment())),
         Task::Size { site } => check_size(site),
         Task::Shots { motion, pages } => shots(motion, &pages),
         Task::Dist { into, commands } => {
@@ -152,14 +165,9 @@ pub fn run() -> ExitCode {
     }
 }
 
-/// Refuses an unknown diagram before anything is built. Each diagram has a program of its name.
+/// Refuses an unknown diagram before anything is built.
 fn diagram(id: &str) -> Result<String, &'static str> {
-    let is_program = xtask::root().join(format!("web/src/bin/{id}.rs")).is_file();
-    let mut other_programs = ["all", "bench", "lab"].iter().chain(&site::STANDALONE);
-    let is_diagram = is_program
-        && !id.ends_with(site::SCENARIO_SUFFIX)
-        && !other_programs.any(|name| *name == id);
-    is_diagram
+    site::is_diagram(id)
         .then(|| id.to_owned())
         .ok_or("there is no such diagram; `bivalent list` prints the ids")
 }
@@ -174,7 +182,7 @@ fn check_size(folder: Option<PathBuf>) -> Result<()> {
     if folder.is_none() {
         site::build(BuildMode::Tested)?;
     }
-    size::check(&folder.unwrap_or_else(site::dist))
+    size::check(&folder.unwrap_or_else(site::dist), Outdated::from_environment())
 }
 
 fn complete_site() -> Result<()> {

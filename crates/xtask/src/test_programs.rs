@@ -40,13 +40,31 @@ pub(crate) struct Counts {
     pub(crate) left_out: usize,
 }
 
+/// The kinds of test program.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Kind {
+    /// The tests in a package's own code.
+    Unit,
+    /// The other tests that need no browser.
+    Native,
+    Browser,
+}
+
 /// A compiled test program.
+#[derive(Clone)]
 pub(crate) struct Program {
+    pub(crate) kind: Kind,
+    /// The package's folder within the workspace.
+    pub(crate) package: String,
+    /// The folder of the program's modules within the workspace.
+    pub(crate) modules: PathBuf,
     /// The package's folder and the name of the Cargo target, such as `crates/engine/consistency all`.
     name: String,
     executable: PathBuf,
     /// The package's folder, in which Cargo would run the program.
     folder: PathBuf,
+    /// The names of the only tests to run, unless all of them run.
+    only: Option<Vec<String>>,
 }
 
 impl Program {
@@ -55,9 +73,22 @@ impl Program {
         let executable =
             message["executable"].as_str().filter(|_| message["profile"]["test"] == true)?;
         let folder = Path::new(message["manifest_path"].as_str()?).parent()?;
-        let package = folder.strip_prefix(xtask::root()).unwrap_or(folder).display();
-        let name = format!("{package} {}", message["target"]["name"].as_str()?);
-        Some(Self { name, executable: executable.into(), folder: folder.into() })
+        let relative = |path: &Path| path.strip_prefix(xtask::root()).unwrap_or(path).to_owned();
+        let (package, target) = (relative(folder).display().to_string(), &message["target"]);
+        let kind = match (target["kind"][0].as_str()?, target["name"].as_str()?) {
+            ("test", "browser") => Kind::Browser,
+            ("test", _) => Kind::Native,
+            _ => Kind::Unit,
+        };
+        Some(Self {
+            kind,
+            name: format!("{package} {}", target["name"].as_str()?),
+            package,
+            modules: relative(Path::new(target["src_path"].as_str()?).parent()?),
+            executable: executable.into(),
+            folder: folder.into(),
+            only: None,
+        })
     }
 
     fn command(&self) -> Command {
@@ -73,16 +104,35 @@ impl Program {
         Ok(String::from_utf8(output.stdout)?)
     }
 
-    /// Returns the names of the tests that only the full tier runs.
-    fn full_tier_tests(&self) -> Result<Vec<String>> {
-        let list = self.output(&["--list", "--ignored"])?;
-        let mut args: Vec<_> = list.lines().filter_map(|it| it.strip_suffix(": test")).collect();
+    /// Limits the program to the tests whose names pass a test.
+    pub(crate) fn retain_tests(&mut self, mut is_kept: impl FnMut(&str) -> bool) -> Result<()> {
+        let mut names = self.only.take().map_or_else(|| self.list(&[]), Ok)?;
+        names.retain(|name| is_kept(name));
+        self.only = Some(names);
+        Ok(())
+    }
+
+    /// Returns the number of tests that [`Self::retain_tests`] has kept.
+    pub(crate) fn retained_count(&self) -> usize {
+        self.only.as_ref().map_or(0, Vec::len)
+    }
+
+    fn list(&self, options: &[&str]) -> Result<Vec<String>> {
+        let list = self.output(&[&["--list"], options].concat())?;
+        Ok(list.lines().filter_map(|line| line.strip_suffix(": test")).map(str::to_owned).collect())
+    }
+
+    /// Returns the names of the ignored tests whose reason contains `mark`.
+    pub(crate) fn ignored_tests(&self, mark: &str) -> Result<Vec<String>> {
+        let list = self.list(&["--ignored"])?;
+        let mut args: Vec<_> = list.iter().map(String::as_str).collect();
         if args.is_empty() {
             return Ok(Vec::new());
         }
         // The list has no reasons. The harness prints them when it is asked to run ignored tests.
         args.extend(["--exact", "--format=pretty", "--color=never"]);
-        Ok(self.output(&args)?.lines().filter_map(full_tier_test).map(str::to_owned).collect())
+        let lines = self.output(&args)?;
+        Ok(lines.lines().filter_map(|line| marked_test(line, mark)).map(str::to_owned).collect())
     }
 }
 
@@ -97,6 +147,15 @@ pub(crate) fn build(targets: &[&str]) -> Result<Vec<Program>> {
     let mut programs: Vec<_> = messages.filter_map(|it| Program::from_message(&it)).collect();
     programs.sort_by(|a, b| a.name.cmp(&b.name));
     Ok(programs)
+}
+
+/// Checks that each prefix starts the name of a retained test, so that no renamed test drops out.
+pub(crate) fn require_tests(programs: &[Program], prefixes: &[&str]) -> Result<()> {
+    let tests = || programs.iter().flat_map(|program| program.only.iter().flatten());
+    match prefixes.iter().find(|prefix| !tests().any(|test| test.starts_with(**prefix))) {
+        Some(prefix) => bail!("no test's name starts with {prefix:?}"),
+        None => Ok(()),
+    }
 }
 
 /// The settings of one run of test programs.
@@ -116,7 +175,7 @@ impl TestRun<'_> {
     /// Runs all programs, even after a failure, and then prints the slowest tests.
     pub(crate) fn run(&self, programs: &[Program]) -> Result<Counts> {
         let (mut times, mut failed, mut counts) = (Vec::new(), Vec::new(), Counts::default());
-        for program in programs {
+        for program in programs.iter().filter(|it| !it.only.as_ref().is_some_and(Vec::is_empty)) {
             println!("\n--- {}", program.name);
             if !self.run_program(program, &mut times, &mut counts)? {
                 failed.push(program.name.as_str());
@@ -145,10 +204,13 @@ impl TestRun<'_> {
         command.arg(format!("--test-threads={}", self.threads));
         command.args((self.tier != Tier::Quick).then_some("--include-ignored"));
         if self.tier == Tier::Default {
-            let left_out = program.full_tier_tests()?;
+            let left_out = program.ignored_tests(FULL_TIER_MARK)?;
             counts.left_out += left_out.len();
             // Without `--exact`, a name would also skip the tests whose names contain it.
             command.arg("--exact").args(left_out.iter().flat_map(|name| ["--skip", name]));
+        }
+        if let Some(tests) = &program.only {
+            command.arg("--exact").args(tests);
         }
         command.args(self.filters).envs(self.variables.iter().copied()).stdout(Stdio::piped());
         let mut child =
@@ -189,9 +251,9 @@ fn finished_test(line: &str) -> Option<&str> {
     Some(line.strip_prefix("test ")?.split_once(" ... ")?.0)
 }
 
-/// Returns the test's name from the line of an ignored test that only the full tier runs.
-fn full_tier_test(line: &str) -> Option<&str> {
-    let name = finished_test(line).filter(|_| line.ends_with(FULL_TIER_MARK))?;
+/// Returns the test's name from the line of an ignored test whose reason contains `mark`.
+fn marked_test<'a>(line: &'a str, mark: &str) -> Option<&'a str> {
+    let name = finished_test(line).filter(|_| line.contains(mark))?;
     Some(name.trim_end_matches(" - should panic"))
 }
 
@@ -220,8 +282,9 @@ mod tests {
 
     #[test]
     fn the_reason_of_an_ignored_test_decides_its_tier() {
+        let full_tier_test = |line: &str| marked_test(line, FULL_TIER_MARK).map(str::to_owned);
         let ignored = |reason| format!("test a::b ... ignored, slow: {reason}");
-        assert_eq!(full_tier_test(&ignored("cargo xtask test --full")), Some("a::b"));
+        assert_eq!(full_tier_test(&ignored("cargo xtask test --full")), Some("a::b".into()));
         assert_eq!(full_tier_test(&ignored("cargo xtask test")), None);
         assert_eq!(full_tier_test("test a::b ... ok"), None);
     }

@@ -12,6 +12,9 @@ use std::ops::Range;
 /// The environment variable that selects all seeds.
 pub const VARIABLE: &str = "BIVALENT_ALL_SEEDS";
 
+/// The environment variable that limits the tests' loops to some diagrams, as in `DIAGRAM=cap,hol`.
+pub const DIAGRAMS_VARIABLE: &str = "DIAGRAM";
+
 /// The distance between two seeds of the sample. Tests derive their settings from a seed's size and
 /// from its remainders, such as `seed % 7`. A prime distance keeps the mix of both.
 const SAMPLE_STEP: u32 = 19;
@@ -23,6 +26,12 @@ const CASE_STEP: usize = 4;
 #[must_use]
 pub fn all_seeds() -> bool {
     std::env::var_os(VARIABLE).is_some()
+}
+
+/// Returns true unless [`DIAGRAMS_VARIABLE`] leaves out the diagram with this id.
+#[must_use]
+pub fn includes_diagram(id: &str) -> bool {
+    std::env::var(DIAGRAMS_VARIABLE).ok().is_none_or(|ids| ids.split(',').any(|it| it == id))
 }
 
 fn step() -> u32 {

@@ -2,6 +2,7 @@
 
 use figure::VerdictStatus;
 use figure::image;
+use params::Link;
 use serde_json::json;
 use sha2::{Digest, Sha256};
 use std::sync::Mutex;
@@ -93,7 +94,9 @@ fn replay(wanted: impl Fn(&str) -> bool) {
     assert!(lines.len() >= 20, "the corpus has too few of these links");
     let changed = Mutex::new(Vec::new());
     rayon_core::scope(|scope| {
-        for recorded in &lines {
+        let is_selected =
+            |line: &&&str| sampling::includes_diagram(&Link::parse(link_of(line)).0.diagram);
+        for recorded in lines.iter().filter(is_selected) {
             scope.spawn(|_| {
                 let now = replayed(recorded);
                 if !matches(recorded, &now) {

@@ -29,6 +29,6 @@ fn the_list_has_the_messages_of_the_scripts() {
     }
     assert!(
         fs::read_to_string(file).expect(LIST) == generated,
-        "{LIST} is out of date; run `UPDATE=1 cargo test --test all script_messages`"
+        "{LIST} is out of date; run `cargo xtask regenerate messages`"
     );
 }

@@ -38,11 +38,6 @@ fn in_parallel<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> 
     results.into_iter().flatten().collect()
 }
 
-fn selected() -> Vec<&'static Entry> {
-    let Ok(ids) = env::var("DIAGRAM") else { return catalogue::ENTRIES.to_vec() };
-    ids.split(',').map(reader::entry).collect()
-}
-
 /// Returns the rows of a diagram's page and of its figures in the chapter.
 fn series_of(entry: &'static Entry, chapter: &[Start]) -> Vec<Series> {
     let mut starts = reader::page_starts(entry);
@@ -66,7 +61,7 @@ fn every_stop_has_its_recorded_texts_and_obeys_the_rules() {
     let mut sections = table::sections(&recorded);
     let chapter = chapter::starts();
     let (mut rows, mut messages, mut problems) = (0, BTreeSet::new(), Vec::new());
-    for entry in selected() {
+    for entry in suite::runs::selected() {
         let began = Instant::now();
         let series = series_of(entry, &chapter);
         let all_rows = || series.iter().flat_map(|it| &it.rows);

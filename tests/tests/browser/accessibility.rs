@@ -103,7 +103,7 @@ fn no_kind_of_page_traps_the_keyboard() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn no_diagram_or_long_page_traps_the_keyboard() {
     let reader = Reader::still(Screen::DESKTOP);
-    for entry in cases(catalogue::ENTRIES, 1) {
+    for entry in cases(suite::runs::selected(), 1) {
         reader.open_until(&format!("{}/", entry.id), ".alternative");
         reader.assert_no_trap(entry.id, "body");
     }

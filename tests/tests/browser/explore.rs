@@ -45,7 +45,9 @@ fn format_count(count: &Value) -> String {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_page_offers_the_models_that_its_diagram_names() {
-    for entry in cases(catalogue::ENTRIES.iter().filter(|entry| !entry.models.is_empty()), 0) {
+    for entry in
+        cases(suite::runs::selected().into_iter().filter(|entry| !entry.models.is_empty()), 0)
+    {
         let reader = Reader::without_motion(&format!("{}/", entry.id));
         reader.press_named("Explore every schedule");
         reader.wait_for_text(".explore .command", "bivalent explore");

@@ -94,7 +94,7 @@ fn a_phone_keeps_the_picture_caption_and_result_above_a_full_width_slider() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_embedded_figure_gives_most_of_its_height_to_the_picture() {
     let reader = still_reader(Screen::DESKTOP);
-    for id in cases(catalogue::ENTRIES.iter().map(|entry| entry.id), 2) {
+    for id in cases(suite::runs::selected().into_iter().map(|entry| entry.id), 2) {
         let caption = "<span slot=caption>A caption.</span>";
         show_in_column(
             &reader,
@@ -113,7 +113,7 @@ fn an_embedded_figure_gives_most_of_its_height_to_the_picture() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_phones_first_screen_has_the_introduction_the_picture_the_result_and_play() {
     let reader = still_reader(Screen::PHONE);
-    for id in cases(catalogue::ENTRIES.iter().map(|entry| entry.id), 1) {
+    for id in cases(suite::runs::selected().into_iter().map(|entry| entry.id), 1) {
         reader.open_folded(id);
         let missing = "return ['.purpose', '.area', '.caption', '.playback', '.headline'].filter(css => { \
                          const { height, bottom } = document.querySelector(css).getBoundingClientRect(); \

@@ -96,7 +96,7 @@ fn the_guide_plays_to_each_step_asks_a_question_and_ends_with_a_task() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_guide_can_be_followed_with_reduced_motion_and_completes_no_task() {
     let reader = Reader::without_motion("cap/");
-    for entry in cases(catalogue::ENTRIES, 3) {
+    for entry in cases(suite::runs::selected(), 3) {
         reader.follow_guide(entry.id);
         reader.press_named("Try it yourself");
         reader.wait_for_text(".task", "Task 1 of");

@@ -38,10 +38,10 @@ fn the_npm_package_keeps_its_entry_points() {
     let package = project.join("node_modules/bivalent-figure");
     drop(fs::remove_dir_all(&project));
     fs::create_dir_all(&package).expect("a folder");
-    let archive = format!("target/dist/bivalent-figure-{}.tgz", env!("CARGO_PKG_VERSION"));
+    let archive = format!("bivalent-figure-{}.tgz", env!("CARGO_PKG_VERSION"));
     let mut tar = command("tar");
     tar.current_dir(&package).args(["--strip-components=1", "-xzf"]);
-    run(tar.arg(xtask::root().join(archive))).expect("the package");
+    run(tar.arg(xtask::tested_release().join(archive))).expect("the package");
     let record = include_str!("../../compatibility/npm.json");
     let mut node = command("node");
     node.current_dir(&project).args(["--input-type=module", "-e", include_str!("entry-points.js")]);

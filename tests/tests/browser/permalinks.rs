@@ -38,7 +38,7 @@ impl Reader {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_link_from_each_page_opens_the_same_run_in_a_new_context() {
-    for entry in cases(catalogue::ENTRIES, 1) {
+    for entry in cases(suite::runs::selected(), 1) {
         let run = if entry.id == "layers" { "show=pbft&" } else { "" };
         let sender = Reader::on_desktop(&format!("{}/?{run}seed=12&t=1", entry.id));
         let link = sender.share_link();
@@ -159,7 +159,7 @@ fn share_warns_when_the_settings_do_not_fit() {
 #[ignore = "needs the packed release and a browser: cargo xtask test --full"]
 fn share_can_name_a_version_that_never_changes() {
     let version = env!("CARGO_PKG_VERSION");
-    let release = xtask::root().join(format!("target/dist/bivalent-{version}"));
+    let release = xtask::tested_release().join(format!("bivalent-{version}"));
     let server = Server::start(&release, 0).expect("a free port");
     let pinned = format!("{}v/{version}/", server.url());
     let reader = Reader::without_motion("cap/");

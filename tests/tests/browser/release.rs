@@ -13,7 +13,7 @@ const VERSION: &str = env!("CARGO_PKG_VERSION");
 const LIVE: &str = "return document.querySelector('bivalent-figure')?.shadowRoot?.querySelector('canvas')?.width > 0";
 
 fn packed(file: &str) -> PathBuf {
-    xtask::root().join("target/dist").join(file)
+    xtask::tested_release().join(file)
 }
 
 /// Runs a command that must succeed, and returns its standard output.

@@ -73,7 +73,7 @@ fn look_at_every_opening(url: &str) {
     }
     let reader = new_reader();
     reader.before_each_page(WATCH_FIRST_PICTURE);
-    for entry in catalogue::ENTRIES {
+    for entry in suite::runs::selected() {
         // The default run of `frontier` has thousands of designs, far more than its page's start.
         let query = if entry.id == "frontier" { "?v=1&t=3" } else { "" };
         reader.open(&format!("{url}{}/{query}", entry.id));
@@ -89,7 +89,7 @@ fn look_at_every_opening(url: &str) {
 }
 
 fn use_every_diagram(reader: &Reader, url: &str) {
-    for entry in catalogue::ENTRIES {
+    for entry in suite::runs::selected() {
         // The map with which `layers` opens has no slider, but its protocol runs have.
         let query = if entry.id == "layers" { "?show=pbft" } else { "" };
         reader.open(&format!("{url}{}/{query}", entry.id));
@@ -109,7 +109,7 @@ fn each_diagram_plays_and_answers_a_slider() {
 fn the_second_stage_gives_every_card_a_picture_in_each_language() {
     let draft = Path::new(env!("CARGO_TARGET_TMPDIR")).join("second-draft");
     write_draft(Stage::Posters, None, &draft).expect("a draft");
-    for entry in catalogue::ENTRIES {
+    for entry in suite::runs::selected() {
         for language in ["", "zh-Hans/"] {
             let file = draft.join(format!("{language}{}/poster.svg", entry.id));
             let poster = fs::read_to_string(&file).expect("a poster");

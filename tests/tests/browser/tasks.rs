@@ -120,7 +120,7 @@ impl Reader {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_task_can_be_solved_with_the_controls_that_it_shows() {
     let reader = Reader::with_reduced_motion();
-    for entry in cases(catalogue::ENTRIES, 2) {
+    for entry in cases(suite::runs::selected(), 2) {
         reader.open_tasks(entry.id);
         for (solved, task) in lessons::of(entry.id).tasks.iter().enumerate() {
             eprintln!("{}, {}", entry.id, task.id);

@@ -7,9 +7,9 @@ use crate::reader::Reader;
 #[ignore = "needs the hosts: cargo xtask test --hosts"]
 fn a_story_is_live_and_a_figure_follows_its_props() {
     let (project, section) = (Project::new("vite", "vite"), "Vite with React");
-    let package = format!("target/dist/bivalent-figure-{}.tgz", env!("CARGO_PKG_VERSION"));
+    let package = format!("bivalent-figure-{}.tgz", env!("CARGO_PKG_VERSION"));
     project.link_packages();
-    let package = xtask::root().join(package);
+    let package = xtask::tested_release().join(package);
     project.run(&format!(
         "tar -xzf '{}' && mv package node_modules/bivalent-figure",
         package.display()

@@ -91,7 +91,10 @@ fn generated_regions_are_current() {
     write_manual(&dir.join("docs"));
     for page in pages() {
         let generated = fs::read_to_string(dir.join(&page)).expect("`bivalent docs` writes it");
-        assert!(read(&page) == generated, "{page} is out of date: run this test with UPDATE=1");
+        assert!(
+            read(&page) == generated,
+            "{page} is out of date: run `cargo xtask regenerate manual`"
+        );
     }
 }
 

@@ -10,11 +10,7 @@ use params::Link;
 
 /// Returns all runs, or those of the diagrams in the comma-separated environment variable `DIAGRAM`.
 fn selected_runs() -> impl Iterator<Item = &'static Run> {
-    let ids = std::env::var("DIAGRAM").ok();
-    runs().filter(move |run| {
-        let (link, _) = Link::parse(&run.link);
-        ids.as_ref().is_none_or(|ids| ids.split(',').any(|id| id == link.diagram))
-    })
+    runs().filter(|run| sampling::includes_diagram(&Link::parse(&run.link).0.diagram))
 }
 
 fn complete_run(link: &str) -> Figure {

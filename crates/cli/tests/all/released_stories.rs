@@ -56,7 +56,11 @@ fn the_story_lesson_and_incident_files_of_every_release_are_valid() {
             ("0.8.0", all),
         ] {
             for story in kinds.iter().flat_map(|kind| recorded_stories(release, kind)) {
-                scope.spawn(|_| check(story));
+                if sampling::includes_diagram(
+                    &params::Link::parse(&story.1.steps[0].link).0.diagram,
+                ) {
+                    scope.spawn(|_| check(story));
+                }
             }
         }
     });

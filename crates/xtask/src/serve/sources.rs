@@ -8,7 +8,7 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::time::Duration;
 use std::{fs, mem, slice};
 use xtask::process_group::ProcessGroup;
-use xtask::stamp;
+use xtask::stamp::{digest_without_tests, holds_tests};
 
 /// The debounce interval. Changes that are closer together trigger a single rebuild.
 const DEBOUNCE: Duration = Duration::from_millis(150);
@@ -90,13 +90,14 @@ impl Sources {
     }
 }
 
-/// Returns the digest of each file at or below these paths. A file that vanishes meanwhile is left out.
+/// Returns the digest of each file at or below these paths. Tests are left out, and so is a file
+/// that vanishes meanwhile.
 fn digests(paths: &[PathBuf]) -> BTreeMap<PathBuf, String> {
     let (mut pending, mut digests) = (paths.to_vec(), BTreeMap::new());
     while let Some(path) = pending.pop() {
         if let Ok(entries) = fs::read_dir(&path) {
-            pending.extend(entries.flatten().map(|entry| entry.path()));
-        } else if let Ok(digest) = stamp::digest(slice::from_ref(&path)) {
+            pending.extend(entries.flatten().map(|it| it.path()).filter(|it| !holds_tests(it)));
+        } else if let Ok(digest) = digest_without_tests(slice::from_ref(&path)) {
             digests.insert(path, digest);
         }
     }
@@ -124,7 +125,10 @@ mod tests {
             command.args(["-c", script]).current_dir(&folder);
             sources.run_until_change(ProcessGroup::spawn(&mut command).expect("a shell")).ok()
         };
-        assert_eq!(run("cat a.js > /dev/null; touch a.js"), Some(Outcome::Finished));
+        assert_eq!(
+            run("cat a.js > /dev/null; touch a.js tests.rs; sleep 0.3"),
+            Some(Outcome::Finished)
+        );
         assert_eq!(run("exit 1"), None);
         assert_eq!(run("echo 2 >> a.js; sleep 60"), Some(Outcome::Interrupted));
         assert_eq!(run("mv old.js new.js; sleep 60"), Some(Outcome::Interrupted));

@@ -7,7 +7,7 @@
 //! file with a live figure, which `bivalent story html` makes from the parts in `standalone/`.
 
 use super::{assets_path, modules, sources};
-use crate::stamp::digest;
+use crate::stamp::digest_without_tests;
 use crate::{tool_path, tools};
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
@@ -87,7 +87,7 @@ pub fn assemble(site: &Path) -> Result<()> {
     fs::rename(site.join(modules::FOLDER), assets.join(modules::FOLDER)).context("the modules")?;
     // The texts and data that `bivalent site` adds later depend only on the sources, so hashing the
     // sources covers them too.
-    let build = digest(&[sources(), vec![assets.clone()]].concat())?;
+    let build = digest_without_tests(&[sources(), vec![assets.clone()]].concat())?;
     fs::rename(&assets, assets.with_file_name(&build)).context("the assets")?;
     fs::write(site.join("build.json"), json!({ "build": build }).to_string())?;
     write_public_files(site)

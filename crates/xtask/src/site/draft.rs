@@ -7,7 +7,7 @@
 use super::modules::{self, CHECKERS, FIGURES, Programs, QUICK_PROFILE};
 use super::page_reuse::{Results, add_pages};
 use super::{Job, assets_path, bundle, compile_command, side_by_side, site_command, write_pages};
-use crate::stamp::BuildStamp;
+use crate::stamp::{BuildStamp, digest_without_tests};
 use crate::tools::{self, Requirement, command};
 use crate::{files, licences};
 use anyhow::{Context, Result};
@@ -146,9 +146,9 @@ fn is_quick_pages(program: &Path) -> bool {
 
 /// Runs the compiled program that writes the first pages, and returns the folder of the named part.
 fn run_quick_pages(program: &Path, part: &str, options: &[&str]) -> Result<PathBuf> {
-    let files = vec![crate::root().join("web/tools/quick-pages.mjs"), program.into()];
+    let files = [crate::root().join("web/tools/quick-pages.mjs"), program.into()];
     let write = |out: &Path| tools::run(command("node").args(&files).arg(out).args(options));
-    renewed_part(part, files.clone(), write)
+    renewed_part(part, &files, write)
 }
 
 /// Returns the folder of a part that several drafts share, and the file of its stamp. The stamp
@@ -161,11 +161,11 @@ fn part(name: &str) -> (PathBuf, PathBuf) {
 /// Returns the folder of a part, after calling `write` with it if a source has changed.
 fn renewed_part(
     name: &str,
-    sources: Vec<PathBuf>,
+    sources: &[PathBuf],
     write: impl FnOnce(&Path) -> Result<()>,
 ) -> Result<PathBuf> {
     let (folder, file) = part(name);
-    BuildStamp { file, sources, output: &folder, modes: &["part"] }
+    BuildStamp { file, sources: digest_without_tests(sources)?, output: &folder, modes: &["part"] }
         .build_silently(|| files::recreate(&folder).and_then(|()| write(&folder)))?;
     Ok(folder)
 }
@@ -173,12 +173,12 @@ fn renewed_part(
 /// Turns a compiled program into the part that holds its module.
 fn bind(profile: &str, program: &Path) -> Result<()> {
     let name = format!("{profile}-{}", program.file_stem().unwrap_or_default().display());
-    renewed_part(&name, vec![program.into()], |out| modules::bind(program, &[], out)).map(drop)
+    renewed_part(&name, &[program.into()], |out| modules::bind(program, &[], out)).map(drop)
 }
 
 fn licence_folder() -> Result<PathBuf> {
     let sources = ["Cargo.lock", "crates/xtask"].map(|path| crate::root().join(path));
-    renewed_part("licences", sources.into(), licences::write)
+    renewed_part("licences", &sources, licences::write)
 }
 
 /// Copies the modules into `out`. Each diagram gets a script that forwards to `lab`.
