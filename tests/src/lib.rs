@@ -18,5 +18,6 @@ pub mod txn;
 
 /// Runs the code blocks of the recipes as doc tests.
 #[cfg(doctest)]
+#[allow(rustdoc::invalid_codeblock_attributes, reason = "the manual marks shell blocks `no-run`")]
 #[doc = include_str!("../../docs/recipes.md")]
 struct Recipes;
