@@ -309,7 +309,7 @@ fn system_metrics(analysis: &QuorumAnalysis) -> (Vec<Metric>, [Metric; 4]) {
     let [reads, writes] = analysis.resilience;
     let shared = analysis.smallest_overlap.map_or(0, |pair| pair.intersection().len());
     let primary = vec![
-        Metric::count("shared", tr!("smallest overlap"), shared as u64),
+        Metric::count("shared", tr!("smallest quorum overlap"), shared as u64),
         Metric::count("survives", tr!("failures tolerated"), reads.min(writes).into())
             .note(tr!("{reads} for reads, {writes} for writes")),
         percent("load", tr!("load on the busiest replica"), analysis.load, 1),
