@@ -238,6 +238,10 @@ export class Player {
      */
     enlarged_curve(): string | undefined;
     /**
+     * Returns the time at which playback from the beginning starts, after any preparation.
+     */
+    episode_start(): number;
+    /**
      * Returns the number of events computed so far.
      */
     events(): number;
@@ -477,10 +481,6 @@ export class Player {
      */
     step(forward: boolean): void;
     /**
-     * Returns the time at which playback from the beginning starts, after any preparation.
-     */
-    episode_start(): number;
-    /**
      * Takes up to `count` of the runs that the curves still need.
      */
     take_pending_runs(count: number): wire.SampledRun[];
@@ -501,7 +501,7 @@ export class Player {
      */
     value(id: string): string | undefined;
     /**
-     * Returns the tokens of a value's fill and of its text, if a view is the sketch or the
+     * Returns the colours of a value's fill and of its text, if a view is the sketch or the
      * sequence and fills that value with another colour than blue.
      */
     value_colors(view: number, value: string): string[];
