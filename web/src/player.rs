@@ -13,6 +13,7 @@
 
 mod changes;
 mod fault_test;
+mod panes;
 mod sketch;
 
 use crate::js::{to_js, to_js_or_undefined};

@@ -107,6 +107,8 @@ fn page_types() -> String {
         declared::<figure::Cure>(),
         declared::<figure::Adjustment>(),
         declared::<figure::Director>(),
+        declared::<figure::PaneChoice>(),
+        declared::<figure::PaneTab>(),
         declared::<figure::PlaybackState>(),
         declared::<figure::Reaction>(),
         declared::<figure::PlaybackCommand>(),

@@ -53,6 +53,8 @@ pub struct Link {
     pub since: Option<u64>,
     /// The author's own names for nodes, clients and keys, as in `A:Oslo,c1:Alice`.
     pub names: String,
+    /// The ids of the panes that the main picture shows, as in `stage,summary`. It may be empty.
+    pub panes: String,
     /// The author's notes on the run, as in `A@0.5:stale`. A caller that replaces `ev` must remove them.
     pub notes: String,
     /// The text of the scenario that has given `ev`. A caller that replaces `ev` must remove it.
@@ -62,7 +64,7 @@ pub struct Link {
 }
 
 /// The keys of the link itself, which no parameter may use as its id.
-pub(crate) const RESERVED: [&str; 14] = [
+pub(crate) const RESERVED: [&str; 15] = [
     "v",
     "ev",
     "t",
@@ -73,6 +75,7 @@ pub(crate) const RESERVED: [&str; 14] = [
     "detail",
     "since",
     "names",
+    "panes",
     "notes",
     "fp",
     scenario_text::KEY,
@@ -205,6 +208,10 @@ impl Link {
             out.push_str("&names=");
             encode(&self.names, IN_VALUE, &mut out);
         }
+        if !self.panes.is_empty() {
+            out.push_str("&panes=");
+            encode(&self.panes, IN_VALUE, &mut out);
+        }
         if !self.notes.is_empty() {
             out.push_str("&notes=");
             encode(&self.notes, IN_NOTES, &mut out);
@@ -269,6 +276,10 @@ impl Link {
             }
             "names" => {
                 self.names = value;
+                None
+            }
+            "panes" => {
+                self.panes = value;
                 None
             }
             "notes" => {

@@ -2,7 +2,7 @@
 
 use crate::sketch::Drawing;
 use crate::{Clock, Figure, sentences};
-use i18n::tr;
+use i18n::{tr, translate};
 
 /// Describes the picture of `view` at the playhead: its state, the latest event and the result.
 /// A picture that goes with a question is described without the result, which may be the answer.
@@ -23,6 +23,9 @@ pub fn alt_text(figure: &Figure, view: Option<usize>, with_result: bool) -> Stri
     // A table's caption is either a title or whole sentences.
     let is_sentence = caption.trim_end_matches(scene::metrics::LINE_BREAK).ends_with(['.', '。']);
     let state = if is_sentence { caption } else { tr!("title as a sentence" => "{caption}.") };
+    let panes =
+        if view == Some(0) && figure.has_chosen_panes() { figure.panes() } else { Vec::new() };
+    let state = panes.iter().rfold(state, |text, pane| sentences(translate(pane.about), &text));
     let text = sentences(&state, event.as_deref().unwrap_or_default());
     if !with_result {
         return text;

@@ -73,6 +73,10 @@ pub struct Entry {
     pub timed_when: Option<(&'static str, &'static str)>,
     /// The views, in the order of their tabs. The first is the main picture.
     pub views: &'static [View],
+    /// The panes of the main picture, in the order of their places and of their tabs.
+    pub panes: &'static [crate::Pane],
+    /// The fixed labels of the summary, which the key `names` can replace.
+    pub labels: &'static [crate::panes::Label],
     /// The items of the menu "Inspect", in order.
     pub offers: &'static [Offer],
     /// The code that draws the views `sketch` and `sequence`, if the diagram offers them.
@@ -138,6 +142,8 @@ impl Entry {
             clock: Clock::Time,
             timed_when: None,
             views: &[],
+            panes: &[],
+            labels: &[],
             offers: &[],
             sketcher: None,
             bare_shows_sketch: true,

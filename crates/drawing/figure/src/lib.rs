@@ -34,6 +34,7 @@ pub mod narration;
 pub mod notes;
 mod offer;
 mod outcome_kind;
+pub mod panes;
 pub mod performer;
 mod queries;
 pub mod report;
@@ -79,6 +80,7 @@ pub use crate::milestone::{Milestone, MilestoneId, MilestoneResult};
 pub use crate::narration::{Cue, KeyMessage, Narration, Reason, sentences};
 pub use crate::offer::Offer;
 pub use crate::outcome_kind::OutcomeKind;
+pub use crate::panes::{Pane, PaneChoice, PaneTab};
 pub use crate::queries::{Account, Objects, Outcome};
 pub use crate::report::{
     ColoredValue, LogLine, Mark, MarkKind, Metric, Report, ScenarioStatus, TextAlternative,

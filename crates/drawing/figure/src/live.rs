@@ -18,6 +18,7 @@ mod harmless_faults;
 mod instance;
 mod notes;
 mod pair;
+mod pane_choice;
 mod pending_seek;
 mod picture;
 mod reaction;
@@ -40,6 +41,7 @@ use self::any_params::{Params, TypedParams};
 use self::comparison::Comparison;
 use self::instance::Instance;
 use self::notes::NotedRun;
+use self::pane_choice::PaneState;
 use self::script::Plan;
 use self::sliders::Sliders;
 use self::timing::Timing;
@@ -110,6 +112,7 @@ pub struct Figure {
     link_fingerprint: Option<ShortHash>,
     /// The author's names, which replace the ids in every text for the reader.
     names: Names,
+    pane_state: PaneState,
     /// The author's notes, if the link has any.
     noted_run: Option<NotedRun>,
     /// The id of the metric that the link has chosen as the title of the result.
@@ -161,6 +164,9 @@ impl Figure {
         warnings.extend(entry.view_index(link.view.as_deref()).err());
         let instance = params.start(&link.ev, events, &mut warnings);
         let names = Names::parse(&link.names, &mut warnings).with_aliases(entry.process);
+        let names = names.with_known_labels(entry.labels, &mut warnings);
+        let pane_state =
+            PaneState::new(crate::panes::parse(&link.panes, entry.panes, &mut warnings));
         let notes = crate::notes::parse(&link.notes, &mut warnings);
         let is_late = link.moment.is_some_and(|moment| link.since > Some(moment));
         if is_late {
@@ -188,6 +194,7 @@ impl Figure {
             is_checked: false,
             link_fingerprint: link.fingerprint,
             names,
+            pane_state,
             noted_run: None,
             chosen_metric: link.metric.clone(),
             detail: link.detail,
@@ -345,6 +352,7 @@ impl Figure {
             pairs: self.params.to_pairs(),
             ev: self.instance.ev(),
             names: self.names.to_link_value(),
+            panes: self.pane_state.chosen.join(","),
             notes: crate::notes::to_link_value(self.notes()),
             metric: self.chosen_metric.clone(),
             detail: self.detail,
@@ -497,6 +505,7 @@ impl Figure {
             Action::Intervene(code) => self.intervene_in_both(code).map_err(warning),
             Action::Set(query) => {
                 let (link, _) = Link::parse(query);
+                self.follow_panes_in(query)?;
                 if settings::replaces_inputs(query) {
                     return self.replace_inputs(link);
                 }
@@ -580,6 +589,9 @@ impl Figure {
     /// at that point grabs the object under it.
     pub fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
         let has_gestures = !self.shows_curve && !self.shows_sketch;
-        has_gestures.then(|| self.instance.objects().gesture_action(trail))?
+        let scale = self.pane_state.scale;
+        let trail: Vec<Point> =
+            trail.iter().map(|it| Point::new(it.x / scale, it.y / scale)).collect();
+        has_gestures.then(|| self.instance.objects().gesture_action(&trail))?
     }
 }

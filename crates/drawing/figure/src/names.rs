@@ -14,6 +14,7 @@ pub mod node;
 pub mod value;
 
 use self::abbreviation::{abbreviations, are_distinct, prefix, truncations};
+use crate::panes::Label;
 use crate::report::{Report, TextAlternative};
 use crate::sketch::NODES_MAX;
 use i18n::tr;
@@ -24,6 +25,9 @@ use scene::{Hit, Item, Scene, Unfitted};
 
 /// The largest number of characters in a name.
 pub const LENGTH_MAX: usize = 16;
+
+/// The largest number of characters in the text of a fixed label.
+pub const LABEL_LENGTH_MAX: usize = 40;
 
 /// The character that stands for the argument in a formatted message.
 const GAP: char = '\0';
@@ -39,9 +43,10 @@ const SHORTENING_STEPS: [&[(Kind, usize)]; 5] = [
     &[(Kind::Process, 1), (Kind::Value, 0)],
 ];
 
-/// The names, as pairs of an id and its name, and the pairs of ids that mean the same node.
+/// The names, as pairs of an id and its name, the pairs of ids that mean the same node, and the
+/// texts of [fixed labels](Label) with their ids.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Names(Vec<(String, String)>, Vec<[String; 2]>);
+pub struct Names(Vec<(String, String)>, Vec<[String; 2]>, Vec<(String, String)>);
 
 impl Names {
     /// Parses the value of the link key `names`, such as `A:Oslo,c1:Alice,x:balance`. An invalid
@@ -51,6 +56,10 @@ impl Names {
         for item in text.split(',').map(str::trim).filter(|item| !item.is_empty()) {
             let (id, name) = item.split_once(':').unwrap_or((item, ""));
             let (id, name) = (id.trim(), name.trim());
+            if is_label_id(id) && item.contains(':') {
+                warnings.extend(names.add_label(id, name).err());
+                continue;
+            }
             let is_valid = kind_of(id).is_some()
                 && (1..=LENGTH_MAX).contains(&name.chars().count())
                 && !name.contains(char::is_control);
@@ -68,10 +77,46 @@ impl Names {
         names
     }
 
+    fn add_label(&mut self, id: &str, text: &str) -> Result<(), Warning> {
+        let is_valid = (1..=LABEL_LENGTH_MAX).contains(&text.chars().count())
+            && !text.contains(char::is_control)
+            && self.2.iter().all(|(known, _)| known != id);
+        if is_valid {
+            self.2.push((id.to_owned(), text.to_owned()));
+            return Ok(());
+        }
+        let (id, limit) = (prefix(id, LABEL_LENGTH_MAX), LABEL_LENGTH_MAX);
+        let message = tr!("names: give the label {id} one text of at most {limit} characters.");
+        Err(Warning { key: "names".to_owned(), message })
+    }
+
+    /// Removes the texts of the labels that a diagram does not have, and adds a warning for each.
+    #[must_use]
+    pub fn with_known_labels(mut self, labels: &[Label], warnings: &mut Vec<Warning>) -> Self {
+        let is_unknown = |(id, _): &mut (String, String)| labels.iter().all(|it| it.id != id);
+        for (id, _) in self.2.extract_if(.., is_unknown) {
+            let id = prefix(&id, LABEL_LENGTH_MAX);
+            let ids = labels.iter().map(|label| label.id).collect::<Vec<_>>().join(", ");
+            let message = if labels.is_empty() {
+                tr!("names: \"{id}\" was ignored. The ids of this diagram are like A, c1, x or 2.")
+            } else {
+                tr!("names: there is no label \"{id}\". The labels are: {ids}.")
+            };
+            warnings.push(Warning { key: "names".to_owned(), message });
+        }
+        self
+    }
+
+    /// Returns the id of each fixed label that has an author's text, with that text.
+    pub(crate) fn labels(&self) -> &[(String, String)] {
+        &self.2
+    }
+
     /// Returns the value of the link key `names`.
     #[must_use]
     pub fn to_link_value(&self) -> String {
-        let items: Vec<String> = self.0.iter().map(|(id, name)| format!("{id}:{name}")).collect();
+        let items: Vec<String> =
+            self.0.iter().chain(&self.2).map(|(id, name)| format!("{id}:{name}")).collect();
         items.join(",")
     }
 
@@ -324,6 +369,13 @@ fn kind_of(id: &str) -> Option<Kind> {
     }
 }
 
+fn is_label_id(id: &str) -> bool {
+    id.len() > 1
+        && id
+            .split('-')
+            .all(|word| !word.is_empty() && word.bytes().all(|it| it.is_ascii_lowercase()))
+}
+
 /// Returns true if `word` only looks like an id: an "A" without a [mark](node::marked) before
 /// another word, or at the start of a sentence that a line break cuts short.
 fn is_ordinary_word(before: &str, word: &str, after: &str) -> bool {
@@ -373,6 +425,21 @@ mod tests {
         let text = "1号客户端读取副本 \u{2062}A的值，11号客户端和副本 C等待";
         let text = i18n::with_translator(chinese, || renamed(text));
         assert_eq!(text, "Alice读取Oslo的值，11号客户端和副本 C等待");
+    }
+
+    #[test]
+    fn a_label_has_a_longer_text_and_must_belong_to_the_diagram() {
+        let read = |text: &str| {
+            let mut warnings = Vec::new();
+            let names = Names::parse(text, &mut warnings);
+            let names = names.with_known_labels(&[Label { id: "normal", text: "" }], &mut warnings);
+            (names.to_link_value(), warnings.len())
+        };
+        let longest = format!("A:Oslo,normal:{}", "é".repeat(LABEL_LENGTH_MAX));
+        assert_eq!(read(&longest), (longest.clone(), 0));
+        for bad in [&format!("{longest}e"), "A:Oslo,floor:Last resort", "A:Oslo,normal:"] {
+            assert_eq!(read(bad), ("A:Oslo".to_owned(), 1), "{bad}");
+        }
     }
 
     #[test]

@@ -31,6 +31,9 @@ impl Scene {
         self.time_axis = None;
         self.time_bands.clear();
         self.names.clear();
+        self.labels.clear();
+        self.panes.clear();
+        self.networks.clear();
         self.highlights.clear();
         self.reserved.clear();
         self.unfitted.clear();
@@ -38,10 +41,10 @@ impl Scene {
         self.abbreviations.clear();
     }
 
-    /// Returns the rectangle of the whole scene.
+    /// Returns the rectangle of the pane that is being drawn, or else of the whole scene.
     #[must_use]
     pub fn bounds(&self) -> Rect {
-        Rect::new(0.0, 0.0, self.width, self.height)
+        self.pane_area.unwrap_or(Rect::new(0.0, 0.0, self.width, self.height))
     }
 
     /// Adds a rectangle with its corners rounded by `radius` pixels.

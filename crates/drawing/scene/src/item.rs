@@ -298,7 +298,15 @@ pub struct Scene {
     pub beat: crate::Beat,
     /// Each id that has an author's name, with that name. It replaces the id in the finished scene.
     pub names: Vec<(String, String)>,
-    /// The areas that those names will take. Later labels and tokens avoid them.
+    /// Each fixed label that has an author's text, with that text.
+    pub labels: Vec<(String, String)>,
+    /// The panes of a main picture. A figure sets them before its diagram draws.
+    pub panes: Vec<crate::PlacedPane>,
+    /// The area of the pane that is being drawn.
+    pub pane_area: Option<Rect>,
+    /// The state that each network in the picture shows.
+    pub networks: Vec<crate::DrawnNetwork>,
+    /// The areas that the author's names will take. Later labels and tokens avoid them.
     pub reserved: Vec<Rect>,
     /// The values and the scales from before the reader's last change, while a diagram draws.
     pub ghosts: crate::Ghosts,

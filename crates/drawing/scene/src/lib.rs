@@ -10,6 +10,7 @@ mod callout;
 pub mod chart;
 mod compose;
 mod damage;
+mod drawn_network;
 mod emphasis;
 mod fitting;
 mod geometry;
@@ -22,16 +23,19 @@ pub mod layout;
 mod legibility;
 pub mod metrics;
 pub mod number;
+mod panes;
 mod rewording;
 mod shape;
 pub mod target;
 pub mod tokens;
+mod typography;
 mod validate;
 
 pub use beat::Beat;
 pub use builder::{HAIRLINE, PathBuilder, TEXT, TextStyle};
 pub use callout::Callout;
-pub use compose::append_scene;
+pub use compose::{append_scene, scale_scene};
+pub use drawn_network::{DrawnNetwork, DrawnNode};
 pub use fitting::Unfitted;
 pub use geometry::sin_cos;
 pub use ghosts::Ghosts;
@@ -40,5 +44,7 @@ pub use item::{
     Anchor, Color, Dash, Font, Glide, Hit, Item, Path, Point, Rect, Scene, Segment, SeriesId,
     Shape, Style,
 };
+pub use panes::PlacedPane;
 pub use shape::Pose;
 pub use target::{Address, LegendTarget, Target};
+pub use typography::Typography;

@@ -68,12 +68,21 @@ impl PrintOptions {
     /// A sequence above [`PRINT_HEIGHT_MAX`](crate::sketch::PRINT_HEIGHT_MAX) gets the height of one page.
     pub fn fit_height(&mut self, figure: &Figure) {
         self.set_picture_height(figure.height_on(Medium::Print, self.view, self.size.0));
+        self.make_room_for_panes(figure);
     }
 
     /// Like [`fit_height`](Self::fit_height), but with the height of a live figure, in which a long
     /// sequence shows one page at a time.
     pub fn fit_page_height(&mut self, figure: &Figure) {
         self.set_picture_height(figure.needed_height(self.view, self.size.0));
+        self.make_room_for_panes(figure);
+    }
+
+    /// Raises the height of a main picture whose panes would otherwise be scaled down.
+    fn make_room_for_panes(&mut self, figure: &Figure) {
+        let (usual, title) = (self.size.1, if self.has_title { TITLE_HEIGHT } else { 0.0 });
+        self.set_picture_height(figure.stacked_height(self.view, self.size.0).map(|it| it + title));
+        self.size.1 = self.size.1.max(usual);
     }
 
     fn set_picture_height(&mut self, height: Option<f32>) {

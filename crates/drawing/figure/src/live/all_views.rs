@@ -20,8 +20,7 @@ pub fn draw(
     scene: &mut Scene,
     draw_view: &mut dyn FnMut(Frame, &mut Scene),
 ) {
-    let count = if frame.width < ALL_VIEWS_WIDTH_MIN { 0 } else { side_views.len() };
-    let areas = areas(scene.bounds(), count);
+    let areas = areas(scene.bounds(), side_views.len());
     let frame_of =
         |view, area: Rect| Frame { width: area.w, height: area.h, view: Some(view), ..frame };
     let mut parts = Vec::new();
@@ -39,12 +38,17 @@ pub fn draw(
     }
 }
 
+/// Returns the area of the main picture in a frame of this size, with `count` side views.
+pub fn main_area(width: f32, height: f32, count: usize) -> Rect {
+    areas(Rect::new(0.0, 0.0, width, height), count)[0]
+}
+
 /// Returns the area of the main picture, followed by those of `count` side views. The first side
 /// view is never smaller than a later one.
 fn areas(bounds: Rect, count: usize) -> Vec<Rect> {
     let column = |index, count| bounds.column(index, count, 0.0);
     match count {
-        0 => vec![bounds],
+        _ if count == 0 || bounds.w < ALL_VIEWS_WIDTH_MIN => vec![bounds],
         1 => vec![column(0, 2), column(1, 2)],
         2 => [vec![column(0, 2)], two_rows(column(1, 2), 2)].concat(),
         _ if bounds.h >= 2.0 * MAIN_HEIGHT_MIN => two_rows(bounds, count + 1),

@@ -80,10 +80,11 @@ impl Figure {
         is_reached.then(|| self.names.applied(tr!("Before your change: {result}")))
     }
 
-    /// Like [`Figure::draw`], but without ghosts, so that the picture depends only on its link.
+    /// Like [`Figure::draw`], but without ghosts and tabs, so that the picture depends only on its link.
     pub fn draw_for_export(&mut self, frame: Frame, into: &mut Scene) {
         let comparison = std::mem::take(&mut self.comparison);
+        let has_tabs = std::mem::replace(&mut self.pane_state.has_tabs, false);
         self.draw(frame, into);
-        self.comparison = comparison;
+        (self.comparison, self.pane_state.has_tabs) = (comparison, has_tabs);
     }
 }

@@ -56,6 +56,7 @@ pub trait Instance: Any {
     fn change_view(&mut self, code: &str) -> Result<(), String>;
     fn on_intervention(&mut self);
     fn draw(&mut self, frame: Frame, into: &mut Scene);
+    fn side_view_count(&self) -> usize;
     fn milestones(&self, now: Time) -> Vec<Milestone>;
     fn intervention_marks(&self, now: Time) -> Vec<Mark>;
 
@@ -240,6 +241,10 @@ impl<D: Diagram> Instance for TypedInstance<D> {
         let side_views: Vec<usize> = D::side_views(at).iter().filter_map(index).collect();
         let mut draw_view = |frame, scene: &mut Scene| self.diagram.draw(at, frame, scene);
         all_views::draw(&side_views, frame, into, &mut draw_view);
+    }
+
+    fn side_view_count(&self) -> usize {
+        D::side_views(self.at(self.run.now())).len()
     }
 
     fn milestones(&self, now: Time) -> Vec<Milestone> {

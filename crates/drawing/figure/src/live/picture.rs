@@ -17,7 +17,19 @@ const NOTICE_HEIGHT: f32 = 96.0;
 impl Figure {
     /// Clears `into` and draws the run at the playhead.
     pub fn draw(&mut self, frame: Frame, into: &mut Scene) {
-        into.clear(frame.width, frame.height);
+        let (scale, panes) = self.place_panes(frame);
+        self.pane_state.scale = scale;
+        let Frame { width, height, .. } = frame;
+        into.clear(width / scale, height / scale);
+        into.panes = panes;
+        self.draw_view(Frame { width: into.width, height: into.height, ..frame }, into);
+        if scale < 1.0 {
+            scene::scale_scene(into, scale);
+            (into.width, into.height) = (width, height);
+        }
+    }
+
+    fn draw_view(&mut self, frame: Frame, into: &mut Scene) {
         self.shows_curve = self.entry.is_many_runs(frame.view);
         self.shows_sketch = self.entry.is_sketch(frame.view);
         if self.shows_curve {
@@ -35,6 +47,7 @@ impl Figure {
             }
         } else {
             into.names.extend_from_slice(self.names.pairs());
+            into.labels.extend_from_slice(self.names.labels());
             into.highlights.clone_from(&self.highlights);
             into.beat = self.beat(into.is_playing);
             into.ghosts = std::mem::take(&mut self.comparison.ghosts);

@@ -132,6 +132,7 @@ impl Figure {
     /// script, and gives its values to both runs of a pair.
     pub(super) fn apply_phrase(&mut self, query: &str) -> Result<(), Warning> {
         if self.timing.allows_stretching() && !replaces_inputs(query) {
+            self.follow_panes_in(query)?;
             // The ampersand protects the last value, from which parsing would strip punctuation.
             let (link, _) = Link::parse(&format!("{query}&ev="));
             return self.replace_inputs(Link { ev: self.instance.ev(), ..link });

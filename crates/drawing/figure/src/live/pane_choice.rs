@@ -1,0 +1,162 @@
+//! The panes that a figure's main picture has, and the tab that it shows if they do not all fit.
+
+use super::{Figure, all_views};
+use crate::Frame;
+use crate::panes::{self, Layout, Pane, PaneChoice, PaneTab};
+use i18n::translate;
+use params::{Link, Warning};
+use scene::{PlacedPane, Scene, Target};
+
+/// The step by which a picture is scaled down until its panes fit, and the smallest factor.
+const SCALE_STEP: f32 = 0.98;
+const SCALE_MIN: f32 = 0.1;
+
+/// The reader's and the author's choices about the panes.
+pub(super) struct PaneState {
+    /// The ids in the link. Without any, the picture has its default panes.
+    pub(super) chosen: Vec<&'static str>,
+    /// The id of a pane of the open tab.
+    open: &'static str,
+    /// False if the picture must show all its panes at once.
+    pub(super) has_tabs: bool,
+    /// The factor by which the last picture was scaled down.
+    pub(super) scale: f32,
+}
+
+impl PaneState {
+    pub(super) fn new(chosen: Vec<&'static str>) -> Self {
+        Self { chosen, open: "", has_tabs: true, scale: 1.0 }
+    }
+}
+
+impl Figure {
+    /// Returns the panes that exist under the present settings.
+    fn available_panes(&self) -> Vec<Pane> {
+        let applies =
+            |(id, value): (&str, &str)| self.params.text(id).is_some_and(|it| it == value);
+        self.entry.panes.iter().filter(|pane| pane.when.is_none_or(applies)).copied().collect()
+    }
+
+    /// Returns the panes of the main picture, including those behind a tab.
+    pub fn panes(&self) -> Vec<Pane> {
+        let mut panes = self.available_panes();
+        let is_chosen = |pane: &Pane| self.pane_state.chosen.contains(&pane.id);
+        let has_choice = panes.iter().any(is_chosen);
+        panes.retain(|pane| if has_choice { is_chosen(pane) } else { pane.is_default });
+        panes
+    }
+
+    /// Returns true if the link has chosen the panes.
+    pub fn has_chosen_panes(&self) -> bool {
+        !self.pane_state.chosen.is_empty()
+    }
+
+    /// Returns the panes among which an author can choose.
+    pub fn pane_choices(&self) -> Vec<PaneChoice> {
+        let shown = self.panes();
+        let choice = |pane: Pane| PaneChoice {
+            id: pane.id,
+            label: translate(pane.label),
+            is_chosen: shown.contains(&pane),
+        };
+        self.available_panes().into_iter().map(choice).collect()
+    }
+
+    /// Chooses the panes, from a value of the link key `panes`. An empty one restores the default.
+    ///
+    /// # Errors
+    /// Returns a warning if a pane is unknown. The known ones are still chosen.
+    pub fn set_panes(&mut self, ids: &str) -> Result<(), Warning> {
+        let mut warnings = Vec::new();
+        self.pane_state.chosen = panes::parse(ids, self.entry.panes, &mut warnings);
+        warnings.pop().map_or(Ok(()), Err)
+    }
+
+    /// Chooses the panes that the query of a change names, if it has the key `panes`.
+    pub(super) fn follow_panes_in(&mut self, query: &str) -> Result<(), Warning> {
+        if Link::keys_in(query).all(|key| key != "panes") {
+            return Ok(());
+        }
+        self.set_panes(&Link::parse(query).0.panes)
+    }
+
+    /// Decides whether panes that do not fit get tabs. Without tabs, the picture is scaled down
+    /// unless it has its [stacked height](Self::stacked_height).
+    pub fn set_pane_tabs(&mut self, has_tabs: bool) {
+        self.pane_state.has_tabs = has_tabs;
+    }
+
+    /// Returns the smallest height at which a view shows all its panes, if it has panes.
+    pub fn stacked_height(&self, view: Option<usize>, width: f32) -> Option<f32> {
+        let panes = self.panes();
+        (view == Some(0) && !panes.is_empty())
+            .then(|| Layout::new(&panes, &self.available_panes(), width).height_min().ceil())
+    }
+
+    /// Returns the tabs of a frame. There are none if it shows all its panes.
+    pub fn pane_tabs(&self, frame: Frame) -> Vec<PaneTab> {
+        let (tabs, open) = self.tabs_and_open_index(frame);
+        let tab = |(index, panes): (usize, &Vec<Pane>)| PaneTab {
+            label: translate(if panes.len() > 1 { panes[0].group_label } else { panes[0].label }),
+            panes: panes.iter().map(|pane| pane.id).collect(),
+            is_open: index == open,
+        };
+        tabs.iter().filter(|_| tabs.len() > 1).enumerate().map(tab).collect()
+    }
+
+    /// Opens the tab that has the pane with this id. An unknown id opens the first tab.
+    pub fn open_pane(&mut self, id: &str) {
+        self.pane_state.open =
+            self.entry.panes.iter().find(|it| it.id == id).map_or("", |it| it.id);
+    }
+
+    /// Opens a tab that draws one of the targets, unless the open one does, or none does.
+    pub fn open_pane_with(&mut self, targets: &[Target], frame: Frame) {
+        let (mut tabs, before) = (self.pane_tabs(frame), self.pane_state.open);
+        machine::sort_by_key(&mut tabs, |tab| !tab.is_open);
+        let targets: Vec<Target> = targets.iter().map(|it| self.resolved(it)).collect();
+        let mut scene = Scene::default();
+        for tab in tabs {
+            self.pane_state.open = tab.panes[0];
+            self.draw(frame, &mut scene);
+            if scene.hits.iter().any(|hit| targets.contains(&hit.target)) {
+                return;
+            }
+        }
+        self.pane_state.open = before;
+    }
+
+    /// Returns the size of the main picture within a frame that is enlarged by a factor.
+    fn main_size(&self, frame: Frame, factor: f32) -> (f32, f32) {
+        let side_views = if frame.view.is_none() { self.instance.side_view_count() } else { 0 };
+        let area = all_views::main_area(frame.width * factor, frame.height * factor, side_views);
+        (area.w, area.h)
+    }
+
+    fn tabs_and_open_index(&self, frame: Frame) -> (Vec<Vec<Pane>>, usize) {
+        let panes = self.panes();
+        if panes.is_empty() || frame.view.is_some_and(|view| view > 0) {
+            return (Vec::new(), 0);
+        } else if !self.pane_state.has_tabs {
+            return (vec![panes], 0);
+        }
+        let tabs = Layout::tabs(&panes, &self.available_panes(), self.main_size(frame, 1.0));
+        let open = tabs.iter().position(|tab| tab.iter().any(|it| it.id == self.pane_state.open));
+        (tabs, open.unwrap_or(0))
+    }
+
+    /// Returns the factor by which a frame is scaled down, and the places of its panes before that.
+    pub(super) fn place_panes(&self, frame: Frame) -> (f32, Vec<PlacedPane>) {
+        let (tabs, open) = self.tabs_and_open_index(frame);
+        let Some(panes) = tabs.get(open) else { return (1.0, Vec::new()) };
+        let (declared, mut scale) = (self.available_panes(), 1.0);
+        loop {
+            let (width, height) = self.main_size(frame, 1.0 / scale);
+            let layout = Layout::new(panes, &declared, width);
+            if layout.fits(height) || scale < SCALE_MIN {
+                return (scale, layout.place(height));
+            }
+            scale *= SCALE_STEP;
+        }
+    }
+}

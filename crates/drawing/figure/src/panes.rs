@@ -1,0 +1,152 @@
+//! The declarations of a main picture's panes, and of the labels that an author can rename.
+//!
+//! A *pane* is a part of a picture that makes sense alone. The link key `panes` chooses among them.
+
+mod layout;
+
+pub(crate) use layout::Layout;
+
+use i18n::{tr, translate};
+use params::Warning;
+use scene::Scene;
+use serde::Serialize;
+
+/// The id of the pane that has the figure for a book.
+pub const SUMMARY: &str = "summary";
+
+/// One pane of a main picture. Its texts are message keys.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Pane {
+    /// The permanent id.
+    pub id: &'static str,
+    /// The name in the Share dialog, and on the pane's tab.
+    pub label: &'static str,
+    /// The name of a tab that starts with this pane, and has others too.
+    pub group_label: &'static str,
+    /// One sentence that says what the pane shows, for alt text and for the manual.
+    pub about: &'static str,
+    /// The smallest width and height, without the margin.
+    pub size_min: (f32, f32),
+    /// The place among other panes.
+    pub place: Place,
+    /// True if a link without the key `panes` shows the pane.
+    pub is_default: bool,
+    /// A parameter and the value that it must have for the pane to exist.
+    pub when: Option<(&'static str, &'static str)>,
+}
+
+/// The place of a pane that shares the picture.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Place {
+    /// In a row with the other panes of this place, or in several rows if the picture is narrow.
+    Row,
+    /// A band of this height above that row, if the row is complete and is not divided. Otherwise,
+    /// the pane is part of the row.
+    Above(f32),
+    /// A band of the pane's smallest height, below all other panes.
+    Below,
+}
+
+impl Pane {
+    /// Declares a pane that a picture shows by default, in a row with the others.
+    #[must_use]
+    pub const fn new(id: &'static str, label: &'static str, size_min: (f32, f32)) -> Self {
+        let (place, group_label) = (Place::Row, label);
+        Self { id, label, group_label, about: "", size_min, place, is_default: true, when: None }
+    }
+
+    /// Sets the pane's [description](Self::about).
+    #[must_use]
+    pub const fn about(self, about: &'static str) -> Self {
+        Self { about, ..self }
+    }
+}
+
+/// The panes that a picture shows together, if it has no room for all chosen panes.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct PaneTab {
+    /// The name on the tab.
+    pub label: &'static str,
+    /// The ids of its panes.
+    pub panes: Vec<&'static str>,
+    /// True if the picture shows this tab.
+    pub is_open: bool,
+}
+
+/// A pane as the Share dialog offers it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct PaneChoice {
+    /// The pane's id.
+    pub id: &'static str,
+    /// The pane's name.
+    pub label: &'static str,
+    /// True if the picture has the pane.
+    pub is_chosen: bool,
+}
+
+/// A fixed label of a summary, which the link key `names` can replace.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Label {
+    /// The permanent id: at least two lower-case letters, which hyphens may separate.
+    pub id: &'static str,
+    /// The message key of the built-in text.
+    pub text: &'static str,
+}
+
+impl Label {
+    /// Returns the author's text for the label, if there is one.
+    #[must_use]
+    pub fn renamed<'a>(&self, scene: &'a Scene) -> Option<&'a str> {
+        scene.labels.iter().find(|(id, _)| id == self.id).map(|(_, text)| text.as_str())
+    }
+
+    /// Returns the author's text, or else the built-in one.
+    #[must_use]
+    pub fn shown(&self, scene: &Scene) -> String {
+        self.renamed(scene).unwrap_or(translate(self.text)).to_owned()
+    }
+}
+
+/// Reads the value of the key `panes`. Returns the ids in the order of their declarations, and adds
+/// a warning for each unknown one.
+pub(crate) fn parse(
+    text: &str,
+    declared: &[Pane],
+    warnings: &mut Vec<Warning>,
+) -> Vec<&'static str> {
+    let named: Vec<String> =
+        text.split(',').map(|id| id.trim().to_lowercase()).filter(|id| !id.is_empty()).collect();
+    let known = declared.iter().map(|pane| pane.id);
+    if named.iter().any(|id| known.clone().all(|it| it != id)) {
+        let ids = known.clone().collect::<Vec<_>>().join(", ");
+        let message = if declared.is_empty() {
+            tr!("This diagram has no panes, so the key panes was ignored.").to_owned()
+        } else {
+            tr!("The link names an unknown pane. The panes are: {ids}.")
+        };
+        warnings.push(Warning { key: "panes".to_owned(), message });
+    }
+    known.filter(|id| named.iter().any(|it| it == id)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const PANES: [Pane; 2] =
+        [Pane::new("stage", "", (1.0, 1.0)), Pane::new(SUMMARY, "", (1.0, 1.0))];
+
+    #[test]
+    fn ids_are_read_leniently_and_an_unknown_one_is_reported() {
+        let read = |text, declared| {
+            let mut warnings = Vec::new();
+            (parse(text, declared, &mut warnings), warnings.len())
+        };
+        assert_eq!(read(" Summary,stage,,summary", &PANES), (vec!["stage", SUMMARY], 0));
+        assert_eq!(read("tree,summary", &PANES), (vec![SUMMARY], 1));
+        assert_eq!(read("", &PANES), (vec![], 0));
+        assert_eq!(read("stage", &[]), (vec![], 1));
+    }
+}

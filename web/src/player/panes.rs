@@ -1,0 +1,49 @@
+//! The player's methods for the panes of the main picture.
+
+use super::{Player, parse_targets};
+use crate::js::{to_js, to_js_or_undefined};
+use wasm_bindgen::prelude::*;
+
+#[wasm_bindgen]
+impl Player {
+    /// Returns the panes among which an author can choose.
+    #[must_use]
+    #[wasm_bindgen(unchecked_return_type = "wire.PaneChoice[]")]
+    pub fn pane_choices(&self) -> JsValue {
+        to_js(&self.figure.pane_choices())
+    }
+
+    /// Chooses the panes, from a value of the link key `panes`. Returns the problem with it, if any.
+    #[wasm_bindgen(unchecked_return_type = "wire.Issue | undefined")]
+    pub fn set_panes(&mut self, ids: &str) -> JsValue {
+        to_js_or_undefined(self.figure.set_panes(ids).err().as_ref())
+    }
+
+    /// Decides whether the panes that do not fit get tabs, or the picture is scaled down.
+    pub fn set_pane_tabs(&mut self, has_tabs: bool) {
+        self.figure.set_pane_tabs(has_tabs);
+    }
+
+    /// Returns the smallest height at which the present view shows all its panes, if it has panes.
+    #[must_use]
+    pub fn stacked_height(&self, width: f32) -> Option<f32> {
+        self.figure.stacked_height(self.frame.view, width)
+    }
+
+    /// Returns the tabs of the present frame. There are none if it shows all its panes.
+    #[must_use]
+    #[wasm_bindgen(unchecked_return_type = "wire.PaneTab[]")]
+    pub fn pane_tabs(&self) -> JsValue {
+        to_js(&self.figure.pane_tabs(self.frame))
+    }
+
+    /// Opens the tab that has the pane with this id.
+    pub fn open_pane(&mut self, id: &str) {
+        self.figure.open_pane(id);
+    }
+
+    /// Opens a tab that draws one of the targets, unless the open one does.
+    pub fn open_pane_with(&mut self, targets: Vec<String>) {
+        self.figure.open_pane_with(&parse_targets(targets), self.frame);
+    }
+}
