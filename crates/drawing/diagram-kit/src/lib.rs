@@ -5,6 +5,7 @@
 //! - [`sketch`] records a run, and draws the views `sketch` and `sequence`.
 //! - [`lanes`] lays out lanes over a time axis, on which [`lanes_view`] draws messages.
 //! - [`cast`] paints the nodes, clients, messages and partitions of every picture.
+//! - [`network`] draws a whole network at one time, and [`summary`] has the parts of a summary.
 //! - [`parts`] has common legend symbols, menu entries and text.
 //! - [`bars`] draws periods of time as bars, and [`state_diagram`] draws states with moving tokens.
 //! - [`plot`] draws the axes and direct labels of a large chart.
@@ -30,6 +31,7 @@ pub mod item_results;
 pub mod lanes;
 pub mod lanes_view;
 pub mod message_interventions;
+pub mod network;
 pub mod outcomes;
 pub mod parts;
 pub mod plot;
@@ -38,6 +40,7 @@ pub mod sketch;
 pub mod state_diagram;
 #[cfg(feature = "stepping")]
 pub mod stepper;
+pub mod summary;
 pub mod target;
 #[cfg(feature = "stepping")]
 pub mod trace;

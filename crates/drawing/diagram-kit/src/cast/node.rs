@@ -23,8 +23,11 @@ const SMALL: TextStyle = TextStyle::new(13.0).middle();
 /// The outline of a crashed node or client.
 pub const CRASHED: Style = Style::stroke(Color::Gray, 1.5).filled(Color::Surface).dashed();
 
-/// Returns true if a picture is as large as on a diagram's own page.
+/// Returns true if a picture is as large as on a diagram's own page, or if a pane is roomy.
 pub fn fills_page(scene: &Scene) -> bool {
+    if scene.pane_area.is_some() {
+        return scene.is_roomy();
+    }
     scene.width >= PAGE_SIZE_MIN.0 && scene.height >= PAGE_SIZE_MIN.1
 }
 

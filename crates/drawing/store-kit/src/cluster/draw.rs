@@ -20,7 +20,7 @@ use super::client_box::latest_operation;
 use super::record::Record;
 use super::shared_view;
 use super::snapshot::{ProcessStatus, ProcessView, Snapshot};
-use super::store::{MessageKind, Role};
+use super::store::{MessageKind, Role, message_symbol};
 use diagram_kit::cast;
 use diagram_kit::lanes::MessageStyle;
 use figure::{Frame, RunTarget};
@@ -156,21 +156,6 @@ pub fn message_style(kind: MessageKind) -> MessageStyle {
         }
     };
     MessageStyle { symbol: message_symbol(kind), line, head: (shape, size * 0.6, style) }
-}
-
-/// Returns the id of the legend symbol for a kind of message.
-fn message_symbol(kind: MessageKind) -> &'static str {
-    match kind {
-        MessageKind::Read => "read",
-        MessageKind::Write => "write",
-        MessageKind::Response => "answer",
-        MessageKind::Query => "ask",
-        MessageKind::Vote => "vote",
-        MessageKind::Append => "append",
-        MessageKind::Ack => "ack",
-        MessageKind::Heartbeat => "heartbeat",
-        MessageKind::Gossip => "gossip",
-    }
 }
 
 /// Draws a short piece of a partition's boundary.

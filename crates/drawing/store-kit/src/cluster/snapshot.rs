@@ -3,6 +3,7 @@
 
 use super::config::Run;
 use super::store::{self, LogView, MessageKind, ObservableStore, Role, ServerView};
+use diagram_kit::network::{self, Transit};
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Process, ProcessDisk, Timer, Value};
 use sim::{BlockedLinks, ProcessState};
@@ -90,6 +91,26 @@ impl Snapshot {
             }
             _ => false,
         }
+    }
+
+    /// Returns the messages in flight and the recently ended ones, for the painter of networks.
+    /// `role_of` decides the importance of a message that is complete except for its role.
+    pub fn transits(
+        &self,
+        role_of: &dyn Fn(&Transit, MessageKind) -> network::Role,
+    ) -> Vec<Transit> {
+        let in_flight = self.in_flight.iter().map(|it| {
+            // A message that is due now is still in flight.
+            (it.id, it.ends, it.sent, it.due.max(self.at + Time::us(1)), it.will_be_lost, it.kind)
+        });
+        let ended = self.ended_messages.iter().filter(|it| it.ended <= self.at);
+        let ended = ended.map(|it| (it.id, it.ends, it.sent, it.ended, it.lost, it.kind));
+        let transit = |(id, ends, sent, ended, is_lost, kind)| {
+            let (role, symbol) = (network::Role::Routine, store::message_symbol(kind));
+            let transit = Transit { id, ends, sent, ended, is_lost, role, symbol };
+            Transit { role: role_of(&transit, kind), ..transit }
+        };
+        in_flight.chain(ended).map(transit).collect()
     }
 
     /// Returns the set of all servers.

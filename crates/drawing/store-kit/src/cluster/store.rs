@@ -379,3 +379,18 @@ pub fn kind<S: ObservableStore>(msg: &Msg<S>) -> MessageKind {
         WireMessage::Peer(message) => S::message_kind(message),
     }
 }
+
+/// Returns the id of the legend symbol for a kind of message.
+pub fn message_symbol(kind: MessageKind) -> &'static str {
+    match kind {
+        MessageKind::Read => "read",
+        MessageKind::Write => "write",
+        MessageKind::Response => "answer",
+        MessageKind::Query => "ask",
+        MessageKind::Vote => "vote",
+        MessageKind::Append => "append",
+        MessageKind::Ack => "ack",
+        MessageKind::Heartbeat => "heartbeat",
+        MessageKind::Gossip => "gossip",
+    }
+}

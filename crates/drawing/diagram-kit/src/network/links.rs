@@ -1,0 +1,123 @@
+//! Draws the links, and finds the point on a link at which its messages are lost.
+
+use super::messages::Transit;
+use super::{Body, Painter};
+use crate::cast::{self, Line};
+use figure::{RunTarget, ServerPair};
+use i18n::tr;
+use machine::NodeId;
+use scene::{Color, HAIRLINE, Hit, Rect, Scene, Style};
+
+/// The share of its link after which a message is lost, unless a boundary stops it.
+const LOSS_SHARE: f32 = 0.55;
+/// The largest number of links across a partition that are drawn although they have lost nothing.
+const CUT_LINKS_MAX: usize = 2;
+/// The distance of each direction of a one-way link from the middle of that link.
+const LANE_OFFSET: f32 = 4.0;
+
+const CUT: Style = Style { alpha: 56, ..HAIRLINE };
+const FAILED: Style = Style::stroke(Color::Red, 1.25).dashed();
+
+/// Draws a link on which messages pass only from the start of `line` to its end.
+pub fn one_way_link(scene: &mut Scene, line @ (from, to): Line) {
+    let [tail, tip] = [from, to].map(|point| cast::aside(point, line, LANE_OFFSET));
+    scene.line(tail, tip.toward(tail, 6.0), Style::stroke(Color::Purple, 1.5));
+    scene.arrow_head(tail, tip, 6.0, Style::fill(Color::Purple));
+    let [start, end] = [to, from].map(|point| cast::aside(point, line, -LANE_OFFSET));
+    scene.line(start, start.lerp(end, LOSS_SHARE), FAILED);
+    cast::cross(scene, start.lerp(end, LOSS_SHARE));
+}
+
+impl Painter<'_> {
+    /// Returns the share of a blocked link after which the first boundary stops its messages.
+    fn boundary_stop(&self, (from, to): (NodeId, NodeId), line: Line) -> Option<f32> {
+        let stops = self.boundaries.iter().filter_map(|boundary| boundary.stop_on(line));
+        stops.reduce(f32::min).filter(|_| (self.network.is_blocked)(from, to))
+    }
+
+    /// Returns true if a link is blocked, and has its own cross because no boundary explains that.
+    pub(super) fn has_own_cross(&self, (from, to): (NodeId, NodeId)) -> bool {
+        let is_blocked = self.network.is_blocked;
+        let is_explained =
+            |line| is_blocked(to, from) && self.boundary_stop((from, to), line).is_some();
+        is_blocked(from, to) && !self.network.line(from, to).is_some_and(is_explained)
+    }
+
+    /// Returns the path of a message. That of a lost message ends where it is lost.
+    pub(super) fn path(&self, message: &Transit) -> Option<Line> {
+        let ends @ (from, to) = message.ends;
+        let line @ (start, end) = self.network.line(from, to)?;
+        let share = if !message.is_lost {
+            1.0
+        } else if self.has_own_cross(ends) {
+            if (self.network.is_blocked)(to, from) { 0.5 } else { LOSS_SHARE }
+        } else if let Some(share) = self.boundary_stop(ends, line) {
+            share
+        } else if message.ended <= self.network.now && self.network.actor(to)?.is_crashed() {
+            // The message has reached a node that cannot take it.
+            0.9
+        } else {
+            LOSS_SHARE
+        };
+        Some((start, start.lerp(end, share)))
+    }
+
+    /// Returns the diagram's links, and the other failed links between nodes.
+    fn links(&self) -> Vec<(NodeId, NodeId)> {
+        let mut links = self.network.links.clone();
+        let ids = self.network.nodes().map(|(actor, _)| actor.id);
+        for (a, b) in
+            ids.clone().flat_map(|a| ids.clone().filter(move |b| a < *b).map(move |b| (a, b)))
+        {
+            let has_failed = self.has_own_cross((a, b)) || self.has_own_cross((b, a));
+            if has_failed && !links.contains(&(a, b)) && !links.contains(&(b, a)) {
+                links.push((a, b));
+            }
+        }
+        links
+    }
+
+    pub(super) fn draw_links(&self, scene: &mut Scene, losses: &[&Transit]) {
+        let (network, links) = (self.network, self.links());
+        let blocked = |(a, b)| [(network.is_blocked)(a, b), (network.is_blocked)(b, a)];
+        let cut_count = links.iter().filter(|link| blocked(**link) == [true; 2]).count();
+        for (a, b) in links {
+            let (Some(line @ (start, end)), Some(from), Some(to)) =
+                (network.line(a, b), network.actor(a), network.actor(b))
+            else {
+                continue;
+            };
+            let symbol = match blocked((a, b)) {
+                [false, false] => {
+                    scene.line(start, end, HAIRLINE);
+                    "link"
+                }
+                [true, true] if self.has_own_cross((a, b)) => {
+                    scene.line(start, end, FAILED);
+                    cast::cross(scene, start.lerp(end, 0.5));
+                    "cut"
+                }
+                [true, true] => {
+                    let has_loss = losses.iter().any(|it| it.ends == (a, b) || it.ends == (b, a));
+                    if has_loss || cut_count <= CUT_LINKS_MAX {
+                        scene.line(start, end, CUT);
+                    }
+                    ""
+                }
+                [is_reversed, _] => {
+                    one_way_link(scene, if is_reversed { (end, start) } else { line });
+                    "one-way"
+                }
+            };
+            if network.is_main_run
+                && matches!((&from.body, &to.body), (Body::Node(_), Body::Node(_)))
+            {
+                let label = tr!("Link {from} to {to}", from = from.name, to = to.name);
+                let target = RunTarget::Link(ServerPair(a.min(b), a.max(b)));
+                let hit =
+                    Hit::pointer_only(target, label, Rect::around(start.lerp(end, 0.42), 6.0, 6.0));
+                scene.add_hit(hit.along(start, end).symbol(symbol));
+            }
+        }
+    }
+}

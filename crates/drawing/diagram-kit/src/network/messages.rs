@@ -1,0 +1,190 @@
+//! Chooses and draws the messages in flight, and the losses that still describe the present.
+
+use super::Painter;
+use crate::cast::{self, Fill, Message, Value};
+use crate::lanes::LOST;
+use figure::RunTarget;
+use i18n::tr;
+use machine::{NodeId, Time};
+use scene::label::is_free;
+use scene::{Color, Hit, Point, Rect, Scene};
+use std::cmp::Reverse;
+
+/// The largest numbers of drawn messages in flight that are not followed, and of tokens in flight.
+const ROUTINE_MAX: usize = 60;
+const TOKENS_MAX: usize = 12;
+/// The largest numbers of drawn losses, and of those that keep their tokens.
+const LOSSES_MAX: usize = 8;
+const LOST_TOKENS_MAX: usize = 3;
+/// The time for which an unimportant loss stays, as a multiple of its time in flight.
+const LINGERING: u64 = 4;
+/// The smallest distance between two crosses.
+const CROSS_GAP: f32 = 12.0;
+const DOT_RADIUS: f32 = 4.0;
+const DOT_TRAIL: f32 = 18.0;
+
+/// The importance of a message. A key message of the present cue is always followed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Role {
+    /// A faint dot, which is absent in print and on a blocked link.
+    Routine,
+    /// A grey dot with a trail, such as a heartbeat that the picture is about.
+    Watched,
+    /// A token. If it is lost, it stays until the links change or its link carries another token.
+    Followed,
+}
+
+/// One message of a run.
+#[derive(Clone, Copy, Debug)]
+pub struct Transit {
+    /// The message id.
+    pub id: u32,
+    /// The sender and the receiver.
+    pub ends: (NodeId, NodeId),
+    /// The send time.
+    pub sent: Time,
+    /// The time at which it arrives or is lost, which may be in the future.
+    pub ended: Time,
+    /// True if it is lost at that time.
+    pub is_lost: bool,
+    /// Its importance.
+    pub role: Role,
+    /// The id of its legend symbol.
+    pub symbol: &'static str,
+}
+
+impl Transit {
+    fn role_in(&self, scene: &Scene) -> Role {
+        let is_key = self.role != Role::Followed
+            && !scene.beat.key_messages.is_empty()
+            && scene.beat.key_messages.contains(&RunTarget::Message(self.id).into());
+        if is_key { Role::Followed } else { self.role }
+    }
+}
+
+impl<'a> Painter<'a> {
+    /// Returns true if a lost message still describes the present.
+    fn is_current(&self, loss: &Transit, role: Role) -> bool {
+        let (network, (from, to)) = (self.network, loss.ends);
+        let is_blocked = (network.is_blocked)(from, to);
+        // After a heal, the cross of a message that left before it would look like a new fault.
+        let since = if is_blocked { loss.ended } else { loss.sent };
+        let mut later =
+            network.messages.iter().filter(|it| it.ends == loss.ends && it.id > loss.id);
+        since >= network.changed_at
+            && match (role, is_blocked) {
+                (Role::Routine, true) => false,
+                (Role::Watched, true) => !self.has_own_cross(loss.ends),
+                (Role::Followed, _) => !later
+                    .any(|it| it.role == Role::Followed && !it.is_lost && it.sent <= network.now),
+                (_, false) => {
+                    network.now <= loss.ended + loss.ended.saturating_sub(loss.sent) * LINGERING
+                        && !later.any(|it| !it.is_lost && it.ended <= network.now)
+                }
+            }
+    }
+
+    /// Returns the losses to draw, the most important first. No two are at the same place.
+    pub(super) fn losses(&self, scene: &Scene) -> Vec<&'a Transit> {
+        let network = self.network;
+        let is_recent =
+            |it: &&Transit| it.is_lost && (network.changed_at..=network.now).contains(&it.ended);
+        let mut lost: Vec<_> =
+            network.messages.iter().filter(is_recent).map(|it| (it.role_in(scene), it)).collect();
+        // The same link always wins a place, so that no cross jumps between two links.
+        machine::sort_by_key(&mut lost, |(role, it)| (Reverse(*role), it.ends, Reverse(it.id)));
+        lost.dedup_by_key(|(role, it)| (*role, it.ends));
+        let (mut losses, mut crosses) = (Vec::new(), Vec::<Point>::new());
+        for (role, loss) in lost {
+            let Some((_, end)) = self.path(loss) else { continue };
+            let is_apart = crosses.iter().all(|cross| cross.distance(end) >= CROSS_GAP);
+            if is_apart && losses.len() < LOSSES_MAX && self.is_current(loss, role) {
+                losses.push(loss);
+                crosses.push(end);
+            }
+        }
+        losses
+    }
+
+    pub(super) fn draw_losses(&self, scene: &mut Scene, losses: &[&Transit]) {
+        for (index, loss) in losses.iter().enumerate() {
+            let (Some(path), target) = (self.path(loss), RunTarget::Message(loss.id)) else {
+                continue;
+            };
+            let rect = if index < LOST_TOKENS_MAX && loss.role_in(scene) == Role::Followed {
+                Message { target: target.into(), value: (self.network.token)(loss.id) }
+                    .draw_lost(scene, path)
+            } else {
+                cast::cross(scene, path.1)
+            };
+            if self.network.is_main_run {
+                scene.add_hit(Hit::pointer_only(target, tr!("message lost"), rect).symbol(LOST));
+            }
+        }
+    }
+
+    /// Returns the messages in flight that are drawn, with their roles, from the lowest to the topmost.
+    fn flights(&self, scene: &Scene) -> Vec<(Role, &'a Transit)> {
+        let network = self.network;
+        let in_flight =
+            network.messages.iter().filter(|it| (it.sent..it.ended).contains(&network.now));
+        let mut flights: Vec<_> = in_flight.map(|it| (it.role_in(scene), it)).collect();
+        flights.retain(|(role, it)| {
+            *role > Role::Routine
+                || !scene.print && !(it.is_lost && (network.is_blocked)(it.ends.0, it.ends.1))
+        });
+        // Thinning by id keeps a message visible for its whole flight.
+        let count = flights.iter().filter(|(role, _)| *role < Role::Followed).count();
+        let stride = count.div_ceil(ROUTINE_MAX).next_power_of_two() as u32;
+        let is_kept = |id: u32| (id.wrapping_mul(0x9e37_79b9) >> 16).is_multiple_of(stride);
+        flights.retain(|(role, it)| *role == Role::Followed || is_kept(it.id));
+        machine::sort_by_key(&mut flights, |(role, it)| (*role, it.id));
+        flights
+    }
+
+    pub(super) fn draw_flights(&self, scene: &mut Scene) {
+        let (network, flights) = (self.network, self.flights(scene));
+        let is_crowded =
+            flights.iter().filter(|(role, _)| *role == Role::Followed).count() > TOKENS_MAX;
+        for (role, message) in flights {
+            let (Some(path), Some(from), Some(to)) =
+                (self.path(message), network.actor(message.ends.0), network.actor(message.ends.1))
+            else {
+                continue;
+            };
+            let target = RunTarget::Message(message.id);
+            let progress = cast::progress(message.sent, message.ended, network.now);
+            let at = path.0.lerp(path.1, progress);
+            let is_token = role == Role::Followed
+                && (!is_crowded || scene.beat.key_messages.contains(&target.into()));
+            let rect = if is_token {
+                Message { target: target.into(), value: (network.token)(message.id) }
+                    .draw(scene, path, progress)
+            } else if role == Role::Watched {
+                draw_dot(scene, path.0, at)
+            } else {
+                cast::faint_dot(scene, at)
+            };
+            if network.is_main_run {
+                let label = tr!("Message from {from} to {to}", from = from.name, to = to.name);
+                // The actors' regions stay above those of the dots, so that a passing dot takes no click.
+                let index = if is_token { scene.hits.len() } else { 0 };
+                scene
+                    .hits
+                    .insert(index, Hit::pointer_only(target, label, rect).symbol(message.symbol));
+            }
+        }
+    }
+}
+
+/// Draws a watched message that has travelled from `start` to `at`, and returns its rectangle.
+fn draw_dot(scene: &mut Scene, start: Point, at: Point) -> Rect {
+    let body = Rect::around(at, DOT_RADIUS, DOT_RADIUS);
+    if !is_free(scene, body) {
+        return cast::faint_dot(scene, at);
+    }
+    let value = Value { tint: Some(Color::Gray), ..Value::new("", Fill::Solid) };
+    cast::trail(scene, (at, at.toward(start, at.distance(start).min(DOT_TRAIL))), &value);
+    cast::token(scene, body, &value);
+    body
+}

@@ -1,0 +1,117 @@
+//! Finds and draws the *boundaries*: straight lines across which no message passes.
+
+use super::{Network, Painter};
+use crate::cast::{self, Line};
+use crate::target::ClusterTarget;
+use i18n::tr;
+use machine::NodeId;
+use scene::label::{extent, try_fit};
+use scene::{Color, Hit, Point, Rect, Scene};
+
+/// Half the width of a boundary.
+const HALF_WIDTH: f32 = 7.0;
+/// The distance from a boundary to the crosses of the messages that it stops.
+const CROSS_DISTANCE: f32 = 13.0;
+/// The height that the label takes from a vertical boundary.
+const LABEL_HEIGHT: f32 = 19.0;
+
+/// A boundary, from its top or its left end.
+pub(super) struct Boundary {
+    line: Line,
+    /// False if messages still pass in one direction.
+    pub(super) is_two_way: bool,
+}
+
+impl Boundary {
+    pub(super) fn rect(&self) -> Rect {
+        let around = |point| Rect::around(point, HALF_WIDTH, HALF_WIDTH);
+        around(self.line.0).union(around(self.line.1))
+    }
+
+    fn is_vertical(&self) -> bool {
+        self.line.1.y > self.line.0.y
+    }
+
+    /// Returns the share of a path after which it is stopped, if it crosses this boundary.
+    pub(super) fn stop_on(&self, (start, end): Line) -> Option<f32> {
+        let across = |point: Point| if self.is_vertical() { point.x } else { point.y };
+        let (before, after) =
+            (across(self.line.0) - across(start), across(end) - across(self.line.0));
+        (before * after > 0.0)
+            .then(|| (before.abs() - CROSS_DISTANCE).max(0.0) / (before + after).abs())
+    }
+}
+
+/// Returns the vertical boundaries, or else the horizontal ones.
+pub(super) fn find(network: &Network<'_>) -> Vec<Boundary> {
+    let area = network.area;
+    let vertical = |x| (Point::new(x, area.y), Point::new(x, area.bottom()));
+    let horizontal = |y| (Point::new(area.x, y), Point::new(area.right(), y));
+    let boundaries = find_along(network, &|at| at.x, &vertical);
+    if boundaries.is_empty() { find_along(network, &|at| at.y, &horizontal) } else { boundaries }
+}
+
+/// Tries each gap between the nodes along one axis.
+fn find_along(
+    network: &Network<'_>,
+    coordinate: &dyn Fn(Point) -> f32,
+    line_at: &dyn Fn(f32) -> Line,
+) -> Vec<Boundary> {
+    let mut nodes: Vec<(NodeId, f32, f32)> =
+        network.nodes().map(|(actor, node)| (actor.id, coordinate(node.at), node.radius)).collect();
+    machine::sort_by_key(&mut nodes, |(_, position, _)| *position as i32);
+    let boundary = |count: usize| {
+        let (first, second) = nodes.split_at(count);
+        let ((_, before, radius), (_, after, other_radius)) = (first[count - 1], second[0]);
+        let is_cut = |senders: &[(NodeId, f32, f32)], receivers: &[(NodeId, f32, f32)]| {
+            senders.iter().all(|from| receivers.iter().all(|to| (network.is_blocked)(from.0, to.0)))
+        };
+        let directions = [is_cut(first, second), is_cut(second, first)];
+        let has_gap = after - before >= radius + other_radius + HALF_WIDTH;
+        (has_gap && directions.contains(&true)).then(|| Boundary {
+            line: line_at(before.midpoint(after)),
+            is_two_way: directions == [true; 2],
+        })
+    };
+    (1..nodes.len()).filter_map(boundary).collect()
+}
+
+impl Painter<'_> {
+    pub(super) fn draw_boundaries(&self, scene: &mut Scene) {
+        let Network { area, changed_at, names_partition, is_main_run, .. } = *self.network;
+        let style = scene.typography().label.bold().color(Color::Red);
+        for boundary in &self.boundaries {
+            let (mut start, end) = boundary.line;
+            let name = if boundary.is_two_way { tr!("partition") } else { tr!("one-way") };
+            if names_partition || !boundary.is_two_way {
+                if boundary.is_vertical() {
+                    try_fit(scene, area, start.offset(0.0, LABEL_HEIGHT / 2.0), &[name], style);
+                    start.y += LABEL_HEIGHT;
+                } else {
+                    let width = extent(start, name, style).w;
+                    try_fit(scene, area, start.offset(width / 2.0 + 1.0, 0.0), &[name], style);
+                    start.x += width + HALF_WIDTH;
+                }
+            }
+            // The zigzag is faint behind a client that stands in its way.
+            let clients = self.network.actors.iter().filter_map(|actor| match &actor.body {
+                super::Body::Client(client) => Some(client.room),
+                super::Body::Node(_) => None,
+            });
+            let share = scene.beat.grown_share(changed_at.as_us());
+            cast::zigzag(scene, (start, end), share, &clients.collect::<Vec<_>>());
+            if is_main_run {
+                let rect = boundary.rect();
+                let corners = [Point::new(rect.x, rect.y), Point::new(rect.right(), rect.bottom())];
+                let [first, last] =
+                    corners.map(|corner| Rect::around(area.nearest(corner), 0.0, 0.0));
+                let hit = Hit::pointer_only(
+                    ClusterTarget::Partition,
+                    tr!("Network partition"),
+                    first.union(last),
+                );
+                scene.add_hit(hit.symbol("cut"));
+            }
+        }
+    }
+}
