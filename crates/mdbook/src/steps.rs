@@ -16,7 +16,7 @@ mod formula;
 
 use crate::caption::Caption;
 use crate::error::BlockError;
-use content::lessons::{Expectations, Question, Step};
+use content::lessons::{Question, Step};
 use content::story::html::Syntax;
 use formula::{Formula, gap_after_script};
 use html5ever::tokenizer::{
@@ -314,11 +314,8 @@ impl Draft {
             at: Time::us(at),
             view: attribute(tag, "data-view"),
             highlight: highlight.split_whitespace().map(str::to_owned).collect(),
-            caption: String::new(),
-            spans: Vec::new(),
             alt: attribute(tag, "data-alt").map(|alt| collapse(&alt)).filter(|alt| !alt.is_empty()),
-            question: None,
-            expect: Expectations::default(),
+            ..Step::default()
         };
         let caption = Caption::default();
         Ok(Self { line, step, alt: None, caption, question: None, answers: Vec::new() })

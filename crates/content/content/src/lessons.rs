@@ -77,8 +77,8 @@ pub struct Lesson {
     uses_store_definitions: bool,
 }
 
-/// A short note that points at one object of a diagram's picture.
-#[derive(Debug, Deserialize, Serialize)]
+/// A button that points at one object of a diagram's picture.
+#[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Invitation {
@@ -89,6 +89,10 @@ pub struct Invitation {
     /// The note on a touch screen, such as "Tap to read". The files of earlier releases lack it.
     #[serde(default)]
     pub touch: String,
+    /// The change that the button makes: an intervention with its time, such as `xA@0.9`, or settings,
+    /// such as `mode=cp`. Without one, the button does what a click on its object does.
+    #[serde(default)]
+    pub does: String,
 }
 
 impl Lesson {

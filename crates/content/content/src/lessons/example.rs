@@ -3,7 +3,7 @@
 //! A lesson holds a diagram's built-in examples. A story is an example that an author writes in a
 //! file of their own, so some fields apply only to stories.
 
-use crate::lessons::Expectations;
+use crate::lessons::{Expectations, Invitation};
 use machine::Time;
 use serde::ser::SerializeStruct;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
@@ -67,12 +67,10 @@ impl Example {
             link: self.link.clone(),
             at: self.at,
             view: self.view.clone(),
-            highlight: Vec::new(),
             caption: self.caption.clone(),
-            spans: Vec::new(),
             alt: self.alt.clone(),
-            question: None,
             expect: self.expect.clone(),
+            ..Step::default()
         }
     }
 
@@ -85,7 +83,9 @@ impl Example {
             if !step.link.is_empty() {
                 link = &step.link;
             }
-            steps.push(Step { link: link.clone(), ..step.clone() });
+            let link =
+                step.panes.as_deref().map_or_else(|| link.clone(), |it| with_panes(link, it));
+            steps.push(Step { link, ..step.clone() });
         }
         steps
     }
@@ -97,8 +97,16 @@ impl Example {
     }
 }
 
+/// Returns a link as it is written, but with other panes.
+fn with_panes(link: &str, panes: &str) -> String {
+    let (diagram, query) = link.split_once('?').unwrap_or((link, ""));
+    let kept = query.split('&').filter(|pair| !pair.is_empty() && !pair.starts_with("panes="));
+    let own = format!("panes={panes}");
+    format!("{diagram}?{}", kept.chain([own.as_str()]).collect::<Vec<_>>().join("&"))
+}
+
 /// One moment of one run, with its caption.
-#[derive(Clone, Debug, Deserialize, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Step {
@@ -113,6 +121,31 @@ pub struct Step {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub view: Option<String>,
+    /// The panes of this step alone, which [`Example::steps`] writes into its link.
+    #[serde(skip_serializing)]
+    #[cfg_attr(feature = "types", ts(skip))]
+    pub panes: Option<String>,
+    /// The step's name in the row of a guide's steps, in one to three words.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub title: Option<String>,
+    /// The time from which a guide plays the step. The default is the moment of the previous step
+    /// if that is earlier in the same run, and otherwise the start of the episode.
+    #[serde(
+        default,
+        deserialize_with = "optional_moment",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[cfg_attr(feature = "types", ts(optional, type = "number"))]
+    pub from: Option<Time>,
+    /// The id of the one parameter whose control a guide shows during the step.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub control: Option<String>,
+    /// A button that a guide shows in the picture once the step has played.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub invitation: Option<Invitation>,
     /// The items to highlight: targets in the picture (`n:A`, `o:3`, `sign:cut`), `result`, or a
     /// visible control (`control:ID`).
     #[serde(default)]
@@ -216,6 +249,10 @@ pub(crate) fn moment<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Time,
             "expected a time with its unit, such as \"1.5s\", or a step number, such as 12",
         )),
     }
+}
+
+fn optional_moment<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Time>, D::Error> {
+    moment(deserializer).map(Some)
 }
 
 #[cfg(test)]
