@@ -345,6 +345,14 @@ export class Player {
      */
     offered_views(): string[];
     /**
+     * Opens the tab that has the pane with this id.
+     */
+    open_pane(id: string): void;
+    /**
+     * Opens the tab that draws most of the targets.
+     */
+    open_pane_with(targets: string[]): void;
+    /**
      * Draws the run at the playhead.
      */
     paint(context: CanvasRenderingContext2D, dark: boolean): void;
@@ -360,6 +368,14 @@ export class Player {
      * Fails if this module does not contain the second run's diagram.
      */
     pair_with(against: string, observers: string, titles: string): void;
+    /**
+     * Returns the panes among which an author can choose.
+     */
+    pane_choices(): wire.PaneChoice[];
+    /**
+     * Returns the tabs of the main picture, whichever view is open. There are none if all its panes fit.
+     */
+    pane_tabs(): wire.PaneTab[];
     /**
      * Returns the link of the second run of a pair.
      */
@@ -452,6 +468,14 @@ export class Player {
      */
     set_controls(ids?: string[] | null): void;
     /**
+     * Decides whether the panes that do not fit get tabs. By default, the picture is scaled down.
+     */
+    set_pane_tabs(has_tabs: boolean): void;
+    /**
+     * Chooses the panes, from a value of the link key `panes`. Returns the problem with it, if any.
+     */
+    set_panes(ids: string): wire.Issue | undefined;
+    /**
      * Replaces the settings that the second run of a pair keeps after each change.
      */
     set_partner_overrides(query: string): void;
@@ -471,6 +495,10 @@ export class Player {
      * Returns the reason why the run has no sketch, or why a pair cannot be compared.
      */
     sketch_error(): string | undefined;
+    /**
+     * Returns the smallest height at which the present view shows all its panes, if it has panes.
+     */
+    stacked_height(width: number): number | undefined;
     /**
      * Starts to test which faults cause the result at the playhead. Returns false if there is
      * nothing to test.

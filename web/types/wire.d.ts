@@ -87,6 +87,10 @@ hint: string,
  */
 gesture?: Gesture, views: Array<View>,
 /**
+ * The id and the built-in text of each label that the key `names` can replace.
+ */
+labels: Array<[string, string]>,
+/**
  * The views that the menu "Inspect" can have, in order.
  */
 offers: Array<ViewOffer>,
@@ -276,7 +280,7 @@ helps: Record<string, string>,
 search?: string, };
 
 /**
- * A short note that points at one object of a diagram's picture.
+ * A button that points at one object of a diagram's picture.
  */
 export type Invitation = {
 /**
@@ -290,7 +294,12 @@ text: string,
 /**
  * The note on a touch screen, such as "Tap to read". The files of earlier releases lack it.
  */
-touch: string, };
+touch: string,
+/**
+ * The change that the button makes: an intervention with its time, such as `xA@0.9`, or settings,
+ * such as `mode=cp`. Without one, the button does what a click on its object does.
+ */
+does: string, };
 
 /**
  * An exercise for the reader. The diagram's Rust code decides when a run completes it.
@@ -355,6 +364,23 @@ at: number,
  * The id of the view. The default is the main picture.
  */
 view?: string,
+/**
+ * The step's name in the row of a guide's steps, in one to three words.
+ */
+title?: string,
+/**
+ * The time from which a guide plays the step. The default is the moment of the previous step
+ * if that is earlier in the same run, and otherwise the start of the episode.
+ */
+from?: number,
+/**
+ * The id of the one parameter whose control a guide shows during the step.
+ */
+control?: string,
+/**
+ * A button that a guide shows in the picture once the step has played.
+ */
+invitation?: Invitation,
 /**
  * The items to highlight: targets in the picture (`n:A`, `o:3`, `sign:cut`), `result`, or a
  * visible control (`control:ID`).
@@ -578,6 +604,40 @@ moment?: number, };
  * The party that directs the playhead. If several apply, the last of this list directs it.
  */
 export type Director = "reader" | "author" | "task" | "cycle";
+
+/**
+ * A pane as the Share dialog offers it.
+ */
+export type PaneChoice = {
+/**
+ * The pane's id.
+ */
+id: string,
+/**
+ * The pane's name.
+ */
+label: string,
+/**
+ * True if the picture has the pane.
+ */
+is_chosen: boolean, };
+
+/**
+ * The panes that a picture shows together, if it has no room for all chosen panes.
+ */
+export type PaneTab = {
+/**
+ * The name on the tab.
+ */
+label: string,
+/**
+ * The ids of its panes.
+ */
+panes: Array<string>,
+/**
+ * True if the picture shows this tab.
+ */
+is_open: boolean, };
 
 /**
  * The state of a page's playback just before a change.
