@@ -26,11 +26,11 @@ pub struct Trial {
 
 impl Trial {
     fn of(params: &Params, nodes: &[NodeId]) -> Self {
-        let Recording { log: Log { mut flights, .. }, crash, .. } =
-            runs::record(params, params.network.loss);
+        let Recording { log, crash, .. } = runs::record(params, params.network.loss);
+        let mut flights = log.messages.all().to_vec();
         flights.retain(|it| it.sent < crash);
         let sent = flights.len();
-        flights.retain(|it| it.is_lost);
+        flights.retain(|it| it.is_doomed);
         let link = |it: &Flight| (it.from.min(it.to), it.from.max(it.to));
         let mut losses = Vec::new();
         // The trial's lock may change hands, but the picture shows the subject as its holder.
@@ -64,6 +64,8 @@ pub struct NodeState {
 /// The played part of a measurement. Its times are on the measurement's clock.
 pub struct Excerpt {
     pub log: Log,
+    /// The messages that are in flight during the excerpt.
+    pub flights: Vec<Flight>,
     /// The drawn nodes. The first is the subject, and under a lock the second is the lock service.
     pub nodes: Vec<NodeId>,
     /// The pairs of drawn nodes that exchange messages before the crash.
@@ -85,7 +87,8 @@ pub struct Excerpt {
 impl Excerpt {
     /// Repeats the measurement of the selected kind and lifetime.
     pub fn of(params: &Params) -> Self {
-        let Recording { mut log, interval, crash, end } = runs::record(params, Ratio::ZERO);
+        let Recording { log, interval, crash, end } = runs::record(params, Ratio::ZERO);
+        let mut flights = log.messages.all().to_vec();
         let start = crash - interval - interval / 2;
         let detections = log.changes.iter().filter_map(|&(at, node, change)| {
             let is_detection = matches!(change, Change::Holds(true) | Change::Suspects(true));
@@ -93,24 +96,36 @@ impl Excerpt {
         });
         let detections: Vec<_> = detections.collect();
         // A grant can arrive too late for its receiver to take over.
-        let grant = log
-            .flights
+        let grant = flights
             .iter()
             .find(|it| it.purpose == Purpose::Grant && it.sent >= crash && it.to != SUBJECT);
         let nodes = drawn_nodes(params, &detections, grant.map_or(NodeId(1), |it| it.to));
         let mut links = Vec::new();
-        for flight in log.flights.iter().filter(|it| it.sent < crash && connects(&nodes, it)) {
+        for flight in flights.iter().filter(|it| it.sent < crash && connects(&nodes, it)) {
             let link = (flight.from.min(flight.to), flight.from.max(flight.to));
             if !links.contains(&link) {
                 links.push(link);
             }
         }
-        log.flights.retain(|it| it.ended > start && it.sent < end);
+        flights.retain(|it| it.due > start && it.sent < end);
         let trial = (params.network.loss > Ratio::ZERO).then(|| Trial::of(params, &nodes));
         let has_losses = trial.as_ref().is_some_and(|trial| !trial.losses.is_empty());
         let lead = if has_losses { params.network.latency.max(Time::ms(1)) } else { Time::ZERO };
         let speed = (end - start).as_us() / (params.run_length() - lead).as_us() + 1;
-        Self { log, nodes, links, interval, start, crash, end, detections, trial, lead, speed }
+        Self {
+            log,
+            flights,
+            nodes,
+            links,
+            interval,
+            start,
+            crash,
+            end,
+            detections,
+            trial,
+            lead,
+            speed,
+        }
     }
 
     /// Returns the playhead's time at which the picture shows the measurement's time `at`.
@@ -131,7 +146,7 @@ impl Excerpt {
     /// Returns true if a message makes its receiver suspect the crashed subject.
     pub fn carries_suspicion(&self, flight: &Flight) -> bool {
         matches!(self.log.kind, EvidenceKind::Ring | EvidenceKind::Swim)
-            && self.detections.contains(&(flight.ended, flight.to))
+            && self.detections.contains(&(flight.due, flight.to))
             && self.state(flight.from, flight.sent).suspects
     }
 

@@ -87,11 +87,11 @@ impl MeasuredRun<'_> {
     /// Creates a cue about a node and some messages, at a time of the measurement.
     fn cue(&self, kind: CueKind, (at, node): (Time, NodeId), text: String, keys: &[Flight]) -> Cue {
         let run = self.run;
-        let keys = keys.iter().filter(|it| run.shows(it) && it.ended <= run.end);
+        let keys = keys.iter().filter(|it| run.shows(it) && it.due <= run.end);
         let keys = keys.map(|it| KeyMessage {
             target: CostTarget::Message(it.id).into(),
             sent: run.playhead(it.sent),
-            ended: run.playhead(it.ended),
+            ended: run.playhead(it.due),
         });
         Cue::new(kind, run.playhead(at), text).about([CostTarget::Node(node.0)]).showing(keys)
     }
@@ -99,16 +99,14 @@ impl MeasuredRun<'_> {
     /// Returns the first drawn message that `starts` accepts, together with its sender's other
     /// messages of that instant and all the replies that follow.
     fn exchange(&self, starts: &dyn Fn(&Flight) -> bool) -> Vec<Flight> {
-        let (flights, mut found) = (&self.run.log.flights, Vec::<Flight>::new());
+        let (flights, mut found) = (&self.run.flights, Vec::<Flight>::new());
         let Some(first) = flights.iter().find(|it| self.run.shows(it) && starts(it)) else {
             return found;
         };
         for flight in flights {
             let is_reply = |to: &Flight| {
-                (to.to, to.ended) == (flight.from, flight.sent)
+                flight.cause == Some(to.id)
                     && (to.from == flight.to || flight.purpose == Purpose::Certificate)
-                    && !matches!(flight.purpose, Purpose::Heartbeat | Purpose::Ping | Purpose::Read)
-                    && !matches!(flight.purpose, Purpose::Renew | Purpose::Acquire)
             };
             if (flight.from, flight.sent) == (first.from, first.sent) || found.iter().any(is_reply)
             {
@@ -160,7 +158,7 @@ impl MeasuredRun<'_> {
             Purpose::Ping => (run.start..run.crash).contains(&it.sent),
             _ => false,
         });
-        let end = keys.iter().map(|it| it.ended).fold(run.start, Time::max);
+        let end = keys.iter().map(|it| it.due).fold(run.start, Time::max);
         let cue = self.cue(CueKind::Introduction, (run.start, SUBJECT), text, &keys);
         (cue.until(run.playhead(run.start + run.interval)), end)
     }
@@ -215,9 +213,7 @@ impl MeasuredRun<'_> {
         let detected = run.detections.first().map_or(run.end, |(at, _)| *at);
         let keys = self.exchange(&|it| {
             let is_probe = it.purpose == Purpose::Ping && it.to == SUBJECT;
-            (is_probe || it.purpose == Purpose::Acquire)
-                && run.crash < it.sent
-                && it.ended < detected
+            (is_probe || it.purpose == Purpose::Acquire) && run.crash < it.sent && it.due < detected
         });
         let Flight { sent, from, .. } = *keys.first()?;
         let node = marked(from);
@@ -251,7 +247,6 @@ impl MeasuredRun<'_> {
         let run = self.run;
         let &(at, node) = run.detections.first()?;
         let carriers = run
-            .log
             .flights
             .iter()
             .copied()

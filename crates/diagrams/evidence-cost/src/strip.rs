@@ -92,7 +92,7 @@ fn draw_timeline(measured_run: MeasuredRun<'_>, now: Time, room: Rect, scene: &m
     let until = now.min(run.crash);
     scene.line(at(run.start), at(until), Style::stroke(Color::Blue, 2.0));
     let (mut last, reach) = (f32::MIN, room.h * 0.36);
-    for tick in run.log.flights.iter().take_while(|it| it.sent <= until).map(|it| at(it.sent)) {
+    for tick in run.flights.iter().take_while(|it| it.sent <= until).map(|it| at(it.sent)) {
         if tick.x >= last + 4.0 {
             last = tick.x;
             scene.rect(Rect::around(tick, 1.5, reach), 0.0, Style::fill(Color::Blue));

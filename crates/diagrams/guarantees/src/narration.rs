@@ -20,7 +20,7 @@ use protocols::store::client::{Op, Outcome, Value};
 use protocols::store::services::{Flag, Role};
 use scene::number::duration;
 use store_kit::cluster::text::{self, assignment};
-use store_kit::cluster::{ClusterReport, Narrator};
+use store_kit::cluster::{ClusterReport, Episode, Narrator};
 
 /// Returns the cues of a run.
 pub fn narrate(
@@ -36,8 +36,8 @@ pub fn narrate(
     };
     let introduction = Cue::new(CueKind::Introduction, Time::ZERO, text);
     let mut cues = vec![introduction.about([ChainTarget::Service(0)])];
-    if let Some((write, start)) = trips::preparation(report)
-        && let Op::Write(key, value) = write.op
+    if let Episode { start, initial: Some((key, value)) } = trips::episode(report)
+        && let Some(write) = report.operations().first()
     {
         let text = tr!("The store holds {value}.", value = assignment(key, value));
         let store = trips::path(graph, write).last().map(ChainTarget::Service);

@@ -65,16 +65,11 @@ impl Lanes<'_> {
         self.trip.map(|trip| trip.request).or_else(latest)
     }
 
-    /// Returns true if a request is the preparation, and the episode has started.
-    fn is_skipped(&self, request: &ClientOperation) -> bool {
-        trips::preparation(self.report)
-            .is_some_and(|(write, start)| write.id == request.id && start <= self.report.now)
-    }
-
     /// Returns the latest trips of the episode that have begun, last first.
     pub(super) fn recent_trips(&self) -> impl Iterator<Item = &Trip<'_>> {
         let begun = self.trips.iter().rev().filter(|it| it.request.invoked <= self.report.now);
-        begun.take(RECENT_TRIPS).filter(|it| !self.is_skipped(it.request))
+        let episode = trips::episode(self.report);
+        begun.take(RECENT_TRIPS).filter(move |it| episode.follows(it.request, self.report.now))
     }
 
     /// Returns the look of a value. It is solid until a replica stores a later write of its key,
@@ -86,7 +81,7 @@ impl Lanes<'_> {
                 && it.invoked <= now
                 && (it.op == own || it.is_stored_by(now))
         });
-        let is_initial = trips::preparation(self.report).is_some_and(|(write, _)| write.op == own);
+        let is_initial = trips::episode(self.report).initial == Some((key, value));
         let is_solid = newest.is_some_and(|it| it.op == own) && !is_initial;
         let text = match self.canvas.graph.keys {
             1 => text::value_or(value, "–"),
@@ -185,8 +180,8 @@ impl Lanes<'_> {
         for &(client, room) in &layout.clients {
             let ClientBox { activity: [long, short], mut color } =
                 ClientBox::new(operations, client, now);
-            let latest =
-                latest_operation(operations, client, now).filter(|it| !self.is_skipped(it));
+            let latest = latest_operation(operations, client, now)
+                .filter(|it| trips::episode(self.report).follows(it, now));
             let timed = latest.filter(|it| it.answered_by(now)).and_then(|it| {
                 let Op::Write(key, value) = it.op else { return None };
                 let time = duration((it.ended? - it.invoked).as_us());

@@ -13,8 +13,8 @@ use protocols::store::reason::{self, Obstacle};
 use protocols::store::services::{Note, Services};
 use store_kit::cluster::param_groups::Pace;
 use store_kit::cluster::{
-    Circumstance, ClientOperation, ClusterDiagram, ClusterReport, Narrator, ObservableStore,
-    SHOWN_KEY, newest_value, text,
+    Circumstance, ClientOperation, ClusterDiagram, ClusterReport, Episode, Narrator,
+    ObservableStore, SHOWN_KEY, newest_value, text,
 };
 
 /// The origin of a reply.
@@ -130,31 +130,28 @@ pub fn emitters(
 
 /// Returns true if the run is a script, whose messages are logged.
 pub fn is_scripted(report: &ClusterReport<'_>) -> bool {
-    !report.record.messages.sent_during(Time::ZERO, Time::MAX).is_empty()
+    !report.record.messages.all().is_empty()
 }
 
-/// Returns a script's *preparation*, and the time at which the episode starts after it. That is a
-/// first write whose value a client reads from a healthy cluster, before a second write replaces
-/// it.
-pub fn preparation<'a>(report: &ClusterReport<'a>) -> Option<(&'a ClientOperation, Time)> {
-    let [write, read, overwrite, ..] = report.operations() else { return None };
-    let (Op::Write(key, _), Op::Read(_), Op::Write(..)) = (write.op, read.op, overwrite.op) else {
-        return None;
-    };
+/// Returns the episode. Its preparation is a script's first write, if a client reads that value
+/// from a healthy cluster before a second write replaces it.
+pub fn episode(report: &ClusterReport<'_>) -> Episode {
+    let [write, read, overwrite, ..] = report.operations() else { return Episode::default() };
     let mut changes = report.record.connectivity_changes.iter();
     let is_preparation = is_scripted(report)
-        && [read.op.key(), overwrite.op.key()] == [key; 2]
-        && write.answered_by(read.invoked)
+        && matches!((read.op, overwrite.op), (Op::Read(_), Op::Write(..)))
+        && [read.op.key(), overwrite.op.key()] == [write.op.key(); 2]
         && !changes.any(|it| it.is_partitioned && it.at <= read.invoked)
         && report.record.outages(read.invoked).iter().all(|it| it.to < read.invoked);
-    is_preparation.then_some((write, read.invoked))
+    Episode::after_first_write(report, read.invoked).filter(|_| is_preparation).unwrap_or_default()
 }
 
 /// Returns true if no replica has stored a later value than that of the preparation.
 pub fn is_initial_newest(report: &ClusterReport<'_>) -> bool {
     let newest = newest_value(report.operations(), report.now);
-    preparation(report)
-        .is_some_and(|(write, _)| newest.is_none_or(|it| write.op == Op::Write(SHOWN_KEY, it)))
+    episode(report)
+        .initial
+        .is_some_and(|initial| newest.is_none_or(|it| initial == (SHOWN_KEY, it)))
 }
 
 /// Returns the time at which a failed request met a service that was down or rejected its

@@ -9,7 +9,7 @@ use super::cards::{self, INVARIANT, THREAT};
 use super::cause;
 use super::config::Store;
 use super::diagram::Guardian;
-use super::episode::Episode;
+use super::episode::Script;
 use super::evidence::{Act, Attempt, Attempts};
 use super::finding::{Finding, invariant_verdict, moment};
 use super::pair::{Pair, retarget};
@@ -25,7 +25,7 @@ use protocols::store::client::Value;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, Target, TextStyle};
-use store_kit::cluster::{ClusterMonitor, ClusterReport, DrawContext, Run, SHOWN_KEY};
+use store_kit::cluster::{ClusterMonitor, ClusterReport, DrawContext, Episode, Run, SHOWN_KEY};
 use store_kit::crash_lane;
 
 /// The picture height from which the panels have larger text and margins.
@@ -55,8 +55,8 @@ pub fn draw(context: &DrawContext<'_, Guardian>, pair: &mut Pair, scene: &mut Sc
     if scene.is_narrow() {
         cards::draw(THREAT, threat, top.row(1, lines, 0.0), scene);
     }
-    let episode =
-        Episode::of(params, context.run.inputs(), &context.monitor.report(context.run, now));
+    let Script { episode, .. } =
+        Script::of(params, context.run.inputs(), &context.monitor.report(context.run, now));
     let shown @ [followed, _] = shown_attempts(params, reports[0], pair, episode, now);
     let verdict = reports[0].map(|report| invariant_verdict(params.guard, &report));
     let is_violated = verdict.is_some_and(|it| it.status == VerdictStatus::Violated);
@@ -186,7 +186,7 @@ impl Panel<'_> {
     /// Returns true if a value never has a solid fill, because it precedes the episode or was
     /// deleted.
     pub fn is_old(&self, value: Value) -> bool {
-        [self.episode.initial, self.revived].contains(&Some(value))
+        [self.episode.initial.map(|(_, value)| value), self.revived].contains(&Some(value))
     }
 
     /// Draws the run, and returns the centres of its replicas.

@@ -11,7 +11,7 @@ use super::chain;
 use super::comparison;
 use super::config::{Store, StoreState, cluster_config};
 use super::draw::Picture;
-use super::episode::Episode;
+use super::episode::Script;
 use super::finding::{MainFinding, invariant_verdict};
 use super::measure;
 use super::narration::{self, NarratedRun};
@@ -198,7 +198,8 @@ impl ClusterDiagram for Guardian {
         if ViewId::of(frame) == ViewId::Comparison {
             scene.rect(scene.bounds(), 0.0, Style::fill(Color::Surface));
             let report = context.monitor.report(context.run, now);
-            self.initial = Episode::of(context.params, context.run.inputs(), &report).initial;
+            let script = Script::of(context.params, context.run.inputs(), &report);
+            self.initial = script.episode.initial.map(|(_, value)| value);
             self.centers = comparison::draw(&context, pair, scene);
         } else {
             (self.centers, self.initial) = (Vec::new(), None);
@@ -249,7 +250,7 @@ impl ClusterDiagram for Guardian {
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
         let ClusterAt { params, run, report } = at;
         let mut pair = Pair::cached(&self.pair, params, run.inputs());
-        let episode = Episode::of(params, run.inputs(), &report);
+        let script @ Script { episode, .. } = Script::of(params, run.inputs(), &report);
         // An episode moves the key messages of both runs, so it cannot wait for the auxiliary work.
         let has_episode = episode.start > Time::ZERO || params.guard == Guard::Pbft;
         pair.is_narrated |= has_episode;
@@ -270,7 +271,7 @@ impl ClusterDiagram for Guardian {
                 run,
                 report,
                 cause,
-                episode,
+                script,
                 decisive[usize::from(on)],
             )
         };

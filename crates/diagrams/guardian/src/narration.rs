@@ -8,7 +8,7 @@ mod beats;
 
 use super::cause::ViolationCause;
 use super::config::Store;
-use super::episode::Episode;
+use super::episode::Script;
 use super::evidence::Attempt;
 use super::finding::invariant_verdict;
 use super::params::{Guard, Params};
@@ -38,7 +38,7 @@ pub struct NarratedRun<'a> {
     narrator: Narrator<'a>,
     /// The recorded cause of the run's violation.
     cause: Option<ViolationCause>,
-    episode: Episode,
+    script: Script,
     /// The time after which a client retries.
     timeout: Time,
     /// The attempt that the picture shows at the end of the run.
@@ -52,7 +52,7 @@ impl<'a> NarratedRun<'a> {
         run: &'a Run<Store>,
         report: &'a ClusterReport<'a>,
         cause: Option<ViolationCause>,
-        episode: Episode,
+        script: Script,
         decisive: Option<&'a Attempt>,
     ) -> Self {
         let timeout = run.setup().machine.workload.timeout;
@@ -62,7 +62,7 @@ impl<'a> NarratedRun<'a> {
             report,
             narrator: Narrator::new(run, report),
             cause,
-            episode,
+            script,
             timeout,
             decisive,
         }
@@ -120,8 +120,8 @@ impl<'a> NarratedRun<'a> {
                 None => cue.optional(),
             });
         }
-        if self.episode.starts_split {
-            cues.retain(|cue| !cue.is_optional || cue.at < self.episode.start);
+        if self.script.starts_split {
+            cues.retain(|cue| !cue.is_optional || cue.at < self.script.episode.start);
             cues.extend(self.leader_check());
         }
         // A deletion or a membership change is the subject of its script.
@@ -132,7 +132,7 @@ impl<'a> NarratedRun<'a> {
         }
         // Random crashes can go on after an episode's last request, and only lengthen its playback.
         let ended = self.report.operations().last().and_then(|it| it.ended).unwrap_or(Time::MAX);
-        for cue in cues.iter_mut().filter(|_| self.episode.has_random_crashes) {
+        for cue in cues.iter_mut().filter(|_| self.script.has_random_crashes) {
             cue.is_optional |= cue.kind == CueKind::Restart
                 || cue.at > ended && matches!(cue.kind, CueKind::Crash | CueKind::Elected);
         }
@@ -273,8 +273,8 @@ fn introduction(
         tr!("Two runs get the same faults. Only one has {mechanism}.")
     };
     let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, text).about(main.servers())];
-    let (start, leaders) = (main.episode.start, main.leaders(main.episode.start));
-    if main.episode.starts_split
+    let (start, leaders) = (main.script.episode.start, main.leaders(main.script.episode.start));
+    if main.script.starts_split
         && let [(old_term, old), (new_term, new)] = leaders[..]
         && old_term < new_term
         && control.is_none_or(|run| run.leaders(start) == leaders)
@@ -319,7 +319,7 @@ pub fn narrate<'a>(
     let mut main_responses = steady.clone();
     cues.extend(steady.into_iter().map(|cue| main.attribute(cue)));
     let mut control_responses = Vec::new();
-    let start = main.episode.start;
+    let start = main.script.episode.start;
     let is_short = requested.iter().filter(|it| it.invoked >= start).count() <= DETAILED_MAX;
     for operation in requested {
         let other =
@@ -384,7 +384,7 @@ fn responses(main: Request<'_>, control: Option<Request<'_>>) -> Vec<Cue> {
         }
         let (without, with) = if main_run.on { (other, cue) } else { (cue, other) };
         if let Some(Outcome::Read(value, _)) = request.outcome
-            && main_run.episode.starts_split
+            && main_run.script.starts_split
             && (request.outcome, request.ended) == (copy.outcome, copy.ended)
             && (without.kind, with.kind) == (CueKind::StaleRead, CueKind::ReadResult)
         {
@@ -400,7 +400,7 @@ fn responses(main: Request<'_>, control: Option<Request<'_>>) -> Vec<Cue> {
         let is_confirmed_write =
             matches!(success.op, Op::Write(..)) && success.answered_by(Time::MAX);
         if let Some(failed) = loser.response(failure).filter(|_| is_confirmed_write) {
-            if main_run.episode.starts_split && loser.on {
+            if main_run.script.starts_split && loser.on {
                 let text = tr!("With the mechanism, the write is not confirmed.");
                 let cue =
                     Cue::new(CueKind::ConfirmedInOneRun, failed.at, text).about(failed.actors);

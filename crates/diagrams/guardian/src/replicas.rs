@@ -57,8 +57,7 @@ impl ClusterView<'_> {
         let (sides, changed) = network.map(|it| (&it.components[..], it.at)).unwrap_or_default();
         ring.partition(sides);
         let traffic = Traffic { panel: self.panel, report, ring: &ring, changed };
-        let mut losses = report.record.episode_losses(report.operations(), report.now);
-        losses.retain(|it| it.sent >= self.panel.episode.start);
+        let losses = self.panel.episode.losses(report);
         traffic.draw_links(scene);
         clients.iter().for_each(|id| self.draw_client(&ring, id, scene));
         for id in servers.iter() {
@@ -269,10 +268,9 @@ impl ClusterView<'_> {
 
     /// Returns a client's latest request of the episode, and its outcome.
     fn activity(&self, id: NodeId) -> (Option<&ClientOperation>, ClientBox) {
-        let (operations, now, start) =
-            (self.report.operations(), self.report.now, self.panel.episode.start);
-        let latest = latest_operation(operations, id, now)
-            .filter(|it| now < start || !it.answered_by(start));
+        let (operations, now) = (self.report.operations(), self.report.now);
+        let latest =
+            latest_operation(operations, id, now).filter(|it| self.panel.episode.follows(it, now));
         let mut client = ClientBox::new(if latest.is_some() { operations } else { &[] }, id, now);
         if let Some(read) = latest
             && let Some(Outcome::Read(value, _)) = read.ended_by(now)

@@ -1,10 +1,11 @@
 //! Traces the reader's reads through a run, to find the messages that each of them waited for.
 //!
-//! While a read is pending, the tracer records every message with its *cause*: the message whose
-//! handler sent it. Following the causes back from the response gives the read's *journey*.
+//! While a read is pending, the tracer logs every message. Following their causes back from the
+//! response gives the read's *journey*.
 
 use super::diagram::{Store, StoreMsg};
 use consistency::{OpStatus, RegisterOp};
+use diagram_kit::message_log::{LoggedMessage, MessageLog};
 use machine::{Machine, NodeId, Time};
 use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, Value, WireMessage};
 use protocols::store::{levels, raft, register};
@@ -189,11 +190,18 @@ fn reported_value(message: &<Cluster<Store> as Machine>::Msg) -> Option<Value> {
     (value != NEVER_WRITTEN).then_some(value)
 }
 
-/// A message that was sent while the client waited for a read.
-struct SentMessage {
-    hop: Hop,
-    /// The index of the message whose arrival caused this one.
-    cause: Option<usize>,
+/// The reported value, the kind and the label of a [`Hop`].
+type Content = (Option<Value>, Option<MessageKind>, String);
+
+impl Hop {
+    fn of(message: &LoggedMessage<Content>, read: OpId) -> Self {
+        let LoggedMessage { id, from, to, sent, due: ended, loss, .. } = *message;
+        let (value, kind, label) = message.purpose.clone();
+        let found_down = loss == Some(sim::LossReason::Down);
+        let is_lost = message.is_doomed || loss.is_some();
+        let carries_read = message.operation == Some(read);
+        Self { id, from, to, sent, ended, found_down, is_lost, value, carries_read, kind, label }
+    }
 }
 
 /// An observer that records a [`Journey`] for each read of one client.
@@ -203,11 +211,9 @@ struct Tracer {
     client: Option<NodeId>,
     /// The read that the client is waiting for, with its key and its start.
     pending: Option<(OpId, Key, Time)>,
-    messages: Vec<SentMessage>,
-    /// The index of the message that is being handled.
-    arrival: Option<usize>,
-    /// The index of the response to the pending read.
-    response: Option<usize>,
+    messages: MessageLog<Content>,
+    /// The id of the response to the pending read.
+    response: Option<u32>,
     requests: HistoryRecorder,
     trace: Trace,
 }
@@ -216,9 +222,8 @@ impl Tracer {
     fn on_note(&mut self, at: Time, note: ClientNote) {
         match note {
             ClientNote::Invoked(id, Op::Read(key)) if Some(id.client) == self.client => {
-                self.messages.clear();
+                (self.messages, self.response) = Default::default();
                 self.pending = Some((id, key, at));
-                (self.arrival, self.response) = (None, None);
             }
             ClientNote::Returned(id, outcome) => {
                 let Some((_, key, invoked)) = self.pending.take_if(|(read_id, ..)| *read_id == id)
@@ -226,8 +231,8 @@ impl Tracer {
                     return;
                 };
                 let value = if let Outcome::Read(value, _) = outcome { Some(value) } else { None };
-                let hops = self.hops();
-                let mut lost = self.carriers();
+                let hops = self.hops(id);
+                let mut lost = self.carriers(id);
                 lost.retain(|it| it.is_lost && hops.first().is_some_and(|hop| it.sent < hop.sent));
                 self.trace.reads.push(Journey {
                     id,
@@ -239,7 +244,7 @@ impl Tracer {
                     is_timed_out: self.response.is_none(),
                     is_stale: false,
                     last_write: self.last_write(key, invoked, at),
-                    timeouts: self.timeouts(id.client, &hops),
+                    timeouts: self.timeouts(id, &hops),
                     hops,
                     lost,
                 });
@@ -269,31 +274,31 @@ impl Tracer {
         }
     }
 
-    /// Returns the messages that have carried the pending read.
-    fn carriers(&self) -> Vec<Hop> {
-        self.messages.iter().filter(|it| it.hop.carries_read).map(|it| it.hop.clone()).collect()
+    /// Returns the messages that have carried a read.
+    fn carriers(&self, read: OpId) -> Vec<Hop> {
+        let hops = self.messages.all().iter().filter(|it| it.operation == Some(read));
+        hops.map(|it| Hop::of(it, read)).collect()
     }
 
     /// Returns the time before the attempt that was answered, and the number of earlier attempts.
     /// If `hops` does not lead back to a request, that attempt is the last one that had arrived.
-    fn timeouts(&self, client: NodeId, hops: &[Hop]) -> Option<(Time, usize)> {
-        let mut attempts = self.carriers();
-        attempts.retain(|it| it.from == client);
-        let (first, response) = (hops.first()?, &self.messages[self.response?].hop);
-        let index = attempts.iter().rposition(|it| match first.from == client {
+    fn timeouts(&self, read: OpId, hops: &[Hop]) -> Option<(Time, usize)> {
+        let mut attempts = self.carriers(read);
+        attempts.retain(|it| it.from == read.client);
+        let (first, response) = (hops.first()?, self.messages.get(self.response?)?);
+        let index = attempts.iter().rposition(|it| match first.from == read.client {
             true => it.sent == first.sent,
             false => !it.is_lost && it.ended <= response.sent,
         })?;
         (index > 0).then(|| (attempts[index].sent - attempts[0].sent, index))
     }
 
-    /// Returns the pending read's messages, by following the causes back from its response.
-    fn hops(&self) -> Vec<Hop> {
-        if self.response.is_none() {
-            return self.carriers();
-        }
-        let chain = std::iter::successors(self.response, |index| self.messages[*index].cause);
-        let mut hops: Vec<Hop> = chain.map(|index| self.messages[index].hop.clone()).collect();
+    /// Returns a read's messages, by following the causes back from its response.
+    fn hops(&self, read: OpId) -> Vec<Hop> {
+        let Some(response) = self.response else { return self.carriers(read) };
+        let log = &self.messages;
+        let chain = std::iter::successors(log.get(response), |it| log.cause_of(it));
+        let mut hops: Vec<Hop> = chain.map(|it| Hop::of(it, read)).collect();
         hops.reverse();
         hops
     }
@@ -303,57 +308,22 @@ impl Observer<Cluster<Store>> for Tracer {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<Store>>) {
         self.requests.on_event(at, event);
         let pending = self.pending.map(|(id, ..)| id);
+        self.messages.on_event(at, event, |flight| {
+            let message = pending.and(Some(&flight.msg))?;
+            let kind = match message {
+                WireMessage::Peer(message) => Some(Store::message_kind(message)),
+                _ => None,
+            };
+            let content = (reported_value(message), kind, text::message_label::<Store>(message));
+            Some((text::operation::<Store>(message), content))
+        });
         match event {
             SimEvent::Noted(_, Note::Client(note)) => self.on_note(at, *note),
-            SimEvent::Sent(flight) if pending.is_some() => {
-                let hop = Hop {
-                    id: flight.id.0,
-                    from: flight.from,
-                    to: flight.to,
-                    sent: at,
-                    ended: flight.due,
-                    is_lost: flight.loss.is_some(),
-                    found_down: false,
-                    value: reported_value(&flight.msg),
-                    carries_read: text::operation::<Store>(&flight.msg) == pending,
-                    kind: match &flight.msg {
-                        WireMessage::Peer(message) => Some(Store::message_kind(message)),
-                        _ => None,
-                    },
-                    label: text::message_label::<Store>(&flight.msg),
-                };
-                // A handler takes no time, so an earlier arrival cannot be the cause.
-                let is_cause = |index: &usize| {
-                    let arrived = &self.messages[*index].hop;
-                    (arrived.to, arrived.ended) == (flight.from, at)
-                };
-                let cause = self.arrival.filter(is_cause);
-
-                self.messages.push(SentMessage { hop, cause });
-            }
-            SimEvent::Arrived(flight) if pending.is_some() => {
-                self.arrival =
-                    self.messages.iter().rposition(|message| message.hop.id == flight.id.0);
+            SimEvent::Arrived(flight) => {
                 if matches!(flight.msg, WireMessage::Response(id, ..) if Some(id) == pending) {
-                    self.response = self.arrival;
+                    self.response = Some(flight.id.0);
                 }
             }
-            // A crash or a partition can destroy a message that is already in flight.
-            SimEvent::Lost(flight, reason) => {
-                if let Some(message) = self.messages.iter_mut().rfind(|it| it.hop.id == flight.id.0)
-                {
-                    (message.hop.is_lost, message.hop.ended) = (true, at);
-                    message.hop.found_down = *reason == sim::LossReason::Down;
-                }
-            }
-            SimEvent::Held(flight) | SimEvent::Released(flight) => {
-                if let Some(message) = self.messages.iter_mut().rfind(|it| it.hop.id == flight.id.0)
-                {
-                    message.hop.ended = flight.due;
-                }
-            }
-            // The messages that a timer's handler sends have no message as their cause.
-            SimEvent::TimedOut(..) => self.arrival = None,
             SimEvent::Crashed(_)
             | SimEvent::Restarted(..)
             | SimEvent::Paused(_)

@@ -18,7 +18,8 @@ use scene::number::duration;
 use sim::{Input, Intervention, LossReason};
 use store_kit::cluster::text::assignment;
 use store_kit::cluster::{
-    ClientOperation, ClusterReport, LoggedMessage, MessageKind, NEVER_WRITTEN, Narrator, Run, ids,
+    ClientOperation, ClusterReport, Episode, LoggedMessage, MessageKind, NEVER_WRITTEN, Narrator,
+    Run, ids,
 };
 use store_kit::geography::Sites;
 
@@ -35,7 +36,7 @@ pub fn narrate(
             | "{count} replicas store the data. You are in {region}." % sites.servers.len(),
         region = sites.own_region_name()
     );
-    let start = episode_start(params, run, report);
+    let start = episode(params, run, report).start;
     let actors = NodeSet::first(report.servers()).iter().chain([sites.own_client()]);
     let opening =
         Cue::new(CueKind::Introduction, start, text).about(actors.map(|it| report.actor(it)));
@@ -103,18 +104,17 @@ pub fn has_preparation(params: &Params, inputs: &[Input]) -> bool {
         && node != params.texts.sites().own_client()
 }
 
-/// Returns the time at which the episode starts. If a script opens with two writes of another
+/// Returns the episode. If a script opens with two writes of another
 /// client, the first is preparation: it only stores the value that the second replaces.
-pub fn episode_start(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) -> Time {
+pub fn episode(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) -> Episode {
     let ([first, second, ..], [a, b, ..]) = (report.operations(), run.inputs()) else {
-        return Time::ZERO;
+        return Episode::default();
     };
     let is_preparation = matches!((first.op, second.op), (Op::Write(key, _), Op::Write(other, _)) if key == other)
         && (first.invoked, second.invoked) == (a.at, b.at)
         && first.id.client == second.id.client
-        && first.id.client != params.texts.sites().own_client()
-        && first.answered_by(second.invoked);
-    if is_preparation { second.invoked } else { Time::ZERO }
+        && first.id.client != params.texts.sites().own_client();
+    Episode::after_first_write(report, b.at).filter(|_| is_preparation).unwrap_or_default()
 }
 
 /// Returns the cue for a successful write, which adds its wait to the sentence `text`.

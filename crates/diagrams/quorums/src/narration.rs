@@ -82,7 +82,7 @@ fn episode_start(
 ) -> Option<Cue> {
     let (mut cue, write) = (narrator.episode_start()?, report.operations().first()?);
     if params.values.thrifty
-        && let Op::Write(key, value) = write.op
+        && let Some((key, value)) = narrator.episode()?.initial
         && let Some((_, members)) = replies::quorum(report, write)
     {
         // A replica whose confirmation was lost or late has the value too.

@@ -64,7 +64,7 @@ pub use control_run::ControlRun;
 pub use diagram::{ClusterAt, ClusterDiagram, DrawContext};
 pub use diagram_kit::parts::text::ids;
 pub use draw::{draw_partition_mark, message_style};
-pub use episode::token as message_token;
+pub use episode::{Episode, token as message_token};
 pub use finding::{StoreFinding, fits_caption, with_remark};
 pub use legend::LEGEND;
 pub use narration::Narrator;

@@ -149,8 +149,8 @@ impl Network<'_> {
 
     fn draw_messages(&self, scene: &mut Scene) {
         let (run, mut dots) = (self.measured_run.run, 0);
-        let sent = run.log.flights.iter().take_while(|it| it.sent <= self.now);
-        for flight in sent.filter(|it| self.now < it.ended && run.shows(it)) {
+        let sent = run.flights.iter().take_while(|it| it.sent <= self.now);
+        for flight in sent.filter(|it| self.now < it.due && run.shows(it)) {
             let mut message = token(CostTarget::Message(flight.id), flight);
             if run.carries_suspicion(flight) {
                 message.value = Value::new(
@@ -159,7 +159,7 @@ impl Network<'_> {
                 );
             }
             let (path, share) =
-                (self.path(flight.from, flight.to), progress(flight.sent, flight.ended, self.now));
+                (self.path(flight.from, flight.to), progress(flight.sent, flight.due, self.now));
             let rect = if scene.beat.key_messages.contains(&message.target) {
                 message.draw(scene, path, share)
             } else if dots < DOTS_MAX {

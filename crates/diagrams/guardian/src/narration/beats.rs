@@ -99,7 +99,7 @@ impl<'a> NarratedRun<'a> {
             return Vec::from_iter(self.collection(attempt));
         };
         // A leader's attempt has the term of its entry.
-        if !self.episode.starts_split || attempt.topic.0 == 0 {
+        if !self.script.starts_split || attempt.topic.0 == 0 {
             return Vec::new();
         }
         let (name, value) = (self.report.name(attempt.actor), assignment(key, value));

@@ -3,7 +3,7 @@
 use super::Track;
 use crate::diagram::is_scripted;
 use crate::journey::Hop;
-use crate::narration::episode_start;
+use crate::narration::episode;
 use crate::params::ConsistencyLevel;
 use crate::race::{Race, RacingRead};
 use diagram_kit::cast::{self, Fill, Line, Message, Node, Side, Status, Value, aside, progress};
@@ -133,17 +133,17 @@ impl Track<'_> {
                 found_down: hop.found_down,
             }));
         }
-        let start = episode_start(self.params, self.run, &report);
-        let logged = report.record.episode_losses(report.operations(), report.now).into_iter();
+        let episode = episode(self.params, self.run, &report);
+        let logged = episode.losses(&report).into_iter();
         let checks = self.failed_checks().into_iter().map(|[_, lost]| lost);
         let logged = checks
-            .filter(|it| it.ended <= Some(report.now))
+            .filter(|it| it.sent >= episode.start && it.ended <= Some(report.now))
             .chain(logged.filter(|it| it.purpose != Purpose::Heartbeat));
         // The losses of a partition explain nothing once it has healed.
         let blocked = &self.monitor.snapshot().blocked_links;
         let logged = logged
             .filter(|it| it.loss != Some(LossReason::Cut) || blocked.is_blocked(it.from, it.to));
-        losses.extend(logged.filter(|it| it.sent >= start).map(|it| Loss {
+        losses.extend(logged.map(|it| Loss {
             message: Message { target: RunTarget::Message(it.id).into(), value: report.token(it) },
             ends: (it.from, it.to),
             found_down: it.loss == Some(LossReason::Down),

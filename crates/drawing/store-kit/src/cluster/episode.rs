@@ -1,4 +1,4 @@
-//! The messages and the faults that belong to the episode of a script, and the tokens of messages.
+//! The episode of a script with its requests and their messages, and the tokens of messages.
 
 use super::analysis::{ClientOperation, newest_value};
 use super::record::{LoggedMessage, Record};
@@ -10,12 +10,42 @@ use diagram_kit::cast::{self, Fill};
 use figure::{KeyMessage, RunTarget};
 use i18n::tr;
 use machine::{NodeId, Time};
-use protocols::store::client::{Op, Outcome};
+use protocols::store::client::{Key, Op, Outcome, Value};
 use scene::Target;
 use sim::LossReason;
 
 /// The number of recent operations among which the write of a travelling value is sought.
 const RECENT: usize = 64;
+
+/// The part of a run that a picture follows. Playback skips the *preparation* before it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Episode {
+    /// The end of the preparation.
+    pub start: Time,
+    /// The key and the value that the preparation has written.
+    pub initial: Option<(Key, Value)>,
+}
+
+impl Episode {
+    /// Returns the episode from `start` on, if the first request is a write that has succeeded by then.
+    pub fn after_first_write(report: &ClusterReport<'_>, start: Time) -> Option<Self> {
+        let write = report.operations().first().filter(|it| it.answered_by(start))?;
+        let Op::Write(key, value) = write.op else { return None };
+        Some(Self { start, initial: Some((key, value)) })
+    }
+
+    /// Returns true unless a request has succeeded in the preparation, and that is over at `now`.
+    pub fn follows(self, request: &ClientOperation, now: Time) -> bool {
+        now < self.start || request.invoked >= self.start || !request.answered_by(self.start)
+    }
+
+    /// Returns the [lost messages](Record::episode_losses) of the latest requests since the start.
+    pub fn losses<'a>(self, report: &ClusterReport<'a>) -> Vec<&'a LoggedMessage> {
+        let mut losses = report.record.episode_losses(report.operations(), report.now);
+        losses.retain(|it| it.sent >= self.start);
+        losses
+    }
+}
 
 impl Record {
     /// Returns the messages that explain the outcome of a scripted request, in the order of sending.

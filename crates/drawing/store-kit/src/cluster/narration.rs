@@ -9,6 +9,7 @@ mod repairs;
 
 use super::analysis::{ClientOperation, connectivity_at};
 use super::config::Run;
+use super::episode::Episode;
 use super::record::{EventKind, LoggedMessage, RecordedEvent};
 use super::report::ClusterReport;
 use super::store::{ObservableStore, SHOWN_KEY};
@@ -81,15 +82,19 @@ impl<'a> Narrator<'a> {
         }
     }
 
-    /// Returns the cue with which a script's episode starts, if its initial write has succeeded
-    /// before the first intervention. Playback skips the time before that cue.
+    /// Returns a script's episode, if its initial write has succeeded before the first intervention.
+    pub fn episode(&self) -> Option<Episode> {
+        self.report.operations().first().filter(|it| it.is_initial)?;
+        Episode::after_first_write(self.report, self.inputs.first()?.at)
+    }
+
+    /// Returns the cue with which that episode starts. Playback skips the time before it.
     pub fn episode_start(&self) -> Option<Cue> {
-        let write = self.report.operations().first().filter(|it| it.is_preparation())?;
-        let at = self.inputs.first()?.at;
-        let Op::Write(key, value) = write.op else { return None };
+        let Episode { start, initial } = self.episode()?;
+        let (key, value) = initial?;
         let text = tr!("The store holds {value}.", value = text::assignment(key, value));
-        let cue = Cue::new(CueKind::Introduction, at, self.with_owners(text));
-        write.answered_by(at).then(|| cue.about(self.all_servers()).starting_episode())
+        let cue = Cue::new(CueKind::Introduction, start, self.with_owners(text));
+        Some(cue.about(self.all_servers()).starting_episode())
     }
 
     /// Adds a sentence that names the servers of the first key, unless any server may store it.

@@ -3,7 +3,6 @@
 //! The record may reach beyond the playhead, so views read it up to a time `now`. When the run's
 //! inputs change, it is *rewound*: cut back to an earlier checkpoint, and written again from there.
 
-mod messages;
 mod requests;
 mod writer;
 
@@ -19,10 +18,12 @@ use protocols::store::raft::AdminNote;
 use protocols::store::reason::Reason;
 use protocols::store::register::Forgery;
 
-pub use messages::{LoggedMessage, MessageLog};
 pub use requests::{Circumstance, Failure, Hop, Origin, Silence};
 pub(super) use writer::CHECK_INTERVAL;
 pub use writer::{HISTORY_MAX, RecordWriter};
+
+/// A logged message of a store.
+pub type LoggedMessage = diagram_kit::message_log::LoggedMessage<super::Purpose>;
 
 /// The data that checks and views need from a cluster's run, in time order.
 #[derive(Clone, Debug, Default)]
@@ -33,8 +34,8 @@ pub struct Record {
     pub forgeries: Vec<(Time, Forgery)>,
     /// The clients' invocations and returns.
     pub history: Vec<(Time, ClientNote)>,
-    /// The messages of a script.
-    pub messages: MessageLog,
+    /// The messages of a script. Those of steady traffic are logged only if the diagram asks for it.
+    pub messages: diagram_kit::message_log::MessageLog<super::Purpose>,
     /// The time at which a replica first shows the value of each write.
     pub first_stores: Vec<(Time, OpId)>,
     /// The time of the write that stores the value with which the episode starts, if there is one.

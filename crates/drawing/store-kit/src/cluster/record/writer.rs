@@ -10,7 +10,9 @@
 
 use super::requests::Tracker;
 use super::{Circumstance, Connectivity, EventKind, Failure, Hop, OneWay, Record, RecordedEvent};
+use crate::cluster::sketch::stores::payload;
 use crate::cluster::store::{self, Cluster, MessageKind, ObservableStore, World, Write};
+use crate::cluster::text;
 use consistency::analysis::evidence::Event;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, WireMessage};
@@ -367,7 +369,10 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<S>>) {
         self.track_requests(at, event);
         if self.logs_messages {
-            self.record.messages.on_event(&self.store, at, event);
+            self.record.messages.on_event(at, event, |it| {
+                let purpose = payload(&self.store, it.from, it.to, &it.msg).kind;
+                Some((text::operation::<S>(&it.msg), purpose))
+            });
         }
         if matches!(
             event,
