@@ -27,9 +27,9 @@ const ENGINE_SPECIFIC_TESTS: &[&str] = &[
     "offline::",
 ];
 
-/// Parts of the reasons of the ignored tests that cannot run against a draft.
-const PRODUCTION_MARKS: [&str; 3] =
-    ["needs the packed release", "needs the production site", "pandoc"];
+/// Parts of the reasons of the ignored tests that need more than one finished draft.
+const PRODUCTION_MARKS: [&str; 4] =
+    ["needs the packed release", "needs the production site", "pandoc", "builds a draft"];
 
 /// The tests of a site that is about to be published.
 const PUBLISHED_SITE_TESTS: &[&str] =
@@ -84,19 +84,13 @@ pub(crate) fn on_draft(filter: &str, diagram: Option<&str>) -> Result<()> {
     let found = String::from_utf8_lossy(&listed.stdout).contains(": test");
     ensure!(found, "no test in tests/tests/browser has {filter:?} in its name");
     tools::install(&[Requirement::Browser(engine)])?;
-    build_draft(diagram)?;
-    run(engine, Tier::Full, &[filter], &[]).map(drop)
-}
-
-/// Builds the site for tests that need only a draft.
-pub(crate) fn build_draft(diagram: Option<&str>) -> Result<()> {
     site::build(BuildMode::Draft(diagram))?;
     // If `dist/` holds an up-to-date production build, the call above has kept it. The draft then
     // needs a folder of its own.
     if site::tested_draft() != site::dist() {
         site::build(BuildMode::TestedDraft)?;
     }
-    Ok(())
+    run(engine, Tier::Full, &[filter], &[]).map(drop)
 }
 
 /// Compiles the browser tests.

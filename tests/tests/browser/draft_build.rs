@@ -124,7 +124,7 @@ fn scripts(files: impl Iterator<Item = PathBuf>, assets: &Path) -> BTreeSet<Stri
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+#[ignore = "needs the production site and a browser: cargo xtask test --full"]
 fn every_page_and_panel_of_a_draft_opens_without_an_error() {
     let draft = tested_draft();
     let server = site::serve(&draft);
@@ -144,7 +144,7 @@ fn every_page_and_panel_of_a_draft_opens_without_an_error() {
 }
 
 #[test]
-#[ignore = "needs the built site: cargo xtask test --full"]
+#[ignore = "needs the production site: cargo xtask test --full"]
 fn a_draft_has_the_files_of_the_production_build_except_its_modules_and_images() {
     let [draft, production] = [tested_draft(), xtask::site::dist()].map(|site| {
         let assets = site::assets_path(&site);

@@ -120,7 +120,7 @@ fn the_second_stage_gives_every_card_a_picture_in_each_language() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+#[ignore = "needs the production site and a browser: cargo xtask test --full"]
 fn the_first_draft_plays_and_its_pages_outlast_the_next_draft() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("first-draft");
     xtask::files::recreate(&folder).expect("a folder");

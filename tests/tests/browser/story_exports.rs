@@ -151,7 +151,7 @@ fn the_file_from_the_command_runs_from_a_disk() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+#[ignore = "needs the production site and a browser: cargo xtask test --full"]
 fn the_file_from_a_draft_runs_from_a_disk() {
     new_reader().check_offline_file("draft.html", &standalone_html(&xtask::site::tested_draft()));
 }

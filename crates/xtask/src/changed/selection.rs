@@ -36,6 +36,9 @@ const SUITE: &str = "tests";
 /// The crates through which a test of [`SUITE`] reaches a diagram.
 const DIAGRAM_CRATES: [&str; 4] = ["catalogue", "content", "figure", "mdbook_bivalent"];
 
+/// A package whose content opens only one diagram, and that diagram.
+const DATABASES: (&str, &str) = ("crates/analyses/database-answers", "pacelc");
+
 pub(super) struct Selection {
     areas: Vec<Area>,
     packages: Packages,
@@ -118,6 +121,7 @@ impl Selection {
             return true;
         }
         match test.kind {
+            _ if test.package == DATABASES.0 => id == DATABASES.1,
             Kind::Unit => true,
             Kind::Browser => false,
             Kind::Native => {

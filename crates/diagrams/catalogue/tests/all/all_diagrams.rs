@@ -184,7 +184,7 @@ fn a_linearizable_run_has_no_stale_reads() {
             }
         }
     }
-    assert!(runs > 5, "{runs}");
+    assert!(runs > 5 || selected().len() < ENTRIES.len(), "{runs}");
 }
 
 #[test]
