@@ -17,15 +17,39 @@ use super::params::Params;
 use super::periods::{self, BreakerPeriod, DEGRADED, FLOOR, ModePeriod, NORMAL, RECOVERY};
 use diagram_kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use diagram_kit::{bars, cast};
+use figure::panes::{Label, Pane, Place, SUMMARY};
 use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
-use scene::layout::Span::{Fixed, Share};
 use scene::{Color, Rect, Scene, Style, number};
 use store_kit::cluster::{
     ClusterDiagram, ClusterMonitor, ClusterReport, DrawContext, Run, shared_view,
 };
+
+const STAGE: &str = "stage";
+const TIMELINE: &str = "timeline";
+
+/// The panes of the replicas' picture. The busy server has none.
+pub const PANES: &[Pane] = &[
+    Pane {
+        group_label: tr!(const "Replicas"),
+        ..pane(STAGE, tr!(const "Replicas"), (330.0, 190.0))
+    }
+    .about(tr!(const "Replicas exchange heartbeats, and answer their clients.")),
+    Pane { place: Place::Below, ..pane(TIMELINE, tr!(const "Timeline"), (300.0, 84.0)) }
+        .about(tr!(const "A timeline compares one replica's mode with the state of the network.")),
+    pane(SUMMARY, tr!(const "State machine"), (260.0, 280.0)).about(tr!(
+        const "A state machine shows the modes, and the evidence for each change of mode."
+    )),
+];
+
+/// The labels of the state machine that an author can rename.
+pub const LABELS: &[Label] = &[state_machine::NORMAL_LABEL];
+
+const fn pane(id: &'static str, label: &'static str, size_min: (f32, f32)) -> Pane {
+    Pane { when: Some(("system", "replicas")), ..Pane::new(id, label, size_min) }
+}
 
 /// The legend symbols that this diagram adds to those of a cluster.
 pub const SYMBOLS: &[LegendSymbol] = &[
@@ -81,8 +105,6 @@ pub const SYMBOLS: &[LegendSymbol] = &[
 
 const LEGEND_BAR: Rect =
     Rect { x: 2.0, y: 3.0, w: LEGEND_SAMPLE_SIZE.0 - 4.0, h: LEGEND_SAMPLE_SIZE.1 - 6.0 };
-/// The smallest width that has room for the state machine beside the run.
-const BESIDE_WIDTH_MIN: f32 = 560.0;
 /// The shortest period that a timeline shows without zooming.
 const WINDOW_MIN: Time = Time::s(3);
 
@@ -113,7 +135,7 @@ pub fn draw(context: &mut DrawContext<'_, OperatingModes>, frame: Frame, scene: 
     let (bounds, zoom) = (scene.bounds(), frame.zoom);
     scene.rect(bounds, 0.0, Style::fill(Color::Surface));
     let shared = match ViewId::of(frame) {
-        ViewId::Modes => return Picture::of(context).draw_main(bounds, zoom, scene),
+        ViewId::Modes => return Picture::of(context).draw_main(zoom, scene),
         ViewId::Timeline => return Picture::of(context).draw_timeline(bounds, zoom, scene),
         ViewId::Heartbeats => return board::draw(context, bounds, scene),
         ViewId::Promises => return promises::draw(&Picture::of(context), bounds, scene),
@@ -168,22 +190,15 @@ impl<'a> Picture<'a> {
         (from, from + length)
     }
 
-    /// Draws the run and the state machine, above the timeline of one replica.
-    fn draw_main(&self, area: Rect, zoom: f32, scene: &mut Scene) {
-        let is_beside = area.w >= BESIDE_WIDTH_MIN;
-        let area = if is_beside { area.inset(8.0, 6.0) } else { area.inset(3.0, 2.0) };
-        let strip_height = Fixed((area.h * 0.24).clamp(84.0, 120.0));
-        let [top, strip] = area.rows([Share(1.0), strip_height], area.h * 0.01);
-        let [run, machine] = if is_beside {
-            top.columns([Share(1.0), Fixed((area.w * 0.28).clamp(204.0, 280.0))], 4.0)
-        } else {
-            top.rows([Share(1.0), Fixed(state_machine::ROW_HEIGHT)], 2.0)
-        };
+    /// Draws the panes of the main picture.
+    fn draw_main(&self, zoom: f32, scene: &mut Scene) {
         let window = self.window(self.zoomed(main_window_length(self.params), zoom));
         let followed = timeline::followed(self, window.0);
-        state_machine::draw(self, (machine, is_beside), followed, scene);
-        stage::draw(self, run, followed, scene);
-        timeline::draw_followed(self, strip, followed, window, scene);
+        scene.draw_panes(&mut |pane, scene| match pane.id {
+            STAGE => stage::draw(self, pane.area, followed, scene),
+            TIMELINE => timeline::draw_followed(self, pane.area, followed, window, scene),
+            _ => state_machine::draw(self, (pane.area, true), followed, scene),
+        });
     }
 
     /// Draws the timeline of all replicas.

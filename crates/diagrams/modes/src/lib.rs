@@ -84,6 +84,8 @@ pub static ENTRY: Entry = Entry {
     charts: CHARTS,
     claims: &[diagram::PROMISES_KEPT, overload::report::SERVING],
     views: VIEWS,
+    panes: draw::PANES,
+    labels: draw::LABELS,
     offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     bare_shows_sketch: false,

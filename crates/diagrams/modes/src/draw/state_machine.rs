@@ -14,13 +14,15 @@ use crate::target::ModesTarget;
 use diagram_kit::bars;
 use diagram_kit::parts::label::try_fit;
 use diagram_kit::state_diagram::draw_arrow;
+use diagram_kit::summary::draw_label;
+use figure::panes::Label;
 use i18n::tr;
 use machine::{NodeId, Time};
 use scene::layout::Span::{Fixed, Share};
 use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 
-/// The height of the state machine if its boxes form a row.
-pub const ROW_HEIGHT: f32 = 72.0;
+/// The name of normal mode.
+pub const NORMAL_LABEL: Label = Label { id: "normal", text: tr!(const "Normal (Target)") };
 const SMALL: TextStyle = TextStyle::new(13.0);
 
 struct StateMachine<'a> {
@@ -112,7 +114,11 @@ impl StateMachine<'_> {
         scene.rect(rect, corner, outline);
         let [title, promise] = self.lines(rect);
         let style = if title.h < 19.0 { SMALL } else { bars::label_style(scene) }.bold().color(ink);
-        scene.fit_text(title, &[name], style);
+        if mode == NORMAL {
+            draw_label(scene, title, (&NORMAL_LABEL, &[name]), style);
+        } else {
+            scene.fit_text(title, &[name], style);
+        }
         scene.fit_text(promise, &promises, SMALL.color(ink));
         if !members.is_empty() {
             let names: Vec<_> = members.iter().map(|id| self.picture.report.name(id)).collect();
