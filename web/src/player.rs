@@ -115,7 +115,8 @@ impl Player {
     #[wasm_bindgen(constructor)]
     pub fn new(link: &str) -> Result<Player, JsError> {
         let (link, warnings) = Link::parse(link);
-        let figure = open(&link)?;
+        let mut figure = open(&link)?;
+        figure.set_pane_tabs(false);
         Ok(Self {
             figure,
             warnings,

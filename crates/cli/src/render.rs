@@ -70,6 +70,7 @@ a sketch or a sequence has no captions, and plays one loop of a repeating figure
 Examples:
   bivalent render cap --opening --no-link -o cap.png --scale 2
   bivalent render cap --opening --lang zh-Hans -o cap.png
+  bivalent render 'modes?panes=summary' --opening --size 360 -o modes.svg
   bivalent render 'cap?seed=7' --at 2.2s -o cap.svg
   bivalent render cap --opening --from 0.5s --at 1.5s -o cap.gif
   bivalent render cap --view lanes --from 1s --at 1.5s --legend --no-link -o lanes.svg
@@ -205,7 +206,9 @@ impl Args {
         } else if self.picture.has_only_width() {
             options.size.1 -= image::print_scene(figure, &options).spare_height.floor();
         }
+        options.make_room_for_panes(figure);
         warn_of_excerpt(figure, &options);
+        warn_of_cut_labels(figure, &options);
         match png_scale {
             Some(scale) => {
                 let svg = checked_svg(figure, &options, scale)?;
@@ -265,6 +268,14 @@ pub fn fit_height(figure: &mut Figure, options: &mut PrintOptions, png_scale: Op
 pub fn warn_of_excerpt(figure: &mut Figure, options: &PrintOptions) {
     if let Some(excerpt) = image::excerpt(figure, options) {
         let warning = in_english(|| excerpt.warning());
+        terminal::print_stderr(&format!("warning: {warning}\n"));
+    }
+}
+
+/// Warns on standard error of each renamed label that the picture does not show in full.
+fn warn_of_cut_labels(figure: &mut Figure, options: &PrintOptions) {
+    for label in image::cut_labels(figure, options) {
+        let warning = in_english(|| label.warning());
         terminal::print_stderr(&format!("warning: {warning}\n"));
     }
 }

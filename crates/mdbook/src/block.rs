@@ -229,7 +229,8 @@ impl Block {
     }
 
     /// Returns the id of the selected view: the option `view` if the diagram has such a view, or
-    /// else the link's view. The sketch is the default of a pair, and of most bare figures.
+    /// else the link's view. The sketch is the default of a pair, and of most bare figures
+    /// whose links choose no panes.
     pub fn view(&self) -> Option<String> {
         let link = Link::parse(&self.shown_link(&self.link)).0;
         let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram)?;
@@ -238,7 +239,7 @@ impl Block {
             let requested = self.value("view").or(link.view.as_deref());
             return sketch.map(|_| pair_view(requested).to_owned());
         }
-        let sketch = sketch.filter(|_| entry.bare_shows_sketch);
+        let sketch = sketch.filter(|_| entry.bare_shows_sketch && link.panes.is_empty());
         let default = link.view.or(self.switch("bare").and(sketch));
         let chosen = self.option("view").and_then(|option| option.ids().next());
         chosen.filter(|id| entry.view_index(Some(id)).is_ok()).map(str::to_owned).or(default)

@@ -21,7 +21,7 @@ const RELATIVE_LOADER: &str = include_str!("relative-loader.js");
 /// The styles of a figure whose script has not loaded yet.
 const BEFORE_SCRIPT: &str = include_str!("before-script.css");
 
-/// The screens that get the narrow image of a sketch.
+/// The screens that get the narrow image of a figure.
 const NARROW_SCREEN: &str = "screen and (max-width:480px)";
 
 /// Returns the `<script>` that defines the element, and the styles that apply until then.

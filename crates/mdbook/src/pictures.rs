@@ -16,7 +16,7 @@ use catalogue::ENTRIES;
 use content::story::locale::{in_english, is_translating};
 use content::story::{ReachedStep, Story, print};
 use figure::Figure;
-use figure::image::{self, PrintOptions};
+use figure::image::{self, CutLabel, Excerpt, PrintOptions};
 use i18n::translate;
 use params::Link;
 use po_files::east_asian::with_fonts;
@@ -25,7 +25,7 @@ use svg::Coloring;
 /// The size of the image that an HTML page shows until the figure is live, in CSS pixels.
 const POSTER_SIZE: (f32, f32) = (640.0, 360.0);
 
-/// The width of a sketch's image for a phone, where a scaled poster's labels would be too small.
+/// The width of an image for a phone, where a scaled poster's labels would be too small.
 const PHONE_WIDTH: f32 = 350.0;
 
 /// The index of a diagram's main picture among its views.
@@ -43,7 +43,8 @@ pub struct Image {
 pub struct Picture {
     /// The image at its usual width.
     pub image: Image,
-    /// The image for a narrow screen. Only a sketch or a sequence in HTML has one.
+    /// The image for a narrow screen. Only HTML has one: for a sketch, a sequence, or the panes of
+    /// a bare figure.
     pub narrow: Option<Image>,
     /// The link to the image's run, with the run's fingerprint.
     pub link: Link,
@@ -64,7 +65,9 @@ impl Picture {
         figure.set_controls(&shown_controls(block, figure.entry()));
         // A poster reserves the height of its live figure, unless that would hide a scenario's start.
         let is_whole = !book.html || block.scenario.is_some() || link.scenario.is_some();
-        let mut excerpt = None;
+        let stacks_panes = block.switch("bare").is_some()
+            && figure.stacked_height(options.view, PHONE_WIDTH).is_some();
+        let (mut excerpt, mut cut_labels) = (None, Vec::new());
         let mut draw = |width| {
             let mut options = PrintOptions { size: (width, options.size.1), ..options.clone() };
             if is_whole {
@@ -72,6 +75,10 @@ impl Picture {
                 excerpt = excerpt.or(image::excerpt(figure, &options));
             } else {
                 options.fit_page_height(figure);
+            }
+            // A story checks the labels in its own steps.
+            if block.steps.is_empty() {
+                cut_labels.extend(image::cut_labels(figure, &options));
             }
             let svg = with_fonts(image::render_print(figure, &options), block.value("language"));
             let url = match book.page {
@@ -81,9 +88,13 @@ impl Picture {
             Image { url, size: options.size }
         };
         let image = draw(options.size.0);
-        let narrow = (is_sketch && book.html).then(|| draw(PHONE_WIDTH));
-        if let Some((excerpt, notes)) = excerpt.zip(book.notes) {
-            notes.borrow_mut().push(BlockError::new(block.line, in_english(|| excerpt.warning())));
+        let narrow = ((is_sketch || stacks_panes) && book.html).then(|| draw(PHONE_WIDTH));
+        if let Some(notes) = book.notes {
+            in_english(|| {
+                let warnings = excerpt.map(Excerpt::warning).into_iter();
+                let warnings = warnings.chain(cut_labels.iter().map(CutLabel::warning));
+                notes.borrow_mut().extend(warnings.map(|it| BlockError::new(block.line, it)));
+            });
         }
         Self {
             image,

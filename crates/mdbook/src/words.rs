@@ -255,7 +255,7 @@ fn mistakes(
     let runs = Runs::of(block)?;
     let entry = runs.first.figure.entry();
     let view = runs.first.view(block).map_err(|message| BlockError::new(block.line, message))?;
-    let keys: Vec<_> = entry.specs.iter().map(|spec| spec.id).chain(["ev"]).collect();
+    let keys: Vec<_> = entry.specs.iter().map(|spec| spec.id).chain(["ev", "panes"]).collect();
     let vary = |settings: &str| {
         setting_keys(settings).try_for_each(|key| require_one_of("a setting", &key, &keys))?;
         let variant = runs.variant(settings)?;
@@ -333,7 +333,7 @@ fn scenes(
     times.into_iter().map(move |at| {
         let (mut scene, (width, height)) = (Scene::default(), BOOK_SIZE);
         figure.seek(at);
-        figure.draw(Frame { width, height, view, zoom: 1.0 }, &mut scene);
+        figure.draw_for_export(Frame { width, height, view, zoom: 1.0 }, &mut scene);
         scene
     })
 }

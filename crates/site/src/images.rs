@@ -3,7 +3,7 @@
 use crate::versions::without_break_marks;
 use content::lessons::{self, released};
 use content::tours::TourStep;
-use figure::image::render_svg;
+use figure::image::{render_poster, render_svg};
 use figure::{Entry, Figure, Frame};
 use i18n::translate;
 use machine::Time;
@@ -22,6 +22,9 @@ pub const NARROW_POSTER: &str = "poster-narrow.svg";
 
 /// The name of the folders that hold the images of examples, tour steps and incidents.
 pub const FOLDER: &str = "stills";
+
+/// The index of a diagram's main picture among its views.
+const MAIN_VIEW: Option<usize> = Some(0);
 
 /// The diagrams whose static images and precomputed results a build writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -88,19 +91,17 @@ pub fn step_path(step: &TourStep) -> String {
 
 /// Draws one view of a run at its playhead. The default is the main picture.
 pub fn poster(figure: &mut Figure, view: Option<&str>) -> String {
-    draw(figure, view, POSTER_SIZE)
+    let view = figure.entry().view_index(view).unwrap_or(MAIN_VIEW);
+    render_svg(figure, frame(view, POSTER_SIZE), Coloring::Auto)
 }
 
-/// Draws the main picture of a run at its playhead, as a phone lays it out.
+/// Draws the main picture of a run at its playhead, as a phone shows it at first.
 pub fn narrow_poster(figure: &mut Figure) -> String {
-    draw(figure, None, NARROW_POSTER_SIZE)
+    render_poster(figure, frame(MAIN_VIEW, NARROW_POSTER_SIZE), Coloring::Auto)
 }
 
-fn draw(figure: &mut Figure, view: Option<&str>, (width, height): (u16, u16)) -> String {
-    let (width, height) = (width.into(), height.into());
-    let main_view = Some(0);
-    let view = figure.entry().view_index(view).unwrap_or(main_view);
-    render_svg(figure, Frame { width, height, view, zoom: 1.0 }, Coloring::Auto)
+fn frame(view: Option<usize>, (width, height): (u16, u16)) -> Frame {
+    Frame { width: width.into(), height: height.into(), view, zoom: 1.0 }
 }
 
 /// Adapts an SVG image to a translated page, where loading its fonts delays the live figure. Each

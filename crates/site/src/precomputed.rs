@@ -29,7 +29,7 @@ pub fn opening_curves(entry: &Entry) -> Vec<SampledRun> {
 /// The precomputed results of one diagram.
 #[derive(Default)]
 pub struct Precomputed {
-    /// The name of the file with the results of each link.
+    /// The name of the file with the results of each link, which has no key `panes`.
     pub index: BTreeMap<String, String>,
     /// The name and the contents of each file. A file holds little-endian 32-bit floats.
     pub files: Vec<(String, Vec<u8>)>,
@@ -47,7 +47,7 @@ impl Precomputed {
         let mut precomputed = Self::default();
         for link in links {
             let mut figure = entry.open(&link);
-            let link = figure.link(false).to_string();
+            let link = Link { panes: String::new(), ..figure.link(false) }.to_string();
             if precomputed.index.contains_key(&link) {
                 continue;
             }

@@ -74,7 +74,7 @@ fn compose(panel: &Scene, figure: &mut Figure) -> Result<Vec<u8>> {
     let main_view = Some(0);
     let frame =
         Frame { width: (width - left) / zoom, height: height / zoom, view: main_view, zoom: 1.0 };
-    figure.draw(frame, &mut picture);
+    figure.draw_for_export(frame, &mut picture);
     picture.items.retain_mut(restyle_for_sketch);
     let options = Options { theme: Coloring::Light, ..Options::default() };
     let picture = svg::to_svg(&picture, &options);

@@ -103,6 +103,7 @@ impl Whole {
         if is_sequence {
             self.print_options.fit_height(figure);
         }
+        self.print_options.make_room_for_panes(figure);
         Ok(note.or_else(|| image::excerpt(figure, &self.print_options).map(Excerpt::warning)))
     }
 

@@ -2,6 +2,7 @@
 
 use super::{Player, parse_targets};
 use crate::js::{to_js, to_js_or_undefined};
+use figure::Frame;
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
@@ -19,7 +20,7 @@ impl Player {
         to_js_or_undefined(self.figure.set_panes(ids).err().as_ref())
     }
 
-    /// Decides whether the panes that do not fit get tabs, or the picture is scaled down.
+    /// Decides whether the panes that do not fit get tabs. By default, the picture is scaled down.
     pub fn set_pane_tabs(&mut self, has_tabs: bool) {
         self.figure.set_pane_tabs(has_tabs);
     }
@@ -30,11 +31,11 @@ impl Player {
         self.figure.stacked_height(self.frame.view, width)
     }
 
-    /// Returns the tabs of the present frame. There are none if it shows all its panes.
+    /// Returns the tabs of the main picture, whichever view is open. There are none if all its panes fit.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.PaneTab[]")]
     pub fn pane_tabs(&self) -> JsValue {
-        to_js(&self.figure.pane_tabs(self.frame))
+        to_js(&self.figure.pane_tabs(Frame { view: self.frame.view.and(Some(0)), ..self.frame }))
     }
 
     /// Opens the tab that has the pane with this id.
@@ -42,7 +43,7 @@ impl Player {
         self.figure.open_pane(id);
     }
 
-    /// Opens a tab that draws one of the targets, unless the open one does.
+    /// Opens the tab that draws most of the targets.
     pub fn open_pane_with(&mut self, targets: Vec<String>) {
         self.figure.open_pane_with(&parse_targets(targets), self.frame);
     }

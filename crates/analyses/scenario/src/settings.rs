@@ -63,7 +63,10 @@ impl Settings {
     ) -> Result<(Self, Cast, Box<dyn Stepper>), ScenarioError> {
         let (link, line) = (scenario.link.clone(), scenario.link_line);
         let mut settings = Self { entry: entry(scenario, entries)?, link, line };
-        settings.link.view.get_or_insert_with(|| SEQUENCE_VIEW.id.to_owned());
+        // Only the main picture has panes.
+        let has_panes = !settings.link.panes.is_empty();
+        let view = if has_panes { settings.entry.views[0].id } else { SEQUENCE_VIEW.id };
+        settings.link.view.get_or_insert_with(|| view.to_owned());
         if MANUAL.iter().any(|it| it.0 == settings.entry.id) {
             return settings.prepare_consensus(scenario);
         }

@@ -4,14 +4,15 @@ use super::shared_parameters::is_shared;
 use super::{generated_file, verdicts};
 use catalogue::ENTRIES;
 use content::lessons;
-use figure::Entry;
+use figure::panes::SUMMARY;
+use figure::{Entry, Pane};
 use params::{Kind, Opt, Spec};
 use std::fmt::Write;
 
 /// The documentation of one diagram.
 pub struct DiagramPage {
     entry: &'static Entry,
-    /// The views, verdicts, parameters and examples, as Markdown.
+    /// The views, panes, verdicts, parameters and examples, as Markdown.
     details: String,
 }
 
@@ -69,6 +70,32 @@ pub fn parameters(specs: &[Spec]) -> String {
     out
 }
 
+/// Returns the table of the main picture's panes, and the list of the summary's labels.
+fn panes(entry: &Entry) -> String {
+    let Entry { id, panes, labels, .. } = entry;
+    let mut out = String::new();
+    if panes.is_empty() {
+        return out;
+    }
+    let _ = writeln!(
+        out,
+        "\n**[Panes](links.md#panes):** `{id}?panes={SUMMARY}` shows only the summary.\n\n\
+         | Id | Contents | Shown without the key `panes` |\n|---|---|---|"
+    );
+    for Pane { id, about, is_default, when, .. } in *panes {
+        let condition =
+            when.map(|(key, value)| format!(" It needs `{key}={value}`.")).unwrap_or_default();
+        let default = if *is_default { "yes" } else { "no" };
+        let _ = writeln!(out, "| `{id}` | {about}{condition} | {default} |");
+    }
+    let labels: Vec<_> = labels.iter().map(|it| format!("`{}` ({})", it.id, it.text)).collect();
+    if !labels.is_empty() {
+        let heading = "**[Labels of the summary](links.md#labels-of-a-summary):**";
+        let _ = writeln!(out, "\n{heading} {}.", labels.join(", "));
+    }
+    out
+}
+
 fn details(entry: &Entry) -> String {
     let Entry { id, specs, texts, .. } = entry;
     let examples = &lessons::of(id).examples;
@@ -79,6 +106,7 @@ fn details(entry: &Entry) -> String {
     for (old, new) in entry.retired {
         let _ = writeln!(out, "The former view `{old}` opens `{new}`.");
     }
+    out.push_str(&panes(entry));
     let verdicts: Vec<_> = verdicts::ids(entry).iter().map(|id| format!("`{id}`")).collect();
     let _ = writeln!(out, "\n**Verdicts:** {}.", verdicts.join(", "));
     let (shared, own): (Vec<Spec>, Vec<Spec>) = specs.iter().copied().partition(is_shared);

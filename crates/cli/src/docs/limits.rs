@@ -16,6 +16,7 @@ fn links_and_runs(name: &str) -> Option<String> {
     let run_limits = sim::Limits::default();
     Some(match name {
         "link-size" => size(params::LENGTH as u64),
+        "label-length" => count(figure::names::LABEL_LENGTH_MAX),
         "link-parameters" => count(params::PAIRS),
         "parameter-value" => count(params::LARGEST),
         "interventions" => count(sim::INPUTS_MAX),

@@ -40,7 +40,8 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     })?;
     let mut pictures = Vec::new();
     let outcome = args.source.play(&story, |step| {
-        let options = PrintOptions { view: step.view, ..PrintOptions::default() };
+        let mut options = PrintOptions { view: step.view, ..PrintOptions::default() };
+        options.make_room_for_panes(step.figure);
         pictures.push((render_print(step.figure, &options), step.alt_text()));
     })?;
     let default = || format!("{}-offline.html", args.source.stem(&story)).into();

@@ -150,6 +150,7 @@ impl Args {
         if !self.picture.has_height() && figure.entry().is_sequence(view) {
             fit_height(figure, &mut options, self.png.then_some(scale));
         }
+        options.make_room_for_panes(figure);
         warn_of_excerpt(figure, &options);
         if !self.png {
             return Ok(rasterizer.svg_file(image::render_print(figure, &options)));

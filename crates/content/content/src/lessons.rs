@@ -175,8 +175,12 @@ pub fn opening_time(figure: &Figure) -> Time {
     let run = Link { names: String::new(), metric: None, detail: None, ..figure.link(false) };
     let current = of(entry.id).examples.iter().map(|example| (&*example.link, example.at));
     let released = released::examples(entry.id).rev().filter_map(|it| Some((it.link, it.at?)));
-    let example = current.chain(released).find(|(link, _)| run_of(entry, link) == run);
-    example.map_or_else(|| figure.representative_time(), |(_, at)| at)
+    let examples: Vec<_> = current.chain(released).collect();
+    // Neither do the panes, but an example with the same panes comes first.
+    let has_run = |link| Link { panes: run.panes.clone(), ..run_of(entry, link) } == run;
+    let example = examples.iter().find(|(link, _)| run_of(entry, link) == run);
+    let example = example.or_else(|| examples.iter().find(|(link, _)| has_run(link)));
+    example.map_or_else(|| figure.representative_time(), |(_, at)| *at)
 }
 
 /// Returns a link as a figure writes it, without a moment. Equal runs then have equal links.

@@ -2,6 +2,7 @@
 //!
 //! Live figures do not use this module. They compute one slice per frame and paint on a canvas.
 
+mod cut_labels;
 mod excerpt;
 mod footer;
 mod print;
@@ -13,6 +14,7 @@ use params::Warning;
 use scene::Scene;
 use svg::Coloring;
 
+pub use cut_labels::{CutLabel, cut_labels};
 pub use excerpt::{Excerpt, excerpt};
 pub use footer::{PrintedLink, append_footers};
 pub use print::{BOOK_SIZE, PrintOptions, print_scene, render_print};
@@ -45,6 +47,15 @@ pub fn render_svg(figure: &mut Figure, frame: Frame, theme: Coloring) -> String 
     let mut scene = Scene::default();
     complete_view(figure, frame.view);
     figure.draw_for_export(frame, &mut scene);
+    scene_to_svg(figure, (&scene, frame.view), theme, "")
+}
+
+/// Like [`render_svg`], but draws what a live figure of this size shows at first. Of panes that do
+/// not all fit, that is the first tab.
+pub fn render_poster(figure: &mut Figure, frame: Frame, theme: Coloring) -> String {
+    let mut scene = Scene::default();
+    complete_view(figure, frame.view);
+    figure.draw(frame, &mut scene);
     scene_to_svg(figure, (&scene, frame.view), theme, "")
 }
 

@@ -155,7 +155,8 @@ impl Figure {
     #[must_use]
     pub fn start<D: Diagram>(link: &Link, events: u64) -> Self {
         let defaults: Params = Box::new(TypedParams::<D>(Default::default()));
-        Self::open(D::ENTRY, &defaults, &settings::repaired(link, &defaults, events), events)
+        let link = settings::repaired(link, D::ENTRY, &defaults, events);
+        Self::open(D::ENTRY, &defaults, &link, events)
     }
 
     fn open(entry: &'static Entry, defaults: &Params, link: &Link, events: u64) -> Self {
@@ -505,8 +506,9 @@ impl Figure {
             Action::Intervene(code) => self.intervene_in_both(code).map_err(warning),
             Action::Set(query) => {
                 let (link, _) = Link::parse(query);
-                self.follow_panes_in(query)?;
-                if settings::replaces_inputs(query) {
+                if self.follow_panes_in(query)? {
+                    return Ok(());
+                } else if settings::replaces_inputs(query) {
                     return self.replace_inputs(link);
                 }
                 let adjustment = self.adjust_settings(&link.pairs, adjust::ChangeSource::Action);

@@ -369,7 +369,9 @@ fn kind_of(id: &str) -> Option<Kind> {
     }
 }
 
-fn is_label_id(id: &str) -> bool {
+/// Returns true if an id in the key `names` has the form of a [label's](Label).
+#[must_use]
+pub fn is_label_id(id: &str) -> bool {
     id.len() > 1
         && id
             .split('-')

@@ -89,6 +89,8 @@ pub struct Schema {
     #[cfg_attr(feature = "types", ts(optional))]
     gesture: Option<Gesture>,
     views: Vec<View>,
+    /// The id and the built-in text of each label that the key `names` can replace.
+    labels: Vec<(&'static str, &'static str)>,
     /// The views that the menu "Inspect" can have, in order.
     offers: Vec<crate::Offer>,
     /// The ids of former views, each with the id of the view that it opens.
@@ -133,6 +135,7 @@ impl Schema {
             hint: entry.shown_hint(),
             gesture: Some(entry.gesture).filter(|gesture| *gesture != Gesture::Idle),
             views: entry.tabs().map(View::translated).collect(),
+            labels: entry.labels.iter().map(|label| (label.id, translate(label.text))).collect(),
             offers: entry.offers.iter().map(crate::Offer::translated).collect(),
             retired: entry.retired,
             curves: entry.sampler.is_some(),

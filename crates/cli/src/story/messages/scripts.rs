@@ -63,7 +63,7 @@ const LISTED: &[(Place, Condition, &[&str])] = &[
     (
         Place::ScreenReader,
         Condition::Always,
-        &["In the picture", "List messages and other objects"],
+        &["In the picture", "List messages and other objects", "Parts of the picture"],
     ),
     (Place::ScreenReader, Condition::Whole, &["{label}, typed"]),
     (Place::ScreenReader, Condition::Result, &["Result"]),

@@ -131,7 +131,11 @@ impl Survey<'_> {
         let mut targets = BTreeSet::new();
         for (width, height, print) in SIZES {
             let mut scene = Scene { print, ..Scene::default() };
-            let keys = record(|| figure.draw(Frame { width, height, view, zoom: 1.0 }, &mut scene));
+            let frame = Frame { width, height, view, zoom: 1.0 };
+            let tabs = figure.pane_tabs(frame);
+            self.log.see(Place::Buttons.max(floor), tabs.iter().map(|tab| tab.label));
+            let height = height.max(figure.stacked_height(view, width).unwrap_or_default());
+            let keys = record(|| figure.draw(Frame { height, ..frame }, &mut scene));
             self.log.see_scene(floor, &scene, keys);
             self.log.see(Place::Pointer.max(floor), scene.hits.iter().map(|hit| &hit.label));
             let is_drawn = |id: &str| scene.hits.iter().any(|hit| hit.symbol == id);

@@ -5,6 +5,7 @@
 
 use super::{EVENTS_PER_SLICE, Problem, ProblemKind, Story, locale, print};
 use crate::lessons::{Observed, Step, Unmet};
+use figure::image::{self, BOOK_SIZE, PrintOptions};
 use figure::{Entry, Figure, FocusTarget, Frame, LogLine};
 use machine::Time;
 use params::Link;
@@ -12,6 +13,9 @@ use scene::{Scene, Target};
 
 /// The size of the picture in which a step's highlights are looked for, as on a desktop.
 const PICTURE_SIZE: (f32, f32) = (902.0, 460.0);
+
+/// The widths at which an author's labels must fit: on paper, and on a phone.
+const LABEL_WIDTHS: [f32; 2] = [BOOK_SIZE.0, 350.0];
 
 /// A step, and its figure at the step's moment.
 pub struct ReachedStep<'a> {
@@ -96,6 +100,7 @@ impl Story {
                     message,
                     kind: ProblemKind::Highlight,
                 }));
+                self.check_labels(figure, view, &mut problems);
                 let log = figure.take_log_lines();
                 let unmet = step.expect.unmet(Observed { figure, since, log: &log }).into_iter();
                 let problem = |Unmet { message, is_warning }| {
@@ -152,11 +157,27 @@ impl Story {
         Ok(())
     }
 
+    /// Adds a warning for each renamed label that does not fit a step's picture, unless an earlier
+    /// step has caused the same warning.
+    fn check_labels(&self, figure: &mut Figure, view: Option<usize>, problems: &mut Vec<Problem>) {
+        for width in LABEL_WIDTHS {
+            let size = (width, BOOK_SIZE.1);
+            let mut options = PrintOptions { view, size, ..PrintOptions::default() };
+            options.make_room_for_panes(figure);
+            for label in image::cut_labels(figure, &options) {
+                let problem = Problem::warning(self.line_of(&label.id), label.warning());
+                if !problems.contains(&problem) {
+                    problems.push(problem);
+                }
+            }
+        }
+    }
+
     /// Highlights a step's items. Returns messages about the items that are not shown.
     fn highlight(&self, figure: &mut Figure, step: &Step, view: Option<usize>) -> Vec<String> {
         let mut scene = Scene::default();
         let (width, height) = PICTURE_SIZE;
-        figure.draw(Frame { width, height, view, zoom: 1.0 }, &mut scene);
+        figure.draw_for_export(Frame { width, height, view, zoom: 1.0 }, &mut scene);
         let controls = self.control_ids().unwrap_or_else(|| figure.entry().controls.to_vec());
         let (mut targets, mut undrawn, mut messages) = (Vec::new(), Vec::new(), Vec::new());
         // A highlight names the result, which is always shown, or an object that was just drawn

@@ -5,7 +5,7 @@
 
 use super::{EVENTS_PER_SLICE, Problem, Story, line_at};
 use crate::lessons::Step;
-use figure::names::Names;
+use figure::names::{Names, is_label_id};
 use figure::{Entry, Figure, Frame};
 use machine::Time;
 use params::Link;
@@ -141,10 +141,12 @@ impl Story {
             unused.retain(|(_, probe)| !text.contains(*probe));
         }
         let warning = |((id, name), _): ((&str, &str), char)| {
-            let message = format!(
-                "names: {name:?} is never used, because the run has no {id}. {}",
-                id_advice(id)
-            );
+            let reason = if is_label_id(id) {
+                format!("no step shows the label {id}. It belongs to the pane summary")
+            } else {
+                format!("the run has no {id}. {}", id_advice(id))
+            };
+            let message = format!("names: {name:?} is never used, because {reason}");
             Problem::warning(self.line_of(id), message)
         };
         unused.into_iter().map(warning).collect()
@@ -185,7 +187,7 @@ fn all_text(figure: &mut Figure, steps: &[Step]) -> String {
         figure.seek(at);
         let view = figure.entry().view_index(view).unwrap_or_default();
         let mut scene = Scene::default();
-        figure.draw(Frame { width: 1280.0, height: 720.0, view, zoom: 1.0 }, &mut scene);
+        figure.draw_for_export(Frame { width: 1280.0, height: 720.0, view, zoom: 1.0 }, &mut scene);
         texts.extend(scene.hits.into_iter().map(|hit| hit.label));
         texts.extend(scene.items.into_iter().filter_map(|item| match item {
             Item::Text { text, .. } => Some(text),

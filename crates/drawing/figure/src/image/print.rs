@@ -78,8 +78,12 @@ impl PrintOptions {
         self.make_room_for_panes(figure);
     }
 
-    /// Raises the height of a main picture whose panes would otherwise be scaled down.
-    fn make_room_for_panes(&mut self, figure: &Figure) {
+    /// Raises the height of a main picture whose panes would otherwise be scaled down, unless the
+    /// size is exact.
+    pub fn make_room_for_panes(&mut self, figure: &Figure) {
+        if self.is_size_exact {
+            return;
+        }
         let (usual, title) = (self.size.1, if self.has_title { TITLE_HEIGHT } else { 0.0 });
         self.set_picture_height(figure.stacked_height(self.view, self.size.0).map(|it| it + title));
         self.size.1 = self.size.1.max(usual);

@@ -42,6 +42,8 @@ pub struct FaultTest {
     /// The unit of the run's times.
     clock: crate::Clock,
     names: Names,
+    /// The value of the link key `panes`.
+    panes: String,
     nodes: Option<NodeNames>,
     /// The maximum number of events in a run.
     events: u64,
@@ -184,6 +186,7 @@ impl Figure {
             entry: self.entry,
             clock: self.clock(),
             names: self.names.clone(),
+            panes: self.pane_state.chosen.join(","),
             nodes,
             events: self.events,
             asked_at: now,

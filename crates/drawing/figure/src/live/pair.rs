@@ -94,7 +94,8 @@ impl Figure {
     /// Returns the keys under which this figure's `link` has an unreadable setting or intervention
     /// that the link `other` does not have. A value that is only out of range is readable.
     pub fn unreadable_differences(&self, link: &Link, other: &Link) -> Vec<String> {
-        let [link, other] = [link, other].map(|it| repaired(it, &self.params, self.events));
+        let [link, other] =
+            [link, other].map(|it| repaired(it, self.entry, &self.params, self.events));
         let is_unreadable = |(key, value): &&(String, String)| {
             if self.entry.texts.iter().any(|text| text.id == key) {
                 return self.warnings[..self.link_warning_count].iter().any(|it| it.key == *key);

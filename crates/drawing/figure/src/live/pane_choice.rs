@@ -72,12 +72,14 @@ impl Figure {
         warnings.pop().map_or(Ok(()), Err)
     }
 
-    /// Chooses the panes that the query of a change names, if it has the key `panes`.
-    pub(super) fn follow_panes_in(&mut self, query: &str) -> Result<(), Warning> {
+    /// Chooses the panes that the query of a change names, if it has the key `panes`. Returns true
+    /// if it has no other key, so that the run stays as it is.
+    pub(super) fn follow_panes_in(&mut self, query: &str) -> Result<bool, Warning> {
         if Link::keys_in(query).all(|key| key != "panes") {
-            return Ok(());
+            return Ok(false);
         }
-        self.set_panes(&Link::parse(query).0.panes)
+        self.set_panes(&Link::parse(query).0.panes)?;
+        Ok(Link::keys_in(query).all(|key| key == "panes"))
     }
 
     /// Decides whether panes that do not fit get tabs. Without tabs, the picture is scaled down
@@ -110,20 +112,20 @@ impl Figure {
             self.entry.panes.iter().find(|it| it.id == id).map_or("", |it| it.id);
     }
 
-    /// Opens a tab that draws one of the targets, unless the open one does, or none does.
+    /// Opens the tab that draws most of the targets. The open tab stays if no other draws more.
     pub fn open_pane_with(&mut self, targets: &[Target], frame: Frame) {
-        let (mut tabs, before) = (self.pane_tabs(frame), self.pane_state.open);
-        machine::sort_by_key(&mut tabs, |tab| !tab.is_open);
         let targets: Vec<Target> = targets.iter().map(|it| self.resolved(it)).collect();
-        let mut scene = Scene::default();
-        for tab in tabs {
+        let (mut scene, mut best) = (Scene::default(), ((0, true), self.pane_state.open));
+        for tab in self.pane_tabs(frame) {
             self.pane_state.open = tab.panes[0];
             self.draw(frame, &mut scene);
-            if scene.hits.iter().any(|hit| targets.contains(&hit.target)) {
-                return;
+            let is_drawn = |target: &&Target| scene.hits.iter().any(|hit| hit.matches(target));
+            let rank = (targets.iter().filter(is_drawn).count(), tab.is_open);
+            if rank > best.0 {
+                best = (rank, tab.panes[0]);
             }
         }
-        self.pane_state.open = before;
+        self.pane_state.open = best.1;
     }
 
     /// Returns the size of the main picture within a frame that is enlarged by a factor.

@@ -9,18 +9,19 @@ use crate::diagram::Preserved;
 use crate::fault::Fault;
 use crate::link_inputs::{removal_warning, unmarked};
 use crate::names::Names;
-use crate::{Action, FaultKind, FaultSetting};
+use crate::{Action, Entry, FaultKind, FaultSetting};
 use i18n::tr;
 use machine::Time;
 use params::{Link, Spec, Warning};
 
 /// Undoes the changes of mail and chat programs. `params` are any parameters of the link's diagram.
-pub fn repaired(link: &Link, params: &Params, events: u64) -> Link {
+pub fn repaired(link: &Link, entry: &Entry, params: &Params, events: u64) -> Link {
     link.repaired(&|link| {
         let (mut params, mut warnings) = params.read_pairs(&link.pairs);
         warnings.extend(params.normalize());
         params.start(&link.ev, events, &mut warnings);
         Names::parse(&link.names, &mut warnings);
+        crate::panes::parse(&link.panes, entry.panes, &mut warnings);
         crate::notes::parse(&link.notes, &mut warnings);
         warnings.len()
     })
@@ -131,8 +132,9 @@ impl Figure {
     /// Applies the query of a phrase in an author's prose. Unlike a control, a phrase stretches no
     /// script, and gives its values to both runs of a pair.
     pub(super) fn apply_phrase(&mut self, query: &str) -> Result<(), Warning> {
-        if self.timing.allows_stretching() && !replaces_inputs(query) {
-            self.follow_panes_in(query)?;
+        if self.follow_panes_in(query)? {
+            return Ok(());
+        } else if self.timing.allows_stretching() && !replaces_inputs(query) {
             // The ampersand protects the last value, from which parsing would strip punctuation.
             let (link, _) = Link::parse(&format!("{query}&ev="));
             return self.replace_inputs(Link { ev: self.instance.ev(), ..link });

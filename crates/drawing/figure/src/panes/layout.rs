@@ -44,7 +44,8 @@ impl Layout {
         let is_in_row = |pane: &&Pane| pane.place == Place::Row;
         let row: Vec<Pane> = chosen.iter().filter(is_in_row).copied().collect();
         let mut usual_row = declared.iter().filter(is_in_row).filter(|pane| pane.is_default);
-        let has_whole_row = usual_row.all(|pane| row.contains(pane)) && width_min(&row) <= width;
+        let has_whole_row =
+            !row.is_empty() && usual_row.all(|pane| row.contains(pane)) && width_min(&row) <= width;
         let (mut above, mut middle, mut below) = (Vec::new(), Vec::new(), Vec::new());
         for &pane in chosen {
             match pane.place {

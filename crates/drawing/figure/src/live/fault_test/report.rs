@@ -184,6 +184,7 @@ impl FaultTest {
             pairs: variant.params.to_pairs(),
             ev: variant.ev.clone(),
             names: self.names.to_link_value(),
+            panes: self.panes.clone(),
             moment: Some(run.at.as_us()),
             ..Link::default()
         };
