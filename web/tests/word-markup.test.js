@@ -23,7 +23,7 @@ test("commas or spaces separate targets", () => {
 test("an unknown setting or look is reported with the valid ones", () => {
   assert.deepEqual(wordMistakes({ set: "lat=1s&ev=", look: "new" }, ["lat"]), []);
   assert.deepEqual(wordMistakes({ set: "delay=1s", look: "blue" }, ["lat"]), [
-    'The setting "delay" is unknown. The settings are: lat, ev.',
+    'The setting "delay" is unknown. The settings are: lat, ev, panes.',
     'The look "blue" is unknown. The looks are: node, observer, new, old, pending, fault, decided-0, decided-1, pending-0, pending-1.',
   ]);
 });

@@ -109,12 +109,12 @@ export const diagramOf = (link) => link.split("?")[0];
 export const keyOf = (link, key) => new URLSearchParams(link.split("?")[1]).get(key);
 
 /**
- * Returns true if a bare figure that names no view shows the sketch of a link.
+ * Returns true if a bare figure that names no view shows the sketch of a link. Only the main picture has panes.
  * @param {string} link
  */
 export function defaultsToSketch(link) {
   const known = SKETCHES[diagramOf(link)];
-  return Boolean(known && !known.keepsMainPicture);
+  return Boolean(known && !known.keepsMainPicture && !keyOf(link, "panes"));
 }
 
 /**

@@ -27,7 +27,7 @@ const [NODES_MAX, CLIENTS_MAX, NOTICE] = [7, 6, 96];
 /** The additional height of each row of a sketch that draws logs as boxes. */
 const LOG = 37;
 
-/** The height of a bare picture that is not a sketch. css/bare.css has the same number. */
+/** The smallest height of a bare picture that is not a sketch. css/bare.css has the same number. */
 const BARE_PICTURE = 340;
 
 /** The widths at which the layout of one run or of two runs changes, in ascending order. */
@@ -134,7 +134,11 @@ export const isSized = (el) => isBare(el) && isSketchView(viewOf(el)) && posterS
  * @param {number} width
  */
 function bareHeight(el, width) {
-  if (!isSketchView(viewOf(el)) || !SKETCHES[diagramOf(sourceOf(el))]) return BARE_PICTURE;
+  if (!isSketchView(viewOf(el)) || !SKETCHES[diagramOf(sourceOf(el))]) {
+    // A main picture has a poster for phones if it stacks its panes.
+    const stacks = el.querySelector(":scope>[slot=poster] source[height]");
+    return Math.max(BARE_PICTURE, stacks ? posterSize(el, width < LEVEL).height : 0);
+  }
   if (viewOf(el) === "sequence") return sequencePoster(el, width)?.height ?? sequenceHeight(el, width);
   const poster = posterSize(el, width < LARGE);
   return sketchHeight(el, width) + (poster.height ? poster.height - sketchHeight(el, poster.width || Infinity) : 0);

@@ -2,6 +2,7 @@
 
 import { withKey } from "./attributes.js";
 import { takeLead } from "./clock.js";
+import { withoutPanes } from "../figure/fragment.js";
 import { tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -18,8 +19,12 @@ const PAUSE_AFTER = 8;
  * @returns {number | undefined}
  */
 export function exampleMoment(figure) {
-  const run = ["names", "notes", "detail", "scenario"].reduce((link, key) => withKey(link, key, null), figure.plain).replace(/\?v=1$/, "");
-  return figure.examples.find(({ steps }) => steps[0].link === run)?.steps[0].at ?? figure.openings[run];
+  const link = ["names", "notes", "detail", "scenario"].reduce((rest, key) => withKey(rest, key, null), figure.plain).replace(/\?v=1$/, "");
+  const openings = figure.examples.map(({ steps }) => steps[0]);
+  const exact = openings.find((step) => step.link === link)?.at ?? figure.openings[link];
+  // The panes change no run, but an example with the same panes comes first.
+  const run = withoutPanes(link);
+  return exact ?? openings.find((step) => withoutPanes(step.link) === run)?.at ?? figure.openings[run];
 }
 
 /**

@@ -6,6 +6,7 @@ import { keyOf } from "./attributes.js";
 import { accountOf, ofRuns, outcomeOf, OUTDATED, updateCaption } from "./live-caption.js";
 import { NAME } from "./loading.js";
 import { lineIcon, make } from "./markup.js";
+import { withoutPanes } from "../figure/fragment.js";
 import { tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -74,8 +75,10 @@ export class Reset {
 
   get #isChanged() {
     const { guide, plain } = this.#figure;
-    if (guide.story) return plain !== guide.example?.steps[guide.index].link;
-    return plain !== this.#author.plain || this.#figure.call("partner_link") !== this.#author.second;
+    // The caption stays true if only the panes have changed.
+    const differsFrom = (link = "") => withoutPanes(plain) !== withoutPanes(link);
+    if (guide.story) return differsFrom(guide.example?.steps[guide.index].link);
+    return differsFrom(this.#author.plain) || this.#figure.call("partner_link") !== this.#author.second;
   }
 
   /** Makes the shown run the author's, because a step in the prose has chosen it. */

@@ -41,7 +41,7 @@ export const settingsOf = ({ set }) => new URLSearchParams(set);
  */
 export function wordMistakes(word, parameters) {
   const { look } = word;
-  const keys = [...parameters, "ev"];
+  const keys = [...parameters, "ev", "panes"];
   const unknown = [...settingsOf(word).keys()].filter((key) => !keys.includes(key));
   const mistakes = unknown.map((key) => tr('The setting "{key}" is unknown. The settings are: {keys}.', { key, keys: keys.join(", ") }));
   if (look && !LOOKS.includes(look))

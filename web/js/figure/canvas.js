@@ -7,6 +7,7 @@ import { AltText } from "./alt-text.js";
 import { button, clamp, h, list, s, show, text, wheeled, windowRect, zoomButtons } from "./dom.js";
 import { keepDrag } from "./drags.js";
 import { Menus } from "./menus.js";
+import { Panes } from "./panes.js";
 import { drawsSketch } from "./sketch-views.js";
 import { FINGER, joinStops, spaceStops } from "./tab-stops.js";
 import { ALL_VIEWS, Tabs } from "./tabs.js";
@@ -62,6 +63,7 @@ export class Stage {
     this.menus = new Menus(figure, this.hits, objects);
     this.area = h("div.area", {}, this.canvas, this.overlay, this.hits, objects, this.progress, this.tip);
     this.tabs = new Tabs(figure.entry, (view) => this.openTab(view));
+    this.panes = new Panes(figure);
     this.part = button(tr("Draw a partition"), () => this.setDrawing(!this.drawing));
     this.part.setAttribute("aria-pressed", "false");
     this.part.hidden = figure.entry.gesture !== "loop";
@@ -71,12 +73,11 @@ export class Stage {
     this.moreActs = h("div.acts");
     /** True if every action has its button in `acts`, because an author has selected them. */
     this.showsAllActions = false;
-    const { gesture } = figure.entry;
-    this.gesture = gesture;
+    this.gesture = figure.entry.gesture;
     /** The actions on the whole figure, and the tools for the picture. The side panel shows both. */
     this.deeds = h("div.deeds", {}, this.acts);
     this.tools = h("div.tools", {}, this.moreActs, this.part, this.makeZoom());
-    this.pin = h("div.pin", {}, this.tabs.el, this.area);
+    this.pin = h("div.pin", {}, this.tabs.el, this.panes.el, this.area);
     this.el = h("div.stage", {}, this.pin);
     this.listen();
   }
@@ -213,7 +214,7 @@ export class Stage {
     const room = this.figure.host === this.figure.root ? Math.min(clientWidth / PLAIN_WIDTH, innerHeight / PLAIN_WINDOW_HEIGHT) : 1;
     this.magnification = clamp(Math.floor(100 * room) / 100, 1, 4) * this.reduction;
     this.width = clientWidth / this.magnification;
-    this.height = clientHeight / this.magnification;
+    this.height = this.panes.sceneHeight(this.width, clientHeight / this.magnification);
     this.overlay.setAttribute("viewBox", `0 0 ${this.width} ${this.height}`);
     this.area.style.setProperty("--magnification", this.magnification);
     this.enlarged = this.scale;
@@ -250,6 +251,7 @@ export class Stage {
     if (this.canvas.width !== width) this.canvas.width = width;
     if (this.canvas.height !== height) this.canvas.height = height;
     this.figure.call("frame", this.width, this.height, this.ratio, view);
+    this.panes.followFrame();
     this.figure.narrator.followView(view);
     this.figure.call("zoom", this.zoom);
     this.figure.changed();

@@ -45,3 +45,9 @@ export function withData(link, hash) {
 
 /** A longer `key=value` pair moves from the query to the fragment, because servers limit the length of a query. */
 export const PAIR_MAX = 300;
+
+/**
+ * Returns a link without its choice of panes, which changes no run.
+ * @param {string} link a link as a figure writes it
+ */
+export const withoutPanes = (link) => link.replace(/&panes=[^&]*/, "").replace(/\?v=1$/, "");

@@ -24,7 +24,11 @@ export class Highlights {
    */
   set(feature, targets) {
     if (!targets.length && !this.of(feature).length) return;
+    const isNew = String(targets) !== String(this.of(feature));
     this.#targets[feature] = targets;
+    // An author's step or word may be about an object behind a tab.
+    if (isNew && ["guide", "words"].includes(feature))
+      this.#figure.stage.panes.reveal(targets.map((target) => target.replace(/^focus:/, "")));
     const all = Object.values(this.#targets).flat();
     this.#figure.call("light", all);
     /** @type {NodeListOf<HTMLElement>} */

@@ -58,6 +58,7 @@ function plate(figure) {
   figure.loop.finish();
   if (hasWholeSite) figure.status(figure.address(permalink(figure, true)));
   figure.call("set_print", true);
+  figure.stage.panes.setPrinting(true);
   figure.stage.paint(false);
 }
 
@@ -65,5 +66,6 @@ function plate(figure) {
 function returnToScreen(figure) {
   figure.status("");
   figure.call("set_print", false);
+  figure.stage.panes.setPrinting(false);
   figure.loop.setVisible(figure.seen);
 }

@@ -1,5 +1,6 @@
 // The links and embed code in the Share dialog.
 
+import { paneChoice } from "./share-panes.js";
 import { defaultsToSketch } from "../element/attributes.js";
 import { packed } from "../figure/compression.js";
 import { button, h, permalink, show, text } from "../figure/shell.js";
@@ -131,7 +132,9 @@ export async function linkSection(figure, closed) {
   const choice =
     shown &&
     h("label.pinned", {}, include, shown.title ? tr("Include the story “{title}”", { title: shown.title }) : tr("Include the story"));
-  const parts = [choice, warning, link, element, about, elementHelp(figure.base), await versions, pending, status];
+  // Each step of a story has its own panes.
+  const panes = shown ? null : paneChoice(figure, update);
+  const parts = [choice, panes, warning, link, element, about, elementHelp(figure.base), await versions, pending, status];
   const address = () => {
     const told = story();
     return told

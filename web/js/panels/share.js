@@ -28,6 +28,7 @@ export async function share(figure) {
   if (!figure.player || isOpen()) return closed.abort();
   figure.useLanguage();
   const files = origin === "null" ? null : new Files(figure, figure.address(permalink(figure, true)), !figure.entry.clock);
+  links.el.addEventListener("change", () => files?.setAddress(figure.address(permalink(figure, true))));
   /** @type {(() => void) | null} */
   let next = null;
   const own = figure.page && figure.entry.history && checkerSection(figure.base);
@@ -145,6 +146,13 @@ export class Files {
       ),
       h("div.progress", {}, this.status, this.stop),
     );
+  }
+
+  /** @param {string} address the run's link after a choice of panes */
+  setAddress(address) {
+    if (address === this.address) return;
+    this.address = address;
+    this.cancel();
   }
 
   /** The options of a picture, which match those of `bivalent render`. */

@@ -72,10 +72,12 @@ function sample(player) {
  * @param {number} view the index of the step's view
  */
 function paint(player, { at, highlight }, view) {
-  const context = newContext(WIDTH * SCALE, HEIGHT * SCALE);
+  player.frame(WIDTH, HEIGHT, SCALE, view);
+  const height = Math.max(HEIGHT, player.stacked_height(WIDTH) ?? 0);
+  const context = newContext(WIDTH * SCALE, height * SCALE);
   player.seek(at);
   player.light(highlight.filter((item) => !/^(result$|control:)/.test(item)).map((item) => `focus:${item}`));
-  player.frame(WIDTH, HEIGHT, SCALE, view);
+  player.frame(WIDTH, height, SCALE, view);
   player.set_print(true);
   player.paint(context, false);
   return context.canvas;

@@ -9,8 +9,8 @@ import { tr } from "../i18n.js";
 
 /** @typedef {{ changed(): void, showNames(): void }} FormActions */
 
-/** The largest number of characters in a name, as in crates/drawing/figure/src/names.rs. */
-const NAME_MAX = 16;
+/** The largest number of characters in a name and in a summary's label, as in crates/drawing/figure/src/names.rs. */
+const [NAME_MAX, LABEL_MAX] = [16, 40];
 
 /**
  * @param {Figure} figure
@@ -88,7 +88,7 @@ function choice(label, options, value, onChange) {
 }
 
 /**
- * Makes the fields for the names of nodes, clients, keys and values, or null if the diagram has none of them.
+ * Makes the fields for the names of nodes, clients, keys, values and labels, or null if the diagram has none of them.
  * @param {Figure} figure
  * @param {Draft} draft
  * @param {FormActions} actions
@@ -96,23 +96,21 @@ function choice(label, options, value, onChange) {
 function namesForm(figure, draft, actions) {
   const targets = [...(figure.stage.hits.kept?.keys() ?? []), ...draft.steps.flatMap(({ objects }) => objects.map(([target]) => target))];
   const processes = targets.flatMap((target) => /^n:([A-Z]\d?|[cp]\d+)$/.exec(target)?.[1] ?? []);
-  const ids = new Set([...processes.sort(), ...(figure.entry.history ? ["x", "y"] : []), ...Object.keys(draft.names)]);
+  const labels = new Map(figure.entry.labels);
+  const hasSummary = figure.call("pane_choices")?.some(({ id, is_chosen }) => id === "summary" && is_chosen);
+  const keys = figure.entry.history ? ["x", "y"] : [];
+  const ids = new Set([...processes.sort(), ...keys, ...(hasSummary ? labels.keys() : []), ...Object.keys(draft.names)]);
   if (!ids.size) return null;
   /** @param {string} id */
   const nameField = (id) => {
-    const label = /^\d/.test(id)
-      ? tr("Value {id}", { id })
-      : /^c/.test(id)
-        ? tr("Client {id}", { id })
-        : /^[A-Zp]/.test(id)
-          ? tr("Node {id}", { id })
-          : tr("Key {id}", { id });
+    const builtIn = labels.get(id);
+    const [label, maxLength] = builtIn ? [tr("Label “{text}”", { text: builtIn }), LABEL_MAX] : [objectLabel(id), NAME_MAX];
     /** @param {string} name */
     const setName = (name) => {
       draft.names[id] = name;
       actions.changed();
     };
-    return field(label, draft.names[id] ?? "", setName, { maxLength: NAME_MAX, "data-id": id, onchange: actions.showNames });
+    return field(label, draft.names[id] ?? "", setName, { maxLength, "data-id": id, onchange: actions.showNames });
   };
   const fields = h("div.own-names", {}, ...[...ids].map(nameField));
   /** @param {string} id */
@@ -122,6 +120,13 @@ function namesForm(figure, draft, actions) {
     fields.querySelector(`[data-id="${id}"]`).focus();
   };
   return h("fieldset", {}, h("legend", {}, tr("Your own names (optional)")), fields, figure.entry.history ? valueForm(addValue) : null);
+}
+
+/** @param {string} id the id of a value, a client, a node or a key */
+function objectLabel(id) {
+  if (/^\d/.test(id)) return tr("Value {id}", { id });
+  if (/^c/.test(id)) return tr("Client {id}", { id });
+  return /^[A-Zp]/.test(id) ? tr("Node {id}", { id }) : tr("Key {id}", { id });
 }
 
 /**

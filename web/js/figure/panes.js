@@ -1,0 +1,151 @@
+// The panes of the main picture that do not fit side by side. They get tabs, except in a bare figure and on paper, which
+// stack them.
+
+import { attribute, h, list, show, text } from "./dom.js";
+import { ALL_VIEWS } from "./tabs.js";
+import { tr } from "../i18n.js";
+
+/** @import { PaneTab } from "../../types/page.d.ts" */
+/** @import { Figure } from "./figure.js" */
+
+/** @type {Record<string, number | undefined>} the direction of each arrow key */
+const ARROWS = { ArrowRight: 1, ArrowLeft: -1 };
+
+export class Panes {
+  #figure;
+  /** The id of a pane of the open tab. It outlasts the player, which each new link replaces. */
+  #open = "";
+  /** @type {string[]} the highlighted targets, until their tab is open or the reader has chosen another */
+  #wanted = [];
+  #isPrinting = false;
+  /** The state that the row shows. */
+  #shown = "";
+  /** @type {HTMLElement} the row of tabs */
+  el = h("div.tabs.pane-tabs", { role: "tablist", "aria-label": tr("Parts of the picture"), hidden: true });
+
+  /** @param {Figure} figure */
+  constructor(figure) {
+    this.#figure = figure;
+    this.el.addEventListener("keydown", (event) => this.#moveFocus(event));
+    figure.addEventListener("report", () => this.update());
+  }
+
+  get #isStacked() {
+    return this.#isPrinting || Boolean(this.#figure.cycle?.isBare);
+  }
+
+  /** Follows a new player, a new size or a new view. */
+  followFrame() {
+    this.#figure.call("set_pane_tabs", !this.#isStacked);
+    this.#figure.call("open_pane", this.#open);
+    this.#shown = "";
+    this.update();
+  }
+
+  /**
+   * Opens the tab that draws some targets. They may appear only later, when the run is computed or played.
+   * @param {string[]} targets
+   */
+  reveal(targets) {
+    this.#wanted = targets;
+    if (targets.length && !this.el.hidden) this.#figure.loop.reportSoon();
+  }
+
+  /**
+   * Returns the height of the scene: that of its place, or on paper that of the stacked panes.
+   * @param {number} width
+   * @param {number} height
+   */
+  sceneHeight(width, height) {
+    return Math.max(height, (this.#isPrinting && this.#figure.call("stacked_height", width)) || 0);
+  }
+
+  /** @param {boolean} isPrinting */
+  setPrinting(isPrinting) {
+    if (isPrinting === this.#isPrinting || !this.#figure.call("pane_choices")?.length) return;
+    this.#isPrinting = isPrinting;
+    this.#figure.stage.measure();
+    this.#figure.stage.frame();
+  }
+
+  /** Brings the tabs, or the height of the stacked panes, up to date. */
+  update() {
+    const figure = this.#figure;
+    const { stage, guide } = figure;
+    if (!stage.width) return;
+    if (this.#wanted.length && !this.el.hidden) this.#openWanted();
+    const tabs = figure.call("pane_tabs") ?? [];
+    const stacked = this.#isStacked ? figure.call("stacked_height", stage.width) : undefined;
+    const state = JSON.stringify([tabs, stacked, guide.isFramed]);
+    if (state === this.#shown) return;
+    this.#shown = state;
+    // css/bare.css and the styles for print read this property.
+    figure.root.style.setProperty("--stacked", stacked ? `max(var(--high, 0px), ${stacked}px)` : "");
+    // The row keeps its place during print, so that the picture does not change its size.
+    if (!this.#isPrinting) this.#showTabs(tabs);
+  }
+
+  #openWanted() {
+    const figure = this.#figure;
+    const openPane = () => figure.call("pane_tabs")?.find((tab) => tab.is_open)?.panes[0] ?? "";
+    if (figure.loop.isRunPending || figure.playback.isSeeking) return;
+    const before = openPane();
+    figure.call("open_pane_with", this.#wanted);
+    if (!figure.playing) this.#wanted = [];
+    if (openPane() !== before) this.#show(openPane());
+  }
+
+  /** @param {string} id a pane of the tab to open */
+  #show(id) {
+    const figure = this.#figure;
+    this.#open = id;
+    figure.call("open_pane", id);
+    figure.stage.point(null);
+    // The buttons over the picture's objects follow in the next report.
+    figure.changed();
+    figure.loop.reportSoon();
+  }
+
+  /** @param {string} id a pane of the tab that the reader has selected */
+  #choose(id) {
+    const { stage } = this.#figure;
+    this.#wanted = [];
+    this.#show(id);
+    if (stage.view > 0) stage.openTab(0);
+    else this.update();
+  }
+
+  /** @param {PaneTab[]} tabs */
+  #showTabs(tabs) {
+    const { stage } = this.#figure;
+    const isMain = stage.view === 0 || stage.view === ALL_VIEWS;
+    // In the row of the views, these tabs take the place of the main picture's tab, and need no height of their own.
+    const sharesRow = tabs.length > 0 && stage.tabs.el.offsetHeight > 0;
+    if (sharesRow && this.el.parentNode !== stage.tabs.el) stage.tabs.el.prepend(this.el);
+    if (!sharesRow && this.el.nextSibling !== stage.area) stage.area.before(this.el);
+    // The other views stay reachable by keyboard, although css/panes.css hides their first tab.
+    const [main, next] = stage.tabs.tabs;
+    if (next && main.tabIndex === 0) next.tabIndex = sharesRow ? 0 : -1;
+    show(this.el, sharesRow || (tabs.length > 0 && isMain));
+    list(this.el, tabs, {
+      key: (/** @type {PaneTab} */ { panes }) => panes[0],
+      make: (/** @type {PaneTab} */ { panes }) => h("button", { type: "button", role: "tab", onclick: () => this.#choose(panes[0]) }),
+      update: (/** @type {HTMLElement} */ el, /** @type {PaneTab} */ { label, is_open }) => {
+        text(el, label);
+        attribute(el, "aria-selected", String(is_open && isMain));
+        el.tabIndex = is_open ? 0 : -1;
+      },
+    });
+  }
+
+  /** @param {KeyboardEvent} event */
+  #moveFocus(event) {
+    const step = ARROWS[event.key];
+    if (!step) return;
+    event.preventDefault();
+    const buttons = [...this.el.querySelectorAll("button")];
+    const next = buttons.at((buttons.findIndex((el) => el === event.target) + step) % buttons.length);
+    next?.focus();
+    next?.click();
+  }
+}
