@@ -27,19 +27,18 @@ export class Panes {
   constructor(figure) {
     this.#figure = figure;
     this.el.addEventListener("keydown", (event) => this.#moveFocus(event));
-    figure.addEventListener("report", () => this.update());
+    figure.addEventListener("report", () => this.#update());
   }
 
   get #isStacked() {
     return this.#isPrinting || Boolean(this.#figure.cycle?.isBare);
   }
 
-  /** Follows a new player, a new size or a new view. */
+  /** Follows a new player, a new size or a new view. The elements wait for the next report, because a resize may be under way. */
   followFrame() {
     this.#figure.call("set_pane_tabs", !this.#isStacked);
     this.#figure.call("open_pane", this.#open);
     this.#shown = "";
-    this.update();
   }
 
   /**
@@ -66,12 +65,13 @@ export class Panes {
     this.#isPrinting = isPrinting;
     this.#figure.stage.measure();
     this.#figure.stage.frame();
+    this.#update();
   }
 
   /** Brings the tabs, or the height of the stacked panes, up to date. */
-  update() {
+  #update() {
     const figure = this.#figure;
-    const { stage, guide } = figure;
+    const { stage, root } = figure;
     if (!stage.width) return;
     if (this.#wanted.length && !this.el.hidden) this.#openWanted();
     const tabs = figure.call("pane_tabs") ?? [];
@@ -80,7 +80,7 @@ export class Panes {
     if (state === this.#shown) return;
     this.#shown = state;
     // css/bare.css and the styles for print read this property.
-    figure.root.style.setProperty("--stacked", stacked ? `max(var(--high, 0px), ${stacked}px)` : "");
+    root.style.setProperty("--stacked", stacked ? `max(var(--high, 0px), ${stacked}px)` : "");
     // The row keeps its place during print, so that the picture does not change its size.
     if (!this.#isPrinting) this.#showTabs(tabs);
   }
@@ -112,7 +112,7 @@ export class Panes {
     this.#wanted = [];
     this.#show(id);
     if (stage.view > 0) stage.openTab(0);
-    else this.update();
+    this.#update();
   }
 
   /** @param {PaneTab[]} tabs */
