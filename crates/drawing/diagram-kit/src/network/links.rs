@@ -12,6 +12,8 @@ use scene::{Color, HAIRLINE, Hit, Rect, Scene, Style};
 const LOSS_SHARE: f32 = 0.55;
 /// The largest number of links across a partition that are drawn although they have lost nothing.
 const CUT_LINKS_MAX: usize = 2;
+/// The largest number of failed links that are added to those of the diagram.
+const FAILED_LINKS_MAX: usize = 60;
 /// The distance of each direction of a one-way link from the middle of that link.
 const LANE_OFFSET: f32 = 4.0;
 
@@ -72,6 +74,9 @@ impl Painter<'_> {
             let has_failed = self.has_own_cross((a, b)) || self.has_own_cross((b, a));
             if has_failed && !links.contains(&(a, b)) && !links.contains(&(b, a)) {
                 links.push((a, b));
+            }
+            if links.len() >= self.network.links.len() + FAILED_LINKS_MAX {
+                break;
             }
         }
         links

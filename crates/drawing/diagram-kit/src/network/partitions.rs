@@ -68,12 +68,34 @@ fn find_along(
         };
         let directions = [is_cut(first, second), is_cut(second, first)];
         let has_gap = after - before >= radius + other_radius + HALF_WIDTH;
-        (has_gap && directions.contains(&true)).then(|| Boundary {
-            line: line_at(before.midpoint(after)),
-            is_two_way: directions == [true; 2],
+        (has_gap && directions.contains(&true)).then(|| {
+            // A client between the sides stays on the side of its node, if that leaves a gap.
+            let start = client_spans(network, first, coordinate).map(|(_, end)| end);
+            let start = start.fold(before + radius, f32::max) + HALF_WIDTH;
+            let end = client_spans(network, second, coordinate).map(|(start, _)| start);
+            let end = end.fold(after - other_radius, f32::min) - HALF_WIDTH;
+            let middle = before.midpoint(after);
+            let position = if start <= end { middle.max(start).min(end) } else { middle };
+            Boundary { line: line_at(position), is_two_way: directions == [true; 2] }
         })
     };
     (1..nodes.len()).filter_map(boundary).collect()
+}
+
+/// Returns the start and the end, along one axis, of each client that has a link to one of `nodes`.
+fn client_spans(
+    network: &Network<'_>,
+    nodes: &[(NodeId, f32, f32)],
+    coordinate: &dyn Fn(Point) -> f32,
+) -> impl Iterator<Item = (f32, f32)> {
+    network.actors.iter().filter_map(move |actor| {
+        let super::Body::Client(super::ClientBody { room, .. }) = actor.body else { return None };
+        let is_linked = |&(node, ..): &(NodeId, f32, f32)| {
+            network.links.contains(&(actor.id, node)) || network.links.contains(&(node, actor.id))
+        };
+        let corners = [Point::new(room.x, room.y), Point::new(room.right(), room.bottom())];
+        nodes.iter().any(is_linked).then(|| corners.map(coordinate).into())
+    })
 }
 
 impl Painter<'_> {
