@@ -1,5 +1,6 @@
 //! The views of a cluster: its replicas and clients, its messages, its client history and its logs.
 
+mod bodies;
 mod clients;
 mod elections;
 mod entries;
@@ -7,11 +8,11 @@ mod groups;
 mod lanes;
 pub mod large_cluster;
 mod logs;
-mod losses;
 mod messages;
 mod replicas;
 mod server;
 pub mod strip;
+mod triangle;
 mod two_sides;
 mod zones;
 

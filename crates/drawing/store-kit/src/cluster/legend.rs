@@ -5,6 +5,7 @@ use super::store::MessageKind;
 use crate::history;
 use diagram_kit::cast;
 use diagram_kit::lanes::HAIRLINE;
+use diagram_kit::network::one_way_link;
 use diagram_kit::parts::symbols::{self, MIDDLE, symbol};
 use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
@@ -102,16 +103,13 @@ fn version(scene: &mut Scene) {
 }
 
 fn one_way(scene: &mut Scene) {
-    let style = Style::stroke(Color::Purple, 1.25).dashed();
-    line(scene, style);
-    let tip = Point::new(LEGEND_SAMPLE_SIZE.0 - 2.0, MIDDLE.y);
-    scene.arrow_head(Point::new(2.0, MIDDLE.y), tip, 4.0, Style::fill(Color::Purple));
+    one_way_link(scene, (MIDDLE.offset(-13.0, 0.0), MIDDLE.offset(13.0, 0.0)));
 }
 
 fn partition_sides(scene: &mut Scene) {
-    for x in [-7.0, 7.0] {
-        let rect = Rect::around(MIDDLE.offset(x, 0.0), 5.5, 7.0);
-        scene.rect(rect, 2.0, Style::fill(Color::Gray).alpha(70));
+    draw::draw_partition_mark(scene, MIDDLE);
+    for (x, y) in [(-11.0, -4.0), (-11.0, 4.0), (11.0, 0.0)] {
+        scene.circle(MIDDLE.offset(x, y), 2.5, Style::stroke(Color::Ink, 1.25));
     }
 }
 

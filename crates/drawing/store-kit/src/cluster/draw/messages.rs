@@ -1,26 +1,14 @@
-//! The messages in the picture of a cluster.
-//!
-//! A *boundary* is the line of a partition between two zones of replicas. *Routine* messages, such
-//! as heartbeats, are faint dots.
+//! Chooses the messages that the picture of a cluster follows. The painter of networks draws them.
 
 use super::large_cluster::LargeCluster;
-use super::losses::Loss;
 use super::{ViewInput, message_symbol};
-use crate::cluster::Purpose;
-use crate::cluster::snapshot::InFlightView;
-use crate::cluster::store::{MessageKind, Role};
-use diagram_kit::cast::{self, Client, Line, Message};
-use diagram_kit::parts::text::name;
+use crate::cluster::store::{self, MessageKind};
+use crate::cluster::{LoggedMessage, Purpose, episode};
+use diagram_kit::cast;
+use diagram_kit::network::{Role, Transit};
 use figure::RunTarget;
-use i18n::tr;
-use machine::{NodeId, Time};
-use scene::{Hit, Point, Scene};
-
-/// The largest number of messages that are drawn.
-const MESSAGES_MAX: usize = 200;
-
-/// With more messages in flight, not counting the routine ones, all are faint.
-const LABELLED_MAX: usize = 12;
+use machine::NodeId;
+use scene::Scene;
 
 /// The largest number of tokens with a text in steady traffic. People follow about four moving things.
 const TEXTS_MAX: usize = 4;
@@ -28,42 +16,74 @@ const TEXTS_MAX: usize = 4;
 /// The smallest radius of the replicas at which messages are tokens.
 const TOKEN_RADIUS_MIN: f32 = 9.0;
 
-/// A message in flight, placed in the picture.
-pub struct Flight {
-    message: InFlightView,
-    /// The start and the end of its path, which is shorter if the message will be lost.
-    path: Line,
-    /// The share of the path that it has covered.
-    progress: f32,
-    is_labelled: bool,
-}
-
 impl LargeCluster<'_> {
-    /// Returns the path of a message. A lost message ends at a boundary, or else short of its receiver.
-    pub fn path(&self, (from, to): (NodeId, NodeId), is_lost: bool) -> Line {
-        let snapshot = self.input.snapshot;
-        // The point of `node`'s outline that faces `other`. Clients follow the servers' ids.
-        let edge = |node: NodeId, other: Point| match node.index().checked_sub(snapshot.servers) {
-            Some(client) => Client::port(self.layout.clients[client], other),
-            None => self.position(node).toward(other, self.layout.radius),
+    /// Returns the messages for the painter, each with its importance.
+    pub fn transits(&self, scene: &Scene) -> Vec<Transit> {
+        let (snapshot, has_tokens) = (self.input.snapshot, self.layout.radius >= TOKEN_RADIUS_MIN);
+        let mut transits = snapshot.transits(&|message, kind| {
+            if has_tokens && self.is_followed(message, kind) {
+                Role::Followed
+            } else {
+                Role::Routine
+            }
+        });
+        // A low picture has no room for routine messages, and an episode ends with its answers.
+        let is_distracting = |it: &Transit| {
+            it.ended > snapshot.at
+                && it.role == Role::Routine
+                && (self.layout.is_compact && has_tokens
+                    || self.input.record.initial_write.is_some() && self.is_aftermath(it.id))
+                && !scene.beat.key_messages.contains(&RunTarget::Message(it.id).into())
         };
-        if is_lost && let Some(end) = self.end_at_boundary((from, to)) {
-            return (edge(from, end), end);
-        }
-        let (start, end) = (edge(from, self.position(to)), edge(to, self.position(from)));
-        (start, if is_lost { start.lerp(end, 0.7) } else { end })
+        // The run keeps only its recent messages, but such a loss can matter for much longer.
+        let lasting: Vec<Transit> = self.lasting_losses().collect();
+        transits.retain(|it| !is_distracting(it) && lasting.iter().all(|loss| loss.id != it.id));
+        transits.extend(lasting);
+        transits
     }
 
-    /// Returns true if a message is routine, or belongs to an election that is not shown.
-    pub fn is_routine(&self, kind: MessageKind, (from, to): (NodeId, NodeId), sent: Time) -> bool {
-        let is_hidden = |id: NodeId| {
-            self.node(id).server.role == Role::Candidate && !self.candidates.contains(id)
+    /// Returns the token of a message. `count` is the number of tokens that were drawn before it.
+    pub fn token(&self, id: u32, count: usize) -> cast::Value {
+        let ViewInput { analysis, snapshot, token, is_scripted, .. } = self.input;
+        let mut value = match self.episode_losses.iter().find(|it| it.id == id) {
+            Some(loss) => episode::token(loss.purpose, analysis.operations(), snapshot.at),
+            None => token(id),
         };
-        match kind {
-            MessageKind::Query => is_hidden(from),
-            MessageKind::Vote => is_hidden(to),
-            _ => self.input.snapshot.is_routine(kind, (from, to), sent),
+        if !is_scripted && (count >= TEXTS_MAX || self.layout.is_compact) {
+            value.text.clear();
         }
+        value
+    }
+
+    fn is_followed(&self, message: &Transit, kind: MessageKind) -> bool {
+        let (snapshot, (from, to)) = (self.input.snapshot, message.ends);
+        let is_blocked = message.is_lost && snapshot.blocked_links.is_blocked(from, to);
+        if message.ended <= snapshot.at && message.is_lost {
+            let has_newest = |id| Some(self.node(id).server.value) == self.input.newest;
+            return is_blocked
+                && kind == MessageKind::Append
+                && has_newest(from)
+                && !has_newest(to)
+                && self.episode_losses.iter().all(|it| it.to != to);
+        }
+        // The first loss already stands for the repetitions of a blocked write.
+        let is_repetition = is_blocked
+            && kind == MessageKind::Append
+            && self.episode_losses.iter().any(|it| (it.from, it.to) == (from, to));
+        let is_hidden = |id: NodeId| {
+            self.node(id).server.role == store::Role::Candidate && !self.candidates.contains(id)
+        };
+        let is_subject = match kind {
+            // The votes of rival candidates are too many to label.
+            MessageKind::Query => !is_hidden(from) && self.candidates.len() <= 1,
+            MessageKind::Vote => !is_hidden(to) && self.candidates.len() <= 1,
+            // During an election, the steady traffic is only its background.
+            _ => self.input.is_scripted || self.candidates.is_empty(),
+        };
+        is_subject
+            && !is_repetition
+            && !snapshot.is_routine(kind, message.ends, message.sent)
+            && (message.ended <= snapshot.at || !self.is_aftermath(message.id))
     }
 
     /// Returns true if a script's message can no longer affect an outcome. As a token, it would look
@@ -79,90 +99,26 @@ impl LargeCluster<'_> {
             && pending.next().is_none()
     }
 
-    /// Places the messages in flight. If they get labels, those that will arrive come first.
-    pub fn flights(&self, scene: &Scene, losses: &[Loss]) -> Vec<Flight> {
-        let snapshot = self.input.snapshot;
-        let to_flight = |message: &InFlightView| {
-            let InFlightView { kind, ends: (from, to), sent, will_be_lost, .. } = *message;
-            let is_key = scene.beat.key_messages.contains(&RunTarget::Message(message.id).into());
-            let is_routine = !is_key && self.is_routine(kind, (from, to), sent);
-            let is_blocked = will_be_lost && snapshot.blocked_links.is_blocked(from, to);
-            // A mark at the boundary already stands for the repetitions of a blocked write.
-            let is_repetition = is_blocked
-                && kind == MessageKind::Append
-                && losses.iter().any(|loss| loss.sender == from && loss.is_blocked_value);
-            let is_aftermath = self.is_aftermath(message.id);
-            let is_episode = self.input.record.initial_write.is_some();
-            if (is_repetition || is_aftermath && is_episode) && !is_key
-                || is_routine && (is_blocked || self.layout.is_compact)
-            {
-                return None;
-            }
-            let is_election = matches!(kind, MessageKind::Query | MessageKind::Vote);
-            // During an election, the steady traffic is only its background.
-            // The votes of rival candidates are too many to label.
-            let is_subject = if is_election {
-                self.candidates.len() <= 1
-            } else {
-                self.input.is_scripted || self.candidates.is_empty()
-            };
-            let kind = if is_routine && kind != MessageKind::Gossip {
-                MessageKind::Heartbeat
-            } else {
-                kind
-            };
-            Some(Flight {
-                message: InFlightView { kind, ..*message },
-                path: self.path((from, to), will_be_lost),
-                // A lost message's progress stops at 0.5, which is the end of its shortened path.
-                progress: message.progress(snapshot.at) * if will_be_lost { 2.0 } else { 1.0 },
-                is_labelled: is_key || !is_routine && is_subject && !is_aftermath,
-            })
+    /// Returns the lost messages of a script whose effects the picture still shows: a replica lacks
+    /// the newest value, or a client's latest request has not succeeded.
+    fn lasting_losses(&self) -> impl Iterator<Item = Transit> {
+        let (operations, now) = (self.input.analysis.operations(), self.input.snapshot.at);
+        let has_effect = move |loss: &LoggedMessage| {
+            let is_missing = matches!(loss.purpose, Purpose::Copy(value)
+                if Some(value) == self.input.newest && self.node(loss.to).server.value != value);
+            let mut during = operations
+                .iter()
+                .filter(|it| it.invoked <= loss.sent && it.ended.is_none_or(|at| loss.sent <= at));
+            is_missing || during.any(|it| !it.answered_by(now))
         };
-        let mut flights: Vec<Flight> =
-            snapshot.in_flight.iter().take(MESSAGES_MAX).filter_map(to_flight).collect();
-        if flights.iter().filter(|flight| flight.is_labelled).count() > LABELLED_MAX {
-            flights.iter_mut().for_each(|flight| flight.is_labelled = false);
-        } else {
-            machine::sort_by_key(&mut flights, |flight| {
-                (flight.message.will_be_lost, flight.message.id)
-            });
-        }
-        flights
-    }
-
-    /// Draws the messages in flight.
-    pub fn draw_flights(&self, scene: &mut Scene, flights: &[Flight]) {
-        let ViewInput { names, selected, token, is_scripted, .. } = self.input;
-        let has_tokens = self.layout.radius >= TOKEN_RADIUS_MIN;
-        let mut count = 0;
-        for &Flight { message, path, progress, is_labelled } in flights {
-            let InFlightView { id, ends: (from, to), kind, .. } = message;
-            let target = RunTarget::Message(id);
-            let bounds = if is_labelled && has_tokens {
-                let mut value = token(id);
-                count += 1;
-                let is_cramped = self.layout.is_compact && from.max(to).0 < names.servers;
-                if (count > TEXTS_MAX || is_cramped) && !is_scripted {
-                    value.text.clear();
-                }
-                Message { target: target.into(), value }.draw(scene, path, progress)
-            } else if kind == MessageKind::Heartbeat && scene.print {
-                continue;
-            } else {
-                cast::faint_dot(scene, path.0.lerp(path.1, progress))
-            };
-            let text = tr!(
-                "Message from {from} to {to}",
-                from = name(*names, from),
-                to = name(*names, to)
-            );
-            // The keyboard reaches only the messages that enter or leave the selection.
-            let focusable = selected.contains(from) != selected.contains(to);
-            scene.add_hit(Hit {
-                focusable,
-                ..Hit::new(target, text, bounds).symbol(message_symbol(kind))
-            });
-        }
+        self.episode_losses.iter().filter(move |it| has_effect(it)).map(move |it| Transit {
+            id: it.id,
+            ends: (it.from, it.to),
+            sent: it.sent,
+            ended: it.ended.unwrap_or(now),
+            is_lost: true,
+            role: Role::Followed,
+            symbol: message_symbol(MessageKind::Append),
+        })
     }
 }

@@ -1,4 +1,4 @@
-//! The replicas in the picture of a cluster, with their roles. Terms, votes and election timers
+//! The annotations of the replicas in the picture of a cluster. Terms, votes and election timers
 //! appear only during an election, and logs only in a run in which they diverge.
 //!
 //! A replica is a circle with its value. A *tag* is a boxed word on its rim, such as
@@ -9,15 +9,14 @@ use super::entries::{describe_log, entry_labels, term_label};
 use super::large_cluster::LargeCluster;
 use super::zones::LOG_HEIGHT;
 use super::{elections, server, state_symbol, target};
-use crate::cluster::episode;
 use crate::cluster::snapshot::{ProcessStatus, ProcessView};
 use crate::cluster::store::{EntryContent, Role};
-use diagram_kit::cast::{self, Fill, Node, Side, Value};
+use diagram_kit::cast::{self, Fill, Value};
 use diagram_kit::parts::label::{labelled_box, try_fit};
 use diagram_kit::parts::text::attributes;
 use diagram_kit::target::ClusterTarget;
 use i18n::tr;
-use machine::{NodeId, NodeSet};
+use machine::NodeId;
 use protocols::store::reason::Reason;
 use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, metrics};
 
@@ -35,11 +34,8 @@ const ABOVE: f32 = -1.0;
 const BELOW: f32 = 1.0;
 
 /// The smallest radius of a replica that has tags and notes, and the same in a compact layout.
-const ANNOTATED_MIN: f32 = 13.0;
+pub const ANNOTATED_MIN: f32 = 13.0;
 const COMPACT_ANNOTATED_MIN: f32 = 19.0;
-
-/// The largest number of replicas whose names are outside their circles.
-const NAMED_MAX: usize = 12;
 
 /// The smallest radius at which a replica's tag shows its term.
 const TERM_RADIUS_MIN: f32 = 22.0;
@@ -62,25 +58,14 @@ const TAG_OFFSET_MIN: f32 = 25.0;
 const LINK_SAMPLES: u8 = 12;
 
 impl LargeCluster<'_> {
-    /// Draws all replicas. Their annotations follow in order of importance, while there is room.
-    pub fn draw_replicas(&self, scene: &mut Scene) {
+    /// Annotates the replicas in order of importance, while there is room.
+    pub fn annotate_replicas(&self, scene: &mut Scene) {
         let all = self.input.snapshot.all_servers();
         let circle = |id| (self.position(id), self.layout.radius);
-        let is_crowded = all.len() > NAMED_MAX || self.layout.radius < ANNOTATED_MIN;
-        for id in all.iter() {
-            let is_named = !is_crowded && self.draw_name(scene, id);
-            server::draw_body(self.input, scene, circle(id), id, !is_named);
-        }
-        for id in all.iter().filter(|id| episode::was_down(&self.episode_losses, *id)) {
-            let node = Node { was_down: true, ..server::node(self.input, id, "") };
-            self.draw_outside(scene, id, &node);
-        }
+        all.iter().for_each(|id| server::draw_selection(self.input, scene, circle(id), id));
         let radius_min = if self.layout.is_compact { COMPACT_ANNOTATED_MIN } else { ANNOTATED_MIN };
         if self.layout.radius < radius_min {
-            // A script is about its requests, so its small replicas do without their roles.
-            for id in all.iter().filter(|_| !self.input.is_scripted) {
-                server::draw_state_mark(scene, circle(id), self.node(id));
-            }
+            all.iter().for_each(|id| self.mark_candidate(scene, id));
             return all.iter().for_each(|id| self.draw_cache(scene, id));
         }
         let running = || all.iter().filter(|id| self.node(*id).status == ProcessStatus::Running);
@@ -108,42 +93,28 @@ impl LargeCluster<'_> {
         }
     }
 
-    /// Writes a replica's name outside its circle. Returns false if there is no room.
-    fn draw_name(&self, scene: &mut Scene, id: NodeId) -> bool {
-        self.draw_outside(scene, id, &server::node(self.input, id, &self.input.names.name(id)))
+    /// Marks a candidate that has no room for a tag.
+    fn mark_candidate(&self, scene: &mut Scene, id: NodeId) {
+        if self.candidates.contains(id) {
+            server::draw_state_mark(scene, (self.position(id), self.layout.radius), self.node(id));
+        }
     }
 
-    /// Writes a node's texts on the side that is farthest from its links.
-    fn draw_outside(&self, scene: &mut Scene, id: NodeId, node: &Node<'_>) -> bool {
-        let (at, radius, snapshot) = (self.position(id), self.layout.radius, self.input.snapshot);
-        let others = || NodeSet::first(snapshot.nodes.len()).without(id).iter();
-        let is_linked =
-            |other: &NodeId| other.index() < snapshot.servers || self.node(*other).home == id;
-        let mut sides = [
-            (Side::Below, 0.0, 1.0),
-            (Side::Left, -1.0, 0.0),
-            (Side::Right, 1.0, 0.0),
-            (Side::Above, 0.0, -1.0),
-        ];
-        machine::sort_by_key(&mut sides, |&(_, x, y)| {
-            let name = at.offset(x * radius, y * radius);
-            let gaps = others()
-                .filter(is_linked)
-                .map(|it| name.distance_to_line(at, self.position(it)) as u32);
-            let is_on_log = self.layout.has_logs && y * self.log_direction(id) > 0.0;
-            (is_on_log, std::cmp::Reverse(gaps.min()))
-        });
-        let bounds = self.group_area(id).inset(-4.0, -2.0);
-        let has_room = |rect: Rect| {
-            bounds.covers(rect)
-                && snapshot
-                    .all_servers()
-                    .without(id)
-                    .iter()
-                    .all(|it| rect.distance(self.position(it)) > radius + 4.0)
-                && !self.layout.clients.iter().any(|client| client.overlaps(rect))
-        };
-        node.draw_name(scene, Rect::around(at, radius, radius), &sides.map(|it| it.0), &has_room)
+    /// Returns true if a replica is a leader without a rival, so that its caption names its role.
+    /// Any other role is a tag, and so is every role in a picture with an author's names.
+    pub fn is_captioned_leader(&self, scene: &Scene, id: NodeId) -> bool {
+        let node = self.node(id);
+        (node.status, node.server.role) == (ProcessStatus::Running, Role::Leader)
+            && node.log.is_some()
+            && node.server.special_role.is_empty()
+            && !self.is_contested(id)
+            && !self.has_names_inside()
+            && scene.names.is_empty()
+    }
+
+    fn is_contested(&self, id: NodeId) -> bool {
+        let is_rival = |other: NodeId| other != id && self.node(other).server.role == Role::Leader;
+        !self.candidates.is_empty() || self.input.snapshot.all_servers().iter().any(is_rival)
     }
 
     /// Returns the state of a process.
@@ -157,7 +128,7 @@ impl LargeCluster<'_> {
     }
 
     /// Returns the direction from a replica to its log, which faces away from the picture's middle.
-    fn log_direction(&self, id: NodeId) -> f32 {
+    pub fn log_direction(&self, id: NodeId) -> f32 {
         let tolerance = 12.0;
         if self.layout.has_logs && self.position(id).y < self.area.center().y - tolerance {
             ABOVE
@@ -203,27 +174,17 @@ impl LargeCluster<'_> {
             _ if !server.special_role.is_empty() => (server.special_role, Color::Ink),
             // In a store without logs, the leader is the holder of the lock.
             (_, Role::Leader) if node.log.is_none() => (tr!("holder"), Color::Ink),
-            // A low picture of a script is about the two sides of its partition.
-            (_, Role::Leader)
-                if self.layout.is_compact
-                    && self.input.is_scripted
-                    && self.layout.groups.len() > 1 =>
-            {
-                return;
-            }
+            _ if self.is_captioned_leader(scene, id) => return,
             (_, Role::Leader) => (tr!("leader"), Color::Ink),
             _ if self.candidates.contains(id) => (tr!("candidate"), Color::Ink),
             _ if !server.has_value && !server.version.is_empty() => (&*server.version, Color::Ink),
             _ => return,
         };
-        let is_rival = |other: NodeId| other != id && self.node(other).server.role == Role::Leader;
-        let is_contested =
-            !self.candidates.is_empty() || self.input.snapshot.all_servers().iter().any(is_rival);
         let long = match (&node.log, server.role) {
             _ if node.status != ProcessStatus::Running || self.layout.radius < TERM_RADIUS_MIN => {
                 None
             }
-            (Some(log), Role::Leader | Role::Candidate) if is_contested => {
+            (Some(log), Role::Leader | Role::Candidate) if self.is_contested(id) => {
                 Some(attributes(&[word, &term_label(log, log.term)]))
             }
             (None, Role::Leader) => Some(attributes(&[word, &server.version])),
@@ -233,7 +194,7 @@ impl LargeCluster<'_> {
         let Some(rect) =
             texts.find_map(|text| self.draw_tag(scene, (id, opposite_log), text, color))
         else {
-            return server::draw_state_mark(scene, (self.position(id), self.layout.radius), node);
+            return self.mark_candidate(scene, id);
         };
         // The tag belongs to the replica, so that a highlight includes it.
         let hit =

@@ -22,8 +22,20 @@ const HIT_REACH_MIN: f32 = 9.0;
 
 /// Draws a small replica, as on the world map, with marks for its role and status.
 pub fn draw_server(input: &ViewInput<'_>, scene: &mut Scene, circle: (Point, f32), id: NodeId) {
-    draw_body(input, scene, circle, id, false);
-    draw_state_mark(scene, circle, &input.snapshot.nodes[id.index()]);
+    let (at, radius) = circle;
+    let Node { mut value, status, .. } = node(input, id, "");
+    let (state, rect) = (&input.snapshot.nodes[id.index()], Rect::around(at, radius, radius));
+    let style = TextStyle::new(13.0).middle();
+    if !fits_inside(&value.text, radius) || !is_free(scene, extent(at, &value.text, style)) {
+        value.text.clear();
+    }
+    cast::node_body(scene, rect, &value, status);
+    draw_selection(input, scene, circle, id);
+    add_value_hit(input, scene, rect, id);
+    let bounds = rect.union(Rect::around(at, HIT_REACH_MIN, HIT_REACH_MIN));
+    let hit = Hit::new(target(input.names, id), label(input, id), bounds);
+    scene.add_hit(hit.symbol(state_symbol(state)));
+    draw_state_mark(scene, circle, state);
 }
 
 /// Returns a replica as the cast draws it. It is solid if it stores the newest value. In a script,
@@ -49,45 +61,32 @@ pub fn node<'a>(input: &ViewInput<'_>, id: NodeId, name: &'a str) -> Node<'a> {
     Node { target: target(input.names, id), name, value, status, was_down: false }
 }
 
-/// Draws a replica's circle. With `has_name_inside`, its name takes the place of its value, as in
-/// a large cluster, which has no room for both.
-pub fn draw_body(
-    input: &ViewInput<'_>,
-    scene: &mut Scene,
-    (at, radius): (Point, f32),
-    id: NodeId,
-    has_name_inside: bool,
-) {
-    let Node { value: mut shown, status, .. } = node(input, id, "");
-    let (node, rect) = (&input.snapshot.nodes[id.index()], Rect::around(at, radius, radius));
-    let value = node.server.value;
-    let long = if value == NEVER_WRITTEN {
-        text::value_or(value, tr!("empty"))
-    } else {
-        text::assignment(SHOWN_KEY, value)
-    };
-    if has_name_inside {
-        shown.text = input.names.name(id);
-    }
-    let style = TextStyle::new(13.0).middle();
-    if metrics::text_width(&shown.text, style.font) > 2.0 * radius - 4.0
-        || !is_free(scene, extent(at, &shown.text, style))
-    {
-        shown.text.clear();
-    }
-    cast::node_body(scene, rect, &shown, status);
+/// Returns true if a replica of this radius has room for a text.
+pub fn fits_inside(text: &str, radius: f32) -> bool {
+    metrics::text_width(text, TextStyle::new(13.0).font) <= 2.0 * radius - 4.0
+}
+
+/// Draws the ring around a replica that the reader has selected.
+pub fn draw_selection(input: &ViewInput<'_>, scene: &mut Scene, circle: (Point, f32), id: NodeId) {
     if input.selected.contains(id) {
-        scene.circle(at, radius + SELECTION_GAP, Style::stroke(Color::Cyan, 2.0).dashed());
+        scene.circle(circle.0, circle.1 + SELECTION_GAP, Style::stroke(Color::Cyan, 2.0).dashed());
     }
-    // This region lies under the replica's own. It serves the legend and the highlights.
-    if shown.fill == Fill::Solid {
+}
+
+/// Adds the region of a replica's newest or stale value. It must lie under the replica's own, and
+/// serves the legend and the highlights.
+pub fn add_value_hit(input: &ViewInput<'_>, scene: &mut Scene, rect: Rect, id: NodeId) {
+    let server = &input.snapshot.nodes[id.index()].server;
+    let long = if server.value == NEVER_WRITTEN {
+        text::value_or(server.value, tr!("empty"))
+    } else {
+        text::assignment(SHOWN_KEY, server.value)
+    };
+    if node(input, id, "").value.fill == Fill::Solid {
         scene.add_hit(Hit::pointer_only(ClusterTarget::Value, long, rect).symbol("newest"));
-    } else if node.server.has_value && input.analysis.is_stale(value, input.snapshot.at) {
+    } else if server.has_value && input.analysis.is_stale(server.value, input.snapshot.at) {
         scene.add_hit(Hit::pointer_only(ClusterTarget::Behind, long, rect).symbol("behind"));
     }
-    let bounds = rect.union(Rect::around(at, HIT_REACH_MIN, HIT_REACH_MIN));
-    let hit = Hit::new(target(input.names, id), label(input, id), bounds);
-    scene.add_hit(hit.symbol(state_symbol(node)));
 }
 
 /// Marks a replica that has no room for a word about its role.

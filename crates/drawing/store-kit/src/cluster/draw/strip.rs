@@ -358,6 +358,8 @@ impl Strip<'_> {
         ];
         // Among many operations, only the row above the lanes is free.
         let positions = &positions[if self.is_full { 3 } else { 0 }..];
+        // The few operations of a script leave their order plain to see.
+        let positions = if self.input.is_scripted { &[] } else { positions };
         let bounds = self.draw_label(scene, &[&text], positions, &self.obstacles);
         let bounds = bounds.unwrap_or(Rect::around(bend, 3.0, 3.0));
         scene.add_hit(

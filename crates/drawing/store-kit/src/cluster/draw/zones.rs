@@ -175,6 +175,7 @@ impl ZoneLayout {
             }
         }
         super::two_sides::arrange(&mut layout, input, radius_max);
+        super::triangle::arrange(&mut layout, input, area, radius_max);
         layout
     }
 

@@ -1,0 +1,94 @@
+//! The replicas of a cluster as actors for the painter of networks.
+
+use super::large_cluster::LargeCluster;
+use super::replicas::ANNOTATED_MIN;
+use super::{server, state_symbol};
+use crate::cluster::episode;
+use crate::cluster::store::Role;
+use diagram_kit::cast::{Node, Side};
+use diagram_kit::network::{Actor, Body, NodeBody};
+use diagram_kit::parts::text::{attributes, name};
+use i18n::tr;
+use machine::{NodeId, NodeSet};
+use scene::{Rect, Scene};
+use std::cmp::Reverse;
+
+/// The largest number of replicas whose names are outside their circles.
+const NAMED_MAX: usize = 12;
+
+/// The smallest radius of a replica that has its name beside it.
+const CAPTIONED_MIN: f32 = 11.0;
+
+impl LargeCluster<'_> {
+    /// Returns true if every replica shows its name in place of its value, because there is no room
+    /// for both. A script is about its values, so its small replicas keep them.
+    pub fn has_names_inside(&self) -> bool {
+        self.input.snapshot.servers > NAMED_MAX
+            || self.layout.radius < ANNOTATED_MIN && !self.input.is_scripted
+    }
+
+    /// Returns the replicas, and adds the regions that lie under them.
+    pub fn replicas(&self, scene: &mut Scene) -> Vec<Actor> {
+        self.input.snapshot.all_servers().iter().map(|id| self.replica(scene, id)).collect()
+    }
+
+    fn replica(&self, scene: &mut Scene, id: NodeId) -> Actor {
+        let (input, at, radius) = (self.input, self.position(id), self.layout.radius);
+        server::add_value_hit(input, scene, Rect::around(at, radius, radius), id);
+        let Node { target, mut value, status, .. } = server::node(input, id, "");
+        let (letter, mut captions) = (input.names.name(id), Vec::new());
+        if self.is_captioned_leader(scene, id) && radius >= CAPTIONED_MIN {
+            captions.push(attributes(&[&letter, tr!("leader")]));
+        }
+        if self.has_names_inside() {
+            value.text = letter;
+        } else if radius >= CAPTIONED_MIN {
+            captions.push(letter);
+        }
+        if !server::fits_inside(&value.text, radius) {
+            value.text.clear();
+        }
+        let body = NodeBody {
+            at,
+            radius,
+            captions,
+            side: self.caption_side(id),
+            value,
+            status,
+            was_down: episode::was_down(&self.episode_losses, id),
+            is_leader: self.node(id).server.role == Role::Leader,
+        };
+        Actor {
+            id,
+            target,
+            name: name(input.names, id),
+            label: server::label(input, id),
+            symbol: state_symbol(self.node(id)),
+            body: Body::Node(body),
+        }
+    }
+
+    /// Returns the side of a replica that is farthest from its links, and has room for a name.
+    fn caption_side(&self, id: NodeId) -> Side {
+        let (at, radius, snapshot) = (self.position(id), self.layout.radius, self.input.snapshot);
+        let others = || NodeSet::first(snapshot.nodes.len()).without(id).iter();
+        let is_linked =
+            |other: &NodeId| other.index() < snapshot.servers || self.node(*other).home == id;
+        let sides = [
+            (Side::Below, 0.0, 1.0),
+            (Side::Left, -1.0, 0.0),
+            (Side::Right, 1.0, 0.0),
+            (Side::Above, 0.0, -1.0),
+        ];
+        let best = sides.into_iter().min_by_key(|&(_, x, y)| {
+            let name = at.offset(x * radius, y * radius);
+            let gaps = others()
+                .filter(is_linked)
+                .map(|it| name.distance_to_line(at, self.position(it)) as u32);
+            let is_on_log = self.layout.has_logs && y * self.log_direction(id) > 0.0;
+            let is_outside = !self.area.contains(name.offset(x * 16.0, y * 18.0));
+            (is_outside, is_on_log, Reverse(gaps.min()))
+        });
+        best.map_or(Side::Below, |(side, ..)| side)
+    }
+}
