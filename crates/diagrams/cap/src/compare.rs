@@ -1,7 +1,7 @@
 //! The view that shows the consistent store and the available store under the same faults.
 
 use super::diagram::{Cap, config_for};
-use super::params::{Mode, Params};
+use super::params::Mode;
 use diagram_kit::target::ClusterTarget;
 use figure::Tone;
 use figure::run::Run as _;
@@ -16,25 +16,30 @@ const EVENTS_MAX: u64 = 100_000;
 /// The run of the store that the reader has not chosen.
 pub type OtherRun = ControlRun<Store>;
 
-fn other_run(params: &Params, main: &Run<Store>) -> OtherRun {
-    let mode = if params.mode == Mode::Cp { Mode::Ap } else { Mode::Cp };
-    let mut other = ControlRun::new(main.setup(), config_for(params, mode), EVENTS_MAX);
-    while other.work(u32::MAX) {}
-    other
+/// Returns the run of the other store. It is computed on first use and kept in `cache`.
+pub fn other_run<'a>(
+    cache: &'a mut Option<OtherRun>,
+    context: &DrawContext<'_, Cap>,
+) -> &'a mut OtherRun {
+    let (params, main) = (context.params, context.run);
+    // A new intervention invalidates the cached run.
+    cache.take_if(|other| !other.is_for(main.inputs()));
+    cache.get_or_insert_with(|| {
+        let mode = if params.mode == Mode::Cp { Mode::Ap } else { Mode::Cp };
+        let mut other = ControlRun::new(main.setup(), config_for(params, mode), EVENTS_MAX);
+        while other.work(u32::MAX) {}
+        other
+    })
 }
 
-/// Draws both stores into `area`, one above the other. The second
-/// run is computed on first use and kept in `cache`.
+/// Draws both stores into `area`, one above the other.
 pub fn draw(
     cache: &mut Option<OtherRun>,
     context: &mut DrawContext<'_, Cap>,
     area: Rect,
     scene: &mut Scene,
 ) {
-    let (inputs, now) = (context.run.inputs(), context.run.now());
-    // A new intervention invalidates the cached run.
-    cache.take_if(|other| !other.is_for(inputs));
-    let other = cache.get_or_insert_with(|| other_run(context.params, context.run));
+    let (other, now) = (other_run(cache, context), context.run.now());
     other.seek(now);
     for (row, mode) in [Mode::Cp, Mode::Ap].into_iter().enumerate() {
         let half = area.row(row, 2, 6.0);
@@ -46,13 +51,17 @@ pub fn draw(
             scene.fit_text(half, &text, TextStyle::new(14.0).muted().middle());
         } else {
             // Interventions apply to the chosen store, so the other one only has tooltips.
-            let first_hit = scene.hits.len();
+            let own_hits = std::mem::take(&mut scene.hits);
             // The key messages belong to the chosen store too.
             let key_messages = std::mem::take(&mut scene.beat.key_messages);
             draw_store(&mut other.monitor, &other.run, mode, half, scene);
             scene.beat.key_messages = key_messages;
-            for (index, hit) in scene.hits[first_hit..].iter_mut().enumerate() {
+            for (index, hit) in scene.hits.iter_mut().enumerate() {
                 (hit.target, hit.focusable) = (ClusterTarget::Compared(index).into(), false);
+            }
+            scene.hits.splice(..0, own_hits);
+            if let Some(network) = scene.networks.last_mut() {
+                network.is_main_run = false;
             }
         }
     }

@@ -5,11 +5,12 @@ use super::compare::{self, OtherRun};
 use super::finding::CapOutcome;
 use super::params::{Conflict, Mode, Params, Size};
 use super::replication::{self, ReplicationOutcome};
-use super::{ENTRY, ViewId, far_side, instants, vectors};
+use super::target::CapTarget;
+use super::{ENTRY, ViewId, far_side, instants, panes, vectors};
 use figure::curves::{Measure, Sample, Series};
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::sketch::{Detail, Sketch};
-use figure::{Entry, Frame, MenuItem, Metric, Outcome};
+use figure::{Action, Entry, Frame, MenuItem, Metric, Outcome};
 use i18n::tr;
 use machine::{NodeId, Time};
 use params::Warning;
@@ -32,7 +33,7 @@ const FIRST_ATTEMPT: &str = "first-attempt";
 /// The CAP diagram.
 #[derive(Default)]
 pub struct Cap {
-    /// The run of the other store, once the reader has opened the comparison.
+    /// The run of the other store, once the reader has opened the comparison or the summary.
     other: Option<OtherRun>,
 }
 
@@ -55,6 +56,10 @@ impl ClusterDiagram for Cap {
         let bounds = scene.bounds();
         let area = bounds.inset(if scene.is_narrow() { 8.0 } else { 20.0 }, 8.0);
         match ViewId::of(frame) {
+            ViewId::Cluster => {
+                scene.rect(bounds, 0.0, Style::fill(Color::Surface));
+                panes::draw(&mut self.other, &mut context, frame.zoom, scene);
+            }
             ViewId::Logs => context.monitor.draw(
                 context.run,
                 Frame { view: Some(shared_view::LOGS), ..frame },
@@ -69,8 +74,8 @@ impl ClusterDiagram for Cap {
                 let report = context.monitor.report(context.run, Time::ZERO);
                 instants::draw(&report, context.params.is_stored, area, scene);
             }
-            // The other views have the same indices as the shared views.
-            _ => context.monitor.draw(context.run, frame, scene),
+            // This view has the same index as the shared one.
+            ViewId::Messages => context.monitor.draw(context.run, frame, scene),
         }
     }
 
@@ -126,6 +131,15 @@ impl ClusterDiagram for Cap {
             metrics.extend(replication::metrics(&at.report));
         }
         metrics
+    }
+
+    fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
+        let (mode, label) = match (target.decode(), params.mode) {
+            (Some(CapTarget::Choice("cp")), Mode::Ap) => ("mode=cp", tr!("Choose consistency")),
+            (Some(CapTarget::Choice("ap")), Mode::Cp) => ("mode=ap", tr!("Choose availability")),
+            _ => return Vec::new(),
+        };
+        vec![MenuItem::direct(Action::Set(mode.to_owned()), label)]
     }
 
     fn server_commands(run: &Run<Store>, target: &Target) -> Option<Vec<MenuItem>> {

@@ -9,8 +9,12 @@ mod disruption;
 mod far_side;
 mod finding;
 mod instants;
+mod panes;
 mod params;
 mod replication;
+mod sides;
+mod summary;
+mod target;
 mod vectors;
 
 use diagram_kit::base_entry;
@@ -36,6 +40,8 @@ pub static ENTRY: Entry = Entry {
     charted: Some("lat"),
     controls: &["mode", "lat", "loss", "crash"],
     views: VIEWS,
+    panes: panes::PANES,
+    labels: summary::LABELS,
     offers: OFFERS,
     faults: store_kit::setups::FAULTS_WITH_SKEW,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
