@@ -97,8 +97,9 @@ export class AddressBar {
       // An untouched page keeps its short address.
       const isUntouched = (figure.playback.isPreview || !figure.examples.length) && !figure.touched && !figure.stage.viewKeys();
       if (isUntouched && !currentAddress().search) return;
-      const run = figure.link(!figure.playing || figure.replay.isPassing);
-      if (run == null) return;
+      const shown = figure.link(!figure.playing || figure.replay.isPassing);
+      if (shown == null) return;
+      const run = figure.guide.frame?.address(shown) ?? shown;
       const view = figure.stage.viewKeys();
       const link = view && !run.includes("?") ? `${run}?v=1${view}` : run + view;
       if (link === this.#link) return;

@@ -43,7 +43,8 @@ export function adjustParameter(figure, id, value, gesture) {
   notes?.tasks?.recordSetting(id);
   // A task is about the times of its own run, and so is the prose around a bare figure.
   const keepsTimes = notes?.tasks?.isActive || figure.cycle?.isBare;
-  const isSubject = id === entry.subject && !keepsTimes && !guide.isScripted && !figure.cycle && notes?.openSubject(value);
+  const keepsExample = keepsTimes || guide.isScripted || guide.isFramed || figure.cycle;
+  const isSubject = id === entry.subject && !keepsExample && notes?.openSubject(value);
   let issue;
   if (keepsTimes) issue = setParameter(figure, id, value);
   else if (isSubject) replayExample(figure);

@@ -34,7 +34,7 @@ export class Controls {
   /** The id of the parameter that the reader has set last. */
   lastChanged = "";
 
-  /** @type {string[] | undefined} the visible controls, if a task or a story has chosen them */
+  /** @type {string[] | undefined} the visible controls, if a task, a story or a guide's step has chosen them */
   #chosen;
 
   /** False while another view replaces the main picture, and with it the controls that it draws. */
@@ -239,8 +239,10 @@ export class Controls {
 
   /** Knows whether a pointer is down, anywhere. */
   listen({ signal }) {
-    // A slider beside the picture stays where it is, so the caption may change during its drag.
-    const isSafe = (event) => event.composedPath()[0].type === "range" && this.figure.side.offsetLeft > this.figure.stage.area.offsetLeft;
+    const { figure } = this;
+    // A slider beside the picture or in a guide's step stays where it is, so the caption may change during its drag.
+    const staysInPlace = () => figure.guide.isFramed || figure.side.offsetLeft > figure.stage.area.offsetLeft;
+    const isSafe = (event) => event.composedPath()[0].type === "range" && staysInPlace();
     const on = (type, down) => addEventListener(type, (event) => (this.down = down && !isSafe(event)), { signal, capture: true });
     on("pointerdown", true);
     on("pointerup", false);

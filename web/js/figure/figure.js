@@ -471,7 +471,7 @@ export class Figure extends EventTarget {
     if (this.known()) {
       this.asked?.close();
       this.voice.hush();
-      this.guide.suspend();
+      this.guide.followChange();
       if (this.cycle) this.playback.awaitCycle("setting");
     }
     return this.refresh(now);

@@ -4,6 +4,7 @@
 import { FORMULAS, withFormulas } from "./formulas.js";
 import { OPENING } from "./guide.js";
 import { button, content, h, show, storyKeys } from "./shell.js";
+import { panesOf } from "./step-panes.js";
 import { tr } from "../i18n.js";
 
 /** The longest time that playback takes from one step to the next, in milliseconds. */
@@ -44,19 +45,47 @@ export class GuideSteps {
     return this.guide.guiding ? (this.guide.example?.tag ?? (language?.folder ? root.lang : "en")) : root.lang;
   }
 
+  /** The panes of the open example's opening, in link syntax. */
+  get ownPanes() {
+    return panesOf(this.guide.example?.steps[OPENING].link ?? "");
+  }
+
+  /** Gives the picture the example's own panes in place of a step's, because the reader leaves the guide. */
+  restorePanes() {
+    const { figure, ownPanes } = this;
+    if (panesOf(figure.plain) === ownPanes) return;
+    figure.call("set_panes", ownPanes);
+    figure.known();
+    figure.stage.frame();
+    figure.loop.reportSoon();
+  }
+
+  /**
+   * Returns true if a step of the open example has the frame of a page's guide.
+   * @param {number} index
+   */
+  #isFramed(index) {
+    return Boolean(this.guide.frame) && !this.guide.story && index > OPENING;
+  }
+
   /**
    * Shows the example that the figure's link belongs to, if there is one. The figure calls this
    * method when it has opened a link, and when the examples have arrived.
    */
   recognize() {
-    const { examples, openings, plain, playback, touched } = this.figure;
+    const { examples, openings, plain, playback, touched, stage } = this.figure;
     const moment = playback.linkedMoment;
     /** @param {Step} step */
-    const isShown = ({ link, at }) => link === plain && at === moment;
+    const isAt = ({ link, at }) => link === plain && at === moment;
+    /** A page's guide has no tabs, so a link to one of its steps also has the step's view. @param {Step} step */
+    const isStep = (step) => isAt(step) && (!this.guide.frame || (stage.tabs.indexOf(step.view) ?? 0) === stage.view);
+    const isShown = (/** @type {Step} */ step, /** @type {number} */ index) => (index === OPENING ? isAt(step) : isStep(step));
     // One example's opening may also be a step of another example's guide.
-    const exact = examples.find(({ steps }) => isShown(steps[OPENING])) ?? examples.find(({ steps }) => steps.some(isShown));
+    const exact = examples.find(({ steps }) => isAt(steps[OPENING])) ?? examples.find(({ steps }) => steps.some(isShown));
     this.guide.example = exact ?? examples.find(({ steps }) => steps[OPENING].link === plain) ?? null;
-    this.guide.index = exact?.steps.findIndex(isShown) ?? OPENING;
+    // A step may differ from the opening only in its view.
+    this.guide.index = Math.max(exact?.steps.findIndex(isStep) ?? OPENING, OPENING);
+    this.guide.isFramed = this.#isFramed(this.guide.index);
     this.guide.active = Boolean(exact);
     this.guide.predictions = [];
     this.changed = this.#changedControls();
@@ -102,15 +131,16 @@ export class GuideSteps {
   }
 
   /**
-   * Shows a step at once.
+   * Shows a step at once. A page's guide then plays it.
    * @param {number} index
    * @param {boolean} [keepView] true to stay in the current view
    */
   goTo(index, keepView = false) {
     const step = this.guide.example?.steps[index];
     if (!step) return;
+    if (this.#isFramed(index)) return this.guide.frame?.play(index);
     // Opening another run ends the current step.
-    this.guide.active = false;
+    this.guide.active = this.guide.isFramed = false;
     this.showMoment(step.link, step.at);
     if (!keepView) this.figure.stage.lookAt(step.view);
     if (index === OPENING) this.figure.playback.startPreview();
@@ -146,6 +176,7 @@ export class GuideSteps {
     if (index < this.guide.index) this.guide.predictions.length = index;
     this.guide.index = index;
     this.guide.active = true;
+    this.guide.isFramed = this.#isFramed(index);
     this.changed = this.#changedControls();
     this.figure.notes?.tasks?.leave();
     this.guide.commentary.setSubject("run");
@@ -153,13 +184,14 @@ export class GuideSteps {
     this.guide.render();
   }
 
-  /** Does what the main button says: starts or resumes the guide, continues it, or starts a task. */
+  /** Does what the main button says: starts, resumes or continues the guide. */
   next() {
     const { figure, step } = this.guide;
+    if (this.guide.isFramed) return this.guide.frame?.next();
     if (this.guide.index === OPENING) return this.start();
     if (!step) return this.goTo(this.guide.index);
     const following = this.guide.example?.steps[this.guide.index + 1];
-    if (!following) return this.#tasks ? this.#tasks.startNext() : this.start();
+    if (!following) return this.start();
     if (figure.still || figure.playing || !this.following) return this.goTo(this.guide.index + 1);
     this.#playStep(this.guide.index + 1, following);
   }
@@ -184,7 +216,7 @@ export class GuideSteps {
     if (!this.guide.example?.steps[OPENING + 1]) [this.guide.example] = this.figure.examples;
     const first = this.guide.example?.steps[OPENING + 1];
     // A story opens on its first step, which must therefore be a still picture.
-    if (!first || this.guide.story || this.figure.still) return this.goTo(OPENING + 1);
+    if (!first || this.guide.story || this.guide.frame || this.figure.still) return this.goTo(OPENING + 1);
     this.guide.active = false;
     this.showMoment(first.link, 0);
     this.#playStep(OPENING + 1, first);
@@ -194,7 +226,7 @@ export class GuideSteps {
   get following() {
     const { step } = this.guide;
     const next = this.guide.example?.steps[this.guide.index + 1];
-    return this.guide.guiding && step && next?.link === step.link && next.at > step.at ? next : undefined;
+    return this.guide.guiding && !this.guide.isFramed && step && next?.link === step.link && next.at > step.at ? next : undefined;
   }
 
   /**
@@ -212,7 +244,7 @@ export class GuideSteps {
    */
   followPlayhead(now) {
     const { index: before, example } = this.guide;
-    if (!this.guide.guiding || !example) return;
+    if (!this.guide.guiding || this.guide.isFramed || !example) return;
     // A step's sentence describes the events that lead up to its moment.
     while (this.following && example.steps[this.guide.index].at < now) this.guide.index++;
     /** @param {Step} earlier @param {Step} current */
@@ -226,18 +258,13 @@ export class GuideSteps {
     this.enter(reached);
   }
 
-  /** The tasks with which the guide ends. A story has none, and neither has a figure outside its own page. */
-  get #tasks() {
-    return this.guide.story ? null : this.figure.notes?.tasks;
-  }
-
   /** @param {string} answer the reader's prediction; empty to see the answer without predicting */
   predict(answer) {
     const { index: step } = this.guide;
     const question = this.guide.step?.question;
     this.guide.predictions[step] = answer;
     this.guide.render();
-    this.guide.forward.focus({ preventScroll: true });
+    (this.guide.isFramed ? this.guide.starter : this.guide.forward).focus({ preventScroll: true });
     if (this.guide.example?.steps[step + 1]) this.next();
     if (question && answer) this.figure.emit("answer", { step, question: question.text, answer, correct: answer === question.correct });
   }
@@ -263,22 +290,22 @@ export class GuideSteps {
     const isStory = Boolean(this.guide.story);
     const last = steps.length - 1;
     const asking = question && predictions[index] == null ? question : null;
-    const ending = this.#tasks ? tr("Try it yourself") : tr("Start again");
-    const label = index === last ? ending : index === OPENING ? tr("Guide me") : tr("Next", {}, "step");
+    const label = index === OPENING ? this.guide.startLabel : index === last ? tr("Start again") : tr("Next", {}, "step");
     this.guide.fill({
       words: (index === OPENING && this.guide.commentary.replacingOpening) || captionOf(step),
       asked: asking ? withFormulas(asking.text, step[FORMULAS]?.question) : "",
       count: this.guide.index === OPENING ? "" : tr("Step {number} of {total}", { number: this.guide.index, total: last }),
       label: asking ? "" : label,
     });
-    show(this.guide.back, index > OPENING + Number(isStory));
+    show(this.guide.back, !this.guide.isFramed && index > OPENING + Number(isStory));
     // A formula appears only in the first slot with its name, so hidden answers and outcomes must not stay.
     this.guide.answers.replaceChildren(
       ...(asking?.answers ?? []).map((answer) => button(h("span", {}, answerOf(step, answer)), () => this.predict(answer))),
     );
     if (asking) {
       this.guide.answers.setAttribute("aria-label", asking.text);
-      for (const el of [this.guide.answers, this.guide.skip]) show(el, true);
+      show(this.guide.answers, true);
+      show(this.guide.skip, !this.guide.isFramed);
     }
     // The step after a question reveals its answer. The last step reveals its own.
     const revealed = index === last && question && !asking ? index : index - 1;

@@ -24,6 +24,10 @@ export class Guide {
   index = OPENING;
   /** True while the figure shows the run of the current step. */
   active = false;
+  /** True while the reader is in a step of a page's own guide, even after a change of its run. */
+  isFramed = false;
+  /** @type {import("./guide-frame.js").GuideFrame | null} the frame of that guide, which only a diagram's page has */
+  frame = null;
   /** @type {string[]} the reader's predictions, by the index of their step; empty for a skipped question */
   predictions = [];
   /** @type {((el: HTMLElement) => void) | null} called after the caption has changed, unless it narrates */
@@ -50,8 +54,8 @@ export class Guide {
     this.back = button(tr("Back", {}, "step"), () => this.steps?.goTo(this.index - 1));
     this.forward = button(tr("Next", {}, "step"), () => this.steps?.next(), null, "button.go");
     this.skip = button(tr("Show me"), () => this.steps?.predict(""));
-    /** The button beside the playback bar that starts or resumes a diagram's guide. */
-    this.starter = button(tr("Guide me"), () => this.steps?.next(), null, "button.go.guide-me.reserved");
+    /** The button beside the playback bar that starts or resumes a diagram's guide, and continues it on a page. */
+    this.starter = button(this.startLabel, () => this.steps?.next(), null, "button.go.guide-me.reserved");
     for (const el of [this.back, this.skip, this.forward]) el.hidden = true;
     this.el = h(
       "div.caption",
@@ -87,6 +91,13 @@ export class Guide {
     return this.active && this.index > OPENING;
   }
 
+  /** The text of the button that starts the guide of the open example, or else of the first example. */
+  get startLabel() {
+    const { page, examples } = this.figure;
+    const count = ([this.example, examples[0]].find((it) => it?.steps[OPENING + 1])?.steps.length ?? 1) - 1;
+    return page ? tr(["Explain it in {count} step", "Explain it in {count} steps"], { count }) : tr("Guide me");
+  }
+
   /** True if the caption tells the result, or if a guided step leaves no room for a second sentence. */
   get tellsResult() {
     return this.guiding || this.commentary.tellsResult(this.figure, Boolean(this.step), Boolean(this.#explanation));
@@ -102,6 +113,11 @@ export class Guide {
   /** True if playback is paused at a step. */
   get waits() {
     return this.guiding && !this.figure.playing && this.figure.moment >= (this.step?.at ?? 0);
+  }
+
+  /** @param {Guide["frame"]} frame */
+  setFrame(frame) {
+    this.frame = frame;
   }
 
   /** Shows the example that the figure's link belongs to, if there is one. */
@@ -145,9 +161,17 @@ export class Guide {
     this.commentary.setSubject("view");
   }
 
+  /** Follows the reader's change of the run. A page's guide stays in its step, and any other guide pauses. */
+  followChange() {
+    if (!this.isFramed) return this.suspend();
+    this.frame?.follow();
+    this.stopNarrating();
+  }
+
   /** Pauses the guide, because the reader has changed the run or asked for something else. */
   suspend() {
-    this.active = false;
+    if (this.isFramed || (this.guiding && !this.story)) this.steps?.restorePanes();
+    this.active = this.isFramed = false;
     this.#proseHighlight = [];
     this.commentary.setSubject("run");
     this.render();
@@ -162,9 +186,10 @@ export class Guide {
 
   /** Forgets the open example, so that the caption describes only the run on the screen. */
   close() {
+    this.suspend();
     this.example = null;
     this.index = OPENING;
-    this.suspend();
+    this.render();
   }
 
   /** Updates the caption, the buttons and the highlights. */
@@ -175,11 +200,11 @@ export class Guide {
       const focused = this.el.matches(":focus-within") || this.starter.matches(":focus");
       if (this.step) this.steps?.renderStep(this.step);
       else this.renderIdle();
+      this.frame?.render();
       for (const el of [this.words, this.asked, this.answers]) el.lang = this.steps?.captionTag ?? this.figure.root.lang;
-      this.figure.root.classList.toggle("guiding", this.guiding);
+      this.figure.root.classList.toggle("guiding", this.guiding || this.isFramed);
       this.figure.root.classList.toggle("asking", !this.answers.hidden);
-      // An example's title says which of the diagram's settings the steps are about.
-      const heading = (this.story ? this.example?.byline : this.guiding && this.figure.page && this.example?.title) || "";
+      const heading = this.example?.byline ?? "";
       text(this.byline, heading);
       show(this.byline, Boolean(heading));
       if (focused && !this.el.querySelector(":focus:not([hidden],[hidden] *)"))
@@ -213,8 +238,8 @@ export class Guide {
 
   renderIdle() {
     const { examples, entry, caption } = this.figure;
-    const label = this.index > OPENING ? tr("Resume the guide") : tr("Guide me");
-    const paused = this.index > OPENING ? sentences(tr("The guide is paused."), entry.hint) : "";
+    const label = this.index > OPENING ? tr("Resume the guide") : this.startLabel;
+    const paused = this.index > OPENING && !this.isFramed ? sentences(tr("The guide is paused."), entry.hint) : "";
     // The opening's caption is known before the examples have arrived.
     const early = examples.length || this.figure.touched ? "" : caption;
     const words = this.commentary.besides(early || this.#explanation || paused) || entry.hint;
@@ -233,8 +258,8 @@ export class Guide {
     content(this.asked, asked);
     text(this.count, count);
     // A story keeps its buttons in the caption, because an embedded story may have no playback bar.
-    const starts = !this.guiding && !this.story;
-    text(starts ? this.starter : this.forward, label);
+    const starts = this.isFramed || (!this.guiding && !this.story);
+    text(starts ? this.starter : this.forward, (this.isFramed && this.frame?.label) || label);
     show(this.asked, Boolean(asked));
     show(this.forward, Boolean(label) && !starts);
     show(this.starter, starts);

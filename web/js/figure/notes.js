@@ -2,8 +2,9 @@
 // words; once they are loaded, what is often said and what is simplified.
 
 import { Edits } from "./edits.js";
+import { GuideFrame } from "./guide-frame.js";
 import { guideSteps } from "./guide-steps.js";
-import { invite } from "./invitation.js";
+import { InvitationButton } from "./invitation.js";
 import { pressed } from "./keys.js";
 import { offerPanels } from "./offers.js";
 import { lateStyles } from "./late-styles.js";
@@ -66,7 +67,8 @@ export class Notes {
     this.el.prepend(this.makeExamples(), section(tr("Think about it"), h("p.serif.question", {}, prompt)));
     if (!this.figure.page) return;
     this.tasks = new Tasks(this.figure, tasks);
-    if (invitation) invite(this.figure, invitation);
+    this.figure.guide.setFrame(new GuideFrame(this.figure, guideSteps(this.figure)));
+    new InvitationButton(this.figure, invitation);
     if (search) this.makeSearch(search);
     this.addTexts(texts);
     this.mine.after(new Feed(this.figure).el, fold(tr("Tools: stories, sweeps and counterexamples"), this.tools));

@@ -76,7 +76,7 @@ export class Panes {
     if (this.#wanted.length && !this.el.hidden) this.#openWanted();
     const tabs = figure.call("pane_tabs") ?? [];
     const stacked = this.#isStacked ? figure.call("stacked_height", stage.width) : undefined;
-    const state = JSON.stringify([tabs, stacked, guide.isFramed]);
+    const state = JSON.stringify([tabs, stacked, figure.guide.isFramed]);
     if (state === this.#shown) return;
     this.#shown = state;
     // css/bare.css and the styles for print read this property.

@@ -23,6 +23,8 @@ export class Replay {
   /** @type {number | null} the longest time until the pause at the result, or null if playback continues there */
   #duration = null;
   #isRequested = true;
+  /** @type {(() => number) | null} returns the start of a guide's step, if the replay plays one */
+  #stepStart = null;
 
   /** @param {Figure} figure @param {() => boolean} [isPermitted] returns false if the element's attributes rule replays out */
   constructor(figure, isPermitted = () => true) {
@@ -41,6 +43,12 @@ export class Replay {
 
   get isRunning() {
     return this.#phase === "running";
+  }
+
+  /** True if the playhead rests on the result, and Play starts the replay. */
+  get isOffered() {
+    const { playing, moment } = this.#figure;
+    return this.#phase === "offered" && !playing && moment === this.#result;
   }
 
   /** The time of the result that a running replay leads to, or else null. */
@@ -63,7 +71,7 @@ export class Replay {
 
   /** Takes the present moment as the result, to which Play replays the run. */
   offer() {
-    [this.#phase, this.#result] = ["offered", this.#figure.moment];
+    [this.#phase, this.#result, this.#stepStart] = ["offered", this.#figure.moment, null];
   }
 
   /**
@@ -76,10 +84,19 @@ export class Replay {
     this.#request(duration, isRequested);
   }
 
+  /**
+   * Plays a guide's step up to the present moment, and pauses there. It skips no event, because its caption is not narrated.
+   * @param {() => number} start returns the time from which to play, once the run is computed
+   * @param {number} duration the longest playing time at the automatic speed, in milliseconds
+   */
+  playFrom(start, duration) {
+    this.playToResult(duration);
+    this.#stepStart = start;
+  }
+
   /** Starts the offered replay, which continues beyond the result. Returns false if there is no offer. */
   accept() {
-    const { playing, moment } = this.#figure;
-    if (this.#phase !== "offered" || playing || moment !== this.#result) return false;
+    if (!this.isOffered) return false;
     this.#request(null);
     return true;
   }
@@ -105,7 +122,7 @@ export class Replay {
 
   #start() {
     const figure = this.#figure;
-    const start = figure.call("replay_start", this.#result);
+    const start = this.#stepStart?.() ?? figure.call("replay_start", this.#result);
     this.#phase = "none";
     if (start >= this.#result) return this.#duration == null ? figure.toggle() : undefined;
     figure.seek(start);
@@ -119,7 +136,9 @@ export class Replay {
   /** Follows a start or a pause of the playback. A paused replay resumes with its stop at the result. */
   followPlayback() {
     if (this.isDue) this.#phase = "offered";
-    if (this.isRunning && this.#duration != null) this.#figure.narrator.pauseWithin(this.#result, this.#duration);
+    if (!this.isRunning || this.#duration == null) return;
+    if (this.#stepStart) this.#figure.playback.pauseAt(this.#result, this.#duration);
+    else this.#figure.narrator.pauseWithin(this.#result, this.#duration);
   }
 
   /** Ends a replay on its result at once. Play can then repeat it. */

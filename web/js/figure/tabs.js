@@ -25,6 +25,8 @@ export class Tabs {
   /** @type {string[]} the ids of the views that are too dense for a narrow figure */
   #dense;
   #isNarrow = false;
+  /** @type {HTMLElement} the menu "Inspect" */
+  #menu;
 
   /**
    * @param {Pick<Schema, "views" | "offers" | "retired">} diagram
@@ -40,6 +42,8 @@ export class Tabs {
       const onclick = () => {
         inspect.close();
         choose(view);
+        // A page hides its only tab while that view is open.
+        if (view === 0 && !this.tabs[0].offsetParent) [inspect.opener, ...this.items].find((el) => el.offsetParent)?.focus();
       };
       return Object.assign(
         h("button", { type: "button", onclick }, h("span", {}, this.#labelOf(view)), ...(summary ? [" ", h("small", {}, summary)] : [])),
@@ -51,12 +55,13 @@ export class Tabs {
     const others = [...views.keys(), ALL_VIEWS].filter((view) => ![...this.tabs, ...offered].some((el) => el.view === view));
     /** The items of the menu. Only those of the offered views and of the extra ones are visible. */
     this.items = [...offered, ...others.map((view) => make(view))];
-    this.#showItems();
     for (const tab of this.tabs) tab.setAttribute("role", "tab");
     const inspect = new Dropdown(
       h("button", { type: "button" }, h("span", {}, tr("Inspect", {}, "menu of views")), this.#inspected),
       ...this.items,
     );
+    this.#menu = inspect.el;
+    this.#showItems();
     inspect.el.classList.add("inspect");
     inspect.el.addEventListener("keydown", (event) => move(event, { ArrowDown: 1, ArrowUp: -1 }, [inspect.opener, ...this.items]));
     /** @param {KeyboardEvent} event */
@@ -104,6 +109,7 @@ export class Tabs {
   #showItems() {
     const offered = this.#offered.filter((id) => !this.#isNarrow || !this.#dense.includes(id));
     for (const el of this.items) show(el, el.view === this.#selected || this.#extra.has(el.view) || offered.includes(this.idOf(el.view)));
+    this.#menu.classList.toggle("single", this.items.filter((el) => !el.hidden).length === 1);
   }
 
   /** @param {number} view the view that is shown */

@@ -1,6 +1,6 @@
 // The playback bar: Play, the time slider, and a dropdown for stepping and speed.
 
-import { button, h, name, slide, text } from "./dom.js";
+import { button, clamp, h, name, slide, text } from "./dom.js";
 import { Dropdown } from "./dropdown.js";
 import { switchLoops } from "./loop-switch.js";
 import { Moments } from "./moments.js";
@@ -12,16 +12,21 @@ export const SPEEDS = [1e-3, 2e-3, 5e-3, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 
 
 const PLAY = "M4 2l10 6-10 6z";
 const PAUSE = "M3.5 2h3v12h-3zM9.5 2h3v12h-3z";
+const REPLAY = "M8 3a6 6 0 1 1-6 6h2a4 4 0 1 0 4-4v3L3.5 4 8 0z";
 const DOTS = "M0 6.5h3v3H0zM6.5 6.5h3v3h-3zM13 6.5h3v3h-3z";
 
 /** @import { Figure } from "./figure.js" */
 
 export class Transport {
+  /** The icon that Play shows. */
+  #path = "";
+
   /** @param {Figure} figure */
   constructor(figure) {
     this.figure = figure;
+    this.start = 0;
     this.end = 1;
-    this.play = button(tr("Play"), () => this.playOrNext(), PLAY, "button.play");
+    this.play = button(tr("Play"), () => (figure.guide.isFramed ? this.#playStep() : this.playOrNext()), PLAY, "button.play");
     this.playLabel = this.play.appendChild(h("span", {}, tr("Play")));
     this.time = h("output.time", { "aria-live": "off" }, figure.says(0));
     this.range = h("input", { type: "range", min: 0, max: 1, step: 1000, value: 0, "aria-label": tr("Time in the run") });
@@ -81,21 +86,32 @@ export class Transport {
   playOrNext() {
     const { figure } = this;
     if (figure.guide.waits) return void figure.guide.steps?.next();
+    if (figure.guide.isFramed) return this.#playStep();
     if (!figure.replay.accept()) figure.toggle();
     if (figure.cycle?.repeats) switchLoops(figure);
+  }
+
+  /** Plays, pauses or replays the step of a page's guide. */
+  #playStep() {
+    const { frame } = this.figure.guide;
+    if (frame?.offersReplay) frame.replay();
+    else this.figure.toggle();
   }
 
   /** Goes to the start of the story, or from there to the start of its preparation. */
   rewind() {
     const { figure } = this;
+    if (this.start) return figure.seek(this.start);
     const start = figure.cycle ? 0 : figure.call("episode_start");
     figure.seek(figure.moment > start ? start : 0);
   }
 
-  /** @param {number} direction 1 to move forward by a fiftieth of the run, or -1 to move back */
+  /** @param {number} direction 1 to move forward by a fiftieth of the slider, or -1 to move back */
   scrub(direction) {
     const { figure } = this;
-    figure.seek(Math.round((figure.moment + (direction * figure.call("end")) / 50) / 1000) * 1000);
+    const [start, end] = figure.guide.frame?.span ?? [0, figure.call("end")];
+    const step = Number(this.range.step);
+    figure.seek(clamp(Math.round((figure.moment + (direction * (end - start)) / 50) / step) * step, start, end));
   }
 
   key(event) {
@@ -111,11 +127,16 @@ export class Transport {
     this.el.hidden = isTimeless;
   }
 
-  /** Shows the playhead. */
-  show(now, end, playing) {
-    if (this.end !== end) {
-      this.end = end;
-      this.range.max = end;
+  /** Shows the playhead. During a page's guide, the slider covers only the step. */
+  show(now, runEnd, playing) {
+    const { frame } = this.figure.guide;
+    const span = frame?.span;
+    const [start, end] = span ?? [0, runEnd];
+    if (this.start !== start || this.end !== end) {
+      [this.start, this.end] = [start, end];
+      // A step may last only a few milliseconds.
+      Object.assign(this.range, { min: start, max: end, step: span ? 10 : 1000 });
+      this.el.classList.toggle("eventless", Boolean(span) && start === end);
       slide(this.range, now);
       this.moments.setEnd(end);
     }
@@ -125,10 +146,12 @@ export class Transport {
       text(this.time, this.figure.says(now));
     }
     if (!playing) this.range.ariaValueText = tr("{time} of {end}", { time: this.figure.says(now), end: this.figure.says(end, 1) });
-    if (this.playing === playing) return;
+    const path = playing ? PAUSE : frame?.offersReplay ? REPLAY : PLAY;
+    if (this.#path === path) return;
     this.playing = playing;
-    const label = playing ? tr("Pause") : tr("Play");
-    this.play.querySelector("path").setAttribute("d", playing ? PAUSE : PLAY);
+    this.#path = path;
+    const label = playing ? tr("Pause") : path === REPLAY ? tr("Replay") : tr("Play");
+    this.play.querySelector("path").setAttribute("d", path);
     name(this.play, playing && this.figure.cycle?.repeats ? tr("Pause all repeating figures") : label);
     text(this.playLabel, label);
   }

@@ -1,0 +1,49 @@
+// The row above the picture during a page's guide: a button for each step, and one that leaves the guide.
+
+import { attribute, button, h } from "./shell.js";
+import { tr } from "../i18n.js";
+
+/** @import { Example } from "../../types/page.d.ts" */
+
+export class StepRow {
+  /** @type {Example | undefined} */
+  #example;
+  #list = h("ol");
+  /** The example's title, which says what steps without names are about. */
+  #subject = h("p");
+  #choose;
+
+  /**
+   * @param {(index: number) => void} choose called with the number of the step that the reader selects
+   * @param {() => void} leave
+   */
+  constructor(choose, leave) {
+    this.#choose = choose;
+    const closer = button("", leave, null, "button.leave-guide");
+    closer.append(h("span.wide", {}, tr("Whole diagram")), h("span.narrow", {}, tr("Close")));
+    /** @type {HTMLElement} */
+    this.el = h("nav.step-row", { "aria-label": tr("Steps of the guide") }, this.#list, this.#subject, closer);
+  }
+
+  /** @param {Example} example @param {number} current the number of the current step, from 1 */
+  show(example, current) {
+    if (example !== this.#example) this.#fill(example);
+    [...this.#list.children].forEach((item, index) => attribute(item.firstChild, "aria-current", index + 1 === current ? "step" : "false"));
+  }
+
+  /** @param {Example} example */
+  #fill(example) {
+    this.#example = example;
+    const steps = example.steps.slice(1);
+    const items = steps.map(({ title }, index) => {
+      const [number, total] = [index + 1, steps.length];
+      const label = title
+        ? tr("Step {number} of {total}: {title}", { number, total, title })
+        : tr("Step {number} of {total}", { number, total });
+      const parts = [h("i", {}, String(number)), title ? h("span", {}, title) : null];
+      return h("li", {}, h("button", { type: "button", "aria-label": label, onclick: () => this.#choose(number) }, ...parts));
+    });
+    this.#list.replaceChildren(...items);
+    this.#subject.textContent = steps.some(({ title }) => title) ? "" : example.title;
+  }
+}
