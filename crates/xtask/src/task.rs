@@ -81,6 +81,9 @@ enum Task {
         /// is still. A page such as 'cap?mode=cp' is recorded after that change of a control.
         #[arg(long)]
         motion: bool,
+        /// Save only the sheet of each diagram's guide, from a draft of the site
+        #[arg(long, conflicts_with = "motion")]
+        guide: bool,
         /// The pages, such as cap
         pages: Vec<String>,
     },
@@ -144,7 +147,9 @@ pub fn run() -> ExitCode {
         Task::Types => site::build(BuildMode::Tested)
             .and_then(|()| scripts::check_declarations(Outdated::from_environment())),
         Task::Size { site } => check_size(site),
-        Task::Shots { motion, pages } => shots(motion, &pages),
+        Task::Shots { motion, guide, pages } => {
+            shots(motion.then_some("--motion").or(guide.then_some("--guide")), &pages)
+        }
         Task::Dist { into, commands } => {
             build_site().and_then(|()| release::dist(into.as_deref(), commands.as_deref()))
         }
@@ -201,11 +206,11 @@ fn messages(action: &str, language: Option<&str>) -> Result<()> {
     tools::run(tools::command("cargo").args(command).args(language))
 }
 
-fn shots(is_motion: bool, pages: &[String]) -> Result<()> {
-    // A recording has its own clock, so an unoptimised draft gives the same frames.
-    if is_motion { site::build(BuildMode::Draft(None)) } else { build_site() }?;
+fn shots(sheets: Option<&str>, pages: &[String]) -> Result<()> {
+    // A sheet does not depend on the page's speed, so an unoptimised draft gives the same frames.
+    if sheets.is_some() { site::build(BuildMode::Draft(None)) } else { build_site() }?;
     tools::install(&[Requirement::Browser(Engine::Chromium)])?;
     let mut cargo = tools::command("cargo");
-    cargo.args(["run", "-q", "--example", "shots", "--"]).args(is_motion.then_some("--motion"));
+    cargo.args(["run", "-q", "--example", "shots", "--"]).args(sheets);
     tools::run(cargo.args(pages))
 }

@@ -1,7 +1,9 @@
 //! Takes screenshots of the named pages, or of all pages, in several screen sizes and themes.
-//! With `--motion` as its first argument, it records their playback instead.
+//! It also writes a sheet of each diagram's guide. With `--guide` as its first argument, it writes
+//! only those sheets, and with `--motion`, it records the diagrams' playback instead.
 //! `cargo xtask shots` runs this program.
 
+mod guide;
 mod motion;
 
 use std::env;
@@ -23,11 +25,22 @@ fn main() -> ExitCode {
         Some((flag, pages)) if flag == "--motion" => {
             motion::record(pages, &SCREENS, &dir.join("motion"))
         }
-        _ => take_screenshots(&args, &dir),
+        Some((flag, pages)) if flag == "--guide" => guide::record(pages, &dir.join("guide")),
+        _ => take_screenshots(&args, &dir).and_then(|()| record_guides_among(&args, &dir)),
     };
     let Err(error) = result else { return ExitCode::SUCCESS };
     eprintln!("error: {error}");
     ExitCode::FAILURE
+}
+
+/// Writes the sheets of the guides of those pages that are diagrams.
+fn record_guides_among(pages: &[String], dir: &Path) -> io::Result<()> {
+    let is_diagram = |page: &&String| catalogue::ENTRIES.iter().any(|entry| entry.id == *page);
+    let diagrams: Vec<_> = pages.iter().filter(is_diagram).cloned().collect();
+    if diagrams.is_empty() && !pages.is_empty() {
+        return Ok(());
+    }
+    guide::record(&diagrams, &dir.join("guide"))
 }
 
 fn take_screenshots(wanted: &[String], dir: &Path) -> io::Result<()> {
