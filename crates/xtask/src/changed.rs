@@ -91,7 +91,9 @@ fn browser_tests(selection: &Selection, timer: &mut StepTimer) -> Result<()> {
         for program in batches.iter_mut().flat_map(|(_, programs)| programs) {
             browser::leave_out_production_tests(program)?;
         }
-        timer.run("draft", || site::build(BuildMode::Draft(None)).map(|()| Counts::default()))?;
+        timer.run("draft", || {
+            site::build(BuildMode::Draft(selection.only_diagram())).map(|()| Counts::default())
+        })?;
     }
     timer.run("browser tests", || {
         run_batches(&batches, selection, |programs, variables| {

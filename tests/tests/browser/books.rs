@@ -274,7 +274,7 @@ fn a_book_has_live_figures_with_scripts_and_static_images_without_them() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+#[ignore = "needs the production site and a browser: cargo xtask test --full"]
 fn a_whole_chapter_runs_from_one_module_within_its_budget() {
     let (book, server) = chapter();
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);

@@ -38,7 +38,7 @@ pub fn assert_folds_have_loaded_nothing(browser: &Browser) {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+#[ignore = "needs the production site and a browser: cargo xtask test --full"]
 fn the_page_loads_its_figures_on_demand_within_its_budget_and_resizes_them() {
     let server = site::serve(&site::folder());
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);

@@ -22,7 +22,7 @@ fn links_by_module() -> BTreeMap<&'static str, Vec<String>> {
 }
 
 #[test]
-#[ignore = "needs the built site: cargo xtask test --full"]
+#[ignore = "needs the production site: cargo xtask test --full"]
 fn node_js_matches_the_native_run_hashes() {
     for (module, links) in cases(links_by_module(), 2) {
         let mut node = tools::command("node");

@@ -88,8 +88,8 @@ fn look_at_every_opening(url: &str) {
     }
 }
 
-fn use_every_diagram(reader: &Reader, url: &str) {
-    for entry in suite::runs::selected() {
+fn use_diagrams(reader: &Reader, url: &str, entries: &[&figure::Entry]) {
+    for entry in entries {
         // The map with which `layers` opens has no slider, but its protocol runs have.
         let query = if entry.id == "layers" { "?show=pbft" } else { "" };
         reader.open(&format!("{url}{}/{query}", entry.id));
@@ -101,7 +101,7 @@ fn use_every_diagram(reader: &Reader, url: &str) {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn each_diagram_plays_and_answers_a_slider() {
-    use_every_diagram(&new_reader(), site::url());
+    use_diagrams(&new_reader(), site::url(), &suite::runs::selected());
 }
 
 #[test]
@@ -137,7 +137,7 @@ fn the_first_draft_plays_and_its_pages_outlast_the_next_draft() {
     let server = Server::start(&root, 0).expect("a free port");
     look_at_every_opening(&server.url());
     let (player, waiting) = (new_reader(), new_reader());
-    use_every_diagram(&player, &server.url());
+    use_diagrams(&player, &server.url(), &suite::runs::selected());
     player.open(&format!("{}cap/", server.url()));
     player.wait_for_figure();
     waiting.open(&format!("{}try/#kept", server.url()));

@@ -16,13 +16,12 @@ pub(super) enum Need {
     Whole,
 }
 
-/// The code by which a test visits every diagram, or takes its links from the content or from a record.
+/// The code by which a native test visits every diagram, or takes its links from the content or from a record.
 const LOOPS: &[&str] = &[
     "includes_diagram",
     "compatibility/",
     "content/",
     "selected()",
-    "pages()",
     "in ENTRIES",
     "in catalogue::ENTRIES",
     "ENTRIES.iter().map",
@@ -65,6 +64,14 @@ impl Selection {
         })
     }
 
+    /// Returns the id of the changed diagram, if the tests need the static images of no other.
+    pub(super) fn only_diagram(&self) -> Option<&str> {
+        match &self.areas[..] {
+            [Area::Diagram(id)] | [Area::Diagram(id), Area::Untested] => Some(id),
+            _ => None,
+        }
+    }
+
     /// Returns the programs once for each need, limited to the tests that have this need.
     pub(super) fn batches(&self, programs: &[Program]) -> Result<Vec<(Need, Vec<Program>)>> {
         let batch = |need| {
@@ -91,7 +98,7 @@ impl Selection {
         let uses = |folder: &str| self.packages.affected_by(folder).contains(test.package);
         let is_needed = match area {
             Area::Diagram(id) => {
-                let is_needed = uses(&format!("crates/diagrams/{id}")) && self.may_open(test, id);
+                let is_needed = uses(&format!("crates/diagrams/{id}")) && self.belongs_to(test, id);
                 return if is_needed { Need::ForDiagrams } else { Need::None };
             }
             Area::Package(folder) => test.kind == Kind::Browser || uses(folder),
@@ -112,23 +119,25 @@ impl Selection {
         if is_needed || reads_all_files { Need::Whole } else { Need::None }
     }
 
-    /// Returns true if a test can open a diagram. A native test that names no diagram is in doubt,
-    /// because it may take its links from a file.
-    fn may_open(&self, test: &Test<'_>, id: &str) -> bool {
+    /// Returns true if a test is one of a diagram's tests.
+    fn belongs_to(&self, test: &Test<'_>, id: &str) -> bool {
         let source = &test.source;
-        let code = source.code.replace("ENTRIES.iter().find", "");
-        if source.names_diagram(id) || LOOPS.iter().any(|it| code.contains(it)) {
-            return true;
-        }
         match test.kind {
+            // A browser test costs seconds, and most of them only use a diagram to test a page.
+            Kind::Browser => {
+                let own = source.without_helpers();
+                own.names_diagram(id) || own.code.contains("selected()")
+            }
             _ if test.package == DATABASES.0 => id == DATABASES.1,
             Kind::Unit => true,
-            Kind::Browser => false,
             Kind::Native => {
+                let code = source.code.replace("ENTRIES.iter().find", "");
                 let reaches_diagrams =
                     test.package != SUITE || DIAGRAM_CRATES.iter().any(|it| source.mentions(it));
-                reaches_diagrams
-                    && !self.all_diagrams.iter().any(|other| source.names_diagram(other))
+                // A test that names no diagram is in doubt, because it may take its links from a file.
+                let is_in_doubt = reaches_diagrams
+                    && !self.all_diagrams.iter().any(|it| source.names_diagram(it));
+                source.names_diagram(id) || LOOPS.iter().any(|it| code.contains(it)) || is_in_doubt
             }
         }
     }
@@ -141,12 +150,16 @@ mod tests {
     const CATALOGUE: &str = "crates/diagrams/catalogue";
 
     fn need(areas: &[Area], package: &str, kind: Kind, code: &str) -> Need {
-        let source = TestSource { files: vec!["tests/all/a.rs".into()], code: code.to_owned() };
+        let source = TestSource {
+            files: vec!["tests/all/a.rs".into()],
+            code: code.to_owned(),
+            function: code.to_owned(),
+        };
         Selection::new(areas.to_vec()).expect("the packages").need(&Test { package, kind, source })
     }
 
     #[test]
-    fn a_diagram_needs_the_tests_that_can_open_it() {
+    fn a_diagram_needs_its_own_tests_and_those_in_doubt() {
         let areas = [Area::Diagram("quorums".into())];
         for (package, kind, code, expected) in [
             ("crates/diagrams/quorums", Kind::Unit, "", Need::ForDiagrams),

@@ -4,29 +4,38 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The code that decides which diagrams and data a test uses.
+#[derive(Default)]
 pub(super) struct TestSource {
     /// The files of the test's module and of the modules around it, outermost first.
     pub(super) files: Vec<PathBuf>,
     /// The code of those files, without their comments and their other tests.
     pub(super) code: String,
+    /// The code of the test's own function.
+    pub(super) function: String,
 }
 
 impl TestSource {
     /// Reads the test with a name such as `a::b::c`, from a program whose modules are in `folder`.
     pub(super) fn read(folder: &Path, name: &str) -> Self {
         let (modules, function) = name.rsplit_once("::").unwrap_or(("", name));
-        let (mut path, mut source) =
-            (folder.to_owned(), Self { files: Vec::new(), code: String::new() });
+        let (mut path, mut source) = (folder.to_owned(), Self::default());
         for module in modules.split("::") {
             path.push(module);
             for file in [path.with_extension("rs"), path.join("mod.rs")] {
                 if let Ok(code) = fs::read_to_string(xtask::root().join(&file)) {
                     source.code += &without_other_tests(&code, function);
+                    let rest = code.split_once(&format!("\nfn {function}(")).unwrap_or_default().1;
+                    source.function += rest.split("\n}\n").next().unwrap_or_default();
                     source.files.push(file);
                 }
             }
         }
         source
+    }
+
+    /// Returns the source without the helpers of its module.
+    pub(super) fn without_helpers(&self) -> Self {
+        Self { files: self.files.clone(), code: self.function.clone(), function: String::new() }
     }
 
     /// Returns true if the code has a word, outside any longer word or id.
@@ -83,7 +92,11 @@ mod tests {
     fn a_test_names_the_diagrams_of_its_own_code_and_of_its_helpers() {
         let named = |test| {
             let code = without_other_tests(MODULE, test);
-            let source = TestSource { files: vec!["all/layers_map.rs".into()], code };
+            let source = TestSource {
+                files: vec!["all/layers_map.rs".into()],
+                code,
+                ..TestSource::default()
+            };
             let ids = ["cap", "evidence", "evidence-cost", "hol", "layers", "modes"];
             ids.into_iter().filter(|id| source.names_diagram(id)).collect::<Vec<_>>()
         };
