@@ -3,6 +3,7 @@
 mod rules;
 
 use crate::helpers::{assert_none, finish, opening, selected, subject_example, visible_controls};
+use crate::instants::{WITHOUT_SHARED_NETWORK, moved_starts};
 use figure::curves::grid;
 use figure::{Entry, Figure};
 
@@ -33,6 +34,19 @@ fn during_every_cue_its_actors_are_drawn_and_its_key_messages_move() {
         for (name, mut figure) in starts(entry) {
             finish(&mut figure);
             let found = rules::problems(&mut figure).into_iter();
+            problems.extend(found.map(|problem| format!("{}, {name}, {problem}", entry.id)));
+        }
+    }
+    assert_none(&problems);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn after_any_move_the_starts_panes_draw_the_actors_of_every_cue() {
+    let mut problems = Vec::new();
+    for entry in selected().into_iter().filter(|it| !WITHOUT_SHARED_NETWORK.contains(&it.id)) {
+        for (name, mut figure) in moved_starts(entry) {
+            let found = rules::actor_problems(&mut figure).into_iter();
             problems.extend(found.map(|problem| format!("{}, {name}, {problem}", entry.id)));
         }
     }

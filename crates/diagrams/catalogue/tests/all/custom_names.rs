@@ -1,5 +1,6 @@
 //! An author's names appear in every text for the reader, and change nothing else.
 
+use crate::first_screen::named_tabs;
 use crate::helpers::{assert_none, measured, run, selected};
 use content::lessons;
 use figure::{Figure, Frame};
@@ -40,11 +41,10 @@ fn named_main_pictures_stay_legible() {
         let example = lessons::of(entry.id).first_example();
         let mut figure = measured(&with_names(&example.link));
         figure.seek(example.at);
-        for (width, height) in [(902.0, 460.0), (660.0, 360.0), (368.0, 330.0)] {
-            let mut scene = Scene::default();
-            figure.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
+        let sizes = [DESKTOP, (660.0, 360.0), PHONE];
+        for (name, scene) in sizes.into_iter().flat_map(|size| named_tabs(&mut figure, 0, size)) {
             let found = scene.illegible_texts(11.0).into_iter();
-            problems.extend(found.map(|problem| format!("{} at {width}: {problem}", entry.id)));
+            problems.extend(found.map(|problem| format!("{}, {name}: {problem}", entry.id)));
         }
     }
     assert_none(&problems);

@@ -2,12 +2,15 @@
 
 use crate::helpers::{amount, assert_none, finish, open, selected, visible_controls};
 use content::lessons;
-use figure::{Figure, Frame, Headline, Tone};
+use figure::{Figure, Frame, Headline, PaneTab, Tone};
 use params::{Kind, Link, Spec};
 use scene::Scene;
 
 /// The picture's size in a page 1280 pixels wide, in a 700-pixel column, and in a 360-pixel column.
 pub const SIZES: [(f32, f32); 3] = [(902.0, 460.0), (698.0, 360.0), (358.0, 330.0)];
+
+/// The size of a picture with panes on a desktop page and on a phone page.
+pub const PAGE_SIZES: [(f32, f32); 2] = [(866.0, 460.0), (358.0, 300.0)];
 
 /// The smallest text in the main picture and in the other views, in pixels.
 const MAIN_TEXT: f32 = 13.0;
@@ -23,17 +26,54 @@ pub fn draw(figure: &mut Figure, view: usize, (width, height): (f32, f32)) -> Sc
     scene
 }
 
-/// Returns the problems of one view at the playhead, at every size.
+/// Draws a view once for each tab of its panes, or else once. The open tab stays open.
+pub fn draw_tabs(
+    figure: &mut Figure,
+    view: usize,
+    size @ (width, height): (f32, f32),
+) -> Vec<Scene> {
+    let tabs = figure.pane_tabs(Frame { width, height, view: Some(view), zoom: 1.0 });
+    let Some(open) = tabs.iter().find(|tab| tab.is_open) else {
+        return vec![draw(figure, view, size)];
+    };
+    let draw_tab = |tab: &PaneTab| {
+        figure.open_pane(tab.panes[0]);
+        draw(figure, view, size)
+    };
+    let scenes = tabs.iter().map(draw_tab).collect();
+    figure.open_pane(open.panes[0]);
+    scenes
+}
+
+/// Draws a view in every tab at each of the [`SIZES`], and names each scene for messages.
+pub fn draw_everywhere(figure: &mut Figure, view: usize) -> Vec<(String, Scene)> {
+    SIZES.into_iter().flat_map(|size| named_tabs(figure, view, size)).collect()
+}
+
+/// Like [`draw_tabs`], with a name for each scene.
+pub fn named_tabs(figure: &mut Figure, view: usize, size: (f32, f32)) -> Vec<(String, Scene)> {
+    let id = figure.entry().view_ids().nth(view).expect("a view");
+    let named = |scene: Scene| match pane_ids(&scene).as_str() {
+        "" => (format!("{id} at {size:?}"), scene),
+        panes => (format!("{id} ({panes}) at {size:?}"), scene),
+    };
+    draw_tabs(figure, view, size).into_iter().map(named).collect()
+}
+
+/// Returns the ids of a scene's panes, as the link key `panes` has them.
+pub fn pane_ids(scene: &Scene) -> String {
+    scene.panes.iter().map(|pane| pane.id).collect::<Vec<_>>().join(",")
+}
+
+/// Returns the problems of one view at the playhead, at every size and in every tab.
 pub fn picture_problems(figure: &mut Figure, view: usize) -> Vec<String> {
     let entry = figure.entry();
     let is_main = view == 0 || entry.is_many_runs(Some(view));
-    let id = entry.view_ids().nth(view).expect("a view");
     let mut problems = Vec::new();
-    for size in SIZES {
-        let scene = draw(figure, view, size);
+    for (name, scene) in draw_everywhere(figure, view) {
         let found = scene.illegible_texts(if is_main { MAIN_TEXT } else { OTHER_TEXT });
         let found = found.into_iter().chain(scene.validate().err());
-        problems.extend(found.map(|problem| format!("{id} at {size:?}: {problem}")));
+        problems.extend(found.map(|problem| format!("{name}: {problem}")));
     }
     problems
 }

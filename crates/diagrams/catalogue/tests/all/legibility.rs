@@ -1,6 +1,6 @@
 //! Every label is readable: at each size, in print, in translation, and with long names.
 
-use crate::first_screen::{SIZES, draw, picture_problems};
+use crate::first_screen::{draw_everywhere, named_tabs, picture_problems};
 use crate::helpers::{assert_none, finish, open, selected};
 use crate::messages::pseudo_language;
 use content::languages;
@@ -32,12 +32,14 @@ fn tabs(entry: &Entry) -> impl Iterator<Item = usize> {
     (0..entry.views.len()).filter(|&view| view == 0 || entry.views[view].tab)
 }
 
-/// Returns a view at each size and in print, each with a name for messages.
+/// Returns a view in each tab at each size, and in print, each with a name for messages.
 fn scenes(figure: &mut Figure, view: usize) -> Vec<(String, Scene)> {
     let id = figure.entry().views[view].id;
-    let drawn = |size| (format!("{id} at {size:?}"), draw(figure, view, size));
-    let mut scenes: Vec<_> = SIZES.into_iter().chain([NARROW_EMBED]).map(drawn).collect();
-    let options = PrintOptions { view: Some(view), ..PrintOptions::default() };
+    let mut scenes = draw_everywhere(figure, view);
+    scenes.extend(named_tabs(figure, view, NARROW_EMBED));
+    let mut options = PrintOptions { view: Some(view), ..PrintOptions::default() };
+    let (width, height) = options.size;
+    options.size.1 = height.max(figure.stacked_height(Some(view), width).unwrap_or(0.0));
     scenes.push((format!("{id} in print"), print_scene(figure, &options)));
     scenes
 }

@@ -3,12 +3,13 @@
 //! The tests use a pseudo-language, in which each Latin letter of a message is a Cyrillic one.
 //! It replaces verbatim data with a symbol, so that such data does not count as an English word.
 
+use crate::first_screen::draw_tabs;
 use crate::helpers::{assert_none, finish, open, selected};
 use crate::random_runs::{bounded_run, example_links, random_link};
-use figure::{Figure, Frame};
+use figure::Figure;
 use machine::Time;
 use params::Link;
-use scene::{Item, Scene, Target};
+use scene::{Item, Target};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
@@ -84,11 +85,12 @@ fn texts_now(figure: &mut Figure) -> Vec<(&'static str, String)> {
         add("metric", &metric.note);
     }
     report.marks.iter().for_each(|mark| add("mark", &mark.label));
+    let ids: Vec<_> = figure.entry().panes.iter().map(|pane| pane.id).collect();
+    figure.set_panes(&ids.join(",")).expect("known panes");
     let mut targets = vec![Target::default()];
     for (index, view) in figure.entry().views.iter().enumerate() {
-        for (width, height) in [(1400.0, 700.0), (368.0, 330.0)] {
-            let mut scene = Scene::default();
-            figure.draw(Frame { width, height, view: Some(index), zoom: 1.0 }, &mut scene);
+        let sizes = [(1400.0, 700.0), (368.0, 330.0)];
+        for scene in sizes.into_iter().flat_map(|size| draw_tabs(figure, index, size)) {
             for item in &scene.items {
                 if let Item::Text { text, .. } = item {
                     add(view.id, text);

@@ -1,7 +1,7 @@
 //! After a control moves, the figure rests on one finding, whichever way the reader came.
 
 use crate::controls::{CAUSE_MAX, Move, apply, moves, moves_of};
-use crate::first_screen::{SIZES, draw};
+use crate::first_screen::{SIZES, draw, draw_everywhere};
 use crate::helpers::{assert_none, open, opening, selected, visible_controls};
 use figure::Figure;
 use figure::image::{PrintOptions, print_scene};
@@ -11,11 +11,10 @@ use scene::{Item, Scene, Unfitted};
 /// Returns the labels of the main picture that are covered or missing, at every size.
 pub fn label_problems(figure: &mut Figure) -> Vec<String> {
     let mut problems = Vec::new();
-    for size in SIZES {
-        let scene = draw(figure, 0, size);
+    for (name, scene) in draw_everywhere(figure, 0) {
         let dropped = scene.unfitted.iter().filter(|it| matches!(it, Unfitted::Dropped(_)));
         let found = dropped.map(|it| format!("{it:?}")).chain(scene.covered_texts());
-        problems.extend(found.map(|problem| format!("at {size:?}: {problem}")));
+        problems.extend(found.map(|problem| format!("{name}: {problem}")));
     }
     problems
 }

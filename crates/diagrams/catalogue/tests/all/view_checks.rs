@@ -3,7 +3,7 @@
 
 mod tests;
 
-use crate::first_screen::{SIZES, draw};
+use crate::first_screen::{SIZES, draw, draw_tabs};
 use figure::curves::Curves;
 use figure::{Cue, Figure, RunTarget, ValueRole};
 use scene::metrics::text_width;
@@ -64,9 +64,10 @@ pub fn flaws(figure: &mut Figure, id: &str) -> Vec<(Flaw, String)> {
     for (width, height) in DESKTOP_AND_PHONE {
         // A page makes room for the whole sequence.
         let needed = figure.needed_height(Some(view), width).unwrap_or(height);
-        let scene = draw(figure, view, (width, height.max(needed)));
-        let main = draw(figure, 0, (width, height));
-        let flaws = scene_flaws(&scene, &main, &cues, &newest).into_iter();
+        let scenes = draw_tabs(figure, view, (width, height.max(needed)));
+        let stacked = figure.stacked_height(Some(0), width).unwrap_or(height);
+        let main = draw(figure, 0, (width, height.max(stacked)));
+        let flaws = scenes.iter().flat_map(|scene| scene_flaws(scene, &main, &cues, &newest));
         found.extend(flaws.map(|(flaw, text)| (flaw, format!("at {width} px: {text}"))));
     }
     found
@@ -94,7 +95,7 @@ fn illegible_texts(scene: &Scene) -> Vec<String> {
 }
 
 /// Returns each text with its position in the painting order, and the box of its capital letters.
-fn texts(scene: &Scene) -> impl Iterator<Item = (usize, &str, Rect)> {
+pub fn texts(scene: &Scene) -> impl Iterator<Item = (usize, &str, Rect)> {
     scene.items.iter().enumerate().filter_map(|(order, item)| {
         let Item::Text { at, text, font, anchor, .. } = item else { return None };
         let (width, height) = (text_width(text, *font), 2.0 * font.baseline_offset());
