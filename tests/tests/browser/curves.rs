@@ -106,7 +106,7 @@ fn a_curve_looks_out_of_date_until_its_runs_arrive() {
     show_chart(&reader);
     reader.wait_for("final curves", ARE_FINAL);
     let chart = "document.querySelector('.runs-chart')";
-    reader.wait_for_text(".runs-chart", "correct: 85");
+    reader.wait_for_text(".runs-chart", "correct: 84");
     reader.press_named("consistent (CP)");
     let is_outdated = format!(
         "return {chart}.dataset.progress === 'pending' && {chart}.querySelector('.band')

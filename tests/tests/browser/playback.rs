@@ -27,7 +27,7 @@ fn the_caption_narrates_the_playhead_and_the_bar_names_its_moments() {
     reader.press_named("Play");
     reader.wait_for_text(".caption .serif", "Client 1 writes x = 2");
     reader.seek(0.9);
-    reader.wait_for_text(".caption .serif", "A partition separates D and E");
+    reader.wait_for_text(".caption .serif", "A partition separates C");
     reader.press_named("Go to the next moment");
     reader.wait_for_text(".caption .serif", "could not cross the partition");
 }

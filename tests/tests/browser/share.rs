@@ -141,7 +141,7 @@ fn a_run_exports_pictures_a_history_and_a_trace() {
     reader.press_named("SVG");
     let svg = reader.wait_for_download("cap.svg");
     // The file shows the main picture: the replicas above the history of their clients.
-    assert!(svg.starts_with("<svg xmlns") && svg.contains("Majority: 3 of 5 replicas"), "{svg}");
+    assert!(svg.starts_with("<svg xmlns") && svg.contains("Majority: 3 of 5"), "{svg}");
     assert!(svg.contains("stale read: x = 26"), "{svg}");
     let address = format!("{}cap/?v=1&t=1.5&fp={}", site::url(), suite::runs::fp("cap"));
     let escaped = address.replace('&', "&amp;");

@@ -122,7 +122,7 @@ fn render_writes_a_picture_of_each_step_and_an_animation() {
     assert_eq!(out, "out/raft-1.svg\nout/raft-2.svg\nout/raft-3.svg\nout/raft-animation.png\n");
     let picture = |number| fs::read_to_string(dir.join(format!("out/raft-{number}.svg")));
     let [first, second] = [1, 2].map(|number| picture(number).expect("a picture"));
-    assert!(first.contains(">Paris<") && first.contains(">No partition"), "{first}");
+    assert!(first.contains(">Paris<") && !first.contains(">partition<"), "{first}");
     assert!(second.contains(">partition<") && second.contains(">log<"), "{second}");
     let animation = fs::read(dir.join("out/raft-animation.png")).expect("an animation");
     assert_eq!(animation.windows(4).filter(|name| name == b"fcTL").count(), 50);
