@@ -69,7 +69,9 @@ fn describe(
         return plain(tr!("no requests").to_owned(), Color::Muted, String::new());
     }
     let answered = requests.iter().filter(|it| it.answered_by(Time::MAX)).count();
-    let failed = requests.iter().filter(|it| it.ended.is_some()).count() - answered;
+    let ended = requests.iter().filter(|it| it.ended.is_some()).count();
+    // A request that is still open when the run ends has no outcome.
+    let (count, failed) = (if ended > 0 { ended } else { count }, ended - answered);
     let stale = requests.iter().filter(|it| it.stale.is_some()).count();
     let detail = tr!("of {count} request" | "of {count} requests" % count);
     match (failed, stale) {

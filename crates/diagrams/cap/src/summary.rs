@@ -30,6 +30,8 @@ pub const LABELS: &[Label] =
 const SIZE_MAX: (f32, f32) = (820.0, 430.0);
 /// The smallest width of a card in which the sides of the partition are next to each other.
 const WIDE_CARD_MIN: f32 = 250.0;
+/// The width of a rule in a narrow zone.
+const RULE_WIDTH: f32 = 136.0;
 const CORNER_RADIUS: f32 = 10.0;
 
 /// Draws the summary into the present pane. `reports` has the whole runs of the CP and the AP
@@ -97,7 +99,10 @@ fn draw_zone(scene: &mut Scene, zone: Rect, mode: Mode, report: Option<&ClusterR
     );
     let card = card.inset(0.0, air / 2.0);
     draw_label(scene, name_room, (&name, &[]), text.heading);
-    draw_label(scene, rule_room, (&rule, &[]), text.label);
+    // The built-in rule reads best in two lines of equal length.
+    let is_balanced = inner.w < WIDE_CARD_MIN && rule.renamed(scene).is_none();
+    let spare = if is_balanced { (inner.w - RULE_WIDTH).max(0.0) } else { 0.0 };
+    draw_label(scene, rule_room.inset(spare / 2.0, 0.0), (&rule, &[]), text.label);
     draw_label(scene, products_room, (&products, &[]), text.label);
     scene.rect(card, CORNER_RADIUS - 3.0, Style::fill(Color::Surface));
     let outcomes = report.map(sides::outcomes).unwrap_or_default();
@@ -128,14 +133,14 @@ fn draw_card(scene: &mut Scene, card: Rect, outcomes: &[SideOutcome], text: Typo
         let cell =
             if is_wide { card.column(index, count, 16.0) } else { card.row(index, count, 14.0) };
         let cell = cell.inset(3.0, 1.0);
-        let line = text.outcome.font.line_height();
+        let line = text.heading.font.line_height();
         // A low cell does without the detail.
         let rows = if cell.h >= 3.0 * line && !outcome.detail.is_empty() { 3 } else { 2 };
         let height = cell.h.min(rows as f32 * (line + 6.0));
         let room = Rect::around(cell.center(), cell.w / 2.0, height / 2.0);
         let lines = [
             ([outcome.side, ""], text.label),
-            ([&outcome.result, &outcome.short_result], text.outcome.color(outcome.color)),
+            ([&outcome.result, &outcome.short_result], text.heading.color(outcome.color)),
             ([&outcome.detail, ""], text.note),
         ];
         for (row, (wordings, style)) in lines.into_iter().take(rows).enumerate() {

@@ -74,8 +74,7 @@ fn find_along(
             let start = start.fold(before + radius, f32::max) + HALF_WIDTH;
             let end = client_spans(network, second, coordinate).map(|(start, _)| start);
             let end = end.fold(after - other_radius, f32::min) - HALF_WIDTH;
-            let middle = before.midpoint(after);
-            let position = if start <= end { middle.max(start).min(end) } else { middle };
+            let position = if start <= end { start.midpoint(end) } else { before.midpoint(after) };
             Boundary { line: line_at(position), is_two_way: directions == [true; 2] }
         })
     };

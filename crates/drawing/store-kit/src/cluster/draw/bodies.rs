@@ -2,7 +2,7 @@
 
 use super::large_cluster::LargeCluster;
 use super::replicas::ANNOTATED_MIN;
-use super::{server, state_symbol};
+use super::{server, state_symbol, triangle};
 use crate::cluster::episode;
 use crate::cluster::store::Role;
 use diagram_kit::cast::{Node, Side};
@@ -70,6 +70,11 @@ impl LargeCluster<'_> {
 
     /// Returns the side of a replica that is farthest from its links, and has room for a name.
     fn caption_side(&self, id: NodeId) -> Side {
+        if self.layout.is_triangle {
+            return triangle::NAME_SIDES[id.index()];
+        } else if self.is_cramped() {
+            return Side::Above;
+        }
         let (at, radius, snapshot) = (self.position(id), self.layout.radius, self.input.snapshot);
         let others = || NodeSet::first(snapshot.nodes.len()).without(id).iter();
         let is_linked =
@@ -86,8 +91,10 @@ impl LargeCluster<'_> {
                 .filter(is_linked)
                 .map(|it| name.distance_to_line(at, self.position(it)) as u32);
             let is_on_log = self.layout.has_logs && y * self.log_direction(id) > 0.0;
-            let is_outside = !self.area.contains(name.offset(x * 16.0, y * 18.0));
-            (is_outside, is_on_log, Reverse(gaps.min()))
+            let end = name.offset(x * 16.0, y * 22.0);
+            let is_taken = !self.group_area(id).inset(-4.0, -2.0).contains(end)
+                || self.layout.clients.iter().any(|client| client.contains(end));
+            (is_taken, is_on_log, Reverse(gaps.min()))
         });
         best.map_or(Side::Below, |(side, ..)| side)
     }

@@ -24,6 +24,9 @@ use std::cmp::Ordering;
 const TITLE_HEIGHT: f32 = 21.0;
 const KEY_HEIGHT: f32 = 24.0;
 
+/// The distance from a title to the edge of its zone, which leaves room for the label of a partition.
+const TITLE_GAP: f32 = 46.0;
+
 /// The largest number of replicas for which every working link is drawn.
 const LINKED_MAX: usize = 9;
 
@@ -97,6 +100,11 @@ impl LargeCluster<'_> {
             && is_free(scene, rect.inset(0.0, 2.0))
     }
 
+    /// Returns true if the picture is so low and narrow that the replicas nearly touch.
+    pub fn is_cramped(&self) -> bool {
+        self.layout.is_compact && self.area.is_narrow() && !self.layout.is_triangle
+    }
+
     /// Returns every link of a small cluster. A large one shows only its failed links.
     fn replica_links(&self) -> Vec<(NodeId, NodeId)> {
         let all = self.input.snapshot.all_servers();
@@ -165,17 +173,25 @@ impl LargeCluster<'_> {
         }
     }
 
-    /// Writes a zone's title above its middle. In a narrow picture, an outer zone has its title in
-    /// the corner, which leaves room for the label of a partition. A small zone can do without one.
+    /// Writes a zone's title near the label of its partition. In a narrow picture, an outer zone has
+    /// its title in the corner instead. A small zone can do without a title.
     fn draw_title(&self, scene: &mut Scene, zone: Rect, texts: &[&str]) -> Option<Rect> {
         let (style, y) = (scene.typography().note, self.area.y + TITLE_HEIGHT / 2.0 - 1.0);
-        let (x, style) = match (zone.x > self.area.x + 1.0, zone.right() + 1.0 < self.area.right())
-        {
-            (false, true) if self.area.is_narrow() => (zone.x, style.anchor(scene::Anchor::Start)),
-            (true, false) if self.area.is_narrow() => (zone.right(), style.end()),
+        let mut others = self.layout.zones.iter().map(|(other, _)| other.x);
+        let neighbours = (others.clone().any(|x| x < zone.x), others.any(|x| x > zone.x));
+        let (x, style) = match (neighbours, self.area.is_narrow()) {
+            ((false, true), true) => (zone.x, style.anchor(scene::Anchor::Start)),
+            ((true, false), true) => (zone.right(), style.end()),
+            ((false, true), false) => (zone.right() - TITLE_GAP, style.end()),
+            ((true, false), false) => (zone.x + TITLE_GAP, style.anchor(scene::Anchor::Start)),
             _ => (zone.center().x, style),
         };
         let room = Rect { y: self.area.y, ..zone };
-        try_fit(scene, room, Point::new(x, y), texts, style)
+        let places = [(x, style), (zone.center().x, style.middle())];
+        texts.iter().find_map(|text| {
+            places
+                .iter()
+                .find_map(|&(x, style)| try_fit(scene, room, Point::new(x, y), &[text], style))
+        })
     }
 }

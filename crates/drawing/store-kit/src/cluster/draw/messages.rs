@@ -19,10 +19,10 @@ const TOKEN_RADIUS_MIN: f32 = 9.0;
 impl LargeCluster<'_> {
     /// Returns the messages for the painter, each with its importance.
     pub fn transits(&self, scene: &Scene) -> Vec<Transit> {
-        let (snapshot, has_tokens) = (self.input.snapshot, self.layout.radius >= TOKEN_RADIUS_MIN);
+        let snapshot = self.input.snapshot;
         let mut transits = snapshot.transits(&|message, kind| {
-            if has_tokens && self.is_followed(message, kind) {
-                Role::Followed
+            if self.is_followed(message, kind) {
+                self.role_of_followed(message)
             } else {
                 Role::Routine
             }
@@ -31,14 +31,15 @@ impl LargeCluster<'_> {
         let is_distracting = |it: &Transit| {
             it.ended > snapshot.at
                 && it.role == Role::Routine
-                && (self.layout.is_compact && has_tokens
+                && (self.layout.is_compact
                     || self.input.record.initial_write.is_some() && self.is_aftermath(it.id))
                 && !scene.beat.key_messages.contains(&RunTarget::Message(it.id).into())
         };
         // The run keeps only its recent messages, but such a loss can matter for much longer.
         let lasting: Vec<Transit> = self.lasting_losses().collect();
         transits.retain(|it| !is_distracting(it) && lasting.iter().all(|loss| loss.id != it.id));
-        transits.extend(lasting);
+        transits
+            .extend(lasting.iter().map(|it| Transit { role: self.role_of_followed(it), ..*it }));
         transits
     }
 
@@ -53,6 +54,13 @@ impl LargeCluster<'_> {
             value.text.clear();
         }
         value
+    }
+
+    /// Returns the role of a message that the reader should follow. It needs room to be a token.
+    fn role_of_followed(&self, message: &Transit) -> Role {
+        let lacks_room =
+            self.layout.radius < TOKEN_RADIUS_MIN || message.is_lost && self.is_cramped();
+        if lacks_room { Role::Watched } else { Role::Followed }
     }
 
     fn is_followed(&self, message: &Transit, kind: MessageKind) -> bool {

@@ -122,7 +122,8 @@ impl LargeCluster<'_> {
         &self.input.snapshot.nodes[id.index()]
     }
 
-    fn group_area(&self, id: NodeId) -> Rect {
+    /// Returns the column of the group that a replica belongs to.
+    pub fn group_area(&self, id: NodeId) -> Rect {
         let group = self.layout.groups.iter().find(|(_, members)| members.contains(id));
         group.map_or(self.area, |(rect, _)| *rect)
     }
@@ -365,7 +366,9 @@ impl LargeCluster<'_> {
         };
         let free =
             candidates.filter(|rect| zone.covers(*rect) && self.has_room(scene, *rect, None));
-        free.min_by_key(crossings).map(Rect::center)
+        // On the few links of a narrow triangle, a note would hide the messages that it counts.
+        let may_cross = !(self.layout.is_triangle && self.area.is_narrow());
+        free.min_by_key(crossings).filter(|it| may_cross || crossings(it) == 0).map(Rect::center)
     }
 
     /// Draws a tag on a replica's rim, preferably in `direction`, which is [`ABOVE`] or [`BELOW`].

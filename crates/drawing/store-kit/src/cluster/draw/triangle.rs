@@ -3,7 +3,7 @@
 
 use super::ViewInput;
 use super::zones::ZoneLayout;
-use diagram_kit::cast::Client;
+use diagram_kit::cast::{Client, Side};
 use machine::{NodeId, NodeSet};
 use scene::{Point, Rect};
 
@@ -13,6 +13,9 @@ const SIZE_MAX: (f32, f32) = (760.0, 370.0);
 
 /// The room for the name above or below a replica.
 const NAME_HEIGHT: f32 = 22.0;
+
+/// The side on which each replica has its name.
+pub const NAME_SIDES: [Side; 3] = [Side::Above, Side::Left, Side::Below];
 
 /// Rearranges a layout if it has these five processes and enough room.
 pub fn arrange(layout: &mut ZoneLayout, input: &ViewInput<'_>, area: Rect, radius_max: f32) {
@@ -25,16 +28,17 @@ pub fn arrange(layout: &mut ZoneLayout, input: &ViewInput<'_>, area: Rect, radiu
     if !has_places || !keeps_pair || layout.has_logs || area.w < SIZE_MIN.0 || area.h < SIZE_MIN.1 {
         return;
     }
+    let width = area.w.min(SIZE_MAX.0);
     let room =
-        Rect::around(area.center(), area.w.min(SIZE_MAX.0) / 2.0, area.h.min(SIZE_MAX.1) / 2.0);
-    let radius = radius_max.min(room.h / 5.6).min(room.w / 17.0).floor();
-    let client_width = (room.w * 0.22).min(120.0);
+        Rect::around(area.center(), width / 2.0, area.h.min(SIZE_MAX.1).min(0.7 * width) / 2.0);
+    let radius = radius_max.min(room.h / 5.6).min(room.w / 18.0).floor();
+    let client_width = (room.w * 0.215).min(120.0);
     let client_height = (room.h * 0.42).clamp(62.0, Client::HEIGHT);
-    let reach = (room.w * 0.15).min(client_width / 2.0 + radius + 45.0);
+    let inner = room.w * if room.is_narrow() { 0.17 } else { 0.185 };
     let (left, right) = (room.x + client_width / 2.0, room.right() - client_width / 2.0);
     let margin = (radius + NAME_HEIGHT).max(room.h * 0.2).min(room.h * 0.27);
     let (top, bottom) = (room.y + margin, room.bottom() - (room.h * 0.17).max(radius + 3.0));
-    let (inner, middle) = (reach.max(radius + 46.0), top.midpoint(bottom));
+    let middle = top.midpoint(bottom);
     // The client of a low picture stands lower than its replica, so that its outcome has room.
     let first_y = top.max(room.y + client_height / 2.0);
     layout.positions = vec![
@@ -46,7 +50,7 @@ pub fn arrange(layout: &mut ZoneLayout, input: &ViewInput<'_>, area: Rect, radiu
     ];
     let client = |at: &Point| Rect::around(*at, client_width / 2.0, client_height / 2.0);
     layout.clients = layout.positions[3..].iter().map(client).collect();
-    layout.radius = radius;
+    (layout.radius, layout.is_triangle) = (radius, true);
     let whole = Rect { y: area.y, h: area.h, ..room };
     for parts in [&mut layout.groups, &mut layout.zones] {
         let count = parts.len();

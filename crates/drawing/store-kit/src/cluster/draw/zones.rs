@@ -18,7 +18,7 @@ use scene::{Point, Rect};
 use std::f32::consts::{FRAC_PI_2, FRAC_PI_4, PI, TAU};
 
 /// The height below which a layout is compact, and leaves out the details of the protocol.
-const COMPACT_HEIGHT: f32 = 180.0;
+const COMPACT_HEIGHT: f32 = 160.0;
 
 /// The smallest radius of a replica.
 const RADIUS_MIN: u8 = 3;
@@ -96,6 +96,8 @@ pub struct ZoneLayout {
     pub has_logs: bool,
     /// True if the picture is too low for the details of the protocol.
     pub is_compact: bool,
+    /// True if the processes have the places of the module `triangle`.
+    pub is_triangle: bool,
 }
 
 /// The arrangement of a group's replicas.
@@ -164,8 +166,16 @@ impl ZoneLayout {
         let radius = radii.find(fits).unwrap_or(f32::from(RADIUS_MIN));
         let positions = vec![area.center(); snapshot.nodes.len()];
         let clients = vec![area; snapshot.nodes.len() - snapshot.servers];
-        let mut layout =
-            Self { zones, groups: columns, positions, clients, radius, has_logs, is_compact };
+        let mut layout = Self {
+            zones,
+            groups: columns,
+            positions,
+            clients,
+            radius,
+            has_logs,
+            is_compact,
+            is_triangle: false,
+        };
         for ring in &rings {
             for (node, at) in ring.positions(radius) {
                 layout.positions[node.index()] = at;
