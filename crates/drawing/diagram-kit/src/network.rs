@@ -17,7 +17,7 @@ mod links;
 mod messages;
 mod partitions;
 
-pub use actors::{Actor, Body, ClientBody, NodeBody};
+pub use actors::{Actor, Body, ClientBody, LEADER_GAP, NodeBody};
 pub use links::one_way_link;
 pub use messages::{Role, Transit};
 

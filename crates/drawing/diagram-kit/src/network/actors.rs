@@ -6,7 +6,7 @@ use machine::NodeId;
 use scene::{Color, Hit, Point, Rect, Scene, Style, Target};
 
 /// The distance from a leader to its ring.
-const LEADER_GAP: f32 = 3.5;
+pub const LEADER_GAP: f32 = 3.5;
 /// Half the size of the smallest hit region.
 const REACH_MIN: f32 = 9.0;
 
@@ -127,7 +127,7 @@ impl Painter<'_> {
             self.network.actors.iter().all(is_clear)
                 && self.boundaries.iter().all(|boundary| !boundary.rect().overlaps(rect))
         };
-        let reach = node.radius + if node.is_leader { LEADER_GAP / 2.0 } else { 0.0 };
+        let reach = node.radius + if node.is_leader { LEADER_GAP } else { 0.0 };
         let body = Rect::around(node.at, reach, reach);
         let sides = [node.side, Side::Below, Side::Above, Side::Left, Side::Right];
         let write = |scene: &mut Scene, name: &str, was_down, sides: &[Side]| {

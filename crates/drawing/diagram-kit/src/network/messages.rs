@@ -1,7 +1,7 @@
 //! Chooses and draws the messages in flight, and the losses that still describe the present.
 
 use super::Painter;
-use crate::cast::{self, Fill, Message, Value};
+use crate::cast::{self, Fill, Line, Message, Value};
 use crate::lanes::LOST;
 use figure::RunTarget;
 use i18n::tr;
@@ -18,8 +18,12 @@ const LOSSES_MAX: usize = 8;
 const LOST_TOKENS_MAX: usize = 3;
 /// The time for which an unimportant loss stays, as a multiple of its time in flight.
 const LINGERING: u64 = 4;
+/// The same for the token of a lost key message.
+const KEY_LINGERING: u64 = 1;
 /// The smallest distance between two crosses.
 const CROSS_GAP: f32 = 12.0;
+/// Half the size of a cross.
+const CROSS_REACH: f32 = 6.0;
 const DOT_RADIUS: f32 = 4.0;
 const DOT_TRAIL: f32 = 18.0;
 
@@ -54,8 +58,11 @@ pub struct Transit {
 }
 
 impl Transit {
-    fn role_in(&self, scene: &Scene) -> Role {
+    /// Returns the role at the time `now`. A cue can outlast its lost key message, whose token then
+    /// gives way to a cross.
+    fn role_in(&self, scene: &Scene, now: Time) -> Role {
         let is_key = self.role != Role::Followed
+            && now <= self.ended + self.ended.saturating_sub(self.sent) * KEY_LINGERING
             && !scene.beat.key_messages.is_empty()
             && scene.beat.key_messages.contains(&RunTarget::Message(self.id).into());
         if is_key { Role::Followed } else { self.role }
@@ -89,8 +96,12 @@ impl<'a> Painter<'a> {
         let network = self.network;
         let is_recent =
             |it: &&Transit| it.is_lost && (network.changed_at..=network.now).contains(&it.ended);
-        let mut lost: Vec<_> =
-            network.messages.iter().filter(is_recent).map(|it| (it.role_in(scene), it)).collect();
+        let mut lost: Vec<_> = network
+            .messages
+            .iter()
+            .filter(is_recent)
+            .map(|it| (it.role_in(scene, network.now), it))
+            .collect();
         // The same link always wins a place, so that no cross jumps between two links.
         machine::sort_by_key(&mut lost, |(role, it)| (Reverse(*role), it.ends, Reverse(it.id)));
         lost.dedup_by_key(|(role, it)| (*role, it.ends));
@@ -111,7 +122,10 @@ impl<'a> Painter<'a> {
             let (Some(path), target) = (self.path(loss), RunTarget::Message(loss.id)) else {
                 continue;
             };
-            let rect = if index < LOST_TOKENS_MAX && loss.role_in(scene) == Role::Followed {
+            let Some(path) = clear_of_texts(scene, path) else { continue };
+            let rect = if index < LOST_TOKENS_MAX
+                && loss.role_in(scene, self.network.now) == Role::Followed
+            {
                 Message { target: target.into(), value: (self.network.token)(loss.id) }
                     .draw_lost(scene, path)
             } else {
@@ -128,10 +142,11 @@ impl<'a> Painter<'a> {
         let network = self.network;
         let in_flight =
             network.messages.iter().filter(|it| (it.sent..it.ended).contains(&network.now));
-        let mut flights: Vec<_> = in_flight.map(|it| (it.role_in(scene), it)).collect();
+        let mut flights: Vec<_> =
+            in_flight.map(|it| (it.role_in(scene, network.now), it)).collect();
         flights.retain(|(role, it)| {
             *role > Role::Routine
-                || !scene.print && !(it.is_lost && (network.is_blocked)(it.ends.0, it.ends.1))
+                || !(scene.print || it.is_lost && (network.is_blocked)(it.ends.0, it.ends.1))
         });
         // Thinning by id keeps a message visible for its whole flight.
         let count = flights.iter().filter(|(role, _)| *role < Role::Followed).count();
@@ -175,6 +190,13 @@ impl<'a> Painter<'a> {
             }
         }
     }
+}
+
+/// Shortens the path of a lost message until its cross covers no text, if that is possible.
+fn clear_of_texts(scene: &Scene, (start, end): Line) -> Option<Line> {
+    let ends = (0..8_u8).map(|step| end.lerp(start, f32::from(step) / 10.0));
+    let mut clear = ends.filter(|at| is_free(scene, Rect::around(*at, CROSS_REACH, CROSS_REACH)));
+    clear.next().map(|end| (start, end))
 }
 
 /// Draws a watched message that has travelled from `start` to `at`, and returns its rectangle.
