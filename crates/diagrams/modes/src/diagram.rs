@@ -42,6 +42,7 @@ pub struct OperatingModes;
 fn store(params: &Params) -> Store {
     let servers = params.replicas as u8;
     let round_trip = params.network.latency * 2;
+    let (copies, quorum) = if params.answers_locally { (servers, 1) } else { (3, 2) };
     match params.policy {
         Policy::Cp => {
             let election = params.network.latency * 7;
@@ -53,9 +54,9 @@ fn store(params: &Params) -> Store {
         }
         Policy::Ap => Store::Dynamo(Dynamo {
             servers,
-            n: 3,
-            r: 2,
-            w: 2,
+            n: copies,
+            r: quorum,
+            w: quorum,
             conflict: dynamo::ConflictResolution::LastWriterWins,
             handoff: Some(Time::ms(100)),
             anti_entropy: Some(Time::ms(200)),

@@ -11,13 +11,15 @@ mod stage;
 mod state_machine;
 mod timeline;
 
+pub use state_machine::LABELS;
+
 use super::ViewId;
 use super::diagram::OperatingModes;
 use super::params::Params;
 use super::periods::{self, BreakerPeriod, DEGRADED, FLOOR, ModePeriod, NORMAL, RECOVERY};
 use diagram_kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use diagram_kit::{bars, cast};
-use figure::panes::{Label, Pane, Place, SUMMARY};
+use figure::panes::{Pane, Place, SUMMARY};
 use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
@@ -34,18 +36,15 @@ const TIMELINE: &str = "timeline";
 pub const PANES: &[Pane] = &[
     Pane {
         group_label: tr!(const "Replicas"),
-        ..pane(STAGE, tr!(const "Replicas"), (330.0, 190.0))
+        ..pane(STAGE, tr!(const "Replicas"), (308.0, 190.0))
     }
     .about(tr!(const "Replicas exchange heartbeats, and answer their clients.")),
-    Pane { place: Place::Below, ..pane(TIMELINE, tr!(const "Timeline"), (300.0, 84.0)) }
+    Pane { place: Place::Below, ..pane(TIMELINE, tr!(const "Timeline"), (300.0, 70.0)) }
         .about(tr!(const "A timeline compares one replica's mode with the state of the network.")),
-    pane(SUMMARY, tr!(const "State machine"), (260.0, 280.0)).about(tr!(
+    pane(SUMMARY, tr!(const "State machine"), (240.0, 260.0)).about(tr!(
         const "A state machine shows the modes, and the evidence for each change of mode."
     )),
 ];
-
-/// The labels of the state machine that an author can rename.
-pub const LABELS: &[Label] = &[state_machine::NORMAL_LABEL];
 
 const fn pane(id: &'static str, label: &'static str, size_min: (f32, f32)) -> Pane {
     Pane { when: Some(("system", "replicas")), ..Pane::new(id, label, size_min) }
@@ -69,15 +68,19 @@ pub const SYMBOLS: &[LegendSymbol] = &[
         tr!(const "floor: degraded on all sides, because none has a majority"),
         |scene| draw_mode_bar(scene, LEGEND_BAR, FLOOR, false),
     ),
-    symbol("wrong", tr!(const "hatched bar: in the wrong mode"), |scene| {
+    symbol("wrong", tr!(const "solid red bar: in the wrong mode"), |scene| {
         draw_mode_bar(scene, LEGEND_BAR, NORMAL, true);
     }),
-    symbol("truth", tr!(const "red bar: in fact unable to reach a majority"), |scene| {
-        bars::draw_box(scene, LEGEND_BAR, Color::Red);
-    }),
+    symbol(
+        "truth",
+        tr!(const "bar above the modes: in fact unable to reach a majority"),
+        |scene| {
+            timeline::draw_fault_bar(scene, LEGEND_BAR, Color::Red, f32::MAX);
+        },
+    ),
     symbol(
         "call",
-        tr!(const "circuit breaker: closed (grey), open (yellow) or half-open (green)"),
+        tr!(const "circuit breaker: closed (blue), open (red) or half-open (green)"),
         |scene| {
             for mode in [NORMAL, DEGRADED, RECOVERY] {
                 draw_mode_bar(scene, LEGEND_BAR.column(mode, 3, 0.0), mode, false);
@@ -88,7 +91,7 @@ pub const SYMBOLS: &[LegendSymbol] = &[
         "timeout",
         tr!(const "time until a replica degrades, unless heartbeats arrive"),
         |scene| {
-            cast::timer(scene, (MIDDLE, 2.0), 0.7, Color::Gray);
+            cast::timer(scene, (MIDDLE, 2.0), 0.7, Color::Green);
         },
     ),
     symbol("pending", tr!(const "value that is not yet known to be committed"), |scene| {
@@ -108,20 +111,21 @@ const LEGEND_BAR: Rect =
 /// The shortest period that a timeline shows without zooming.
 const WINDOW_MIN: Time = Time::s(3);
 
+/// The time that the main timeline shows before the first event of an episode.
+const LEAD_IN: Time = Time::ms(300);
+
 /// A change of mode: the time, the replica, its new mode, and the replicas that it hears from.
 type ModeChange = (Time, NodeId, Mode, NodeSet);
 
 /// The colours of the modes, in the order of [`periods::MODE_IDS`].
-const COLOURS: [Color; 4] = [Color::Gray, Color::Yellow, Color::Green, Color::Yellow];
+const COLOURS: [Color; 4] = [Color::Blue, Color::Red, Color::Green, Color::Yellow];
 
-/// Draws the bar of a mode, hatched in red if the mode is wrong.
+/// Draws the bar of a mode, which is solid red if the mode is wrong.
 fn draw_mode_bar(scene: &mut Scene, rect: Rect, mode: usize, is_wrong: bool) {
     if is_wrong {
-        return bars::draw_hatched_box(scene, rect, Color::Red);
-    }
-    bars::draw_box(scene, rect, COLOURS[mode]);
-    if mode == FLOOR {
-        scene.rect(rect, bars::corner_radius(rect), Style::stroke(Color::Ink, 2.0));
+        scene.rect(rect, bars::corner_radius(rect), Style::fill(Color::Red));
+    } else {
+        bars::draw_box(scene, rect, COLOURS[mode]);
     }
 }
 
@@ -193,12 +197,22 @@ impl<'a> Picture<'a> {
     /// Draws the panes of the main picture.
     fn draw_main(&self, zoom: f32, scene: &mut Scene) {
         let window = self.window(self.zoomed(main_window_length(self.params), zoom));
+        let window = (window.0.max(self.preparation_end().min(self.report.now)), window.1);
         let followed = timeline::followed(self, window.0);
         scene.draw_panes(&mut |pane, scene| match pane.id {
-            STAGE => stage::draw(self, pane.area, followed, scene),
-            TIMELINE => timeline::draw_followed(self, pane.area, followed, window, scene),
-            _ => state_machine::draw(self, (pane.area, true), followed, scene),
+            STAGE => stage::draw(self, followed, scene),
+            TIMELINE => timeline::draw_followed(self, pane, followed, window, scene),
+            _ => state_machine::draw(self, followed, scene),
         });
+    }
+
+    /// Returns the time before which the main timeline has nothing to show, because a script only
+    /// stores its initial value.
+    fn preparation_end(&self) -> Time {
+        let faults = self.whole_run.reachability_changes().filter(|at| *at > Time::ZERO);
+        let first = faults.chain(self.changes.first().map(|it| it.0)).min();
+        let first = first.filter(|_| self.params.is_stored);
+        first.map_or(Time::ZERO, |at| at.saturating_sub(LEAD_IN))
     }
 
     /// Draws the timeline of all replicas.

@@ -122,7 +122,7 @@ const CHARTS: &[Chart] = &[Chart {
 views! {
     Modes => View::new("states", tr!(const "Modes")),
     Timeline => View::new("modes", tr!(const "Timeline")).with_tab().about(tr!(
-        const "Each bar shows a replica's mode over time, and is hatched while that mode is wrong."
+        const "Each bar shows a replica's mode over time, and is solid red while that mode is wrong."
     )),
     Cluster => cluster::VIEWS[0],
     Messages => cluster::VIEWS[1],

@@ -104,6 +104,9 @@ params! {
         /// The first client writes the value 1 as soon as the clients start, and a sketch begins after that write. Later writes have the values 2, 3 and so on. It is an ordinary write, so let it finish before your own requests and faults.
         "stored" is_stored: Switch = false, label "initial write of the value 1", group "Run",
             when ("system", "replicas"), advanced;
+        /// Every replica of the AP store keeps every key, and answers without waiting for another replica (R = W = 1). Without this setting, each key has three replicas, and a request needs two replies.
+        "local" answers_locally: Switch = false, label "AP replicas answer from their own copy", group "Run",
+            when ("system", "replicas"), advanced, idle &[("mode", "cp")];
     }
 }
 

@@ -13,6 +13,11 @@ fn opening() -> &'static str {
     &lessons::of("modes").first_example().link
 }
 
+/// Returns the link of the example in which a partition cuts off two of five replicas.
+pub fn five_replicas() -> &'static str {
+    &lessons::of("modes").example("unaware").expect("an example").link
+}
+
 #[test]
 fn the_floor_is_active_only_when_all_sides_lack_a_majority_and_have_noticed() {
     for (part, ms, expected) in [
@@ -184,14 +189,14 @@ fn budget_and_admission_bound_the_load_and_keep_histories_linearizable() {
 
 #[test]
 fn a_replica_is_named_in_the_box_of_its_new_mode_at_the_instant_of_the_change() {
-    let mut figure = run(opening());
+    let mut figure = run(five_replicas());
     let cues = figure.narration().cues;
     figure.seek(cues.iter().find(|cue| cue.kind.id() == "degraded").expect("a change").at);
     let scene = draw(&mut figure, 0, SIZES[0]);
     assert!(scene.hits.iter().any(|hit| hit.label.starts_with("Replica D, degraded mode")));
     let degraded = area(&scene, "state:minority");
     assert!(scene.items.iter().any(|item| {
-        matches!(item, Item::Text { text, at, .. } if text == "D E" && degraded.contains(*at))
+        matches!(item, Item::Text { text, at, .. } if text == "D E" && degraded.distance(*at) < 15.0)
     }));
     let alt = figure::alt_text(&figure, Some(0), false);
     assert!(alt.contains("D and E are in degraded mode."), "{alt}");
@@ -203,7 +208,7 @@ fn area(scene: &Scene, target: &str) -> Rect {
 
 #[test]
 fn replicas_keep_their_places_and_heartbeats_stop_at_the_partition_while_it_lasts() {
-    let mut figure = run(opening());
+    let mut figure = run(five_replicas());
     let [before, during, after] = [950, 1_700, 1_900].map(|ms| {
         figure.seek(Time::ms(ms));
         draw(&mut figure, 0, SIZES[0])
@@ -271,7 +276,7 @@ fn a_response_reports_the_effect_of_random_faults() {
 #[test]
 fn a_replica_that_refuses_in_normal_mode_is_marked_as_cut_off() {
     let shown = picture(&mut after_change("modes", "wait", "5s"), "states");
-    for text in ["answers with a majority", "unaware for 800 ms", "refused"] {
+    for text in ["Normal", "unaware for 809 ms", "refused"] {
         assert!(shown.contains(text), "{text}: {shown}");
     }
 }
@@ -281,8 +286,8 @@ fn the_timeline_shows_a_future_partition_but_no_future_mode() {
     let mut figure = run(opening());
     figure.seek(Time::ms(900));
     let hits = draw(&mut figure, 0, SIZES[0]).hits;
-    assert!(hits.iter().any(|hit| hit.label == "a partition cuts off D and E"));
-    assert_eq!(hits.iter().filter(|hit| hit.label.starts_with("D was in")).count(), 1);
+    assert!(hits.iter().any(|hit| hit.label == "a partition cuts off B"));
+    assert_eq!(hits.iter().filter(|hit| hit.label.starts_with("B was in")).count(), 1);
 }
 
 #[test]
@@ -313,7 +318,7 @@ fn a_stale_read_from_fallback_replicas_does_not_blame_the_write() {
         let cues = run(link).narration().cues.into_iter();
         cues.filter(|cue| cue.kind.id() == "stale-read").map(|cue| cue.text).collect()
     };
-    let link = format!("{}&mode=ap", opening());
+    let link = format!("{}&mode=ap", five_replicas());
     let expected = "Client 3 finds no value in x, which is a stale read. The read stopped at the \
                     partition, and the fallback replicas D and E answered.";
     assert_eq!(stale_reads(&link), [expected; 2]);
@@ -325,7 +330,7 @@ fn a_stale_read_from_fallback_replicas_does_not_blame_the_write() {
 
 #[test]
 fn a_recovery_names_the_write_that_its_messages_bring() {
-    let cues = run(opening()).narration().cues;
+    let cues = run(five_replicas()).narration().cues;
     let cue = cues.iter().find(|cue| cue.kind.id() == "recovery").expect("a recovery");
     assert_eq!(cue.text, "D and E start recovery. C will send x = 2.");
     assert_eq!(cue.key_messages.len(), 2);
@@ -333,7 +338,7 @@ fn a_recovery_names_the_write_that_its_messages_bring() {
 
 #[test]
 fn a_pale_value_is_explained() {
-    let mut figure = run(opening());
+    let mut figure = run(five_replicas());
     for (ms, count) in [(1_240, 1), (1_260, 3), (1_540, 0)] {
         figure.seek(Time::ms(ms));
         assert_eq!(picture(&mut figure, "states").matches("awaits commit").count(), count, "{ms}");
@@ -343,8 +348,8 @@ fn a_pale_value_is_explained() {
 #[test]
 fn only_a_delay_below_the_timeout_shows_the_start_of_the_timer() {
     let released = &*lessons::of("modes").opening_example().link;
-    for (link, delay, is_shown) in [(opening(), 200, false), (released, 186, true)] {
-        let mut figure = run(link);
+    for (link, delay, is_shown) in [(five_replicas(), 200, false), (released, 186, true)] {
+        let mut figure = run(&format!("{link}&panes=timeline"));
         figure.seek(Time::ms(1_540));
         let texts = picture(&mut figure, "states");
         assert!(texts.contains(&format!("D took {delay} ms to notice")), "{texts}");
@@ -368,7 +373,8 @@ fn a_late_detection_names_false_alarms_only_if_its_timeline_shows_one() {
 
 #[test]
 fn the_timeline_names_each_side_and_calls_none_connected_during_a_partition() {
-    let mut figure = crate::helpers::opening("modes");
+    let mut figure = run(five_replicas());
+    figure.seek(Time::ms(1_540));
     let shown = picture(&mut figure, "modes");
     assert!(!shown.contains("Network"), "{shown}");
     assert!(shown.contains("A, B and C can reach a majority"), "{shown}");

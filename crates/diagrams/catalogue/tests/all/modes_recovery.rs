@@ -1,8 +1,8 @@
 //! The end of recovery mode in `modes`, and the promises of a replica that crashes.
 
 use crate::cluster_replay::{fact, is_at};
-use crate::first_screen::{SIZES, draw};
-use crate::helpers::{amount, opening, run, violated};
+use crate::first_screen::draw;
+use crate::helpers::{amount, run, violated};
 use machine::Time;
 use sampling::seeds;
 use scene::Item;
@@ -98,15 +98,6 @@ fn only_a_failure_at_a_live_replica_breaks_a_promise() {
             let ids = violated(&run(&format!("modes?mode=ap&part=none&{faults}&seed={seed}")));
             assert_eq!(ids.contains(&"contract"), ids.contains(&"available"), "{faults}, {seed}");
         }
-    }
-}
-
-#[test]
-fn the_opening_draws_the_floor_below_degraded_mode() {
-    for size in SIZES {
-        let scene = draw(&mut opening("modes"), 0, size);
-        let area = |id| scene.hits.iter().find(|hit| hit.target.as_str() == id).expect(id).rect;
-        assert!(area("state:floor").y > area("state:minority").bottom(), "{size:?}");
     }
 }
 

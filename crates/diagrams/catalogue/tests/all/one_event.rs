@@ -100,10 +100,9 @@ fn the_action_of_guardian_agrees_with_the_clients_and_the_caption() {
 
 /// Compares the note on a late detection in `modes` with its lane and with the result.
 fn modes_contradiction(figure: &Figure, scene: &Scene) -> Option<String> {
-    let note = texts(scene).find(|text| text.ends_with(" to notice"))?;
+    let note = texts(scene).find(|text| text.starts_with("unaware for "))?;
     let lane = texts(scene).find(|text| text.ends_with("'s mode")).expect("a lane");
-    let name = lane.trim_end_matches("'s mode");
-    let delay = note.trim_start_matches(&format!("{name} took ")).trim_end_matches(" to notice");
+    let (name, delay) = (lane.trim_end_matches("'s mode"), note.trim_start_matches("unaware for "));
     let result = plain(&figure.report().headline.sentence);
     let agrees = !result.contains("noticed the partition")
         || result.starts_with(&format!("{name} noticed the partition after {delay}."));
@@ -117,7 +116,9 @@ fn the_delay_in_modes_belongs_to_its_lane_and_names_no_mode() {
     let opening = lesson.first_example();
     // At this latency, the replica is still recovering when the partition begins.
     let cut = lesson.examples.iter().find(|it| it.id == "cut").expect("an example");
-    let scene = draw(&mut moved(cut, "lat", "200ms"), 0, (902.0, 460.0));
+    let mut figure = moved(cut, "lat", "200ms");
+    assert_eq!(figure.set_panes("timeline"), Ok(()));
+    let scene = draw(&mut figure, 0, (902.0, 460.0));
     assert!(texts(&scene).any(|text| text == "E took 199 ms to notice"));
     assert_none(&sweep(opening, (&["wait", "lat", "loss", "crash"], 1), modes_contradiction));
 }

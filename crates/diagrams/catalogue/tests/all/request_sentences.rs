@@ -103,7 +103,7 @@ fn the_result_of_modes_says_what_the_replica_did_with_its_requests() {
     let mut seen = BTreeSet::new();
     let timeouts = ["wait=100ms", "wait=400ms", "wait=600ms"].map(str::to_owned);
     for settings in faults().chain(timeouts).flat_map(|it| [format!("{it}&mode=ap"), it]) {
-        let mut figure = run(&link("modes", &settings));
+        let mut figure = run(&format!("{}&{settings}", crate::modes::five_replicas()));
         let (result, events) = (figure.report().headline, trace(&mut figure));
         if !result.title.ends_with("detected late") {
             continue;
@@ -138,7 +138,7 @@ fn the_result_of_modes_says_what_the_replica_did_with_its_requests() {
 fn a_timeout_at_a_degraded_replica_names_the_lost_refusal() {
     let mut timeouts = 0;
     for settings in faults().flat_map(|it| [15, 16, 17].map(|seed| format!("{it}&seed={seed}"))) {
-        let mut figure = run(&link("modes", &settings));
+        let mut figure = run(&format!("{}&{settings}", crate::modes::five_replicas()));
         let events = trace(&mut figure);
         for cue in figure.narration().cues.iter().filter(|it| it.text.contains("times out")) {
             let names_loss = cue.text.contains("The refusal");

@@ -61,7 +61,6 @@ fn draw_row(
     responses: &str,
 ) -> Rect {
     let [title, check, rest] = row.columns([Share(2.0), Fixed(14.0), Share(1.0)], 8.0);
-    // The floor's own bar has an outline, which would mark it as occupied.
     bars::draw_box(scene, title, COLOURS[mode]);
     let lines = title.inset(8.0, 0.0).centered(title.w, 2.0 * TEXT.font.line_height());
     scene.fit_text(lines.row(0, 2, 0.0), &[name(policy, mode)], TEXT.bold());

@@ -1,165 +1,248 @@
-//! Draws the modes as a state machine. Each box states its promise to clients, and lights up with
-//! the names of the replicas in its mode. The followed replica's latest transition stands out.
+//! Draws the modes as a state machine. Each box states its promise to clients, and names the
+//! replicas in its mode. The followed replica's latest transition stands out.
 //!
-//! The boxes of normal, degraded and recovery mode form a column, or on a phone a row. The *floor*,
-//! in which no side has a majority, lies below them all. It is a state of the whole system, so its
-//! box lights up while the replicas stay in degraded mode.
+//! The *floor*, in which no side has a majority, is a state of the whole system. Its box is dashed,
+//! and lights up while the replicas stay in degraded mode. Beside the stage, only the occupied boxes
+//! are coloured, and only the latest transition has a label.
 
-use super::{COLOURS, Picture, draw_mode_bar};
-use crate::diagram::duration_text;
+mod arrows;
+
+use super::{COLOURS, Picture, STAGE};
 use crate::fault;
 use crate::params::Policy;
 use crate::periods::{self, DEGRADED, FLOOR, Floor, MODE_IDS, NORMAL, RECOVERY};
 use crate::target::ModesTarget;
 use diagram_kit::bars;
-use diagram_kit::parts::label::try_fit;
-use diagram_kit::state_diagram::draw_arrow;
-use diagram_kit::summary::draw_label;
+use diagram_kit::parts::label::is_free;
+use diagram_kit::summary::{draw_label, mark_this_run, this_run_size};
 use figure::panes::Label;
-use i18n::tr;
-use machine::{NodeId, Time};
+use i18n::{tr, translate};
+use machine::{NodeId, NodeSet, Time};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
+use scene::metrics::text_width;
+use scene::{Color, Hit, Point, Rect, Scene, Style};
 
-/// The name of normal mode.
-pub const NORMAL_LABEL: Label = Label { id: "normal", text: tr!(const "Normal (Target)") };
-const SMALL: TextStyle = TextStyle::new(13.0);
+const NORMAL_LABEL: Label = Label { id: "normal", text: tr!(const "Normal (Target)") };
+const CP_LABEL: Label = Label { id: "degraded-cp", text: tr!(const "Degraded (CP)") };
+const AP_LABEL: Label = Label { id: "degraded-ap", text: tr!(const "Degraded (AP)") };
+const RECOVERY_LABEL: Label = Label { id: "recovery", text: tr!(const "Recovery") };
+const FLOOR_LABEL: Label = Label { id: "floor", text: tr!(const "Floor (whole system)") };
+
+/// The labels that an author can rename.
+pub const LABELS: &[Label] = &[NORMAL_LABEL, CP_LABEL, AP_LABEL, RECOVERY_LABEL, FLOOR_LABEL];
+
+/// The largest size of the drawing, with ordinary and with large text.
+const SIZE_MAX: (f32, f32) = (440.0, 380.0);
+const ROOMY_SIZE_MAX: (f32, f32) = (660.0, 460.0);
+/// The width of the margin through which the arrow from recovery returns.
+const RETURN_MARGIN: f32 = 12.0;
+/// The distance of the forward arrows from the middle, as a share of the width.
+const SPREAD: f32 = 0.2;
+/// The smallest width of the floor's box, which has the longest name.
+const FLOOR_WIDTH_MIN: f32 = 176.0;
+/// The largest number of replicas that a box names.
+const NAMED_MAX: usize = 5;
+
+/// The places of the states.
+struct Boxes {
+    /// The whole drawing.
+    area: Rect,
+    floor: Rect,
+    normal: Rect,
+    /// The forms of degraded mode, in the order of [`Policy`].
+    degraded: [Rect; 2],
+    recovery: Rect,
+    /// The distance of the forward arrows from the middle.
+    spread: f32,
+}
+
+impl Boxes {
+    fn new(scene: &Scene) -> Self {
+        let (w, h) = if scene.is_roomy() { ROOMY_SIZE_MAX } else { SIZE_MAX };
+        let area = scene.bounds().inset(1.0, 1.0).centered(w, h);
+        let (body, _) = area.split_left(area.w - RETURN_MARGIN);
+        let state_min = if scene.is_roomy() { 50.0 } else { 39.0 };
+        let state = Fixed((area.h * 0.14).max(state_min));
+        let [floor, _, normal, _, degraded, _, recovery] =
+            body.rows([state, Share(0.9), state, Share(1.15), state, Share(1.0), state], 0.0);
+        let spread = SPREAD * body.w;
+        let width = 2.0 * (spread + (0.08 * body.w).max(26.0));
+        Self {
+            area,
+            floor: floor.centered(width.max(FLOOR_WIDTH_MIN), floor.h),
+            normal: normal.centered(width, normal.h),
+            degraded: degraded.columns([Share(1.0), Share(1.0)], 0.035 * body.w),
+            recovery: recovery.centered(width, recovery.h),
+            spread,
+        }
+    }
+}
 
 struct StateMachine<'a> {
     picture: &'a Picture<'a>,
-    /// The boxes, in the order of [`MODE_IDS`].
-    boxes: [Rect; 4],
+    boxes: Boxes,
+    floor: Floor,
     /// The followed replica's modes before and after its latest change.
     latest: (usize, usize),
-    is_column: bool,
+    /// True if the picture has no stage, so that this pane must explain itself.
+    is_alone: bool,
 }
 
-/// Draws the state machine into `area`.
-pub fn draw(
-    picture: &Picture<'_>,
-    (area, is_column): (Rect, bool),
-    followed: NodeId,
-    scene: &mut Scene,
-) {
-    let boxes = if is_column {
-        let (column, _) = area.split_left(area.w - 16.0);
-        let (state, gap) = (Fixed((area.h * 0.155).clamp(34.0, 56.0)), Share(1.0));
-        let [normal, _, degraded, _, recovery, _, floor] =
-            column.rows([state, gap, state, gap, state, gap, state], 0.0);
-        [normal, degraded, recovery, floor]
-    } else {
-        let [_, row, floor] = area.rows([Fixed(7.0), Share(1.0), Fixed(19.0)], 4.0);
-        let [normal, degraded, recovery] =
-            row.columns([Share(1.2), Share(1.05), Share(1.05)], 14.0);
-        [normal, degraded, recovery, floor]
-    };
+/// Draws the state machine into the present pane.
+pub fn draw(picture: &Picture<'_>, followed: NodeId, scene: &mut Scene) {
     let changes = picture.report.mode_changes().filter(|it| it.1 == followed);
     let start = (NORMAL, NORMAL, Time::ZERO);
     let (before, after, at) = changes.fold(start, |(_, mode, _), it| (mode, it.2 as usize, it.0));
     // A restarted replica begins in degraded mode without taking an arrow.
     let is_restart = fault::is_back(&picture.report, followed, at, true);
-    let latest = (if is_restart { after } else { before }, after);
-    let machine = StateMachine { picture, boxes, latest, is_column };
-    machine.draw_transitions(scene);
+    let machine = StateMachine {
+        picture,
+        boxes: Boxes::new(scene),
+        floor: Floor::of(&picture.periods),
+        latest: (if is_restart { after } else { before }, after),
+        is_alone: scene.pane(STAGE).is_none(),
+    };
+    machine.draw_arrows(scene);
     machine.draw_floor(scene);
-    for mode in [NORMAL, DEGRADED, RECOVERY] {
-        machine.draw_mode(scene, mode);
+    let policy = picture.params.policy;
+    for state in
+        [(NORMAL, policy), (DEGRADED, Policy::Cp), (DEGRADED, Policy::Ap), (RECOVERY, policy)]
+    {
+        machine.draw_mode(scene, state);
+    }
+    if machine.is_alone {
+        machine.mark_run(scene, followed);
     }
 }
 
 impl StateMachine<'_> {
-    /// Returns the wordings of a mode's promise, longest first.
-    fn promises(&self, mode: usize) -> Vec<&'static str> {
-        match (mode, self.picture.params.policy) {
-            (NORMAL, Policy::Cp) => vec![tr!("answers with a majority"), tr!("needs a majority")],
-            (NORMAL, Policy::Ap) => vec![tr!("answers every request"), tr!("promise" => "answers")],
-            (DEGRADED, Policy::Cp) => {
-                vec![tr!("refuses requests"), tr!("refuses")]
-            }
-            (DEGRADED, Policy::Ap) => {
-                vec![
-                    tr!("answers, but may be stale"),
-                    tr!("answers, maybe stale"),
-                    tr!("may be stale"),
-                ]
-            }
-            _ if self.picture.params.skips_recovery() => vec![tr!("is skipped")],
-            (_, Policy::Cp) if self.picture.params.catches_up => {
-                vec![tr!("refuses, and catches up"), tr!("still refuses")]
-            }
-            (_, Policy::Ap) if self.picture.params.catches_up => {
-                vec![tr!("answers, and catches up"), tr!("promise" => "answers")]
-            }
-            (_, Policy::Cp) => vec![tr!("still refuses, and waits"), tr!("still refuses")],
-            (_, Policy::Ap) => vec![tr!("answers, and waits"), tr!("promise" => "answers")],
+    fn rect(&self, mode: usize, policy: Policy) -> Rect {
+        match mode {
+            NORMAL => self.boxes.normal,
+            DEGRADED => self.boxes.degraded[policy as usize],
+            RECOVERY => self.boxes.recovery,
+            _ => self.boxes.floor,
         }
     }
 
-    /// Returns the two lines of text in a box.
-    fn lines(&self, rect: Rect) -> [Rect; 2] {
-        let inner = rect.inset(if self.is_column { 8.0 } else { 4.0 }, 0.0);
-        inner.centered(inner.w, (0.8 * rect.h).max(33.0)).rows([Share(1.0), Share(1.0)], 0.0)
+    /// Returns the long and the short wording of a state's promise.
+    fn promises(&self, mode: usize, policy: Policy) -> [&'static str; 2] {
+        let params = self.picture.params;
+        match (mode, policy) {
+            (NORMAL, Policy::Cp) => [tr!("answers with a majority"), tr!("full service")],
+            (NORMAL, Policy::Ap) => [tr!("answers every request"), tr!("full service")],
+            (DEGRADED, Policy::Cp) => [tr!("refuses requests"), tr!("refuses")],
+            (DEGRADED, Policy::Ap) => [tr!("answers, maybe stale"), tr!("promise" => "answers")],
+            (FLOOR, Policy::Cp) => {
+                [tr!("never lies, may never answer"), tr!("no majority anywhere")]
+            }
+            (FLOOR, Policy::Ap) => [tr!("with AP, all still accept"), tr!("no majority anywhere")],
+            _ if params.skips_recovery() => [tr!("is skipped"); 2],
+            (_, Policy::Cp) if params.catches_up => {
+                [tr!("refuses, and catches up"), tr!("catches up")]
+            }
+            (_, Policy::Ap) if params.catches_up => {
+                [tr!("answers, and catches up"), tr!("catches up")]
+            }
+            (_, Policy::Cp) => [tr!("still refuses, and waits"), tr!("still refuses")],
+            (_, Policy::Ap) => [tr!("answers, and waits"), tr!("promise" => "answers")],
+        }
     }
 
-    fn draw_mode(&self, scene: &mut Scene, mode: usize) {
-        let (rect, name, promises) = (self.boxes[mode], periods::title(mode), self.promises(mode));
-        let (members, corner) =
-            (periods::members(&self.picture.current, mode), bars::corner_radius(rect));
-        let (ink, outline) = if members.is_empty() {
-            (Color::Muted, Style::stroke(Color::Line, 1.25))
-        } else {
-            scene.rect(rect, corner, bars::tint(COLOURS[mode]));
-            (Color::Ink, Style::stroke(Color::Ink, if mode == self.latest.1 { 2.25 } else { 1.0 }))
+    /// Draws the box of a state with its name and its promise. Returns the rectangle of the name.
+    fn draw_box(&self, scene: &mut Scene, (mode, policy): (usize, Policy), is_lit: bool) -> Rect {
+        let (rect, color, text) = (self.rect(mode, policy), COLOURS[mode], scene.typography());
+        let (corner, is_lit) = (bars::corner_radius(rect), is_lit || self.is_alone);
+        // Yellow is too pale for a line.
+        let outline = Style::stroke(if mode == FLOOR { Color::Muted } else { color }, 1.5);
+        let outline = if mode == FLOOR { outline.dashed() } else { outline };
+        if is_lit {
+            scene.rect(rect, corner, bars::tint(color));
+        }
+        scene.rect(rect, corner, if is_lit { outline } else { outline.alpha(80) });
+        let ink = if is_lit { Color::Ink } else { Color::Muted };
+        let (label, short) = match (mode, policy) {
+            (NORMAL, _) => (NORMAL_LABEL, periods::title(mode)),
+            (DEGRADED, Policy::Cp) => (CP_LABEL, periods::title(mode)),
+            (DEGRADED, Policy::Ap) => (AP_LABEL, periods::title(mode)),
+            (RECOVERY, _) => (RECOVERY_LABEL, periods::title(mode)),
+            _ => (FLOOR_LABEL, tr!("mode" => "Floor")),
         };
-        scene.rect(rect, corner, outline);
-        let [title, promise] = self.lines(rect);
-        let style = if title.h < 19.0 { SMALL } else { bars::label_style(scene) }.bold().color(ink);
-        if mode == NORMAL {
-            draw_label(scene, title, (&NORMAL_LABEL, &[name]), style);
+        let (inner, heading) = (rect.inset(3.0, 1.0), text.heading.color(ink));
+        // An author's long label takes the promise's line too.
+        if label.renamed(scene).is_some_and(|it| text_width(it, heading.font) > inner.w) {
+            return draw_label(scene, inner, (&label, &[]), heading);
+        }
+        let heights = [heading, text.label].map(|it| it.font.line_height());
+        let [title, promise] =
+            inner.centered(inner.w, heights[0] + heights[1]).rows(heights.map(Fixed), 0.0);
+        let promises = &self.promises(mode, policy)[usize::from(!self.is_alone)..];
+        scene.fit_text(promise, promises, text.label.color(ink));
+        draw_label(scene, title, (&label, &[short]), heading)
+    }
+
+    fn draw_mode(&self, scene: &mut Scene, state @ (mode, policy): (usize, Policy)) {
+        let is_used = policy == self.picture.params.policy;
+        let members = if is_used {
+            periods::members(&self.picture.current, mode)
         } else {
-            scene.fit_text(title, &[name], style);
-        }
-        scene.fit_text(promise, &promises, SMALL.color(ink));
+            NodeSet::default()
+        };
+        let (rect, title) =
+            (self.rect(mode, policy), self.draw_box(scene, state, !members.is_empty()));
         if !members.is_empty() {
-            let names: Vec<_> = members.iter().map(|id| self.picture.report.name(id)).collect();
-            let count = tr!(
-                "{heard} of {total}",
-                heard = names.len(),
-                total = self.picture.params.replicas
-            );
-            let wordings = [&*names.join(" "), &*count, &*names.len().to_string()];
-            // An author's names are too long for a list.
-            let is_renamed =
-                scene.names.iter().any(|(id, _)| members.iter().any(|it| it.to_string() == *id));
-            let at = Point::new(title.right(), title.center().y);
-            try_fit(scene, rect, at, &wordings[usize::from(is_renamed)..], style.end());
+            self.draw_members(scene, members, (rect, title));
         }
-        let label = tr!("{mode}: {promise}", mode = name, promise = promises[0]);
-        let hit = Hit::pointer_only(ModesTarget::State(MODE_IDS[mode]), label, rect);
-        scene.add_hit(hit.symbol(MODE_IDS[mode]));
+        scene.add_hit(if is_used {
+            let [promise, _] = self.promises(mode, policy);
+            let label = tr!("{mode}: {promise}", mode = periods::title(mode));
+            Hit::pointer_only(ModesTarget::State(MODE_IDS[mode]), label, rect)
+                .symbol(MODE_IDS[mode])
+        } else {
+            let name = if policy == Policy::Cp { CP_LABEL } else { AP_LABEL };
+            let label = tr!("Not in use: {mode}", mode = translate(name.text));
+            Hit::pointer_only(ModesTarget::State("alternative"), label, rect)
+        });
+    }
+
+    /// Names the replicas in a state: beside its title, or else at a corner of its box.
+    fn draw_members(&self, scene: &mut Scene, members: NodeSet, (rect, title): (Rect, Rect)) {
+        // An author's names are too long for a list.
+        let is_renamed =
+            scene.names.iter().any(|(id, _)| members.iter().any(|it| it.to_string() == *id));
+        let text = if is_renamed || members.len() > NAMED_MAX {
+            tr!("{heard} of {total}", heard = members.len(), total = self.picture.params.replicas)
+        } else {
+            members.iter().map(|id| self.picture.report.name(id)).collect::<Vec<_>>().join(" ")
+        };
+        let style = scene.typography().label.bold();
+        let dy = style.font.size / 2.0 + 2.5;
+        let dx = (text_width(&text, style.font) / 2.0 + 5.0).max(dy);
+        let center = if rect.right() - title.right() >= 2.0 * dx + 7.0 {
+            Point::new(rect.right() - dx - 4.0, rect.y + dy + 3.0)
+        } else if self.boxes.degraded.contains(&rect) {
+            self.outer_corner(rect, (dx, dy), 0.0)
+        } else {
+            let x = (rect.right() + dx - 8.0).min(scene.bounds().right() - dx - 1.0);
+            Point::new(x, rect.y - dy + 6.0)
+        };
+        let outline = Style::stroke(Color::Ink, 1.25).filled(Color::Surface);
+        scene.rect(Rect::around(center, dx, dy), dy, outline);
+        scene.text_middle(center, text, style);
+    }
+
+    /// Returns the centre of a tag with these half sizes, at a distance from that outer corner of a
+    /// degraded box which no arrow's label needs.
+    fn outer_corner(&self, rect: Rect, (dx, dy): (f32, f32), distance: f32) -> Point {
+        let x = if rect == self.boxes.degraded[0] { rect.x + dx } else { rect.right() - dx };
+        let reach = dy - 4.0 + distance;
+        let is_below = self.picture.params.skips_recovery();
+        Point::new(x, if is_below { rect.bottom() + reach } else { rect.y - reach })
     }
 
     fn draw_floor(&self, scene: &mut Scene) {
-        let (floor, rect) = (Floor::of(&self.picture.periods), self.boxes[FLOOR]);
-        let style = if floor == Floor::Reached {
-            draw_mode_bar(scene, rect, FLOOR, false);
-            SMALL
-        } else {
-            scene.rect(rect, bars::corner_radius(rect), Style::stroke(Color::Line, 1.25).dashed());
-            SMALL.muted()
-        };
-        let promises = match self.picture.params.policy {
-            Policy::Cp => [tr!("no majority anywhere: all refuse"), tr!("no majority anywhere")],
-            Policy::Ap => [tr!("no majority anywhere: all accept"), tr!("no majority anywhere")],
-        };
-        let [title, promise] = if self.is_column {
-            self.lines(rect)
-        } else {
-            rect.inset(4.0, 0.0).columns([Fixed(64.0), Share(1.0)], 0.0)
-        };
-        scene.fit_text(title, &[tr!("mode" => "Floor")], style.bold());
-        scene.fit_text(promise, &promises, style);
-        let (label, symbol) = match floor {
+        self.draw_box(scene, (FLOOR, self.picture.params.policy), self.floor == Floor::Reached);
+        let (label, symbol) = match self.floor {
             Floor::Above => {
                 (tr!("Floor, if no side has a majority: all replicas are degraded."), "")
             }
@@ -168,80 +251,28 @@ impl StateMachine<'_> {
             }
             Floor::Reached => (tr!("At the floor, no side has a majority."), MODE_IDS[FLOOR]),
         };
-        let hit = Hit::pointer_only(ModesTarget::State(MODE_IDS[FLOOR]), label, rect);
+        let hit = Hit::pointer_only(ModesTarget::State(MODE_IDS[FLOOR]), label, self.boxes.floor);
         scene.add_hit(hit.symbol(symbol));
     }
 
-    /// Draws the arrows with their triggers.
-    fn draw_transitions(&self, scene: &mut Scene) {
-        let params = self.picture.params;
-        let lost = tr!("no majority for {time}", time = duration_text(params.detection));
-        self.draw_transition(scene, (NORMAL, DEGRADED), &[&lost, tr!("timeout")]);
-        let regained = [tr!("hears a majority"), tr!("majority")];
-        if params.skips_recovery() {
-            return self.draw_transition(scene, (DEGRADED, NORMAL), &regained);
-        }
-        self.draw_transition(scene, (DEGRADED, RECOVERY), &regained);
-        self.draw_transition(scene, (RECOVERY, DEGRADED), &[tr!("loses it")]);
-        let time = duration_text(params.hold);
-        let (long, short) = match (params.catches_up, params.hold) {
-            (false, _) => (tr!("hears a majority for {time}"), tr!("stable")),
-            (true, Time::ZERO) => (tr!("has caught up").to_owned(), tr!("caught up")),
-            (true, _) => (tr!("caught up, and stable for {time}"), tr!("caught up")),
+    /// Marks the floor if the system is there, and otherwise the mode of the followed replica.
+    fn mark_run(&self, scene: &mut Scene, followed: NodeId) {
+        let current = &self.picture.current;
+        let mut running = [&current[followed.index()]].into_iter().chain(current);
+        let mode = match running.find(|it| it.is_up()) {
+            Some(period) if self.floor != Floor::Reached => period.mode as usize,
+            _ => FLOOR,
         };
-        self.draw_transition(scene, (RECOVERY, NORMAL), &[&long, short]);
-    }
-
-    /// Returns the corners of an arrow in a column, and the room for its label.
-    fn route_in_column(&self, (from, to): (usize, usize)) -> (Vec<Point>, Rect) {
-        let (source, goal) = (self.boxes[from], self.boxes[to]);
-        let above = if to == NORMAL { from } else { from.min(to) };
-        let (top, bottom) = (self.boxes[above].bottom(), self.boxes[above + 1].y);
-        let gap = Rect { y: top, h: (bottom - top).max(0.0), ..source }.inset(8.0, 0.0);
-        let room = gap.inset(8.0, 0.0).centered((gap.w - 16.0).max(0.0), 20.0);
-        let (forward, back) = room.split_left(room.w * 0.68);
-        let (x, outside, middle) = (gap.right(), goal.right() + 14.0, gap.center().y);
-        let (corners, room) = match (from, to) {
-            (_, NORMAL) => {
-                let y = goal.center().y;
-                (
-                    vec![(x, top), (x, middle), (outside, middle), (outside, y), (goal.right(), y)],
-                    room,
-                )
-            }
-            (RECOVERY, _) => (vec![(x, bottom), (x, top)], back),
-            _ => (vec![(gap.x, top), (gap.x, bottom)], if from == NORMAL { room } else { forward }),
-        };
-        (corners.into_iter().map(|(x, y)| Point::new(x, y)).collect(), room)
-    }
-
-    /// Returns the corners of an arrow in a row, which has no room for a label.
-    fn route_in_row(&self, (from, to): (usize, usize)) -> Vec<Point> {
-        let (source, goal) = (self.boxes[from], self.boxes[to]);
-        if to == NORMAL {
-            let [tail, tip] = [source, goal].map(|it| Point::new(it.center().x, it.y));
-            return vec![tail, tail.offset(0.0, -10.0), tip.offset(0.0, -10.0), tip];
-        }
-        let ends = [source.nearest(goal.center()), goal.nearest(source.center())];
-        ends.map(|at| at.offset(0.0, if from < to { -7.0 } else { 7.0 })).to_vec()
-    }
-
-    fn draw_transition(&self, scene: &mut Scene, modes: (usize, usize), triggers: &[&str]) {
-        let is_latest = modes == self.latest;
-        let (corners, rect) = if self.is_column {
-            let (corners, room) = self.route_in_column(modes);
-            let style = if is_latest { SMALL.bold() } else { SMALL.muted() };
-            (
-                corners,
-                scene.fit_text(room, triggers, if modes.0 < modes.1 { style } else { style.end() }),
-            )
+        let (policy, (width, height)) = (self.picture.params.policy, this_run_size(scene));
+        let rect = self.rect(mode, policy);
+        let half @ (dx, dy) = (width / 2.0, height / 2.0);
+        let center = if mode == DEGRADED {
+            let is_taken =
+                !is_free(scene, Rect::around(self.outer_corner(rect, half, 0.0), dx, dy - 3.0));
+            self.outer_corner(rect, half, if is_taken { height - 1.0 } else { 0.0 })
         } else {
-            let corners = self.route_in_row(modes);
-            let [tail, tip] = [0, corners.len() / 2].map(|it| Rect::around(corners[it], 2.0, 4.0));
-            (corners, tail.union(tip))
+            Point::new((rect.x + 4.0).max(scene.bounds().x + width) - dx, rect.center().y)
         };
-        draw_arrow(scene, &corners, if is_latest { Color::Ink } else { Color::Gray });
-        let label = tr!("Change of mode: {trigger}", trigger = triggers[0]);
-        scene.add_hit(Hit::pointer_only(ModesTarget::Trigger, label, rect));
+        mark_this_run(scene, center);
     }
 }

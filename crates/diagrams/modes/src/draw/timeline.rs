@@ -3,15 +3,17 @@
 //! The main picture has the rows of one *followed* replica, and the view "Timeline" has those of
 //! all replicas. The connectivity is the run's schedule, so its future faults are shown too, dashed.
 
+mod delay;
+
 use super::{COLOURS, Picture, draw_mode_bar};
 use crate::diagram::{duration_text, promise};
-use crate::fault::{self, Fault};
+use crate::fault::Fault;
 use crate::finding::Finding;
 use crate::leaders;
 use crate::periods::{self, BreakerPeriod, MODE_IDS, ModePeriod};
 use crate::target::ModesTarget;
 use diagram_kit::bars::{self, AXIS_HEIGHT};
-use diagram_kit::parts::label::{first_fit, is_free, try_fit};
+use diagram_kit::parts::label::{is_free, try_fit};
 use diagram_kit::parts::text::{list, replica};
 use figure::Server;
 use i18n::tr;
@@ -19,7 +21,8 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
+use scene::metrics::text_width;
+use scene::{Color, Hit, PlacedPane, Point, Rect, Scene, Style, TextStyle};
 
 /// The largest height of a row, and the gap between two rows.
 const ROW_HEIGHT_MAX: f32 = 41.0;
@@ -27,7 +30,9 @@ const ROW_GAP: f32 = 3.0;
 /// The smallest width of the future part of an ongoing fault that is drawn.
 const FUTURE_WIDTH_MIN: f32 = 24.0;
 /// The width of the rows' names, in font sizes.
-const NAME_WIDTH: f32 = 5.3;
+const NAME_WIDTH: f32 = 5.2;
+/// The smallest width of a band that has room for the long names.
+const WIDE_BAND_MIN: f32 = 420.0;
 
 /// The contents of a row.
 #[derive(Clone, Copy)]
@@ -55,31 +60,42 @@ struct Timeline<'a> {
     connectivity: Vec<ModePeriod>,
     breakers: Vec<BreakerPeriod>,
     text: TextStyle,
+    name_width: f32,
+    /// True if the timeline shares the picture, and so has short labels.
+    is_brief: bool,
 }
 
-/// Draws the rows of the followed replica between two times.
+/// Draws the rows of the followed replica between two times. A band has no row for the delay, and
+/// writes it into the bar of the wrong mode.
 pub fn draw_followed(
     picture: &Picture<'_>,
-    area: Rect,
+    pane: PlacedPane,
     server: NodeId,
     window: (Time, Time),
     scene: &mut Scene,
 ) {
     let all = NodeSet::first(picture.report.servers());
-    let timeline = Timeline::new(picture, area, window, scene);
-    let peers = all.iter().filter(|it| timeline.shares_connectivity(*it, server)).collect();
     let shows_leaders = !leaders::transfers(&picture.whole_run).is_empty()
         && Finding::of(picture.params, &picture.report).period().is_none();
-    let subject = if shows_leaders { Row::Leaders } else { Row::Delay(server) };
-    let rows = [Row::Network(peers), subject, Row::Modes(server)];
-    timeline.draw(&rows, scene);
+    let is_tight =
+        pane.is_band && pane.area.w < WIDE_BAND_MIN && scene.names.is_empty() && !shows_leaders;
+    let mut timeline = Timeline::new(picture, (pane.area, is_tight), window, scene);
+    let peers = all.iter().filter(|it| timeline.shares_connectivity(*it, server)).collect();
+    let (network, modes) = (Row::Network(peers), Row::Modes(server));
+    timeline.is_brief = pane.is_band;
+    match (shows_leaders, pane.is_band) {
+        (true, true) => timeline.draw(&[Row::Leaders, modes], scene),
+        (true, false) => timeline.draw(&[network, Row::Leaders, modes], scene),
+        (false, true) => timeline.draw(&[network, modes], scene),
+        (false, false) => timeline.draw(&[network, Row::Delay(server), modes], scene),
+    }
 }
 
 /// Draws the rows of all replicas between two times. Neighbours with the same connectivity share
 /// its row. Circuit breakers have rows only if one of them opens, or if their replica is followed.
 pub fn draw_all(picture: &Picture<'_>, area: Rect, window: (Time, Time), scene: &mut Scene) {
     let (all, followed) = (NodeSet::first(picture.report.servers()), followed(picture, window.0));
-    let mut timeline = Timeline::new(picture, area, window, scene);
+    let mut timeline = Timeline::new(picture, (area, false), window, scene);
     let services = picture.params.callers as u8;
     timeline.breakers = periods::of_breakers(&picture.report, services);
     let mut rows = Vec::new();
@@ -119,17 +135,46 @@ pub fn followed(picture: &Picture<'_>, from: Time) -> NodeId {
     chosen.map(|period| period.server).or_else(degraded).unwrap_or(NodeId(0))
 }
 
+/// Draws a fault of the network. It has no outline, which sets it apart from the modes, except in
+/// the future beyond `now_x`.
+pub fn draw_fault_bar(scene: &mut Scene, bar: Rect, color: Color, now_x: f32) {
+    let (past, future) = bar.split_left((now_x - bar.x).max(0.0).min(bar.w));
+    if past.w > 0.0 {
+        scene.rect(past, 0.0, Style::fill(color).alpha(40));
+    }
+    if future.w > 0.0 {
+        scene.rect(future.inset(0.0, 0.5), 0.0, Style::stroke(color, 1.0).dashed());
+    }
+}
+
 impl<'a> Timeline<'a> {
-    fn new(picture: &'a Picture<'a>, area: Rect, (from, to): (Time, Time), scene: &Scene) -> Self {
-        let text = bars::label_style(scene);
-        let [_, plot, _] =
-            area.columns([Fixed(NAME_WIDTH * text.font.size), Share(1.0), Fixed(8.0)], 0.0);
+    fn new(
+        picture: &'a Picture<'a>,
+        (area, has_short_names): (Rect, bool),
+        (from, to): (Time, Time),
+        scene: &Scene,
+    ) -> Self {
+        let text = scene.typography().label.anchor(scene::Anchor::Start);
+        let name_width = if has_short_names {
+            text_width(tr!("short for network" => "Net"), text.font) + 8.0
+        } else {
+            NAME_WIDTH * text.font.size
+        };
+        let [_, plot, _] = area.columns([Fixed(name_width), Share(1.0), Fixed(8.0)], 0.0);
         let [rect, _] = plot.rows([Share(1.0), Fixed(AXIS_HEIGHT)], 0.0);
         let lanes = Lanes { rect, count: 1, from_us: from.as_us(), to_us: to.as_us() };
         let of_server = |server| periods::connectivity(&picture.whole_run, server, to);
         let connectivity =
             NodeSet::first(picture.report.servers()).iter().flat_map(of_server).collect();
-        Self { picture, lanes, connectivity, breakers: Vec::new(), text }
+        Self {
+            picture,
+            lanes,
+            connectivity,
+            breakers: Vec::new(),
+            text,
+            name_width,
+            is_brief: false,
+        }
     }
 
     fn shares_connectivity(&self, a: NodeId, b: NodeId) -> bool {
@@ -187,7 +232,7 @@ impl<'a> Timeline<'a> {
     }
 
     fn name_area(&self, row: Rect) -> Rect {
-        let w = NAME_WIDTH * self.text.font.size;
+        let w = self.name_width;
         Rect { x: row.x - w, w: w - 6.0, ..row }.centered(w, self.text.font.line_height())
     }
 
@@ -283,12 +328,7 @@ impl<'a> Timeline<'a> {
                 past
             } else {
                 let bar = if past.w > 0.0 && future.w < FUTURE_WIDTH_MIN { past } else { bar };
-                bars::draw_scheduled_box(
-                    scene,
-                    bar,
-                    color,
-                    if bar == past { f32::MAX } else { now_x },
-                );
+                draw_fault_bar(scene, bar, color, if bar == past { f32::MAX } else { now_x });
                 bar
             };
             if bar.w <= 0.0 {
@@ -296,7 +336,8 @@ impl<'a> Timeline<'a> {
             }
             let [sentence, medium, short] = &wordings;
             let is_whole = period.majority == Some(true) && !self.is_split(period);
-            let labels = &[&**sentence, medium, short][usize::from(is_whole)..];
+            let skipped = if self.is_brief { 2 + usize::from(is_whole) } else { is_whole.into() };
+            let labels = &[&**sentence, medium, short][skipped..];
             bars::label(scene, bar.inset(3.0, 0.0), labels, style.color(color));
             for server in servers.iter() {
                 let target = ModesTarget::Connectivity(Server(server), period.start.as_us());
@@ -328,16 +369,22 @@ impl<'a> Timeline<'a> {
         if scene.hits.iter().all(|hit| hit.target != target) {
             scene.add_hit(Hit::pointer_only(target, replica(server), name_area));
         }
-        for period in self.picture.periods.iter().filter(|it| it.server == server && it.is_up()) {
-            let Some(bar) = bars::span(&self.lanes, row, period.start, period.end) else {
-                continue;
-            };
+        let own = self.picture.periods.iter().filter(|it| it.server == server && it.is_up());
+        let spans: Vec<_> = own
+            .filter_map(|it| Some((it, bars::span(&self.lanes, row, it.start, it.end)?)))
+            .collect();
+        for (period, bar) in &spans {
+            draw_mode_bar(scene, *bar, period.displayed_mode(), period.is_wrong());
+        }
+        if self.is_brief {
+            self.label_wrong_modes(scene, row, server);
+        }
+        for (period, bar) in spans {
             let mode = period.displayed_mode();
-            draw_mode_bar(scene, bar, mode, period.is_wrong());
             if !period.is_wrong() {
                 let (title, policy) =
                     (periods::title(period.mode as usize), self.picture.params.policy);
-                bars::label(scene, bar.inset(3.0, 0.0), &[title], self.text);
+                bars::label(scene, bar, &[title], self.text);
                 let label = tr!(
                     "{mode}: {promise}",
                     mode = periods::title(mode),
@@ -354,68 +401,6 @@ impl<'a> Timeline<'a> {
             let target = ModesTarget::Period(Server(server), period.start.as_us());
             let symbol = if period.is_wrong() { "wrong" } else { MODE_IDS[mode] };
             scene.add_hit(Hit::pointer_only(target, label, bar).symbol(symbol));
-        }
-    }
-
-    /// Marks the latest period in which a replica was cut off but in normal mode, or else its
-    /// latest false alarm. Returns `None` if neither is in view.
-    fn draw_delay(&self, scene: &mut Scene, row: Rect, server: NodeId) -> Option<()> {
-        let Picture { params, report, periods: all, .. } = self.picture;
-        let own = || all.iter().filter(|period| period.server == server);
-        let ongoing = own().next_back().copied().filter(ModePeriod::is_cut_off_in_normal_mode);
-        let false_alarm = || {
-            let alarms = fault::false_alarms(report, all, params.detection);
-            alarms.into_iter().filter(|it| it.server == server).max_by_key(|it| it.start)
-        };
-        let detected = periods::last_detection_period(own());
-        let unnoticed = || own().copied().rfind(ModePeriod::is_cut_off_in_normal_mode);
-        let period = ongoing.or(detected).or_else(false_alarm).or_else(unnoticed)?;
-        let bar = bars::span(&self.lanes, row, period.start, period.end)?;
-        let (name, delay) = (report.name(server), duration_text(period.length()));
-        let wordings = if ongoing.is_some() {
-            vec![tr!("{name} has not noticed for {delay}"), tr!("unaware for {delay}")]
-        } else if detected.is_some() {
-            vec![tr!("{name} took {delay} to notice"), tr!("{delay} to notice")]
-        } else if period.is_cut_off() {
-            vec![tr!("unaware for {delay}")]
-        } else {
-            vec![
-                tr!("false alarm: a majority was reachable").to_owned(),
-                tr!("false alarm").to_owned(),
-            ]
-        };
-        let [left, right] = [bar.x, bar.right()].map(|x| Point::new(x, bar.center().y));
-        let (line, reach) = (Style::stroke(Color::Red, 1.25), bar.h / 2.0 + ROW_GAP);
-        for end in [left, right] {
-            scene.line(end.offset(0.0, -reach), end.offset(0.0, reach), line.dotted());
-        }
-        scene.line(left, right, Style::stroke(Color::Red, 2.0));
-        let wordings: Vec<&str> = wordings.iter().map(String::as_str).collect();
-        self.annotate(scene, bar, &wordings, self.text.bold().color(Color::Red));
-        if ongoing.is_none() && detected.is_some() {
-            self.draw_timer_start(scene, &period, left);
-        }
-        Some(())
-    }
-
-    /// Explains a delay that is shorter than the timeout, whose timer was running before the `fault`.
-    fn draw_timer_start(&self, scene: &mut Scene, delay: &ModePeriod, fault: Point) {
-        let Picture { params, report, .. } = self.picture;
-        let start = delay.end.saturating_sub(params.detection);
-        if start.as_us() <= self.lanes.from_us
-            || start + Time::us(500) > delay.start
-            || fault::is_paused(report, delay)
-        {
-            return;
-        }
-        let at = Point::new(self.lanes.x(start.as_us()), fault.y);
-        let [timeout, time] = [params.detection, delay.start - start].map(duration_text);
-        let text = tr!("the {timeout} timeout began {time} earlier");
-        let (wordings, style) =
-            ([&*text, tr!("timeout began")], TextStyle::new(13.0).muted().end());
-        if try_fit(scene, scene.bounds(), at.offset(-8.0, 0.0), &wordings, style).is_some() {
-            scene.line(at, fault, Style::stroke(Color::Gray, 2.0));
-            scene.circle(at, 3.0, Style::fill(Color::Gray));
         }
     }
 
@@ -439,13 +424,5 @@ impl<'a> Timeline<'a> {
             let label = tr!("verbatim data" => "{capsule}");
             scene.add_hit(Hit::pointer_only(target, label, bar).symbol("call"));
         }
-    }
-
-    /// Writes a note to the right of `object`, or else to its left.
-    fn annotate(&self, scene: &mut Scene, object: Rect, wordings: &[&str], style: TextStyle) {
-        let (bounds, y) = (scene.bounds(), object.center().y);
-        let (right, left) = (Point::new(object.right() + 5.0, y), Point::new(object.x - 7.0, y));
-        try_fit(scene, bounds, right, wordings, style)
-            .or_else(|| first_fit(scene, bounds, left, wordings, style.end()));
     }
 }

@@ -3,7 +3,7 @@
 //! A *group* is a set of replicas that the run's partitions do not split. Each group fills whole
 //! columns of one or two replicas, so that a partition is a vertical line between two columns.
 
-use diagram_kit::cast::{self, Client, Side};
+use diagram_kit::cast::{Client, Side};
 use machine::{NodeId, NodeSet};
 use scene::{Point, Rect, Scene};
 
@@ -11,16 +11,21 @@ use scene::{Point, Rect, Scene};
 const GROUP_GAP: f32 = 1.0;
 /// The height of the oval's outermost columns, as a share of its greatest height.
 const OUTER_HEIGHT: f32 = 0.62;
+/// The largest width of the stage, as a multiple of its height.
+const ASPECT_MAX: f32 = 2.2;
+/// The largest radius of a replica, in an ordinary and in a roomy pane.
+const RADIUS_MAX: f32 = 32.0;
+const ROOMY_RADIUS_MAX: f32 = 40.0;
 
 /// The positions of the processes.
 pub struct Layout {
+    /// The part of the pane that the stage fills.
+    pub area: Rect,
     /// The centre of each replica, and the side on which its name is clear of the links.
     pub replicas: Vec<(Point, Side)>,
     pub radius: f32,
     /// The room of each client that is shown.
     pub clients: Vec<(NodeId, Rect)>,
-    /// The horizontal position of each gap between two groups, with a replica of each.
-    pub gaps: Vec<(f32, NodeId, NodeId)>,
 }
 
 /// Returns each replica with its column, and with its row from -1 at the top to 1 at the bottom.
@@ -43,39 +48,40 @@ fn cells(groups: &[NodeSet]) -> Vec<(NodeId, f32, f32)> {
 
 impl Layout {
     /// Lays out the groups, and the clients with their home replicas.
-    pub fn new(scene: &Scene, area: Rect, groups: &[NodeSet], homes: &[(NodeId, NodeId)]) -> Self {
-        let cells = cells(groups);
+    pub fn new(scene: &Scene, groups: &[NodeSet], homes: &[(NodeId, NodeId)]) -> Self {
+        let (cells, bounds) = (cells(groups), scene.bounds());
+        let area =
+            bounds.centered((ASPECT_MAX * bounds.h).max(60.0 * cells.len() as f32), bounds.h);
         let last = cells.iter().map(|cell| cell.1).fold(1.0, f32::max);
-        let margin = area.w * if cells.len() > 6 { 0.26 } else { 0.28 };
+        let margin = area.w * if cells.len() > 3 { 0.27 } else { 0.3 };
         let step = (area.w - 2.0 * margin) / last;
-        let radius = cast::node_radius(scene, (area.h * 0.095).min(step * 0.38).clamp(2.0, 28.0));
-        let oval = area.inset(margin, radius + (area.h * 0.1).clamp(18.0, 25.0));
-        let mut replicas = vec![(area.center(), Side::Below); cells.len()];
-        for &(id, column, row) in &cells {
+        let radius_max = if scene.is_roomy() { ROOMY_RADIUS_MAX } else { RADIUS_MAX };
+        let radius = (area.h * 0.11).min(step * 0.33).min(area.w * 0.062).clamp(2.0, radius_max);
+        let oval = area.inset(margin, radius + (area.h * 0.13).max(24.0));
+        let height = |&(_, column, row): &(NodeId, f32, f32)| {
             let outward = 2.0 * column / last - 1.0;
-            let height = 1.0 - (1.0 - OUTER_HEIGHT) * outward * outward;
-            let y = oval.center().y + row * height * oval.h / 2.0;
-            let side = if row < 0.0 { Side::Above } else { Side::Below };
-            replicas[id.index()] = (Point::new(oval.x + step * column, y), side);
-        }
-        let gap = |pair: &[NodeSet]| {
-            let (left, right) = (pair[0].iter().last()?, pair[1].iter().next()?);
-            let [from, to] = [left, right].map(|id| replicas[id.index()].0.x);
-            Some((from.midpoint(to), left, right))
+            row * (1.0 - (1.0 - OUTER_HEIGHT) * outward * outward)
         };
-        let gaps = groups.windows(2).filter_map(gap).collect();
-        let mut layout = Self { replicas, radius, clients: Vec::new(), gaps };
-        layout.place_clients(area, homes);
+        let greatest = cells.iter().map(|it| height(it).abs()).fold(OUTER_HEIGHT, f32::max);
+        let half = (oval.h / 2.0).min(0.62 * oval.w.max(1.0)) / greatest;
+        let mut replicas = vec![(area.center(), Side::Below); cells.len()];
+        for cell @ &(id, column, row) in &cells {
+            let at = Point::new(oval.x + step * column, oval.center().y + height(cell) * half);
+            replicas[id.index()] = (at, if row < 0.0 { Side::Above } else { Side::Below });
+        }
+        let mut layout = Self { area, replicas, radius, clients: Vec::new() };
+        layout.place_clients(homes);
         layout
     }
 
     /// Places each client at the nearer edge, as level with its home as the other clients allow.
-    fn place_clients(&mut self, area: Rect, homes: &[(NodeId, NodeId)]) {
-        let w = (area.w * 0.19).min(112.0);
+    fn place_clients(&mut self, homes: &[(NodeId, NodeId)]) {
+        let area = self.area;
+        let w = (area.w * 0.17).max(76.0).min(area.w * 0.22);
         for (is_left, x) in [(true, area.x), (false, area.right() - w)] {
             let mut column: Vec<(i32, usize)> = Vec::new();
             for (index, &(_, home)) in homes.iter().enumerate() {
-                let at = self.center(home);
+                let at = self.replicas[home.index()].0;
                 column
                     .extend(((at.x < area.center().x) == is_left).then_some((at.y as i32, index)));
             }
@@ -89,24 +95,5 @@ impl Layout {
                 y += h;
             }
         }
-    }
-
-    fn room(&self, id: NodeId) -> Option<Rect> {
-        self.clients.iter().find(|(client, _)| *client == id).map(|(_, room)| *room)
-    }
-
-    /// Returns the centre of a process.
-    pub fn center(&self, id: NodeId) -> Point {
-        let replica = self.replicas.get(id.index()).map(|(at, _)| *at);
-        replica.or_else(|| self.room(id).map(Rect::center)).unwrap_or(Point::new(0.0, 0.0))
-    }
-
-    /// Returns the line between the outlines of two processes.
-    pub fn link(&self, (from, to): (NodeId, NodeId)) -> cast::Line {
-        let edge = |id, other| match self.room(id) {
-            Some(room) => Client::body(room).nearest(self.center(other)).lerp(room.center(), 0.1),
-            None => self.center(id).toward(self.center(other), self.radius),
-        };
-        (edge(from, to), edge(to, from))
     }
 }

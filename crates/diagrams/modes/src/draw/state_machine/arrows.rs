@@ -1,0 +1,164 @@
+//! Draws the transitions of the state machine, each with its evidence.
+
+use super::StateMachine;
+use crate::diagram::duration_text;
+use crate::params::Policy;
+use crate::periods::{DEGRADED, Floor, NORMAL, RECOVERY};
+use crate::target::ModesTarget;
+use diagram_kit::parts::label::try_fit;
+use diagram_kit::state_diagram::draw_arrow;
+use i18n::tr;
+use machine::Time;
+use scene::{Anchor, Color, Hit, Point, Rect, Scene};
+
+/// The distance between an arrow and its label.
+const LABEL_GAP: f32 = 6.0;
+/// The distance between two arrows that point in opposite directions.
+const PAIR_GAP: f32 = 14.0;
+
+/// The horizontal band between two rows of boxes.
+#[derive(Clone, Copy)]
+struct Gap(Rect);
+
+impl Gap {
+    fn down(self, x: f32) -> Vec<Point> {
+        vec![Point::new(x, self.0.y), Point::new(x, self.0.bottom())]
+    }
+
+    fn up(self, x: f32) -> Vec<Point> {
+        self.down(x).into_iter().rev().collect()
+    }
+
+    fn between(self, left: f32, right: f32) -> Rect {
+        Rect { x: left + LABEL_GAP, w: (right - left - 2.0 * LABEL_GAP).max(0.0), ..self.0 }
+    }
+
+    /// Returns the room from an arrow to the left or to the right edge, and its label's anchor.
+    fn beside(self, x: f32, is_left: bool) -> (Rect, Anchor) {
+        if is_left {
+            (self.between(self.0.x - LABEL_GAP, x), Anchor::End)
+        } else {
+            (self.between(x, self.0.right()), Anchor::Start)
+        }
+    }
+}
+
+/// Formats a duration so that no line break separates its unit.
+fn unbroken_duration(time: Time) -> String {
+    duration_text(time).replace(' ', "\u{a0}")
+}
+
+impl StateMachine<'_> {
+    fn gap(&self, above: Rect, below: Rect) -> Gap {
+        Gap(Rect { y: above.bottom(), h: below.y - above.bottom(), ..self.boxes.area })
+    }
+
+    /// Returns the position of an arrow at this distance from the middle, on the side of a policy.
+    fn x(&self, policy: Policy, distance: f32) -> f32 {
+        self.boxes.normal.center().x + if policy == Policy::Cp { -distance } else { distance }
+    }
+
+    pub(super) fn draw_arrows(&self, scene: &mut Scene) {
+        let (params, boxes) = (self.picture.params, &self.boxes);
+        let upper = self.gap(boxes.normal, boxes.degraded[0]);
+        let lower = self.gap(boxes.degraded[0], boxes.recovery);
+        let time = unbroken_duration(params.detection);
+        let lost = [&*tr!("no majority for {time}"), tr!("timeout")];
+        self.draw_fork(scene, upper, (NORMAL, DEGRADED), &lost);
+        let regained = [tr!("hears a majority"), tr!("majority")];
+        if params.skips_recovery() {
+            self.draw_returns(scene, upper, (DEGRADED, NORMAL), &regained);
+        } else {
+            self.draw_fork(scene, lower, (DEGRADED, RECOVERY), &regained);
+            let lost_again = [tr!("loses the majority"), tr!("timeout")];
+            self.draw_returns(scene, lower, (RECOVERY, DEGRADED), &lost_again);
+            self.draw_end_of_recovery(scene);
+        }
+        let (top, middle) = (self.gap(boxes.floor, boxes.normal), boxes.normal.center().x);
+        let (left, right) = (middle - PAIR_GAP / 2.0, middle + PAIR_GAP / 2.0);
+        let is_reached = self.floor == Floor::Reached;
+        let fall = [tr!("no side has a majority"), tr!("no majority anywhere")];
+        self.draw_arrow(scene, &top.up(left), is_reached, fall[0]);
+        self.draw_evidence(scene, top.beside(left, true), is_reached, &fall);
+        let rise = [tr!("a majority recovers")];
+        self.draw_arrow(scene, &top.down(right), false, rise[0]);
+        self.draw_evidence(scene, top.beside(right, false), false, &rise);
+    }
+
+    /// Draws an arrow down on each side. They share their label, because the policy is no evidence.
+    fn draw_fork(&self, scene: &mut Scene, gap: Gap, modes: (usize, usize), evidence: &[&str]) {
+        let (is_latest, used) = (modes == self.latest, self.picture.params.policy);
+        let [left, right] = [Policy::Cp, Policy::Ap].map(|policy| {
+            let x = self.x(policy, self.boxes.spread);
+            self.draw_arrow(scene, &gap.down(x), is_latest && policy == used, evidence[0]);
+            x
+        });
+        let mut room = gap.between(left, right);
+        let (note, style) = (tr!("CP or AP by design"), scene.typography().note);
+        let line = style.font.line_height();
+        let height = line + style.font.wrapped_height(evidence[0], room.w);
+        if self.is_alone && modes.0 == NORMAL && height <= room.h {
+            let below;
+            (room, below) = room.centered(room.w, height).split_top(height - line);
+            try_fit(scene, gap.between(left - 3.0, right + 3.0), below.center(), &[note], style);
+        }
+        self.draw_evidence(scene, (room, Anchor::Middle), is_latest, evidence);
+    }
+
+    /// Draws the arrows up, outside those of a fork. Beside the stage, the unused policy has none.
+    fn draw_returns(&self, scene: &mut Scene, gap: Gap, modes: (usize, usize), evidence: &[&str]) {
+        for policy in [Policy::Cp, Policy::Ap] {
+            let is_used = policy == self.picture.params.policy;
+            if is_used || self.is_alone {
+                let x = self.x(policy, self.boxes.spread + PAIR_GAP);
+                let is_latest = is_used && modes == self.latest;
+                self.draw_arrow(scene, &gap.up(x), is_latest, evidence[0]);
+                self.draw_evidence(scene, gap.beside(x, policy == Policy::Cp), is_latest, evidence);
+            }
+        }
+    }
+
+    fn draw_end_of_recovery(&self, scene: &mut Scene) {
+        let (params, boxes) = (self.picture.params, &self.boxes);
+        let time = unbroken_duration(params.hold);
+        let (long, short) = match (params.catches_up, params.hold) {
+            (false, _) => (tr!("hears a majority for {time}"), tr!("stable")),
+            (true, Time::ZERO) => (tr!("has caught up").to_owned(), tr!("caught up")),
+            (true, _) => (tr!("caught up, and stable for {time}"), tr!("caught up")),
+        };
+        let (from, to, x) = (boxes.recovery, boxes.normal, boxes.area.right() - 1.0);
+        let (low, high) = (from.bottom() - 5.0, to.center().y + 4.0);
+        let corners = [(from.right(), low), (x, low), (x, high), (to.right(), high)];
+        let is_latest = self.latest == (RECOVERY, NORMAL);
+        self.draw_arrow(scene, &corners.map(|(x, y)| Point::new(x, y)), is_latest, &long);
+        let room = Gap(Rect { h: low - from.y, ..from }).between(from.right() - 2.0, x + 2.0);
+        let is_both = params.catches_up && params.hold > Time::ZERO;
+        let medium = if is_both { tr!("caught up and stable") } else { "" };
+        self.draw_evidence(scene, (room, Anchor::Middle), is_latest, &[&long, medium, short]);
+    }
+
+    fn draw_arrow(&self, scene: &mut Scene, corners: &[Point], is_latest: bool, trigger: &str) {
+        let color = match (self.is_alone, is_latest) {
+            (false, true) => Color::Ink,
+            (false, false) => Color::Line,
+            (true, _) => Color::Muted,
+        };
+        draw_arrow(scene, corners, color);
+        let [tail, tip] = [corners[0], corners[1]].map(|at| Rect::around(at, 4.0, 4.0));
+        let label = tr!("Change of mode: {trigger}");
+        scene.add_hit(Hit::pointer_only(ModesTarget::Trigger, label, tail.union(tip)));
+    }
+
+    fn draw_evidence(
+        &self,
+        scene: &mut Scene,
+        (room, anchor): (Rect, Anchor),
+        is_latest: bool,
+        wordings: &[&str],
+    ) {
+        let style = scene.typography().label.anchor(anchor);
+        if self.is_alone || is_latest {
+            scene.fit_text(room, wordings, if self.is_alone { style } else { style.bold() });
+        }
+    }
+}
