@@ -140,7 +140,8 @@ fn each_pane_and_each_tab_is_legible_in_each_built_in_language() {
 #[test]
 fn a_diagram_with_panes_has_a_summary_and_each_pane_fits_a_phone() {
     for entry in with_panes() {
-        let has_summary = entry.panes.iter().any(|it| it.id == SUMMARY && it.when.is_none());
+        let start = open(&lessons::of(entry.id).first_example().link);
+        let has_summary = start.pane_choices().iter().any(|it| it.id == SUMMARY);
         assert!(has_summary && !entry.labels.is_empty(), "{}", entry.id);
         for Pane { id, about, size_min: (width, height), .. } in entry.panes {
             assert!(*width <= PANE_MAX.0 && *height <= PANE_MAX.1, "{}: {id}", entry.id);
