@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { heightAt } from "../js/element/heights.js";
-import { SKETCHES } from "../js/element/sketch-sizes.js";
+import { SKETCHES, STACKS } from "../js/element/sketch-sizes.js";
 
 const table = readFileSync(new URL("../../tests/sketch-heights.tsv", import.meta.url), "utf8").trim();
 const [[, ...widths], ...cases] = table.split("\n").map((line) => line.split("\t"));
@@ -35,6 +35,14 @@ test("a sequence reserves the height of its poster, if time runs in the same dir
 });
 
 test("a bare figure without a view reserves the height of its default view", () => {
-  for (const [src, { keepsMainPicture }] of Object.entries(SKETCHES))
+  for (const [src, { keepsMainPicture }] of Object.entries(SKETCHES).filter(([id, it]) => !(it.keepsMainPicture && STACKS[id])))
     assert.deepEqual(reserved({ src, view: null }), reserved({ src, view: keepsMainPicture ? "main" : "sketch" }), src);
+});
+
+test("a bare figure reserves the height of its default panes, or else that of one pane", () => {
+  const [narrow, , wide] = STACKS.modes.heights;
+  const plain = reserved({ src: "other", view: null });
+  assert.deepEqual(reserved({ src: "modes", view: null }), [narrow, Math.max(wide, plain[1])]);
+  for (const src of ["modes?panes=summary", "modes?system=server", "cap?panes=summary"])
+    assert.deepEqual(reserved({ src, view: null }), plain, src);
 });

@@ -3,7 +3,7 @@
 
 import { diagramOf, hasTwoFigures, isBare, isObserved, isOn, isSmall, keyOf, sourceOf, viewOf, wordsOf } from "./attributes.js";
 import { withOpening } from "./opening.js";
-import { SKETCHES } from "./sketch-sizes.js";
+import { SKETCHES, STACKS } from "./sketch-sizes.js";
 import { isSketchView, LEVEL } from "../figure/sketch-views.js";
 
 /** The widths at which the layout of one run changes. Each list of heights below has an entry for each. */
@@ -129,16 +129,29 @@ export function sequencePoster(el, width) {
 export const isSized = (el) => isBare(el) && isSketchView(viewOf(el)) && posterSize(el, false).height > 0;
 
 /**
+ * Returns the height of a bare figure's stacked panes, or 0 if it is unknown. Only a poster knows that of chosen panes.
+ * @param {Element} el
+ * @param {number} width
+ */
+function stackHeight(el, width) {
+  const link = sourceOf(el);
+  const known = STACKS[diagramOf(link)];
+  if (!known) return 0;
+  // A main picture has a poster for phones if it stacks its panes.
+  if (el.querySelector(":scope>[slot=poster] source[height]")) return posterSize(el, width < LEVEL).height;
+  const [key, value] = known.when ?? [];
+  if (viewOf(el) || keyOf(link, "panes") || (key && (keyOf(link, key) ?? value) !== value)) return 0;
+  const [narrow, medium, wide] = known.heights;
+  return at(width, [narrow, medium, wide, wide, wide]);
+}
+
+/**
  * Returns the height of a bare figure's picture. A poster has the exact height, but only for its own width.
  * @param {Element} el
  * @param {number} width
  */
 function bareHeight(el, width) {
-  if (!isSketchView(viewOf(el)) || !SKETCHES[diagramOf(sourceOf(el))]) {
-    // A main picture has a poster for phones if it stacks its panes.
-    const stacks = el.querySelector(":scope>[slot=poster] source[height]");
-    return Math.max(BARE_PICTURE, stacks ? posterSize(el, width < LEVEL).height : 0);
-  }
+  if (!isSketchView(viewOf(el)) || !SKETCHES[diagramOf(sourceOf(el))]) return Math.max(BARE_PICTURE, stackHeight(el, width));
   if (viewOf(el) === "sequence") return sequencePoster(el, width)?.height ?? sequenceHeight(el, width);
   const poster = posterSize(el, width < LARGE);
   return sketchHeight(el, width) + (poster.height ? poster.height - sketchHeight(el, poster.width || Infinity) : 0);

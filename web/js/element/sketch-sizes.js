@@ -57,3 +57,15 @@ export const SKETCHES = {
     ["show=merkle", 2, 0],
   ] },
 };
+
+/**
+ * For each diagram with panes: the heights of its stacked default panes at the widths 358, 540 and 700. With `when`, only
+ * that value of a parameter has these panes.
+ * @type {Record<string, { heights: number[], when?: string[] } | undefined>}
+ */
+// prettier-ignore
+export const STACKS = {
+  "cap": { heights: [290, 290, 290] },
+  "pacelc": { heights: [830, 830, 346] },
+  "modes": { heights: [550, 550, 350], when: ["system", "replicas"] },
+};

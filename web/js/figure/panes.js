@@ -11,6 +11,9 @@ import { tr } from "../i18n.js";
 /** @type {Record<string, number | undefined>} the direction of each arrow key */
 const ARROWS = { ArrowRight: 1, ArrowLeft: -1 };
 
+/** The largest height to which a picture grows so that it needs no tabs, in CSS pixels. */
+const WHOLE_HEIGHT_MAX = 360;
+
 export class Panes {
   #figure;
   /** The id of a pane of the open tab. It outlasts the player, which each new link replaces. */
@@ -18,6 +21,8 @@ export class Panes {
   /** @type {string[]} the highlighted targets, until their tab is open or the reader has chosen another */
   #wanted = [];
   #isPrinting = false;
+  /** The height that the picture keeps for all its panes, or 0. */
+  #wholeHeight = 0;
   /** The state that the row shows. */
   #shown = "";
   /** @type {HTMLElement} the row of tabs */
@@ -74,15 +79,28 @@ export class Panes {
     const { stage, root } = figure;
     if (!stage.width) return;
     if (this.#wanted.length && !this.el.hidden) this.#openWanted();
+    this.#makeRoomForAll();
     const tabs = figure.call("pane_tabs") ?? [];
     const stacked = this.#isStacked ? figure.call("stacked_height", stage.width) : undefined;
     const state = JSON.stringify([tabs, stacked, figure.guide.isFramed]);
     if (state === this.#shown) return;
     this.#shown = state;
-    // css/bare.css and the styles for print read this property.
-    root.style.setProperty("--stacked", stacked ? `max(var(--high, 0px), ${stacked}px)` : "");
+    stage.area.classList.toggle("stacked", Boolean(stacked));
+    root.style.setProperty("--stacked", `${stacked ?? 0}px`);
     // The row keeps its place during print, so that the picture does not change its size.
     if (!this.#isPrinting) this.#showTabs(tabs);
+  }
+
+  /** Raises the picture if all panes need little more height than their tabs would. */
+  #makeRoomForAll() {
+    const { stage } = this.#figure;
+    const needed = this.#isStacked ? 0 : (this.#figure.call("stacked_height", stage.width) ?? 0);
+    const height = needed <= WHOLE_HEIGHT_MAX ? needed : 0;
+    if (height === this.#wholeHeight || this.#isPrinting) return;
+    this.#wholeHeight = height;
+    stage.area.classList.toggle("whole", height > 0);
+    stage.area.style.setProperty("--whole", `${height}px`);
+    if (height > stage.height) stage.resize();
   }
 
   #openWanted() {
@@ -123,9 +141,7 @@ export class Panes {
     const sharesRow = tabs.length > 0 && stage.tabs.el.offsetHeight > 0;
     if (sharesRow && this.el.parentNode !== stage.tabs.el) stage.tabs.el.prepend(this.el);
     if (!sharesRow && this.el.nextSibling !== stage.area) stage.area.before(this.el);
-    // The other views stay reachable by keyboard, although css/panes.css hides their first tab.
-    const [main, next] = stage.tabs.tabs;
-    if (next && main.tabIndex === 0) next.tabIndex = sharesRow ? 0 : -1;
+    stage.tabs.makeRoom(sharesRow ? tabs.length : 0);
     show(this.el, sharesRow || (tabs.length > 0 && isMain));
     list(this.el, tabs, {
       key: (/** @type {PaneTab} */ { panes }) => panes[0],

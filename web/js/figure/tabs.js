@@ -7,6 +7,9 @@ import { tr } from "../i18n.js";
 /** The index that stands for all views side by side. */
 export const ALL_VIEWS = -1;
 
+/** The largest number of tabs in the row, unless the panes alone need more. */
+const TABS_MAX = 3;
+
 /** The id of that layout in links and attributes. */
 const ALL_ID = "all";
 
@@ -25,6 +28,10 @@ export class Tabs {
   /** @type {string[]} the ids of the views that are too dense for a narrow figure */
   #dense;
   #isNarrow = false;
+  /** The number of tabs of panes that take the place of the main picture's tab. */
+  #paneCount = 0;
+  /** @type {ViewButton[]} the menu's items for the views whose tabs have no room beside those of the panes */
+  #folded;
   /** @type {HTMLElement} the menu "Inspect" */
   #menu;
 
@@ -53,8 +60,9 @@ export class Tabs {
     this.tabs = [...views.keys()].filter((view) => view === 0 || views[view].tab).map((view) => make(view));
     const offered = offers.map(({ view, summary }) => make(this.indexOf(view) ?? 0, summary));
     const others = [...views.keys(), ALL_VIEWS].filter((view) => ![...this.tabs, ...offered].some((el) => el.view === view));
+    this.#folded = this.tabs.slice(1).map(({ view }) => make(view));
     /** The items of the menu. Only those of the offered views and of the extra ones are visible. */
-    this.items = [...offered, ...others.map((view) => make(view))];
+    this.items = [...this.#folded, ...offered, ...others.map((view) => make(view))];
     for (const tab of this.tabs) tab.setAttribute("role", "tab");
     const inspect = new Dropdown(
       h("button", { type: "button" }, h("span", {}, tr("Inspect", {}, "menu of views")), this.#inspected),
@@ -106,9 +114,25 @@ export class Tabs {
     this.#showItems();
   }
 
+  /** @param {number} count the number of tabs of panes in this row */
+  makeRoom(count) {
+    if (count === this.#paneCount) return;
+    this.#paneCount = count;
+    this.#showSelection();
+  }
+
+  /** The items that the menu can show now. */
+  get #usableItems() {
+    const isCrowded = this.#paneCount > 0 && this.#paneCount + this.#folded.length > TABS_MAX;
+    return this.items.filter((el) => isCrowded || !this.#folded.includes(el));
+  }
+
   #showItems() {
+    const usable = this.#usableItems;
     const offered = this.#offered.filter((id) => !this.#isNarrow || !this.#dense.includes(id));
-    for (const el of this.items) show(el, el.view === this.#selected || this.#extra.has(el.view) || offered.includes(this.idOf(el.view)));
+    /** @param {ViewButton} el */
+    const isWanted = (el) => el.view === this.#selected || this.#extra.has(el.view) || offered.includes(this.idOf(el.view));
+    for (const el of this.items) show(el, usable.includes(el) && (this.#folded.includes(el) || isWanted(el)));
     this.#menu.classList.toggle("single", this.items.filter((el) => !el.hidden).length === 1);
   }
 
@@ -116,12 +140,20 @@ export class Tabs {
   select(view) {
     if (view === this.#selected) return;
     this.#selected = view;
-    const item = this.items.find((el) => el.view === view);
     // The reader must be able to return to that view.
-    if (item?.hidden) this.#extra.add(view);
+    if (this.#usableItems.find((el) => el.view === view)?.hidden) this.#extra.add(view);
+    this.#showSelection();
+  }
+
+  #showSelection() {
+    const [view, usable] = [this.#selected ?? 0, this.#usableItems];
+    const item = usable.find((el) => el.view === view);
+    const shown = this.tabs.filter((tab) => (tab.view ? usable.every((el) => el.view !== tab.view) : !this.#paneCount));
+    const tabStop = shown.find((tab) => tab.view === view) ?? shown[0];
     for (const tab of this.tabs) {
+      show(tab, shown.includes(tab));
       tab.setAttribute("aria-selected", String(tab.view === view));
-      tab.tabIndex = tab.view === (item ? 0 : view) ? 0 : -1;
+      tab.tabIndex = tab === tabStop ? 0 : -1;
     }
     for (const el of this.items) el.setAttribute("aria-current", String(el === item));
     text(this.#inspected, item ? this.#labelOf(view) : "");

@@ -1,4 +1,4 @@
-//! Generates the data from which the element reserves a sketch's height before any module has loaded.
+//! Generates the data from which the element reserves a picture's height before any module has loaded.
 
 use crate::helpers::{open, run};
 use catalogue::ENTRIES;
@@ -20,6 +20,16 @@ const HEADER: &str = "\
  */
 // prettier-ignore
 export const SKETCHES = {
+";
+
+const PANES_HEADER: &str = "
+/**
+ * For each diagram with panes: the heights of its stacked default panes at the widths 358, 540 and 700. With `when`, only
+ * that value of a parameter has these panes.
+ * @type {Record<string, { heights: number[], when?: string[] } | undefined>}
+ */
+// prettier-ignore
+export const STACKS = {
 ";
 
 /// Links whose heights `web/tests/heights.test.js` checks, besides the defaults and the openings.
@@ -67,6 +77,21 @@ fn sizes(entry: &Entry) -> Vec<(String, usize, usize)> {
     sizes
 }
 
+/// Returns the part of the script that has the heights of stacked panes.
+fn stacks() -> String {
+    let mut script = PANES_HEADER.to_owned();
+    for entry in ENTRIES.iter().filter(|entry| !entry.panes.is_empty()) {
+        let figure = open(entry.id);
+        let heights = [358.0, 540.0, 700.0].map(|it| figure.stacked_height(Some(0), it));
+        let heights = heights.map(|it| it.expect("default panes") as u32);
+        let condition =
+            figure.panes()[0].when.map(|(key, value)| format!(", when: {:?}", [key, value]));
+        let (id, condition) = (entry.id, condition.unwrap_or_default());
+        _ = writeln!(script, "  {id:?}: {{ heights: {heights:?}{condition} }},");
+    }
+    script + "};\n"
+}
+
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn the_element_knows_the_sizes_of_sketches() {
@@ -88,6 +113,6 @@ fn the_element_knows_the_sizes_of_sketches() {
         let [narrow, wide] = [350.0, 700.0].map(|width| figure.sketch_height(width));
         _ = writeln!(cases, "{link}\t{narrow}\t{wide}");
     }
-    assert_current("web/js/element/sketch-sizes.js", &(script + "};\n"));
+    assert_current("web/js/element/sketch-sizes.js", &(script + "};\n" + &stacks()));
     assert_current("tests/sketch-heights.tsv", &cases);
 }

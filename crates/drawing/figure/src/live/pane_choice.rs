@@ -3,7 +3,7 @@
 use super::{Figure, all_views};
 use crate::Frame;
 use crate::panes::{self, Layout, Pane, PaneChoice, PaneTab};
-use i18n::translate;
+use i18n::{tr, translate};
 use params::{Link, Warning};
 use scene::{PlacedPane, Scene, Target};
 
@@ -26,6 +26,17 @@ pub(super) struct PaneState {
 impl PaneState {
     pub(super) fn new(chosen: Vec<&'static str>) -> Self {
         Self { chosen, open: "", has_tabs: true, scale: 1.0 }
+    }
+}
+
+/// Returns the name of a tab with these panes, of which there is at least one.
+fn tab_label(panes: &[Pane]) -> &'static str {
+    let group = panes[0].group_label;
+    let has_other_group = |pane: &Pane| ![pane.label, group].contains(&pane.group_label);
+    match panes {
+        [pane] => translate(pane.label),
+        _ if panes.iter().any(has_other_group) => tr!("tab of several panes" => "Overview"),
+        _ => translate(group),
     }
 }
 
@@ -99,7 +110,7 @@ impl Figure {
     pub fn pane_tabs(&self, frame: Frame) -> Vec<PaneTab> {
         let (tabs, open) = self.tabs_and_open_index(frame);
         let tab = |(index, panes): (usize, &Vec<Pane>)| PaneTab {
-            label: translate(if panes.len() > 1 { panes[0].group_label } else { panes[0].label }),
+            label: tab_label(panes),
             panes: panes.iter().map(|pane| pane.id).collect(),
             is_open: index == open,
         };

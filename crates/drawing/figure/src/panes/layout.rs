@@ -38,6 +38,19 @@ fn width_min(panes: &[Pane]) -> f32 {
     panes.iter().map(|pane| pane.size_min.0 + 2.0 * MARGIN).sum()
 }
 
+/// Returns true if a division before the pane with this index separates the panes of one group.
+fn divides_group(panes: &[Pane], index: usize) -> bool {
+    panes.get(index).is_some_and(|next| {
+        let label = next.group_label;
+        label != next.label && label == panes[index - 1].group_label
+    })
+}
+
+/// Returns true if a break before the pane at `index` would separate two panes of one group.
+fn splits_group(panes: &[Pane], index: usize) -> bool {
+    panes.get(index).is_some_and(|pane| pane.group_label == panes[index - 1].group_label)
+}
+
 impl Layout {
     /// Arranges the `chosen` panes, which are some of the `declared` ones.
     pub(crate) fn new(chosen: &[Pane], declared: &[Pane], width: f32) -> Self {
@@ -54,10 +67,17 @@ impl Layout {
                 _ => middle.push(pane),
             }
         }
-        // The rows are as few as possible, and equally long.
+        // The rows are as few as possible, and equally long. They keep groups together if they can.
         let lengths = (1..=middle.len()).map(|rows| middle.len().div_ceil(rows));
-        let fits = |length: &usize| middle.chunks(*length).all(|row| width_min(row) <= width);
-        let length = lengths.into_iter().find(fits).unwrap_or(1);
+        let fits = |length: &usize| {
+            middle.chunks(*length).all(|row| width_min(row) <= width)
+                && !divides_group(&middle, *length)
+        };
+        let keeps_groups = |length: &usize| {
+            (*length..middle.len()).step_by(*length).all(|index| !splits_group(&middle, index))
+        };
+        let mut lengths = lengths.filter(fits);
+        let length = lengths.clone().find(keeps_groups).or_else(|| lengths.next()).unwrap_or(1);
         let rows = above.into_iter().chain(middle.chunks(length).map(Row::new)).chain(below);
         Self { width, rows: rows.collect() }
     }
@@ -96,8 +116,8 @@ impl Layout {
         placed
     }
 
-    /// Divides the `chosen` panes into as few tabs as their order allows. Each tab fits the size,
-    /// unless it has only one pane.
+    /// Divides the `chosen` panes into as few tabs as their order and their groups allow. Each tab
+    /// fits the size, unless it has only one pane.
     pub(crate) fn tabs(
         chosen: &[Pane],
         declared: &[Pane],
@@ -105,8 +125,13 @@ impl Layout {
     ) -> Vec<Vec<Pane>> {
         let (mut tabs, mut rest) = (Vec::new(), chosen);
         while !rest.is_empty() {
-            let fits = |count: &usize| Self::new(&rest[..*count], declared, width).fits(height);
-            let (tab, later) = rest.split_at((1..=rest.len()).rfind(fits).unwrap_or(1));
+            let fits = |count: &usize| {
+                Self::new(&rest[..*count], declared, width).fits(height)
+                    && !divides_group(rest, *count)
+            };
+            let mut counts = (1..=rest.len()).rev().filter(fits);
+            let whole_groups = counts.clone().find(|count| !splits_group(rest, *count));
+            let (tab, later) = rest.split_at(whole_groups.or_else(|| counts.next()).unwrap_or(1));
             tabs.push(tab.to_vec());
             rest = later;
         }
@@ -118,15 +143,15 @@ impl Layout {
 mod tests {
     use super::*;
 
-    const fn leaf(id: &'static str) -> Pane {
-        Pane::new(id, "", (160.0, 250.0))
+    const fn leaf(id: &'static str, group: &'static str) -> Pane {
+        Pane::new(id, group, (160.0, 250.0))
     }
 
     const TREE: [Pane; 5] = [
-        leaf("a"),
-        leaf("b"),
-        leaf("c"),
-        leaf("d"),
+        leaf("a", "left"),
+        leaf("b", "left"),
+        leaf("c", "right"),
+        leaf("d", "right"),
         Pane { place: Place::Above(70.0), ..Pane::new("summary", "", (320.0, 280.0)) },
     ];
 
@@ -145,8 +170,19 @@ mod tests {
     fn a_phone_gets_the_panes_that_fit_and_tabs_for_the_others() {
         assert_eq!(tabs(&TREE, (900.0, 460.0)), ["a b c d summary"]);
         assert_eq!(tabs(&TREE, (358.0, 330.0)), ["a b", "c d", "summary"]);
+        assert_eq!(tabs(&TREE[..4], (540.0, 330.0)), ["a b", "c d"]);
         assert_eq!(tabs(&RUN, (358.0, 330.0)), ["stage timeline", "summary"]);
         assert_eq!(tabs(&RUN, (100.0, 100.0)), ["stage", "timeline", "summary"]);
+    }
+
+    #[test]
+    fn a_tab_keeps_the_panes_of_a_group_together() {
+        let mut grouped = TREE;
+        for (pane, group_label) in grouped.iter_mut().zip(["left", "left", "right", "right"]) {
+            pane.group_label = group_label;
+        }
+        assert_eq!(tabs(&TREE, (520.0, 330.0)), ["a b c", "d summary"]);
+        assert_eq!(tabs(&grouped, (520.0, 330.0)), ["a b", "c d", "summary"]);
     }
 
     #[test]
