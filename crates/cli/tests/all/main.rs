@@ -22,6 +22,7 @@ mod manual;
 mod manual_examples;
 mod mdbook;
 mod messages;
+mod panes;
 mod permalinks;
 mod quorum;
 mod reference;

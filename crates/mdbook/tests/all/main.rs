@@ -1,6 +1,7 @@
 //! The preprocessor's library, through its public interface.
 
 mod notes;
+mod panes;
 mod ranges;
 mod released_chapter;
 mod scenarios;

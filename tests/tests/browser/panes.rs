@@ -1,0 +1,89 @@
+//! The panes of a main picture: their tabs on a phone, their stack in a bare figure, and their choice in Share.
+
+use crate::header::shown;
+use crate::host_page::{eval_on_figure, open_in_column, wait_until_true};
+use crate::reader::{Reader, strings};
+use serde_json::json;
+use suite::browser::{Screen, Theme, key};
+
+const RUN: &str = "modes/?panes=stage,summary&t=1";
+
+const OPEN_TAB: &str = ".pane-tabs [aria-selected=true]";
+
+/// An object that only the stage has.
+const REPLICA: &str = "n:A";
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_phone_offers_the_other_panes_as_tabs_and_keeps_the_open_one() {
+    let reader = Reader::new(Screen::PHONE, Theme::Light, RUN);
+    reader.wait_for_text(OPEN_TAB, "Replicas");
+    assert_eq!(shown(&reader, ".views .pane-tabs button"), ["Replicas", "State machine"]);
+    let place = "return JSON.stringify(document.querySelector('.area').getBoundingClientRect())";
+    let (before, picture) = (reader.run(place, &[]), reader.picture_hash());
+    reader.tap(".pane-tabs button:last-child");
+    reader.wait_for_text(OPEN_TAB, "State machine");
+    reader.wait_for_picture_change(&picture);
+    assert_eq!(reader.run(place, &[]), before);
+    assert_eq!(reader.accessibility_violations_in(".views"), [""; 0]);
+    let slider = "const slider = document.querySelector('.params [type=range]'); slider.stepUp(9); \
+        for (const type of ['input', 'change']) slider.dispatchEvent(new Event(type, { bubbles: true }))";
+    reader.run(slider, &[]);
+    reader.wait_until("the changed run", || {
+        !reader.address().contains("?v=1&panes=") && reader.address().contains("v=1")
+    });
+    assert!(reader.address().contains("panes=stage,summary"), "{}", reader.address());
+    assert_eq!(reader.text(OPEN_TAB), "State machine");
+    reader.run("document.querySelector(arguments[0]).focus()", &[json!(OPEN_TAB)]);
+    reader.press(key::LEFT);
+    reader.wait_for_text(OPEN_TAB, "Replicas");
+    reader.assert_no_errors("with tabs");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_highlight_opens_its_tab() {
+    let body = format!(
+        "<bivalent-figure src='{RUN}'><ol slot=steps><li data-t=1>One</li>\
+         <li data-t=1.1 data-highlight='{REPLICA}'>Two</li></ol></bivalent-figure>"
+    );
+    let browser = open_in_column(Screen::PHONE, &body);
+    let is_open = |label: &str| format!("shown('{OPEN_TAB}')[0]?.textContent === '{label}'");
+    wait_until_true(&browser, &is_open("Replicas"));
+    eval_on_figure(&browser, "inside('.pane-tabs').lastChild.click()");
+    wait_until_true(&browser, &is_open("State machine"));
+    eval_on_figure(&browser, "inside('.caption .go').click()");
+    wait_until_true(&browser, &is_open("Replicas"));
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_bare_figure_stacks_its_panes_unless_its_height_is_fixed() {
+    let body = format!("<bivalent-figure bare src='{RUN}'></bivalent-figure>");
+    let browser = open_in_column(Screen::PHONE, &body);
+    let needed = "figure.figure.call('stacked_height', figure.figure.stage.width)";
+    let height = "shown('.area')[0].offsetHeight";
+    wait_until_true(&browser, &format!("{needed} > 400 && {height} === {needed}"));
+    eval_on_figure(&browser, "figure.style.setProperty('--bivalent-height', '300px')");
+    wait_until_true(&browser, &format!("{height} < 300 && !shown('.pane-tabs').length"));
+    assert_eq!(browser.console_errors(), [""; 0]);
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn share_chooses_the_panes_of_its_links_and_pictures() {
+    let reader = Reader::on_desktop(RUN);
+    reader.run(crate::share::CAPTURE_DOWNLOADS, &[]);
+    reader.press_named("Share");
+    reader.wait_for_text("dialog", "Parts of the picture");
+    reader.click("dialog .panes [value=stage]");
+    let fields = "const values = [...document.querySelectorAll('.copy :is(input,textarea)')].map(it => it.value); \
+        return values[0].includes('panes=summary') && values";
+    let fields = strings(&reader.wait_for("the new link", fields));
+    assert!(fields.iter().all(|it| it.contains("panes=summary")), "{fields:?}");
+    assert_eq!(reader.count("dialog .panes [value=summary]:checked:disabled"), 1);
+    reader.run("document.querySelectorAll('dialog details').forEach(it => it.open = true)", &[]);
+    reader.press_named("SVG");
+    assert!(reader.wait_for_download("modes.svg").contains("panes=summary"));
+    reader.assert_no_errors("after the choice");
+}
