@@ -126,7 +126,9 @@ impl Selection {
             // A browser test costs seconds, and most of them only use a diagram to test a page.
             Kind::Browser => {
                 let own = source.without_helpers();
-                own.names_diagram(id) || own.code.contains("selected()")
+                // The chapter's page loads every diagram, and needs the images of all.
+                let opens_chapter = source.code.contains("read/");
+                (own.names_diagram(id) || own.code.contains("selected()")) && !opens_chapter
             }
             _ if test.package == DATABASES.0 => id == DATABASES.1,
             Kind::Unit => true,
