@@ -1,4 +1,4 @@
-//! The guide under the picture: its steps, its question, and leaving and resuming it.
+//! The guide under the picture: its steps, its question and its end.
 
 use crate::reader::Reader;
 use content::lessons::{self, Step};
@@ -14,20 +14,20 @@ const QUESTION_FAULTS: &str = "const box = css => document.querySelector(css).ge
     const marks = [...document.querySelectorAll('.marks :is(.ticks, .cuts)')].map(el => el.getBBox()); \
     const chart = [...document.querySelectorAll('.chart-slot, .chart-slot *')]; \
     const faults = { \
-      'a mark is ahead': range.checkVisibility() && marks.some(({ x, width }) => x + width > playhead + 1), \
+      'a mark is ahead': document.querySelector('.marks').checkVisibility() && marks.some(({ x, width }) => x + width > playhead + 1), \
       'the chart is shown': chart.some(el => el.checkVisibility({ visibilityProperty: true })), \
-      'answers share a row with Back': box('.answers').bottom > box('.caption .steps').top, \
+      'answers cover the playback bar': box('.answers').bottom > box('.playback').top + 1, \
       'playback is off the screen': box('.playback').bottom + scrollY > innerHeight, \
     }; \
     return Object.keys(faults).filter(name => faults[name])";
 
 impl Reader {
     /// Waits until the page shows a step: its caption, its moment and its view.
-    fn wait_for_step(&self, step: &Step) {
+    pub fn wait_for_step(&self, step: &Step) {
         self.wait_for_text(".caption .serif", &step.caption);
         let time = format!(
             "return Math.abs(document.querySelector('.track input').value - {}) < 1000 \
-                            && document.querySelector('.play').ariaLabel === 'Play'",
+                            && document.querySelector('.play').ariaLabel !== 'Pause'",
             step.at.as_us()
         );
         self.wait_for("a pause at the step", &time);
@@ -44,10 +44,10 @@ impl Reader {
         self.open_page(&format!("{id}/"));
         self.wait_for_step(&example.opening());
         assert!(self.address().ends_with(&format!("{id}/")), "{}", self.address());
-        self.press_named("Guide me");
         let steps = example.steps();
+        self.press_named(&format!("Explain it in {} steps", steps.len()));
         for (index, step) in steps.iter().enumerate() {
-            self.wait_for_text(".caption small", &format!("Step {} of {}", index + 1, steps.len()));
+            self.wait_for_text(".step-row [aria-current=step]", &(index + 1).to_string());
             self.wait_for_step(step);
             if let Some(question) = &step.question {
                 self.wait_for_text(".caption", &question.text);
@@ -70,22 +70,21 @@ impl Reader {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_guide_plays_to_each_step_asks_a_question_and_ends_with_a_task() {
-    let reader = Reader::on_desktop("cap/");
-    reader.follow_guide("cap");
+    let reader = Reader::on_desktop("quorums/");
+    reader.follow_guide("quorums");
     reader.assert_no_errors("at the last step");
-    let steps = lessons::of("cap").first_example().steps();
-    reader.press_named("Back");
+    let steps = lessons::of("quorums").first_example().steps();
+    reader.press_named(&format!("Step {} of", steps.len() - 1));
     reader.wait_for_step(&steps[steps.len() - 2]);
-    // This step changes the store, and its question is answered.
-    assert_eq!(reader.count(".row.lit[data-see='control:mode']"), 1);
-    assert_eq!(reader.count(".row.lit"), 1);
-    let marks = "return document.querySelector('.marks').textContent.includes('healed')";
-    reader.wait_for("a later mark", marks);
+    // This step has a smaller cluster, and a guide without names always shows the result.
+    assert_eq!(reader.count(".playback .row[data-see='control:n']"), 1);
+    assert_eq!(reader.count(".playback .row"), 1);
+    assert!(reader.is_shown(".headline"));
     reader.press_named("Next");
     reader.wait_for_step(&steps[steps.len() - 1]);
 
     reader.press_named("Try it yourself");
-    let task = &lessons::of("cap").tasks[0];
+    let task = &lessons::of("quorums").tasks[0];
     reader.wait_for_text(".task", &task.goal);
     reader.press_named("Show a hint");
     reader.wait_for_text(".task", &task.hints[0]);
@@ -113,7 +112,8 @@ fn a_touch_screen_is_asked_for_a_tap() {
     }
     let reader = Reader::blank(&BrowserConfig::new(Screen::PHONE, Theme::Light));
     reader.open_page("cap/");
-    reader.wait_for_text(".invitation", "Tap to read");
+    let invitation = lessons::of("cap").invitation.as_ref().expect("an invitation");
+    reader.wait_for_text(".invitation", &invitation.touch);
     let hint = "const { Player } = await imported(arguments[0], 'cap.js'); \
                 return new Player('cap').schema().hint";
     let hint = reader.run_async(hint, &[json!(site::url())]);
@@ -137,45 +137,28 @@ fn the_picture_invites_a_click_until_the_first_one_but_not_during_the_guide() {
     wait_for_note(false);
     reader.open_page("cap/");
     wait_for_note(true);
-    reader.press_named("Guide me");
+    reader.press_named("Explain it in");
     wait_for_note(false);
-    reader.press_named("Back");
+    reader.press_named("Whole diagram");
     wait_for_note(true);
     reader.click(".hits button");
-    assert_eq!(reader.count(".invitation"), 0);
-}
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn a_control_pauses_the_guide_and_the_guide_can_be_resumed() {
-    let reader = Reader::on_desktop("cap/");
-    reader.open_page("cap/");
-    let first = &lessons::of("cap").first_example().steps()[0];
-    reader.press_named("Guide me");
-    reader.wait_for_step(first);
-    let hash = reader.run_hash();
-    reader.type_param("latency", "90");
-    reader.wait_for_text(".caption", "Client 2 gets the old value");
-    assert_ne!(reader.run_hash(), hash);
-    reader.press_named("Resume the guide");
-    reader.wait_for_step(first);
-    assert_eq!(reader.run_hash(), hash);
+    wait_for_note(false);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_example_opens_at_its_first_step_and_back_leaves_it() {
-    let reader = Reader::on_desktop("cap/?seed=99&t=1");
-    let example = &lessons::of("cap").examples[1];
+    let reader = Reader::on_desktop("quorums/?seed=99&t=1");
+    let example = &lessons::of("quorums").examples[1];
     reader.press_named(&example.title);
     reader.wait_for_text(".presets [aria-current=true]", &example.title);
-    reader.wait_for_text(".byline", &example.title);
+    reader.wait_for_text(".step-row", &example.title);
     reader.wait_for_step(&example.steps()[0]);
     reader.run("history.back()", &[]);
     reader.wait_for("the previous run", "return location.search.includes('seed=99')");
     assert_eq!(reader.count(".presets [aria-current=true]"), 0);
 
     // A link to the example's run without a time opens at the example's moment too.
-    reader.open_page(&format!("cap/?{}", example.query()));
+    reader.open_page(&format!("quorums/?{}", example.query()));
     reader.wait_for_step(&example.opening());
 }

@@ -64,11 +64,11 @@ fn a_key_and_a_tap_in_the_picture_do_the_same_as_the_folded_copy() {
 fn a_step_lights_the_pictures_control_and_other_views_and_embeds_have_the_copy() {
     let reader = Reader::blank(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
     open(&reader, "layers", "lie");
-    reader.press_named("Guide me");
+    reader.press_named("Explain it in");
     let steps = lessons::of("layers").first_example().opening_and_steps();
     for step in steps[1..].iter().take_while(|it| it.highlight != ["control:lie"]) {
         reader.wait_for_text(".caption", &step.caption);
-        reader.click(".caption .go");
+        reader.click(".guide-me");
     }
     wait_for_element(&reader, ".hits .lit[data-see='control:lie']");
 

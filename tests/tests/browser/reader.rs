@@ -156,9 +156,15 @@ impl Reader {
         self.wait_with_context(css, &format!("{text} in {css}"), &script);
     }
 
-    /// Waits until a tab, or else the button "Inspect", names this view as the open one.
+    /// Waits until a tab, or else the button "Inspect", names this view as the open one. A page may
+    /// hide both.
     pub fn wait_for_view(&self, label: &str) {
-        self.wait_for_text("[role=tab][aria-selected=true], .inspect > button b", label);
+        let css = "[role=tab][aria-selected=true], .inspect > button b";
+        let script = format!(
+            "return [...document.querySelectorAll('{css}')].some(el => el.textContent.includes({}))",
+            json!(label)
+        );
+        self.wait_with_context(css, &format!("the view {label}"), &script);
     }
 
     /// Opens the menu of a target in the picture, and clicks the item that starts with `choice`.
