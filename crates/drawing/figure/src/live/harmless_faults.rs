@@ -13,7 +13,7 @@ use crate::run::FaultEvent;
 use crate::{Cue, CueKind, Frame, MilestoneId, MilestoneResult, RunTarget, Tone};
 use i18n::tr;
 use machine::Time;
-use scene::{Rect, Scene};
+use scene::{PlacedPane, Rect, Scene};
 
 /// The share by which a measured result may differ from that of the control run.
 const MAGNITUDE_TOLERANCE: f64 = 0.1;
@@ -56,9 +56,10 @@ fn has_same_answers(runs: [(&dyn Instance, Time); 2]) -> bool {
 }
 
 /// Returns the places at which the main picture marks lost messages at the time `at`.
-fn loss_marks(run: &mut dyn Instance, at: Time) -> Vec<Rect> {
+fn loss_marks(run: &mut dyn Instance, at: Time, panes: &[PlacedPane]) -> Vec<Rect> {
     let mut scene = Scene::default();
     scene.clear(WIDE.width, WIDE.height);
+    scene.panes = panes.to_vec();
     run.seek(at);
     run.sync_to_playhead();
     run.draw(WIDE, &mut scene);
@@ -111,9 +112,10 @@ impl Figure {
             && faults(run, at).any(|it| matches!(it, FaultEvent::ReceiverDown(id) if is_key(id)));
         let moment = self.matching_moment(&*control, &cues, at).filter(|_| !is_touched)?;
         // Drawing changes an instance, so a copy of the run is drawn.
-        let marks = loss_marks(&mut *self.params.complete(&run.ev())?, at);
+        let (_, panes) = self.place_panes(WIDE);
+        let marks = loss_marks(&mut *self.params.complete(&run.ev())?, at, &panes);
         // A partition leaves marks in both runs.
-        let expected = loss_marks(&mut *control, moment);
+        let expected = loss_marks(&mut *control, moment, &panes);
         let is_expected = |mark: &Rect| expected.iter().any(|it| it.overlaps(*mark));
         marks.iter().all(is_expected).then(|| sentence(losses, crashes))
     }
