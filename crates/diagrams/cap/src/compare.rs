@@ -41,8 +41,13 @@ pub fn draw(
 ) {
     let (other, now) = (other_run(cache, context), context.run.now());
     other.seek(now);
+    // A name in the upper picture must stay out of the lower one.
+    scene.reserved.push(area.row(1, 2, 6.0));
     for (row, mode) in [Mode::Cp, Mode::Ap].into_iter().enumerate() {
         let half = area.row(row, 2, 6.0);
+        if row == 1 {
+            scene.reserved.retain(|it| *it != half);
+        }
         if mode == context.params.mode {
             draw_store(context.monitor, context.run, mode, half, scene);
         } else if other.run.now() < now {

@@ -10,13 +10,14 @@ use figure::run::Run as _;
 use i18n::tr;
 use scene::{Rect, Scene};
 use store_kit::cluster::DrawContext;
+use store_kit::cluster::param_groups::Pace;
 
-const STAGE: Pane = Pane::new("stage", tr!(const "Cluster"), (320.0, 190.0))
+const STAGE: Pane = Pane::new("stage", tr!(const "Cluster"), (270.0, 165.0))
     .about(tr!(const "The replicas and their clients exchange messages across a network."));
 
 const TIMELINE: Pane = Pane {
     place: Place::Below,
-    ..Pane::new("timeline", tr!(const "Timeline"), (300.0, 80.0))
+    ..Pane::new("timeline", tr!(const "Timeline"), (270.0, 80.0))
         .about(tr!(const "Each client has a lane that shows its requests over time."))
 };
 
@@ -71,8 +72,13 @@ fn make_room_for_lanes(strip_height: f32, scene: &mut Scene) {
 
 fn draw_summary(cache: &mut Option<OtherRun>, context: &DrawContext<'_, Cap>, scene: &mut Scene) {
     let (run, mode) = (context.run, context.params.mode);
-    let (other, end) = (compare::other_run(cache, context), run.computed_until());
-    let own = Some(context.monitor.report(run, end));
-    let other = (other.run.computed_until() >= end).then(|| other.report(end));
+    let (now, end) = (run.now(), run.computed_until());
+    let (own, other) = (context.monitor.report(run, now), compare::other_run(cache, context));
+    // The stores answer at different times, and playback rests on the chosen one's last answer.
+    let is_over = context.params.clients.pace == Pace::Manual
+        && own.operations().iter().all(|it| it.ended_by(now).is_some());
+    let until = if is_over { end } else { now };
+    let (own, other) =
+        (Some(own), (other.run.computed_until() >= until).then(|| other.report(until)));
     summary::draw(mode, if mode == Mode::Cp { [own, other] } else { [other, own] }, scene);
 }

@@ -1,7 +1,6 @@
-//! The outcomes of a whole run's requests on each side of its partitions, in words for the summary.
+//! The outcomes of a run's requests so far on each side of its partitions, in words for the summary.
 
 use i18n::tr;
-use machine::Time;
 use protocols::store::client::Op;
 use scene::{Color, number};
 use store_kit::cluster::client_box::ClientBox;
@@ -17,7 +16,7 @@ pub struct SideOutcome {
     pub short_result: String,
     /// The colour of the outcome.
     pub color: Color,
-    /// The duration of a single request, or the number of requests. It is empty if there are none.
+    /// The duration of a single request, or the number of requests. It may be empty.
     pub detail: String,
 }
 
@@ -25,7 +24,8 @@ pub struct SideOutcome {
 /// divided has one outcome.
 pub fn outcomes(report: &ClusterReport<'_>) -> Vec<SideOutcome> {
     let changes = &report.record.connectivity_changes;
-    let requests = report.operations().iter().filter(|it| !it.is_initial);
+    let requests =
+        report.operations().iter().filter(|it| !it.is_initial && it.invoked <= report.now);
     let divisions = || changes.iter().map(|it| &it.components).filter(|sides| sides.len() > 1);
     if divisions().next().is_none() {
         let name =
@@ -66,13 +66,16 @@ fn describe(
     if let [request] = requests {
         return describe_request(report, side, request);
     } else if count == 0 {
-        return plain(tr!("no requests").to_owned(), Color::Muted, String::new());
+        let has_later = report.operations().last().is_some_and(|it| it.invoked > report.now);
+        let result = if has_later { tr!("no requests yet") } else { tr!("no requests") };
+        return plain(result.to_owned(), Color::Muted, String::new());
     }
-    let answered = requests.iter().filter(|it| it.answered_by(Time::MAX)).count();
-    let ended = requests.iter().filter(|it| it.ended.is_some()).count();
-    // A request that is still open when the run ends has no outcome.
+    let answered = requests.iter().filter(|it| it.answered_by(report.now)).count();
+    let ended = requests.iter().filter(|it| it.ended_by(report.now).is_some()).count();
+    // A request that is still open has no outcome.
     let (count, failed) = (if ended > 0 { ended } else { count }, ended - answered);
-    let stale = requests.iter().filter(|it| it.stale.is_some()).count();
+    let stale =
+        requests.iter().filter(|it| it.stale.is_some() && it.answered_by(report.now)).count();
     let detail = tr!("of {count} request" | "of {count} requests" % count);
     match (failed, stale) {
         (0, 0) => plain(tr!("{answered} answered"), Color::Ink, detail),
@@ -91,13 +94,13 @@ fn describe_request(
     side: &'static str,
     request: &ClientOperation,
 ) -> SideOutcome {
-    let all = report.operations();
+    let (all, ended) = (report.operations(), request.ended.filter(|at| *at <= report.now));
     let until = all.iter().position(|it| it.id == request.id).map_or(0, |index| index + 1);
     let ClientBox { activity: [result, short_result], color } =
-        ClientBox::new(&all[..until], request.id.client, request.ended.unwrap_or(report.now));
-    let duration = request.ended.map(|at| number::duration((at - request.invoked).as_us()));
+        ClientBox::new(&all[..until], request.id.client, ended.unwrap_or(report.now));
+    let duration = ended.map(|at| number::duration((at - request.invoked).as_us()));
     let detail = match (duration, request.op) {
-        (None, _) => tr!("until the run ends").to_owned(),
+        (None, _) => String::new(),
         (Some(duration), Op::Read(_)) => tr!("read: {duration}"),
         (Some(duration), Op::Write(..)) => tr!("write: {duration}"),
     };

@@ -34,7 +34,7 @@ const WIDE_CARD_MIN: f32 = 250.0;
 const RULE_WIDTH: f32 = 136.0;
 const CORNER_RADIUS: f32 = 10.0;
 
-/// Draws the summary into the present pane. `reports` has the whole runs of the CP and the AP
+/// Draws the summary into the present pane. `reports` has the runs of the CP and the AP
 /// store, unless a run is too long.
 pub fn draw(chosen: Mode, reports: [Option<ClusterReport<'_>>; 2], scene: &mut Scene) {
     let (bounds, text) = (scene.bounds(), scene.typography());
@@ -135,7 +135,7 @@ fn draw_card(scene: &mut Scene, card: Rect, outcomes: &[SideOutcome], text: Typo
         let cell = cell.inset(3.0, 1.0);
         let line = text.heading.font.line_height();
         // A low cell does without the detail.
-        let rows = if cell.h >= 3.0 * line && !outcome.detail.is_empty() { 3 } else { 2 };
+        let rows = if cell.h >= 3.0 * line { 3 } else { 2 };
         let height = cell.h.min(rows as f32 * (line + 6.0));
         let room = Rect::around(cell.center(), cell.w / 2.0, height / 2.0);
         let lines = [

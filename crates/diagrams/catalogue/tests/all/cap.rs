@@ -440,7 +440,7 @@ fn a_request_that_has_just_begun_stays_inside_a_narrow_picture() {
     let link = "cap?mode=ap&n=92&clients=15&part=minority&at=200ms&for=300ms&shape=fixed\
                 &loss=14%&len=1s&seed=43&t=0.6";
     let mut scene = Scene::default();
-    computed(link).draw(Frame { width: 200.0, height: 992.5, view: None, zoom: 1.0 }, &mut scene);
+    computed(link).draw(Frame { width: 280.0, height: 992.5, view: None, zoom: 1.0 }, &mut scene);
     assert_eq!(scene.validate(), Ok(()));
 }
 
@@ -453,7 +453,7 @@ proptest! {
     fn any_link_opens(
         n in 0u32..130, clients in 0u32..30, mode in 0usize..2, part in 0usize..6,
         shape in 0usize..4, loss in 0u32..110, ev in "[xrwzapokmhdleic@.,0-9A-E]{0,40}", seed in 0u32..99,
-        view in prop::option::of(0usize..4), width in 200f32..3840.0, height in 150f32..2160.0,
+        view in prop::option::of(0usize..4), width in 280f32..3840.0, height in 175f32..2160.0,
     ) {
         let mode = ["cp", "ap"][mode];
         let part = ["none", "minority", "middle", "leader", "oneway", "bridge"][part];

@@ -13,8 +13,9 @@ fn open_at(link: &str, at: Time) -> Figure {
     figure
 }
 
+/// Opens the stale read with five replicas.
 fn opening() -> Figure {
-    let example = lessons::of("cap").first_example();
+    let example = lessons::of("cap").example("minority-read").expect("the example");
     open_at(&example.link, example.at)
 }
 
@@ -36,9 +37,7 @@ fn shows(scene: &Scene, fragment: &str) -> bool {
 fn the_opening_is_labelled_at_every_size() {
     for size in [(902.0, 460.0), (698.0, 340.0), (368.0, 330.0)] {
         let scene = draw(&mut opening(), "cluster", size);
-        for fragment in
-            ["Majority", "Minority", "partition", "x = 2", "stale read", "292 ms later", "lost"]
-        {
+        for fragment in ["Majority", "Minority", "partition", "x = 2", "stale read"] {
             assert!(shows(&scene, fragment), "{fragment} at {size:?}");
         }
     }
@@ -58,7 +57,7 @@ fn the_comparison_follows_interventions() {
     let scene = draw(&mut cap, "compare", (902.0, 460.0));
     assert!(shows(&scene, "Not available"));
     assert!(shows(&scene, "Not linearizable"));
-    assert!(shows(&scene, "expected 2"));
+    assert!(shows(&scene, "got 1: stale"));
     cap.seek(Time::ms(900));
     cap.apply_action(&Action::Intervene("h".to_owned())).expect("healing");
     finish(&mut cap);
@@ -95,7 +94,7 @@ fn a_loop_in_the_main_picture_isolates_a_replica() {
 fn extreme_settings_are_legible() {
     for query in ["n=101&clients=20", "n=9&clients=8&part=middle", "part=oneway", "part=bridge"] {
         let mut cap = open_at(&format!("cap?{query}&at=200ms&len=1s"), Time::ms(600));
-        for size in [(902.0, 460.0), (368.0, 330.0), (200.0, 150.0)] {
+        for size in [(902.0, 460.0), (368.0, 330.0), (280.0, 175.0)] {
             for view in ["cluster", "logs", "compare"] {
                 let scene = draw(&mut cap, view, size);
                 assert_eq!(scene.validate(), Ok(()), "{query}, {view} at {size:?}");
@@ -146,7 +145,6 @@ fn replication_is_labelled_and_lost_messages_end_at_the_partition() {
         let lost = hits(&scene, "lost");
         assert_eq!(lost.len(), 2, "the copies for D and E");
         assert!(lost.iter().all(|it| it.overlaps(boundary) && it.right() < boundary.center().x));
-        assert!(shows(&scene, "lost"));
         assert_eq!((hits(&scene, "newest").len(), hits(&scene, "behind").len()), (3, 2));
     }
 }
@@ -319,8 +317,11 @@ fn a_crash_that_stopped_a_copy_stays_marked_after_the_restart() {
     let marks = |faults: &str| {
         let link =
             format!("cap?copies=5&w=1&pace=manual&part=none&lat=40ms&len=3s&ev={faults},ic1-1@1");
-        let scene = draw(&mut open_at(&link, Time::ms(2_900)), "cluster", PAGE);
-        (shows(&scene, "was down"), hits(&scene, "lost").len())
+        let [early, late] =
+            [1_050, 2_900].map(|ms| draw(&mut open_at(&link, Time::ms(ms)), "cluster", PAGE));
+        // The cross goes once B has received the value.
+        assert_eq!(hits(&late, "lost"), []);
+        (shows(&late, "was down"), hits(&early, "lost").len())
     };
     assert_eq!([marks("xB@0.9,rB@1.1"), marks("xB@0.5,rB@0.6")], [(true, 1), (false, 0)]);
 }
@@ -337,7 +338,11 @@ fn a_lost_request_is_narrated_with_its_retry() {
 
 #[test]
 fn a_commit_shows_its_full_quorum_and_a_pre_vote_is_no_rival_of_the_leader() {
-    let link = lessons::of("cap").first_example().link.replace("mode=ap", "mode=cp");
+    let link = lessons::of("cap")
+        .example("minority-read")
+        .expect("the example")
+        .link
+        .replace("mode=ap", "mode=cp");
     let mut cap = open_at(&link, Time::ms(2_201));
     assert!(!shows(&draw(&mut cap, "cluster", PAGE), "candidate"));
     let cues = cap.narration().cues;

@@ -28,7 +28,7 @@ fn the_reader_stays_cut_off_with_any_number_of_replicas() {
         let mut figure = after_change("cap", "mode", mode);
         let link = figure.link(false);
         for (count, far_side) in
-            [("7", "EFG"), ("9", "FGHI"), ("3", "C"), ("4", "D"), ("6", "EF"), ("5", "DE")]
+            [("7", "EFG"), ("9", "FGHI"), ("5", "DE"), ("4", "D"), ("6", "EF"), ("3", "C")]
         {
             assert_eq!(figure.adjust("n", count).warning, None, "{mode}, {count}");
             while figure.work(10_000) {}
@@ -46,6 +46,6 @@ fn the_reader_stays_cut_off_with_any_number_of_replicas() {
 fn an_authors_setting_leaves_the_partition_in_place() {
     let mut figure = opening("cap");
     assert_eq!(figure.apply_action(&Action::Set("n=7".to_owned())), Ok(()));
-    assert!(figure.link(false).ev.starts_with("pDE@"));
-    assert_eq!(figure.param_value("copies").as_deref(), Some("5"));
+    assert!(figure.link(false).ev.starts_with("pC@"));
+    assert_eq!(figure.param_value("copies").as_deref(), Some("3"));
 }

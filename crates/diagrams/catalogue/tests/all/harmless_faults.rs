@@ -49,7 +49,7 @@ fn no_page_calls_a_fault_harmless_that_its_picture_shows() {
 
 #[test]
 fn a_failed_request_in_any_leaf_of_pacelc_is_not_harmless() {
-    let start = opening("pacelc").link(false).to_string();
+    let start = crate::pacelc_leaves::in_sequence("").link(false).to_string();
     let line = |keys| {
         let mut figure = run(&format!("{start}&{keys}"));
         figure.seek(Time::ms(7_900));
@@ -57,18 +57,21 @@ fn a_failed_request_in_any_leaf_of_pacelc_is_not_harmless() {
     };
     assert_eq!(["loss=17%", "e=fast&loss=5%"].map(line), [None, None]);
     assert!(line("loss=3%").is_some());
+    // At the page's start, this loss makes only requests in the healthy branch fail.
+    let forked = run(&format!("{}&loss=10%&t=7.9", opening("pacelc").link(false)));
+    assert_eq!(forked.report().harmless_faults, None);
 }
 
 #[test]
-fn a_marked_loss_is_not_harmless() {
+fn a_harmless_loss_is_not_marked() {
     let mut figure = run(
         "cap?mode=ap&copies=5&r=1&w=1&tries=5&timeout=400ms&et=auto&prevote=on&hb=70ms&pace=manual\
          &stored=on&clients=2&part=none&sync=0&lat=41ms&seed=899&len=3s&homes=ends&loss=36%\
          &ev=pDE@0.85,ic1-1@0.95,ic2-0@1.25,h@2.2",
     );
     figure.seek(Time::us(1_381_200));
-    assert!(figure.report().caption.is_some() && loss_marks(&mut figure) > 1);
-    assert_eq!(figure.report().harmless_faults, None);
+    assert_eq!(loss_marks(&mut figure), 2, "only the copies for D and E");
+    assert!(figure.report().harmless_faults.is_some());
 }
 
 #[test]

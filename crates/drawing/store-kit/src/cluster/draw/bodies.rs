@@ -91,10 +91,12 @@ impl LargeCluster<'_> {
                 .filter(is_linked)
                 .map(|it| name.distance_to_line(at, self.position(it)) as u32);
             let is_on_log = self.layout.has_logs && y * self.log_direction(id) > 0.0;
-            let end = name.offset(x * 16.0, y * 22.0);
-            let is_taken = !self.group_area(id).inset(-4.0, -2.0).contains(end)
+            let (end, gap) = (name.offset(x * 16.0, y * 22.0), gaps.min().unwrap_or(u32::MAX));
+            let is_taken = !self.area.contains(end)
                 || self.layout.clients.iter().any(|client| client.contains(end));
-            (is_taken, is_on_log, Reverse(gaps.min()))
+            let is_on_link = (gap as f32) < radius / 2.0;
+            let is_among_titles = end.y < self.group_area(id).y - 2.0;
+            (is_taken, is_on_log, is_on_link, is_among_titles, Reverse(gap))
         });
         best.map_or(Side::Below, |(side, ..)| side)
     }

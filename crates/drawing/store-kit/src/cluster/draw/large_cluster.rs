@@ -16,7 +16,7 @@ use figure::{RunTarget, ServerPair};
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Target};
+use scene::{Anchor, Hit, Point, Rect, Scene, Target};
 use std::cell::Cell;
 use std::cmp::Ordering;
 
@@ -24,8 +24,8 @@ use std::cmp::Ordering;
 const TITLE_HEIGHT: f32 = 21.0;
 const KEY_HEIGHT: f32 = 24.0;
 
-/// The distance from a title to the edge of its zone, which leaves room for the label of a partition.
-const TITLE_GAP: f32 = 46.0;
+/// The distance from a title to a partition, which leaves room for its label.
+const TITLE_GAP: f32 = 48.0;
 
 /// The largest number of replicas for which every working link is drawn.
 const LINKED_MAX: usize = 9;
@@ -179,14 +179,23 @@ impl LargeCluster<'_> {
         let (style, y) = (scene.typography().note, self.area.y + TITLE_HEIGHT / 2.0 - 1.0);
         let mut others = self.layout.zones.iter().map(|(other, _)| other.x);
         let neighbours = (others.clone().any(|x| x < zone.x), others.any(|x| x > zone.x));
+        // A partition passes between the processes, which is not always between the zones.
+        let partition = Target::from(ClusterTarget::Partition);
+        let boundary_near = |x: f32| {
+            let lines =
+                scene.hits.iter().filter(|it| it.target == partition && self.area.covers(it.rect));
+            lines.map(|it| it.rect.center().x).min_by_key(|it| (it - x).abs() as u32).unwrap_or(x)
+        };
         let (x, style) = match (neighbours, self.area.is_narrow()) {
-            ((false, true), true) => (zone.x, style.anchor(scene::Anchor::Start)),
+            ((false, true), true) => (zone.x, style.anchor(Anchor::Start)),
             ((true, false), true) => (zone.right(), style.end()),
-            ((false, true), false) => (zone.right() - TITLE_GAP, style.end()),
-            ((true, false), false) => (zone.x + TITLE_GAP, style.anchor(scene::Anchor::Start)),
+            ((false, true), false) => (boundary_near(zone.right()) - TITLE_GAP, style.end()),
+            ((true, false), false) => {
+                (boundary_near(zone.x) + TITLE_GAP, style.anchor(Anchor::Start))
+            }
             _ => (zone.center().x, style),
         };
-        let room = Rect { y: self.area.y, ..zone };
+        let room = Rect { y: self.area.y, ..zone }.union(Rect::new(x, y, 0.0, 0.0));
         let places = [(x, style), (zone.center().x, style.middle())];
         texts.iter().find_map(|text| {
             places

@@ -23,6 +23,8 @@ impl LargeCluster<'_> {
         let mut transits = snapshot.transits(&|message, kind| {
             if self.is_followed(message, kind) {
                 self.role_of_followed(message)
+            } else if self.has_just_been_blocked(message, kind) {
+                Role::Watched
             } else {
                 Role::Routine
             }
@@ -58,9 +60,19 @@ impl LargeCluster<'_> {
 
     /// Returns the role of a message that the reader should follow. It needs room to be a token.
     fn role_of_followed(&self, message: &Transit) -> Role {
-        let lacks_room =
-            self.layout.radius < TOKEN_RADIUS_MIN || message.is_lost && self.is_cramped();
+        let lacks_room = self.layout.radius < TOKEN_RADIUS_MIN
+            || message.is_lost
+                && (self.is_cramped() || self.area.is_narrow() && !self.input.is_scripted);
         if lacks_room { Role::Watched } else { Role::Followed }
+    }
+
+    /// Returns true if a partition has just stopped a message of steady traffic, which leaves a cross.
+    fn has_just_been_blocked(&self, message: &Transit, kind: MessageKind) -> bool {
+        let ViewInput { snapshot, message_window, is_scripted, .. } = *self.input;
+        message.is_lost
+            && !is_scripted
+            && (message.ended..message.ended + message_window / 14).contains(&snapshot.at)
+            && !snapshot.is_routine(kind, message.ends, message.sent)
     }
 
     fn is_followed(&self, message: &Transit, kind: MessageKind) -> bool {

@@ -8,7 +8,7 @@ use machine::{NodeId, NodeSet};
 use scene::{Point, Rect};
 
 /// The limits of the picture's size. A larger area has the picture in its middle.
-const SIZE_MIN: (f32, f32) = (310.0, 84.0);
+const SIZE_MIN: (f32, f32) = (270.0, 84.0);
 const SIZE_MAX: (f32, f32) = (760.0, 370.0);
 
 /// The room for the name above or below a replica.

@@ -18,7 +18,9 @@ use scene::{Point, Rect};
 use std::f32::consts::{FRAC_PI_2, FRAC_PI_4, PI, TAU};
 
 /// The height below which a layout is compact, and leaves out the details of the protocol.
-const COMPACT_HEIGHT: f32 = 160.0;
+/// A script has fewer clients and messages, and so needs less.
+const COMPACT_HEIGHT: f32 = 180.0;
+const SCRIPT_COMPACT_HEIGHT: f32 = 160.0;
 
 /// The smallest radius of a replica.
 const RADIUS_MIN: u8 = 3;
@@ -137,7 +139,8 @@ impl ZoneLayout {
             && snapshot.servers <= LOGS_SERVERS_MAX
             && groups.iter().all(|group| group.len() <= LOGS_GROUP_MAX)
             && logs_diverge(input);
-        let is_compact = area.h < COMPACT_HEIGHT;
+        let is_compact =
+            area.h < if input.is_scripted { SCRIPT_COMPACT_HEIGHT } else { COMPACT_HEIGHT };
         let connectivity = connectivity_at(input.record, snapshot.at);
         let mut zones: Vec<(Rect, NodeSet)> = Vec::new();
         let mut rings = Vec::new();
