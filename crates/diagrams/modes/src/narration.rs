@@ -96,7 +96,10 @@ pub fn narrate(
 /// Extends each change of mode to a cue that follows soon, so that the heartbeats keep their pace.
 fn close_gaps(params: &Params, cues: &mut [Cue]) {
     let starts: Vec<Time> = cues.iter().map(|cue| cue.at).chain([params.length]).collect();
-    for cue in cues.iter_mut().filter(|it| matches!(it.kind, CueKind::Degraded | CueKind::Normal)) {
+    for cue in cues
+        .iter_mut()
+        .filter(|it| matches!(it.kind, CueKind::Degraded | CueKind::Recovery | CueKind::Normal))
+    {
         let next = starts.iter().copied().filter(|at| *at > cue.at).min();
         cue.until = next.filter(|at| *at <= cue.at + params.detection * 2).unwrap_or(cue.until);
     }
@@ -372,11 +375,14 @@ fn group_cue(params: &Params, report: &ClusterReport<'_>, group: &[Change]) -> C
         let hear_each_other = at > params.detection
             && group.iter().all(|it| it.heard == servers)
             && fault::paused(report, at, group[group.len() - 1].at).is_empty();
+        // An episode must be brief, and its picture shows the timer.
+        let is_brief = params.is_stored && transition != Transition::FalseAlarm;
         let cause = match count {
-            1 => describe_heard(params, report, (at, server, heard)),
-            _ if hear_each_other => {
-                return tr!("{names} time out, and enter degraded mode.");
+            _ if hear_each_other && (count > 1 || is_brief) => {
+                return tr!("{names} times out, and enters degraded mode."
+                    | "{names} time out, and enter degraded mode." % count);
             }
+            1 => describe_heard(params, report, (at, server, heard)),
             _ => tr!("Within their timeout of {timeout}, none of them has heard from a majority."),
         };
         let effect = tr!("{names} enters degraded mode." | "{names} enter degraded mode." % count);

@@ -30,12 +30,11 @@ fn area(scene: &Scene, target: &str) -> Rect {
 }
 
 #[test]
-fn the_start_shows_a_leader_a_writer_and_a_read_that_waits_then_fails_then_succeeds() {
+fn the_start_shows_a_leader_a_writer_and_a_read_that_waits_and_one_that_is_refused() {
     for size in PAGE_SIZES {
         for (ms, expected) in [
             (1_200, ["A, leader", "wrote 2", "reading…"]),
             (1_700, ["A, leader", "B: Degraded", "refused"]),
-            (2_420, ["A, leader", "wrote 2", "got 2"]),
         ] {
             let shown = words(&start("", ms, size));
             assert!(expected.iter().all(|it| shown.contains(it)), "{ms} ms at {size:?}: {shown}");
@@ -170,4 +169,13 @@ fn the_invited_crash_leads_to_the_floor() {
     let mut figure = run(&format!("{},{crash}", lesson.first_example().link));
     figure.seek(lesson.first_example().at);
     assert_eq!(figure.report().headline.title, "No side has a majority");
+}
+
+#[test]
+fn the_guide_shows_a_successful_read_after_the_recovery() {
+    let step = lessons::of("modes").first_example().steps().remove(3);
+    let mut figure = run(&step.link);
+    figure.seek(step.at);
+    let shown = words(&draw(&mut figure, 0, PAGE_SIZES[0]));
+    assert!(shown.contains("got 2") && shown.contains("caught up"), "{shown}");
 }

@@ -176,7 +176,7 @@ fn a_setting_that_changes_nothing_says_so() {
         ("cap", &[("jitter", "30%")], result),
         ("cap", &[("seed", "1575")], result),
         ("cap", &[("part", "minority")], run),
-        ("modes", &[("part", "minority")], run),
+        ("modes", &[("local", "off")], run),
         ("cap", &[("mode", "cp")], None),
         ("cap", &[("lat", "50ms")], None),
         ("cap", &[("loss", "1%")], None),

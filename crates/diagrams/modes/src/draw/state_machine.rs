@@ -222,6 +222,8 @@ impl StateMachine<'_> {
             Point::new(rect.right() - dx - 4.0, rect.y + dy + 3.0)
         } else if self.boxes.degraded.contains(&rect) {
             self.outer_corner(rect, (dx, dy), 0.0)
+        } else if rect == self.boxes.normal && rect.right() + 2.0 * dx < scene.bounds().right() {
+            Point::new(rect.right() + dx - 1.0, rect.y + dy + 1.0)
         } else {
             let x = (rect.right() + dx - 8.0).min(scene.bounds().right() - dx - 1.0);
             Point::new(x, rect.y - dy + 6.0)

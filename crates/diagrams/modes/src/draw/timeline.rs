@@ -189,14 +189,11 @@ impl<'a> Timeline<'a> {
         let rect = self.lanes.rect;
         let area = rect.centered(rect.w, rows.len() as f32 * ROW_HEIGHT_MAX).inset(0.0, 3.0);
         let now = Point::new(self.lanes.x(self.picture.report.now.as_us()), rect.bottom());
-        // This label takes the place of a tick's, except at the very edge of the picture.
-        try_fit(
-            scene,
-            scene.bounds(),
-            now.offset(0.0, 14.0),
-            &[tr!("now")],
-            TextStyle::new(13.0).bold().middle(),
-        );
+        // This label takes the place of a tick's.
+        let style = TextStyle::new(13.0).bold().middle();
+        let x_max = scene.bounds().right() - text_width(tr!("now"), style.font) / 2.0 - 1.0;
+        let at = Point::new(now.x.min(x_max), now.y + 14.0);
+        try_fit(scene, scene.bounds(), at, &[tr!("now")], style);
         bars::draw_axis(scene, &self.lanes);
         for (index, row) in rows.iter().enumerate() {
             let rect = area.row(index, rows.len(), ROW_GAP);
