@@ -199,6 +199,7 @@ impl<'a> Pins<'a> {
             if ![&full, &name, region, place].into_iter().any(|text| draw(&mut room, text, scene)) {
                 // On a crowded map, a name may cross a link or need a pointer, but is not left out.
                 room.occupied[links.clone()].fill(Rect::new(0.0, 0.0, 0.0, 0.0));
+                room.occupied.extend(boundary);
                 let count = room.occupied.len();
                 room.draw_callout(scene, (place, Color::Ink), *at, toward);
                 if room.occupied.len() == count && !draw(&mut room, &id, scene) {
