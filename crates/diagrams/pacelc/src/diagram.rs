@@ -10,9 +10,8 @@ use super::cost::Cost;
 use super::finding::{Finding, PacelcOutcome};
 use super::leaf_runs::LeafRuns;
 use super::measurements::{Measurement, ShownRun};
-use super::network::Shared;
 use super::params::{Homes, Params, Settings};
-use super::requests::Phases;
+use super::requests::{PARTITIONED, Tally};
 use super::target::PacelcTarget;
 use super::tree::Tree;
 use super::{
@@ -45,8 +44,6 @@ use store_kit::setups::{self, ProductStore, Setup};
 #[derive(Default)]
 pub struct Pacelc {
     auxiliary: Auxiliary,
-    /// The healthy, partitioned and recovering periods of the main run.
-    phases: Phases,
     /// The number of times that the main run was rewound, once that run is computed and checked.
     checked: Option<u32>,
     /// The runs in the leaves, which are replayed when a picture or a narration first needs them.
@@ -90,16 +87,15 @@ impl Pacelc {
         let (params, run, monitor) = (context.params, context.run, &*context.monitor);
         let mut at = ClusterAt { params, run, report: monitor.report(run, monitor.snapshot().at) };
         at.report.numbers_clients = Self::numbers_clients(params);
-        let (phases, leaf_runs, empty) = (&self.phases, self.leaf_runs(at), LeafRuns::default());
-        let lost_writes = match Finding::of(params, &at.report, phases).0 {
+        let (leaf_runs, pending) = (self.leaf_runs(at), LeafRuns::pending(at));
+        scene.is_provisional |= leaf_runs.is_none();
+        let leaf_runs = leaf_runs.unwrap_or(&pending);
+        let lost_writes = match Finding::of(params, &at.report, &leaf_runs.phases).0 {
             Finding::LostWrites(count) => Some(count),
             _ => None,
         };
-        scene.is_provisional |= leaf_runs.is_none();
-        let outages = &at.report.record.outages(Time::MAX);
-        let shared =
-            Shared { at, monitor, phases, leaf_runs: leaf_runs.unwrap_or(&empty), outages };
-        Tree { shared, auxiliary: &self.auxiliary, lost_writes }.draw(scene.bounds(), scene);
+        let (outages, auxiliary) = (&at.report.record.outages(Time::MAX), &self.auxiliary);
+        Tree { at, monitor, leaf_runs, outages, auxiliary, lost_writes }.draw(scene);
     }
 
     /// Returns the first half of the selected store's class: as measured, or else as designed.
@@ -151,7 +147,7 @@ impl ClusterDiagram for Pacelc {
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
-        params.texts.prefer(params.values.profile().map_or(&[], |profile| profile.regions));
+        params.texts.prefer(params.values.preferred_regions());
         if params.values.replicas > 0 {
             params.texts.set_replica_count(params.values.spread, params.values.replicas as usize);
         }
@@ -257,7 +253,7 @@ impl ClusterDiagram for Pacelc {
 
     /// Keeps the auxiliary results, which track their own conditions.
     fn on_new_run(&mut self) {
-        (self.phases, self.checked) = (Phases::default(), None);
+        self.checked = None;
     }
 
     fn on_checked(&mut self, _: &Params, report: Option<&ClusterReport<'_>>) {
@@ -265,10 +261,6 @@ impl ClusterDiagram for Pacelc {
         if checked != self.checked {
             (self.checked, self.leaf_runs) = (checked, OnceCell::new());
         }
-    }
-
-    fn sync_to_playhead(&mut self, run: &Run<ProductStore>) {
-        self.phases = Phases::of(&run.record().record);
     }
 
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
@@ -285,7 +277,7 @@ impl ClusterDiagram for Pacelc {
     }
 
     fn other_outcomes(&self, at: ClusterAt<'_, Self>) -> Vec<client::Outcome> {
-        let controls = self.leaf_runs(at).into_iter().flat_map(|leaf_runs| &leaf_runs.controls);
+        let controls = self.leaf_runs(at).into_iter().flat_map(|it| it.controls.iter().flatten());
         let exchanges = controls.flat_map(|control| &control.exchanges);
         exchanges.filter_map(|it| it.request.ended_by(at.report.now)).collect()
     }
@@ -320,7 +312,13 @@ impl ClusterDiagram for Pacelc {
     }
 
     fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn Outcome + 'a> {
-        Box::new(PacelcOutcome::new(at, self.choice_in_partition(at.params)))
+        let mut outcome = PacelcOutcome::new(at, self.choice_in_partition(at.params));
+        if let Some(runs) = at.params.values.is_forked().then(|| self.leaf_runs(at)).flatten() {
+            let requests = &runs.of_leaf(runs.pair(1 - PARTITIONED)[0]).requests;
+            outcome.otherwise =
+                Tally::of(requests, false, at.report.now, &at.params.values.clients);
+        }
+        Box::new(outcome)
     }
 
     fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {

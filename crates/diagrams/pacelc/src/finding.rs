@@ -106,6 +106,8 @@ pub struct PacelcOutcome<'a> {
     pub finding: Finding,
     /// The numbers on the two chosen cards: without a partition, and during one.
     pub tallies: [Tally; 2],
+    /// The numbers without a partition, which a forked run takes from its other branch.
+    pub otherwise: Tally,
     /// The first half of the store's class.
     pub choice: DuringPartition,
     /// The healthy, partitioned and recovering periods of the run.
@@ -119,7 +121,15 @@ impl<'a> PacelcOutcome<'a> {
     pub fn new(at: ClusterAt<'a, Pacelc>, choice: DuringPartition) -> Self {
         let phases = Phases::of(at.report.record);
         let (finding, tallies) = Finding::of(at.params, &at.report, &phases);
-        Self { at, finding, tallies, choice, phases, request: OnceCell::new() }
+        Self {
+            at,
+            finding,
+            tallies,
+            otherwise: tallies[0],
+            choice,
+            phases,
+            request: OnceCell::new(),
+        }
     }
 
     /// Returns the one request that "Why?", the explanation and its cure are about.
@@ -226,7 +236,7 @@ impl<'a> PacelcOutcome<'a> {
     /// Returns true if a short run has answered one read outside a partition. That read comes from
     /// the distant side, so it is not typical.
     pub fn has_single_read(&self) -> bool {
-        self.at.params.values.is_short() && self.tallies[0].reads == 1
+        self.at.params.values.is_short() && self.otherwise.reads == 1
     }
 }
 

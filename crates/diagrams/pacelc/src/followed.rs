@@ -151,7 +151,14 @@ fn examples<'a>(
     {
         return vec![*lost];
     }
-    read.and_then(write_before).into_iter().chain(read).collect()
+    // If faults have prevented every write, a failed one explains the old values.
+    let failed_before = |read: &ClientOperation| {
+        writes.iter().copied().rfind(|it| it.ended_by(read.invoked).is_some() && !is_far(it))
+    };
+    read.and_then(|it| write_before(it).or_else(|| failed_before(it)))
+        .into_iter()
+        .chain(read)
+        .collect()
 }
 
 /// Returns the name of a request from `region`.

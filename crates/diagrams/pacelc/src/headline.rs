@@ -4,7 +4,7 @@
 //! read with the weighted median latency *typical*.
 
 use super::causes::ReadPath;
-use super::class::DuringPartition;
+use super::class::{self, DuringPartition};
 use super::finding::{Finding, PacelcOutcome};
 use super::followed::{has_failed, is_read, typical_read};
 use super::requests::{Phase, Share};
@@ -14,14 +14,26 @@ use machine::{NodeSet, Time};
 use scene::number;
 use store_kit::cluster::with_remark;
 
-/// Returns the result.
+/// Returns the result. A forked run that pays the price of its choices is named after its class.
 pub fn headline(outcome: &PacelcOutcome<'_>) -> Headline {
+    let (settings, mut headline) = (&outcome.at.params.values, plain_headline(outcome));
+    let has_price =
+        matches!(outcome.finding, Finding::Failures(Phase::Partitioned) | Finding::StaleReads);
+    if settings.is_forked() && has_price {
+        headline.title = tr!("Your store is {class}", class = class::name(settings.switches()));
+        headline.tone = Tone::Measured;
+    }
+    headline
+}
+
+fn plain_headline(outcome: &PacelcOutcome<'_>) -> Headline {
     let ([healthy, partitioned], report) = (outcome.tallies, &outcome.at.report);
-    let otherwise = healthy.median_text().map(|median| match healthy.median_fails {
-        true => typical_read_failed(),
-        false if outcome.has_single_read() => tr!("Otherwise, the read took {median}."),
-        false => tr!("Otherwise, a typical read took {median}."),
-    });
+    let otherwise =
+        outcome.otherwise.median_text().map(|median| match outcome.otherwise.median_fails {
+            true => typical_read_failed(),
+            false if outcome.has_single_read() => tr!("Otherwise, the read took {median}."),
+            false => tr!("Otherwise, a typical read took {median}."),
+        });
     let otherwise = otherwise.as_deref().unwrap_or_default();
     let (title, sentence, verdict) = match outcome.finding {
         Finding::LostWrites(_) => {
@@ -211,7 +223,7 @@ pub fn caption(outcome: &PacelcOutcome<'_>) -> String {
         Finding::Request(finding) => return finding.caption(&outcome.at.report),
         _ => return headline(outcome).sentence,
     };
-    let [healthy, partitioned] = outcome.tallies;
+    let [healthy, partitioned] = [outcome.otherwise, outcome.tallies[1]];
     if outcome.finding == Finding::StaleReads && partitioned.failed > 0 {
         let failures = match outcome.choice {
             DuringPartition::Available => {

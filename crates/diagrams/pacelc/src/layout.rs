@@ -1,102 +1,103 @@
 //! The positions of the replicas and the clients in one leaf.
 //!
-//! The replicas form two *sides*, which the partition separates, and each side has one client. The
-//! sides are rows, or columns in a low leaf.
+//! The replicas form two *sides*, which the partition separates. Each side is a grey zone, with its
+//! client on the left. The near side is above the far side at every size.
 
-use diagram_kit::cast::Line;
-use machine::{NodeId, NodeSet};
-use scene::{Point, Rect};
+use diagram_kit::cast::Side;
+use scene::{Point, Rect, Scene, Typography};
 
-/// The least height at which the sides are rows.
-const ROWS_HEIGHT_MIN: f32 = 150.0;
-const LINE_HEIGHT: f32 = 17.0;
+/// The share of the height that each zone takes.
+const ZONE_SHARE: f32 = 0.37;
+const RADIUS_MAX: f32 = 30.0;
+/// The height that a client's room has beyond each end of its person.
+const CLIENT_MARGIN: f32 = 20.0;
+
+/// The smallest width and height of a leaf with larger text. A leaf has fewer labels than other
+/// panes, so it has room for that earlier.
+const LARGE_SIZE: (f32, f32) = (340.0, 330.0);
+
+/// Returns the text styles of the leaf that is being drawn.
+pub fn typography(scene: &Scene) -> Typography {
+    let (mut text, pane) = (scene.typography(), scene.bounds());
+    if !scene.is_roomy() && pane.w >= LARGE_SIZE.0 && pane.h >= LARGE_SIZE.1 {
+        for style in [&mut text.heading, &mut text.outcome, &mut text.label, &mut text.note] {
+            style.font.size += if style.font.size > 13.0 { 3.0 } else { 2.0 };
+        }
+    }
+    text
+}
 
 /// The layout of one leaf. Each pair has the near side first, and the far side second.
-#[derive(Clone, Copy)]
 pub struct Layout {
-    /// True if the sides are columns.
-    pub is_low: bool,
     /// The radius of a replica.
     pub radius: f32,
-    /// The replicas of each side.
-    pub sides: [NodeSet; 2],
-    /// The area behind those replicas.
+    /// The area behind each side.
     pub zones: [Rect; 2],
-    /// The area of each side's client.
-    pub clients: [Rect; 2],
-    /// The room for each client's outcome. In a low leaf, the clients share one line.
-    pub outcomes: [Rect; 2],
-    /// The line between the sides.
-    pub boundary: Line,
+    /// The line of text along the outer edge of each zone.
+    pub lines: [Rect; 2],
+    /// The area between the zones.
+    pub gap: Rect,
+    /// The centre of each side's first replica, before it is staggered.
+    starts: [Point; 2],
+    /// The horizontal distance between two replicas.
+    pitch: f32,
+    /// The distance of a replica from its row, which lets a link pass its neighbour.
+    stagger: f32,
 }
 
 impl Layout {
-    /// Arranges two sides in `area`.
-    pub fn new(area: Rect, sides: [NodeSet; 2]) -> Self {
-        let count = sides[0].len().max(sides[1].len()).max(3) as f32;
-        if area.h < ROWS_HEIGHT_MIN {
-            let (area, line) = area.split_top((area.h - LINE_HEIGHT).max(0.0));
-            let (center, half) = (area.center(), area.h / 2.0);
-            let radius = (half / count - 2.5).clamp(2.0, 13.0);
-            let pair =
-                |x: f32, dx, dy| [-x, x].map(|x| Rect::around(center.offset(x, 0.0), dx, dy));
-            return Self {
-                is_low: true,
-                radius,
-                sides,
-                zones: pair(area.w * 0.21, radius + 3.0, half),
-                clients: pair(area.w / 2.0 - 7.0, 8.0, 9.0),
-                outcomes: [line; 2],
-                boundary: (center.offset(0.0, -half), center.offset(0.0, half)),
-            };
-        }
-        let (center, half, size) = (area.center(), area.w / 2.0, (area.h * 0.052).min(14.0));
-        let radius = (area.h * 0.07).min(half / count - 8.5).clamp(2.0, 20.0);
-        let pair = |y: f32, dy| [-y, y].map(|y| Rect::around(center.offset(0.0, y), half, dy));
-        let lines = pair(area.h / 2.0 - size, size);
+    /// Arranges two sides of at most `count` replicas in `area`, with lines of text of a height.
+    pub fn new(area: Rect, count: usize, line_height: f32) -> Self {
+        let height = area.h * ZONE_SHARE;
+        let (near, rest) = area.split_top(height);
+        let (gap, far) = rest.split_top(rest.h - height);
+        let row = height - line_height;
+        let (start, pitch, radius, stagger) = if count > 2 {
+            let pitch = area.w * 0.47 / (count - 1) as f32;
+            let radius = (area.w * 0.08).min(row / 3.6 - 0.5).min(pitch * 0.68).max(9.0);
+            (0.39, pitch, radius, 0.8 * radius)
+        } else {
+            (0.47, area.w * 0.37, (area.w * 0.095).min(row / 2.0 - 5.0).min(RADIUS_MAX), 0.0)
+        };
+        let x = area.x + area.w * start;
+        let lines = [near.split_top(line_height + 2.0).0, far.split_top(row - 2.0).1];
         Self {
-            is_low: false,
             radius,
-            sides,
-            zones: pair(area.h * 0.205, radius + 4.0),
-            clients: lines.map(|line| line.split_left(2.0 * size).0),
-            outcomes: lines.map(|line| line.split_left(2.0 * size + 3.0).1),
-            boundary: (center.offset(-half, 0.0), center.offset(half, 0.0)),
+            zones: [near, far],
+            lines: lines.map(|line| line.inset(5.0, 0.0)),
+            gap,
+            starts: [gap.y - row * 0.54, gap.bottom() + row * 0.54].map(|y| Point::new(x, y)),
+            pitch,
+            stagger,
         }
     }
 
-    /// Returns the side of a replica.
-    pub fn side(&self, node: NodeId) -> usize {
-        usize::from(self.sides[1].contains(node))
+    /// Returns true if there is room for words beside and between the replicas of one side.
+    pub fn is_large(&self) -> bool {
+        self.pitch >= 110.0
     }
 
-    /// Returns the centre of a replica.
-    pub fn position(&self, node: NodeId) -> Point {
-        let (nodes, zone) = (self.sides[self.side(node)], self.zones[self.side(node)]);
-        let index = nodes.iter().take_while(|it| *it != node).count();
-        match self.is_low {
-            true => zone.row(index, nodes.len(), 0.0).center(),
-            false => zone.column(index, nodes.len(), 0.0).center().offset(-4.0, 0.0),
-        }
+    /// Returns true if each side is one straight row, which leaves room for a label in the gap.
+    pub fn is_plain(&self) -> bool {
+        self.stagger <= 0.0
     }
 
-    /// Moves a point of one side towards the other side.
-    pub fn inward(&self, at: Point, side: usize, by: f32) -> Point {
-        let by = if side == 0 { by } else { -by };
-        if self.is_low { at.offset(by, 0.0) } else { at.offset(0.0, by) }
+    /// Returns the centre of the replica with an index on a side, and the side for its name.
+    pub fn replica(&self, side: usize, index: usize) -> (Point, Side) {
+        let is_high = index % 2 != side;
+        let dy = if is_high { -self.stagger } else { self.stagger };
+        let name_side = match (side, index) {
+            _ if self.stagger > 0.0 && index % 2 == 1 => Side::Right,
+            (0, 0) => Side::Above,
+            _ => Side::Below,
+        };
+        (self.starts[side].offset(self.pitch * index as f32, dy), name_side)
     }
 
-    /// Returns the link from the client of a side to a replica.
-    pub fn client_link(&self, side: usize, node: NodeId) -> Line {
-        let client = self.clients[side];
-        let start = self.inward(client.center(), side, client.w / 2.0 + 1.0);
-        (start, self.inward(self.position(node), self.side(node), -self.radius))
-    }
-
-    /// Returns the path between two replicas. Within a side, it passes beside the other replicas.
-    pub fn link(&self, from: NodeId, to: NodeId) -> Line {
-        let reach = self.radius + if self.side(from) == self.side(to) { 8.0 } else { 0.0 };
-        let port = |node| self.inward(self.position(node), self.side(node), reach);
-        (port(from), port(to))
+    /// Returns the room of a side's client, which is level with the side's first replica.
+    pub fn client(&self, side: usize) -> Rect {
+        let (zone, size) = (self.zones[side], (self.radius * 0.72).max(10.0));
+        let at = Point::new(zone.x + zone.w * 0.12, self.replica(side, 0).0.y);
+        Rect::around(at, size + 2.0, size + CLIENT_MARGIN)
     }
 }

@@ -4,19 +4,22 @@
 //! consistent (PC) or available (PA). Else, it stays consistent (EC) or has low latency (EL). A
 //! *class* is one choice from each branch.
 
-use super::class::{self, DuringPartition, Otherwise, PA_EC, PA_EL, PC_EL, PacelcClass};
+use super::class::{self, DuringPartition, Otherwise, PC_EL, PacelcClass};
+use super::layout::typography;
 use super::meter::Quantity;
 use super::params::Settings;
+use super::products;
 use super::requests::Tally;
 use super::target::PacelcTarget;
 use database_models::Product;
 use diagram_kit::lanes::HAIRLINE;
+use diagram_kit::summary::draw_label;
+use figure::panes::{Label, Pane, Place, SUMMARY};
 use figure::sentences;
 use i18n::{tr, translate};
 use machine::Time;
 use scene::label::try_fit;
 use scene::layout::Span::{Fixed, Share};
-use scene::metrics::text_width;
 use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 use store_kit::setups::Setup;
 
@@ -29,16 +32,14 @@ pub struct Leaf {
     /// True if the leaf is on the branch for partitions.
     pub partitioned: bool,
     /// True if the leaf keeps consistency.
-    consistent: bool,
+    pub consistent: bool,
+    /// The name of the choice in the summary.
+    pub title: Label,
+    /// The label by which an author replaces the products.
+    pub examples: Label,
     /// At most two products that make this choice by default.
-    products: &'static [Product],
+    pub products: &'static [Product],
 }
-
-/// The least height of a card that shows the products.
-const FULL_HEIGHT: f32 = 215.0;
-/// The products whose settings can make them PA/EC. Even then, their minority side is not available.
-const PA_EC_PRODUCTS: &[Product] = &[Product::MongoDb, Product::Kafka];
-const UNCHOSEN: Style = Style::stroke(Color::Gray, 1.0);
 
 /// The reason why the consistent leaf of a partition can have stale reads.
 const PC_EL_CAVEAT: &str = tr!(
@@ -46,27 +47,26 @@ const PC_EL_CAVEAT: &str = tr!(
            does not weaken consistency further."
 );
 
+const EXAMPLES: &str = tr!(const "Example products");
+
 /// The leaves, from left to right.
-pub static ALL: [Leaf; 4] = [
-    Leaf {
-        id: "pc",
-        query: "p=consistent",
-        partitioned: true,
-        consistent: true,
-        products: &[Product::Etcd, Product::CockroachDb],
-    },
+pub const ALL: &[Leaf; 4] = &[
     Leaf {
         id: "pa",
         query: "p=available",
         partitioned: true,
         consistent: false,
+        title: Label { id: "pa", text: tr!(const "Available (PA)") },
+        examples: Label { id: "pa-products", text: EXAMPLES },
         products: &[Product::Cassandra],
     },
     Leaf {
-        id: "ec",
-        query: "e=consistent",
-        partitioned: false,
+        id: "pc",
+        query: "p=consistent",
+        partitioned: true,
         consistent: true,
+        title: Label { id: "pc", text: tr!(const "Consistent (PC)") },
+        examples: Label { id: "pc-products", text: EXAMPLES },
         products: &[Product::Etcd, Product::Spanner],
     },
     Leaf {
@@ -74,11 +74,47 @@ pub static ALL: [Leaf; 4] = [
         query: "e=fast",
         partitioned: false,
         consistent: false,
+        title: Label { id: "el", text: tr!(const "Low latency (EL)") },
+        examples: Label { id: "el-products", text: EXAMPLES },
         products: &[Product::DynamoDb, Product::Cosmos],
+    },
+    Leaf {
+        id: "ec",
+        query: "e=consistent",
+        partitioned: false,
+        consistent: true,
+        title: Label { id: "ec", text: tr!(const "Consistent (EC)") },
+        examples: Label { id: "ec-products", text: EXAMPLES },
+        products: &[Product::Etcd, Product::Spanner],
+    },
+];
+
+/// The panes of the main picture.
+pub const PANES: &[Pane] = &[
+    ALL[0].pane(tr!(const "During a partition, the available store answers a read with old data.")),
+    ALL[1].pane(
+        tr!(const "During a partition, the consistent store refuses a read that could be stale."),
+    ),
+    ALL[2].pane(
+        tr!(const "Without a partition, the low-latency store answers from the nearest replica."),
+    ),
+    ALL[3].pane(tr!(const "Without a partition, the consistent store waits for distant replicas.")),
+    Pane {
+        place: Place::Above(66.0),
+        ..Pane::new(SUMMARY, tr!(const "Decision tree"), (330.0, 280.0)).about(tr!(
+            const "The decision tree asks whether there is a partition, and then what the store \
+                   gives up. Each leaf has an outcome and example products."
+        ))
     },
 ];
 
 impl Leaf {
+    const fn pane(&self, about: &'static str) -> Pane {
+        let group_label =
+            if self.partitioned { tr!(const "Partition") } else { tr!(const "No partition") };
+        Pane { group_label, ..Pane::new(self.id, self.title.text, (148.0, 260.0)).about(about) }
+    }
+
     /// Returns the class that results from choosing this leaf and keeping the other switch.
     pub fn applied_to(&self, (during_partition, otherwise): PacelcClass) -> PacelcClass {
         match (self.partitioned, self.consistent) {
@@ -107,7 +143,7 @@ pub struct Card {
 /// The run that a card shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Source {
-    /// The run on screen, because the reader has chosen the leaf.
+    /// The run of the reader's own store, because the reader has chosen the leaf.
     MainRun,
     /// A repetition of that run with the leaf's choice.
     Repetition,
@@ -118,84 +154,80 @@ pub enum Source {
 }
 
 impl Card {
-    /// Draws the card into `area`, and returns the room for its network and that of its meters,
-    /// which a short run leaves to the network. A read that takes `slowest` fills its bar.
-    pub fn draw(
-        &self,
-        area: Rect,
-        slowest: Time,
-        settings: &Settings,
-        scene: &mut Scene,
-    ) -> [Rect; 2] {
-        let Self { leaf, tally, source, .. } = *self;
-        let (outline, origin) = match source {
-            Source::MainRun => {
-                (Style::stroke(Color::Ink, 2.5), tr!("Your choice, measured in this run."))
-            }
-            Source::Repetition => (
-                UNCHOSEN,
-                tr!("Measured in the same run with the other choice, without your interventions."),
-            ),
-            Source::ControlRun => {
-                (UNCHOSEN, tr!("Measured with the same requests and the other choice."))
-            }
-            Source::Outdated => (UNCHOSEN, tr!("Still measuring with the present settings.")),
-        };
-        scene.rect(area, 8.0, outline.filled(Color::Surface));
-        let (is_full, is_short) = (area.h >= FULL_HEIGHT, settings.is_short());
-        let text = TextStyle::new(if area.w >= 190.0 { 15.0 } else { 13.0 });
-        let (inner, meters, products) = match is_full {
-            true => (area.inset(area.w * 0.045, 4.0), if is_short { 28.0 } else { 70.0 }, 17.0),
-            false => (area.inset(7.0, 2.0), if is_short { 5.0 } else { 20.0 }, 0.0),
-        };
-        let spans = [Fixed(text.font.size + 4.0), Share(1.0), Fixed(meters), Fixed(products)];
-        let [title, network, meters, products] = inner.rows(spans, if is_full { 3.0 } else { 0.0 });
-        let [name, short] = self.names(settings);
-        let class = match class::name(self.class).split_once('/').filter(|_| is_short) {
-            Some((first, _)) if leaf.partitioned => first,
+    /// Returns true if the reader has chosen the leaf.
+    pub fn is_chosen(&self) -> bool {
+        self.source == Source::MainRun
+    }
+
+    /// Draws the outline, which is bold for the reader's choice if the other choice is in view.
+    pub fn draw_frame(&self, area: Rect, scene: &mut Scene) {
+        let is_bold = self.is_chosen() && scene.panes.len() > 1;
+        let outline = if is_bold { (Color::Ink, 2.0) } else { (Color::Line, 1.25) };
+        scene.rect(area, 8.0, Style::stroke(outline.0, outline.1).filled(Color::Surface));
+    }
+
+    /// Writes the name of the choice. A short run has its letters only below the tree's questions.
+    pub fn draw_title(&self, room: Rect, has_band: bool, settings: &Settings, scene: &mut Scene) {
+        let style = typography(scene).heading;
+        if self.leaf.title.renamed(scene).is_some() {
+            draw_label(scene, room, (&self.leaf.title, &[]), style);
+            return;
+        }
+        let ([long, short], names) = (self.titles(settings), self.names(settings));
+        let wordings = [&long, &short, names[0], names[1], class::name(self.class)];
+        let first = if settings.is_short() && !has_band { 2 } else { 0 };
+        scene.fit_text(room, &wordings[first..], style);
+    }
+
+    /// Returns the long and the short name of the choice, with its letters or its class.
+    fn titles(&self, settings: &Settings) -> [String; 2] {
+        let class = match class::name(self.class).split_once('/').filter(|_| settings.is_short()) {
+            Some((first, _)) if self.leaf.partitioned => first,
             Some((_, second)) => second,
             None => class::name(self.class),
         };
-        let titles = [name, short].map(|name| tr!("{name} ({class})"));
-        let wordings = [&titles[0], &titles[1], short, class];
-        scene.fit_text(title, &wordings, text.bold());
+        self.names(settings).map(|name| tr!("{name} ({class})"))
+    }
+
+    /// Adds the card's hit region, whose name ends with the sentence about its `latest` request.
+    pub fn add_hits(&self, area: Rect, latest: &str, settings: &Settings, scene: &mut Scene) {
+        let origin = match self.source {
+            Source::MainRun => tr!("Your choice, measured in this run."),
+            Source::Repetition => {
+                tr!("Measured in the same run with the other choice, without your interventions.")
+            }
+            Source::ControlRun => tr!("Measured with the same requests and the other choice."),
+            Source::Outdated => tr!("Still measuring with the present settings."),
+        };
+        let label = sentences(&self.describe(&self.titles(settings)[0]), origin);
         // The consistent leaf of a partition can have stale reads only with low latency.
-        let allows_stale = leaf.partitioned && self.class == PC_EL;
-        let quantities = [
-            if leaf.partitioned { Quantity::Failed } else { Quantity::Latency(slowest) },
-            Quantity::Stale,
-        ];
-        let label = sentences(&self.describe(&titles[0], quantities), origin);
+        let allows_stale = self.leaf.partitioned && self.class == PC_EL;
         let label = sentences(&label, if allows_stale { translate(PC_EL_CAVEAT) } else { "" });
         let weights = tr!(
             "Every client has the same weight in a percentage, and in the median that gives a typical read."
         );
-        let label = sentences(&label, if tally.requests > 0 && !is_short { weights } else { "" });
-        if is_full {
-            for &it in self.former_products() {
-                for target in [PacelcTarget::Store(alias(it).id()), PacelcTarget::Product(it.id())]
-                {
-                    scene.add_hit(Hit::pointer_only(target, &label, title));
-                }
+        let is_weighted = self.tally.requests > 0 && !settings.is_short();
+        let label = sentences(&label, if is_weighted { weights } else { "" });
+        products::add_former_targets(self, &label, area.split_top(24.0).0, scene);
+        let hit = Hit::new(PacelcTarget::Leaf(self.leaf.id), sentences(&label, latest), area);
+        scene.add_hit(hit.symbol("leaf"));
+    }
+
+    /// Returns the price of the choice, and the other quantity. A read that takes `full` fills its bar.
+    pub fn quantities(&self, full: Time) -> [Quantity; 2] {
+        let Self { leaf, tally, .. } = self;
+        match leaf.partitioned {
+            true if !leaf.consistent && tally.stale_rate >= tally.failure_rate => {
+                [Quantity::Stale, Quantity::Failed]
             }
+            true => [Quantity::Failed, Quantity::Stale],
+            false => [Quantity::Latency(full), Quantity::Stale],
         }
-        scene.add_hit(Hit::new(PacelcTarget::Leaf(leaf.id), label, area).symbol("leaf"));
-        // The first meter shows the price of the choice.
-        let [first, stale] = quantities;
-        let pays_in_staleness =
-            leaf.partitioned && !leaf.consistent && tally.stale_rate >= tally.failure_rate;
-        if !is_short {
-            let quantities = if pays_in_staleness { [stale, first] } else { quantities };
-            self.draw_meters(meters, quantities, scene);
-        }
-        if is_full {
-            self.draw_products(products, settings, scene);
-        }
-        [network, meters]
     }
 
     /// Draws the measurements of all clients. A low card has room for only the first number.
-    fn draw_meters(&self, area: Rect, [price, other]: [Quantity; 2], scene: &mut Scene) {
+    pub fn draw_meters(&self, area: Rect, full: Time, scene: &mut Scene) {
+        let [price, other] = self.quantities(full);
         let (tally, note) = (self.tally, TextStyle::new(13.0).muted());
         let is_outdated = self.source == Source::Outdated;
         let median = tally.median_read.map(Time::as_us);
@@ -209,8 +241,12 @@ impl Card {
             scene.fit_text(area, &[text], note);
         } else if area.h < 40.0 {
             price.draw(area, tally, earlier, is_outdated, scene);
+        } else if area.h < 60.0 {
+            let (first, second) = area.inset(0.0, 2.0).split_top(area.h - 22.0);
+            price.draw(first, tally, earlier, is_outdated, scene);
+            other.draw(second, tally, None, is_outdated, scene);
         } else {
-            let [head, first, second] = area.rows([Fixed(19.0), Share(1.0), Fixed(18.0)], 1.0);
+            let [head, first, second] = area.rows([Fixed(17.0), Share(1.0), Fixed(18.0)], 1.0);
             let before = price.draw(first, tally, earlier, is_outdated, scene);
             other.draw(second, tally, None, is_outdated, scene);
             scene.fit_text(head, &[tr!("All clients")], note);
@@ -245,96 +281,11 @@ impl Card {
     }
 
     /// Returns the card's title with the values of its meters.
-    fn describe(&self, title: &str, quantities: [Quantity; 2]) -> String {
-        let [first, second] = quantities.map(|quantity| {
+    fn describe(&self, title: &str) -> String {
+        let [first, second] = self.quantities(Time::ZERO).map(|quantity| {
             let [unit, _] = quantity.names(self.tally);
             tr!("number and unit" => "{number} {unit}", number = quantity.text(self.tally))
         });
         tr!("{title}: {first}, {second}.")
     }
-
-    /// Returns the products to name. They make the leaf's choice, and if possible the other one too.
-    fn products(&self) -> &'static [Product] {
-        match (self.class, self.leaf.partitioned) {
-            (PC_EL, true) => &[],
-            (PA_EC, false) => PA_EC_PRODUCTS,
-            (PA_EL, false) => &[Product::Cassandra],
-            _ => self.leaf.products,
-        }
-    }
-
-    /// Returns the products that released stories highlight on this card. Their targets lie beneath
-    /// the card's.
-    fn former_products(&self) -> &'static [Product] {
-        use Product::{Cassandra, Cosmos, DynamoDb, Kafka, MongoDb, Riak};
-        match (self.class, self.leaf.partitioned) {
-            (PA_EC, true) => &[Cassandra, Riak, MongoDb, Kafka],
-            (PC_EL, true) => &[DynamoDb, Cosmos],
-            (PA_EL, _) => &[Riak],
-            _ => &[],
-        }
-    }
-
-    /// Writes "Try A, B" in pieces, so that each product's name can run its model. A card that
-    /// shows the run of a product, or of a store that the switches do not select, names only that.
-    /// Beside a product, a card names its generic store.
-    fn draw_products(&self, mut room: Rect, settings: &Settings, scene: &mut Scene) {
-        let (muted, ink) = (TextStyle::new(13.0).muted(), TextStyle::new(13.0));
-        if self.source == Source::MainRun && settings.has_product() {
-            let name = settings.product.db.label();
-            let short = name.split(' ').next().unwrap_or(name);
-            scene.fit_text(room, &[&tr!("{name} model"), name, short], ink);
-            return;
-        }
-        if settings.has_product() {
-            let [name, short] = class::store_names(class::representative(self.class));
-            scene.fit_text(room, &[&tr!("Generic: {name}"), name, short], muted);
-            return;
-        }
-        if self.source == Source::MainRun && settings.store != class::representative(self.class) {
-            let (store, rect) =
-                (settings.store, scene.fit_text(room, &class::store_names(settings.store), ink));
-            scene.add_hit(Hit::pointer_only(PacelcTarget::Store(store.id()), store.label(), rect));
-            return;
-        }
-        let labels: Vec<_> = self.products().iter().map(|it| it.label()).collect();
-        let Some(first) = labels.first() else {
-            scene.fit_text(
-                room,
-                &[tr!("Lagging replicas refuse reads"), tr!("May refuse reads")],
-                muted,
-            );
-            return;
-        };
-        let start = tr!("before a second product" => "Try {first},");
-        let fits = |second| text_width(&format!("{start} {second} "), muted.font) <= room.w;
-        let texts = match labels[..] {
-            [_, second] if fits(second) => vec![start, second.to_owned()],
-            // This product is not of the class in the card's title.
-            _ if self.leaf.partitioned && self.class == PA_EC && !settings.is_short() => {
-                vec![tr!("PA/EL: {first}")]
-            }
-            _ => vec![tr!("Try {first}")],
-        };
-        for (&product, text) in self.products().iter().zip(texts) {
-            let rect = scene.fit_text(room, &[&text], muted);
-            let label = tr!(
-                "Run the model of {product}. This card shows a generic store.",
-                product = product.label()
-            );
-            scene.add_hit(Hit::pointer_only(
-                PacelcTarget::Store(alias(product).id()),
-                &label,
-                rect,
-            ));
-            scene.add_hit(Hit::pointer_only(PacelcTarget::Product(product.id()), label, rect));
-            room = room.split_left(rect.w + text_width(" ", muted.font)).1;
-        }
-    }
-}
-
-/// Returns the store by whose id released stories highlight a product's name. Its target lies
-/// beneath the product's.
-fn alias(product: Product) -> Setup {
-    product.descriptor().map_or(Setup::Log, |it| it.alias)
 }

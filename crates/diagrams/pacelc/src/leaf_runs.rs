@@ -2,12 +2,13 @@
 //!
 //! The two chosen leaves show the main run. Each other leaf shows a *control run*, in which another
 //! store gets the main run's faults, successful writes and followed requests at the same times.
+//! In a *forked* run, both leaves of the healthy branch are control runs without the partition.
 
 use super::diagram::{self, Pacelc};
 use super::followed::{self, has_failed, is_read};
 use super::params::Settings;
 use super::replay::{Replay, RunSetup};
-use super::requests::Phases;
+use super::requests::{PARTITIONED, Phases};
 use super::target::PacelcTarget;
 use super::{class, leaf};
 use database_models::ProductSettings;
@@ -31,48 +32,99 @@ const REQUESTS_MAX: usize = 20_000;
 pub struct LeafRuns {
     /// The followed requests of the main run, in time order.
     pub followed: Vec<ClientOperation>,
+    /// The phases of the main run.
+    pub phases: Phases,
+    /// The times of the reader's interventions, except for requests.
+    pub interventions: Vec<Time>,
     /// The main run.
     pub main: Replay,
-    /// The control run of each branch of the tree.
-    pub controls: [Replay; 2],
+    /// The control run of each leaf that does not show the main run.
+    pub controls: [Option<Replay>; 4],
+    chosen: [bool; 4],
+    is_forked: bool,
 }
 
 impl LeafRuns {
+    /// Returns the leaves of a run that is still being computed, which have nothing to show.
+    pub fn pending(at: ClusterAt<'_, Pacelc>) -> Self {
+        let (settings, phases) = (&at.params.values, Phases::of(at.report.record));
+        let chosen = leaf::ALL
+            .each_ref()
+            .map(|it| it.applied_to(settings.switches()) == settings.switches());
+        let is_forked = settings.is_forked();
+        let controls = [0, 1, 2, 3].map(|index| {
+            (!chosen[index] || is_forked && index / 2 != PARTITIONED).then(Replay::default)
+        });
+        Self { phases, controls, chosen, is_forked, ..Self::default() }
+    }
+
     /// Replays a run that has been computed and checked.
     pub fn of(at: ClusterAt<'_, Pacelc>) -> Self {
         let (settings, report, sites) = (&at.params.values, &at.report, at.params.texts.sites());
-        let phases = Phases::of(report.record);
-        let followed = followed::select(&Narrator::new(at.run, report), report, &phases, at.params);
+        let mut runs = Self::pending(at);
+        let followed =
+            followed::select(&Narrator::new(at.run, report), report, &runs.phases, at.params);
         let replayed = &followed[..followed.len().min(FOLLOWED_MAX)];
+        let inputs = at.run.setup().inputs.iter();
+        let faults = inputs.filter(|it| !matches!(it.intervention, Intervention::Command { .. }));
+        runs.interventions = faults.map(|it| it.at).collect();
+        let stop = runs.interventions.last().copied().unwrap_or_default();
         let replay = |setup: &RunSetup, ids: &[_]| {
-            let mut replay = Replay::new(setup, ids, sites.diameter() * 2, settings.length);
+            let mut replay = Replay::new(setup, ids, [sites.diameter() * 2, stop, settings.length]);
             if settings.is_short() {
                 replay.rest_on_stale_reads();
             }
             replay
         };
         let ids: Vec<_> = replayed.iter().map(|it| (it.id, it.invoked)).collect();
-        let mut leaf_runs = Self { main: replay(at.run.setup(), &ids), ..Self::default() };
+        runs.main = replay(at.run.setup(), &ids);
         for (index, leaf) in leaf::ALL.iter().enumerate() {
-            let (class, branch) = (leaf.applied_to(settings.switches()), index / 2);
-            if class != settings.switches() {
+            if runs.controls[index].is_some() {
                 let mut own = replayed.to_vec();
-                own.retain(|it| phases.branch(it.invoked) == branch);
-                let mut setup = control_setup(at, class::representative(class));
+                own.retain(|it| runs.takes(index / 2, it.invoked));
+                let other = class::representative(leaf.applied_to(settings.switches()));
+                let store = if runs.chosen[index] { settings.store } else { other };
+                let mut setup = control_setup(at, store, runs.is_forked && !leaf.partitioned);
                 let ids = add_requests(&mut setup, at, &own);
-                leaf_runs.controls[branch] = replay(&setup, &ids);
+                runs.controls[index] = Some(replay(&setup, &ids));
             }
         }
-        leaf_runs.followed = followed.into_iter().cloned().collect();
-        leaf_runs
+        runs.followed = followed.into_iter().cloned().collect();
+        runs
+    }
+
+    /// Returns true if the leaves of a branch show the events at a time.
+    pub fn takes(&self, branch: usize, time: Time) -> bool {
+        self.is_forked || self.phases.branch(time) == branch
+    }
+
+    /// Returns true if the reader has chosen the leaf with an index.
+    pub fn is_chosen(&self, index: usize) -> bool {
+        self.chosen[index]
+    }
+
+    /// Returns the indices of a branch's chosen leaf and of its other leaf.
+    pub fn pair(&self, branch: usize) -> [usize; 2] {
+        let chosen = 2 * branch + usize::from(!self.chosen[2 * branch]);
+        [chosen, chosen ^ 1]
+    }
+
+    /// Returns the run of the leaf with an index.
+    pub fn of_leaf(&self, index: usize) -> &Replay {
+        self.controls[index].as_ref().unwrap_or(&self.main)
+    }
+
+    /// Returns the number of a leaf's control run, if it has one: its branch, or 2 for a chosen leaf.
+    pub fn control_number(&self, index: usize) -> Option<usize> {
+        self.controls[index].as_ref().map(|_| if self.chosen[index] { 2 } else { index / 2 })
     }
 }
 
-/// Returns the target of a message in the main run, or in the control run of a branch.
+/// Returns the target of a message in the main run, or in the control run with a number.
 pub fn message_target(control: Option<usize>, id: u32) -> Target {
     match control {
         None => RunTarget::Message(id).into(),
-        Some(branch) => PacelcTarget::ControlMessage(branch, id).into(),
+        Some(number) => PacelcTarget::ControlMessage(number, id).into(),
     }
 }
 
@@ -82,16 +134,17 @@ fn insert(setup: &mut RunSetup, at: Time, intervention: Intervention) {
 }
 
 /// Returns a run of `store` that has the main run's faults, but no requests. It lacks the
-/// interventions on single messages, because each store sends its own.
-fn control_setup(at: ClusterAt<'_, Pacelc>, store: Setup) -> RunSetup {
+/// interventions on single messages, because each store sends its own. A run that
+/// `is_healthy` also lacks the partitions.
+fn control_setup(at: ClusterAt<'_, Pacelc>, store: Setup, is_healthy: bool) -> RunSetup {
     use Intervention::{Command, Crash, Delay, Deliver, Drop, Heal, Restart};
     let (shown, record) = (Settings::clone(&at.params.values), at.report.record);
     let mut settings =
         Settings { store, product: ProductSettings::default(), is_stored: false, ..shown };
     (settings.clients.pace, settings.faults.crashes) = (Pace::Manual, 0);
     // Another store may have another leader, or none.
-    let isolates_leader = settings.faults.partition == Partition::Leader;
-    if isolates_leader {
+    let isolates_leader = settings.faults.partition == Partition::Leader && !is_healthy;
+    if isolates_leader || is_healthy {
         settings.faults.partition = Partition::None;
     }
     let config = diagram::cluster_config(&settings, at.params.texts.sites());
@@ -105,6 +158,7 @@ fn control_setup(at: ClusterAt<'_, Pacelc>, store: Setup) -> RunSetup {
     for input in &at.run.setup().inputs {
         match input.intervention {
             Command { .. } | Crash(_) | Restart { .. } | Drop(_) | Delay { .. } | Deliver(_) => {}
+            _ if is_healthy && input.intervention.changes_connectivity() => {}
             _ => insert(&mut setup, input.at, input.intervention.clone()),
         }
     }

@@ -17,11 +17,13 @@
 //! - `followed` picks the requests that the picture follows, and `narration` describes them.
 //! - `leaf_runs` gives those requests to the store of each leaf, and `replay` records one such run.
 //! - `causes` words the recorded causes of requests, and `reason` answers "Why?".
-//! - `tree`, `leaf` and `meter` draw the decision tree, and `network` and `layout` each leaf's run.
-//!   `table` lists all stores, and `text_alternative` the stores or the leaves.
+//! - `tree` draws the panes: `summary` has the questions, and `leaf`, `meter` and `products` a card.
+//! - `moment` picks a leaf's time, and `network`, `layout` and `annotations` draw its run then.
+//! - `table` lists all stores, and `text_alternative` the stores or the leaves.
 //! - `cluster_view` draws the servers and the in-sync replica set.
 //! - `target` lists the objects that a user can point at.
 
+mod annotations;
 mod auxiliary;
 mod causes;
 mod class;
@@ -39,13 +41,16 @@ mod leaf;
 mod leaf_runs;
 mod measurements;
 mod meter;
+mod moment;
 mod narration;
 mod network;
 mod params;
+mod products;
 mod reason;
 mod replay;
 mod requests;
 mod short_run;
+mod summary;
 mod table;
 mod target;
 mod text_alternative;
@@ -110,6 +115,8 @@ pub static ENTRY: Entry = Entry {
     choices: 2,
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,
+    panes: leaf::PANES,
+    labels: summary::LABELS,
     offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     bare_shows_sketch: false,

@@ -4,10 +4,11 @@
 //! its start and one for its outcome. In the tree, the second compares the branch's two stores.
 
 use super::causes::{Causes, ReadPath};
-use super::class::{self, DuringPartition, Otherwise};
 use super::diagram::{Pacelc, discards_writes};
 use super::followed::{self, has_failed, is_read, latency};
+use super::leaf;
 use super::leaf_runs::{LeafRuns, message_target};
+use super::moment::Moment;
 use super::replay::Exchange;
 use super::requests::{PARTITIONED, Phase, Phases};
 use figure::{Basis, Cue, CueKind, Fact, FactKind, KeyMessage, sentences};
@@ -25,9 +26,6 @@ pub fn narrate(at: ClusterAt<'_, Pacelc>, leaf_runs: Option<&LeafRuns>) -> Vec<C
     }
     let (phases, mut cues) = (Phases::of(report.record), Vec::new());
     let servers = || NodeSet::first(report.servers()).iter().map(|node| report.actor(node));
-    let is_plain = at.run.setup().inputs.is_empty()
-        && report.record.lost_writes.is_empty()
-        && !report.has_crash_or_pause();
     if phases.at(Time::ZERO) == Phase::Healthy {
         let text = match params.values.network.loss {
             Ratio::ZERO => tr!("At first, the network is healthy."),
@@ -35,17 +33,7 @@ pub fn narrate(at: ClusterAt<'_, Pacelc>, leaf_runs: Option<&LeafRuns>) -> Vec<C
         };
         cues.push(Cue::new(CueKind::Introduction, Time::ZERO, text).about(servers()));
     }
-    // Under steady traffic, the replicas are never all equal for long enough to see them converge.
-    cues.extend(narrator.faults().into_iter().filter_map(|cue| match cue.kind {
-        CueKind::Converged => None,
-        // The leaves do not draw the messages that follow a heal.
-        CueKind::Heal if leaf_runs.is_some() => {
-            let heal = Cue::new(cue.kind, cue.at, tr!("The partition heals.")).about(servers());
-            Some(Cue { is_optional: is_plain, ..heal.named(cue.name).outcome() })
-        }
-        CueKind::Heal => Some(cue.outcome()),
-        _ => Some(cue),
-    }));
+    cues.extend(narrator.faults().into_iter().filter_map(|cue| fault_cue(at, leaf_runs, cue)));
     // The first election is part of the configuration.
     let elections = narrator.elections().into_iter().skip(1);
     let elections = elections.filter(|cue| cue.kind != CueKind::Candidacy);
@@ -69,10 +57,9 @@ pub fn narrate(at: ClusterAt<'_, Pacelc>, leaf_runs: Option<&LeafRuns>) -> Vec<C
             true => at.run.setup().inputs.iter().all(|it| it.at != request.invoked),
             false => !narrator.is_requested(request),
         };
-        let branch = phases.branch(request.invoked);
         let mut own = request_cues(causes, request, is_example);
         if let Some(leaf_runs) = leaf_runs {
-            add_leaf_runs(&mut own, causes, leaf_runs, (request, branch), is_example);
+            add_leaf_runs(&mut own, causes, leaf_runs, request, is_example);
             let is_later =
                 |cue: &Cue| cue.kind == CueKind::Introduction || cue.at > request.invoked;
             own[0].starts_episode = is_example && cues.iter().all(is_later);
@@ -87,6 +74,38 @@ pub fn narrate(at: ClusterAt<'_, Pacelc>, leaf_runs: Option<&LeafRuns>) -> Vec<C
     }
     cues.extend(lost_write(causes).map(|cue| cue.about(servers())));
     cues
+}
+
+/// Adapts the cue of a fault to the picture, or drops it if the picture does not show that fault.
+fn fault_cue(at: ClusterAt<'_, Pacelc>, leaf_runs: Option<&LeafRuns>, cue: Cue) -> Option<Cue> {
+    let (report, is_forked) = (&at.report, at.params.values.is_forked());
+    // Under steady traffic, the replicas are never all equal for long enough to see them converge.
+    let Some(runs) = leaf_runs else {
+        let is_heal = cue.kind == CueKind::Heal;
+        return (cue.kind != CueKind::Converged).then(|| if is_heal { cue.outcome() } else { cue });
+    };
+    let branch = if is_forked { PARTITIONED } else { runs.phases.branch(cue.at) };
+    let is_drawn = Moment::new(runs, runs.pair(branch)[0], cue.at).time == cue.at;
+    match cue.kind {
+        CueKind::Converged => None,
+        CueKind::Crash | CueKind::Restart => is_drawn.then_some(cue),
+        CueKind::Partition if is_forked && cue.at == at.params.values.faults.cut_at => {
+            let is_first = runs.interventions.iter().all(|at| *at >= cue.at)
+                && runs.followed.iter().all(|it| it.invoked >= cue.at);
+            Some(Cue { starts_episode: is_first, ..cue })
+        }
+        CueKind::Heal if is_forked && !is_drawn => None,
+        // The leaves do not draw the messages that follow a heal.
+        CueKind::Heal => {
+            let is_optional = at.run.setup().inputs.is_empty()
+                && report.record.lost_writes.is_empty()
+                && !report.has_crash_or_pause();
+            let servers = NodeSet::first(report.servers()).iter().map(|node| report.actor(node));
+            let heal = Cue::new(cue.kind, cue.at, tr!("The partition heals.")).about(servers);
+            Some(Cue { is_optional, ..heal.named(cue.name).outcome() })
+        }
+        _ => Some(cue),
+    }
 }
 
 /// Returns the cue for the first acknowledged write that the store loses.
@@ -122,44 +141,57 @@ fn request_cues(causes: Causes<'_>, request: &ClientOperation, is_example: bool)
         .collect()
 }
 
-/// Adds the key messages of both leaves of a branch to the cues of a request. If the two generic
-/// stores show their trade-off, the outcome states it.
+/// Adds the key messages of the leaves to the cues of a request. If the two generic stores of a
+/// branch show their trade-off, an outcome states it.
 fn add_leaf_runs(
-    cues: &mut [Cue],
+    cues: &mut Vec<Cue>,
     causes: Causes<'_>,
-    leaf_runs: &LeafRuns,
-    (request, branch): (&ClientOperation, usize),
+    runs: &LeafRuns,
+    request: &ClientOperation,
     is_example: bool,
 ) {
-    let (main, control) =
-        (leaf_runs.main.exchange(request), leaf_runs.controls[branch].exchange(request));
-    let mut keys = main.map(|it| key_messages(it, None)).unwrap_or_default();
-    let control =
-        control.filter(|it| is_example && is_read(request) && it.request.invoked == it.due);
-    keys.extend(control.map(|it| key_messages(it, Some(branch))).unwrap_or_default());
-    cues[0] = cues[0].clone().showing(keys);
-    let (Some(Exchange { request: other, .. }), [opening, result]) = (control, cues) else {
-        return;
-    };
-    let settings = &causes.params.values;
-    let is_consistent = match branch {
-        PARTITIONED => settings.partitioned == DuringPartition::Consistent,
-        _ => settings.otherwise == Otherwise::Consistent,
-    };
-    let (strong, weak) = if is_consistent { (request, other) } else { (other, request) };
-    let is_generic =
-        !settings.has_product() && settings.store == class::representative(settings.switches());
-    let Some(text) = trade_off(branch, strong, weak).filter(|_| is_generic) else { return };
-    if branch != PARTITIONED {
-        opening.text = tr!(
-            "With no partition, a client reads at {home}. The low-latency store answers first, while the \
-             consistent store asks other replicas.",
-            home = causes.report.name(causes.report.receiver(request))
-        );
-        opening.basis = Basis::default();
+    let (settings, mut keys) = (&causes.params.values, Vec::new());
+    let home = causes.report.name(causes.report.receiver(request));
+    for branch in (0..2).filter(|branch| runs.takes(*branch, request.invoked)) {
+        let is_main = runs.control_number(runs.pair(branch)[0]).is_none();
+        let [chosen, other] = runs.pair(branch).map(|index| {
+            let number = runs.control_number(index);
+            let exchange = runs.of_leaf(index).exchange(request).filter(|it| {
+                number.is_none() || is_example && is_read(request) && it.request.invoked == it.due
+            })?;
+            keys.extend(key_messages(exchange, number));
+            Some(&exchange.request)
+        });
+        let (Some(chosen), Some(other), [opening, result, ..]) = (chosen, other, &mut cues[..])
+        else {
+            continue;
+        };
+        let is_consistent = leaf::ALL[runs.pair(branch)[0]].consistent;
+        let (strong, weak) = if is_consistent { (chosen, other) } else { (other, chosen) };
+        let Some(text) = trade_off(branch, strong, weak).filter(|_| settings.is_generic()) else {
+            continue;
+        };
+        if branch != PARTITIONED {
+            opening.text = match is_main {
+                true => tr!(
+                    "With no partition, a client reads at {home}. The low-latency store answers first, while the \
+                     consistent store asks other replicas."
+                ),
+                false => {
+                    tr!("Right after the write, another client reads at {home}.")
+                }
+            };
+            opening.basis = Basis::default();
+        }
+        let at = strong.ended.max(weak.ended).unwrap_or(result.at);
+        if is_main {
+            (result.text, result.at, result.until, result.basis) = (text, at, at, Basis::default());
+        } else {
+            let cue = Cue::new(CueKind::ReadResult, at, text).about(result.actors.clone());
+            cues.push(cue.named(tr!("request" => "read")).outcome());
+        }
     }
-    result.at = result.at.max(other.ended.unwrap_or_default());
-    (result.text, result.until, result.basis) = (text, result.at, Basis::default());
+    cues[0] = cues[0].clone().showing(keys);
 }
 
 /// Compares the outcomes of a read, if they show a price of consistency. `strong` is the read in the
@@ -169,22 +201,24 @@ fn trade_off(branch: usize, strong: &ClientOperation, weak: &ClientOperation) ->
     let is_slower = !strong.is_old_read() && latency(weak) * 2 < latency(strong);
     Some(match (branch == PARTITIONED, strong.outcome?, weak.stale.is_some()) {
         (true, Outcome::Refused, true) => {
-            tr!("One store refused. The other gave stale data.").to_owned()
+            tr!("In the partition, one store refused. The other gave stale data.").to_owned()
         }
         (true, Outcome::Unknown, true) => {
-            tr!("One store timed out. The other gave stale data.").to_owned()
+            tr!("In the partition, one store timed out. The other gave stale data.").to_owned()
         }
         (false, Outcome::Read(..), true) if is_slower => {
-            tr!("The fresh read took {took}. The fast read was stale.")
+            tr!("Without a partition, the fresh read took {took}. The fast read was stale.")
         }
         (false, Outcome::Read(..), false) if is_slower && weak.answered_by(Time::MAX) => {
-            tr!("The consistent read took {took}. This time, neither read was stale.")
+            tr!(
+                "Without a partition, the consistent read took {took}. This time, neither read was stale."
+            )
         }
         _ => return None,
     })
 }
 
-/// Returns the key messages of a request in the main run, or in the control run of a branch.
+/// Returns the key messages of a request in the main run, or in the control run with a number.
 fn key_messages(exchange: &Exchange, control: Option<usize>) -> Vec<KeyMessage> {
     let messages = exchange.key_messages().into_iter();
     messages

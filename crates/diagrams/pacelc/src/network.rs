@@ -1,432 +1,283 @@
-//! Draws the network in a leaf: the replicas, two clients and the messages of the followed requests.
-//!
-//! A leaf has its own time. That time follows the playhead while one of the leaf's requests is in
-//! progress, and then rests, so that the four outcomes can be compared.
+//! Gives the run of a leaf to the shared painter: the replicas, two clients and the messages of the
+//! followed requests, all at the leaf's [one time](super::moment).
 
-use super::diagram::Pacelc;
-use super::followed::{self, has_failed, is_read, latency, waited};
-use super::layout::Layout;
-use super::leaf_runs::{LeafRuns, message_target};
-use super::meter::{self, Quantity};
-use super::replay::{Exchange, Replay};
-use super::requests::{PARTITIONED, Phases};
-use super::target::PacelcTarget;
-use diagram_kit::cast::{self, Fill, Line, Message, Node, Side, Status};
-use diagram_kit::lanes::{HAIRLINE, LOST};
+use super::followed::{self, is_read};
+use super::layout::{Layout, typography};
+use super::leaf_runs::message_target;
+use super::moment::Moment;
+use super::replay::Exchange;
+use super::tree::Tree;
+use diagram_kit::cast::{self, Fill, Status};
+use diagram_kit::network::{Actor, Body, ClientBody, Network, NodeBody, Role, Transit};
 use diagram_kit::parts::text::{attributes, replica as replica_name};
-use diagram_kit::target::ClusterTarget;
 use i18n::tr;
-use machine::{NodeId, NodeSet, Time};
-use protocols::store::client::{Outcome, Value};
-use scene::label::try_fit;
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
+use machine::{NodeId, NodeSet};
+use scene::{Color, Hit, Rect, Scene, Style};
 use sim::LossReason;
-use store_kit::cluster::client_box::ClientBox;
 use store_kit::cluster::{
-    ClusterAt, ClusterMonitor, LoggedMessage, NEVER_WRITTEN, Outage, Purpose, Role, SHOWN_KEY,
-    message_token, newest_value, process_name, text,
+    ClusterAt, LoggedMessage, NEVER_WRITTEN, Purpose, SHOWN_KEY, message_token, process_name, text,
 };
 
-const NOTE: TextStyle = TextStyle::new(13.0).muted();
-
-/// The data that all four leaves share.
-#[derive(Clone, Copy)]
-pub struct Shared<'a> {
-    /// The main run, up to the playhead.
-    pub at: ClusterAt<'a, Pacelc>,
-    /// The monitor, which holds the state at the playhead.
-    pub monitor: &'a ClusterMonitor,
-    /// The phases of the main run.
-    pub phases: &'a Phases,
-    /// The replays.
-    pub leaf_runs: &'a LeafRuns,
-    /// The crashes and the pauses, which all runs share.
-    pub outages: &'a [Outage],
-}
-
 /// The network in one leaf.
-pub struct Network<'a> {
-    shared: Shared<'a>,
-    branch: usize,
-    is_chosen: bool,
-    replay: &'a Replay,
-    layout: Layout,
-    /// The followed requests of the branch that have begun.
-    begun: Vec<&'a Exchange>,
-    /// The leaf's own time, unless it has nothing to show yet.
-    time: Option<Time>,
+pub struct Stage<'a> {
+    /// The data of the whole picture.
+    pub tree: &'a Tree<'a>,
+    /// The leaf's index.
+    pub index: usize,
+    /// The leaf's run at its time.
+    pub moment: &'a Moment<'a>,
+    /// The replicas of the near and the far side.
+    pub sides: [NodeSet; 2],
+    /// The positions.
+    pub layout: Layout,
 }
 
-impl<'a> Network<'a> {
-    /// Arranges the network of a leaf on a branch in `area`, and notes there if its replay is missing.
+impl<'a> Stage<'a> {
+    /// Arranges the network of the leaf with an index in `area`.
     pub fn new(
-        shared: Shared<'a>,
-        branch: usize,
-        is_chosen: bool,
+        tree: &'a Tree<'a>,
+        (index, moment): (usize, &'a Moment<'a>),
         area: Rect,
-        scene: &mut Scene,
+        scene: &Scene,
     ) -> Self {
-        let Shared { at: ClusterAt { report, .. }, phases, leaf_runs, .. } = shared;
-        let (replay, now) =
-            (if is_chosen { &leaf_runs.main } else { &leaf_runs.controls[branch] }, report.now);
-        let own = || replay.exchanges.iter().filter(|it| phases.branch(it.due) == branch);
-        let mut begun: Vec<_> = own().filter(|it| it.request.invoked <= now).collect();
-        let is_imminent = phases.branch(now) == branch && own().next().is_some();
-        let mut time = begun.iter().map(|it| it.end.min(now)).max().or(is_imminent.then_some(now));
-        let mut followed = leaf_runs.followed.iter();
-        let latest = followed.rfind(|it| it.invoked <= now && phases.branch(it.invoked) == branch);
-        let is_missing = latest.is_some_and(|it| replay.exchange(it).is_none());
-        if is_missing {
-            (begun, time) = (Vec::new(), None);
-        }
-        let far = followed::far_side(&report, now);
-        let layout = Layout::new(area, [NodeSet::first(report.servers()).minus(far), far]);
-        if is_missing {
-            scene.fit_text(layout.outcomes[1], &[tr!("Too long to replay")], NOTE);
-        }
-        Self { shared, branch, is_chosen, replay, layout, begun, time }
+        let report = &tree.at.report;
+        let far = followed::far_side(report, report.now);
+        let sides = [NodeSet::first(report.servers()).minus(far), far];
+        let line_height = typography(scene).label.font.size + 4.0;
+        let layout = Layout::new(area, sides[0].len().max(far.len()), line_height);
+        Self { tree, index, moment, sides, layout }
     }
 
-    /// Draws the network into its `area`. Returns its latest outcome in words.
-    pub fn draw(&self, area: Rect, scene: &mut Scene) -> Option<String> {
-        self.draw_links(scene);
-        let [near, far] = [0, 1].map(|side| self.draw_client(side, scene));
-        for node in NodeSet::first(self.shared.at.report.servers()).iter() {
-            self.draw_replica(node, scene);
-        }
-        self.draw_messages(scene);
-        if self.time.is_none() && !self.is_current() {
-            scene.rect(area, 0.0, Style::fill(Color::Surface).alpha(120));
-        }
-        near.or(far)
+    /// Returns the latest followed request that has begun on a side.
+    pub fn latest(&self, side: usize) -> Option<&'a Exchange> {
+        self.moment.begun().iter().copied().rfind(|it| self.sides[side].contains(it.home))
     }
 
-    /// Draws the wait for the latest read, on a bar that `full` fills. Below it is a note, or else
-    /// a mark for each of that reader's reads, if there are several. `id` names the bar's ghost.
-    pub fn draw_reads(&self, id: &'static str, area: Rect, full: Time, scene: &mut Scene) {
-        let ClusterAt { report, .. } = self.shared.at;
-        let (row, line) = area.split_top((area.h - 1.0).min(10.0));
-        let reads = self.begun.iter().map(|it| &it.request).filter(|it| is_read(it));
-        let (last, mut note) = (reads.clone().next_back(), None);
-        if let Some(read) = last.filter(|it| self.branch != PARTITIONED && !has_failed(it)) {
-            let earlier = scene.ghosts.value(id, Some(latency(read).as_us())).map(Time::us);
-            let before = meter::draw_bar(
-                row,
-                waited(read, report.now),
-                earlier.filter(|it| *it != latency(read)),
-                full,
-                scene,
-            );
-            note = before.map(|time| tr!("before: {time}"));
-        }
-        if NodeSet::first(report.servers())
-            .iter()
-            .any(|it| matches!(self.value(it), Some((_, Fill::Pale))))
-        {
-            note = Some(tr!("Pale: not applied yet").to_owned());
-        }
-        let reader = last.map(|it| it.id.client);
-        let own =
-            reads.filter(|it| Some(it.id.client) == reader && it.ended_by(report.now).is_some());
-        let (count, at) = (own.clone().count(), Point::new(line.x, line.center().y));
-        if let Some(note) = note {
-            try_fit(scene, line.inset(-1.0, -1.0), at, &[&note], NOTE);
-        } else if count > 1 && line.h > row.h {
-            for (index, read) in own.skip(count.saturating_sub(meter::MARKS)).enumerate() {
-                let fault = if has_failed(read) {
-                    Some(Quantity::Failed)
-                } else {
-                    read.stale.is_some().then_some(Quantity::Stale)
-                };
-                meter::draw_mark(line.centered(line.w, row.h), index, fault, scene);
-            }
-            let label = tr!("Each mark is one read of this client.");
-            scene.add_hit(
-                Hit::pointer_only(PacelcTarget::Request, label, line).symbol("tree-request"),
-            );
+    fn first(&self, side: usize) -> Option<&'a Exchange> {
+        self.moment.exchanges.iter().copied().find(|it| self.sides[side].contains(it.home))
+    }
+
+    /// Returns the replicas of a side from left to right. The one beside the client comes first.
+    fn row(&self, side: usize) -> Vec<NodeId> {
+        let home = self.first(side).map(|it| it.home);
+        home.into_iter().chain(self.sides[side].iter().filter(|it| Some(*it) != home)).collect()
+    }
+
+    /// Draws the area behind each side.
+    pub fn draw_zones(&self, scene: &mut Scene) {
+        for zone in &self.layout.zones[..if self.sides[1].is_empty() { 1 } else { 2 }] {
+            scene.rect(*zone, 8.0, Style::fill(Color::Gray).alpha(22));
         }
     }
 
-    /// Notes in the top right corner of the leaf's `card` that the leaf rests on a stale read.
-    /// Without the note, the copies in flight look as if they never arrive.
-    pub fn draw_pause(&self, card: Rect, scene: &mut Scene) {
-        let now = self.shared.at.report.now;
-        let read = self.begun.iter().map(|it| &it.request).rfind(|it| is_read(it));
-        let is_stale = read.is_some_and(|it| it.stale.is_some() && it.ended_by(now).is_some());
-        if is_stale && self.branch != PARTITIONED {
-            let at = Point::new(card.right() - 8.0, card.y + 12.0);
-            try_fit(scene, card, at, &[tr!("paused")], NOTE.end());
+    /// Draws the network. `annotate` adds the leaf's marks, whose texts the messages avoid.
+    pub fn draw(&self, scene: &mut Scene, annotate: &mut dyn FnMut(&Network<'_>, &mut Scene)) {
+        let (Moment { replay, time, .. }, [near, far]) = (self.moment, self.layout.zones);
+        let change = replay.connectivity.iter().rfind(|(at, _)| at <= time);
+        let blocked = change.and_then(|(_, blocked)| blocked.as_ref());
+        let (messages, control) = (self.messages(), self.tree.leaf_runs.control_number(self.index));
+        let (actors, links) = self.actors_and_links(&messages);
+        let network = Network {
+            now: *time,
+            area: near.union(far),
+            actors,
+            links,
+            is_blocked: &|from, to| blocked.is_some_and(|it| it.is_blocked(from, to)),
+            changed_at: change.map(|(at, _)| *at).unwrap_or_default(),
+            messages,
+            token: &|id| self.token(id),
+            names_partition: false,
+            is_main_run: control.is_none(),
+        };
+        // A leaf has only the messages of its requests, so the caption need not fade any.
+        let (keys, first_hit) = (std::mem::take(&mut scene.beat.key_messages), scene.hits.len());
+        // The first replica's name keeps clear of the round trips below it.
+        let (below, index) = (
+            self.layout.replica(0, 0).0.offset(0.0, self.layout.radius + 9.0),
+            scene.reserved.len(),
+        );
+        scene.reserved.push(Rect::around(below, 4.0, 4.0));
+        network.draw(scene, &mut |scene| {
+            scene.reserved.remove(index);
+            annotate(&network, scene);
+        });
+        scene.beat.key_messages = keys;
+        if control.is_some() {
+            add_control_messages(&network, control, scene);
+        } else if !self.is_current() {
+            // The other branch has the same processes, and the keyboard visits each only once.
+            scene.hits[first_hit..].iter_mut().for_each(|hit| hit.focusable = false);
         }
-    }
-
-    /// Returns a replica's value. It is pale between the arrival of a write and its commit, if that
-    /// explains an outcome. The values from before the followed write are hollow.
-    fn value(&self, node: NodeId) -> Option<(Value, Fill)> {
-        let (time, replay) = (self.time?, self.replay);
-        let write = self.begun.iter().rfind(|it| !is_read(&it.request));
-        if let Some(write) = write
-            && let Some(value) = replay.unapplied(write, node, time)
-        {
-            let is_pale = replay.delay_matters(write, node, value);
-            return Some((value, if is_pale { Fill::Pale } else { Fill::Solid }));
-        }
-        let since = write.map_or(Time::ZERO, |it| it.due);
-        let recent =
-            &replay.operations[replay.operations.partition_point(|it| it.invoked < since)..];
-        let value = replay.value(node, time)?;
-        let is_newest = !self.begun.is_empty() && newest_value(recent, time) == Some(value);
-        Some((value, if is_newest { Fill::Solid } else { Fill::Hollow }))
     }
 
     /// Returns true if requests take this leaf's branch at the playhead.
-    fn is_current(&self) -> bool {
-        self.shared.phases.branch(self.shared.at.report.now) == self.branch
+    pub fn is_current(&self) -> bool {
+        self.tree.leaf_runs.takes(self.index / 2, self.tree.at.report.now)
     }
 
-    /// Returns the latest followed request on a side.
-    fn latest(&self, side: usize) -> Option<&'a Exchange> {
-        self.begun.iter().copied().rfind(|it| self.layout.side(it.home) == side)
-    }
-
-    /// Adds the hit region of a process. Only the main run's processes take actions.
-    fn add_process(&self, hit: Hit, scene: &mut Scene) {
-        if self.is_chosen {
-            scene.add_hit(Hit { focusable: self.is_current(), ..hit });
-        }
-    }
-
-    /// Draws the two sides, and the links or the partition between them.
-    fn draw_links(&self, scene: &mut Scene) {
-        let (Layout { sides: [near, far], zones, boundary, .. }, report) =
-            (self.layout, self.shared.at.report);
-        for zone in &zones[..if far.is_empty() { 1 } else { 2 }] {
-            scene.rect(*zone, 8.0, Style::fill(Color::Gray).alpha(22));
-        }
-        let mut changes = report.record.connectivity_changes.iter();
-        let cut = changes.rfind(|it| it.at <= report.now && it.is_partitioned);
-        let cut = cut.filter(|_| self.branch == PARTITIONED);
-        let blocked = cut.and_then(|it| it.blocked.as_ref());
-        let is_split = cut.is_some_and(|it| it.components.len() > 1);
-        for from in NodeSet::first(report.servers()).iter() {
-            for to in NodeSet::first(from.index()).iter() {
-                let (start, end) = self.layout.link(from, to);
-                let crosses = near.contains(from) != near.contains(to);
-                if !blocked.is_some_and(|it| it.is_blocked(from, to) || it.is_blocked(to, from)) {
-                    if crosses {
-                        scene.line(start, end, HAIRLINE.alpha(56));
-                    }
-                } else if !(crosses && is_split) {
-                    scene.line(start, end, Style::stroke(Color::Red, 1.25).dashed());
-                }
+    /// Returns the actors, and the links from the first replica and of the drawn `messages`.
+    fn actors_and_links(&self, messages: &[Transit]) -> (Vec<Actor>, Vec<(NodeId, NodeId)>) {
+        let (mut actors, mut links) = (Vec::<Actor>::new(), Vec::new());
+        let mut link = |a: NodeId, b: NodeId| {
+            if a != b && !links.contains(&(a.min(b), a.max(b))) {
+                links.push((a.min(b), a.max(b)));
             }
-        }
-        let Some(cut) = cut else { return };
-        let rect = Rect::around(boundary.0, 6.0, 6.0).union(Rect::around(boundary.1, 6.0, 6.0));
-        if is_split {
-            // A healed partition stays as a faint line, because it explains the leaf's outcome.
-            let faint = if self.is_current() { &[][..] } else { &[rect] };
-            cast::zigzag(scene, boundary, scene.beat.grown_share(cut.at.as_us()), faint);
-        }
-        let label = match cut.one_way {
-            None => tr!("Messages between these replicas are lost."),
-            Some(_) => tr!("Messages between these replicas are lost in one direction."),
         };
-        if self.is_chosen && self.is_current() {
-            scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, rect).symbol("cut"));
+        let rows = [0, 1].map(|side| self.row(side));
+        for (side, row) in rows.iter().enumerate() {
+            for (index, &id) in row.iter().enumerate() {
+                actors.push(self.replica(id, side, index));
+                link(rows[0][0], id);
+                link(row[0], id);
+            }
         }
+        let [near, far] = [0, 1].map(|side| self.latest(side).or_else(|| self.first(side)));
+        // A client that has used both sides appears on the side of its latest request.
+        let is_far_later =
+            self.moment.begun().last().is_some_and(|it| self.sides[1].contains(it.home));
+        let mut clients = [(0, near), (1, far)];
+        clients.rotate_left(usize::from(is_far_later));
+        for (side, exchange) in clients {
+            let is_new =
+                |it: &&Exchange| actors.iter().all(|actor| actor.id != it.request.id.client);
+            if let Some(exchange) = exchange.filter(is_new) {
+                actors.push(self.client(exchange, side));
+                link(exchange.request.id.client, exchange.home);
+            }
+        }
+        for it in messages.iter().filter(|it| it.role != Role::Routine) {
+            if it.sent <= self.moment.time && (it.is_lost || self.moment.time < it.ended) {
+                link(it.ends.0, it.ends.1);
+            }
+        }
+        (actors, links)
     }
 
-    /// Draws the client of a side, with its outcome. A read also has its duration. Returns the
-    /// outcome in words, if it is the leaf's latest.
-    fn draw_client(&self, side: usize, scene: &mut Scene) -> Option<String> {
-        let ClusterAt { params, report, .. } = self.shared.at;
-        let (body, line) = (self.layout.clients[side], self.layout.outcomes[side]);
-        let (sites, mut latest) = (params.texts.sites(), None);
-        let is_right = self.layout.is_low && side == 1;
-        cast::person(scene, body.center(), body.h / 2.0, Status::Running);
-        let mut note = followed::group_name(sites, self.layout.sides[side])
-            .filter(|_| !self.layout.is_low)
-            .map(str::to_owned);
-        if let (Some(exchange @ Exchange { request, home, .. }), Some(time)) =
-            (self.latest(side), self.time)
-        {
-            let (start, end) = self.layout.client_link(side, *home);
-            scene.line(start, end, HAIRLINE);
-            let ClientBox { activity: [long, short], color } =
-                ClientBox::new(std::slice::from_ref(request), request.id.client, time);
-            let is_fresh = color == Color::Ink
-                && matches!(request.ended_by(time), Some(Outcome::Read(value, 1)) if value != NEVER_WRITTEN);
-            let size = if body.h >= 24.0 { 15.0 } else { 13.0 };
-            let style =
-                TextStyle::new(size).bold().color(if is_fresh { Color::Blue } else { color });
-            let is_last = self.begun.last().is_some_and(|it| std::ptr::eq(*it, exchange));
-            if is_last || !self.layout.is_low {
-                scene.fit_text(line, &[&long, &short], if is_right { style.end() } else { style });
-                let took = waited(request, time);
-                let is_waiting = request.ended_by(time).is_none() && took >= Time::ms(1);
-                // The time is the price only without a partition.
-                if self.branch != PARTITIONED
-                    && is_read(request)
-                    && (is_waiting || request.answered_by(time))
-                {
-                    note = Some(number::duration(took.as_us()));
-                }
-            }
-            let region = sites.region_name_of(sites.request_origin(request.id.client, *home));
-            let label =
-                tr!("{name}: {outcome}", name = followed::name(request, region), outcome = long);
-            latest = is_last.then(|| tr!("log line as a sentence" => "{line}.", line = label));
-            if is_last && self.is_chosen {
-                scene.add_hit(Hit::pointer_only(PacelcTarget::Followed(self.branch), &label, line));
-            }
-            let hit = Hit::new(report.actor(request.id.client), label, body);
-            self.add_process(hit.symbol("client"), scene);
-        }
-        let (x, style) = if is_right { (line.x, NOTE) } else { (line.right(), NOTE.end()) };
-        let at = Point::new(x, line.center().y);
-        try_fit(scene, line.inset(-1.0, -2.0), at, &[&note.unwrap_or_default()], style);
-        latest
-    }
-
-    fn draw_replica(&self, id: NodeId, scene: &mut Scene) {
-        let Shared { at: ClusterAt { run, report, params }, monitor, outages, .. } = self.shared;
-        let (name, layout) = (process_name(run, id), &self.layout);
-        let (value, fill) = self.value(id).unzip();
-        // A fault appears with its caption in every leaf, even in one that rests on an earlier request.
-        let outage = outages.iter().find(|it| it.covers(id, report.now));
+    fn replica(&self, id: NodeId, side: usize, index: usize) -> Actor {
+        let Tree { at: ClusterAt { run, report, .. }, monitor, outages, .. } = self.tree;
+        let (name, time) = (process_name(run, id), self.moment.time);
+        let (value, fill) = self.moment.value(id).unzip();
+        let is_leader = self.moment.replay.is_leader(id, time);
+        let outage = outages.iter().find(|it| it.covers(id, time));
         let (status, state, symbol) = match outage.map(|it| it.is_crash) {
             Some(true) => (Status::Crashed, Some(tr!("down").to_owned()), "crashed"),
             Some(false) => (Status::Paused, Some(tr!("paused").to_owned()), "paused"),
             None => {
-                let symbol = if fill == Some(Fill::Pale) { "unapplied" } else { "replica" };
+                let symbol = match fill {
+                    Some(Fill::Pale) => "unapplied",
+                    _ if is_leader => "leader",
+                    _ => "replica",
+                };
                 (Status::Running, value.map(|it| text::assignment(SHOWN_KEY, it)), symbol)
             }
         };
-        let is_name_inside = layout.is_low || layout.radius < 11.0;
         let content = match value {
-            _ if is_name_inside => name.clone(),
             Some(NEVER_WRITTEN) => "\u{2013}".to_owned(),
             value => value.map(text::value).unwrap_or_default(),
         };
         let was_down = (0..2).filter_map(|side| self.latest(side)).any(|exchange| {
-            let overlaps =
-                |it: &Outage| it.from < exchange.end.min(report.now) && exchange.due < it.to;
-            outages.iter().any(|it| it.node == id && it.is_crash && overlaps(it))
+            let mut crashes = outages.iter().filter(|it| it.node == id && it.is_crash);
+            crashes.any(|it| it.from < exchange.end.min(time) && exchange.due < it.to)
         });
-        let value = cast::Value::new(content, fill.unwrap_or(Fill::Hollow));
-        let node = Node { target: report.actor(id), name: "", value, status, was_down };
-        let body = Rect::around(layout.position(id), layout.radius, layout.radius);
-        // A product's failover is part of its episode.
-        let view = &monitor.snapshot().nodes[id.index()].server;
-        if params.values.has_product()
-            && self.is_chosen
-            && self.is_current()
-            && view.role == Role::Leader
-        {
-            scene.circle(body.center(), layout.radius + 3.0, Style::stroke(Color::Ink, 1.5));
-            scene
-                .add_hit(Hit::pointer_only(report.actor(id), tr!("leader"), body).symbol("leader"));
-        }
-        cast::node_body(scene, body, &node.value, status);
-        node.draw_name(scene, body, &[], &|_| false);
-        if !is_name_inside {
-            let corner = layout.inward(body.center(), layout.side(id), -0.6 * layout.radius);
-            let beside = Rect::around(corner, layout.radius - 3.0, layout.radius - 3.0);
-            let named = Node { name: &name, was_down: false, ..node };
-            if !named.draw_name(scene, beside, &[Side::Right, Side::Left], &|_| true) {
-                scene.report_dropped(&[&name]);
-            }
-        }
-        let situation = if self.is_current() { monitor.situation(run, id) } else { String::new() };
-        let label = match view.special_role {
+        let situation = if time == report.now { monitor.situation(run, id) } else { String::new() };
+        let label = match monitor.snapshot().nodes[id.index()].server.special_role {
             "" => attributes(&[&replica_name(id), &state.unwrap_or_default(), &situation]),
             role => attributes(&[&text::server(id.0), role, &situation]),
         };
-        self.add_process(Hit::new(report.actor(id), label, body).symbol(symbol), scene);
-    }
-
-    /// Returns the path of a request's message, which is shorter if the message is lost.
-    fn path(&self, message: &LoggedMessage, side: usize) -> Line {
-        let is_client = |node: NodeId| node.index() >= self.shared.at.report.servers();
-        let (start, end) = if is_client(message.from) {
-            self.layout.client_link(side, message.to)
-        } else if is_client(message.to) {
-            let (client, replica) = self.layout.client_link(side, message.from);
-            (replica, client)
-        } else {
-            self.layout.link(message.from, message.to)
-        };
-        let share = match message.loss {
-            None => 1.0,
-            Some(LossReason::Cut) => 0.36,
-            Some(_) => 0.7,
-        };
-        (start, start.lerp(end, share))
-    }
-
-    /// Returns the token of a message. It has no text where it would hide other objects.
-    fn token(&self, exchange: &Exchange, logged: &LoggedMessage, time: Time) -> Message {
-        let purpose = match logged.purpose.within(Some(exchange.request.op)) {
-            Purpose::Heartbeat if is_read(&exchange.request) => Purpose::Confirmation,
-            purpose => purpose,
-        };
-        let mut value = message_token(purpose, &self.replay.operations, time);
-        let crosses = logged.from.max(logged.to).index() < self.shared.at.report.servers()
-            && self.layout.side(logged.from) != self.layout.side(logged.to);
-        let is_copy = matches!(purpose, Purpose::Copy(_));
-        if self.layout.is_low && (is_copy || !crosses) || is_copy && !crosses {
-            value.text.clear();
+        let (at, side) = self.layout.replica(side, index);
+        let mut captions = vec![name.clone()];
+        if is_leader && status != Status::Crashed && self.layout.is_large() {
+            captions.insert(0, attributes(&[&name, tr!("leader")]));
         }
-        Message {
-            target: message_target((!self.is_chosen).then_some(self.branch), logged.id),
-            value,
-        }
+        let value = cast::Value::new(content, fill.unwrap_or(Fill::Hollow));
+        let radius = self.layout.radius;
+        let body = NodeBody { at, radius, captions, side, value, status, was_down, is_leader };
+        let name = report.endpoint_name(id);
+        Actor { id, target: report.actor(id), name, label, symbol, body: Body::Node(body) }
     }
 
-    /// Draws the messages in flight, and the lost messages of each side's latest request.
-    fn draw_messages(&self, scene: &mut Scene) {
-        let (Some(time), report) = (self.time, self.shared.at.report) else { return };
-        // A leaf has only the messages of its requests, so the caption need not fade any.
-        let keys = std::mem::take(&mut scene.beat.key_messages);
-        for exchange in self.begun.iter().rev() {
-            let side = self.layout.side(exchange.home);
-            let is_latest = self.latest(side).is_some_and(|it| it.due == exchange.due);
-            let main = if time < exchange.end { exchange.key_messages() } else { Vec::new() };
-            // One message stands for all those of the request that the partition has stopped.
-            let is_cut = |it: &&LoggedMessage| it.loss == Some(LossReason::Cut);
-            let is_copy = |it: &&LoggedMessage| matches!(it.purpose, Purpose::Copy(_));
-            let cut = exchange.messages.iter().filter(is_cut).min_by_key(|it| !is_copy(it));
-            for logged in exchange.messages.iter().filter(|it| it.sent <= time) {
-                let (ended, path) = (logged.ended.unwrap_or(Time::MAX), self.path(logged, side));
-                if time < ended {
-                    let message = self.token(exchange, logged, time);
-                    let progress = cast::progress(logged.sent, ended, time);
-                    let is_write = matches!(logged.purpose, Purpose::Write(_) | Purpose::Copy(_));
-                    let rect = match is_write || main.contains(&logged) {
-                        true => message.draw(scene, path, progress),
-                        false => cast::faint_dot(scene, path.0.lerp(path.1, progress)),
-                    };
-                    let [from, to] = [logged.from, logged.to].map(|it| report.endpoint_name(it));
-                    scene.add_hit(Hit::pointer_only(
-                        message.target,
-                        tr!("Message from {from} to {to}"),
-                        rect,
-                    ));
-                } else if is_latest
-                    && logged.loss.is_some()
-                    && (!is_cut(&logged) || cut == Some(logged))
-                {
-                    let message = self.token(exchange, logged, time);
-                    let rect = match is_copy(&logged) {
-                        true => message.draw_lost(scene, path),
-                        false => cast::cross(scene, path.1),
-                    };
-                    scene.add_hit(
-                        Hit::pointer_only(message.target, tr!("message lost"), rect).symbol(LOST),
-                    );
+    /// Returns the client of a request. The leaf writes its outcome, which is wider than its room.
+    fn client(&self, exchange: &Exchange, side: usize) -> Actor {
+        let (report, id) = (&self.tree.at.report, exchange.request.id.client);
+        let (room, color) = (self.layout.client(side), Color::Ink);
+        let body = Body::Client(ClientBody { room, captions: vec![], outcome: vec![], color });
+        let (name, label) = (report.endpoint_name(id), self.describe(exchange));
+        Actor { id, target: report.actor(id), name, label, symbol: "client", body }
+    }
+
+    /// Returns the name of a request, with its outcome if it has begun.
+    pub fn describe(&self, Exchange { request, home, .. }: &Exchange) -> String {
+        let (sites, client) = (self.tree.at.params.texts.sites(), request.id.client);
+        let name =
+            followed::name(request, sites.region_name_of(sites.request_origin(client, *home)));
+        let [outcome, _] = self.moment.outcome(request).activity;
+        if outcome.is_empty() { name } else { tr!("{name}: {outcome}") }
+    }
+
+    /// Returns the messages in flight, and the lost messages of each side's latest request.
+    fn messages(&self) -> Vec<Transit> {
+        let mut transits = Vec::<Transit>::new();
+        for exchange in self.moment.begun().iter().rev() {
+            let is_latest =
+                (0..2).any(|side| self.latest(side).is_some_and(|it| it.due == exchange.due));
+            if !is_latest && exchange.end < self.moment.time {
+                continue;
+            }
+            let keys = exchange.key_messages();
+            for logged in &exchange.messages {
+                let LoggedMessage { id, from, to, sent, loss, purpose, .. } = *logged;
+                let (ended, is_lost) = (logged.ended.unwrap_or(sent), loss.is_some());
+                let is_write = matches!(purpose, Purpose::Write(_) | Purpose::Copy(_));
+                let is_over = ended <= self.moment.time;
+                let role = match loss {
+                    // A small leaf has room for only the cross of a message that the partition has stopped.
+                    Some(LossReason::Cut) if is_over && !(is_write && self.layout.is_large()) => {
+                        Role::Watched
+                    }
+                    _ if is_write || is_lost || keys.contains(&logged) => Role::Followed,
+                    _ => Role::Routine,
+                };
+                if transits.iter().all(|it| it.id != id) {
+                    let ends = (from, to);
+                    transits.push(Transit { id, ends, sent, ended, is_lost, role, symbol: "" });
                 }
             }
         }
-        scene.beat.key_messages = keys;
+        transits
+    }
+
+    /// Returns the token of a message. A word would hide the replicas of one side, so only a
+    /// message between the sides has one.
+    fn token(&self, id: u32) -> cast::Value {
+        let mut found = self.moment.begun().iter().rev().filter_map(|exchange| {
+            Some((&exchange.request, exchange.messages.iter().find(|it| it.id == id)?))
+        });
+        let Some((request, logged)) = found.next() else { return cast::Value::default() };
+        let purpose = match logged.purpose.within(Some(request.op)) {
+            Purpose::Heartbeat if is_read(request) => Purpose::Confirmation,
+            purpose => purpose,
+        };
+        let mut token = message_token(purpose, &self.moment.replay.operations, self.moment.time);
+        let ends = [logged.from, logged.to];
+        let crosses = self.sides.iter().all(|side| ends.iter().any(|it| side.contains(*it)));
+        if !crosses && !self.layout.is_large() {
+            token.text.clear();
+        }
+        token
+    }
+}
+
+/// Adds the hit regions of a control run's messages in flight, by which a cue names them.
+fn add_control_messages(network: &Network<'_>, control: Option<usize>, scene: &mut Scene) {
+    for it in network.messages.iter().filter(|it| (it.sent..it.ended).contains(&network.now)) {
+        let Some((start, end)) = network.line(it.ends.0, it.ends.1) else { continue };
+        let share = cast::progress(it.sent, it.ended, network.now);
+        let at = start.lerp(end, if it.is_lost { share / 2.0 } else { share });
+        let label = tr!("Message in the run of another leaf");
+        scene.add_hit(Hit::pointer_only(
+            message_target(control, it.id),
+            label,
+            Rect::around(at, 9.0, 9.0),
+        ));
     }
 }

@@ -95,6 +95,8 @@ params! {
         "elections" elections: Choice(Elections) = Elections::Automatic, label "start of elections", when ("db", conditions::WITH_MANUAL_ELECTIONS), group "Run", advanced;
         /// One write and one distant read, before the partition and again during it, replace the steady traffic. A database and a manual workload ignore this setting.
         "short" prefers_short: Switch = false, label "only two writes and two reads", group "Run", advanced;
+        /// With `short`, each branch of the tree has its own run, which starts from the stored value 1 and writes 2. The main run has the partition, if there is one. The replicas are in Dublin, Frankfurt and Virginia, unless you choose other regions or a database.
+        "fork" prefers_fork: Switch = false, label "the same write on both branches", group "Run", advanced;
     }
 }
 
@@ -115,6 +117,28 @@ impl Settings {
     /// Returns true if the main run is the [short run](super::short_run).
     pub fn is_short(&self) -> bool {
         self.prefers_short && !self.has_product() && !self.is_scripted()
+    }
+
+    /// Returns true if the main run has only the branch for partitions, and the other branch
+    /// repeats it without the partition.
+    pub fn is_forked(&self) -> bool {
+        self.prefers_fork && self.is_short() && self.faults.partition != Partition::None
+    }
+
+    /// Returns true if the store is the one that the switches select.
+    pub fn is_generic(&self) -> bool {
+        !self.has_product() && self.store == class::representative(self.switches())
+    }
+
+    /// Returns the default regions of the replicas, unless they are the usual ones.
+    pub fn preferred_regions(&self) -> &'static [&'static str] {
+        match self.profile() {
+            Some(profile) => profile.regions,
+            None if self.prefers_fork && self.spread == Spread::Continents => {
+                &["dub", "fra", "iad"]
+            }
+            None => &[],
+        }
     }
 
     /// Returns true if the clients of the main run send requests all the time.
@@ -306,8 +330,7 @@ impl Parameters for Coupled {
 
     /// Names the switches if they imply the store, and the store or the product otherwise.
     fn to_pairs(&self) -> Vec<(String, String)> {
-        let implied = !self.has_product() && self.store == class::representative(self.switches());
-        let redundant: &[&str] = if implied { &["store"] } else { &["p", "e"] };
+        let redundant: &[&str] = if self.is_generic() { &["store"] } else { &["p", "e"] };
         let mut pairs = params::to_pairs(&defaults::specs(self), &|index| self.get(index));
         pairs.retain(|(key, _)| !redundant.contains(&key.as_str()));
         pairs

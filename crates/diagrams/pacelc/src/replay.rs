@@ -1,16 +1,16 @@
 //! A *replay*: a run that is simulated again, to record what a leaf of the tree draws.
 //!
 //! A run with steady traffic logs no messages. A replay logs those of the followed requests, and
-//! samples the replicas' values, so that a leaf can rest on one moment while the playhead moves on.
+//! samples the replicas' states, so that a leaf can rest on one moment while the playhead moves on.
 
 use super::followed::is_read;
 use super::requests::{Phases, Request};
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{ClientNote, Op, OpId, Outcome, Value};
-use sim::{Setup, World};
+use sim::{BlockedLinks, Setup, World};
 use store_kit::cluster::{
     self, ClientOperation, Cluster, HistoryAnalysis, LoggedMessage, ObservableStore, Purpose,
-    Record, RecordWriter, SHOWN_KEY,
+    Record, RecordWriter, Role, SHOWN_KEY,
 };
 use store_kit::setups::ProductStore;
 
@@ -18,6 +18,8 @@ use store_kit::setups::ProductStore;
 const EVENTS_MAX: u64 = 100_000;
 /// The number of events between two samples while no followed request is in progress.
 const SAMPLE_EVENTS: u64 = 32;
+/// The number of events at the start of a run that are all sampled, which covers a short run.
+const EXACT_EVENTS: u64 = 2_000;
 
 /// The simulator's configuration of a run.
 pub type RunSetup = Setup<Cluster<ProductStore>>;
@@ -88,19 +90,25 @@ pub struct Replay {
     pub requests: Vec<Request>,
     /// The followed requests, in time order.
     pub exchanges: Vec<Exchange>,
-    /// The changes of each replica's value.
-    values: Vec<Vec<(Time, Option<Value>)>>,
+    /// The times at which links failed or healed, with the blocked links from then on.
+    pub connectivity: Vec<(Time, Option<BlockedLinks>)>,
+    /// The time up to which the replicas' states are known.
+    pub end: Time,
+    /// The changes of each replica's value and leadership.
+    values: Vec<Vec<(Time, Option<Value>, bool)>>,
 }
 
 impl Replay {
     /// Simulates a run that lasts until `end`. `followed` has the id and the start of each followed
-    /// request, whose messages are logged until `tail` after its end.
-    pub fn new(setup: &RunSetup, followed: &[(OpId, Time)], tail: Time, end: Time) -> Self {
+    /// request, whose messages are logged until `tail` after its end. The replay stops after the
+    /// last of them, but not before `stop`.
+    pub fn new(setup: &RunSetup, followed: &[(OpId, Time)], [tail, stop, end]: [Time; 3]) -> Self {
         let servers = setup.machine.workload.servers;
         let mut writer =
             RecordWriter::new(setup.machine.server.clone(), NodeSet::first(servers.into()));
         let mut world = World::new(setup, &mut writer);
         let mut replay = Self { values: vec![Vec::new(); servers.into()], ..Self::default() };
+        replay.sample(&world);
         for &(id, start) in followed {
             writer.logs_messages = false;
             let before = start.saturating_sub(Time::us(1));
@@ -119,6 +127,11 @@ impl Replay {
                 }
             }
         }
+        writer.logs_messages = false;
+        while replay.step(&mut world, setup, stop, &mut writer) {}
+        replay.end = if world.events() < EVENTS_MAX { Time::MAX } else { world.now() };
+        let changes = writer.record.connectivity_changes.iter();
+        replay.connectivity = changes.map(|it| (it.at, it.blocked.clone())).collect();
         let (record, mut analysis) = (&writer.record, HistoryAnalysis::new(servers.into()));
         while analysis.work(record, true) {}
         replay.operations = analysis.operations().to_vec();
@@ -138,8 +151,9 @@ impl Replay {
             let (Op::Write(_, value), Some(ended)) = (request.op, request.ended) else { continue };
             let next = self.operations.iter().find(|it| it.invoked > ended && !is_read(it));
             let limit = next.map_or(Time::MAX, |it| it.invoked).min(ended + tail);
-            let changes = self.values.iter().flatten().filter(|it| it.1 == Some(value));
-            *end = changes.map(|(at, _)| limit.min(*at)).fold(*end, Time::max);
+            let changes =
+                self.values.iter().filter_map(|all| all.iter().find(|it| it.1 == Some(value)));
+            *end = changes.map(|(at, ..)| limit.min(*at)).fold(*end, Time::max);
         }
     }
 
@@ -149,6 +163,7 @@ impl Replay {
         for index in 1..self.exchanges.len() {
             if let [.., write, read] = &mut self.exchanges[..=index]
                 && read.request.stale.is_some()
+                && write.messages.iter().all(|it| it.loss.is_none())
                 && write.request.answered_by(read.due)
             {
                 write.end = write.end.min(read.end);
@@ -188,22 +203,36 @@ impl Replay {
     ) -> bool {
         let has_stepped =
             world.now() <= until && world.events() < EVENTS_MAX && world.next(setup, until, writer);
-        if writer.logs_messages || !has_stepped || world.events().is_multiple_of(SAMPLE_EVENTS) {
-            for (node, changes) in self.values.iter_mut().enumerate() {
-                let Some(state) = cluster::server(world, NodeId(node as u8)) else { continue };
-                let view = ProductStore::server_view(state);
-                let value = view.has_value.then_some(view.value);
-                if changes.last().is_none_or(|(_, last)| *last != value) {
-                    changes.push((world.now(), value));
-                }
-            }
+        let is_due = world.events() < EXACT_EVENTS || world.events().is_multiple_of(SAMPLE_EVENTS);
+        if writer.logs_messages || !has_stepped || is_due {
+            self.sample(world);
         }
         has_stepped
     }
 
+    fn sample(&mut self, world: &World<Cluster<ProductStore>>) {
+        for (node, changes) in self.values.iter_mut().enumerate() {
+            let Some(state) = cluster::server(world, NodeId(node as u8)) else { continue };
+            let view = ProductStore::server_view(state);
+            let (value, leads) = (view.has_value.then_some(view.value), view.role == Role::Leader);
+            if changes.last().is_none_or(|last| (last.1, last.2) != (value, leads)) {
+                changes.push((world.now(), value, leads));
+            }
+        }
+    }
+
+    fn state(&self, node: NodeId, time: Time) -> Option<&(Time, Option<Value>, bool)> {
+        self.values.get(node.index())?.iter().rfind(|(at, ..)| *at <= time)
+    }
+
     /// Returns the value of a replica at a time, if it holds the shown key.
     pub fn value(&self, node: NodeId, time: Time) -> Option<Value> {
-        self.values.get(node.index())?.iter().rfind(|(at, _)| *at <= time)?.1
+        self.state(node, time)?.1
+    }
+
+    /// Returns true if a replica believes at a time that it is the leader.
+    pub fn is_leader(&self, node: NodeId, time: Time) -> bool {
+        self.state(node, time).is_some_and(|it| it.2)
     }
 
     /// Returns this run's counterpart of a request in the main run.

@@ -1,4 +1,5 @@
 //! The *short run*: a stored value, and then one write and one distant read on each branch.
+//! With `fork`, it has them only once, and the other branch has its own run.
 //!
 //! The times follow from the network, so that the first read races with the write's
 //! copies at every latency. A script in a link could not do that, and would not suit the products.
@@ -36,7 +37,11 @@ pub fn build(
     let partitioned = faults.cut_at + faults.cut_for / 2;
     let mut plan = Vec::new();
     // The second read leaves the copies time to reach the partition.
-    for (at, wait) in [(healthy, write_time / 32), (partitioned, sites.diameter() * 3 / 10)] {
+    let rounds = match settings.prefers_fork {
+        true => &[(partitioned, write_time / 32)][..],
+        false => &[(healthy, write_time / 32), (partitioned, sites.diameter() * 3 / 10)],
+    };
+    for &(at, wait) in rounds {
         plan.push(PlannedIntervention { at, choose: |_, setup| write(setup) });
         plan.push(PlannedIntervention {
             at: at + write_time + wait,

@@ -88,8 +88,9 @@ pub fn draw(settings: &Settings, auxiliary: &Auxiliary, area: Rect, scene: &mut 
             || [Some(settings.store), cheapest].contains(&Some(row.store))
     };
     let inner = area.inset(if area.is_narrow() { 8.0 } else { 12.0 }, 6.0);
-    let body = draw_header(inner, COLUMNS.len(), scene);
     let shown = rows.iter().filter(is_shown).count();
+    let body =
+        draw_header(draw_selection_note(inner, [shown, rows.len()], scene), COLUMNS.len(), scene);
     let has_headings = body.h >= ROW_HEIGHT_MIN * (shown + LEAVES.len()) as f32;
     let count = shown + if has_headings { LEAVES.len() } else { 0 };
     let text = TextStyle::new(if body.h / count as f32 >= 18.0 { 13.0 } else { 12.0 });
@@ -124,6 +125,19 @@ pub fn draw(settings: &Settings, auxiliary: &Auxiliary, area: Rect, scene: &mut 
             scene.add_hit(Hit::new(PacelcTarget::Store(row.store.id()), label, line));
         }
     }
+}
+
+/// Notes at the bottom of `area` that only some stores have a row. Returns the rest of `area`.
+fn draw_selection_note(area: Rect, [shown, total]: [usize; 2], scene: &mut Scene) -> Rect {
+    if shown == total {
+        return area;
+    }
+    let (rest, line) = area.split_top(area.h - 18.0);
+    let short = tr!("{shown} of {total} stores are shown.");
+    let long = figure::sentences(&short, tr!("A wider picture has all."));
+    let wordings = [&*long, &short];
+    scene.fit_text(line, &wordings[usize::from(scene.print)..], scene.typography().note);
+    rest
 }
 
 /// Draws the selected product's row, which has no price.
@@ -165,7 +179,10 @@ fn draw_header(area: Rect, columns: usize, scene: &mut Scene) -> Rect {
     let [(_, upper), (_, lower)] = [0, 1].map(|index| divide(header.row(index, 2, 0.0)));
     for (wordings, first, last) in CONDITIONS.into_iter().filter(|(.., last)| *last < columns) {
         let wordings = Vec::from_iter(wordings.iter().copied().map(translate));
-        scene.fit_text(upper[first].union(upper[last]), &wordings, text.muted());
+        // The gap between narrow columns is too small to separate two headings.
+        let room = upper[first].union(upper[last]);
+        let gap = if area.is_narrow() && last < COLUMNS.len() - 1 { 12.0 } else { 0.0 };
+        scene.fit_text(room.split_left(room.w - gap).0, &wordings, text.muted());
     }
     for ((wordings, _), room) in COLUMNS.into_iter().zip(lower).take(columns) {
         scene.fit_text(room, &wordings.map(translate), text.bold());

@@ -18,7 +18,7 @@ targets! {
         Request = "request",
         /// The request that the picture follows on one branch of the tree, where 0 is the partition.
         Followed(usize) = "followed",
-        /// A message in the leaf that is not chosen, by its branch and its id.
+        /// A message in a control run, by that run's number and its id.
         ControlMessage(usize, u32) = "control-message",
         /// The in-sync replica set.
         InSync = "in-sync",

@@ -8,8 +8,7 @@ use super::leaf_runs::LeafRuns;
 use super::measurements::Measurement;
 use super::params::Params;
 use super::replay::Exchange;
-use super::requests::Phases;
-use super::{class, followed, leaf};
+use super::{class, followed};
 use diagram_kit::parts::text::attributes;
 use figure::{TextAlternative, VerdictStatus};
 use i18n::tr;
@@ -26,20 +25,17 @@ pub fn percent(share: f64) -> String {
 /// Returns a table with a row for each request that a leaf has begun by the playhead.
 pub fn leaves(mut at: ClusterAt<'_, Pacelc>) -> TextAlternative {
     let now = std::mem::replace(&mut at.report.now, Time::MAX);
-    let (leaf_runs, phases) = (LeafRuns::of(at), Phases::of(at.report.record));
-    let (chosen, mut rows) = (at.params.values.switches(), Vec::new());
+    let (leaf_runs, mut rows) = (LeafRuns::of(at), Vec::new());
     let names = [
-        tr!("Partition: consistent"),
         tr!("Partition: available"),
-        tr!("No partition: consistent"),
+        tr!("Partition: consistent"),
         tr!("No partition: low latency"),
+        tr!("No partition: consistent"),
     ];
     // The leaves without a partition play first.
-    for index in [2, 3, 0, 1] {
-        let is_chosen = leaf::ALL[index].applied_to(chosen) == chosen;
-        let replay = if is_chosen { &leaf_runs.main } else { &leaf_runs.controls[index / 2] };
-        for Exchange { request, due, .. } in &replay.exchanges {
-            if phases.branch(*due) == index / 2 && request.invoked <= now {
+    for index in [3, 2, 1, 0] {
+        for Exchange { request, due, .. } in &leaf_runs.of_leaf(index).exchanges {
+            if leaf_runs.takes(index / 2, *due) && request.invoked <= now {
                 let client = request.id.client;
                 let [outcome, _] =
                     ClientBox::new(std::slice::from_ref(request), client, now).activity;

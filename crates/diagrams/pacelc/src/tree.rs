@@ -1,16 +1,19 @@
 //! Draws the main picture: the PACELC decision tree, with the measured price of each choice.
 //!
-//! The root asks whether the network is partitioned. Each answer leads to one *branch*, which has a
-//! second decision and two *cards* as its leaves. The reader chooses one leaf on each branch. Each
-//! card shows its store's network above its measurements.
+//! Each leaf is a pane, whose *card* shows its store's network above its measurements. The reader
+//! chooses one leaf on each of the two *branches*. The pane `summary` has the questions.
 
 use super::auxiliary::Auxiliary;
+use super::diagram::Pacelc;
 use super::followed::{has_failed, is_read, latency};
+use super::layout::typography;
 use super::leaf::{self, Card, Source};
+use super::leaf_runs::LeafRuns;
 use super::meter::GOOD_REQUEST;
-use super::network::{Network, Shared};
+use super::moment::Moment;
+use super::network::Stage;
 use super::requests::{PARTITIONED, Request, Tally};
-use super::target::PacelcTarget;
+use super::{products, summary};
 use diagram_kit::cast::{self, Fill, Status};
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use diagram_kit::target::ClusterTarget;
@@ -18,12 +21,13 @@ use figure::LegendSymbol;
 use i18n::tr;
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
+use scene::{Color, Hit, Rect, Scene, Shape, Style};
+use store_kit::cluster::{ClusterAt, ClusterMonitor, Outage};
 
 /// The legend symbols of the tree.
 pub const SYMBOLS: &[LegendSymbol] = &[
     symbol("question", tr!(const "decision"), |scene| {
-        draw_decision(Rect::around(MIDDLE, 12.0, 6.0), true, tr!("decision"), scene);
+        summary::draw_decision(Rect::around(MIDDLE, 12.0, 6.0), true, tr!("decision"), scene);
     }),
     symbol("leaf", tr!(const "choice and its measured price"), |scene| {
         scene.rect(Rect::around(MIDDLE, 12.0, 6.0), 3.0, Style::stroke(Color::Ink, 2.0));
@@ -42,37 +46,19 @@ pub const SYMBOLS: &[LegendSymbol] = &[
     ),
 ];
 
-/// The positions of the parts of one branch.
-struct Branch {
-    decision: Rect,
-    cards: [Rect; 2],
-}
-
-/// Returns the positions of the root and the branches. A narrow picture stacks the branches, and
-/// has no root.
-fn layout(area: Rect) -> (Option<Rect>, [Branch; 2]) {
-    let line = if area.h >= 420.0 { 26.0 } else { 20.0 };
-    let branch = |area: Rect, gap: f32, share: f32| {
-        let [decision, cards] = area.rows([Fixed(line), Share(1.0)], gap);
-        let cards = [0, 1].map(|it| cards.column(it, 2, 6.0));
-        Branch { decision: decision.centered(area.w * share, line), cards }
-    };
-    if area.is_narrow() {
-        // The top right corner stays free, for the note that invites a first tap.
-        let body = area.inset(3.0, 2.0).split_top(8.0).1;
-        let mut branches = [0, 1].map(|it| branch(body.row(it, 2, 4.0), 3.0, 1.0));
-        branches[PARTITIONED].decision.w *= 0.68;
-        return (None, branches);
-    }
-    let [top, body] = area.inset(6.0, 4.0).rows([Fixed(line), Share(1.0)], 4.0);
-    let branches = [0, 1].map(|it| branch(body.column(it, 2, area.w * 0.02), 13.0, 0.6));
-    (Some(top.centered(top.w * 0.36, line)), branches)
-}
+/// The largest width of a card, as a multiple of its height.
+const ASPECT_MAX: f32 = 1.2;
 
 /// The data for the decision tree.
 pub struct Tree<'a> {
+    /// The main run, up to the playhead.
+    pub at: ClusterAt<'a, Pacelc>,
+    /// The monitor, which holds the state at the playhead.
+    pub monitor: &'a ClusterMonitor,
     /// The runs that the leaves show.
-    pub shared: Shared<'a>,
+    pub leaf_runs: &'a LeafRuns,
+    /// The crashes and the pauses, which all runs share.
+    pub outages: &'a [Outage],
     /// The measurements of the other choices.
     pub auxiliary: &'a Auxiliary,
     /// The number of acknowledged writes that the main run has lost, if that is its result.
@@ -80,91 +66,106 @@ pub struct Tree<'a> {
 }
 
 impl Tree<'_> {
-    /// Draws the tree into `area`.
-    pub fn draw(&self, area: Rect, scene: &mut Scene) {
-        scene.rect(area, 0.0, Style::fill(Color::Surface));
-        let (Shared { at, phases, .. }, (root, branches)) = (self.shared, layout(area));
-        if let Some(root) = root {
-            draw_question(
-                root,
-                true,
-                &[tr!("Is the network partitioned?"), tr!("Partition?")],
-                scene,
-            );
+    /// Draws the chosen panes.
+    pub fn draw(&self, scene: &mut Scene) {
+        scene.rect(scene.bounds(), 0.0, Style::fill(Color::Surface));
+        let report = &self.at.report;
+        let main_requests = self.leaf_runs.phases.requests(report.record, report.operations());
+        let cards = [0, 1, 2, 3].map(|it| self.card(it, &main_requests, scene.is_playing));
+        scene.is_provisional |= cards.iter().any(|it| it.source == Source::Outdated);
+        scene.draw_panes(&mut |pane, scene| match leaf::ALL
+            .iter()
+            .position(|leaf| leaf.id == pane.id)
+        {
+            Some(index) => self.draw_leaf(index, &cards, scene),
+            None if pane.is_band => summary::draw_band(self, scene),
+            None => summary::draw_whole(self, &cards, scene),
+        });
+    }
+
+    fn draw_leaf(&self, index: usize, cards: &[Card; 4], scene: &mut Scene) {
+        let (card, settings, pane) = (&cards[index], &self.at.params.values, scene.bounds());
+        let area = pane.centered(pane.w.min(pane.h * ASPECT_MAX), pane.h).inset(1.0, 1.0);
+        let has_band = scene.panes.iter().any(|it| it.is_band);
+        let (text, full) = (typography(scene), self.bar_scale(index / 2, cards, scene));
+        let line = text.outcome.font.size + 8.0;
+        let meters = match area.h - if has_band { products::HEIGHT } else { 0.0 } {
+            _ if settings.is_short() => line,
+            300.0.. => 66.0,
+            265.0.. => 46.0,
+            _ => 20.0,
+        };
+        let lost = self.lost_writes.filter(|_| card.is_chosen() && index / 2 == PARTITIONED);
+        let [title, network, outcome, meters, loss, chips] = area.inset(5.0, 3.0).rows(
+            [
+                Fixed(text.heading.font.size * 1.8),
+                Share(1.0),
+                Fixed(line + 2.0),
+                Fixed(meters),
+                Fixed(if lost.is_some() { 16.0 } else { 0.0 }),
+                Fixed(if has_band { products::HEIGHT + 4.0 } else { 0.0 }),
+            ],
+            0.0,
+        );
+        let [outcome, meters, loss, chips] =
+            [outcome, meters, loss, chips].map(|it| it.inset(3.0, 0.0));
+        let moment = Moment::new(self.leaf_runs, index, self.at.report.now);
+        let stage = Stage::new(self, (index, &moment), network, scene);
+        let latest = moment.begun().last().map(|it| stage.describe(it));
+        let latest = latest.map(|line| tr!("log line as a sentence" => "{line}."));
+        card.draw_frame(area, scene);
+        card.draw_title(title, has_band, settings, scene);
+        card.add_hits(area, &latest.unwrap_or_default(), settings, scene);
+        stage.draw_zones(scene);
+        stage.draw_outcomes(outcome, scene);
+        stage.draw_place_and_time(scene);
+        stage
+            .draw(scene, &mut |network, scene| stage.draw_round_trips(network, card.source, scene));
+        if moment.time == Time::ZERO && !stage.is_current() {
+            scene.rect(network, 0.0, Style::fill(Color::Surface).alpha(120));
         }
-        let main_requests = phases.requests(at.report.record, at.report.operations());
-        for (index, branch) in branches.iter().enumerate() {
-            let cards =
-                [0, 1].map(|it| self.card(2 * index + it, &main_requests, scene.is_playing));
-            scene.is_provisional |= cards.iter().any(|it| matches!(it.source, Source::Outdated));
-            let is_current = phases.branch(at.report.now) == index;
-            let question = match (index, root) {
-                (PARTITIONED, Some(_)) => tr!("Consistent or available?"),
-                (PARTITIONED, None) => tr!("Partition: consistent or available?"),
-                (_, Some(_)) => tr!("Consistent or fast?"),
-                (_, None) => tr!("No partition: consistent or fast?"),
-            };
-            let short = if index == PARTITIONED { tr!("Partition (P)") } else { tr!("Else (E)") };
-            draw_question(branch.decision, is_current, &[question, short], scene);
-            if let Some(root) = root {
-                draw_edge(root, index, branch, is_current, scene);
-            }
-            let slowest = match at.params.values.is_short() {
-                true => self.slowest_read(index),
-                false => cards.iter().filter_map(|card| card.tally.median_read).max(),
-            };
-            let slowest = slowest.unwrap_or_default().as_us();
-            let full = Time::us(scene.ghosts.scale(cards[0].leaf.id, slowest));
-            for (card, rect) in cards.iter().zip(branch.cards) {
-                let is_chosen = card.source == Source::MainRun;
-                let line =
-                    [branch.decision.bottom(), rect.y].map(|y| Point::new(rect.center().x, y));
-                if root.is_some() {
-                    draw_arrow(&line, is_chosen, scene);
-                }
-                let [mut room, meters] = card.draw(rect, full, &at.params.values, scene);
-                if let Some(lost) = self.lost_writes.filter(|_| is_chosen && index == PARTITIONED) {
-                    let (line, rest) = room.split_top(16.0);
-                    draw_lost_writes(lost, line, scene);
-                    room = rest;
-                }
-                let network = Network::new(self.shared, index, is_chosen, room, scene);
-                let outcome = network.draw(room, scene);
-                if at.params.values.is_short() {
-                    network.draw_reads(card.leaf.id, meters, full, scene);
-                    network.draw_pause(rect, scene);
-                }
-                let target: scene::Target = PacelcTarget::Leaf(card.leaf.id).into();
-                if let Some(hit) = scene.hits.iter_mut().rfind(|hit| hit.target == target) {
-                    hit.label = figure::sentences(&hit.label, &outcome.unwrap_or_default());
-                }
-            }
+        match settings.is_short() {
+            true => stage.draw_reads(meters, full, scene),
+            false => card.draw_meters(meters, full, scene),
+        }
+        if let Some(count) = lost {
+            draw_lost_writes(count, loss, scene);
+        }
+        if has_band {
+            products::draw(card, chips.split_top(products::HEIGHT).0, false, settings, scene);
         }
     }
 
-    /// Returns the longest latency of an answered read in the two leaves of a branch.
-    fn slowest_read(&self, branch: usize) -> Option<Time> {
-        let Shared { phases, leaf_runs, .. } = self.shared;
-        let all = leaf_runs.main.exchanges.iter().chain(&leaf_runs.controls[branch].exchanges);
-        let own = all.filter(|it| phases.branch(it.due) == branch).map(|it| &it.request);
-        own.filter(|it| is_read(it) && !has_failed(it)).map(latency).max()
+    /// Returns the latency that fills the bars of a branch.
+    fn bar_scale(&self, branch: usize, cards: &[Card; 4], scene: &mut Scene) -> Time {
+        let slowest = |index: usize| {
+            if !self.at.params.values.is_short() {
+                return cards[index].tally.median_read;
+            }
+            let all = self.leaf_runs.of_leaf(index).exchanges.iter();
+            let own = all.filter(|it| self.leaf_runs.takes(branch, it.due)).map(|it| &it.request);
+            // A fast read must not fill its bar only because the slow one has failed.
+            let round_trip = self.at.params.texts.sites().diameter();
+            own.filter(|it| is_read(it) && !has_failed(it)).map(latency).chain([round_trip]).max()
+        };
+        let slowest = slowest(2 * branch).max(slowest(2 * branch + 1)).unwrap_or_default();
+        Time::us(scene.ghosts.scale(leaf::ALL[2 * branch].id, slowest.as_us()))
     }
 
     /// Returns the card of the leaf with an index.
     fn card(&self, index: usize, main_requests: &[Request], is_playing: bool) -> Card {
-        let Shared { at, phases, leaf_runs, .. } = self.shared;
-        let (leaf, settings, now) = (&leaf::ALL[index], &at.params.values, at.report.now);
-        let (class, control) =
-            (leaf.applied_to(settings.switches()), &leaf_runs.controls[index / 2]);
+        let (leaf, settings, now) = (&leaf::ALL[index], &self.at.params.values, self.at.report.now);
+        let (class, runs) = (leaf.applied_to(settings.switches()), self.leaf_runs);
+        let source = if runs.is_chosen(index) { Source::MainRun } else { Source::ControlRun };
         let (requests, source) = match self.auxiliary.repeated(class) {
-            _ if class == settings.switches() => (main_requests, Source::MainRun),
-            _ if !settings.is_steady() => (&control.requests[..], Source::ControlRun),
+            _ if runs.control_number(index).is_none() => (main_requests, source),
+            _ if !settings.is_steady() => (&runs.of_leaf(index).requests[..], source),
             (requests, true) => (requests, Source::Repetition),
             (requests, false) => (requests, Source::Outdated),
         };
-        let awaits_read = [&leaf_runs.main, control].iter().any(|replay| {
-            let mut reads = replay.exchanges.iter().filter(|it| is_read(&it.request));
-            let first = reads.find(|it| phases.branch(it.due) == index / 2);
+        let awaits_read = [index, index ^ 1].iter().any(|it| {
+            let mut reads = runs.of_leaf(*it).exchanges.iter().filter(|it| is_read(&it.request));
+            let first = reads.find(|it| runs.takes(index / 2, it.due));
             first.is_some_and(|it| it.request.ended > Some(now))
         });
         let tally = Tally::of(requests, leaf.partitioned, now, &settings.clients);
@@ -175,54 +176,7 @@ impl Tree<'_> {
 fn draw_lost_writes(lost: usize, line: Rect, scene: &mut Scene) {
     let long = tr!("{count} acknowledged write lost" | "{count} acknowledged writes lost" % lost);
     let short = tr!("{count} write lost" | "{count} writes lost" % lost);
-    let rect =
-        scene.fit_text(line, &[&long, &short], TextStyle::new(13.0).bold().color(Color::Red));
+    let style = scene::TextStyle::new(13.0).bold().color(Color::Red);
+    let rect = scene.fit_text(line, &[&long, &short], style);
     scene.add_hit(Hit::pointer_only(ClusterTarget::LostWrites, long, rect));
-}
-
-/// Draws the line from the root to a branch, with its answer to the first question.
-fn draw_edge(root: Rect, index: usize, branch: &Branch, is_current: bool, scene: &mut Scene) {
-    let (x, y, text) = (branch.decision.center().x, root.center().y, text_style(root));
-    let (start, answer, style) = match index {
-        PARTITIONED => (root.x, [tr!("Yes, partition (P)"), tr!("Yes (P)")], text.end()),
-        _ => (root.right(), [tr!("No, else (E)"), tr!("answer" => "No")], text),
-    };
-    let line = [Point::new(start, y), Point::new(x, y), Point::new(x, branch.decision.y)];
-    draw_arrow(&line, is_current, scene);
-    let room = Rect { y: root.y, h: root.h, ..branch.cards[index].inset(7.0, 0.0) };
-    scene.fit_text(room, &answer, if is_current { style.bold() } else { style.muted() });
-}
-
-fn text_style(decision: Rect) -> TextStyle {
-    TextStyle::new(if decision.h >= 24.0 { 15.0 } else { 13.0 })
-}
-
-/// Draws a decision with its question.
-fn draw_question(area: Rect, is_current: bool, wordings: &[&str], scene: &mut Scene) {
-    draw_decision(area, is_current, wordings[0], scene);
-    scene.fit_text(area.inset(area.h * 0.3, 0.0), wordings, text_style(area).bold().middle());
-}
-
-/// Draws an arrow along `line`, which is bold if requests take it.
-fn draw_arrow(line: &[Point], is_taken: bool, scene: &mut Scene) {
-    let [ref first @ .., from, tip] = *line else { return };
-    let (color, width) = if is_taken { (Color::Ink, 2.5) } else { (Color::Gray, 1.25) };
-    let shaft = first.iter().copied().chain([from, tip.toward(from, 6.0)]);
-    scene.path().polyline(shaft).draw(Style::stroke(color, width));
-    scene.arrow_head(from, tip.toward(from, 1.0), 4.0 + width, Style::fill(color));
-}
-
-/// Draws the shape of a decision: a diamond that is stretched to hold text. It is pale unless
-/// requests pass through it.
-fn draw_decision(area: Rect, is_current: bool, label: &str, scene: &mut Scene) {
-    let (tip, alpha) = (area.h * 0.4, if is_current { 70 } else { 16 });
-    let (center, dx, dy) = (area.center(), area.w / 2.0, area.h / 2.0);
-    let right = [(dx - tip, -dy), (dx, 0.0), (dx - tip, dy)];
-    for style in [Style::fill(Color::Yellow).alpha(alpha), Style::stroke(Color::Ink, 1.25)] {
-        let corners = [1.0, -1.0]
-            .into_iter()
-            .flat_map(|sign| right.map(|(x, y)| center.offset(sign * x, sign * y)));
-        scene.path().polyline(corners).close().draw(style);
-    }
-    scene.add_hit(Hit::pointer_only(PacelcTarget::Question, label, area).symbol("question"));
 }

@@ -331,11 +331,25 @@ fn the_opening_example_has_this_narration() {
         "A client in Europe writes x = 21.",
         "With no partition, a client reads at D. The low-latency store answers first, while the \
          consistent store asks other replicas.",
-        "The fresh read took 96 ms. The fast read was stale.",
+        "Without a partition, the fresh read took 96 ms. The fast read was stale.",
         "A partition separates D and E from A, B and C.",
         "A client in Europe writes x = 61.",
         "The read from America (D) can reach 2 of 5 replicas.",
-        "One store refused. The other gave stale data.",
+        "In the partition, one store refused. The other gave stale data.",
+    ];
+    assert_eq!(texts, expected);
+}
+
+#[test]
+fn the_start_narrates_one_write_and_one_read_for_all_four_stores() {
+    let cues = crate::helpers::opening("pacelc").narration().cues;
+    let texts: Vec<_> = cues.into_iter().map(|cue| cue.text.replace('\u{a0}', " ")).collect();
+    let expected = [
+        "A partition separates C from A and B.",
+        "A client in Europe writes x = 2.",
+        "Right after the write, another client reads at C.",
+        "Without a partition, the fresh read took 96 ms. The fast read was stale.",
+        "In the partition, one store refused. The other gave stale data.",
     ];
     assert_eq!(texts, expected);
 }

@@ -17,14 +17,22 @@ fn outcomes(figure: &mut Figure) -> String {
     texts.join(", ").replace('\u{a0}', " ")
 }
 
+/// Opens the start of release 0.8.0, in which the two branches are parts of one run.
+pub fn in_sequence(keys: &str) -> Figure {
+    let example = content::lessons::of("pacelc").example("four").expect("a released example");
+    let mut figure = run(&format!("{}{keys}", example.link));
+    figure.seek(example.at);
+    figure
+}
+
 #[test]
 fn the_leaves_play_in_pairs_and_rest_on_their_reads() {
-    let healthy = "wrote 2, got 2, wrote 2, got 1: stale";
+    let healthy = "wrote 2, got 1: stale, wrote 2, got 2";
     for (mut figure, partitioned) in [
-        (opening("pacelc"), "wrote 3, refused, wrote 3, got 2: stale"),
-        (after_change("pacelc", "scale", "25"), "wrote 3, refused, wrote 3, got 2: stale"),
-        (after_change("pacelc", "scale", "400"), "wrote 3, no answer, wrote 3, got 2: stale"),
-        (released_opening("pacelc"), "wrote 15, refused, wrote 15, got 11: stale"),
+        (in_sequence(""), "wrote 3, got 2: stale, wrote 3, refused"),
+        (in_sequence("&scale=25"), "wrote 3, got 2: stale, wrote 3, refused"),
+        (in_sequence("&scale=400"), "wrote 3, got 2: stale, wrote 3, no answer"),
+        (released_opening("pacelc"), "wrote 15, got 11: stale, wrote 15, refused"),
     ] {
         assert_eq!(outcomes(&mut figure), format!("{partitioned}, {healthy}"));
         figure.seek(Time::ms(3_900));
@@ -33,17 +41,113 @@ fn the_leaves_play_in_pairs_and_rest_on_their_reads() {
 }
 
 #[test]
+fn at_the_start_every_leaf_stores_1_and_writes_2() {
+    for (id, value) in [("scale", "100"), ("scale", "25"), ("scale", "400"), ("p", "available")] {
+        let mut figure = after_change("pacelc", id, value);
+        let expected = ["got 1: stale", "refused", "got 1: stale", "got 2"];
+        let expected = expected.map(|read| format!("wrote 2, {read}")).join(", ");
+        assert_eq!(outcomes(&mut figure), expected, "{id}={value}");
+        figure.seek(Time::ms(5_900));
+        assert_eq!(values(&mut figure), ["111"; 4], "{id}={value}");
+    }
+}
+
+/// Returns the values of each leaf's replicas.
+fn values(figure: &mut Figure) -> Vec<String> {
+    let networks = draw(figure, 0, SIZES[0]).networks.into_iter();
+    let digits = |node: scene::DrawnNode| node.value.replace(|c: char| !c.is_ascii_digit(), "");
+    networks.map(|it| it.nodes.into_iter().map(digits).collect()).collect()
+}
+
+#[test]
+fn only_the_chosen_leaf_of_the_partition_shows_the_main_run_of_the_start() {
+    let main_runs = |mut figure: Figure| -> Vec<bool> {
+        draw(&mut figure, 0, SIZES[0]).networks.iter().map(|it| it.is_main_run).collect()
+    };
+    assert_eq!(main_runs(opening("pacelc")), [false, true, false, false]);
+    assert_eq!(main_runs(after_change("pacelc", "part", "none")), [false, true, false, true]);
+    assert_eq!(main_runs(in_sequence("")), [false, true, false, true]);
+}
+
+#[test]
+fn the_healthy_branch_of_the_start_agrees_with_the_run_without_a_partition() {
+    for keys in ["scale=170", "p=available", "e=fast", "store=lease"] {
+        let link = format!("{}&{keys}", opening("pacelc").link(false));
+        let [forked, healthy] = [link.clone(), format!("{link}&part=none")].map(|link| {
+            let mut figure = run(&format!("{link}&panes=el,ec"));
+            figure.seek(Time::ms(7_900));
+            main_texts(&mut figure)
+        });
+        assert!(forked.iter().any(|it| it.ends_with("ms")), "{keys}: {forked:?}");
+        assert_eq!(forked, healthy, "{keys}");
+    }
+}
+
+#[test]
+fn the_result_of_the_start_names_the_class() {
+    for (id, value, class) in
+        [("scale", "200", "PC/EC"), ("p", "available", "PA/EC"), ("e", "fast", "PC/EL")]
+    {
+        let title = after_change("pacelc", id, value).report().headline.title;
+        assert_eq!(title, format!("Your store is {class}"));
+    }
+    assert_eq!(in_sequence("").report().headline.title, "Not available");
+}
+
+#[test]
+fn the_consistent_leaf_says_why_the_choice_for_partitions_changes_its_time() {
+    let text = |mut figure: Figure| picture(&mut figure, "tree").replace('\n', " ");
+    let (pc, pa) = (text(opening("pacelc")), text(after_change("pacelc", "p", "available")));
+    assert!(pc.contains("asks the leader") && !pc.contains("no leader"), "{pc}");
+    assert!(pa.contains("PA has no leader") && pa.contains("70 ms"), "{pa}");
+}
+
+#[test]
+fn the_summary_alone_has_the_outcomes_and_marks_the_two_choices() {
+    let mut figure = after_change("pacelc", "scale", "200");
+    figure.set_panes("summary").expect("a pane");
+    assert_eq!(outcomes(&mut figure), "got 1: stale, refused, got 1: stale, got 2");
+    let texts = picture(&mut figure, "tree");
+    assert!(texts.contains("192 ms") && texts.contains("Cassandra"), "{texts}");
+    assert_eq!(texts.matches("this run").count(), 2);
+}
+
+#[test]
+fn a_phone_shows_the_leaves_in_pairs_with_their_values() {
+    let (mut figure, (width, height)) = (opening("pacelc"), SIZES[2]);
+    let tabs = figure.pane_tabs(Frame { width, height, view: Some(0), zoom: 1.0 });
+    let labels: Vec<_> = tabs.iter().map(|tab| tab.label).collect();
+    assert_eq!(labels, ["Partition", "No partition", "Decision tree"]);
+    let count = |wanted: &str, scene: &Scene| {
+        let is_wanted = |it: &&Item| matches!(it, Item::Text { text, .. } if text == wanted);
+        scene.items.iter().filter(is_wanted).count()
+    };
+    let scene = draw(&mut figure, 0, SIZES[2]);
+    assert_eq!(["1", "wrote 2", "America"].map(|it| count(it, &scene)), [2, 2, 1]);
+}
+
+#[test]
+fn a_resting_leaf_shows_a_readers_crash() {
+    let mut figure = opening("pacelc");
+    figure.apply_action(&Action::Intervene("xB".to_owned())).expect("a crash");
+    while figure.work(10_000) {}
+    figure.seek(figure.now() + Time::ms(10));
+    let networks = draw(&mut figure, 0, SIZES[0]).networks;
+    assert!(networks.iter().all(|it| it.nodes[1].is_crashed), "{networks:?}");
+}
+
+#[test]
 fn a_leaf_that_is_not_chosen_performs_a_script_like_the_run_that_chooses_it() {
     let link = "pacelc?pace=manual&values=ordered&jitter=0%&ev=ic1-1@2,ic1-1@3,ic5-0@3.03";
     for choice in ["consistent", "fast"] {
         let found = outcomes(&mut run(&format!("{link}&e={choice}")));
-        assert_eq!(found, "wrote 2, got 2, wrote 2, got 1: stale", "{choice}");
+        assert_eq!(found, "wrote 2, got 1: stale, wrote 2, got 2", "{choice}");
     }
 }
 
 #[test]
 fn a_readers_request_reaches_both_leaves_of_its_branch() {
-    let mut figure = opening("pacelc");
+    let mut figure = in_sequence("");
     figure.seek(Time::s(3));
     let before = outcomes(&mut figure);
     figure.apply_action(&Action::Intervene("ic1-1".to_owned())).expect("a write");
@@ -76,8 +180,8 @@ fn random_losses_stay_marked_in_the_leaves_without_a_partition() {
         let hits = draw(figure, 0, SIZES[0]).hits;
         hits.iter().any(|hit| hit.symbol == "lost" && hit.rect.x > SIZES[0].0 / 2.0)
     };
-    assert!(!has_loss(&mut opening("pacelc")));
-    assert!(has_loss(&mut after_change("pacelc", "loss", "25%")));
+    assert!(!has_loss(&mut in_sequence("")));
+    assert!(has_loss(&mut in_sequence("&loss=25%")));
 }
 
 #[test]
@@ -93,20 +197,21 @@ fn only_the_tree_narrates_the_stores_that_are_not_chosen() {
 fn beside_a_product_a_leaf_names_its_generic_store() {
     let texts = main_texts(&mut run("pacelc?db=etcd"));
     let count = |start| texts.iter().filter(|it| it.starts_with(start)).count();
-    assert_eq!(["etcd model", "Generic: ", "Try "].map(count), [2, 2, 0]);
+    assert_eq!(["etcd model", "Generic: ", "Cassandra"].map(count), [2, 2, 0]);
 }
 
 #[test]
 fn the_start_has_one_latency_for_the_result_and_its_leaf() {
     let mut figure = opening("pacelc");
-    figure.seek(Time::s(3));
-    assert_eq!(figure.report().headline.title.replace('\u{a0}', " "), "Reads take 160 ms");
+    let sentence = figure.report().headline.sentence.replace('\u{a0}', " ");
+    assert!(sentence.ends_with("the read took 96 ms."), "{sentence}");
     let texts = picture(&mut figure, "tree");
+    // The two round trips and the client's own link add up to the read's time.
     assert_eq!(
         texts.lines().filter(|it| it.ends_with(" ms")).collect::<Vec<_>>(),
-        ["160 ms", "1 ms"]
+        ["1 ms", "96 ms", "69 ms", "26 ms"]
     );
-    assert!(texts.contains("Try Cassandra") && !texts.contains("MongoDB"), "{texts}");
+    assert!(texts.contains("Cassandra") && !texts.contains("MongoDB"), "{texts}");
 }
 
 #[test]
@@ -115,26 +220,21 @@ fn a_replica_is_pale_only_if_that_explains_an_outcome() {
     let mut figure = opening("pacelc");
     figure.seek(figure.episode_start() + Time::ms(20));
     assert!(!has_note(&mut figure));
-    assert!(has_note(&mut after_change("pacelc", "crash", "42")));
+    assert!(has_note(&mut in_sequence("&crash=42")));
 }
 
 #[test]
 fn the_fast_leaf_rests_while_its_replica_has_the_old_value() {
     for choice in ["consistent", "available"] {
-        let texts = picture(&mut after_change("pacelc", "p", choice), "tree");
-        assert!(texts.contains("got 1: stale"), "{texts}");
-        assert_eq!(texts.lines().filter(|it| *it == "1").count(), 2, "{texts}");
-    }
-    for size in SIZES {
-        let scene = draw(&mut opening("pacelc"), 0, size);
-        let is_note = |it: &&Item| matches!(it, Item::Text { text, .. } if text == "paused");
-        assert_eq!(scene.items.iter().filter(is_note).count(), 1, "{size:?}");
+        let found = values(&mut after_change("pacelc", "p", choice));
+        assert!(found[2].starts_with('2') && found[2].ends_with('1'), "{choice}: {found:?}");
+        assert_eq!(found[3], "222");
     }
 }
 
 #[test]
 fn the_caption_claims_neither_a_crashed_majority_nor_a_typical_read() {
-    let caption = after_change("pacelc", "crash", "42").report().caption.expect("a caption");
+    let caption = in_sequence("&crash=42").report().caption.expect("a caption");
     assert_eq!(
         caption.replace('\u{a0}', " "),
         "Crashes leave no side with a majority, and requests fail. Otherwise, the read waits \
@@ -144,7 +244,7 @@ fn the_caption_claims_neither_a_crashed_majority_nor_a_typical_read() {
 
 #[test]
 fn marks_count_the_readers_reads_once_there_are_several() {
-    let link = opening("pacelc").link(false).to_string();
+    let link = in_sequence("").link(false).to_string();
     let rows = ["", "&ev=ic4-0@3", "&ev=ic5-0@3"].map(|more| {
         let hits = draw(&mut run(&format!("{link}{more}")), 0, SIZES[0]).hits;
         hits.iter().filter(|hit| hit.symbol == "tree-request").count()
@@ -162,53 +262,54 @@ fn the_text_alternative_has_the_requests_of_the_leaves() {
         "No partition: consistent, got 2",
         "No partition: low latency, got 1: stale",
         "Partition: consistent, refused",
-        "Partition: available, got 2: stale",
+        "Partition: available, got 1: stale",
     ];
     assert_eq!(reads, expected);
 }
 
 #[test]
 fn a_product_or_a_changed_workload_has_steady_traffic() {
-    for (id, value) in [("db", "etcd"), ("rate", "5")] {
-        assert_eq!(
-            after_change("pacelc", id, value).fingerprint(),
-            steady_after(id, value).fingerprint()
-        );
+    for db in ["etcd", "dynamodb", "mongodb"] {
+        let figure = after_change("pacelc", "db", db);
+        assert_eq!(figure.warnings(), []);
+        let mut released = steady_after("db", db);
+        released.adjust("seed", "10");
+        while released.work(10_000) {}
+        assert_eq!(figure.fingerprint(), released.fingerprint(), "{db}");
     }
+    let link = released_opening("pacelc").link(false);
+    let steady = run(&format!("{link}&in=dub.fra.iad&rate=5&seed=10"));
+    assert_eq!(after_change("pacelc", "rate", "5").fingerprint(), steady.fingerprint());
 }
 
 #[test]
-fn a_replica_crashes_and_restarts_in_the_leaves_only_with_its_caption() {
-    let mut figure = steady_after("crash", "42");
-    let cues = figure.narration().cues;
-    let mut crashed = |at| {
-        figure.seek(at);
-        let hits = draw(&mut figure, 0, SIZES[0]).hits.into_iter();
-        hits.filter(|hit| hit.symbol == "crashed").map(|hit| hit.target).collect::<Vec<_>>()
-    };
-    for pair in cues.windows(2) {
-        let [start, end, next] =
-            [pair[0].at, pair[1].at - Time::us(1), pair[1].at].map(&mut crashed);
-        let is_fault = ["crashes", "restarts"].iter().any(|it| pair[1].text.contains(it));
-        assert!(
-            start == end && (is_fault || end == next),
-            "{}: {start:?} {end:?} {next:?}",
-            pair[1].text
-        );
+fn every_narrated_crash_and_restart_is_drawn_at_its_time() {
+    let mut count = 0;
+    for mut figure in [steady_after("crash", "42"), after_change("pacelc", "crash", "60")] {
+        let mut cues = figure.narration().cues;
+        cues.retain(|it| matches!(it.kind, figure::CueKind::Crash | figure::CueKind::Restart));
+        for cue in cues {
+            figure.seek(cue.at);
+            let networks = draw(&mut figure, 0, SIZES[0]).networks;
+            let is_drawn = networks.iter().any(|it| it.is_main_run && it.at == cue.at.as_us());
+            assert!(is_drawn, "{} at {}", cue.text, cue.at);
+            count += 1;
+        }
     }
+    assert!(count > 0);
 }
 
 #[test]
 fn the_map_follows_the_reader_of_the_leaves() {
     let map = picture(&mut opening("pacelc"), "map");
-    assert!(map.contains("Read from Seattle"), "{map}");
+    assert!(map.contains("Read from Virginia"), "{map}");
 }
 
 #[test]
 fn a_leaf_offers_only_products_that_behave_like_it() {
     let bounded = picture(&mut after_change("pacelc", "e", "fast"), "tree");
     assert!(bounded.contains("Bounded staleness (PC)") && bounded.contains("refused"), "{bounded}");
-    assert_eq!(bounded.matches("Try DynamoDB").count(), 1, "{bounded}");
+    assert_eq!(bounded.matches("DynamoDB").count(), 1, "{bounded}");
     for (id, value) in [("e", "fast"), ("p", "available")] {
         let mut figure = after_change("pacelc", id, value);
         assert!(!picture(&mut figure, "tree").contains("Riak"));

@@ -189,9 +189,9 @@ fn a_failover_explains_the_writes_that_it_loses() {
     assert_eq!(figure.conclusion(figure.end()), cause);
 }
 
-/// Opens the page's start with a product and more keys, and rests on the result.
+/// Opens the released start with a product and more keys, and rests on the result.
 fn product_with(keys: &str, at: Time) -> Figure {
-    let mut figure = run(&format!("{}&{keys}", crate::helpers::opening("pacelc").link(false)));
+    let mut figure = crate::pacelc_leaves::in_sequence(&format!("&{keys}"));
     figure.seek(at.min(figure.end()));
     figure
 }

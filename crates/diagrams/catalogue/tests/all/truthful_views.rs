@@ -32,10 +32,13 @@ fn sketched_values(figure: &Figure, now: Time) -> Vec<(String, Option<Color>)> {
 
 #[test]
 fn the_sketch_of_pacelc_has_a_blue_majority_and_a_hollow_minority() {
-    for figure in [opening("pacelc"), released_opening("pacelc")] {
+    let blue = Some(Color::Blue);
+    for (figure, expected) in [
+        (opening("pacelc"), &[blue, blue, None][..]),
+        (released_opening("pacelc"), &[blue, blue, blue, None, None]),
+    ] {
         let colours = sketched_values(&figure, figure.now()).into_iter().map(|(_, colour)| colour);
-        let blue = Some(Color::Blue);
-        assert_eq!(colours.collect::<Vec<_>>(), [blue, blue, blue, None, None]);
+        assert_eq!(colours.collect::<Vec<_>>(), expected);
     }
 }
 
