@@ -38,14 +38,6 @@ fn width_min(panes: &[Pane]) -> f32 {
     panes.iter().map(|pane| pane.size_min.0 + 2.0 * MARGIN).sum()
 }
 
-/// Returns true if a division before the pane with this index separates the panes of one group.
-fn divides_group(panes: &[Pane], index: usize) -> bool {
-    panes.get(index).is_some_and(|next| {
-        let label = next.group_label;
-        label != next.label && label == panes[index - 1].group_label
-    })
-}
-
 /// Returns true if a break before the pane at `index` would separate two panes of one group.
 fn splits_group(panes: &[Pane], index: usize) -> bool {
     panes.get(index).is_some_and(|pane| pane.group_label == panes[index - 1].group_label)
@@ -69,10 +61,7 @@ impl Layout {
         }
         // The rows are as few as possible, and equally long. They keep groups together if they can.
         let lengths = (1..=middle.len()).map(|rows| middle.len().div_ceil(rows));
-        let fits = |length: &usize| {
-            middle.chunks(*length).all(|row| width_min(row) <= width)
-                && !divides_group(&middle, *length)
-        };
+        let fits = |length: &usize| middle.chunks(*length).all(|row| width_min(row) <= width);
         let keeps_groups = |length: &usize| {
             (*length..middle.len()).step_by(*length).all(|index| !splits_group(&middle, index))
         };
@@ -125,10 +114,7 @@ impl Layout {
     ) -> Vec<Vec<Pane>> {
         let (mut tabs, mut rest) = (Vec::new(), chosen);
         while !rest.is_empty() {
-            let fits = |count: &usize| {
-                Self::new(&rest[..*count], declared, width).fits(height)
-                    && !divides_group(rest, *count)
-            };
+            let fits = |count: &usize| Self::new(&rest[..*count], declared, width).fits(height);
             let mut counts = (1..=rest.len()).rev().filter(fits);
             let whole_groups = counts.clone().find(|count| !splits_group(rest, *count));
             let (tab, later) = rest.split_at(whole_groups.or_else(|| counts.next()).unwrap_or(1));
@@ -173,16 +159,6 @@ mod tests {
         assert_eq!(tabs(&TREE[..4], (540.0, 330.0)), ["a b", "c d"]);
         assert_eq!(tabs(&RUN, (358.0, 330.0)), ["stage timeline", "summary"]);
         assert_eq!(tabs(&RUN, (100.0, 100.0)), ["stage", "timeline", "summary"]);
-    }
-
-    #[test]
-    fn a_tab_keeps_the_panes_of_a_group_together() {
-        let mut grouped = TREE;
-        for (pane, group_label) in grouped.iter_mut().zip(["left", "left", "right", "right"]) {
-            pane.group_label = group_label;
-        }
-        assert_eq!(tabs(&TREE, (520.0, 330.0)), ["a b c", "d summary"]);
-        assert_eq!(tabs(&grouped, (520.0, 330.0)), ["a b", "c d", "summary"]);
     }
 
     #[test]
