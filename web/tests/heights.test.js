@@ -40,9 +40,9 @@ test("a bare figure without a view reserves the height of its default view", () 
 });
 
 test("a bare figure reserves the height of its default panes, or else that of one pane", () => {
-  const [narrow, , wide] = STACKS.modes.heights;
+  const [id, { heights, when }] = Object.entries(STACKS).find(([, stack]) => stack.when);
+  const [narrow, , wide] = heights;
   const plain = reserved({ src: "other", view: null });
-  assert.deepEqual(reserved({ src: "modes", view: null }), [narrow, Math.max(wide, plain[1])]);
-  for (const src of ["modes?panes=summary", "modes?system=server", "cap?panes=summary"])
-    assert.deepEqual(reserved({ src, view: null }), plain, src);
+  assert.deepEqual(reserved({ src: id, view: null }), [narrow, Math.max(wide, plain[1])]);
+  for (const src of [`${id}?panes=summary`, `${id}?${when[0]}=other`]) assert.deepEqual(reserved({ src, view: null }), plain, src);
 });
