@@ -6,7 +6,7 @@ use super::followed::{self, has_failed, is_read, latency, waited};
 use super::layout::typography;
 use super::leaf::{self, Source};
 use super::meter::{self, Quantity};
-use super::network::Stage;
+use super::network::LeafNetwork;
 use super::replay::Exchange;
 use super::requests::PARTITIONED;
 use super::target::PacelcTarget;
@@ -29,7 +29,7 @@ pub fn duration(request: &ClientOperation, branch: usize, time: Time) -> Option<
         .then(|| number::duration(took.as_us()))
 }
 
-impl Stage<'_> {
+impl LeafNetwork<'_> {
     /// Writes the near client's outcome above it, and the far client's in `footer`.
     pub fn draw_outcomes(&self, footer: Rect, scene: &mut Scene) {
         let (text, time, branch) = (typography(scene), self.moment.time, self.index / 2);
@@ -135,7 +135,7 @@ impl Stage<'_> {
         let (settings, replay) = (&self.tree.at.params.values, self.moment.replay);
         let class = leaf::ALL[self.index].applied_to(settings.switches());
         if [hop.from, hop.to].iter().any(|it| replay.is_leader(*it, hop.sent)) {
-            return Some(tr!("asks the leader"));
+            return Some(tr!("asks leader"));
         }
         let is_generic = source != Source::MainRun || settings.is_generic();
         (is_generic && class == PA_EC).then_some(tr!("PA has no leader"))

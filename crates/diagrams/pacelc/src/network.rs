@@ -19,7 +19,7 @@ use store_kit::cluster::{
 };
 
 /// The network in one leaf.
-pub struct Stage<'a> {
+pub struct LeafNetwork<'a> {
     /// The data of the whole picture.
     pub tree: &'a Tree<'a>,
     /// The leaf's index.
@@ -32,7 +32,7 @@ pub struct Stage<'a> {
     pub layout: Layout,
 }
 
-impl<'a> Stage<'a> {
+impl<'a> LeafNetwork<'a> {
     /// Arranges the network of the leaf with an index in `area`.
     pub fn new(
         tree: &'a Tree<'a>,

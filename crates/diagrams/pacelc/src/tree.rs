@@ -11,7 +11,7 @@ use super::leaf::{self, Card, Source};
 use super::leaf_runs::LeafRuns;
 use super::meter::GOOD_REQUEST;
 use super::moment::Moment;
-use super::network::Stage;
+use super::network::LeafNetwork;
 use super::requests::{PARTITIONED, Request, Tally};
 use super::{products, summary};
 use diagram_kit::cast::{self, Fill, Status};
@@ -110,22 +110,23 @@ impl Tree<'_> {
         let [outcome, meters, loss, chips] =
             [outcome, meters, loss, chips].map(|it| it.inset(3.0, 0.0));
         let moment = Moment::new(self.leaf_runs, index, self.at.report.now);
-        let stage = Stage::new(self, (index, &moment), network, scene);
-        let latest = moment.begun().last().map(|it| stage.describe(it));
+        let drawing = LeafNetwork::new(self, (index, &moment), network, scene);
+        let latest = moment.begun().last().map(|it| drawing.describe(it));
         let latest = latest.map(|line| tr!("log line as a sentence" => "{line}."));
         card.draw_frame(area, scene);
         card.draw_title(title, has_band, settings, scene);
         card.add_hits(area, &latest.unwrap_or_default(), settings, scene);
-        stage.draw_zones(scene);
-        stage.draw_outcomes(outcome, scene);
-        stage.draw_place_and_time(scene);
-        stage
-            .draw(scene, &mut |network, scene| stage.draw_round_trips(network, card.source, scene));
-        if moment.time == Time::ZERO && !stage.is_current() {
+        drawing.draw_zones(scene);
+        drawing.draw_outcomes(outcome, scene);
+        drawing.draw_place_and_time(scene);
+        drawing.draw(scene, &mut |network, scene| {
+            drawing.draw_round_trips(network, card.source, scene)
+        });
+        if moment.time == Time::ZERO && !drawing.is_current() {
             scene.rect(network, 0.0, Style::fill(Color::Surface).alpha(120));
         }
         match settings.is_short() {
-            true => stage.draw_reads(meters, full, scene),
+            true => drawing.draw_reads(meters, full, scene),
             false => card.draw_meters(meters, full, scene),
         }
         if let Some(count) = lost {
