@@ -233,8 +233,8 @@ fn a_caption_before_the_first_crash_names_that_crash() {
 fn a_replica_that_stays_empty_is_not_said_to_have_caught_up() {
     for (mode, text) in [("ap", "needs x only on A, B and C"), ("cp", "caught up")] {
         let mut modes =
-            crate::helpers::run(&format!("{}&mode={mode}", crate::modes::five_replicas()));
-        modes.seek(machine::Time::ms(1_540));
+            run(&format!("{}&mode={mode}", crate::modes::five_replicas()));
+        modes.seek(Time::ms(1_540));
         press(&mut modes, ActionId::Heal);
         assert!(caption(&modes).contains(text), "{}", caption(&modes));
     }
