@@ -65,7 +65,7 @@ export const SKETCHES = {
  */
 // prettier-ignore
 export const STACKS = {
-  "cap": { heights: [290, 290, 290] },
+  "cap": { heights: [265, 265, 265] },
   "pacelc": { heights: [830, 830, 346] },
   "modes": { heights: [550, 550, 350], when: ["system", "replicas"] },
 };
