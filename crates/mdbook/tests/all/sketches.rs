@@ -225,9 +225,12 @@ fn the_link_or_an_option_selects_the_sequence_of_a_run_or_a_pair() {
 #[test]
 fn some_bare_figures_keep_their_main_picture() {
     for id in ["pacelc", "guardian", "evidence"] {
-        let draw = |option| {
+        let draw = |option: &str| {
             images(&expand(&format!("```bivalent\n{id}\n{option}\n```\n"), HTML).expect(id))
         };
-        assert!(draw("bare") == draw(""), "{id}");
+        // The picture of a bare figure stacks its panes, so it can differ from that of a whole figure.
+        let entry = catalogue::ENTRIES.iter().find(|entry| entry.id == id).expect(id);
+        let main_picture = format!("bare\nview = {}", entry.views[0].id);
+        assert!(draw("bare") == draw(&main_picture), "{id}");
     }
 }

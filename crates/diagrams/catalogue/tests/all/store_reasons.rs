@@ -4,8 +4,14 @@ use crate::agreeing_texts::picture;
 use crate::helpers::{assert_none, opening, run};
 use figure::{FactKind as F, Figure};
 
-fn cap_with_five_replicas() -> Figure {
-    let example = content::lessons::of("cap").example("minority-read").expect("the example");
+/// Opens a diagram's start, or its example with five replicas if the start has only three.
+fn with_five_replicas(id: &str) -> Figure {
+    let name = match id {
+        "cap" => "minority-read",
+        "modes" => "unaware",
+        _ => return opening(id),
+    };
+    let example = content::lessons::of(id).example(name).expect(name);
     let mut figure = run(&example.link);
     figure.seek(example.at);
     figure
@@ -67,12 +73,12 @@ fn the_fault_of_a_cure_is_among_those_of_why() {
         ("pacelc", "short=off", ("scale", "400%")),
         ("latency", "tries=1", ("scale", "400%")),
         ("guardian", "tries=1&et=150ms", ("lat", "300ms")),
-        ("modes", "local=off&mode=ap", ("lat", "300ms")),
+        ("modes", "mode=ap", ("lat", "300ms")),
     ] {
         let mut compared = 0;
         let losses = ["5%", "10%", "20%", "50%"].map(|it| ("loss", it));
         for (key, value) in losses.into_iter().chain([("crash", "30"), ("crash", "60"), latency]) {
-            let mut figure = if id == "cap" { cap_with_five_replicas() } else { opening(id) };
+            let mut figure = with_five_replicas(id);
             for (key, value) in
                 settings.split('&').filter_map(|it| it.split_once('=')).chain([(key, value)])
             {
