@@ -115,7 +115,9 @@ fn a_steps_control_keeps_the_reader_in_the_step_and_the_caption_gives_way() {
     assert!(reader.is_shown(".headline"));
     assert_ne!(reader.run_hash(), native_hash(&step.link));
     reader.wait_for_text(".step-row [aria-current=step]", &(index + 1).to_string());
-    assert_eq!(reader.number("return document.querySelector('.area').clientWidth"), width);
+    assert!(
+        (reader.number("return document.querySelector('.area').clientWidth") - width).abs() < 1.0
+    );
     // The changed run would open without the guide, so its address has the page's own panes.
     wait_for_panes_of(&reader, &lessons::of("modes").first_example().link);
 

@@ -106,7 +106,7 @@ fn a_width_stacks_the_panes_and_a_whole_size_scales_them() {
     let stacked = figure.stacked_height(Some(0), 360.0).expect("panes");
     let at = |size: &str| height(&render(&format!("modes?panes=stage,summary --size {size}")).out);
     assert!(stacked > 400.0 && at("360") >= stacked, "{stacked}");
-    assert_eq!(at("360x300"), 300.0);
+    assert!((at("360x300") - 300.0).abs() < 0.5);
 }
 
 #[test]

@@ -120,7 +120,7 @@ impl Tree<'_> {
         drawing.draw_outcomes(outcome, scene);
         drawing.draw_place_and_time(scene);
         drawing.draw(scene, &mut |network, scene| {
-            drawing.draw_round_trips(network, card.source, scene)
+            drawing.draw_round_trips(network, card.source, scene);
         });
         if moment.time == Time::ZERO && !drawing.is_current() {
             scene.rect(network, 0.0, Style::fill(Color::Surface).alpha(120));
