@@ -47,10 +47,10 @@ fn every_view_prints_without_controls_and_at_a_chosen_span() {
         let (entry, from) = (figure.entry(), figure.now() - figure.now() / 5);
         for view in (0..entry.views.len()).map(Some).chain([None]) {
             let mut options = PrintOptions { legend: true, ..PrintOptions::for_view(view, "") };
-            // Beside the other views, the panes have half the width, and scale down unless they can stack.
+            // Among all views, the panes get a quarter of the picture, and scale down if it is too small.
             let stacked = figure.stacked_height(Some(0), options.size.0 / 2.0);
             if let Some(height) = stacked.filter(|_| view.is_none()) {
-                options.size.1 = options.size.1.max(height);
+                options.size.1 = options.size.1.max(2.0 * height);
             }
             let scene = image::print_scene(figure, &options);
             diagram_problems
