@@ -6,7 +6,7 @@ use catalogue::ENTRIES;
 use content::lessons;
 use figure::panes::SUMMARY;
 use figure::{Entry, Pane};
-use params::{Kind, Opt, Spec};
+use params::{Kind, Link, Opt, Spec};
 use std::fmt::Write;
 
 /// The documentation of one diagram.
@@ -77,9 +77,13 @@ fn panes(entry: &Entry) -> String {
     if panes.is_empty() {
         return out;
     }
+    let start = lessons::of(id).first_example();
+    let moment = Some(start.at.as_us());
+    let summary = Link { panes: SUMMARY.to_owned(), moment, ..Link::parse(&start.link).0 };
     let _ = writeln!(
         out,
-        "\n**[Panes](links.md#panes):** `{id}?panes={SUMMARY}` shows only the summary.\n\n\
+        "\n**[Panes](links.md#panes):** this link shows only the summary, for the run with which \
+         the page starts.\n\n```text\n{summary}\n```\n\n\
          | Id | Contents | Shown without the key `panes` |\n|---|---|---|"
     );
     for Pane { id, about, is_default, when, .. } in *panes {

@@ -1,7 +1,7 @@
 //! The outcomes of a run's requests so far on each side of its partitions, in words for the summary.
 
 use i18n::tr;
-use protocols::store::client::Op;
+use protocols::store::client::{Op, Outcome};
 use scene::{Color, number};
 use store_kit::cluster::client_box::ClientBox;
 use store_kit::cluster::{ClientOperation, ClusterReport};
@@ -99,10 +99,12 @@ fn describe_request(
     let ClientBox { activity: [result, short_result], color } =
         ClientBox::new(&all[..until], request.id.client, ended.unwrap_or(report.now));
     let duration = ended.map(|at| number::duration((at - request.invoked).as_us()));
-    let detail = match (duration, request.op) {
-        (None, _) => String::new(),
-        (Some(duration), Op::Read(_)) => tr!("read: {duration}"),
-        (Some(duration), Op::Write(..)) => tr!("write: {duration}"),
+    let detail = duration.map(|duration| tr!("after {duration}")).unwrap_or_default();
+    // The summary does not show the request itself.
+    let (result, short_result) = match (request.ended_by(report.now), request.op) {
+        (Some(Outcome::Refused), Op::Read(_)) => (tr!("read refused").to_owned(), result),
+        (Some(Outcome::Refused), Op::Write(..)) => (tr!("write refused").to_owned(), result),
+        _ => (result, short_result),
     };
     SideOutcome { side, result, short_result, color, detail }
 }

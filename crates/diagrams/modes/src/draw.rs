@@ -20,6 +20,7 @@ use super::periods::{self, BreakerPeriod, DEGRADED, FLOOR, ModePeriod, NORMAL, R
 use diagram_kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use diagram_kit::{bars, cast};
 use figure::panes::{Pane, Place, SUMMARY};
+use figure::run::Run as _;
 use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
@@ -175,6 +176,12 @@ impl<'a> Picture<'a> {
             (periods::of_replicas(&report), whole_run.mode_changes().collect());
         let current = periods::current(&report);
         Self { params, run, monitor, report, whole_run, periods, current, changes }
+    }
+
+    /// Returns true if the system is at its floor at any time in the run.
+    fn reaches_floor(&self) -> bool {
+        let whole_run = self.monitor.report(self.run, self.run.computed_until());
+        periods::of_replicas(&whole_run).iter().any(|period| period.floor)
     }
 
     /// Returns the zoomed `length`, limited to the length of the run.

@@ -98,6 +98,14 @@ impl ModePeriod {
         self.is_cut_off() && self.mode == Mode::Target
     }
 
+    /// Returns true if the replica stays in the degraded mode of `previous`, although its fault has ended.
+    pub fn outlasts(&self, previous: &Self) -> bool {
+        [self.mode, previous.mode] == [Mode::Minority; 2]
+            && previous.end == self.start
+            && previous.is_cut_off()
+            && self.is_wrong()
+    }
+
     /// Returns true if the mode disagrees with the replica's actual connectivity.
     pub fn is_wrong(&self) -> bool {
         let assumes_majority = self.mode != Mode::Minority;

@@ -211,6 +211,9 @@ pub fn caption(outcome: &PacelcOutcome<'_>) -> String {
         Finding::Failures(Phase::Partitioned) if failed().all(|it| outcome.lacks_majority(it)) => {
             tr!("Crashes leave no side with a majority, and requests fail.").to_owned()
         }
+        Finding::Failures(Phase::Partitioned) if outcome.otherwise.have_all_failed() => {
+            return tr!("Requests fail during the partition, but also without it.").to_owned();
+        }
         Finding::Failures(Phase::Partitioned) => {
             tr!("During the partition, requests fail even on the side with a majority.").to_owned()
         }

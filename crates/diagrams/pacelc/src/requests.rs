@@ -224,6 +224,11 @@ impl Tally {
         self.failed * 100 > self.requests * NEGLIGIBLE_PERCENT
     }
 
+    /// Returns true if there are requests, and none of them has succeeded.
+    pub fn have_all_failed(self) -> bool {
+        self.requests > 0 && self.failed == self.requests
+    }
+
     /// Returns the share of requests that failed.
     pub fn failed_share(self) -> Share {
         self.share(self.failed, self.requests, self.failure_rate)

@@ -1,7 +1,7 @@
 //! The parts that the summaries of all diagrams share.
 
 use figure::panes::Label;
-use i18n::tr;
+use i18n::{tr, translate};
 use scene::metrics::text_width;
 use scene::{Color, Point, Rect, Scene, Style, TextStyle};
 
@@ -16,12 +16,21 @@ pub fn draw_label(
     scene: &mut Scene,
     room: Rect,
     (label, shorter): (&Label, &[&str]),
+    style: TextStyle,
+) -> Rect {
+    draw_wordings(scene, room, (label, &[&[translate(label.text)], shorter].concat()), style)
+}
+
+/// Like [`draw_label`], for a label whose built-in `wordings` depend on the run.
+pub fn draw_wordings(
+    scene: &mut Scene,
+    room: Rect,
+    (label, wordings): (&Label, &[&str]),
     mut style: TextStyle,
 ) -> Rect {
-    let text = label.shown(scene);
-    if label.renamed(scene).is_none() {
-        return scene.fit_text(room, &[&[text.as_str()], shorter].concat(), style);
-    }
+    let Some(text) = label.renamed(scene).map(str::to_owned) else {
+        return scene.fit_text(room, wordings, style);
+    };
     let is_too_large = |style: TextStyle| {
         style.font.wrapped_height(&text, room.w) > room.h
             || text.split(' ').any(|word| text_width(word, style.font) > room.w)
@@ -44,7 +53,7 @@ pub fn this_run_size(scene: &Scene) -> (f32, f32) {
 pub fn mark_this_run(scene: &mut Scene, center: Point) -> Rect {
     let (width, height) = this_run_size(scene);
     let rect = Rect::around(center, width / 2.0, height / 2.0);
-    scene.rect(rect, height / 2.0, Style::fill(Color::Ink));
-    scene.text_middle(center, tr!("this run"), scene.typography().label.color(Color::Surface));
+    scene.rect(rect, 3.0, Style::fill(Color::Line));
+    scene.text_middle(center, tr!("this run"), scene.typography().label);
     rect
 }

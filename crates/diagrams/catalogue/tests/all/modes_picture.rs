@@ -107,12 +107,38 @@ fn degraded_mode_forks_between_normal_mode_and_recovery_below_the_floor() {
 }
 
 #[test]
+fn beside_the_stage_only_a_run_that_reaches_the_floor_shows_it() {
+    for (keys, has_floor) in [("", false), ("part=middle", true), ("panes=summary", true)] {
+        let shown = words(&start(keys, 900, PAGE_SIZES[0]));
+        assert_eq!(shown.contains("Floor"), has_floor, "{keys}: {shown}");
+    }
+}
+
+#[test]
+fn a_label_of_a_wrong_mode_never_lies_in_another_bar() {
+    let step = lessons::of("modes").first_example().steps().pop().expect("a step");
+    let mut figure = run(&step.link);
+    for ms in (1_000..3_150).step_by(50) {
+        figure.seek(Time::ms(ms));
+        for size in PAGE_SIZES {
+            let scene = draw(&mut figure, 0, size);
+            let right = scene.hits.iter().filter(|it| it.target.as_str().starts_with("promise:"));
+            for (text, at) in texts(&scene) {
+                let is_label = text.starts_with("unaware") || text == "false alarm";
+                let is_misplaced = is_label && right.clone().any(|it| it.rect.contains(at));
+                assert!(!is_misplaced, "{text} at {ms} ms and {size:?}");
+            }
+        }
+    }
+}
+
+#[test]
 fn an_author_can_rename_each_state_with_forty_characters() {
     let long = "Safety only when no majority is in reach";
-    for label in catalogue::modes::ENTRY.labels {
-        let keys = format!("panes=summary&names={}:{long}", label.id);
+    for id in ["normal", "degraded-cp", "degraded-ap", "recovery", "floor"] {
+        let keys = format!("panes=summary&names={id}:{long}");
         let scene = start(&keys, 1_700, (700.0, 400.0));
-        assert!(words(&scene).contains(long), "{}: {}", label.id, words(&scene));
+        assert!(words(&scene).contains(long), "{id}: {}", words(&scene));
     }
 }
 

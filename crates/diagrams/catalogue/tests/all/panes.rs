@@ -166,6 +166,20 @@ fn the_key_panes_changes_no_run() {
     }
 }
 
+#[test]
+fn a_printed_summary_has_no_result_as_its_title() {
+    for entry in with_panes() {
+        let mut figure = start(entry, "", None);
+        let title = figure.report().headline.title;
+        let options = PrintOptions { size: (900.0, 560.0), has_title: true, ..Default::default() };
+        for (panes, is_titled) in [("", true), (SUMMARY, false)] {
+            figure.set_panes(panes).expect("known panes");
+            let text = all_text(&print_scene(&mut figure, &options));
+            assert_eq!(text.contains(&*title), is_titled, "{}: {text}", entry.id);
+        }
+    }
+}
+
 fn all_text(scene: &Scene) -> String {
     texts(scene).map(|(_, text, _)| text).collect::<Vec<_>>().join(" ")
 }

@@ -3,9 +3,12 @@
 //!
 //! The *floor*, in which no side has a majority, is a state of the whole system. Its box is dashed,
 //! and lights up while the replicas stay in degraded mode. Beside the stage, only the occupied boxes
-//! are coloured, and only the latest transition has a label.
+//! are coloured, only the latest transition has a label, and only a run that reaches the floor has it.
 
 mod arrows;
+mod labels;
+
+pub use labels::LABELS;
 
 use super::{COLOURS, Picture, STAGE};
 use crate::fault;
@@ -14,22 +17,13 @@ use crate::periods::{self, DEGRADED, FLOOR, Floor, MODE_IDS, NORMAL, RECOVERY};
 use crate::target::ModesTarget;
 use diagram_kit::bars;
 use diagram_kit::parts::label::is_free;
-use diagram_kit::summary::{draw_label, mark_this_run, this_run_size};
-use figure::panes::Label;
+use diagram_kit::summary::{draw_label, draw_wordings, mark_this_run, this_run_size};
 use i18n::{tr, translate};
+use labels::{AP_LABEL, CP_LABEL};
 use machine::{NodeId, NodeSet, Time};
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::{Color, Hit, Point, Rect, Scene, Style};
-
-const NORMAL_LABEL: Label = Label { id: "normal", text: tr!(const "Normal (Target)") };
-const CP_LABEL: Label = Label { id: "degraded-cp", text: tr!(const "Degraded (CP)") };
-const AP_LABEL: Label = Label { id: "degraded-ap", text: tr!(const "Degraded (AP)") };
-const RECOVERY_LABEL: Label = Label { id: "recovery", text: tr!(const "Recovery") };
-const FLOOR_LABEL: Label = Label { id: "floor", text: tr!(const "Floor (whole system)") };
-
-/// The labels that an author can rename.
-pub const LABELS: &[Label] = &[NORMAL_LABEL, CP_LABEL, AP_LABEL, RECOVERY_LABEL, FLOOR_LABEL];
 
 /// The largest size of the drawing, with ordinary and with large text.
 const SIZE_MAX: (f32, f32) = (440.0, 380.0);
@@ -57,14 +51,15 @@ struct Boxes {
 }
 
 impl Boxes {
-    fn new(scene: &Scene) -> Self {
+    fn new(scene: &Scene, has_floor: bool) -> Self {
         let (w, h) = if scene.is_roomy() { ROOMY_SIZE_MAX } else { SIZE_MAX };
         let area = scene.bounds().inset(1.0, 1.0).centered(w, h);
         let (body, _) = area.split_left(area.w - RETURN_MARGIN);
         let state_min = if scene.is_roomy() { 50.0 } else { 39.0 };
         let state = Fixed((area.h * 0.14).max(state_min));
+        let [top, gap] = if has_floor { [state, Share(0.9)] } else { [Share(0.2), Fixed(0.0)] };
         let [floor, _, normal, _, degraded, _, recovery] =
-            body.rows([state, Share(0.9), state, Share(1.15), state, Share(1.0), state], 0.0);
+            body.rows([top, gap, state, Share(1.15), state, Share(1.0), state], 0.0);
         let spread = SPREAD * body.w;
         let width = 2.0 * (spread + (0.08 * body.w).max(26.0));
         Self {
@@ -81,7 +76,8 @@ impl Boxes {
 struct StateMachine<'a> {
     picture: &'a Picture<'a>,
     boxes: Boxes,
-    floor: Floor,
+    /// The system's state, if the picture has the floor.
+    floor: Option<Floor>,
     /// The followed replica's modes before and after its latest change.
     latest: (usize, usize),
     /// True if the picture has no stage, so that this pane must explain itself.
@@ -95,12 +91,14 @@ pub fn draw(picture: &Picture<'_>, followed: NodeId, scene: &mut Scene) {
     let (before, after, at) = changes.fold(start, |(_, mode, _), it| (mode, it.2 as usize, it.0));
     // A restarted replica begins in degraded mode without taking an arrow.
     let is_restart = fault::is_back(&picture.report, followed, at, true);
+    let (is_alone, floor) = (scene.pane(STAGE).is_none(), Floor::of(&picture.periods));
+    let has_floor = is_alone || floor != Floor::Above || picture.reaches_floor();
     let machine = StateMachine {
         picture,
-        boxes: Boxes::new(scene),
-        floor: Floor::of(&picture.periods),
+        boxes: Boxes::new(scene, has_floor),
+        floor: has_floor.then_some(floor),
         latest: (if is_restart { after } else { before }, after),
-        is_alone: scene.pane(STAGE).is_none(),
+        is_alone,
     };
     machine.draw_arrows(scene);
     machine.draw_floor(scene);
@@ -129,12 +127,12 @@ impl StateMachine<'_> {
     fn promises(&self, mode: usize, policy: Policy) -> [&'static str; 2] {
         let params = self.picture.params;
         match (mode, policy) {
-            (NORMAL, Policy::Cp) => [tr!("answers with a majority"), tr!("full service")],
+            (NORMAL, Policy::Cp) => [tr!("answers with a majority"), tr!("needs a majority")],
             (NORMAL, Policy::Ap) => [tr!("answers every request"), tr!("full service")],
             (DEGRADED, Policy::Cp) => [tr!("refuses requests"), tr!("refuses")],
             (DEGRADED, Policy::Ap) => [tr!("answers, maybe stale"), tr!("promise" => "answers")],
             (FLOOR, Policy::Cp) => {
-                [tr!("never lies, may never answer"), tr!("no majority anywhere")]
+                [tr!("with CP, safe but unavailable"), tr!("no majority anywhere")]
             }
             (FLOOR, Policy::Ap) => [tr!("with AP, all still accept"), tr!("no majority anywhere")],
             _ if params.skips_recovery() => [tr!("is skipped"); 2],
@@ -161,23 +159,24 @@ impl StateMachine<'_> {
         }
         scene.rect(rect, corner, if is_lit { outline } else { outline.alpha(80) });
         let ink = if is_lit { Color::Ink } else { Color::Muted };
-        let (label, short) = match (mode, policy) {
-            (NORMAL, _) => (NORMAL_LABEL, periods::title(mode)),
-            (DEGRADED, Policy::Cp) => (CP_LABEL, periods::title(mode)),
-            (DEGRADED, Policy::Ap) => (AP_LABEL, periods::title(mode)),
-            (RECOVERY, _) => (RECOVERY_LABEL, periods::title(mode)),
-            _ => (FLOOR_LABEL, tr!("mode" => "Floor")),
-        };
+        let [label, note] = labels::of_state(mode, policy);
+        let short = if mode == FLOOR { tr!("mode" => "Floor") } else { periods::title(mode) };
         let (inner, heading) = (rect.inset(3.0, 1.0), text.heading.color(ink));
-        // An author's long label takes the promise's line too.
-        if label.renamed(scene).is_some_and(|it| text_width(it, heading.font) > inner.w) {
+        // An author's long name takes the line of the built-in promise too.
+        let is_long = label.renamed(scene).is_some_and(|it| text_width(it, heading.font) > inner.w);
+        if is_long && note.renamed(scene).is_none() {
             return draw_label(scene, inner, (&label, &[]), heading);
         }
         let heights = [heading, text.label].map(|it| it.font.line_height());
         let [title, promise] =
             inner.centered(inner.w, heights[0] + heights[1]).rows(heights.map(Fixed), 0.0);
-        let promises = &self.promises(mode, policy)[usize::from(!self.is_alone)..];
-        scene.fit_text(promise, promises, text.label.color(ink));
+        // Both policies lead to the one box of recovery, so it names only the work that they share.
+        let is_shared = mode == RECOVERY && self.picture.params.catches_up;
+        let promises = &self.promises(mode, policy)[usize::from(!self.is_alone || is_shared)..];
+        draw_wordings(scene, promise, (&note, promises), text.label.color(ink));
+        if mode == NORMAL && !self.is_alone {
+            return draw_wordings(scene, title, (&label, &[short]), heading);
+        }
         draw_label(scene, title, (&label, &[short]), heading)
     }
 
@@ -213,7 +212,7 @@ impl StateMachine<'_> {
         let text = if is_renamed || members.len() > NAMED_MAX {
             tr!("{heard} of {total}", heard = members.len(), total = self.picture.params.replicas)
         } else {
-            members.iter().map(|id| self.picture.report.name(id)).collect::<Vec<_>>().join(" ")
+            members.iter().map(|id| self.picture.report.name(id)).collect::<Vec<_>>().join(", ")
         };
         let style = scene.typography().label.bold();
         let dy = style.font.size / 2.0 + 2.5;
@@ -243,8 +242,9 @@ impl StateMachine<'_> {
     }
 
     fn draw_floor(&self, scene: &mut Scene) {
-        self.draw_box(scene, (FLOOR, self.picture.params.policy), self.floor == Floor::Reached);
-        let (label, symbol) = match self.floor {
+        let Some(floor) = self.floor else { return };
+        self.draw_box(scene, (FLOOR, self.picture.params.policy), floor == Floor::Reached);
+        let (label, symbol) = match floor {
             Floor::Above => {
                 (tr!("Floor, if no side has a majority: all replicas are degraded."), "")
             }
@@ -262,7 +262,7 @@ impl StateMachine<'_> {
         let current = &self.picture.current;
         let mut running = [&current[followed.index()]].into_iter().chain(current);
         let mode = match running.find(|it| it.is_up()) {
-            Some(period) if self.floor != Floor::Reached => period.mode as usize,
+            Some(period) if self.floor != Some(Floor::Reached) => period.mode as usize,
             _ => FLOOR,
         };
         let (policy, (width, height)) = (self.picture.params.policy, this_run_size(scene));

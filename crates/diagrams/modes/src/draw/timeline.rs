@@ -177,6 +177,10 @@ impl<'a> Timeline<'a> {
         }
     }
 
+    fn now_x(&self) -> f32 {
+        self.lanes.x(self.picture.report.now.as_us())
+    }
+
     fn shares_connectivity(&self, a: NodeId, b: NodeId) -> bool {
         let history = |server: NodeId| {
             let own = self.connectivity.iter().filter(move |period| period.server == server);
@@ -188,7 +192,7 @@ impl<'a> Timeline<'a> {
     fn draw(&self, rows: &[Row], scene: &mut Scene) {
         let rect = self.lanes.rect;
         let area = rect.centered(rect.w, rows.len() as f32 * ROW_HEIGHT_MAX).inset(0.0, 3.0);
-        let now = Point::new(self.lanes.x(self.picture.report.now.as_us()), rect.bottom());
+        let now = Point::new(self.now_x(), rect.bottom());
         // This label takes the place of a tick's.
         let style = TextStyle::new(13.0).bold().middle();
         let x_max = scene.bounds().right() - text_width(tr!("now"), style.font) / 2.0 - 1.0;
@@ -306,7 +310,7 @@ impl<'a> Timeline<'a> {
 
     fn draw_network(&self, scene: &mut Scene, row: Rect, servers: NodeSet) {
         let first = servers.iter().next();
-        let now_x = self.lanes.x(self.picture.report.now.as_us());
+        let now_x = self.now_x();
         for period in self.connectivity.iter().filter(|period| Some(period.server) == first) {
             let Some(bar) = bars::span(&self.lanes, row, period.start, period.end) else {
                 continue;
@@ -370,8 +374,10 @@ impl<'a> Timeline<'a> {
         let spans: Vec<_> = own
             .filter_map(|it| Some((it, bars::span(&self.lanes, row, it.start, it.end)?)))
             .collect();
-        for (period, bar) in &spans {
-            draw_mode_bar(scene, *bar, period.displayed_mode(), period.is_wrong());
+        // A band has no room to explain why degraded mode outlasts its fault, so it draws one bar.
+        for bars in spans.chunk_by(|(a, _), (b, _)| self.is_brief && b.outlasts(a)) {
+            let ((period, first), (_, last)) = (bars[0], bars[bars.len() - 1]);
+            draw_mode_bar(scene, first.union(last), period.displayed_mode(), period.is_wrong());
         }
         if self.is_brief {
             self.label_wrong_modes(scene, row, server);

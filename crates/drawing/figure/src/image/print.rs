@@ -1,6 +1,7 @@
 //! Pictures for print: one view without its controls, with an optional legend and link.
 
 use super::{PrintedLink, append_scene, footer, replay_url, scene_to_svg};
+use crate::panes::{Pane, SUMMARY};
 use crate::sketch::Medium;
 use crate::{Figure, Frame};
 use scene::{Color, Point, Rect, Scene, Style, TextStyle};
@@ -84,9 +85,16 @@ impl PrintOptions {
         if self.is_size_exact {
             return;
         }
-        let (usual, title) = (self.size.1, if self.has_title { TITLE_HEIGHT } else { 0.0 });
+        let (usual, title) = (self.size.1, if self.is_titled(figure) { TITLE_HEIGHT } else { 0.0 });
         self.set_picture_height(figure.stacked_height(self.view, self.size.0).map(|it| it + title));
         self.size.1 = self.size.1.max(usual);
+    }
+
+    /// Returns true if the picture gets the run's result as its title. A summary alone is about the
+    /// whole theorem, so one run's result would mislead there.
+    fn is_titled(&self, figure: &Figure) -> bool {
+        let is_summary = matches!(figure.panes()[..], [Pane { id: SUMMARY, .. }]);
+        self.has_title && self.view == Some(0) && !is_summary
     }
 
     fn set_picture_height(&mut self, height: Option<f32>) {
@@ -153,8 +161,7 @@ pub fn print_scene(figure: &mut Figure, options: &PrintOptions) -> Scene {
     let height = height - link.as_ref().map_or(0.0, PrintedLink::reserved_height);
     let mut scene = Scene { print: true, is_playing: options.is_playing, ..Scene::default() };
     super::complete_view(figure, options.view);
-    let has_title =
-        options.has_title && options.view == Some(0) && height - TITLE_HEIGHT >= TITLED_HEIGHT_MIN;
+    let has_title = options.is_titled(figure) && height - TITLE_HEIGHT >= TITLED_HEIGHT_MIN;
     let height = if has_title { height - TITLE_HEIGHT } else { height };
     figure.draw_for_export(
         Frame { width, height, view: options.view, zoom: options.zoom },

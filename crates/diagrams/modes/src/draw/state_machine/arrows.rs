@@ -1,20 +1,27 @@
 //! Draws the transitions of the state machine, each with its evidence.
 
 use super::StateMachine;
+use super::labels::{FROM_DEGRADED, FROM_FLOOR, RELAPSE, TO_DEGRADED, TO_FLOOR, TO_NORMAL};
 use crate::diagram::duration_text;
 use crate::params::Policy;
 use crate::periods::{DEGRADED, Floor, NORMAL, RECOVERY};
 use crate::target::ModesTarget;
 use diagram_kit::parts::label::try_fit;
 use diagram_kit::state_diagram::draw_arrow;
+use diagram_kit::summary::draw_wordings;
+use figure::panes::Label;
 use i18n::tr;
 use machine::Time;
+use scene::metrics::text_width;
 use scene::{Anchor, Color, Hit, Point, Rect, Scene};
 
 /// The distance between an arrow and its label.
 const LABEL_GAP: f32 = 6.0;
 /// The distance between two arrows that point in opposite directions.
 const PAIR_GAP: f32 = 14.0;
+
+/// The label of a transition, and its built-in wordings.
+type Evidence<'a> = (&'a Label, &'a [&'a str]);
 
 /// The horizontal band between two rows of boxes.
 #[derive(Clone, Copy)]
@@ -64,40 +71,48 @@ impl StateMachine<'_> {
         let lower = self.gap(boxes.degraded[0], boxes.recovery);
         let time = unbroken_duration(params.detection);
         let lost = [&*tr!("no majority for {time}"), tr!("timeout")];
-        self.draw_fork(scene, upper, (NORMAL, DEGRADED), &lost);
+        self.draw_fork(scene, upper, (NORMAL, DEGRADED), (&TO_DEGRADED, &lost));
         let regained = [tr!("hears a majority"), tr!("majority")];
         if params.skips_recovery() {
-            self.draw_returns(scene, upper, (DEGRADED, NORMAL), &regained);
+            self.draw_returns(scene, upper, (DEGRADED, NORMAL), (&FROM_DEGRADED, &regained));
         } else {
-            self.draw_fork(scene, lower, (DEGRADED, RECOVERY), &regained);
+            self.draw_fork(scene, lower, (DEGRADED, RECOVERY), (&FROM_DEGRADED, &regained));
             let lost_again = [tr!("loses the majority"), tr!("timeout")];
-            self.draw_returns(scene, lower, (RECOVERY, DEGRADED), &lost_again);
+            self.draw_returns(scene, lower, (RECOVERY, DEGRADED), (&RELAPSE, &lost_again));
             self.draw_end_of_recovery(scene);
         }
+        let Some(floor) = self.floor else { return };
         let (top, middle) = (self.gap(boxes.floor, boxes.normal), boxes.normal.center().x);
         let (left, right) = (middle - PAIR_GAP / 2.0, middle + PAIR_GAP / 2.0);
-        let is_reached = self.floor == Floor::Reached;
+        let is_reached = floor == Floor::Reached;
         let fall = [tr!("no side has a majority"), tr!("no majority anywhere")];
         self.draw_arrow(scene, &top.up(left), is_reached, fall[0]);
-        self.draw_evidence(scene, top.beside(left, true), is_reached, &fall);
+        self.draw_evidence(scene, top.beside(left, true), is_reached, (&TO_FLOOR, &fall));
         let rise = [tr!("a majority recovers")];
         self.draw_arrow(scene, &top.down(right), false, rise[0]);
-        self.draw_evidence(scene, top.beside(right, false), false, &rise);
+        self.draw_evidence(scene, top.beside(right, false), false, (&FROM_FLOOR, &rise));
     }
 
     /// Draws an arrow down on each side. They share their label, because the policy is no evidence.
-    fn draw_fork(&self, scene: &mut Scene, gap: Gap, modes: (usize, usize), evidence: &[&str]) {
+    fn draw_fork(
+        &self,
+        scene: &mut Scene,
+        gap: Gap,
+        modes: (usize, usize),
+        evidence: Evidence<'_>,
+    ) {
         let (is_latest, used) = (modes == self.latest, self.picture.params.policy);
         let [left, right] = [Policy::Cp, Policy::Ap].map(|policy| {
             let x = self.x(policy, self.boxes.spread);
-            self.draw_arrow(scene, &gap.down(x), is_latest && policy == used, evidence[0]);
+            self.draw_arrow(scene, &gap.down(x), is_latest && policy == used, evidence.1[0]);
             x
         });
         let mut room = gap.between(left, right);
         let (note, style) = (tr!("CP or AP by design"), scene.typography().note);
         let line = style.font.line_height();
-        let height = line + style.font.wrapped_height(evidence[0], room.w);
-        if self.is_alone && modes.0 == NORMAL && height <= room.h {
+        let height = line + style.font.wrapped_height(evidence.1[0], room.w);
+        let has_note = self.is_alone && modes.0 == NORMAL && evidence.0.renamed(scene).is_none();
+        if has_note && height <= room.h && text_width(note, style.font) <= room.w {
             let below;
             (room, below) = room.centered(room.w, height).split_top(height - line);
             try_fit(scene, gap.between(left - 3.0, right + 3.0), below.center(), &[note], style);
@@ -106,13 +121,19 @@ impl StateMachine<'_> {
     }
 
     /// Draws the arrows up, outside those of a fork. Beside the stage, the unused policy has none.
-    fn draw_returns(&self, scene: &mut Scene, gap: Gap, modes: (usize, usize), evidence: &[&str]) {
+    fn draw_returns(
+        &self,
+        scene: &mut Scene,
+        gap: Gap,
+        modes: (usize, usize),
+        evidence: Evidence<'_>,
+    ) {
         for policy in [Policy::Cp, Policy::Ap] {
             let is_used = policy == self.picture.params.policy;
             if is_used || self.is_alone {
                 let x = self.x(policy, self.boxes.spread + PAIR_GAP);
                 let is_latest = is_used && modes == self.latest;
-                self.draw_arrow(scene, &gap.up(x), is_latest, evidence[0]);
+                self.draw_arrow(scene, &gap.up(x), is_latest, evidence.1[0]);
                 self.draw_evidence(scene, gap.beside(x, policy == Policy::Cp), is_latest, evidence);
             }
         }
@@ -134,7 +155,12 @@ impl StateMachine<'_> {
         let room = Gap(Rect { h: low - from.y, ..from }).between(from.right() - 2.0, x + 2.0);
         let is_both = params.catches_up && params.hold > Time::ZERO;
         let medium = if is_both { tr!("caught up and stable") } else { "" };
-        self.draw_evidence(scene, (room, Anchor::Middle), is_latest, &[&long, medium, short]);
+        self.draw_evidence(
+            scene,
+            (room, Anchor::Middle),
+            is_latest,
+            (&TO_NORMAL, &[&long, medium, short]),
+        );
     }
 
     fn draw_arrow(&self, scene: &mut Scene, corners: &[Point], is_latest: bool, trigger: &str) {
@@ -154,11 +180,11 @@ impl StateMachine<'_> {
         scene: &mut Scene,
         (room, anchor): (Rect, Anchor),
         is_latest: bool,
-        wordings: &[&str],
+        evidence: Evidence<'_>,
     ) {
         let style = scene.typography().label.anchor(anchor);
         if self.is_alone || is_latest {
-            scene.fit_text(room, wordings, if self.is_alone { style } else { style.bold() });
+            draw_wordings(scene, room, evidence, if self.is_alone { style } else { style.bold() });
         }
     }
 }

@@ -2,48 +2,57 @@
 
 use super::{Picture, ROW_GAP, Timeline};
 use crate::diagram::duration_text;
+use crate::draw::draw_mode_bar;
 use crate::fault;
 use crate::periods::{self, ModePeriod};
 use diagram_kit::bars;
 use diagram_kit::parts::label::{first_fit, try_fit};
 use i18n::tr;
 use machine::{NodeId, Time};
+use scene::metrics::text_width;
 use scene::{Color, Point, Rect, Scene, Style, TextStyle};
+
+/// The smallest width of the bar of a false alarm.
+const MARK_WIDTH: f32 = 3.0;
 
 impl Timeline<'_> {
     /// Labels the latest period in which a replica was unaware, and its latest false alarm, in the
-    /// row of its modes. A label that its bar cannot hold precedes that bar.
+    /// row of its modes. A label beside its bar would seem to describe another mode.
     pub(super) fn label_wrong_modes(&self, scene: &mut Scene, row: Rect, server: NodeId) {
         let Picture { params, report, periods: all, .. } = self.picture;
-        let mut label = |period: ModePeriod, wordings: &[&str]| {
-            let end = period.end.max(period.start + Time::us(1));
-            let Some(bar) = bars::span(&self.lanes, row, period.start, end) else { return };
-            let style = self.text.bold();
-            if !bars::label(scene, bar, wordings, style.color(scene::tokens::text_on(Color::Red))) {
-                let at = Point::new(bar.x - 4.0, bar.center().y);
-                // A bare number would seem to describe the previous bar.
-                try_fit(
-                    scene,
-                    row,
-                    at,
-                    &wordings[..wordings.len().min(2)],
-                    style.color(Color::Red).end(),
-                );
-            }
+        let inside = self.text.bold().color(scene::tokens::text_on(Color::Red));
+        // A false alarm can end at the instant at which it began.
+        let bar_of = |it: ModePeriod| {
+            bars::span(&self.lanes, row, it.start, it.end.max(it.start + Time::us(1)))
         };
         let own = || all.iter().filter(|period| period.server == server);
         let ongoing = own().next_back().copied().filter(ModePeriod::is_cut_off_in_normal_mode);
         let unnoticed = || own().copied().rfind(ModePeriod::is_cut_off_in_normal_mode);
         if let Some(period) =
             ongoing.or_else(|| periods::last_detection_period(own())).or_else(unnoticed)
+            && let Some(bar) = bar_of(period)
         {
             let delay = duration_text(period.length());
-            label(period, &[&tr!("unaware for {delay}"), tr!("unaware"), &delay]);
+            bars::label(scene, bar, &[&tr!("unaware for {delay}"), tr!("unaware"), &delay], inside);
         }
         let alarms = fault::false_alarms(report, all, params.detection).into_iter();
-        if let Some(alarm) = alarms.filter(|it| it.server == server).max_by_key(|it| it.start) {
-            label(alarm, &[tr!("false alarm")]);
+        let alarm = alarms.filter(|it| it.server == server).max_by_key(|it| it.start);
+        if let Some(bar) = alarm.and_then(bar_of)
+            && !bars::label(scene, bar, &[tr!("false alarm")], inside)
+        {
+            self.label_short_alarm(scene, row, bar);
         }
+    }
+
+    /// Writes the label of a false alarm above its bar, where the working network leaves room.
+    fn label_short_alarm(&self, scene: &mut Scene, row: Rect, bar: Rect) {
+        let mark = Rect::around(bar.center(), bar.w.max(MARK_WIDTH) / 2.0, bar.h / 2.0);
+        draw_mode_bar(scene, mark, periods::DEGRADED, true);
+        let (text, style) = (tr!("false alarm"), self.text.bold().color(Color::Red).middle());
+        let half = text_width(text, style.font) / 2.0 + 3.0;
+        let x = bar.center().x.min(self.now_x() - half).max(row.x + half);
+        let above = Rect { y: row.y - row.h - ROW_GAP, ..row };
+        try_fit(scene, above, Point::new(x, above.center().y), &[text], style);
     }
 
     /// Marks the latest period in which a replica was cut off but in normal mode, or else its
