@@ -38,6 +38,12 @@ impl Reader {
         self.wait_for_view(tab);
     }
 
+    /// Waits until the row of steps marks the step with this number.
+    pub fn wait_for_mark(&self, number: usize) {
+        let mark = format!(".step-row [aria-current=step] [data-number='{number}']");
+        self.wait_until("the step's mark", || self.is_shown(&mark));
+    }
+
     /// Follows the guide of a page from its opening to its last step, and predicts wrongly.
     fn follow_guide(&self, id: &str) {
         let example = lessons::of(id).first_example();
@@ -47,7 +53,7 @@ impl Reader {
         let steps = example.steps();
         self.press_named(&format!("Explain it in {} steps", steps.len()));
         for (index, step) in steps.iter().enumerate() {
-            self.wait_for_text(".step-row [aria-current=step]", &(index + 1).to_string());
+            self.wait_for_mark(index + 1);
             self.wait_for_step(step);
             if let Some(question) = &step.question {
                 self.wait_for_text(".caption", &question.text);

@@ -17,6 +17,11 @@ const OUT_OF_VIEW: &str = "return arguments[0].filter(css => { \
       return !box.height || box.top < -1 || box.bottom > innerHeight + 1 || !el.contains(onTop); \
     })";
 
+/// Scrolls to the first visible slider, and returns its selector if there is one.
+const SCROLL_TO_SLIDER: &str = "\
+    const slider = [...document.querySelectorAll('.side > .controls [type=range]')].find(el => el.checkVisibility()); \
+    slider?.scrollIntoView({ block: 'start' }); return slider && `#${slider.id}`";
+
 /// Opens a page without a link, and starts its guide.
 fn start_guide(reader: &Reader, id: &str) -> Vec<Step> {
     let steps = lessons::of(id).first_example().steps();
@@ -51,7 +56,7 @@ fn the_steps_replace_the_tabs_and_the_side_panel_until_the_reader_leaves() {
 
     // The address leads to the step.
     reader.reload();
-    reader.wait_for_text(".step-row [aria-current=step]", "1");
+    reader.wait_for_mark(1);
     reader.wait_for_step(&steps[0]);
     reader.press_named("Whole diagram");
     reader.wait_for_step(&opening);
@@ -114,7 +119,7 @@ fn a_steps_control_keeps_the_reader_in_the_step_and_the_caption_gives_way() {
     assert!(!reader.text(".caption").contains(&step.caption));
     assert!(reader.is_shown(".headline"));
     assert_ne!(reader.run_hash(), native_hash(&step.link));
-    reader.wait_for_text(".step-row [aria-current=step]", &(index + 1).to_string());
+    reader.wait_for_mark(index + 1);
     assert!(
         (reader.number("return document.querySelector('.area').clientWidth") - width).abs() < 1.0
     );
@@ -165,11 +170,9 @@ fn a_short_phone_shows_the_essentials_at_once_and_keeps_the_picture_in_view() {
         assert_in_view(entry.id, &[".area", ".caption", ".play", ".guide-me", ".headline"]);
         assert!(reader.number("return document.querySelector('.area').clientHeight") >= 300.0);
 
-        let slider = "document.querySelector('.side > .controls [type=range]')";
-        reader.run(&format!("{slider}?.scrollIntoView({{ block: 'start' }})"), &[]);
-        reader.wait_for_frames();
-        if reader.run(&format!("return Boolean({slider})"), &[]) == true {
-            assert_in_view(entry.id, &[".area", ".headline", ".side > .controls [type=range]"]);
+        if let Some(slider) = reader.run(SCROLL_TO_SLIDER, &[]).as_str() {
+            reader.wait_for_frames();
+            assert_in_view(entry.id, &[".area", ".headline", slider]);
         }
 
         reader.run("scrollTo(0, 0)", &[]);

@@ -26,7 +26,7 @@ fn a_phone_offers_the_other_panes_as_tabs_and_keeps_the_open_one() {
     reader.wait_for_picture_change(&picture);
     assert_eq!(reader.run(place, &[]), before);
     assert_eq!(reader.accessibility_violations_in(".views"), [""; 0]);
-    let slider = "const slider = document.querySelector('.params [type=range]'); slider.stepUp(9); \
+    let slider = "const slider = document.querySelector('.controls [id$=-lat]'); slider.stepUp(9); \
         for (const type of ['input', 'change']) slider.dispatchEvent(new Event(type, { bubbles: true }))";
     reader.run(slider, &[]);
     reader.wait_until("the changed run", || {
@@ -44,7 +44,7 @@ fn a_phone_offers_the_other_panes_as_tabs_and_keeps_the_open_one() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_highlight_opens_its_tab() {
     let body = format!(
-        "<bivalent-figure src='{RUN}'><ol slot=steps><li data-t=1>One</li>\
+        "<bivalent-figure src='{RUN}' style='width: 360px; --bivalent-height: 480px'><ol slot=steps><li data-t=1>One</li>\
          <li data-t=1.1 data-highlight='{REPLICA}'>Two</li></ol></bivalent-figure>"
     );
     let browser = open_in_column(Screen::PHONE, &body);
@@ -59,7 +59,7 @@ fn a_highlight_opens_its_tab() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_bare_figure_stacks_its_panes_unless_its_height_is_fixed() {
-    let body = format!("<bivalent-figure bare src='{RUN}'></bivalent-figure>");
+    let body = format!("<bivalent-figure bare src='{RUN}' style='width: 360px'></bivalent-figure>");
     let browser = open_in_column(Screen::PHONE, &body);
     let needed = "figure.figure.call('stacked_height', figure.figure.stage.width)";
     let height = "shown('.area')[0].offsetHeight";

@@ -40,7 +40,7 @@ export class StepRow {
       const label = title
         ? tr("Step {number} of {total}: {title}", { number, total, title })
         : tr("Step {number} of {total}", { number, total });
-      const parts = [h("i", {}, String(number)), title ? h("span", {}, title) : null];
+      const parts = [h("i", { "data-number": number }), title ? h("span", {}, title) : null];
       return h("li", {}, h("button", { type: "button", "aria-label": label, onclick: () => this.#choose(number) }, ...parts));
     });
     this.#list.replaceChildren(...items);
