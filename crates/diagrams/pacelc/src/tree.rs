@@ -49,6 +49,10 @@ pub const SYMBOLS: &[LegendSymbol] = &[
 /// The largest width of a card, as a multiple of its height.
 const ASPECT_MAX: f32 = 1.2;
 
+/// The height of the tick for a lost write, and the distance between two ticks.
+const TICK_HEIGHT: f32 = 4.0;
+const TICK_SPACING: f32 = 2.4;
+
 /// The data for the decision tree.
 pub struct Tree<'a> {
     /// The main run, up to the playhead.
@@ -102,7 +106,7 @@ impl Tree<'_> {
                 Share(1.0),
                 Fixed(line + 2.0),
                 Fixed(meters),
-                Fixed(if lost.is_some() { 16.0 } else { 0.0 }),
+                Fixed(if lost.is_some() { 16.0 + TICK_HEIGHT } else { 0.0 }),
                 Fixed(if has_band { products::HEIGHT + 4.0 } else { 0.0 }),
             ],
             0.0,
@@ -174,7 +178,13 @@ impl Tree<'_> {
     }
 }
 
-fn draw_lost_writes(lost: usize, line: Rect, scene: &mut Scene) {
+/// Writes the number of lost writes above one tick for each, as far as they fit.
+fn draw_lost_writes(lost: usize, area: Rect, scene: &mut Scene) {
+    let (line, ticks) = area.split_top(area.h - TICK_HEIGHT);
+    for index in 0..lost.min((ticks.w / TICK_SPACING) as usize) {
+        let x = ticks.x + TICK_SPACING * index as f32;
+        scene.rect(Rect { x, w: TICK_SPACING / 2.0, ..ticks }, 0.0, Style::fill(Color::Red));
+    }
     let long = tr!("{count} acknowledged write lost" | "{count} acknowledged writes lost" % lost);
     let short = tr!("{count} write lost" | "{count} writes lost" % lost);
     let style = scene::TextStyle::new(13.0).bold().color(Color::Red);

@@ -3,10 +3,11 @@
 use super::messages::Transit;
 use super::{Body, Painter};
 use crate::cast::{self, Line};
+use crate::target::ClusterTarget;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;
 use machine::NodeId;
-use scene::{Color, HAIRLINE, Hit, Rect, Scene, Style};
+use scene::{Color, HAIRLINE, Hit, Rect, Scene, Style, Target};
 
 /// The share of its link after which a message is lost, unless a boundary stops it.
 const LOSS_SHARE: f32 = 0.55;
@@ -114,11 +115,14 @@ impl Painter<'_> {
                     "one-way"
                 }
             };
-            if network.is_main_run
-                && matches!((&from.body, &to.body), (Body::Node(_), Body::Node(_)))
-            {
+            let joins_nodes = matches!((&from.body, &to.body), (Body::Node(_), Body::Node(_)));
+            // A client's link has no target of its own, but its cross needs a name.
+            if network.is_main_run && (joins_nodes || !matches!(symbol, "link" | "")) {
                 let label = tr!("Link {from} to {to}", from = from.name, to = to.name);
-                let target = RunTarget::Link(ServerPair(a.min(b), a.max(b)));
+                let target: Target = match joins_nodes {
+                    true => RunTarget::Link(ServerPair(a.min(b), a.max(b))).into(),
+                    false => ClusterTarget::Partition.into(),
+                };
                 let hit =
                     Hit::pointer_only(target, label, Rect::around(start.lerp(end, 0.42), 6.0, 6.0));
                 scene.add_hit(hit.along(start, end).symbol(symbol));
