@@ -86,10 +86,13 @@ fn panes(entry: &Entry) -> String {
          the page starts.\n\n```text\n{summary}\n```\n\n\
          | Id | Contents | Shown without the key `panes` |\n|---|---|---|"
     );
-    for Pane { id, about, is_default, when, .. } in *panes {
+    for Pane { id, about, is_default, when, default_when, .. } in *panes {
         let condition =
             when.map(|(key, value)| format!(" It needs `{key}={value}`.")).unwrap_or_default();
-        let default = if *is_default { "yes" } else { "no" };
+        let default = match default_when {
+            Some((key, value)) => format!("with `{key}={value}`"),
+            None => if *is_default { "yes" } else { "no" }.to_owned(),
+        };
         let _ = writeln!(out, "| `{id}` | {about}{condition} | {default} |");
     }
     let labels: Vec<_> = labels.iter().map(|it| format!("`{}` ({})", it.id, it.text)).collect();

@@ -125,7 +125,10 @@ impl Picture<'_> {
         scene.rect(canvas, 0.0, Style::fill(Color::Surface));
         let mut drag_regions = DragRegions::default();
         match ViewId::of(frame) {
-            ViewId::Path => self.draw_main(canvas, scene),
+            ViewId::Path if scene.panes.is_empty() => self.draw_main(canvas, scene),
+            ViewId::Path => scene.draw_panes(&mut |pane, scene| {
+                drag_regions.tree = Some(tree::draw(self, pane.area, scene));
+            }),
             ViewId::Branches => drag_regions.tree = Some(tree::draw(self, canvas, scene)),
             ViewId::Processes => processes::draw(self, canvas, scene),
             ViewId::Proof => explanation::draw(self, canvas, scene),

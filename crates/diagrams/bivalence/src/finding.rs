@@ -364,7 +364,7 @@ fn describe_escape(params: &Params) -> Option<&'static str> {
             tr!("The shared coin is revealed when a round begins, so the adversary can order that \
              round's votes to work against the coin.")
         }
-        (Protocol::BenOr, _) => return None,
+        (Protocol::BenOr | Protocol::Voters, _) => return None,
         (Protocol::ChandraToueg, _) => {
             tr!("The failure detectors eventually stop suspecting one running process. The others \
              then wait for its proposal, and decide.")

@@ -151,6 +151,7 @@ pub fn open(params: &Params) -> Box<dyn Game> {
         params::Protocol::WaitAll => Rule::WaitAll,
         params::Protocol::WaitOne => Rule::WaitOne,
         params::Protocol::AlwaysZero => Rule::AlwaysZero,
+        params::Protocol::Voters => unreachable!("the four voters have no state graph"),
     };
     let starts = inputs.map(|inputs| Protocol::Naive(NaiveConsensus { rule, inputs })).collect();
     Box::new(MachineGame::new(starts, usize::from(PROCESSES), ProtocolView::Naive, dead))

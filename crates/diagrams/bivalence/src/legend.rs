@@ -4,13 +4,19 @@ use super::draw::{self, glyph};
 use super::play::Chooser;
 use super::snapshot::{BOTH_DECIDED, ConfigStatus, ZERO_DECIDED};
 use diagram_kit::parts::symbols::{MIDDLE, horizontal_line, symbol};
-use figure::LegendSymbol;
+use diagram_kit::voters::glyph::SYMBOLS;
+use figure::{LegendSymbol, concat_legends};
 use i18n::tr;
 use model_checker::valency::Valency;
 use scene::{Color, Rect, Scene, Style};
 
 /// The symbols, in legend order.
-pub const LEGEND: &[LegendSymbol] = &[
+pub static LEGEND: [LegendSymbol; OWN.len() + VOTERS.len()] = concat_legends(OWN, &VOTERS);
+
+const VOTERS: [LegendSymbol; SYMBOLS.len() + crate::voters::SYMBOLS.len()] =
+    concat_legends(SYMBOLS, crate::voters::SYMBOLS);
+
+const OWN: &[LegendSymbol] = &[
     symbol("both", tr!(const "bivalent: 0 and 1 are both still possible"), |scene| {
         draw_configuration(scene, Valency::Bivalent, 0);
     }),

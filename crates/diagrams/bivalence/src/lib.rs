@@ -3,8 +3,9 @@
 //! The scheduler does so by staying in *bivalent* configurations, from which both 0 and 1 can still
 //! be decided.
 //!
-//! This diagram does not use the simulator. The model checker searches the protocol's state graph,
-//! and a run is a path through that graph.
+//! The page starts with the four voters of the module `voters`, which `parts` combines with the
+//! other protocols. For those, the model checker searches the state graph of three processes, and a
+//! run is a path through that graph.
 //!
 //! - `protocol` combines the protocols into one state machine. `fault_model` adds an initial crash
 //!   and clocks to it.
@@ -65,9 +66,11 @@ mod diagram;
 mod draw;
 mod legend;
 mod menu;
+mod parts;
 mod target;
 mod text;
 mod text_alternative;
+mod voters;
 mod wall_puzzle;
 
 pub use play::TURNS_MAX;
@@ -92,20 +95,28 @@ views! {
         const "The proof needs three facts: some start is bivalent, deliveries to different \
                processes commute, and a delay keeps both values possible."
     )),
-    Graph => View::new("graph", tr!(const "State graph")).with_tab().about(tr!(
+    Graph => View::new("graph", tr!(const "State graph")).about(tr!(
         const "The arrows are this run, among all reachable states. The states are finite in \
                number, so a run that never leaves the bivalent band must loop."
     )),
 }
 
 const OFFERS: &[Offer] = &[
-    Offer::new("schedule", tr!(const "Every message that could arrive next")).when(shows_run),
-    Offer::new("why", tr!(const "The facts on which the proof rests")).when(shows_run),
+    Offer::new("graph", tr!(const "The run among all reachable states")).when(shows_game),
+    Offer::new("schedule", tr!(const "Every message that could arrive next")).when(shows_game),
+    Offer::new("why", tr!(const "The facts on which the proof rests")).when(shows_game),
+    Offer::new("sequence", tr!(const "All votes, in order"))
+        .when(|it| shows_run(it) && !shows_game(it)),
 ];
 
 /// Returns true unless the link selects a part of the proof, such as a puzzle, in place of the run.
 fn shows_run(figure: &figure::Figure) -> bool {
     figure.param_value("proof").is_none_or(|part| part.is_empty())
+}
+
+/// Returns true if the figure shows a run of three processes.
+fn shows_game(figure: &figure::Figure) -> bool {
+    shows_run(figure) && figure.param_value("protocol").is_none_or(|id| id != "voters")
 }
 
 /// The diagram's catalogue entry: its title, controls, legend and views.
@@ -115,10 +126,16 @@ pub static ENTRY: Entry = Entry {
         const "Just by ordering messages, an adversary can keep a deterministic, crash-tolerant \
                consensus protocol undecided forever."
     )),
-    hint: tr!(const "Click a waiting message to deliver it next."),
-    touch_hint: Some(tr!(const "Tap a waiting message to deliver it next.")),
-    controls: &["player", "coin", "clocks", "protocol"],
-    legend: legend::LEGEND,
+    hint: tr!(const "Click a message to change when it arrives."),
+    touch_hint: Some(tr!(const "Tap a message to change when it arrives.")),
+    controls: &["player", "late", "votes", "timeout", "coin", "clocks", "protocol"],
+    // Only one of the first two controls applies to each protocol.
+    choices: 2,
+    legend: &legend::LEGEND,
+    timed_when: Some(("protocol", "voters")),
+    panes: voters::PANES,
+    replaces_panes: Some("proof"),
+    labels: voters::LABELS,
     clock: Clock::Steps(tr!(const "delivery")),
     process: game::name,
     models: &["ben-or", "wait-all", "wait-one", "always-zero", "paxos"],
@@ -129,5 +146,5 @@ pub static ENTRY: Entry = Entry {
     gesture: Gesture::Pan,
     causal: &["m", "p", "turn"],
     faults: &[FaultSetting::new(FaultKind::ScheduledCrashes, "crashed", "none")],
-    ..base_entry!(Entry::of::<diagram::Bivalence>("bivalence", 2))
+    ..base_entry!(Entry::of::<parts::Protocols>("bivalence", 2))
 };

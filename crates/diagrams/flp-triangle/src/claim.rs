@@ -151,7 +151,9 @@ impl Assumption {
 impl Params {
     /// Returns true if an adversary delays messages, even if the witness needs none.
     pub fn has_adversary(&self) -> bool {
-        self.keeps_adversary || Witness::of(self).has_adversary()
+        self.keeps_adversary
+            || Witness::of(self).has_adversary()
+            || super::voters::rule(self).is_some()
     }
 }
 
@@ -180,7 +182,8 @@ impl GivenUp {
     }
 }
 
-/// The protocol and run that demonstrate the result for a combination of assumptions.
+/// The protocol and run that demonstrate the result for a combination of assumptions. The
+/// [four voters](super::voters) can replace four of the protocols.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Witness {
     /// Without determinism: Ben-Or's protocol, with a local coin for each process.
@@ -271,7 +274,7 @@ impl Witness {
             Self::Coin
         } else if is_dropped(Assumption::Asynchrony) {
             match params.timing {
-                _ if params.keeps_adversary => Self::Timeouts,
+                _ if params.keeps_adversary || params.voters => Self::Timeouts,
                 Timing::Partial => Self::AfterGst,
                 Timing::Always => Self::Rounds,
             }

@@ -10,9 +10,14 @@ const EXTRA_MAX: u64 = 2;
 
 /// Returns true if the example crashes a process to show that its protocol tolerates the crash. The
 /// adversary's runs of Ben-Or's protocol and of Paxos need no crash, and manual runs have none.
+/// Neither has any choice on a page with the four voters.
 pub fn has_own_crash(params: &Params) -> bool {
     let witness = Witness::of(params);
-    params.crash && !params.keeps_adversary && !witness.is_tied() && !witness.is_leaderless()
+    params.crash
+        && !params.keeps_adversary
+        && !params.voters
+        && !witness.is_tied()
+        && !witness.is_leaderless()
 }
 
 /// Returns the number of scheduled crashes. One process always stays up.

@@ -12,7 +12,7 @@ use super::report::ReportInput;
 use super::run::{self, Run};
 use super::stabilization::Stabilization;
 use super::target::TriangleTarget;
-use super::{ENTRY, competition, crashes, manual, measure, target, text, text_alternative};
+use super::{ENTRY, competition, crashes, manual, measure, target, text, text_alternative, voters};
 use diagram_kit::agreement::Narrator;
 use diagram_kit::agreement::notation::bit;
 use diagram_kit::parts::{menu, text as common};
@@ -81,13 +81,14 @@ impl Diagram for Triangle {
     /// switches win, unless a link leaves them all on. Competing proposers override both, and
     /// manual proposals override all three.
     fn normalize(params: &mut Params) -> Vec<Warning> {
+        let mut warnings = Vec::from_iter(voters::normalize(params));
         if Witness::of(params).is_manual() {
-            return manual::normalize(params);
+            warnings.extend(manual::normalize(params));
+            return warnings;
         }
         if Witness::of(params) == Witness::Impossible {
             params.given_up.apply(params);
         }
-        let mut warnings = Vec::new();
         if params.competition != Competition::Off {
             GivenUp::Liveness.apply(params);
             let needed = competition::PROCESSES as u64;
@@ -104,6 +105,7 @@ impl Diagram for Triangle {
     /// Applies a change of `given_up` to the switches, or a change of the switches to `given_up`.
     /// Any such change, and any other number of processes, ends a competition of proposers.
     fn propagate_change(before: &Params, after: &mut Params) {
+        voters::follow_change(before, after);
         if manual::follow_change(before, after) {
             return;
         }

@@ -1,14 +1,16 @@
 //! Draws the two views: the processes with the triangle of properties, and the space-time diagram.
 //! If Paxos runs without a leader, its ballots replace the triangle. The states of
-//! stabilization can also replace it.
+//! stabilization can also replace it. The four voters have panes.
 
 mod ballots;
 mod corners;
 pub mod glyph;
 mod heading;
 mod messages;
+mod panes;
 mod processes;
 mod round;
+mod summary;
 mod triangle;
 
 use super::claim::Witness;
@@ -17,7 +19,7 @@ use super::protocol::{Msg, Protocol};
 use super::report::ReportInput;
 use super::run::{self, Run};
 use super::stabilization::Stabilization;
-use super::{ViewId, competition, text};
+use super::{ViewId, competition, text, voters};
 use diagram_kit::agreement::{EventKind, Lanes, ObservableConsensus as _, Record};
 use diagram_kit::lanes::{self, MessageStyle};
 use diagram_kit::lanes_view::Message;
@@ -27,6 +29,8 @@ use machine::{NodeId, Time};
 use scene::layout::Span::Share;
 use scene::{Color, Point, Rect, Scene, Shape, Style, TextStyle};
 
+pub use panes::PANES;
+pub use summary::LABELS;
 pub use triangle::{KnobPosition, TriangleLayout};
 
 /// The style of an ordinary message.
@@ -70,6 +74,10 @@ impl Picture<'_> {
     }
 
     fn draw_main(&self, area: Rect, scene: &mut Scene) -> TriangleLayout {
+        if !scene.panes.is_empty() {
+            panes::draw(self, scene);
+            return TriangleLayout::default();
+        }
         if Witness::of(self.params).is_leaderless() {
             ballots::draw(self, area, scene);
             return TriangleLayout::default();
@@ -167,7 +175,7 @@ impl Picture<'_> {
             window,
             steps: false,
             first_round: witness.is_ben_or().then_some(1),
-            title: witness.protocol_name(),
+            title: voters::protocol_name(params),
             message_style: &|_, delay| if self.is_held(delay) { LATE } else { MESSAGE },
             gst: partial.then_some(params.gst),
             abort: None,

@@ -71,7 +71,9 @@ pub enum Progress {
 /// Returns the time from which the run has been stalled, if it is stalled at `now`.
 pub fn stalled_since(report: &ReportInput<'_>, now: Time) -> Option<Time> {
     let (record, witness) = (report.record(), report.witness());
-    let has_timeout = |node| report.run.frontier().timer(node, Timer::BenOr(())).is_some();
+    let timers = [Timer::BenOr(()), Timer::Voters(())];
+    let has_timeout =
+        |node| timers.iter().any(|it| report.run.frontier().timer(node, *it).is_some());
     let has_timers = witness.is_paxos() && !witness.is_manual()
         || witness == Witness::Rounds
         || record.running(now).iter().any(has_timeout);

@@ -4,13 +4,16 @@ use super::draw::{self, glyph};
 use diagram_kit::agreement;
 use diagram_kit::cast::{self, Fill, Status};
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
+use diagram_kit::voters::glyph::SYMBOLS;
 use figure::{LegendSymbol, concat_legends};
 use i18n::tr;
 use scene::{Color, Rect, Scene, Style};
 
 /// The symbols, in legend order.
-pub static LEGEND: [LegendSymbol; OWN.len() + agreement::LEGEND.len()] =
-    concat_legends(OWN, agreement::LEGEND);
+pub static LEGEND: [LegendSymbol; OWN.len() + SHARED.len()] = concat_legends(OWN, &SHARED);
+
+const SHARED: [LegendSymbol; agreement::LEGEND.len() + SYMBOLS.len()] =
+    concat_legends(agreement::LEGEND, SYMBOLS);
 
 const OWN: &[LegendSymbol] = &[
     symbol("assumed", tr!(const "property that is kept"), |scene| {

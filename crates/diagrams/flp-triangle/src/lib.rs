@@ -6,6 +6,7 @@
 //! - `claim` defines the assumptions, and gives the result and the witness for each combination.
 //! - `protocol` combines the witnesses into one state machine, so that the page needs only one copy
 //!   of the simulator.
+//! - `voters` configures the four voters, with which the page starts, and their adversary.
 //! - `voting` adds timeouts to Ben-Or's protocol.
 //! - `sketch` has the values and the remarks of the sketch.
 //! - `run` configures the simulation: the network, the crash and the adversary. The adversary is a
@@ -42,6 +43,7 @@ mod run;
 mod sketch;
 mod stabilization;
 mod traffic;
+mod voters;
 mod voting;
 
 mod diagram;
@@ -77,6 +79,8 @@ pub static ENTRY: Entry = Entry {
     )),
     legend: &legend::LEGEND,
     views: VIEWS,
+    panes: draw::PANES,
+    labels: draw::LABELS,
     keeps_violations: true,
     models: &[
         "wait-all",

@@ -29,6 +29,9 @@ pub const HELD_VOTE: [NodeId; 2] = [NodeId(0), NodeId(1)];
 impl ReportInput<'_> {
     /// Returns the cues of the run up to `self.now`.
     pub fn narrate(&self) -> Vec<Cue> {
+        if let Some(cues) = self.voters_cues() {
+            return cues;
+        }
         let (params, witness) = (self.params, Witness::of(self.params));
         let (narrator, latency) = (text::narrator(params, self.run), params.latency);
         let mut cues = vec![self.opening().until(latency / 2).showing(self.exchange(Time::ZERO))];

@@ -7,9 +7,10 @@ use super::finding::{Finding, Progress, Safety, stalled_since};
 use super::measure::sampled_length;
 use super::narration::{HELD_VOTE, held_vote, rule};
 use super::report::ReportInput;
-use super::text;
+use super::{text, voters};
 use diagram_kit::agreement::{DECIDED, EventKind, Record};
 use diagram_kit::parts::text::{paragraph, series};
+use diagram_kit::voters::{rest, rule_sentence};
 use figure::curves::Unit;
 use figure::names::node::marked;
 use figure::run::Run as _;
@@ -85,8 +86,8 @@ impl<'a> TriangleOutcome<'a> {
     }
 
     /// Returns the rule of the protocol that accounts for the finding.
-    fn rule(&self) -> &'static str {
-        match (&self.finding.safety, self.finding.progress) {
+    fn rule(&self) -> String {
+        let text = match (&self.finding.safety, self.finding.progress) {
             (Safety::Holds, Progress::Stalled) if self.loss_count() > 0 => {
                 tr!("This protocol never resends the messages that the network has lost.")
             }
@@ -99,13 +100,17 @@ impl<'a> TriangleOutcome<'a> {
             (Safety::Holds, Progress::NoMajority) => {
                 tr!("Paxos needs a majority to choose a value.")
             }
-            _ => rule(self.report.witness()),
-        }
+            _ => match voters::rule(self.report.params) {
+                Some(rule) => return rule_sentence(rule),
+                None => rule(self.report.witness()),
+            },
+        };
+        text.to_owned()
     }
 
     /// Returns the effect of the property that the protocol gives up.
-    fn lesson(&self) -> &'static str {
-        match self.report.witness() {
+    fn lesson(&self) -> String {
+        let text = match self.report.witness() {
             _ if self.finding.progress == Progress::OutOfTime
                 && self.finding.safety.violation().is_none() =>
             {
@@ -124,8 +129,9 @@ impl<'a> TriangleOutcome<'a> {
             }
             Witness::WaitOne => tr!("Processes that hear different votes can decide differently."),
             Witness::AlwaysZero => tr!("Agreement is trivial if the votes may be ignored."),
-            _ => self.rule(),
-        }
+            _ => return self.rule(),
+        };
+        text.to_owned()
     }
 
     /// States the conditions of the network that have slowed the run down.
@@ -214,7 +220,7 @@ impl<'a> TriangleOutcome<'a> {
                 )
             }
             progress if progress == Progress::NoMajority || self.is_failure() => {
-                sentences(&self.event(), self.rule())
+                sentences(&self.event(), &self.rule())
             }
             _ => return None,
         })
@@ -268,6 +274,13 @@ impl<'a> TriangleOutcome<'a> {
                 .rests_on(since);
         }
         let latency = self.report.params.latency;
+        if self.report.params.voters {
+            let text = tr!(
+                "The late votes have restored the tie in every round. A voter cannot wait for its late \
+                 vote, because the sender might have crashed."
+            );
+            return Reason::new("endless-run", text.to_owned(), targets).rests_on(since);
+        }
         let flights = self.report.run.playhead().in_flight_messages();
         let held = flights.filter(|flight| flight.due - flight.sent > latency);
         targets.extend(held.map(|flight| Target::from(RunTarget::Message(flight.id.0))));
@@ -351,6 +364,11 @@ impl Outcome for TriangleOutcome<'_> {
             Progress::Endless(since) if self.report.witness().is_competition() => {
                 (since + latency * 29 / 5).min(end)
             }
+            // The picture of the last round is complete.
+            Progress::Endless(since) if self.report.params.voters => {
+                let rounds = end.saturating_sub(rest(latency)).as_us() / latency.as_us();
+                (latency * rounds + rest(latency)).max(since).min(end)
+            }
             // The last round's held vote waits at the barrier, and the other vote has almost arrived.
             Progress::Endless(since) => {
                 let (round, offset) = (latency * 2, latency * 17 / 20);
@@ -367,7 +385,7 @@ impl Outcome for TriangleOutcome<'_> {
         if let Some(text) = self.double_choice() {
             return Some(Reason::new("chosen-twice", text, targets));
         }
-        let text = sentences(&self.event(), self.rule());
+        let text = sentences(&self.event(), &self.rule());
         let has_restarted =
             record.events_until(now).iter().any(|it| it.kind == EventKind::Restarted);
         let reason = match (self.finding.progress, self.chosen()) {
@@ -405,7 +423,7 @@ impl Outcome for TriangleOutcome<'_> {
                 Reason::new("progress", self.event(), targets).because(record.crash_cause(now))
             }
             _ => {
-                let text = paragraph(&[&self.event(), &self.hindrances(), self.lesson()]);
+                let text = paragraph(&[&self.event(), &self.hindrances(), &self.lesson()]);
                 Reason::new("progress", text, targets)
             }
         };
@@ -438,6 +456,16 @@ impl Outcome for TriangleOutcome<'_> {
                  proposer's higher ballot. No value is ever chosen.",
                 name = marked(MIDDLE)
             ),
+            (Progress::Endless(_), Witness::Undecided) if self.report.params.voters => tr!(
+                "Without liveness, an endless run is allowed. The adversary restores the tie in every \
+                 round, but no voter decides wrongly."
+            )
+            .to_owned(),
+            (Progress::Endless(_), _) if self.report.params.voters => tr!(
+                "Each voter adopts the majority of its first three votes. Votes take {delay}, but an \
+                 adversary makes one late for each voter, and restores the tie.",
+                delay = duration(self.report.params.latency.as_us())
+            ),
             (Progress::Endless(_), Witness::Undecided) => tr!(
                 "Without liveness, an endless run is allowed. The adversary delays {sender}'s vote \
                  in every round, but no process decides wrongly."
@@ -450,7 +478,7 @@ impl Outcome for TriangleOutcome<'_> {
             _ => self
                 .double_choice()
                 .or_else(|| Some(self.explanation()?.cause))
-                .unwrap_or_else(|| sentences(&self.event(), self.rule())),
+                .unwrap_or_else(|| sentences(&self.event(), &self.rule())),
         }
     }
 }

@@ -93,6 +93,8 @@ choice! {
     }
 }
 
+const WITH_VOTERS: &[(&str, &str)] = &[("voters", "on")];
+
 params! {
     /// The FLP triangle.
     pub struct Params {
@@ -107,21 +109,21 @@ params! {
         /// Every process that does not crash eventually decides (termination).
         "live" termination: Switch = true, label "liveness", when ("protocol", "auto"), group "Properties";
         /// The timing guarantee that replaces asynchrony.
-        "time" timing: Choice(Timing) = Timing::Partial, label "bounded delays", when ("async", "off"), group "Properties";
+        "time" timing: Choice(Timing) = Timing::Partial, label "bounded delays", when ("async", "off"), group "Properties", idle WITH_VOTERS;
         /// The part of safety that is given up.
         "lose" lost: Choice(DroppedProperty) = DroppedProperty::Agreement, label "part of safety to give up", when ("safe", "off"), group "Properties";
         /// The number of processes. Unless proposals are manual, a bare majority proposes 1, and the others propose 0.
-        "n" processes: Count("processes") = 3, in 3..=7, label "processes", group "Protocol";
+        "n" processes: Count("processes") = 3, in 3..=7, label "processes", when ("voters", "off"), group "Protocol";
         /// The one-way delay of a message: the mean if delays are unbounded, and otherwise the bound.
         "lat" latency: Duration = ms(20), in ms(2)..=ms(200), link secs(1), log, label "latency", group "Network";
         /// The process that crashes to show that the protocol tolerates a crash. The adversary's endless run has no such crash.
-        "who" victim: Choice(Victim) = Victim::WorstCase, label "crashing process", when ("crash", "on"), group "Faults", advanced;
+        "who" victim: Choice(Victim) = Victim::WorstCase, label "crashing process", when ("crash", "on"), group "Faults", advanced, idle WITH_VOTERS;
         /// The time of the crash.
         "at" crash_at: Duration = ms(10), in 0..=secs(1), link secs(60), label "crash time", when ("crash", "on"), group "Faults", advanced;
         /// The global stabilization time (GST), after which message delays are bounded. [Dwork, Lynch & Stockmeyer 1988]
-        "gst" gst: Duration = ms(300), in 0..=secs(2), link secs(60), label "stabilization time", when ("async", "off"), group "Network";
+        "gst" gst: Duration = ms(300), in 0..=secs(2), link secs(60), label "stabilization time", when ("async", "off"), group "Network", idle WITH_VOTERS;
         /// How far below the bound a message's delay can be.
-        "spread" spread: Share = percent(50), in 0..=percent(90), label "delay spread", when ("async", "off"), group "Network";
+        "spread" spread: Share = percent(50), in 0..=percent(90), label "delay spread", when ("async", "off"), group "Network", idle WITH_VOTERS;
         /// The length of the run.
         "len" length: Duration = secs(1), in ms(200)..=secs(10), link secs(60), log, label "run length", group "Run";
         /// The seed of all random choices in the run.
@@ -143,10 +145,19 @@ params! {
         /// Giving up a property keeps the adversary, and adds no crash. Without asynchrony, the processes keep their rules of voting, and wait for a timeout that exceeds every delay.
         "same" keeps_adversary: Switch = false, label "same adversary whichever property is given up", when ("protocol", "auto"), group "Protocol", advanced;
         /// If delays are bounded only eventually, the main picture shows the states of the network before and after its stabilization time.
-        "states" shows_stabilization: Switch = false, label "states of stabilization", when ("async", "off"), group "Network", advanced;
+        "states" shows_stabilization: Switch = false, label "states of stabilization", when ("async", "off"), group "Network", advanced, idle WITH_VOTERS;
         /// Disables one rule of Paxos, so that some schedules choose two values. [Lamport 2001]
         "without" missing_rule: Choice(MissingRule) = MissingRule::None, label "disabled Paxos rule", when ("paxos", "adopt|duel|turns"), or_when &[("protocol", "paxos")], group "Protocol";
         /// With `paxos`, three or five processes run Paxos without an adversary, and every message takes one latency. A process starts a ballot only at an intervention such as `iA-1`, in which A proposes 1. The properties and the built-in crashes have no effect.
         "protocol" selection: Choice(Selection) = Selection::Auto, label "choice of the protocol", group "Protocol", advanced;
+        /// Four voters start with the votes 0, 0, 1 and 1, against an adversary. Giving up safety or asynchrony edits their rule. Giving up determinism, crash tolerance or validity runs another protocol with four processes. No example adds a crash of its own. [Charron-Bost & Schiper 2009, OneThirdRule]
+        "voters" voters: Switch = false, label "four voters", when ("protocol", "auto"), group "Protocol";
+    }
+}
+
+impl Params {
+    /// Returns true if the settings ask for competing proposers or for manual proposals.
+    pub fn has_leaderless_paxos(&self) -> bool {
+        self.competition != Competition::Off || self.selection == Selection::Paxos
     }
 }

@@ -6,6 +6,7 @@ use super::voting::Voting;
 use diagram_kit::agreement::ObservableConsensus;
 use diagram_kit::agreement::notation::bit;
 use diagram_kit::parts::text::series;
+use diagram_kit::voters;
 use figure::names::node::marked;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
@@ -15,6 +16,7 @@ use protocols::consensus::flood_set::{FloodSet, Values};
 use protocols::consensus::naive::{Input, NaiveConsensus};
 use protocols::consensus::paxos::{Message, Paxos};
 use protocols::consensus::rounds::Rounds;
+use protocols::consensus::voters::Voters;
 use protocols::one_of;
 use sim::World;
 use std::hash::{Hash, Hasher};
@@ -27,6 +29,7 @@ one_of! {
         Paxos(Paxos),
         FloodSet(Rounds<FloodSet>),
         BenOr(Voting),
+        Voters(Voters),
     }
 }
 
@@ -52,12 +55,14 @@ impl ObservableConsensus for Protocol {
                 _ => tr!("proposal of round {round}: none"),
             },
             Msg::Paxos(msg) => describe_paxos(msg),
+            Msg::Voters(vote) => Voters::describe_message(vote),
         }
     }
 
     fn message_label(msg: &Msg) -> String {
         match msg {
             Msg::Naive(Input(value)) => tr!("vote {value}"),
+            Msg::Voters(vote) => Voters::message_label(vote),
             Msg::FloodSet(msg) => tr!("I know {values}", values = list(*msg.payload())),
             Msg::BenOr(msg) => match msg.payload {
                 Payload::Report(value) => tr!("vote {value}"),
@@ -79,7 +84,7 @@ impl ObservableConsensus for Protocol {
 
     fn message_purpose(msg: &Msg) -> &'static str {
         match msg {
-            Msg::Naive(_) | Msg::FloodSet(_) => "vote",
+            Msg::Naive(_) | Msg::FloodSet(_) | Msg::Voters(_) => "vote",
             Msg::BenOr(msg) => match msg.payload {
                 Payload::Proposal(Some(_)) => "majority",
                 Payload::Proposal(None) => "no-majority",
@@ -142,16 +147,25 @@ impl ObservableConsensus for Protocol {
                 }
             },
             State::BenOr(state) => describe_ben_or(state),
+            State::Voters(state) => Voters::describe_state(state),
         }
     }
 
     /// Returns the round and a hash of the states, if all Ben-Or processes are undecided and at the
     /// start of the same round. The hash omits the round, so equal hashes show that a run repeats.
     /// The messages in flight need no comparison: they are those that the processes have just sent,
-    /// and one late message that its receiver ignores. Paxos has its own hash.
+    /// and one late message that its receiver ignores. Paxos and the voters have their own hashes.
     fn round_state_hash(world: &World<Self>) -> Option<(u32, u64)> {
-        if let State::Paxos(_) = world.state(NodeId(0))? {
-            return competition::ballot_state_hash(world);
+        match world.state(NodeId(0))? {
+            State::Paxos(_) => return competition::ballot_state_hash(world),
+            State::Voters(_) => {
+                let state = |voter| match world.state(voter)? {
+                    State::Voters(state) => Some(state),
+                    _ => None,
+                };
+                return voters::round_state_hash(voters::all().map(state));
+            }
+            _ => {}
         }
         let mut hasher = machine::StableHasher::default();
         let mut common_round = None;

@@ -4,6 +4,7 @@
 //! termination only by a *recurrence*: a round that begins exactly as an earlier round did.
 
 use super::claim::{Assumption, Witness};
+use super::finding::stalled_since;
 use super::params::Params;
 use super::run::Run;
 use super::{competition, manual, text};
@@ -232,6 +233,7 @@ impl ReportInput<'_> {
         let mut tasks = vec![
             ("fifty", keeps_all && !all_decided && rounds >= 50),
             ("end", keeps_all && all_decided),
+            ("stall", keeps_all && self.params.voters && stalled_since(self, self.now).is_some()),
         ];
         let assumptions = Assumption::ALL.into_iter();
         tasks.extend(assumptions.map(|dropped| {

@@ -9,9 +9,10 @@ use super::crashes::has_own_crash;
 use super::params::{Params, Victim};
 use super::protocol::{Msg, Protocol};
 use super::voting::Voting;
-use super::{competition, manual};
+use super::{competition, manual, voters};
 use diagram_kit::agreement::{ConsensusRun, RecordWriter};
 use diagram_kit::lanes::longest_span;
+use diagram_kit::voters::{TIE, rest};
 use figure::run::{Run as _, SimRun};
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Bit;
@@ -20,6 +21,7 @@ use protocols::consensus::flood_set::FloodSet;
 use protocols::consensus::naive::{Input as Proposal, NaiveConsensus, Rule};
 use protocols::consensus::paxos::{Paxos, Proposers};
 use protocols::consensus::rounds::Rounds;
+use protocols::consensus::voters::Voters;
 use protocols::detector::Detector;
 use sim::{
     Delay, InFlightMessage, Input, Intervention, Network, PlannedIntervention, Setup,
@@ -40,7 +42,7 @@ pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Run {
     setup.inputs = inputs;
     setup.limits.events = events;
     setup.plan = plan(witness, params);
-    let inputs = proposals(witness, nodes).into_iter();
+    let inputs = proposals(params).into_iter();
     let proposals = inputs.map(|value| (!witness.is_manual()).then_some(value)).collect();
     let writer = RecordWriter::new(proposals, NodeSet::default());
     let mut writer = if witness.is_leaderless() { writer.with_steps() } else { writer };
@@ -51,7 +53,10 @@ pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Run {
     if witness.is_manual() {
         return run.ending_after(params.latency * 2, manual::end_time);
     }
-    run.ending_after(params.latency * 2, |writer| writer.record.end_time())
+    // The voters go on voting after a decision, so their run ends with that round.
+    let margin =
+        if voters::rule(params).is_some() { rest(params.latency) } else { params.latency * 2 };
+    run.ending_after(margin, |writer| writer.record.end_time())
 }
 
 /// Returns the time span of the space-time diagram: the default times `zoom`, up to the whole run.
@@ -66,8 +71,12 @@ pub fn window(params: &Params, (run, zoom): (&Run, f32)) -> Time {
 }
 
 /// Returns each process's proposal: 1 for a bare majority, and 0 for the others. Without validity,
-/// all propose 1, so that deciding 0 is visibly invalid.
-pub fn proposals(witness: Witness, nodes: usize) -> Vec<Bit> {
+/// all propose 1, so that deciding 0 is visibly invalid. The four voters start with a tie.
+fn proposals(params: &Params) -> Vec<Bit> {
+    let (witness, nodes) = (Witness::of(params), params.processes as usize);
+    if voters::rule(params).is_some() {
+        return TIE.into();
+    }
     let ones = if witness == Witness::AlwaysZero { nodes } else { nodes / 2 + 1 };
     (0..nodes).map(|node| Bit::from(node < ones)).collect()
 }
@@ -78,7 +87,10 @@ fn round_length(params: &Params) -> Time {
 }
 
 fn protocol(witness: Witness, params: &Params) -> Protocol {
-    let inputs = proposals(witness, params.processes as usize);
+    if let Some(rule) = voters::rule(params) {
+        return Protocol::Voters(Voters { rule, inputs: TIE });
+    }
+    let inputs = proposals(params);
     let naive = |rule, inputs| Protocol::Naive(NaiveConsensus { rule, inputs });
     match witness {
         Witness::Coin => ben_or(inputs, Coin::Local, None),
@@ -145,6 +157,8 @@ fn plan(witness: Witness, params: &Params) -> Vec<PlannedIntervention<Protocol>>
     let mut plan = Vec::new();
     if witness.is_competition() {
         plan = competition::plan(params);
+    } else if let Some(rule) = voters::rule(params) {
+        plan = voters::plan(rule, params);
     } else if params.has_adversary() {
         let phase_count = params.length.as_us() / params.latency.as_us().max(1);
         let phases = (0..=phase_count).map(|phase| params.latency * phase);

@@ -20,6 +20,7 @@ use protocols::consensus::Bit;
 use protocols::consensus::ben_or::{self, Payload};
 use protocols::consensus::flood_set::Values;
 use protocols::consensus::paxos::Message;
+use protocols::consensus::voters::Voters;
 use scene::Color;
 use scene::number::duration;
 
@@ -31,6 +32,7 @@ impl SketchedConsensus for Protocol {
             Self::Paxos(it) => &mut it.inputs,
             Self::FloodSet(it) => &mut it.protocol.inputs,
             Self::BenOr(it) => &mut it.ben_or.inputs,
+            Self::Voters(it) => return Self::Voters(it.known_to(node)),
         };
         erase_others(inputs, node.map(NodeId::index));
         known
@@ -44,6 +46,7 @@ impl SketchedConsensus for Protocol {
                 (Value::new(digits(*it.payload()), Fill::Hollow), Self::message_label(msg))
             }
             Msg::Paxos(it) => paxos_look(*it),
+            Msg::Voters(vote) => Voters::message_look(vote),
         }
     }
 
@@ -63,6 +66,7 @@ impl SketchedConsensus for Protocol {
             Msg::BenOr(ben_or::Msg { round, payload: Payload::Report(value) }) => {
                 Some((Some(round), value))
             }
+            Msg::Voters(vote) => Voters::vote(&vote),
             _ => None,
         }
     }

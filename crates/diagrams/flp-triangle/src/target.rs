@@ -1,11 +1,12 @@
 //! The targets that the user can point at, and their descriptions.
 
-use super::claim::{Assumption, Witness};
+use super::claim::Assumption;
 use super::draw::KnobPosition;
 use super::params::Params;
 use super::report::ReportInput;
 use super::run::Run;
 use super::text::{self, ms};
+use super::voters;
 use diagram_kit::parts::text::paragraph;
 use diagram_kit::target::AgreementTarget;
 use figure::RunTarget;
@@ -79,11 +80,11 @@ pub fn describe(params: &Params, run: &Run, target: &Target) -> Option<String> {
         ),
         Some(TriangleTarget::Position(position)) => {
             let position = KnobPosition(position);
-            let title = Witness::of(&position.of(params)).claim().title;
+            let title = voters::claim(&position.of(params)).title;
             Some(text::titled(position.label(), title))
         }
         Some(TriangleTarget::Claim) => {
-            let claim = Witness::of(params).claim();
+            let claim = voters::claim(params);
             let statement = text::titled(claim.title, claim.sentence);
             let note = ReportInput { params, run, now: run.playhead().now() }.guarantee_note();
             Some(paragraph(&[&tr!("{statement} ({source})", source = claim.source), note]))

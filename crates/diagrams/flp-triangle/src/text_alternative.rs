@@ -5,7 +5,7 @@ use super::params::Params;
 use super::protocol::Protocol;
 use super::report::ReportInput;
 use super::run::Run;
-use super::{manual, text};
+use super::{manual, text, voters};
 use diagram_kit::agreement::ObservableConsensus as _;
 use diagram_kit::agreement::notation::bit;
 use diagram_kit::parts::text::paragraph;
@@ -17,7 +17,7 @@ use machine::{NodeId, NodeSet};
 /// Returns a table with the claim as its caption, and a row for each assumption and process.
 pub fn text_alternative(params: &Params, run: &Run) -> TextAlternative {
     let (world, record) = (run.playhead(), &run.record().record);
-    let (claim, is_manual) = (Witness::of(params).claim(), Witness::of(params).is_manual());
+    let (claim, is_manual) = (voters::claim(params), Witness::of(params).is_manual());
     let assumption = |assumption: Assumption| {
         let status = if assumption.holds(params) { tr!("kept") } else { tr!("given up") };
         vec![

@@ -2,6 +2,7 @@
 //!
 //! - [`base_entry!`] and [`views!`] declare a diagram's entry and its views.
 //! - [`agreement`] records, describes and draws a run of a consensus protocol.
+//! - [`voters`] draws and narrates the rounds of the four voters.
 //! - [`sketch`] records a run, and draws the views `sketch` and `sequence`.
 //! - [`lanes`] lays out lanes over a time axis, on which [`lanes_view`] draws messages.
 //! - [`cast`] paints the nodes, clients, messages and partitions of every picture.
@@ -47,3 +48,4 @@ pub mod target;
 #[cfg(feature = "stepping")]
 pub mod trace;
 mod views;
+pub mod voters;

@@ -75,6 +75,8 @@ pub struct Entry {
     pub views: &'static [View],
     /// The panes of the main picture, in the order of their places and of their tabs.
     pub panes: &'static [crate::Pane],
+    /// A link key whose value, if it has one, selects another picture in place of the panes.
+    pub replaces_panes: Option<&'static str>,
     /// The fixed labels of the summary, which the key `names` can replace.
     pub labels: &'static [crate::panes::Label],
     /// The items of the menu "Inspect", in order.
@@ -143,6 +145,7 @@ impl Entry {
             timed_when: None,
             views: &[],
             panes: &[],
+            replaces_panes: None,
             labels: &[],
             offers: &[],
             sketcher: None,

@@ -33,6 +33,9 @@ pub struct Pane {
     pub is_default: bool,
     /// A parameter and the value that it must have for the pane to exist.
     pub when: Option<(&'static str, &'static str)>,
+    /// A parameter and the value that it must have for the pane to be shown by default. A picture
+    /// without any default pane is drawn whole.
+    pub default_when: Option<(&'static str, &'static str)>,
 }
 
 /// The place of a pane that shares the picture.
@@ -51,8 +54,18 @@ impl Pane {
     /// Declares a pane that a picture shows by default, in a row with the others.
     #[must_use]
     pub const fn new(id: &'static str, label: &'static str, size_min: (f32, f32)) -> Self {
-        let (place, group_label) = (Place::Row, label);
-        Self { id, label, group_label, about: "", size_min, place, is_default: true, when: None }
+        let (place, group_label, when, default_when) = (Place::Row, label, None, None);
+        Self {
+            id,
+            label,
+            group_label,
+            about: "",
+            size_min,
+            place,
+            is_default: true,
+            when,
+            default_when,
+        }
     }
 
     /// Sets the pane's [description](Self::about).

@@ -5,6 +5,7 @@
 //! order to terminate:
 //!
 //! - [`naive`]: three simple rules that each give up one required property.
+//! - [`voters`]: the simplest safe rule that tolerates a crash. Some of its runs never decide.
 //! - [`ben_or`]: randomized consensus for asynchronous systems.
 //! - [`chandra_toueg`] and [`paxos`]: always safe, and live once a coordinator or leader is stable.
 //! - [`flood_set`] and [`flood_min`]: consensus and k-set agreement in synchronous [`rounds`].
@@ -23,6 +24,7 @@ pub mod naive;
 pub mod paxos;
 pub mod rounds;
 pub mod two_phase_commit;
+pub mod voters;
 
 use crate::detector::SuspicionChange;
 use machine::{Machine, NodeId};

@@ -40,11 +40,16 @@ fn during_every_cue_its_actors_are_drawn_and_its_key_messages_move() {
     assert_none(&problems);
 }
 
+/// `flp-triangle` draws a round in place of a network, and `bivalence` has no sliders.
+fn has_sliders_and_panes(entry: &&figure::Entry) -> bool {
+    entry.id == "flp-triangle" || !WITHOUT_SHARED_NETWORK.contains(&entry.id)
+}
+
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn after_any_move_the_starts_panes_draw_the_actors_of_every_cue() {
     let mut problems = Vec::new();
-    for entry in selected().into_iter().filter(|it| !WITHOUT_SHARED_NETWORK.contains(&it.id)) {
+    for entry in selected().into_iter().filter(has_sliders_and_panes) {
         for (name, mut figure) in moved_starts(entry) {
             let found = rules::actor_problems(&mut figure).into_iter();
             problems.extend(found.map(|problem| format!("{}, {name}, {problem}", entry.id)));

@@ -3,6 +3,7 @@
 use crate::agreeing_texts::after_change;
 use crate::first_screen::draw;
 use crate::helpers::{finish, intervene, opening, run, violated};
+use crate::helpers::{texts, word_count};
 use content::lessons;
 use figure::Figure;
 use machine::Time;
@@ -10,19 +11,6 @@ use scene::{Item, Rect, Scene};
 
 const DESKTOP: (f32, f32) = (866.0, 460.0);
 const PHONE: (f32, f32) = (358.0, 300.0);
-
-fn texts(scene: &Scene) -> Vec<String> {
-    let text = |item: &Item| match item {
-        Item::Text { text, .. } => Some(text.replace('\u{a0}', " ")),
-        _ => None,
-    };
-    scene.items.iter().filter_map(text).collect()
-}
-
-fn word_count(scene: &Scene) -> usize {
-    let is_long = |word: &&str| word.chars().filter(|it| it.is_alphabetic()).count() >= 3;
-    texts(scene).join(" ").split(' ').filter(is_long).count()
-}
 
 fn area_of(scene: &Scene, target: &str) -> Rect {
     scene.hits.iter().rfind(|hit| hit.target.as_str() == target).expect(target).rect
@@ -62,7 +50,7 @@ fn each_zone_has_the_outcomes_of_its_own_run_and_the_chosen_one_is_marked() {
     for mode in ["ap", "cp"] {
         let mut figure = after_change("cap", "mode", mode);
         let expected = [
-            "Consistency (CP), Majority: wrote 2, Minority: refused",
+            "Consistency (CP), Majority: wrote 2, Minority: read refused",
             "Availability (AP), Majority: wrote 2, Minority: got 1: stale",
         ];
         assert_eq!(zones(&mut figure), expected, "{mode}");

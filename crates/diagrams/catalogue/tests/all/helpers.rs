@@ -126,3 +126,18 @@ pub fn labels(figure: &mut Figure, view: &str, symbol: &str) -> Vec<String> {
     figure.draw(Frame { width: 960.0, height: 520.0, view, zoom: 4.0 }, &mut scene);
     scene.hits.into_iter().filter(|hit| hit.symbol == symbol).map(|hit| hit.label).collect()
 }
+
+/// Returns the texts of a picture, with ordinary spaces.
+pub fn texts(scene: &scene::Scene) -> Vec<String> {
+    let text = |item: &scene::Item| match item {
+        scene::Item::Text { text, .. } => Some(text.replace('\u{a0}', " ")),
+        _ => None,
+    };
+    scene.items.iter().filter_map(text).collect()
+}
+
+/// Counts the words of three letters or more in a picture.
+pub fn word_count(scene: &scene::Scene) -> usize {
+    let is_long = |word: &&str| word.chars().filter(|it| it.is_alphabetic()).count() >= 3;
+    texts(scene).join(" ").split(' ').filter(is_long).count()
+}

@@ -53,6 +53,7 @@ mod flp_triangle_manual;
 mod flp_triangle_paxos;
 mod follow_ups;
 mod forgery;
+mod four_voters;
 mod frontier;
 mod frontier_causes;
 mod frontier_picture;

@@ -81,6 +81,21 @@ pub fn draw_box(
     scene.add_hit(Hit::new(TriangleTarget::Assumption(assumption), label, rect).symbol(symbol));
 }
 
+/// Describes briefly how the run has failed a corner's property, if it has.
+pub fn failure(
+    corner: Assumption,
+    picture: &Picture<'_>,
+    finding: &Finding,
+) -> Option<&'static str> {
+    let is_stalled = matches!(finding.progress, Progress::Stalled | Progress::NoMajority);
+    let (status, _, text) = match corner {
+        Assumption::Safety => safety(finding),
+        Assumption::Liveness => liveness(picture, finding),
+        _ => return None,
+    };
+    (status == Violated || corner == Assumption::Liveness && is_stalled).then_some(text)
+}
+
 fn safety(finding: &Finding) -> Status {
     match (&finding.safety, finding.value) {
         (Safety::Disagreement(_), _) => {

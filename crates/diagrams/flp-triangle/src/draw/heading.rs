@@ -8,9 +8,10 @@ use scene::label::try_fit;
 use scene::number::duration;
 use scene::{Color, Point, Rect, Scene, Style, TEXT, TextStyle};
 
-/// The size of the bar that divides the run into round trips.
+/// The width of the bar that divides the run into round trips.
 const BAR_WIDTH: f32 = 110.0;
-const BAR_HEIGHT: f32 = 6.0;
+/// The height of a bar.
+pub const BAR_HEIGHT: f32 = 6.0;
 /// The narrowest round trip that the bar separates from the next one.
 const ROUND_TRIP_WIDTH_MIN: f32 = 2.5;
 
@@ -30,19 +31,24 @@ pub fn draw(picture: &Picture<'_>, room: Rect, style: TextStyle, scene: &mut Sce
     draw_round_trips(picture, bar, scene);
 }
 
-/// Draws the whole run as a bar of round trips, which is filled up to the current one. A higher
-/// latency gives fewer and longer parts.
-fn draw_round_trips(picture: &Picture<'_>, bar: Rect, scene: &mut Scene) {
-    let (trip, length) = (picture.params.latency * 2, picture.params.length);
-    let width = |time: Time| bar.w * time.min(length).as_us() as f32 / length.as_us() as f32;
-    let last = length.as_us().saturating_sub(1) / trip.as_us();
-    let begun = picture.now().as_us() / trip.as_us() + 1;
+/// Draws a run that lasts until `end` as a bar, which is divided at `starts`, and is filled up to the
+/// current part.
+pub fn draw_progress(bar: Rect, starts: &[Time], [now, end]: [Time; 2], scene: &mut Scene) {
+    let width = |time: Time| bar.w * time.min(end).as_us() as f32 / end.as_us().max(1) as f32;
+    let next = starts.iter().copied().find(|start| *start > now).unwrap_or(end);
     scene.rect(bar, 0.0, Style::fill(Color::Gray).alpha(70));
-    scene.rect(Rect { w: width(trip * begun).max(0.5), ..bar }, 0.0, Style::fill(Color::Muted));
-    for index in (1..=last).take_while(|_| width(trip) >= ROUND_TRIP_WIDTH_MIN) {
-        let gap = Rect { x: bar.x + width(trip * index) - 0.5, w: 1.0, ..bar };
+    scene.rect(Rect { w: width(next).max(0.5), ..bar }, 0.0, Style::fill(Color::Muted));
+    for &start in starts.iter().take_while(|_| width(starts[0]) >= ROUND_TRIP_WIDTH_MIN) {
+        let gap = Rect { x: bar.x + width(start) - 0.5, w: 1.0, ..bar };
         scene.rect(gap, 0.0, Style::fill(Color::Surface));
     }
+}
+
+/// Draws the whole run as a bar of round trips. A higher latency gives fewer and longer parts.
+fn draw_round_trips(picture: &Picture<'_>, bar: Rect, scene: &mut Scene) {
+    let (trip, length) = (picture.params.latency * 2, picture.params.length);
+    let starts: Vec<Time> = (1..).map(|index| trip * index).take_while(|it| *it < length).collect();
+    draw_progress(bar, &starts, [picture.now(), length], scene);
     let (time, room) = (duration(trip.as_us()), Rect { h: 26.0, ..bar }.inset(-1.0, 0.0));
     let at = Point::new(bar.x, bar.bottom() + 10.0);
     try_fit(scene, room, at, &[&tr!("Round trip: {time}"), &time], TEXT.muted());

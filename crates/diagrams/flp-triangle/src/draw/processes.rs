@@ -173,7 +173,7 @@ fn draw_process(picture: &Picture<'_>, ring: &Ring, node: NodeId, scene: &mut Sc
         (_, Some(State::FloodSet(it))) => {
             (Value::new(sketch::digits(*it.inner()), Fill::Hollow), "value")
         }
-        (_, Some(State::Naive(_))) => (input, "value"),
+        (_, Some(State::Naive(_) | State::Voters(_))) => (input, "value"),
     };
     if let Protocol::BenOr(Voting { timeout: Some(timeout), .. }) = picture.run.setup().machine
         && let Some(due) = world.timer(node, Timer::BenOr(())).filter(|_| decision.is_none())

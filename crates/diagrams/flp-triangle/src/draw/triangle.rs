@@ -39,13 +39,15 @@ pub struct TriangleLayout {
 pub struct KnobPosition(pub u8);
 
 /// The top, left and right corners.
-const CORNERS: [Assumption; 3] = [Assumption::Safety, Assumption::Liveness, Assumption::Asynchrony];
+pub const CORNERS: [Assumption; 3] =
+    [Assumption::Safety, Assumption::Liveness, Assumption::Asynchrony];
 /// Indices into [`CORNERS`].
 const TOP: usize = 0;
 const LEFT: usize = 1;
 const RIGHT: usize = 2;
 
-const CENTRE: KnobPosition = KnobPosition(0b111);
+/// The position that keeps all three corners.
+pub const CENTRE: KnobPosition = KnobPosition(0b111);
 
 impl KnobPosition {
     /// Returns the parameters for this position, which keeps both of the other assumptions.
@@ -69,7 +71,7 @@ impl KnobPosition {
     }
 
     /// Returns the position on the edge opposite a corner.
-    fn without(corner: usize) -> Self {
+    pub fn without(corner: usize) -> Self {
         Self(CENTRE.0 & !(1 << corner))
     }
 }

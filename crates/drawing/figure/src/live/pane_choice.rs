@@ -45,7 +45,12 @@ impl Figure {
     fn available_panes(&self) -> Vec<Pane> {
         let applies =
             |(id, value): (&str, &str)| self.params.text(id).is_some_and(|it| it == value);
-        self.entry.panes.iter().filter(|pane| pane.when.is_none_or(applies)).copied().collect()
+        let is_set = |key| self.param_value(key).is_some_and(|value| !value.is_empty());
+        let is_replaced = self.entry.replaces_panes.is_some_and(is_set);
+        let panes =
+            self.entry.panes.iter().filter(|it| !is_replaced && it.when.is_none_or(applies));
+        let is_default = |pane: &Pane| pane.is_default && pane.default_when.is_none_or(applies);
+        panes.map(|pane| Pane { is_default: is_default(pane), ..*pane }).collect()
     }
 
     /// Returns the panes of the main picture, including those behind a tab.

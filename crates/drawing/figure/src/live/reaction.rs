@@ -244,9 +244,10 @@ impl Figure {
         Reaction { warning, is_refused: false, moment, glides, shows_at_once, command }
     }
 
-    /// Returns true if the diagram counts steps, even if the present settings give it a clock.
+    /// Returns true if the run counts steps. So does a scenario of such a diagram, although it has a clock.
     fn counts_steps(&self) -> bool {
-        matches!(self.entry.clock, Clock::Steps(_))
+        let clock = if self.timing.scenario().is_some() { self.entry.clock } else { self.clock() };
+        matches!(clock, Clock::Steps(_))
     }
 
     /// Changes the run. Only a control's adjustment has a moment, which is that of the new outcome.

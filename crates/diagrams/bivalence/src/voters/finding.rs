@@ -1,0 +1,153 @@
+//! Decides the result of a run of the four voters, and puts it into words.
+
+use super::run::VotingRun;
+use diagram_kit::agreement::actor;
+use diagram_kit::agreement::notation::bit;
+use diagram_kit::voters::{self, Chooser, Round, rule_sentence};
+use figure::names::node::marked;
+use figure::run::Run as _;
+use figure::{Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
+use i18n::tr;
+use machine::Time;
+use protocols::consensus::Bit;
+use protocols::consensus::voters::Rule;
+use protocols::consensus::voters::valency::Valency;
+
+/// The state of the election at one time.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Finding {
+    /// Both values can still be decided.
+    Bivalent,
+    /// Only this value can be decided, but no voter has decided it.
+    Settled(Bit),
+    /// A voter has decided this value.
+    Decided(Bit),
+}
+
+/// A finding with its run.
+pub struct VotingOutcome<'a> {
+    /// The finding.
+    pub finding: Finding,
+    /// The number of finished rounds.
+    pub finished: u32,
+    run: &'a VotingRun,
+    now: Time,
+}
+
+/// Returns the rounds that have begun by a time. All voters begin a round together.
+pub fn begun(run: &VotingRun, now: Time) -> &[Round] {
+    let has_begun = |round: &Round| round.votes.iter().flatten().any(|(at, _)| *at <= now);
+    let all = &run.rounds().all;
+    &all[..all.partition_point(has_begun).max(1)]
+}
+
+impl<'a> VotingOutcome<'a> {
+    /// Decides the finding at a time.
+    pub fn of(run: &'a VotingRun, now: Time) -> Self {
+        let begun = begun(run, now);
+        let valency = Valency::between_rounds(run.rounds().ballots(&begun[begun.len() - 1]));
+        let finding = match (run.record().decisions(now).next(), valency) {
+            (Some((.., value)), _) => Finding::Decided(value),
+            (None, Valency::Only(value)) => Finding::Settled(value),
+            (None, Valency::Both | Valency::Neither) => Finding::Bivalent,
+        };
+        Self { finding, finished: begun.len() as u32 - 1, run, now }
+    }
+
+    /// Returns the number of rounds that have ended in a tie.
+    pub fn ties(&self) -> u32 {
+        let is_tie =
+            |it: &&Round| Valency::between_rounds(self.run.rounds().ballots(it)) == Valency::Both;
+        begun(self.run, self.now)[1..].iter().take_while(is_tie).count() as u32
+    }
+
+    /// Explains why the tie is over, or has never existed.
+    fn cause(&self) -> String {
+        let (rounds, ties) = (self.run.rounds(), self.ties() as usize);
+        let starts_tied =
+            Valency::between_rounds(self.run.game.voters.inputs.map(Some)) == Valency::Both;
+        let round = &rounds.all[(ties + 1).min(rounds.all.len() - 1)];
+        let is_missing = |it: &machine::NodeId| rounds.ballots(round)[it.index()].is_none();
+        let remaining =
+            voters::all().filter_map(|it| round.votes[it.index()]).map(|(_, vote)| vote);
+        let was_tie = rounds.ballots(&rounds.all[0]).contains(&None) || remaining.sum::<u8>() == 2;
+        match (voters::all().find(is_missing), rounds.rule, self.run.game.chooser) {
+            _ if !starts_tied => tr!("At least three voters start with the same vote, so any three votes have that majority.").to_owned(),
+            (Some(voter), ..) if was_tie => tr!("After {name} has crashed, the others all hear the same three votes.", name = marked(voter)),
+            (_, Rule::Timeout(_), _) => tr!("The timeout lets every voter hear all four votes, and all break the tie towards 0.").to_owned(),
+            (.., Chooser::Chance) => tr!("In round {round}, the random order has broken the tie.", round = ties + 1),
+            _ => tr!("In round {round}, the late votes have broken the tie.", round = ties + 1),
+        }
+    }
+}
+
+impl Outcome for VotingOutcome<'_> {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::of(&self.finding)
+    }
+
+    fn headline(&self) -> Headline {
+        let (count, is_over) = (self.finished, self.now >= self.run.computed_until());
+        let open = if is_over { Tone::Measured } else { Tone::Waiting };
+        let (tone, title, sentence) = match self.finding {
+            Finding::Bivalent if count == 0 => (
+                open,
+                tr!("Still undecided").to_owned(),
+                tr!("The votes are two against two, so both decisions are possible.").to_owned(),
+            ),
+            Finding::Bivalent => {
+                let sentence = tr!("After one round, the votes are still two against two."
+                    | "After {count} rounds, the votes are still two against two." % count);
+                (open, tr!("Still undecided").to_owned(), sentence)
+            }
+            Finding::Settled(value) => {
+                let value = bit(value);
+                (
+                    open,
+                    tr!("Only {value} can win"),
+                    tr!("No voter has decided yet, but every voter will adopt {value}."),
+                )
+            }
+            Finding::Decided(value) => {
+                let first =
+                    self.run.record().decisions(self.now).next().map_or(self.now, |it| it.0);
+                let (value, round) = (bit(value), begun(self.run, first).len() - 1);
+                (
+                    Tone::Holds,
+                    tr!("Decided {value}"),
+                    tr!("The first voter decided {value} in round {round}."),
+                )
+            }
+        };
+        Headline::new(tone, title, sentence).explained_by("decided")
+    }
+
+    fn moment(&self) -> Option<Time> {
+        Some(self.run.computed_until()).filter(|end| self.now >= *end)
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        let text = match self.finding {
+            Finding::Bivalent if self.finished == 0 => rule_sentence(self.run.rounds().rule),
+            Finding::Bivalent => tr!(
+                "The late votes have restored the tie in every round. A voter cannot wait for its late \
+                 vote, because the sender might have crashed."
+            )
+            .to_owned(),
+            Finding::Settled(_) | Finding::Decided(_) => self.cause(),
+        };
+        Some(Reason::new("late-votes", text, voters::all().map(actor).collect()))
+    }
+
+    fn caption(&self) -> String {
+        match self.finding {
+            Finding::Bivalent if self.run.is_endless() => tr!(
+                "Each voter adopts the majority of its first three votes. By choosing which vote is \
+                 late, an adversary restores the tie in every round."
+            )
+            .to_owned(),
+            Finding::Bivalent => self.headline().sentence,
+            Finding::Settled(_) | Finding::Decided(_) => sentences(&self.cause(), &self.headline().sentence),
+        }
+    }
+}
