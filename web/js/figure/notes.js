@@ -139,8 +139,8 @@ export class Notes {
    */
   openSubject(value) {
     const { figure } = this;
-    // This setting asks for the same scenario with every subject, and an example would replace it.
-    if (figure.call("value", "same") === "on") return false;
+    // These settings ask for the same scenario with every subject, and an example would replace it.
+    if (["same", "voters"].some((key) => figure.call("value", key) === "on")) return false;
     const { subject = "", specs } = figure.entry;
     const usual = specs.find(({ id }) => id === subject)?.default;
     const openings = figure.examples.map(({ steps }) => steps[0]);
