@@ -136,11 +136,11 @@ export const isSized = (el) => isBare(el) && isSketchView(viewOf(el)) && posterS
 function stackHeight(el, width) {
   const link = sourceOf(el);
   const known = STACKS[diagramOf(link)];
-  if (!known) return 0;
+  if (!known || (known.unless && keyOf(link, known.unless))) return 0;
   // A main picture has a poster for phones if it stacks its panes.
   if (el.querySelector(":scope>[slot=poster] source[height]")) return posterSize(el, width < LEVEL).height;
-  const [key, value] = known.when ?? [];
-  if (viewOf(el) || keyOf(link, "panes") || (key && (keyOf(link, key) ?? value) !== value)) return 0;
+  const [key, value, byDefault] = known.when ?? [];
+  if (viewOf(el) || keyOf(link, "panes") || (key && (keyOf(link, key) ?? byDefault) !== value)) return 0;
   const [narrow, medium, wide] = known.heights;
   return at(width, [narrow, medium, wide, wide, wide]);
 }

@@ -59,13 +59,15 @@ export const SKETCHES = {
 };
 
 /**
- * For each diagram with panes: the heights of its stacked default panes at the widths 358, 540 and 700. With `when`, only
- * that value of a parameter has these panes.
- * @type {Record<string, { heights: number[], when?: string[] } | undefined>}
+ * For each diagram with panes: the heights of its stacked default panes at the widths 358, 540 and 700. `when` has a key,
+ * the only value that has these panes, and the key's default. A link with the key `unless` has no panes.
+ * @type {Record<string, { heights: number[], when?: string[], unless?: string } | undefined>}
  */
 // prettier-ignore
 export const STACKS = {
+  "flp-triangle": { heights: [530, 530, 270], when: ["voters", "on", "off"] },
+  "bivalence": { heights: [530, 530, 270], when: ["protocol", "voters", "ben-or"], unless: "proof" },
   "cap": { heights: [265, 265, 265] },
   "pacelc": { heights: [830, 830, 346] },
-  "modes": { heights: [550, 550, 350], when: ["system", "replicas"] },
+  "modes": { heights: [550, 550, 350], when: ["system", "replicas", "replicas"] },
 };

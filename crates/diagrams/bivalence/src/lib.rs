@@ -105,18 +105,12 @@ const OFFERS: &[Offer] = &[
     Offer::new("graph", tr!(const "The run among all reachable states")).when(shows_game),
     Offer::new("schedule", tr!(const "Every message that could arrive next")).when(shows_game),
     Offer::new("why", tr!(const "The facts on which the proof rests")).when(shows_game),
-    Offer::new("sequence", tr!(const "All votes, in order"))
-        .when(|it| shows_run(it) && !shows_game(it)),
 ];
 
-/// Returns true unless the link selects a part of the proof, such as a puzzle, in place of the run.
-fn shows_run(figure: &figure::Figure) -> bool {
-    figure.param_value("proof").is_none_or(|part| part.is_empty())
-}
-
-/// Returns true if the figure shows a run of three processes.
+/// Returns true if the figure shows a run of three processes, and not a part of the proof.
 fn shows_game(figure: &figure::Figure) -> bool {
-    shows_run(figure) && figure.param_value("protocol").is_none_or(|id| id != "voters")
+    figure.param_value("proof").is_none_or(|part| part.is_empty())
+        && figure.param_value("protocol").is_none_or(|id| id != "voters")
 }
 
 /// The diagram's catalogue entry: its title, controls, legend and views.

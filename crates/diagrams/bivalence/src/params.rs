@@ -166,7 +166,7 @@ params! {
         "wait" wait: Count("deliveries") = 0, in 0..=WAIT_MAX, label "delay of m", when ("player", "hand"), group "Run", advanced;
         /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run", idle &[("player", "adversary|hand"), ("coin", "zero|parity|own|pid"), ("late", "adversary|hand")];
-        /// The one who picks each voter's late vote. Your own choices take precedence. With `hand`, the other votes arrive in alphabetical order.
+        /// The one who picks each voter's late vote. Your own choices take precedence. If only you pick, the other votes arrive in alphabetical order.
         "late" chooser: Choice(Player) = Player::Adversary, label "late votes picked by", when ("protocol", "voters");
         /// The votes of A, B, C and D in the first round.
         "votes" votes: Choice(FirstVotes) = FirstVotes::Two, label "first votes", when ("protocol", "voters");

@@ -31,6 +31,8 @@ targets! {
         Process(u8) = "p",
         /// The mark of a valency, by the id of its legend symbol.
         Valency(&'a str) = "v",
+        /// An edge of the four voters' tree, by the row that it leaves.
+        Edge(usize) = "edge",
         /// The tab of an explanation, by id.
         Lens(&'a str) = "lens",
         /// The ring around the delivery that is being explained.

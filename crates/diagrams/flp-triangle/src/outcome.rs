@@ -279,7 +279,9 @@ impl<'a> TriangleOutcome<'a> {
                 "The late votes have restored the tie in every round. A voter cannot wait for its late \
                  vote, because the sender might have crashed."
             );
-            return Reason::new("endless-run", text.to_owned(), targets).rests_on(since);
+            return Reason::new("endless-run", text.to_owned(), targets)
+                .stating(Fact::new(FactKind::CrashAllowed))
+                .rests_on(since);
         }
         let flights = self.report.run.playhead().in_flight_messages();
         let held = flights.filter(|flight| flight.due - flight.sent > latency);

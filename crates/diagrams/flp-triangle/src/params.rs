@@ -150,7 +150,7 @@ params! {
         "without" missing_rule: Choice(MissingRule) = MissingRule::None, label "disabled Paxos rule", when ("paxos", "adopt|duel|turns"), or_when &[("protocol", "paxos")], group "Protocol";
         /// With `paxos`, three or five processes run Paxos without an adversary, and every message takes one latency. A process starts a ballot only at an intervention such as `iA-1`, in which A proposes 1. The properties and the built-in crashes have no effect.
         "protocol" selection: Choice(Selection) = Selection::Auto, label "choice of the protocol", group "Protocol", advanced;
-        /// Four voters start with the votes 0, 0, 1 and 1, against an adversary. Giving up safety or asynchrony edits their rule. Giving up determinism, crash tolerance or validity runs another protocol with four processes. No example adds a crash of its own. [Charron-Bost & Schiper 2009, OneThirdRule]
+        /// Four voters start with the votes 0, 0, 1 and 1, against an adversary. Giving up safety or asynchrony edits their rule. Giving up determinism, crash tolerance or validity runs another protocol with four processes. No choice crashes a process by itself. [Charron-Bost & Schiper 2009, OneThirdRule]
         "voters" voters: Switch = false, label "four voters", when ("protocol", "auto"), group "Protocol";
     }
 }

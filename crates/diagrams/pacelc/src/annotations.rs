@@ -62,10 +62,9 @@ impl LeafNetwork<'_> {
         }
     }
 
-    /// Names the regions, unless the leaf to the left names them. Dates a leaf that rests while the
-    /// network of its run changes.
-    pub fn draw_place_and_time(&self, scene: &mut Scene) {
-        let (at, note, time) = (self.tree.at, typography(scene).note, self.moment.time);
+    /// Names the regions, unless the leaf to the left names them.
+    pub fn name_regions(&self, scene: &mut Scene) {
+        let (at, note) = (self.tree.at, typography(scene).note);
         let has_neighbour =
             self.index % 2 == 1 && scene.pane(leaf::ALL[self.index - 1].id).is_some();
         for (side, line) in self.layout.lines.into_iter().enumerate() {
@@ -74,6 +73,11 @@ impl LeafNetwork<'_> {
             let end = Point::new(line.right(), line.center().y);
             try_fit(scene, line.inset(-1.0, -2.0), end, name.as_slice(), note.end());
         }
+    }
+
+    /// Dates a leaf that rests while the network of its run changes, if the names leave room.
+    pub fn draw_date(&self, scene: &mut Scene) {
+        let (at, note, time) = (self.tree.at, typography(scene).note, self.moment.time);
         let is_outdated = |from: &Time| time < *from && *from <= at.report.now;
         let has_changed =
             self.tree.outages.iter().any(|it| is_outdated(&it.from) || is_outdated(&it.to))

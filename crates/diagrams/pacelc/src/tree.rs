@@ -122,10 +122,11 @@ impl Tree<'_> {
         card.add_hits(area, &latest.unwrap_or_default(), settings, scene);
         drawing.draw_zones(scene);
         drawing.draw_outcomes(outcome, scene);
-        drawing.draw_place_and_time(scene);
+        drawing.name_regions(scene);
         drawing.draw(scene, &mut |network, scene| {
             drawing.draw_round_trips(network, card.source, scene);
         });
+        drawing.draw_date(scene);
         if moment.time == Time::ZERO && !drawing.is_current() {
             scene.rect(network, 0.0, Style::fill(Color::Surface).alpha(120));
         }

@@ -6,7 +6,7 @@ use diagram_kit::agreement::notation::bit;
 use diagram_kit::voters::{self, Chooser, Round, rule_sentence};
 use figure::names::node::marked;
 use figure::run::Run as _;
-use figure::{Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
+use figure::{Fact, FactKind, Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
 use i18n::tr;
 use machine::Time;
 use protocols::consensus::Bit;
@@ -61,18 +61,20 @@ impl<'a> VotingOutcome<'a> {
         begun(self.run, self.now)[1..].iter().take_while(is_tie).count() as u32
     }
 
+    fn starts_tied(&self) -> bool {
+        Valency::between_rounds(self.run.game.voters.inputs.map(Some)) == Valency::Both
+    }
+
     /// Explains why the tie is over, or has never existed.
     fn cause(&self) -> String {
         let (rounds, ties) = (self.run.rounds(), self.ties() as usize);
-        let starts_tied =
-            Valency::between_rounds(self.run.game.voters.inputs.map(Some)) == Valency::Both;
         let round = &rounds.all[(ties + 1).min(rounds.all.len() - 1)];
         let is_missing = |it: &machine::NodeId| rounds.ballots(round)[it.index()].is_none();
         let remaining =
             voters::all().filter_map(|it| round.votes[it.index()]).map(|(_, vote)| vote);
         let was_tie = rounds.ballots(&rounds.all[0]).contains(&None) || remaining.sum::<u8>() == 2;
         match (voters::all().find(is_missing), rounds.rule, self.run.game.chooser) {
-            _ if !starts_tied => tr!("At least three voters start with the same vote, so any three votes have that majority.").to_owned(),
+            _ if !self.starts_tied() => tr!("At least three voters start with the same vote, so any three votes have that majority.").to_owned(),
             (Some(voter), ..) if was_tie => tr!("After {name} has crashed, the others all hear the same three votes.", name = marked(voter)),
             (_, Rule::Timeout(_), _) => tr!("The timeout lets every voter hear all four votes, and all break the tie towards 0.").to_owned(),
             (.., Chooser::Chance) => tr!("In round {round}, the random order has broken the tie.", round = ties + 1),
@@ -87,8 +89,8 @@ impl Outcome for VotingOutcome<'_> {
     }
 
     fn headline(&self) -> Headline {
-        let (count, is_over) = (self.finished, self.now >= self.run.computed_until());
-        let open = if is_over { Tone::Measured } else { Tone::Waiting };
+        let count = self.finished;
+        let open = if count > 0 { Tone::Measured } else { Tone::Waiting };
         let (tone, title, sentence) = match self.finding {
             Finding::Bivalent if count == 0 => (
                 open,
@@ -136,7 +138,14 @@ impl Outcome for VotingOutcome<'_> {
             .to_owned(),
             Finding::Settled(_) | Finding::Decided(_) => self.cause(),
         };
-        Some(Reason::new("late-votes", text, voters::all().map(actor).collect()))
+        let reason = Reason::new("late-votes", text, voters::all().map(actor).collect());
+        Some(match self.finding {
+            Finding::Bivalent if self.finished > 0 => {
+                reason.stating(Fact::new(FactKind::CrashAllowed))
+            }
+            _ if !self.starts_tied() => reason.stating(Fact::new(FactKind::VotesEqual)),
+            _ => reason,
+        })
     }
 
     fn caption(&self) -> String {

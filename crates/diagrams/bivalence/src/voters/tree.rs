@@ -6,6 +6,7 @@
 use super::finding::begun;
 use super::run::VotingRun;
 use super::state::State;
+use crate::target::BivalenceTarget;
 use diagram_kit::agreement::actor;
 use diagram_kit::agreement::notation::bit;
 use diagram_kit::cast;
@@ -116,6 +117,7 @@ impl Tree<'_> {
         (from, to): (&State, &State),
         (share, style): (f32, Style),
     ) {
+        let label = tr!("One round leads from {from} to {to}.", from = from.text(), to = to.text());
         let [from, to] = [self.place(row, from), self.place(row + 1, to)];
         let half = Row::new(from, VOTERS, self.radius).rect.h / 2.0 + 1.5;
         let side = (to.x - from.x) * 0.25;
@@ -124,6 +126,10 @@ impl Tree<'_> {
         if tail.distance(tip) > 8.0 {
             scene.line(tail, tip.toward(tail, 5.0), style);
             scene.arrow_head(tail, tip, 7.0, Style::fill(style.stroke.unwrap_or(Color::Ink)));
+            let rect = Rect::around(tail.lerp(tip, 0.5), 4.0, 4.0);
+            scene.add_hit(
+                Hit::pointer_only(BivalenceTarget::Edge(row), label, rect).along(tail, tip),
+            );
         }
     }
 

@@ -41,7 +41,7 @@ fn during_every_cue_its_actors_are_drawn_and_its_key_messages_move() {
 }
 
 /// `flp-triangle` draws a round in place of a network, and `bivalence` has no sliders.
-fn has_sliders_and_panes(entry: &&figure::Entry) -> bool {
+fn has_sliders_and_panes(entry: &&Entry) -> bool {
     entry.id == "flp-triangle" || !WITHOUT_SHARED_NETWORK.contains(&entry.id)
 }
 

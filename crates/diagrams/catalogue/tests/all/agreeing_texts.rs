@@ -34,7 +34,11 @@ pub fn explanation(figure: &Figure) -> String {
 
 /// Opens a diagram's page, and changes one setting as its control does.
 pub fn after_change(diagram: &str, id: &str, value: &str) -> Figure {
-    let mut figure = opening(diagram);
+    with_change(opening(diagram), id, value)
+}
+
+/// Moves one control of a figure, and goes to the moment that the page would show.
+pub fn with_change(mut figure: Figure, id: &str, value: &str) -> Figure {
     let now = figure.now();
     let moment = figure.adjust(id, value).moment;
     while figure.work(10_000) {}

@@ -115,12 +115,26 @@ fn input_was_missed(claim: &Claim<'_>) -> bool {
     decisions.iter().any(|it| it.2 == "0") && !zeros.any(has_arrived)
 }
 
+fn voters_survive_a_crash(claim: &Claim<'_>) -> bool {
+    let value = |key| claim.figure.param_value(key).unwrap();
+    let link = format!("bivalence?protocol={}&votes={}&ev=xD@0", value("protocol"), value("votes"));
+    crate::helpers::run(&link).report().headline.title.starts_with("Decided")
+}
+
+fn three_voters_start_alike(claim: &Claim<'_>) -> bool {
+    let sent = claim.trace.iter().filter(|event| event.kind == TraceKind::Sent);
+    let count = |vote| sent.clone().filter(|event| event.text.ends_with(vote)).count();
+    count("vote 0 in round 1").max(count("vote 1 in round 1")) >= 9
+}
+
 fn confirms(claim: &Claim<'_>) -> Option<bool> {
     Some(match claim.cause.kind.id() {
         "threat-avoided" => threat_was_avoided(claim),
         "state-repeats" => state_repeats(claim),
         "settling-delivery" => delivery_settled(claim),
         "input-missed" => input_was_missed(claim),
+        "crash-allowed" => voters_survive_a_crash(claim),
+        "votes-equal" => three_voters_start_alike(claim),
         _ => return None,
     })
 }
@@ -131,8 +145,16 @@ fn the_trace_confirms_every_cause() {
     let extra = [
         "bivalence?coin=parity&inputs=100&len=60",
         "bivalence?protocol=wait-one&inputs=011&player=hand&ev=23@0,13@1",
+        "bivalence?protocol=voters&votes=0111",
     ];
-    let kinds = ["threat-avoided", "state-repeats", "settling-delivery", "input-missed"];
+    let kinds = [
+        "threat-avoided",
+        "state-repeats",
+        "settling-delivery",
+        "input-missed",
+        "crash-allowed",
+        "votes-equal",
+    ];
     check_causes("bivalence", &extra, &kinds, &[confirms]);
 }
 
@@ -173,7 +195,7 @@ fn the_adversary_is_named_as_the_cause_only_after_it_has_avoided_a_threat() {
 
 #[test]
 fn the_opening_offers_a_message_that_would_settle_the_outcome() {
-    let mut figure = crate::helpers::opening("bivalence");
+    let mut figure = crate::helpers::released_opening("bivalence");
     let caption = figure.report().caption.expect("the opening rests on its finding");
     assert!(caption.contains("“p1 to p2” would leave only 0"), "{caption}");
     figure.apply_action(&intervene("21")).expect("a pending message");

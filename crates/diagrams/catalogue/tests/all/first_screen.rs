@@ -165,7 +165,7 @@ fn an_untouched_page_has_a_result_that_each_visible_control_affects() {
 fn a_diagram_has_at_most_three_tabs() {
     const TABS: [(&str, &[&str]); 15] = [
         ("flp-triangle", &["Overview", "Messages"]),
-        ("bivalence", &["Overview", "State graph"]),
+        ("bivalence", &["Overview"]),
         ("cap", &["Cluster", "CP vs AP"]),
         ("pacelc", &["Decision tree", "Mechanisms", "Map"]),
         ("evidence", &["Timeline", "States of a lease"]),

@@ -2,7 +2,7 @@
 
 mod tallies;
 
-use crate::agreeing_texts::{after_change, explanation};
+use crate::agreeing_texts::{explanation, with_change};
 use crate::first_screen::{SIZES, draw, main_texts};
 use crate::helpers::{intervene, metric_text, status};
 use crate::slider_helpers::{adjusted, apply_cure, means};
@@ -458,7 +458,7 @@ fn a_run_that_is_too_short_has_an_explanation_and_a_cure() {
 
 #[test]
 fn decisions_that_message_loss_allows_are_explained() {
-    let figure = after_change("flp-triangle", "loss", "50%");
+    let figure = with_change(crate::helpers::released_opening("flp-triangle"), "loss", "50%");
     assert!(explanation(&figure).contains("some processes decided"));
 }
 

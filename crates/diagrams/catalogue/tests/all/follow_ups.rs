@@ -1,6 +1,6 @@
 //! The screen stays consistent when a click, a second control or "Why?" follows a first change.
 
-use crate::agreeing_texts::{after_change, picture};
+use crate::agreeing_texts::{after_change, picture, with_change};
 use crate::helpers::{finish, open};
 use figure::{Figure, Frame};
 use scene::{Scene, Target};
@@ -81,7 +81,7 @@ fn the_result_says_that_the_plot_lacks_the_false_suspicions() {
 
 #[test]
 fn the_settling_delivery_is_drawn_and_highlighted() {
-    let mut figure = after_change("bivalence", "player", "chance");
+    let mut figure = with_change(crate::helpers::released_opening("bivalence"), "player", "chance");
     let (reason, mut scene) = (figure.reason().expect("a reason"), Scene::default());
     assert!(reason.text.starts_with("Delivery 9 settled"), "{}", reason.text);
     assert_eq!(reason.targets, ["at:8", "at:9"].map(Target::parse));

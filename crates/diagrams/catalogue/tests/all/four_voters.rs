@@ -65,7 +65,11 @@ fn the_readers_choices_are_kept_in_the_link_and_replay_the_same_run() {
         figure.apply_action(&intervene(code)).expect(code);
         finish(&mut figure);
         assert_eq!(title(&figure), result, "{code}");
-        assert_eq!(run(&figure.link(false).to_string()).fingerprint(), figure.fingerprint(), "{code}");
+        assert_eq!(
+            run(&figure.link(false).to_string()).fingerprint(),
+            figure.fingerprint(),
+            "{code}"
+        );
     }
 }
 

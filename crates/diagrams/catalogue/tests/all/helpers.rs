@@ -128,7 +128,7 @@ pub fn labels(figure: &mut Figure, view: &str, symbol: &str) -> Vec<String> {
 }
 
 /// Returns the texts of a picture, with ordinary spaces.
-pub fn texts(scene: &scene::Scene) -> Vec<String> {
+pub fn texts(scene: &Scene) -> Vec<String> {
     let text = |item: &scene::Item| match item {
         scene::Item::Text { text, .. } => Some(text.replace('\u{a0}', " ")),
         _ => None,
@@ -137,7 +137,7 @@ pub fn texts(scene: &scene::Scene) -> Vec<String> {
 }
 
 /// Counts the words of three letters or more in a picture.
-pub fn word_count(scene: &scene::Scene) -> usize {
+pub fn word_count(scene: &Scene) -> usize {
     let is_long = |word: &&str| word.chars().filter(|it| it.is_alphabetic()).count() >= 3;
     texts(scene).join(" ").split(' ').filter(is_long).count()
 }

@@ -21,7 +21,6 @@ pub fn five_replicas() -> &'static str {
 #[test]
 fn the_floor_is_active_only_when_all_sides_lack_a_majority_and_have_noticed() {
     for (part, ms, expected) in [
-        ("minority", 2_000, "Floor, if no side"),
         ("middle", 900, "Floor, if no side"),
         ("middle", 1_100, "Floor, once all replicas notice"),
         ("middle", 2_000, "At the floor"),
@@ -34,6 +33,11 @@ fn the_floor_is_active_only_when_all_sides_lack_a_majority_and_have_noticed() {
         assert!(bar.label.starts_with(expected), "{part} at {ms} ms: {}", bar.label);
         let is_reported = figure.report().headline.title == "No side has a majority";
         assert_eq!(is_reported, expected == "At the floor", "{part} at {ms} ms");
+    }
+    // Beside the stage, a run that never reaches the floor does not show it.
+    for (panes, has_floor) in [("", false), ("&panes=summary", true)] {
+        let hits = draw(&mut run(&format!("modes?part=minority{panes}")), 0, SIZES[0]).hits;
+        assert_eq!(hits.iter().any(|hit| hit.target.as_str() == "state:floor"), has_floor);
     }
 }
 
@@ -196,7 +200,7 @@ fn a_replica_is_named_in_the_box_of_its_new_mode_at_the_instant_of_the_change() 
     assert!(scene.hits.iter().any(|hit| hit.label.starts_with("Replica D, degraded mode")));
     let degraded = area(&scene, "state:minority");
     assert!(scene.items.iter().any(|item| {
-        matches!(item, Item::Text { text, at, .. } if text == "D E" && degraded.distance(*at) < 15.0)
+        matches!(item, Item::Text { text, at, .. } if text == "D, E" && degraded.distance(*at) < 15.0)
     }));
     let alt = figure::alt_text(&figure, Some(0), false);
     assert!(alt.contains("D and E are in degraded mode."), "{alt}");

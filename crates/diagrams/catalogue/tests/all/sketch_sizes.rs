@@ -24,9 +24,9 @@ export const SKETCHES = {
 
 const PANES_HEADER: &str = "
 /**
- * For each diagram with panes: the heights of its stacked default panes at the widths 358, 540 and 700. With `when`, only
- * that value of a parameter has these panes.
- * @type {Record<string, { heights: number[], when?: string[] } | undefined>}
+ * For each diagram with panes: the heights of its stacked default panes at the widths 358, 540 and 700. `when` has a key,
+ * the only value that has these panes, and the key's default. A link with the key `unless` has no panes.
+ * @type {Record<string, { heights: number[], when?: string[], unless?: string } | undefined>}
  */
 // prettier-ignore
 export const STACKS = {
@@ -81,13 +81,18 @@ fn sizes(entry: &Entry) -> Vec<(String, usize, usize)> {
 fn stacks() -> String {
     let mut script = PANES_HEADER.to_owned();
     for entry in ENTRIES.iter().filter(|entry| !entry.panes.is_empty()) {
-        let figure = open(entry.id);
+        let (id, when) = (entry.id, entry.panes[0].when);
+        let setting = when.map(|(key, value)| format!("{key}={value}")).unwrap_or_default();
+        let figure = open(&format!("{id}?{setting}"));
         let heights = [358.0, 540.0, 700.0].map(|it| figure.stacked_height(Some(0), it));
         let heights = heights.map(|it| it.expect("default panes") as u32);
-        let condition =
-            figure.panes()[0].when.map(|(key, value)| format!(", when: {:?}", [key, value]));
-        let (id, condition) = (entry.id, condition.unwrap_or_default());
-        _ = writeln!(script, "  {id:?}: {{ heights: {heights:?}{condition} }},");
+        let condition = when.map(|(key, value)| {
+            let default = open(id).param_value(key).expect("a parameter");
+            format!(", when: {:?}", [key, value, &default])
+        });
+        let exception = entry.replaces_panes.map(|key| format!(", unless: {key:?}"));
+        let (condition, exception) = (condition.unwrap_or_default(), exception.unwrap_or_default());
+        _ = writeln!(script, "  {id:?}: {{ heights: {heights:?}{condition}{exception} }},");
     }
     script + "};\n"
 }

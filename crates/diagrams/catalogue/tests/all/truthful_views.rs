@@ -135,7 +135,9 @@ const NEEDS_FULL_WIDTH: [&str; 2] = ["bivalence", "guarantees"];
 fn all_views_add_the_main_picture_to_the_released_panels() {
     let mut problems = Vec::new();
     for entry in selected() {
-        let mut figure = opening(entry.id);
+        // The four voters have no other views.
+        let start = if entry.id == "bivalence" { released_opening } else { opening };
+        let mut figure = start(entry.id);
         let at = figure.now();
         finish(&mut figure);
         figure.seek(at);

@@ -16,10 +16,10 @@ const WITH_VOTERS: Option<(&str, &str)> = Some(("voters", "on"));
 
 /// The panes, in the order of their places.
 pub const PANES: &[Pane] = &[
-    Pane { when: WITH_VOTERS, ..Pane::new(STAGE, tr!(const "One round"), (330.0, 260.0)) }.about(
+    Pane { when: WITH_VOTERS, ..Pane::new(STAGE, tr!(const "One round"), (305.0, 260.0)) }.about(
         tr!(const "Four processes exchange their votes, under the rule that the chosen properties allow."),
     ),
-    Pane { default_when: WITH_VOTERS, ..Pane::new(SUMMARY, tr!(const "Triangle"), (320.0, 250.0)) }
+    Pane { default_when: WITH_VOTERS, ..Pane::new(SUMMARY, tr!(const "Triangle"), (305.0, 250.0)) }
         .about(tr!(
             const "A triangle has the corners safety, liveness and asynchrony. Each edge keeps two \
                    corners, and gives up the third."
@@ -52,7 +52,7 @@ fn draw_stage(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     };
     let (now, followed) = (picture.now(), None);
     let (bar, field) = area.split_top(heading::BAR_HEIGHT + 5.0);
-    let bar = Rect { h: heading::BAR_HEIGHT, ..bar.centered(bar.w.min(240.0), bar.h) };
+    let bar = Rect { h: heading::BAR_HEIGHT, ..bar.centered((bar.w / 3.0).min(240.0), bar.h) };
     let end = picture.run.known_end().unwrap_or(params.length);
     let starts = rounds.all[1..].iter().map(|round| round.shown_from).filter(|it| *it < end);
     heading::draw_progress(bar, &starts.collect::<Vec<_>>(), [now, end], scene);

@@ -47,7 +47,7 @@ const TEXTS: [Corner; 3] = [
 ];
 const MIDDLE: Label = Label { id: "impossible", text: tr!(const "all three: impossible") };
 const CONDITIONS: Label =
-    Label { id: "impossible-note", text: tr!(const "if deterministic, and one may crash") };
+    Label { id: "impossible-note", text: tr!(const "if deterministic and crash-tolerant") };
 
 /// The labels that an author can rename.
 pub const LABELS: &[Label] = &{
@@ -66,7 +66,7 @@ pub const LABELS: &[Label] = &{
 /// The largest size of the drawing.
 const SIZE_MAX: (f32, f32) = (640.0, 430.0);
 /// The share of a slope, from the top, at which its label ends.
-const LABEL_SHARE: f32 = 0.36;
+const LABEL_SHARE: f32 = 0.3;
 
 struct Summary<'a> {
     picture: &'a Picture<'a>,
@@ -98,8 +98,8 @@ pub fn draw(picture: &Picture<'_>, scene: &mut Scene) {
     };
     let summary = Summary { picture, area, boxes, given_up, line };
     (0..CORNERS.len()).for_each(|corner| summary.draw_edge(scene, corner));
-    summary.draw_middle(scene);
     let finding = Finding::of(&picture.report());
+    summary.draw_middle(scene, &finding);
     (0..CORNERS.len()).for_each(|corner| summary.draw_corner(scene, corner, &finding));
 }
 
@@ -157,14 +157,14 @@ impl Summary<'_> {
     }
 
     /// Draws the verdict on keeping all three corners, which two other assumptions decide.
-    fn draw_middle(&self, scene: &mut Scene) {
+    fn draw_middle(&self, scene: &mut Scene, finding: &Finding) {
         let ([top, left, _], text, line) = (self.boxes, scene.typography(), self.line);
         let (verdict, conditions, shape, color) = match self.given_up {
             GivenUp::Determinism => (tr!("possible"), tr!("with coins"), Shape::Check, Color::Ink),
             GivenUp::Crash => (tr!("possible"), tr!("without crashes"), Shape::Check, Color::Ink),
             _ => (
                 tr!("impossible"),
-                tr!("if deterministic, and one may crash"),
+                tr!("if deterministic and crash-tolerant"),
                 Shape::Cross,
                 Color::Red,
             ),
@@ -179,6 +179,10 @@ impl Summary<'_> {
         let style = text.label.bold().middle().color(color);
         let rect = match is_possible {
             true => scene.fit_text(room, &[verdict], style),
+            // The stage beside the triangle shows a run that happens to have all three corners.
+            false if scene.panes.len() > 1 && finding.is_lucky(self.picture.params) => {
+                scene.fit_text(room, &[tr!("Not in every run")], style)
+            }
             false => draw_label(scene, room, (&MIDDLE, &[verdict]), style),
         };
         let room = Rect { y: room.bottom(), h: 2.0 * line, ..room.inset(-self.area.w * 0.04, 0.0) };

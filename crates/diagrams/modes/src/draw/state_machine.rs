@@ -209,12 +209,16 @@ impl StateMachine<'_> {
         // An author's names are too long for a list.
         let is_renamed =
             scene.names.iter().any(|(id, _)| members.iter().any(|it| it.to_string() == *id));
-        let text = if is_renamed || members.len() > NAMED_MAX {
+        let style = scene.typography().label.bold();
+        let names: Vec<_> = members.iter().map(|id| self.picture.report.name(id)).collect();
+        let list = names.join(", ");
+        // The other half of the box's top edge belongs to an arrow and its label.
+        let is_wide = text_width(&list, style.font) > rect.w / 2.0;
+        let text = if is_renamed || is_wide || members.len() > NAMED_MAX {
             tr!("{heard} of {total}", heard = members.len(), total = self.picture.params.replicas)
         } else {
-            members.iter().map(|id| self.picture.report.name(id)).collect::<Vec<_>>().join(", ")
+            list
         };
-        let style = scene.typography().label.bold();
         let dy = style.font.size / 2.0 + 2.5;
         let dx = (text_width(&text, style.font) / 2.0 + 5.0).max(dy);
         let center = if rect.right() - title.right() >= 2.0 * dx + 7.0 {

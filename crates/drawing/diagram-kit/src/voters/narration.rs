@@ -112,7 +112,8 @@ impl Narrator<'_> {
             cues.push(Cue::new(CueKind::NewRound, round.shown_from, text).until(due).optional());
         }
         if round.number == 1 && late.clone().count() > 0 {
-            cues.push(Cue::new(CueKind::VoteHeld, holds_at, self.choice()).until(due));
+            let held = Cue::new(CueKind::VoteHeld, holds_at, self.choice());
+            cues.push(held.named(tr!("late votes")).until(due));
             let key = |it: &Delivery| KeyMessage {
                 target: RunTarget::Message(it.id).into(),
                 sent: due,
@@ -173,22 +174,21 @@ impl Narrator<'_> {
             );
         }
         let next = rounds.ballots(rounds.all.get(round.number as usize)?);
-        let (kind, text) = match Valency::between_rounds(next) {
-            Valency::Both if round.number == 1 => (
-                CueKind::RoundRepeats,
-                tr!("The votes are two against two again, so no voter decides.").to_owned(),
-            ),
-            Valency::Both => (
-                CueKind::RoundRepeats,
-                tr!("Round {round} ends in a tie too.", round = round.number),
-            ),
-            Valency::Only(value) => (
+        let tie = |text: &str| Cue::new(CueKind::RoundRepeats, at, text);
+        let cue = match Valency::between_rounds(next) {
+            Valency::Both if round.number == 1 => {
+                tie(tr!("No voter decides, and the votes are two against two again."))
+                    .named(tr!("tie"))
+            }
+            Valency::Both => tie(&tr!("Round {round} ends in a tie too.", round = round.number)),
+            Valency::Only(value) => Cue::new(
                 CueKind::Adopt,
+                at,
                 tr!("No voter has decided yet, but only {value} can win now.", value = bit(value)),
             ),
             Valency::Neither => return None,
         };
-        Some(Cue::new(kind, at, text).outcome())
+        Some(cue.outcome())
     }
 }
 
