@@ -171,8 +171,7 @@ fn dragging_scrolls_the_path_and_pans_the_zoomed_graph() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_click_on_an_earlier_state_replaces_the_caption_of_the_opening() {
-    let reader = Reader::without_motion("bivalence/");
-    reader.open_page("bivalence/");
+    let reader = Reader::without_motion("bivalence/?len=36&t=34");
     reader.wait_for_targets();
     reader.wait_for_text(".caption", "would leave only 0");
     reader.wait_for(
@@ -183,4 +182,18 @@ fn a_click_on_an_earlier_state_replaces_the_caption_of_the_opening() {
     );
     reader.wait_for_text(".time", "delivery 31");
     reader.wait_for_text(".caption", "The adversary can repeat them forever");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_click_on_a_counted_vote_makes_it_late_and_breaks_the_tie() {
+    let reader = Reader::without_motion("bivalence/?protocol=voters&t=1.3");
+    reader.wait_for_targets();
+    reader.wait_for_verdict("undecided");
+    reader.click(".hits button[aria-label^=\"A counts B's vote 0\"]");
+    reader.wait_for("the choice in the address", "return location.search.includes('ev=lBA')");
+    assert_eq!(reader.interventions(), ["make B's vote late for A"]);
+    reader.seek(3.3);
+    reader.wait_for_verdict("decided 1");
+    reader.assert_no_errors("after a late vote");
 }
