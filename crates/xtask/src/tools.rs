@@ -58,7 +58,7 @@ const BINDGEN_VERSION: &str = "0.2.126";
 
 /// The revision of crates/xtask/bindgen, our reduced `wasm-bindgen` command, which prints it after
 /// its version. An installed command with another revision is rebuilt.
-const BINDGEN_REVISION: &str = "revision-7";
+const BINDGEN_REVISION: &str = "revision-8";
 
 /// The profile settings for building tools quickly. An optimised Trunk takes ten minutes to compile
 /// on two cores and saves only half a second per build.

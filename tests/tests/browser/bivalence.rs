@@ -93,14 +93,14 @@ fn a_tap_delivers_a_message_but_a_swipe_does_not() {
     };
     let stays_at_top = "window.stillPolls = scrollY ? 0 : (window.stillPolls ?? 0) + 1; \
                         scrollTo(0, 0); return stillPolls > 3 && delete window.stillPolls";
-    for view in ["Overview", "All branches", "State graph"] {
-        reader.press_named(view);
+    for view in [None, Some("All branches"), Some("State graph")] {
+        view.inspect(|label| reader.press_named(label));
         let (x, y) = middle();
         reader.swipe(&[(x, y), (x + 30.0, y), (x + 120.0, y + 10.0)]);
         let (x, y) = middle();
         reader.swipe(&[(x, y), (x, y - 30.0), (x, y - 120.0)]);
         reader.wait_for_text(".time", "delivery 0");
-        assert_eq!(reader.count(".menu"), 0, "{view}: a swipe opened a menu");
+        assert_eq!(reader.count(".menu"), 0, "{view:?}: a swipe opened a menu");
         // The swipe has scrolled the tabs away, and its momentum may still scroll the page.
         reader.wait_for("the top of the page", stays_at_top);
     }

@@ -47,7 +47,7 @@ fn the_steps_replace_the_tabs_and_the_side_panel_until_the_reader_leaves() {
     let reader = Reader::without_motion("modes/");
     let opening = lessons::of("modes").first_example().opening();
     let steps = start_guide(&reader, "modes");
-    assert!(!reader.is_shown(".side") && !reader.is_shown(".views"));
+    assert!(!reader.is_shown(".side") && reader.count(".views") == 0);
     for step in &steps {
         reader.wait_for_text(".step-row li", step.title.as_deref().expect("a title"));
     }
@@ -180,4 +180,15 @@ fn a_short_phone_shows_the_essentials_at_once_and_keeps_the_picture_in_view() {
         reader.wait_for_step(&example.steps()[0]);
         assert_in_view(entry.id, &[".step-row", ".area", ".caption", ".guide-me"]);
     }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_step_opens_the_tab_of_the_pane_that_it_adds() {
+    let reader = Reader::blank(&BrowserConfig::new(SHORT_PHONE, Theme::Light));
+    let steps = start_guide(&reader, "flp-triangle");
+    let last = steps.last().expect("a step");
+    reader.run("[...document.querySelectorAll('.step-row li button')].at(-1).click()", &[]);
+    reader.wait_for_step(last);
+    reader.wait_for_text(".pane-tabs [aria-selected=true]", "Triangle");
 }

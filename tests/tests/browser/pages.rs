@@ -80,12 +80,12 @@ fn a_large_screen_magnifies_the_picture_with_its_buttons() {
         let size = browser.number(font_size);
         assert!(sizes.contains(&size), "the smallest label has {size} px");
         // The canvas finds the object that is drawn under the button.
-        let point = "const button = document.querySelector('.hits [aria-label^=\"Replica E\"]'); \
+        let point = "const button = document.querySelector('.hits [aria-label^=\"Replica C\"]'); \
                      const { x, y, width, height } = button.getBoundingClientRect(); \
                      const at = { clientX: x + width / 2, clientY: y + height / 2 }; \
                      const options = { ...at, pointerType: 'mouse', bubbles: true }; \
                      document.querySelector('.area canvas').dispatchEvent(new PointerEvent('pointermove', options)); \
-                     return document.querySelector('.tip').textContent.includes('Replica E')";
+                     return document.querySelector('.tip').textContent.includes('Replica C')";
         browser.wait_for("the replica's tooltip", point);
     }
 }

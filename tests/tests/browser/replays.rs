@@ -212,6 +212,6 @@ fn a_line_cuts_the_network_and_a_click_on_the_zigzag_heals_it() {
     reader.drag(&[(x - dx, y - dy), (x, y), (x + dx, y + dy)]);
     assert_eq!(reader.interventions(), ["partition B from the others"]);
     reader.seek(1.0);
-    reader.drag(&[reader.hover_over("Messages between the sides").expect("the zigzag")]);
+    reader.drag(&[reader.hover_over("Network partition").expect("the zigzag")]);
     reader.wait_for_text(".say", "heal the partition");
 }

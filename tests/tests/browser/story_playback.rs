@@ -126,6 +126,7 @@ fn a_linked_story_chooses_its_verdicts_and_controls() {
     assert_eq!(reader.count(".chips.lit"), 1);
     // Leaving the story restores the page.
     reader.click(".notes .presets button");
+    reader.press_named("Whole diagram");
     let usual = format!("return {}.startsWith('result control:mode')", parts("document"));
     reader.wait_for("the usual parts", &usual);
 

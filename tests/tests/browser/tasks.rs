@@ -197,6 +197,7 @@ fn an_example_ends_the_task_and_brings_back_the_usual_controls() {
     reader.press_named(&lesson.first_example().title);
     reader.wait_for_text(".caption", &lesson.first_example().steps()[0].caption);
     assert!(!reader.is_shown(".task"));
+    reader.press_named("Whole diagram");
     assert_eq!(reader.run(controls, &[]), usual);
     assert_eq!(reader.count(".tasks .done"), 0);
 }

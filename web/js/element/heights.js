@@ -30,6 +30,9 @@ const LOG = 37;
 /** The smallest height of a bare picture that is not a sketch. css/bare.css has the same number. */
 const BARE_PICTURE = 340;
 
+/** The most by which js/figure/panes.js raises a tall picture, so that the chosen panes need no tabs. */
+const PANES_EXCESS = 30;
+
 /** The widths at which the layout of one run or of two runs changes, in ascending order. */
 export const WIDTHS = [...LAYOUTS, LARGE, BESIDE, LARGE_BESIDE, SIDE_BY_SIDE, ...LAYOUTS.slice(1).map((width) => 2 * width + GAP)].sort(
   (a, b) => a - b,
@@ -194,7 +197,8 @@ function framedHeight(el, width) {
   // On a phone, the chart, the actions and the playback controls each take rows that are high enough for a finger.
   const stacked = count && actions && !isOpen && !isOn(el, "no-chart") ? at(width, [115, 0, 0, 0, 0]) : 0;
   // A tall picture has less room to spare.
-  const taller = isTall(el) && !isOpen ? 20 + (actions ? 55 : 0) + (count > 1 ? 40 : 0) : 0;
+  const forPanes = keyOf(sourceOf(el), "panes") ? PANES_EXCESS : 0;
+  const taller = isTall(el) && !isOpen ? 20 + forPanes + (actions ? 55 : 0) + (count > 1 ? 40 : 0) : 0;
   if (count < 2) return plain + stacked + taller;
   const buttons = Math.min(34 * actions, at(width, [60, 75, 75, 35, 35]));
   // A list of verdicts replaces the box with the result.

@@ -95,6 +95,12 @@ export class GuideFrame {
     this.#guide.active = false;
     this.#steps.showMoment(step.link, step.at);
     figure.stage.look(view);
+    // Where the panes have tabs, the step shows the pane that it adds.
+    const earlier = panesOf(this.#guide.example?.steps[index - 1]?.link ?? "").split(",");
+    const added = panesOf(step.link)
+      .split(",")
+      .find((id) => id && !earlier.includes(id));
+    if (added) figure.stage.panes.open(added);
     this.#steps.enter(index);
     if (!figure.still) this.replay();
     this.#scrollIntoView();

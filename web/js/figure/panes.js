@@ -55,6 +55,11 @@ export class Panes {
     if (targets.length && !this.el.hidden) this.#figure.loop.reportSoon();
   }
 
+  /** @param {string} id a pane whose tab to open */
+  open(id) {
+    this.#show(id);
+  }
+
   /**
    * Returns the height of the scene: that of its place, or on paper that of the stacked panes.
    * @param {number} width
@@ -93,8 +98,11 @@ export class Panes {
 
   /** Raises the picture if all panes need little more height than their tabs would. */
   #makeRoomForAll() {
-    const { stage } = this.#figure;
-    const needed = this.#isStacked ? 0 : (this.#figure.call("stacked_height", stage.width) ?? 0);
+    const figure = this.#figure;
+    const { stage, root } = figure;
+    // A single pane needs no tabs, so a small figure keeps the height that it has reserved.
+    const keepsHeight = root.classList.contains("small") && figure.call("pane_choices")?.filter((pane) => pane.is_chosen).length === 1;
+    const needed = this.#isStacked || keepsHeight ? 0 : (figure.call("stacked_height", stage.width) ?? 0);
     const height = needed <= WHOLE_HEIGHT_MAX ? needed : 0;
     if (height === this.#wholeHeight || this.#isPrinting) return;
     this.#wholeHeight = height;

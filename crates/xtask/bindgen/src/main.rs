@@ -26,7 +26,7 @@ fn main() -> Result<()> {
         match option {
             "--version" => {
                 // `cargo xtask` installs this program again if the last word differs from its own.
-                println!("wasm-bindgen {} revision-7", env!("CARGO_PKG_VERSION"));
+                println!("wasm-bindgen {} revision-8", env!("CARGO_PKG_VERSION"));
                 return Ok(());
             }
             "--target" => ensure!(value()? == "web", "only --target web is supported"),

@@ -4,10 +4,10 @@
 //! can share long passages. They are found by their *fragments*: sequences of six bytes.
 
 /// A fragment that occurs in more functions than this says little about their similarity.
-const HOLDERS_MAX: usize = 64;
+const HOLDERS_MAX: usize = 1024;
 
-/// The distance in bytes over which a function's influence fades. It is half of gzip's window.
-const FADING_DISTANCE: f64 = 16_384.0;
+/// The distance in bytes over which a function's influence fades. It is three quarters of gzip's window.
+const FADING_DISTANCE: f64 = 24_576.0;
 
 /// A fragment, and the index of a function that contains it.
 type Occurrence = (u64, usize);

@@ -4,9 +4,9 @@ use crate::tools;
 use anyhow::Result;
 use std::path::Path;
 
-/// The modules of the largest pages. `wasm-opt` saves about 2 % of such a page, but needs ten seconds
-/// for each megabyte, so the other modules do without it.
-pub(super) const MODULES: [&str; 3] = ["all", "pacelc-scenario", "pacelc"];
+/// The modules of the largest pages, of which the chapter loads `cap` and `all`. `wasm-opt` saves about
+/// 3 % of such a page, but needs ten seconds for each megabyte, so the other modules do without it.
+pub(super) const MODULES: [&str; 4] = ["all", "pacelc-scenario", "pacelc", "cap"];
 
 /// The features that Rust's target uses. Any other could exclude a supported browser.
 const FEATURES: [&str; 6] = [
@@ -34,5 +34,6 @@ pub(super) fn shrink(module: &Path) -> Result<()> {
     wasm_opt.arg(tools::wasm_opt()).arg(module).arg("--output").arg(module);
     wasm_opt.args(FEATURES.map(|feature| format!("--enable-{feature}")));
     wasm_opt.args(SKIPPED_PASSES.map(|pass| format!("--skip-pass={pass}")));
-    tools::run(wasm_opt.arg("-Oz"))
+    // Rust puts the stack at the start of the memory, so only a full stack reaches the first 1 KB.
+    tools::run(wasm_opt.args(["--low-memory-unused", "-Oz"]))
 }

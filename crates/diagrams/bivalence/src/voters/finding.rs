@@ -100,7 +100,10 @@ impl Outcome for VotingOutcome<'_> {
             Finding::Bivalent => {
                 let sentence = tr!("After one round, the votes are still two against two."
                     | "After {count} rounds, the votes are still two against two." % count);
-                (open, tr!("Still undecided").to_owned(), sentence)
+                let is_readers = self.run.game.chooser == Chooser::Reader;
+                let title =
+                    if is_readers { tr!("You kept the tie") } else { tr!("Still undecided") };
+                (open, title.to_owned(), sentence)
             }
             Finding::Settled(value) => {
                 let value = bit(value);
@@ -151,12 +154,14 @@ impl Outcome for VotingOutcome<'_> {
     fn caption(&self) -> String {
         match self.finding {
             Finding::Bivalent if self.run.is_endless() => tr!(
-                "Each voter adopts the majority of its first three votes. By choosing which vote is \
-                 late, an adversary restores the tie in every round."
+                "Four voters must agree on 0 or 1, and each adopts the majority of its first three \
+                 votes. An adversary picks the late votes, and restores the tie in every round."
             )
             .to_owned(),
             Finding::Bivalent => self.headline().sentence,
-            Finding::Settled(_) | Finding::Decided(_) => sentences(&self.cause(), &self.headline().sentence),
+            Finding::Settled(_) | Finding::Decided(_) => {
+                sentences(&self.cause(), &self.headline().sentence)
+            }
         }
     }
 }

@@ -71,7 +71,7 @@ pub fn draw(run: &VotingRun, now: Time, scene: &mut Scene) {
     let shown = &rounds[rounds.len().saturating_sub(ROWS)..];
     let states: Vec<State> = shown.iter().map(|round| tree.state(round)).collect();
     for (row, state) in states.iter().enumerate() {
-        tree.draw_branches(scene, row, state, states.get(row + 1));
+        tree.draw_branches(scene, row, state, &shown[row]);
         tree.draw_step(scene, row, state, &shown[row]);
     }
     let rows: Vec<Row> = states
@@ -145,11 +145,14 @@ impl Tree<'_> {
         self.draw_edge(scene, row, (state, &self.state(next)), (share, Style::stroke(color, 2.5)));
     }
 
-    /// Draws the two other futures of a tie, unless the run itself goes there.
-    fn draw_branches(&self, scene: &mut Scene, row: usize, tie: &State, next: Option<&State>) {
-        if tie.valency != Valency::Both || row + 1 == ROWS {
+    /// Draws the two other futures of a tie, unless the run itself goes there. Voters that wait for the
+    /// late vote have no such futures.
+    fn draw_branches(&self, scene: &mut Scene, row: usize, tie: &State, round: &Round) {
+        let rounds = self.run.rounds();
+        if tie.valency != Valency::Both || row + 1 == ROWS || rounds.rule != Rule::FirstThree {
             return;
         }
+        let next = rounds.all.get(round.number as usize).map(|it| self.state(it));
         for value in [0, 1] {
             let Some((voter, branch)) = branch(tie, value) else { continue };
             if next.is_some_and(|it| it.valency == branch.valency) {

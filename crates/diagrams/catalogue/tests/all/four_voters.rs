@@ -97,6 +97,17 @@ fn the_tree_has_both_other_valencies_beside_every_tie() {
 }
 
 #[test]
+fn the_tree_has_no_branch_that_waiting_voters_cannot_take() {
+    let states = labels(&mut voters("timeout=on&panes=summary"), "path", "majority");
+    assert!(!states.is_empty() && states.iter().all(|it| it.ends_with("0 0 0 0")), "{states:?}");
+}
+
+#[test]
+fn the_result_confirms_that_the_reader_has_restored_the_tie() {
+    assert_eq!(title(&voters("late=hand&rounds=1&ev=lAC@0,lAD@0")), "You kept the tie");
+}
+
+#[test]
 fn each_edge_of_the_triangle_edits_the_rule_and_the_other_choices_name_their_protocol() {
     for (give, result, heading) in [
         ("live", "No process ever decides", "Rule: decide on three equal votes"),

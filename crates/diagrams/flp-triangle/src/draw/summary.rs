@@ -75,6 +75,8 @@ struct Summary<'a> {
     boxes: [Rect; 3],
     /// The property that the protocol of the run gives up.
     given_up: GivenUp,
+    /// True if the run happens to have all three corners, which its protocol does not guarantee.
+    is_lucky: bool,
     /// The height of a line of ordinary text.
     line: f32,
 }
@@ -96,10 +98,11 @@ pub fn draw(picture: &Picture<'_>, scene: &mut Scene) {
         GivenUp::Nothing => GivenUp::Liveness,
         given_up => given_up,
     };
-    let summary = Summary { picture, area, boxes, given_up, line };
-    (0..CORNERS.len()).for_each(|corner| summary.draw_edge(scene, corner));
     let finding = Finding::of(&picture.report());
-    summary.draw_middle(scene, &finding);
+    let is_lucky = finding.is_lucky(picture.params);
+    let summary = Summary { picture, area, boxes, given_up, is_lucky, line };
+    (0..CORNERS.len()).for_each(|corner| summary.draw_edge(scene, corner));
+    summary.draw_middle(scene);
     (0..CORNERS.len()).for_each(|corner| summary.draw_corner(scene, corner, &finding));
 }
 
@@ -145,7 +148,7 @@ impl Summary<'_> {
         let position = KnobPosition::without(corner);
         let hit = Hit::new(TriangleTarget::Position(position.0), position.label(), rect);
         scene.add_hit(hit.along(from, to).symbol("edge"));
-        if given_up == self.given_up {
+        if given_up == self.given_up && !self.is_lucky {
             mark_this_run(scene, from.lerp(to, 0.5).offset(0.0, self.mark_shift(scene, corner)));
         }
     }
@@ -157,7 +160,7 @@ impl Summary<'_> {
     }
 
     /// Draws the verdict on keeping all three corners, which two other assumptions decide.
-    fn draw_middle(&self, scene: &mut Scene, finding: &Finding) {
+    fn draw_middle(&self, scene: &mut Scene) {
         let ([top, left, _], text, line) = (self.boxes, scene.typography(), self.line);
         let (verdict, conditions, shape, color) = match self.given_up {
             GivenUp::Determinism => (tr!("possible"), tr!("with coins"), Shape::Check, Color::Ink),
@@ -179,10 +182,7 @@ impl Summary<'_> {
         let style = text.label.bold().middle().color(color);
         let rect = match is_possible {
             true => scene.fit_text(room, &[verdict], style),
-            // The stage beside the triangle shows a run that happens to have all three corners.
-            false if scene.panes.len() > 1 && finding.is_lucky(self.picture.params) => {
-                scene.fit_text(room, &[tr!("Not in every run")], style)
-            }
+            false if self.is_lucky => scene.fit_text(room, &[tr!("Not in every run")], style),
             false => draw_label(scene, room, (&MIDDLE, &[verdict]), style),
         };
         let room = Rect { y: room.bottom(), h: 2.0 * line, ..room.inset(-self.area.w * 0.04, 0.0) };
@@ -190,6 +190,8 @@ impl Summary<'_> {
             scene.fit_text(room.split_top(line).0, &[conditions], text.note.middle());
             let height = this_run_size(scene).1;
             mark_this_run(scene, Point::new(at.x, room.y + line + 2.0 + height / 2.0));
+        } else if self.is_lucky {
+            mark_this_run(scene, Point::new(at.x, room.y + 2.0 + this_run_size(scene).1 / 2.0));
         } else if has_conditions {
             draw_wordings(scene, room, (&CONDITIONS, &[conditions]), text.note.middle());
         }

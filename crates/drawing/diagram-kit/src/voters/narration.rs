@@ -158,8 +158,10 @@ impl Narrator<'_> {
                 (voters.len(), series(voters.into_iter().map(marked).collect()), bit(value));
             match rounds.rule {
                 _ if count == 0 => String::new(),
-                Rule::AtOnce => tr!("{names} decides {value}." | "{names} decide {value}." % count),
-                _ => tr!("{names} has three equal votes, and decides {value}."
+                Rule::AtOnce | Rule::Timeout(_) => {
+                    tr!("{names} decides {value}." | "{names} decide {value}." % count)
+                }
+                Rule::FirstThree => tr!("{names} has three equal votes, and decides {value}."
                     | "{names} have three equal votes, and decide {value}." % count),
             }
         };
@@ -180,7 +182,7 @@ impl Narrator<'_> {
                 tie(tr!("No voter decides, and the votes are two against two again."))
                     .named(tr!("tie"))
             }
-            Valency::Both => tie(&tr!("Round {round} ends in a tie too.", round = round.number)),
+            Valency::Both => tie(tr!("Another round ends in a tie.")),
             Valency::Only(value) => Cue::new(
                 CueKind::Adopt,
                 at,
