@@ -260,7 +260,7 @@ impl Painter<'_> {
         own.inspect(|_| scene.line(start, inbox.slot(0), Style::stroke(color, 1.0)));
         inbox.draw_slots(scene);
         own.inspect(|(_, value)| {
-            glyph::vote(scene, inbox.slot(0), inbox.radius, (*value, Fill::Pale))
+            glyph::vote(scene, inbox.slot(0), inbox.radius, (*value, Fill::Pale));
         });
         let label = tr!("{name} counts these votes, starting with its own.", name = marked(voter));
         let own_slot = Rect::around(inbox.slot(0), inbox.radius, inbox.radius);

@@ -98,7 +98,7 @@ impl Rounds {
         for event in &writer.record.events {
             match event.kind {
                 EventKind::Crashed => {
-                    _ = rounds.crashes[event.node.index()].get_or_insert(event.at)
+                    _ = rounds.crashes[event.node.index()].get_or_insert(event.at);
                 }
                 EventKind::Noted(Note::Decided(value)) => {
                     rounds.decisions[event.node.index()] = Some((event.at, value));
