@@ -40,7 +40,8 @@ test("a bare figure without a view reserves the height of its default view", () 
 });
 
 test("a bare figure reserves the height of its default panes, or else that of one pane", () => {
-  const [id, { heights, when }] = Object.entries(STACKS).find(([, stack]) => stack.when);
+  const id = "modes";
+  const { heights, when } = STACKS[id];
   const [narrow, , wide] = heights;
   const plain = reserved({ src: "other", view: null });
   assert.deepEqual(reserved({ src: id, view: null }), [narrow, Math.max(wide, plain[1])]);
