@@ -41,7 +41,7 @@ impl Reader {
     /// Waits until the row of steps marks the step with this number.
     pub fn wait_for_mark(&self, number: usize) {
         let mark = format!(".step-row [aria-current=step] [data-number='{number}']");
-        self.wait_until("the step's mark", || self.is_shown(&mark));
+        self.wait_until("the step's mark", || self.count(&mark) > 0 && self.is_shown(&mark));
     }
 
     /// Follows the guide of a page from its opening to its last step, and predicts wrongly.

@@ -47,7 +47,7 @@ fn the_steps_replace_the_tabs_and_the_side_panel_until_the_reader_leaves() {
     let reader = Reader::without_motion("modes/");
     let opening = lessons::of("modes").first_example().opening();
     let steps = start_guide(&reader, "modes");
-    assert!(!reader.is_shown(".side") && reader.count(".views") == 0);
+    assert!(!reader.is_shown(".side") && !reader.is_shown(".views"));
     for step in &steps {
         reader.wait_for_text(".step-row li", step.title.as_deref().expect("a title"));
     }

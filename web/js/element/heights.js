@@ -166,7 +166,7 @@ function bareHeight(el, width) {
  * @param {Element} el
  */
 export function controlRows(el) {
-  if (isSketchView(viewOf(el) ?? "sketch")) return 1;
+  if (isSketchView(viewOf(el) ?? (keyOf(sourceOf(el), "panes") ? undefined : "sketch"))) return 1;
   return Math.max(1, (wordsOf(el, "params")?.length ?? 0) + (wordsOf(el, "transport")?.length ? 1 : 0));
 }
 

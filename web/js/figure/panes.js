@@ -14,6 +14,9 @@ const ARROWS = { ArrowRight: 1, ArrowLeft: -1 };
 /** The largest height to which a picture grows so that it needs no tabs, in CSS pixels. */
 const WHOLE_HEIGHT_MAX = 360;
 
+/** The largest height of panes that are scaled down into a small figure's picture, which has at least 230 pixels. */
+const SCALED_HEIGHT_MAX = 270;
+
 export class Panes {
   #figure;
   /** The id of a pane of the open tab. It outlasts the player, which each new link replaces. */
@@ -39,9 +42,16 @@ export class Panes {
     return this.#isPrinting || Boolean(this.#figure.cycle?.isBare);
   }
 
+  /** False if the panes are stacked, or if a small figure scales them down a little to keep its reserved height. */
+  get #hasTabs() {
+    const figure = this.#figure;
+    const isScaled = () => (figure.call("stacked_height", figure.stage.width) ?? Infinity) <= SCALED_HEIGHT_MAX;
+    return !this.#isStacked && !(figure.root.closest(".small") && isScaled());
+  }
+
   /** Follows a new player, a new size or a new view. The elements wait for the next report, because a resize may be under way. */
   followFrame() {
-    this.#figure.call("set_pane_tabs", !this.#isStacked);
+    this.#figure.call("set_pane_tabs", this.#hasTabs);
     this.#figure.call("open_pane", this.#open);
     this.#shown = "";
   }
@@ -99,10 +109,10 @@ export class Panes {
   /** Raises the picture if all panes need little more height than their tabs would. */
   #makeRoomForAll() {
     const figure = this.#figure;
-    const { stage, root } = figure;
-    // A single pane needs no tabs, so a small figure keeps the height that it has reserved.
-    const keepsHeight = root.classList.contains("small") && figure.call("pane_choices")?.filter((pane) => pane.is_chosen).length === 1;
-    const needed = this.#isStacked || keepsHeight ? 0 : (figure.call("stacked_height", stage.width) ?? 0);
+    const { stage } = figure;
+    const hasTabs = this.#hasTabs;
+    figure.call("set_pane_tabs", hasTabs);
+    const needed = hasTabs ? (figure.call("stacked_height", stage.width) ?? 0) : 0;
     const height = needed <= WHOLE_HEIGHT_MAX ? needed : 0;
     if (height === this.#wholeHeight || this.#isPrinting) return;
     this.#wholeHeight = height;

@@ -248,22 +248,27 @@ impl HostPage for Images<'_> {
     fn add_image(&self, svg: String) -> String {
         let mut files = self.files.borrow_mut();
         let address = format!("{}/{}.svg", images::FOLDER, files.len() + 1);
-        files.push((format!("{}{address}", PAGE.path), without_descriptions(svg)));
+        files.push((format!("{}{address}", PAGE.path), shortened(svg)));
         address + &self.query
     }
 }
 
-/// Removes an image's description and its labelled regions, to shorten the page's download. A
-/// browser ignores both inside an `<img>`, whose `alt` describes the picture.
-fn without_descriptions(mut svg: String) -> String {
-    for (open, close) in [("<desc>", "</desc>"), ("<g fill=\"none\" pointer-events=", "</g>")] {
+/// Removes an image's title, description and labelled regions, to shorten the page's download. A
+/// browser ignores them inside an `<img>`, whose `alt` describes the picture.
+fn shortened(mut svg: String) -> String {
+    for (open, close) in [
+        ("<title>", "</title>"),
+        ("<desc>", "</desc>"),
+        ("<g fill=\"none\" pointer-events=", "</g>"),
+    ] {
         if let Some(start) = svg.find(open)
             && let Some(length) = svg[start..].find(close)
         {
             svg.replace_range(start..start + length + close.len(), "");
         }
     }
-    svg
+    // The styles of an image cannot reach the page, so they need no scope.
+    svg.replace(".bv-auto .", ".").replace(">\n<", "><")
 }
 
 #[cfg(test)]

@@ -35,5 +35,5 @@ pub(super) fn shrink(module: &Path) -> Result<()> {
     wasm_opt.args(FEATURES.map(|feature| format!("--enable-{feature}")));
     wasm_opt.args(SKIPPED_PASSES.map(|pass| format!("--skip-pass={pass}")));
     // Rust puts the stack at the start of the memory, so only a full stack reaches the first 1 KB.
-    tools::run(wasm_opt.args(["--low-memory-unused", "-Oz"]))
+    tools::run(wasm_opt.args(["--low-memory-unused", "--strip-producers", "-Oz"]))
 }
