@@ -61,7 +61,10 @@ impl Diagram for FourVoters {
     }
 
     fn build_run(plan: RunPlan<'_, Self>) -> VotingRun {
-        VotingRun::new(run::Game::of(&plan.params.values), plan.inputs)
+        let game = run::Game::of(&plan.params.values);
+        // A step of the proof has its own runs, and nothing to play.
+        let rounds = if plan.params.texts.proof.is_some() { 0 } else { game.rounds };
+        VotingRun::new(run::Game { rounds, ..game }, plan.inputs)
     }
 
     fn new(settings: &Settings) -> Self {

@@ -154,11 +154,7 @@ impl<'a> LeaseOutcome<'a> {
         if safeguard != Safeguard::ShortPause {
             return Headline::new(Tone::Measured, tr!("A request got no answer"), request);
         }
-        let lease = tr!(
-            "{replica} kept its lease, so no write was late.",
-            replica = marked(pause::REPLICA)
-        );
-        let sentence = figure::sentences(&lease, &request);
+        let sentence = figure::sentences(tr!("No write was late."), &request);
         Headline::new(Tone::Measured, tr!("The lease outlasted the pause"), sentence)
     }
 

@@ -102,7 +102,7 @@ pub static ENTRY: Entry = Entry {
 views! {
     Triangle => View::new("triangle", tr!(const "Overview")),
     Messages => View::new("run", tr!(const "Messages")).with_tab().about(tr!(
-        const "Time runs from left to right, and each arrow is a message. If a round repeats, it \
-               is drawn once. Zoom out to see all messages."
+        const "Time runs from left to right, and each arrow is a message. With three processes, a \
+               round that repeats is drawn once. Zoom out to see all messages."
     )),
 }

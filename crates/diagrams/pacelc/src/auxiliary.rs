@@ -66,7 +66,8 @@ impl Auxiliary {
         let [repetitions_stamp, tests_stamp] = [&repeated, experiment.settings()].map(|settings| {
             let mut conditions = params.clone();
             settings.clone_into(&mut conditions.values);
-            machine::stable_hash(&conditions.to_pairs())
+            // A link leaves out default regions, which other settings choose.
+            machine::stable_hash(&(conditions.to_pairs(), params.values.preferred_regions()))
         });
         if repetitions_stamp != self.repetitions_stamp {
             self.job = None;

@@ -110,7 +110,7 @@ impl Outcome for VotingOutcome<'_> {
                 (
                     open,
                     tr!("Only {value} can win"),
-                    tr!("No voter has decided yet, but every voter will adopt {value}."),
+                    tr!("No voter has decided yet, but all will adopt {value} in the next round."),
                 )
             }
             Finding::Decided(value) => {

@@ -101,7 +101,7 @@ impl Game {
             let is_decided =
                 voters::all().filter_map(|it| world.state(it)).all(|it| it.decided.is_some());
             if is_decided || round > self.rounds {
-                return (setup, at + voters::rest(LATENCY));
+                return (setup, if round > 1 { at + voters::rest(LATENCY) } else { at });
             }
             let interventions = self.interventions(&world, round, moves).into_iter();
             setup.inputs.extend(interventions.map(|intervention| Input { at, intervention }));

@@ -108,6 +108,11 @@ fn the_result_confirms_that_the_reader_has_restored_the_tie() {
 }
 
 #[test]
+fn a_step_of_the_proof_has_nothing_to_play() {
+    assert_eq!(voters("proof=orders").end(), Time::ZERO);
+}
+
+#[test]
 fn each_edge_of_the_triangle_edits_the_rule_and_the_other_choices_name_their_protocol() {
     for (give, result, heading) in [
         ("live", "No process ever decides", "Rule: decide on three equal votes"),

@@ -50,7 +50,10 @@ impl Proof {
         };
         for (run, tail) in tails.into_iter().enumerate() {
             let cell = |row: Rect| row.column(run, 2, 24.0);
-            let tip = Point::new(cell(states).center().x, states.y);
+            // The arrow keeps clear of the pivot's letter.
+            let shift =
+                if self.step == Step::Moments { 0.0 } else { [-RADIUS, -2.0 * RADIUS][run] };
+            let tip = Point::new(cell(states).center().x + shift, states.y);
             draw_arrow(scene, &[tail, tip], Color::Muted);
             if self.step != Step::Starts {
                 let (left, right) = cell(fork).split_left(tail.lerp(tip, 0.45).x - cell(fork).x);
@@ -131,7 +134,13 @@ impl Proof {
             return;
         }
         let row = state.draw_in(scene, Row::new(cell.center(), VOTERS, RADIUS), Color::Gray);
-        scene.circle(row.slot(PIVOT.index()), RADIUS + 1.0, Style::stroke(Color::Ink, 2.5));
+        let pivot = row.slot(PIVOT.index());
+        scene.circle(pivot, RADIUS + 1.0, Style::stroke(Color::Ink, 2.5));
+        scene.text_middle(
+            pivot.offset(6.0, -ROW / 2.0 - LINE / 2.0),
+            PIVOT.to_string(),
+            TEXT.bold(),
+        );
         let claim = tr!("Claim: only {value} can win", value = bit(run as u8));
         scene.fit_text(below, &[&claim], TEXT);
     }
