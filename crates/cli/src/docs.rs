@@ -108,6 +108,7 @@ fn generate(name: &str) -> Option<String> {
         // Only a folder that an earlier release has written has this region.
         "diagrams" => diagram_pages::index(),
         "shared-parameters" => diagram_pages::parameters(&shared_parameters::SHARED),
+        "summaries" => diagram_pages::summaries(),
         "models" => catalogue::models(),
         "glossary" => catalogue::glossary(),
         "help" => help(),

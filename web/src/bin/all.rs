@@ -1,5 +1,4 @@
-//! The WebAssembly module with all diagrams and the compiler of scenarios, for pages that show
-//! several diagrams.
+//! The WebAssembly module with all diagrams, for pages that show several of them.
 
 fn main() {
     bivalent_web::run(catalogue::ENTRIES.to_vec());

@@ -70,6 +70,29 @@ pub fn parameters(specs: &[Spec]) -> String {
     out
 }
 
+/// Returns the link to a diagram's summary, for the run with which its page starts.
+fn summary_link(id: &str) -> Link {
+    let start = lessons::of(id).first_example();
+    let moment = Some(start.at.as_us());
+    Link { panes: SUMMARY.to_owned(), moment, ..Link::parse(&start.link).0 }
+}
+
+/// Returns a section for each diagram, with its summary as HTML and as a block for mdBook.
+pub fn summaries() -> String {
+    let mut out = String::new();
+    for Entry { id, title, panes, .. } in ENTRIES {
+        let about = panes.iter().find(|pane| pane.id == SUMMARY).map_or("", |pane| pane.about);
+        let (link, page) = (summary_link(id), file_name(id));
+        let _ = writeln!(
+            out,
+            "\n## {title}\n\n{about} [`{id}`]({page}) lists its labels and settings.\n\n\
+             ```html\n<bivalent-figure bare src=\"{link}\"></bivalent-figure>\n```\n\n\
+             ````markdown\n```bivalent\n{link}\nbare\n```\n````"
+        );
+    }
+    out
+}
+
 /// Returns the table of the main picture's panes, and the list of the summary's labels.
 fn panes(entry: &Entry) -> String {
     let Entry { id, panes, labels, .. } = entry;
@@ -77,9 +100,7 @@ fn panes(entry: &Entry) -> String {
     if panes.is_empty() {
         return out;
     }
-    let start = lessons::of(id).first_example();
-    let moment = Some(start.at.as_us());
-    let summary = Link { panes: SUMMARY.to_owned(), moment, ..Link::parse(&start.link).0 };
+    let summary = summary_link(id);
     let _ = writeln!(
         out,
         "\n**[Panes](links.md#panes):** this link shows only the summary, for the run with which \

@@ -5,7 +5,9 @@ use super::sides::{self, SideOutcome};
 use super::target::CapTarget;
 use diagram_kit::cast;
 use diagram_kit::parts::text::attributes;
-use diagram_kit::summary::{draw_label, mark_this_run, this_run_size};
+use diagram_kit::summary::{
+    self, CORNER_RADIUS, draw_box, draw_label, mark_this_run, this_run_size,
+};
 use figure::panes::Label;
 use i18n::tr;
 use scene::layout::Span::{Fixed, Share};
@@ -26,20 +28,15 @@ const AP_PRODUCTS: Label = Label { id: "ap-products", text: tr!(const "Dynamo, C
 pub const LABELS: &[Label] =
     &[PARTITION, FORCED, CP, CP_RULE, CP_PRODUCTS, AP, AP_RULE, AP_PRODUCTS];
 
-/// The largest size of the summary. A larger pane has it in its middle.
-const SIZE_MAX: (f32, f32) = (820.0, 430.0);
 /// The smallest width of a card in which the sides of the partition are next to each other.
 const WIDE_CARD_MIN: f32 = 250.0;
 /// The width of a rule in a narrow zone.
 const RULE_WIDTH: f32 = 136.0;
-const CORNER_RADIUS: f32 = 10.0;
 
 /// Draws the summary into the present pane. `reports` has the runs of the CP and the AP
 /// store, unless a run is too long.
 pub fn draw(chosen: Mode, reports: [Option<ClusterReport<'_>>; 2], scene: &mut Scene) {
-    let (bounds, text) = (scene.bounds(), scene.typography());
-    let (width, height) = (bounds.w.min(SIZE_MAX.0), bounds.h.min(SIZE_MAX.1));
-    let area = Rect::around(bounds.center(), width / 2.0, height / 2.0).inset(1.0, 1.0);
+    let (area, text) = (summary::area(scene), scene.typography());
     let cause_height = (area.h * 0.16).max(text.heading.font.size + text.label.font.size + 15.0);
     let [top, _, zones] =
         area.rows([Fixed(cause_height), Fixed((area.h * 0.12).max(30.0)), Share(1.0)], 0.0);
@@ -59,11 +56,6 @@ pub fn draw(chosen: Mode, reports: [Option<ClusterReport<'_>>; 2], scene: &mut S
             mark_this_run(scene, Point::new(x, zone.y - mark_height * 0.2));
         }
     }
-}
-
-fn draw_box(scene: &mut Scene, rect: Rect, color: Color) {
-    scene.rect(rect, CORNER_RADIUS, Style::fill(color).alpha(32));
-    scene.rect(rect, CORNER_RADIUS, Style::stroke(color, 1.5));
 }
 
 /// Draws one branch of the fork, from `start` down to a zone.

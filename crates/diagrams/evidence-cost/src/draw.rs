@@ -5,12 +5,14 @@
 
 use super::costs::{self, Cost, Costs};
 use super::diagram::EvidenceCost;
+use super::narration::MeasuredRun;
 use super::params::EvidenceKind;
 use super::target::CostTarget;
 use super::trade_off::{self, DragHandle, draw_cheapest, draw_selected};
-use super::{ViewId, rankings, strip};
+use super::{ViewId, rankings, strip, summary};
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
-use figure::{Frame, LegendSymbol};
+use figure::panes::{Place, SUMMARY};
+use figure::{Frame, LegendSymbol, Pane};
 use i18n::tr;
 use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle, format_short};
 use scene::{Color, Rect, Scene, Shape, Style};
@@ -29,6 +31,26 @@ pub const SYMBOLS: &[LegendSymbol] = &[
     symbol("lifetime", tr!(const "time left in the lifetime"), |scene| {
         diagram_kit::cast::timer(scene, (MIDDLE, 3.0), 0.7, Color::Blue);
     }),
+];
+
+const STAGE: Pane = Pane {
+    place: Place::Above(122.0),
+    ..Pane::new("stage", tr!(const "Measured run"), (290.0, 122.0))
+        .about(tr!(const "A node renews its evidence until it crashes, and the others then wait."))
+};
+
+const CHART: Pane = Pane::new("chart", tr!(const "Yearly cost"), (290.0, 158.0))
+    .about(tr!(const "The costs of messages and of downtime add up to a U-shaped curve."));
+
+/// The panes, in the order of their places.
+pub const PANES: &[Pane] = &[
+    STAGE,
+    CHART,
+    Pane {
+        is_default: false,
+        ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 290.0))
+            .about(tr!(const "Kinds of evidence are points in a chart of their cost and lifetime."))
+    },
 ];
 
 /// The smallest value that is plotted, because a logarithmic axis cannot show zero.
@@ -61,7 +83,7 @@ impl Charts<'_> {
         }
         match view {
             ViewId::TradeOff => {
-                return Some(trade_off::draw(params, self.costs, self.playhead, area, scene));
+                return self.draw_panes(scene);
             }
             ViewId::Rate => {
                 let rate = |cost: &Cost| Some(cost.rate.max(LOG_FLOOR));
@@ -82,6 +104,22 @@ impl Charts<'_> {
             }
         }
         None
+    }
+
+    fn draw_panes(&self, scene: &mut Scene) -> Option<DragHandle> {
+        let (params, costs, mut handle) = (self.context.params, self.costs, None);
+        let run = MeasuredRun { params, cost: costs.selected(params), run: &costs.excerpt(params) };
+        scene.draw_panes(&mut |pane, scene| {
+            if pane.id == STAGE.id {
+                strip::draw(run, self.playhead, pane.area, scene);
+            } else if pane.id == CHART.id {
+                let shares = strip::shares(run, self.playhead);
+                handle = Some(trade_off::draw(params, costs, shares, pane.area, scene));
+            } else {
+                summary::draw(params, costs, scene);
+            }
+        });
+        handle
     }
 
     /// Draws one measured value of every kind of evidence against the lifetime.

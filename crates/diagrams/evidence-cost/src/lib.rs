@@ -16,7 +16,8 @@
 //! - `measure` defines the sliders' curves.
 //! - `finding` decides and words the result, and `reason` answers "Why?".
 //! - `params` declares the parameters.
-//! - `trade_off` draws the main picture, `rankings` the comparisons, and `draw` the other views.
+//! - `trade_off` draws the chart, `summary` the kinds of evidence, `rankings` the comparisons, and
+//!   `draw` the panes and the other views.
 //! - `target` lists the objects that a user can point at.
 
 mod costs;
@@ -32,6 +33,7 @@ mod rankings;
 mod reason;
 mod runs;
 mod strip;
+mod summary;
 mod suspicions;
 mod target;
 mod trade_off;
@@ -54,6 +56,8 @@ pub static ENTRY: Entry = Entry {
     controls: &["kind", "life", "harm", "lat", "loss", "crashes"],
     choices: 2,
     views: VIEWS,
+    panes: draw::PANES,
+    labels: summary::LABELS,
     offers: OFFERS,
     retired: &[("history", "cluster")],
     legend: &FULL_LEGEND,

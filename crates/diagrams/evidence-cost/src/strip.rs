@@ -16,13 +16,10 @@ use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
 /// The height of a line of small text.
 const LINE: f32 = 17.0;
 const SMALL: TextStyle = TextStyle::new(13.0);
+/// The largest height of the strip.
+const HEIGHT_MAX: f32 = 200.0;
 /// The height of the timeline and its labels below the network.
 const NARROW_TIMELINE_HEIGHT: f32 = 14.0 + 2.0 * LINE;
-
-/// Returns the height of the strip in a picture that fills `area`.
-pub fn height(area: Rect) -> f32 {
-    (area.h * if area.is_narrow() { 0.41 } else { 0.35 }).min(180.0).round()
-}
 
 /// Draws the mark of the crash.
 pub fn draw_crash(scene: &mut Scene, at: Point) {
@@ -37,8 +34,7 @@ pub fn shares(measured_run: MeasuredRun<'_>, playhead: Time) -> [f32; 2] {
 
 /// Draws the strip at a time of the playhead.
 pub fn draw(measured_run: MeasuredRun<'_>, playhead: Time, area: Rect, scene: &mut Scene) {
-    let floor = Point::new(area.x, area.bottom());
-    scene.line(floor, floor.offset(area.w, 0.0), Style::stroke(Color::Line, 1.0));
+    let area = area.centered(area.w, area.h.min(HEIGHT_MAX));
     let (nodes, timeline) = if area.is_narrow() {
         let (nodes, rest) = area.split_top((area.h - NARROW_TIMELINE_HEIGHT - 4.0).max(0.0));
         (nodes, rest.inset(8.0, 2.0))
@@ -64,17 +60,10 @@ fn draw_title(measured_run: MeasuredRun<'_>, mut room: Rect, scene: &mut Scene) 
         scene.fit_text(first, &wordings.each_ref().map(String::as_str), SMALL.color(Color::Red));
         room = second;
     }
-    let (shown, all) = (
-        measured_run.run.nodes.len() - usize::from(measured_run.is_lease()),
-        measured_run.params.replicas,
-    );
-    let short = tr!("Measured run, lifetime {lifetime}", lifetime = lifetime(measured_run.params));
-    let note = tr!("{shown} of {all} replicas drawn");
-    let full = tr!("{label} ({note})", label = short);
-    let wordings = [&full, &short, tr!("Measured run")];
+    let wordings = [&*tr!("Lifetime: {lifetime}", lifetime = lifetime(measured_run.params))];
     let (mark, rest) = room.split_left(18.0);
     draw_selected(scene, mark.center().offset(-3.0, 0.0), 5.0);
-    scene.fit_text(rest, &wordings[usize::from(shown as u64 == all)..], SMALL.muted());
+    scene.fit_text(rest, &wordings, SMALL.muted());
     let tooltip = tr!("The event log belongs to another run, in which clients use a lease.");
     scene.add_hit(Hit::pointer_only(CostTarget::Title, tooltip, room));
 }

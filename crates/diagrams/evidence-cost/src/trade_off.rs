@@ -1,21 +1,20 @@
-//! Draws the main picture: the yearly cost against the lifetime. The cost of downtime is stacked on
+//! Draws the chart of the yearly cost against the lifetime. The cost of downtime is stacked on
 //! that of messages, so their U-shaped sum is the upper edge.
 //!
 //! *Evidence* is a sign that a node is alive, and is trusted for one *lifetime*. The curves
 //! interpolate between a few measured lifetimes. One point marks the cheapest lifetime, and the
-//! user can drag another, which marks the selected lifetime. A [`strip`] above the chart plays that
+//! user can drag another, which marks the selected lifetime. The strip above the chart plays that
 //! lifetime's run, and the chart emphasizes the cost of the present event.
 
 use super::costs::{self, Cost, Costs, dollars};
 use super::finding::CostOutcome;
-use super::narration::MeasuredRun;
 use super::params::{EvidenceKind, Params};
-use super::strip;
 use super::target::CostTarget;
 use diagram_kit::parts::text::attributes;
 use diagram_kit::plot::Plot;
 use i18n::tr;
 use machine::Time;
+use scene::metrics::text_width;
 use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle, number};
 
 /// The range of the lifetime slider, in seconds.
@@ -25,8 +24,6 @@ const LONGEST: f64 = 30.0;
 const SEGMENTS: u32 = 192;
 /// The number of segments within which a cliff falls through half of the plot.
 const CLIFF_SEGMENTS: usize = 8;
-/// The number of translucent layers that fade the areas.
-const FADE_LAYERS: u8 = 24;
 /// The distance from the draggable point within which a drag can start, in pixels.
 const GRAB_RADIUS: f32 = 18.0;
 /// The room for the dollar signs on the y axis.
@@ -78,20 +75,17 @@ impl DragHandle {
     }
 }
 
-/// Draws the picture, and returns its draggable point.
+/// Draws the chart, and returns its draggable point. `shares` has the parts of the renewals and of
+/// the wait that the playhead has passed.
 pub fn draw(
     params: &Params,
     costs: &Costs,
-    playhead: Time,
+    shares: [f32; 2],
     area: Rect,
     scene: &mut Scene,
 ) -> DragHandle {
-    let measured_run =
-        MeasuredRun { params, cost: costs.selected(params), run: &costs.excerpt(params) };
-    let (top, area) = area.split_top(strip::height(area));
-    strip::draw(measured_run, playhead, top, scene);
-    let shares = strip::shares(measured_run, playhead);
-    let has_prices = !area.is_narrow() || diagram_kit::bars::is_tall(scene);
+    // The strip shows the two costs themselves.
+    let has_prices = scene.panes.len() == 1 && area.h > LOW_PLOT + 100.0;
     let footer_height = if has_prices { 21.0 } else { 0.0 };
     let (area, footer) = area.split_top((area.h - footer_height).max(0.0));
     let mut chart = Chart::new(params, costs, area.split_left(CURRENCY_WIDTH).1);
@@ -268,11 +262,6 @@ impl<'a> Chart<'a> {
         scene.path().polyline(below).close().draw(Style::fill(Color::Blue).alpha(blue));
         let between = total.iter().chain(messages.iter().rev()).copied();
         scene.path().polyline(between).close().draw(Style::fill(Color::Red).alpha(red));
-        // The areas fade out at the top, because the costs go on rising there.
-        for depth in 1..=FADE_LAYERS {
-            let layer = Rect { h: 2.0 * f32::from(depth), ..self.plot.rect }.inset(-1.0, -1.0);
-            scene.rect(layer, 0.0, Style::fill(Color::Surface).alpha(255 / (depth + 1)));
-        }
         let styles = [Style::stroke(Color::Blue, 1.25), Style::stroke(Color::Ink, 3.0)];
         for (curve, style) in curves.iter_mut().zip(styles) {
             // Costs beyond the y axis are clamped to the top edge. The line keeps only one such
@@ -349,7 +338,10 @@ impl<'a> Chart<'a> {
         if lifetime <= SHORTEST {
             text = format!("{text}\n{}", tr!("shortest lifetime tried"));
         }
-        self.draw_callout(scene, (&text, Color::Ink), at, Point::new(0.0, -22.0));
+        let up = Point::new(0.0, -22.0);
+        if !self.try_callout(scene, (&text, Color::Ink), at, up, &DISTANCES) {
+            self.draw_callout(scene, (&format!("{seconds} s"), Color::Ink), at, up);
+        }
         draw_cheapest(scene, at);
         let label = tr!("Cheapest: {seconds} s, about {price} a year");
         let hit = Hit::new(CostTarget::Cheapest, label, Rect::around(at, 9.0, 9.0));
@@ -388,7 +380,7 @@ impl<'a> Chart<'a> {
             true => tr!("False suspicions\nand messages"),
         };
         let crashes = tr!("Downtime\nafter crashes");
-        if rect.h < LOW_PLOT {
+        if rect.h < LOW_PLOT || rect.w < 2.0 * LOW_PLOT {
             let renewals =
                 if has_suspicion_cost { tr!("Messages, false suspicions") } else { renewals };
             return self.draw_key(scene, [renewals, crashes].map(first_line));
@@ -432,8 +424,9 @@ impl<'a> Chart<'a> {
     /// Names the two costs in their colours, beside the title of the y axis.
     fn draw_key(&self, scene: &mut Scene, [renewals, crashes]: [&str; 2]) {
         let (rect, style) = (self.plot.rect, TextStyle::new(13.0).bold().end());
-        let start = rect.x + rect.w * 0.3;
-        let room = Rect::new(start, rect.y - 28.0, rect.right() + 12.0 - start, 18.0);
+        // The title starts to the left of the axis.
+        let start = rect.x + text_width(tr!("Total cost per year"), self.plot.text.font) - 36.0;
+        let room = Rect::new(start, rect.y - 28.0, rect.right() + 18.0 - start, 18.0);
         let red = scene.fit_text(room, &[crashes], style.color(Color::Red));
         let rest = Rect { w: (red.x - room.x - 12.0).max(0.0), ..room };
         scene.fit_text(rest, &[renewals, tr!("Messages")], style.color(Color::Blue));

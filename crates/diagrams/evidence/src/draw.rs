@@ -19,13 +19,28 @@ use diagram_kit::lanes::{self, SpaceTime};
 use diagram_kit::parts::label::{first_fit, try_fit};
 use diagram_kit::parts::symbols::{self, MIDDLE, symbol};
 use diagram_kit::parts::text::{attributes, replica};
+use figure::Pane;
 use figure::names::node::marked;
+use figure::panes::SUMMARY;
 use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol, RunTarget};
 use i18n::tr;
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
 use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
+pub use states::LABELS;
 use store_kit::cluster::{DrawContext, Outage, shared_view};
+
+/// The panes, in the order of their places.
+pub const PANES: &[Pane] = &[
+    Pane::new("stage", tr!(const "Timeline"), (330.0, 290.0)).about(
+        tr!(const "A timeline shows the leases of the replicas, and their writes to the storage."),
+    ),
+    Pane {
+        is_default: false,
+        ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 290.0))
+            .about(tr!(const "A lease passes through the states of a state machine."))
+    },
+];
 
 /// The legend symbols that this diagram adds to those of a cluster.
 pub const LEGEND: &[LegendSymbol] = &[
@@ -168,7 +183,10 @@ impl Picture<'_> {
     fn draw_view(&mut self, view: ViewId, area: Rect, zoom: f32, scene: &mut Scene) {
         let run = self.context.run;
         match view {
-            ViewId::Timeline => timeline::draw(self, area, zoom, scene),
+            ViewId::Timeline => scene.draw_panes(&mut |pane, scene| match pane.id {
+                SUMMARY => states::draw(self, pane.area, scene),
+                _ => timeline::draw(self, pane.area, zoom, scene),
+            }),
             ViewId::States => states::draw(self, area, scene),
             ViewId::Leases => self.draw_lanes(area, self.window(zoom), scene),
             ViewId::Cluster => {

@@ -65,6 +65,8 @@ pub static ENTRY: Entry = Entry {
     charts: CHARTS,
     claims: &[diagram::IN_TIME],
     views: VIEWS,
+    panes: draw::PANES,
+    labels: draw::LABELS,
     offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     bare_shows_sketch: false,

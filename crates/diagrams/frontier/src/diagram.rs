@@ -153,7 +153,7 @@ impl ClusterDiagram for Frontier {
         let user_values = user_values(params, &designs, &context.monitor.report(run, Time::MAX));
         scene.is_provisional = view != ViewId::Messages && !designs.are_all_measured();
         let is_detailed = view != ViewId::Frontier;
-        let chart = Chart { params, designs: &designs, user_values, is_detailed };
+        let chart = Chart { params, designs: &designs, user_values, is_detailed, has_models: true };
         if is_detailed {
             // Other views have no replica to drag.
             self.picture.forget_places();

@@ -19,7 +19,6 @@ use super::measurement::Measurement;
 use super::params::{Axis, Params};
 use super::scale;
 use super::target::FrontierTarget;
-use diagram_kit::cast;
 use diagram_kit::parts::label::{is_free, try_fit};
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use i18n::tr;
@@ -64,14 +63,14 @@ pub const SYMBOLS: &[LegendSymbol] = &[
     symbol("uncertainty", tr!(const "uncertainty of your design's values"), |scene| {
         scene.rect(Rect::around(MIDDLE, 12.0, 6.0), 3.0, UNCERTAINTY);
     }),
-    symbol("lost-message", tr!(const "lost message"), |scene| _ = cast::cross(scene, MIDDLE)),
 ];
 
 const DOMINATED: Style = Style::fill(Color::Gray).alpha(95);
 /// The style of a dominated design that is not linearizable.
 const NOT_LINEARIZABLE: Style = Style::fill(Color::Green).alpha(150);
 const UNCERTAINTY: Style = Style::fill(Color::Blue).alpha(36);
-const IMPOSSIBLE: Style = Style::fill(Color::Red).alpha(36);
+/// The style of a region that a theorem rules out.
+pub const IMPOSSIBLE: Style = Style::fill(Color::Red).alpha(36);
 /// The style of the user's design.
 pub const USER: Style = Style::fill(Color::Blue).outlined(Color::Surface, 1.5);
 /// The style of the user's previous design.
@@ -79,7 +78,8 @@ pub const PREVIOUS: Style = Style::fill(Color::Surface).outlined(Color::Blue, 1.
 const PRODUCT: Style = Style::fill(Color::Surface).outlined(Color::Ink, 1.75);
 /// The style of a design on the frontier.
 pub const UNBEATEN: Style = Style::fill(Color::Yellow).outlined(Color::Ink, 1.25);
-const FRONTIER_LINE: Style = Style::stroke(Color::Yellow, 5.0);
+/// The style of the frontier.
+pub const FRONTIER_LINE: Style = Style::stroke(Color::Yellow, 5.0);
 const POINTER: Style = Style::stroke(Color::Muted, 1.0);
 
 /// The distance up to which a tied design is too close to another to be selected.
@@ -103,6 +103,8 @@ const MARK_CLEARANCE: f32 = 9.0;
 const LABELS_MAX: usize = 3;
 /// The largest number of tick intervals on an axis.
 const TICK_STEPS_MAX: f64 = 6.0;
+/// The smallest distance between two ticks of the vertical axis. Horizontal ones need twice as much.
+const TICK_SPACING_MIN: f32 = 20.0;
 
 /// The data of the chart.
 pub struct Chart<'a> {
@@ -114,6 +116,8 @@ pub struct Chart<'a> {
     pub user_values: [Option<f64>; 2],
     /// True to add the secondary bounds and the designs that are not linearizable.
     pub is_detailed: bool,
+    /// True to mark the models of real systems.
+    pub has_models: bool,
 }
 
 impl Chart<'_> {
@@ -188,7 +192,7 @@ impl Chart<'_> {
             canvas.add_dot_hits();
             canvas.draw_key();
         }
-        Geometry { rect, axes, ends, layer, user, better: better.map(|it| designs.number(it)) }
+        Geometry { rect, axes, ends, layer, user }
     }
 
     /// Returns the largest value that axis number `index` must show. The frontier counts only once
@@ -202,6 +206,23 @@ impl Chart<'_> {
             .filter_map(|it| it.value_or_bound(axis))
             .chain(self.user_values[index])
             .fold(0.0, f64::max)
+    }
+}
+
+/// Draws the ticks of the horizontal or else the vertical axis, which ends at the value `end`.
+pub fn draw_ticks(plot: &Plot, is_x: bool, end: f64, scene: &mut Scene) {
+    let length = if is_x { plot.rect.w / 2.0 } else { plot.rect.h };
+    let steps_max = f64::from(length / TICK_SPACING_MIN).clamp(1.0, TICK_STEPS_MAX);
+    // The step is the first of 1, 2, 5, 10, 20 and so on that is large enough.
+    let mut step = 1.0;
+    for factor in [2.0, 2.5, 2.0].into_iter().cycle() {
+        if step * steps_max >= end {
+            break;
+        }
+        step *= factor;
+    }
+    for value in (0..=(end / step) as u32).map(|index| f64::from(index) * step) {
+        plot.draw_tick(scene, is_x, value / end, format_short(value));
     }
 }
 
@@ -366,18 +387,8 @@ impl Canvas<'_> {
         });
         self.plot.draw_axes(self.scene, &x, &y);
         for (axis_index, end) in self.ends.into_iter().enumerate() {
-            // The step is the first of 1, 2, 5, 10, 20 and so on that is large enough.
-            let mut step = 1.0;
-            for factor in [2.0, 2.5, 2.0].into_iter().cycle() {
-                if step * TICK_STEPS_MAX >= end {
-                    break;
-                }
-                step *= factor;
-            }
-            let count =
-                if self.has_values(self.axes[axis_index]) { (end / step) as u32 + 1 } else { 0 };
-            for value in (0..count).map(|index| f64::from(index) * step) {
-                self.plot.draw_tick(self.scene, axis_index == 0, value / end, format_short(value));
+            if self.has_values(self.axes[axis_index]) {
+                draw_ticks(&self.plot, axis_index == 0, end, self.scene);
             }
         }
         let progress = self.chart.designs.progress().map(|percent| tr!("Measuring: {percent} %"));

@@ -14,7 +14,8 @@
 //! - `designs` schedules the measurements and computes the frontier.
 //! - `finding` decides if the user's design is on the frontier, and `ranking` words that result.
 //! - `measure` samples the user's design for the sliders' curves.
-//! - `picture` puts the maps beside the chart, `map` draws one of them, and `placement` edits it.
+//! - `picture` draws the panes, `map` draws one design, and `placement` edits it.
+//! - `summary` draws the three zones.
 //! - `followed_request` chooses the request that travels on a map, and `reason` answers "Why?".
 //! - `draw` draws the chart, and `bounds` defines the regions that theorems rule out.
 //! - `scale` chooses the ranges of the axes, and `narration` describes the main run.
@@ -43,6 +44,7 @@ mod picture;
 mod placement;
 mod reason;
 mod scale;
+mod summary;
 mod target;
 mod text_alternative;
 
@@ -69,6 +71,8 @@ pub static ENTRY: Entry = Entry {
     controls: &["store", "x", "y", "scale", "loss", "crash"],
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,
+    panes: picture::PANES,
+    labels: summary::LABELS,
     offers: OFFERS,
     retired: &[("history", "lanes")],
     legend: &FULL_LEGEND,

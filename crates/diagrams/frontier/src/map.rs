@@ -5,6 +5,7 @@
 //! be selected.
 
 mod live;
+mod network;
 mod places;
 
 pub use live::Live;
@@ -14,13 +15,12 @@ use super::followed_request::FollowedRequest;
 use super::measurement::Measurement;
 use super::params::Axis;
 use super::target::FrontierTarget;
-use diagram_kit::cast::{self, Fill, Message, Node, Status, Value};
+use diagram_kit::cast;
 use diagram_kit::parts::label::try_fit;
 use diagram_kit::plot::Plot;
-use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
-use scene::{Color, Hit, Point, Rect, Scene, Style, Target, TextStyle};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 use store_kit::geography::{Map, Sites};
 
 /// The colour of a followed request's route, of its stopwatch and of its bar in the chart.
@@ -45,7 +45,7 @@ pub struct DesignMap<'a> {
     /// The design's values and the chart's axes, once the playhead rests.
     pub charted: Option<(&'a Measurement, [Axis; 2])>,
     /// The state of the main run, for the user's design.
-    pub live: Option<Live<'a>>,
+    pub live: Option<&'a Live<'a>>,
 }
 
 /// Returns the position of the mark that identifies a map's design in the chart.
@@ -78,23 +78,21 @@ impl DesignMap<'_> {
         self.draw_heading(heading, scene);
         let mut room = Plot::over(land);
         self.draw_route(&places, scene);
-        if let Some(live) = &self.live {
-            live.draw_network(self.sites, &places, scene);
+        if let Some(live) = self.live {
+            live.draw_free_regions(self.sites, &places, scene);
         }
-        self.draw_nodes(&places, scene);
-        let reach = places.radius + 2.0;
-        room.occupied.extend(places.nodes.iter().map(|at| Rect::around(*at, reach, reach)));
-        self.draw_note(&mut room, scene);
-        self.draw_names(&places, &mut room, scene);
-        if let Some(live) = &self.live {
-            live.draw_other_requests(
-                self.followed_request.map(|(followed_request, _)| followed_request),
-                &places,
-                &mut room,
-                scene,
-            );
-        }
-        self.draw_messages(&places, scene);
+        self.draw_network(&places, land, scene, &mut |scene| {
+            let reach = places.radius + 2.0;
+            room.occupied.extend(places.nodes.iter().map(|at| Rect::around(*at, reach, reach)));
+            room.avoid_texts(scene);
+            self.draw_note(&mut room, scene);
+            self.draw_names(&places, &mut room, scene);
+            if let Some(live) = self.live {
+                live.draw_selection(&places, scene);
+                let followed_request = self.followed_request.map(|(request, _)| request);
+                live.draw_other_request(followed_request, &places, &mut room, scene);
+            }
+        });
         places
     }
 
@@ -137,11 +135,13 @@ impl DesignMap<'_> {
             scene.circle(home, 3.0, Style::fill(Color::Gray));
         }
         let Some((followed_request, now)) = self.followed_request else { return };
-        for message in followed_request.messages.iter().filter(|it| it.sent <= now) {
-            let (from, to) = places.path((message.from, message.to), message.loss.is_some());
+        for message in
+            followed_request.messages.iter().filter(|it| it.sent <= now && it.loss.is_none())
+        {
+            let (from, to) = places.path((message.from, message.to));
             let share = cast::progress(message.sent, message.ended.unwrap_or(now), now);
             scene.line(from, from.lerp(to.toward(from, 4.0), share), Style::stroke(WAITING, 2.25));
-            if share >= 1.0 && message.loss.is_none() {
+            if share >= 1.0 {
                 scene.arrow_head(from, to, 5.5, Style::fill(WAITING));
                 if self.live.is_some() {
                     let ([label, _], head) =
@@ -150,40 +150,6 @@ impl DesignMap<'_> {
                         (FrontierTarget::Hop(message.id), Rect::around(head, 2.0, 2.0));
                     scene.add_hit(Hit::pointer_only(target, label, rect).symbol("waiting-time"));
                 }
-            }
-        }
-    }
-
-    /// Draws the replicas and the users. A replica has its letter inside, because no value matters.
-    fn draw_nodes(&self, places: &Places, scene: &mut Scene) {
-        for id in NodeSet::first(places.nodes.len()).iter() {
-            let (body, is_leader) = (places.body(id), self.leaders.contains(id));
-            let live = self.live.as_ref();
-            let status = live.map_or(Status::Running, |it| it.status(id));
-            if id.index() >= self.sites.servers.len() {
-                let is_followed = self.followed_user() == Some(id);
-                let size = places.radius * if is_followed { 0.95 } else { 0.7 };
-                cast::person(scene, body.center(), size, status);
-            } else {
-                let letter = live.map(|it| it.report.names.name(id)).unwrap_or_default();
-                // An author's name has no room inside the circle.
-                let is_renamed = scene.names.iter().any(|(id, _)| *id == letter);
-                let value = Value::new(if is_renamed { "" } else { &letter }, Fill::Hollow);
-                cast::node_body(scene, body, &value, status);
-                if is_leader {
-                    scene.circle(
-                        body.center(),
-                        places.radius + 3.5,
-                        Style::stroke(Color::Ink, 1.5),
-                    );
-                }
-                let was_down = live.is_some_and(|it| it.was_down(id));
-                let node = Node { target: Target::default(), name: "", value, status, was_down };
-                // A small circle has no room for the mark beside its letter.
-                node.draw_name(scene, body.inset(-4.0, -4.0), &[], &|_| false);
-            }
-            if let Some(live) = live {
-                live.add_node(self.sites, id, is_leader, body, scene);
             }
         }
     }
@@ -197,7 +163,7 @@ impl DesignMap<'_> {
             .iter()
             .flat_map(|(followed_request, _)| &followed_request.messages)
         {
-            let (from, to) = places.path((message.from, message.to), false);
+            let (from, to) = places.path((message.from, message.to));
             room.keep_clear(from, to);
         }
         let route = start..room.occupied.len();
@@ -235,41 +201,9 @@ impl DesignMap<'_> {
         }
     }
 
-    /// Returns the name of a replica's region, with its role or its past crash below.
+    /// Returns the name of a replica's region, with its role below.
     fn name(&self, server: NodeId) -> String {
         let region = self.sites.region_name_of(server);
-        if self.leaders.contains(server) {
-            tr!("{region}\nleader")
-        } else if self.live.as_ref().is_some_and(|it| it.was_down(server)) {
-            format!("{region}\n{}", tr!("was down"))
-        } else {
-            region.to_owned()
-        }
-    }
-
-    /// Draws the followed request's messages in flight. A lost message stays at its cross.
-    fn draw_messages(&self, places: &Places, scene: &mut Scene) {
-        let Some((followed_request, now)) = self.followed_request else { return };
-        // The key messages are those of the main run, whose ids mean nothing in another design's.
-        let key_messages = std::mem::take(&mut scene.beat.key_messages);
-        for it in followed_request.messages.iter().filter(|it| it.sent <= now) {
-            let (path, ended) =
-                (places.path((it.from, it.to), it.loss.is_some()), it.ended.unwrap_or(now));
-            let target = RunTarget::Message(it.id).into();
-            let message =
-                Message { target, value: Value::new(followed_request.word(it), Fill::Hollow) };
-            let rect = match it.loss {
-                _ if now < ended => message.draw(scene, path, cast::progress(it.sent, ended, now)),
-                Some(_) => message.draw_lost(scene, path),
-                None => continue,
-            };
-            if self.live.is_some() {
-                let symbol = if now < ended { "" } else { "lost-message" };
-                scene.add_hit(
-                    Hit::pointer_only(message.target, tr!("message"), rect).symbol(symbol),
-                );
-            }
-        }
-        scene.beat.key_messages = key_messages;
+        if self.leaders.contains(server) { tr!("{region}\nleader") } else { region.to_owned() }
     }
 }

@@ -1,29 +1,58 @@
-//! The main picture: the map of the user's design and that of a *rival*, beside the chart.
+//! The panes of the main picture: the map of the user's design, that of a *rival*, and the chart.
 //!
 //! The rival is the design that the reader points at, or else a better design, or else the previous
 //! one. Both [followed requests](FollowedRequest) start together, and each grows a bar towards its
 //! design in the chart.
 
 use super::draw::{Chart, Geometry, PREVIOUS, UNBEATEN, USER, user_name};
+use super::finding::Finding;
 use super::followed_request::{FollowedRequest, FollowedRequests, MOMENT};
 use super::map::{self, DesignMap, Live, Places};
 use super::measurement::Measurement;
 use super::params::Params;
 use super::placement;
 use super::plans::Plan;
+use super::summary;
 use super::target::FrontierTarget;
-use figure::Action;
+use figure::panes::{Place, SUMMARY};
+use figure::{Action, Pane};
 use i18n::tr;
 use machine::{NodeSet, Ratio, Time};
-use scene::layout::Span::Share;
 use scene::{Color, Hit, Point, Rect, Scene, Shape, Style};
 use store_kit::geography::{Map, Sites};
 
-/// The maps' share of the width, and on a phone the one map's share of the height.
-const MAP_WIDTH_SHARE: f32 = 0.46;
-const MAP_HEIGHT_SHARE: f32 = 0.41;
-/// The least height that has room for two maps.
-const TWO_MAPS_HEIGHT: f32 = 300.0;
+const STAGE: Pane = Pane {
+    group_label: tr!(const "Maps"),
+    ..Pane::new("stage", tr!(const "Map"), (290.0, 150.0))
+        .about(tr!(const "A map shows the replicas of one design, and the route of a request."))
+};
+
+const RIVAL: Pane = Pane {
+    group_label: tr!(const "Maps"),
+    ..Pane::new("rival", tr!(const "Another design"), (290.0, 150.0))
+        .about(tr!(const "A second map shows a better design, or the previous one."))
+};
+
+const CHART: Pane = Pane {
+    place: Place::Above(230.0),
+    ..Pane::new("chart", tr!(const "Chart"), (290.0, 230.0)).about(
+        tr!(const "Each design is a dot in a chart of two costs, and the best form a frontier."),
+    )
+};
+
+/// The panes, in the order of their places.
+pub const PANES: &[Pane] = &[
+    CHART,
+    STAGE,
+    RIVAL,
+    Pane {
+        is_default: false,
+        ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 290.0)).about(tr!(
+            const "The times of reads and writes have three zones: impossible, the frontier, and \
+                   trivial."
+        ))
+    },
+];
 
 /// The reason for which a design is the rival.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -67,83 +96,81 @@ impl Picture {
         coasts: &Map,
         scene: &mut Scene,
     ) {
-        let (params, designs, area) = (chart.params, chart.designs, scene.bounds());
+        let (params, designs) = (chart.params, chart.designs);
         if self.params.as_ref() != Some(params) {
             *self = Self { params: Some(params.clone()), ..Self::default() };
         }
-        let (maps, chart_area) = match area.is_narrow() {
-            true => area.split_top((area.h * MAP_HEIGHT_SHARE).round()),
-            false => area.split_left((area.w * MAP_WIDTH_SHARE).round()),
-        };
-        let maps = maps.inset(6.0, if area.is_narrow() { 0.0 } else { 6.0 });
-        let geometry = self.draw_chart(chart, chart_area, scene);
-        let usual = usual_rival(chart, &geometry);
-        // The second map keeps its place while a better design may still be found.
-        let is_expected = !designs.are_all_measured() && !params.values.is_too_noisy();
-        let is_split = maps.h >= TWO_MAPS_HEIGHT && (usual.is_some() || is_expected);
-        let [own_area, rival_area] =
-            if is_split { maps.rows([Share(1.0); 2], 6.0) } else { [maps; 2] };
+        // The chart comes first, because a playback reuses the scene that has only the chart.
+        let mut geometry = None;
+        scene.draw_panes(&mut |pane, scene| {
+            if pane.id == CHART.id {
+                geometry = Some(self.draw_chart(chart, scene));
+            }
+        });
+        let has_own_pane = scene.pane(RIVAL.id).is_some();
+        let usual = usual_rival(chart);
         let pointed =
-            pointed_design(chart, scene).filter(|_| is_split || scene.highlights.len() == 1);
+            pointed_design(chart, scene).filter(|_| has_own_pane || scene.highlights.len() == 1);
         let rival = match pointed {
             Some(design) => usual
                 .filter(|(it, _)| it.plan == design.plan)
                 .or(Some((design, RivalKind::Pointed))),
-            None => usual.filter(|_| is_split),
+            None => usual.filter(|_| has_own_pane),
         };
         let (sites, now) = (params.texts.sites(), live.report.now);
         let is_resting = followed_request.is_some_and(|it| now >= it.ended.max(MOMENT));
-        let followed_request = followed_request.map(|followed_request| (followed_request, now));
+        let own = followed_request.map(|followed_request| (followed_request, now));
         self.prepare_rival(params, rival.map(|(design, _)| &design.plan));
-        let rival_followed_request =
-            self.rival.as_ref().and_then(|(_, it)| alongside(it.shown(params)?, followed_request?));
-        if let Some((followed_request, at)) = followed_request.zip(geometry.user) {
-            geometry.draw_bar(followed_request, at, FrontierTarget::Request, scene);
-        }
-        if let Some((design, kind)) = rival {
-            if let Some(followed_request) = rival_followed_request {
-                geometry.draw_bar(
-                    followed_request,
-                    geometry.position(design),
-                    FrontierTarget::RivalRequest,
-                    scene,
-                );
+        let other = self.rival.as_ref().and_then(|(_, it)| alongside(it.shown(params)?, own?));
+        if let Some(geometry) = geometry {
+            if let Some((request, at)) = own.zip(geometry.user) {
+                geometry.draw_bar(request, at, FrontierTarget::Request, scene);
             }
-            draw_rival(
-                params,
-                (design, kind),
-                rival_followed_request,
-                is_resting,
-                coasts,
-                rival_area,
-                scene,
-            );
-        } else if is_split {
-            map::draw_land(sites, None, coasts, rival_area, scene);
+            if let Some((request, (design, _))) = other.zip(rival) {
+                let at = geometry.position(design);
+                geometry.draw_bar(request, at, FrontierTarget::RivalRequest, scene);
+            }
         }
-        if is_split || rival.is_none() {
-            let (title, key) = ((user_name(scene), Color::Blue), map::key_position(own_area));
-            scene.mark(key, Shape::Diamond, 8.5, USER);
-            scene.add_hit(Hit::pointer_only(
-                FrontierTarget::UserMap,
-                title.0,
-                Rect::around(key, 9.0, 9.0),
-            ));
-            let (note, leaders) = (&note(params, &live, followed_request), live.leaders());
-            let charted = designs.user_design().zip(is_resting.then(|| params.values.axes()));
-            let live = Some(live);
-            let map =
-                DesignMap { sites, coasts, title, note, leaders, followed_request, charted, live };
-            self.places = Some(map.draw(own_area, scene));
+        let cites_chart = is_resting && geometry.is_some();
+        let mut places = None;
+        scene.draw_panes(&mut |pane, scene| match (pane.id, rival) {
+            (SUMMARY, _) => summary::draw(params, designs, scene),
+            (id, _) if id == CHART.id => {}
+            // Without its own pane, a design that the reader points at takes the user's map.
+            (id, Some(rival)) if id == RIVAL.id || !has_own_pane => {
+                draw_rival(params, rival, other, cites_chart, coasts, pane.area, scene);
+            }
+            (id, None) if id == RIVAL.id => draw_no_rival(chart, coasts, pane.area, scene),
+            _ => {
+                let (title, key) = ((user_name(scene), Color::Blue), map::key_position(pane.area));
+                scene.mark(key, Shape::Diamond, 8.5, USER);
+                let rect = Rect::around(key, 9.0, 9.0);
+                scene.add_hit(Hit::pointer_only(FrontierTarget::UserMap, title.0, rect));
+                let map = DesignMap {
+                    sites,
+                    coasts,
+                    title,
+                    note: &note(params, &live, own),
+                    leaders: live.leaders(),
+                    followed_request: own,
+                    charted: designs.user_design().zip(cites_chart.then(|| params.values.axes())),
+                    live: Some(&live),
+                };
+                places = Some(map.draw(pane.area, scene));
+            }
+        });
+        // A reader who points at a design can still drag in the user's map.
+        if places.is_some() || scene.pane(STAGE.id).is_none() {
+            self.places = places;
         }
     }
 
-    fn draw_chart(&mut self, chart: &Chart<'_>, area: Rect, scene: &mut Scene) -> Geometry {
+    fn draw_chart(&mut self, chart: &Chart<'_>, scene: &mut Scene) -> Geometry {
         let inputs = (chart.designs.measured().count(), chart.user_values);
         let is_current = |it: &DrawnChart| {
             scene.is_playing
-                && (it.inputs, it.scene.bounds(), it.scene.print)
-                    == (inputs, scene.bounds(), scene.print)
+                && (it.inputs, &it.scene.panes, it.scene.print)
+                    == (inputs, &scene.panes, scene.print)
         };
         self.chart.take_if(|it| !is_current(it));
         if let Some(drawn) = &self.chart {
@@ -152,7 +179,9 @@ impl Picture {
             scene.hits.clone_from(&drawn.scene.hits);
             return drawn.geometry;
         }
-        let geometry = chart.draw(area, scene);
+        // Beside the user's map alone, the chart is about that design and leaves out the models.
+        let has_models = scene.pane(STAGE.id).is_none() || scene.pane(RIVAL.id).is_some();
+        let geometry = Chart { has_models, ..*chart }.draw(scene.bounds(), scene);
         self.chart =
             scene.is_playing.then(|| DrawnChart { inputs, scene: scene.clone(), geometry });
         geometry
@@ -179,9 +208,12 @@ impl Picture {
 }
 
 /// Returns the rival while the reader points at no design.
-fn usual_rival<'a>(chart: &Chart<'a>, geometry: &Geometry) -> Option<(&'a Measurement, RivalKind)> {
+fn usual_rival<'a>(chart: &Chart<'a>) -> Option<(&'a Measurement, RivalKind)> {
     let designs = chart.designs;
-    let better = geometry.better.and_then(|number| designs.measurement(number));
+    let better = match Finding::of(chart.params, designs) {
+        Finding::Behind(_, better) => Some(better),
+        _ => None,
+    };
     let previous = designs.previous().filter(|it| it.is_plottable(chart.params.values.axes()));
     let rival =
         better.map(|it| (it, RivalKind::Better)).or(previous.map(|it| (it, RivalKind::Previous)));
@@ -209,17 +241,26 @@ fn alongside<'a>(
     Some((rival, if is_resting { rival.ended } else { rival.request.invoked + elapsed }))
 }
 
+/// Draws the empty map of a design that has no rival, or none yet.
+fn draw_no_rival(chart: &Chart<'_>, coasts: &Map, area: Rect, scene: &mut Scene) {
+    map::draw_land(chart.params.texts.sites(), None, coasts, area, scene);
+    if chart.designs.are_all_measured() {
+        let text = tr!("No design is clearly better");
+        scene.fit_text(area.inset(8.0, 8.0), &[text], scene.typography().label);
+    }
+}
+
 fn draw_rival(
     params: &Params,
     (design, kind): (&Measurement, RivalKind),
     followed_request: Option<(&FollowedRequest, Time)>,
-    is_resting: bool,
+    cites_chart: bool,
     coasts: &Map,
     area: Rect,
     scene: &mut Scene,
 ) {
     let plan = &design.plan;
-    let charted = is_resting.then(|| (design, params.values.axes()));
+    let charted = cites_chart.then(|| (design, params.values.axes()));
     let mut sites: Sites = params.texts.sites().clone();
     sites.move_replicas(&plan.regions);
     let (title, shape, style) = match kind {

@@ -1,4 +1,4 @@
-//! The main picture: the services in a row, and the guarantees that change on the way through them.
+//! The panes of the main picture: the services in a row, and the guarantees that change on the way through them.
 //!
 //! The stores are on the left and the clients on the right. Below the services, each guarantee has a
 //! *lane*, which is divided into *bands*: wide while the guarantee is intact, narrower once it is
@@ -11,9 +11,12 @@ use super::lattice::Axis;
 use super::layout::Layout;
 use super::result::{self, Measurement};
 use super::stages::not_offered;
+use super::summary;
 use super::target::ChainTarget;
 use super::traffic::draw_flights;
 use super::trips::Trip;
+use figure::Pane;
+use figure::panes::{Place, SUMMARY};
 use i18n::tr;
 use scene::metrics::text_width;
 use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
@@ -31,6 +34,25 @@ const BAND_LABEL_WIDTH: f32 = 150.0;
 /// The room for the glyph before a label.
 const GLYPH_WIDTH: f32 = 24.0;
 
+const STAGE: Pane = Pane::new("stage", tr!(const "Services"), (280.0, 140.0))
+    .about(tr!(const "Requests pass from the clients through a chain of services to a store."));
+
+/// The panes, in the order of their places.
+pub const PANES: &[Pane] = &[
+    STAGE,
+    Pane {
+        place: Place::Below,
+        ..Pane::new("lanes", tr!(const "Guarantees"), (280.0, 140.0))
+            .about(tr!(const "Each guarantee has a lane, which narrows or ends at a service."))
+    },
+    Pane {
+        is_default: false,
+        ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 290.0)).about(tr!(
+            const "A table has each service's guarantees, and their meet: the weakest in each row."
+        ))
+    },
+];
+
 /// The data from which the main picture is drawn.
 pub struct Lanes<'a> {
     pub diagram: &'a Guarantees,
@@ -43,46 +65,74 @@ pub struct Lanes<'a> {
 }
 
 impl Lanes<'_> {
-    /// Draws the picture over the whole scene.
+    /// Draws the chosen panes.
     pub fn draw(&self, monitor: &ClusterMonitor, scene: &mut Scene) {
-        let layout = Layout::new(self, scene);
-        let row = |index| layout.lanes.row(index, AXES.len(), 0.0);
-        // A line joins each service to the last band that it ends.
+        let mut staged = None;
+        scene.draw_panes(&mut |pane, scene| {
+            if pane.id == STAGE.id {
+                let layout = staged.insert(Layout::new(self, scene));
+                let flights = self.flights(layout);
+                self.add_trip_hit(layout, scene);
+                self.draw_services(layout, &flights, scene);
+                self.draw_clients(layout, scene);
+                self.draw_replicas(layout, monitor, scene);
+                draw_flights(&flights, scene);
+            } else if pane.id == SUMMARY {
+                summary::draw(self, scene);
+            } else if let Some(layout) = &staged {
+                Self::draw_joints(layout, pane.area, scene);
+                self.draw_lanes(layout, pane.area, scene);
+            } else {
+                // Without the stage, a heading names the service at which a band ends.
+                let (layout, (header, area)) =
+                    (Layout::new(self, scene), pane.area.split_top(16.0));
+                for (index, stage) in layout.stages.iter().enumerate() {
+                    let names = stage
+                        .services
+                        .first()
+                        .map(|it| self.canvas.graph.box_label(*it, stage.merged.len() + 1));
+                    let room = Rect { y: header.y, h: header.h, ..layout.column(index) };
+                    scene.fit_text(room, &[&names.unwrap_or_default()], SMALL.bold().middle());
+                }
+                self.draw_lanes(&layout, area, scene);
+            }
+        });
+    }
+
+    /// Joins each service to the last band that it ends.
+    fn draw_joints(layout: &Layout, area: Rect, scene: &mut Scene) {
         for (before, stage) in layout.stages.iter().zip(&layout.stages[1..]) {
             let changed = AXES.iter().rposition(|it| before.vector[*it] != stage.vector[*it]);
             if let Some((index, service)) = changed.zip(stage.services.last()) {
-                let place = layout.place(*service);
+                let (place, row) = (layout.place(*service), area.row(index, AXES.len(), 0.0));
                 // On a phone, the line would cross the labels of the lanes above.
-                let end = if scene.is_narrow() { layout.lanes.y } else { row(index).center().y };
+                let end = if layout.is_narrow { area.y } else { row.center().y };
                 let [from, to] =
                     [place.label.bottom() + 2.0, end].map(|y| Point::new(place.center.x, y));
                 scene.line(from, to, Style::stroke(Color::Gray, 1.0).dashed().alpha(150));
             }
         }
+    }
+
+    fn draw_lanes(&self, layout: &Layout, area: Rect, scene: &mut Scene) {
         for (index, axis) in AXES.into_iter().enumerate() {
-            self.draw_lane(&layout, axis, row(index), scene);
+            self.draw_lane(layout, axis, area.row(index, AXES.len(), 0.0), scene);
         }
-        let flights = self.flights(&layout);
-        self.add_trip_hit(&layout, scene);
-        self.draw_services(&layout, &flights, scene);
-        self.draw_clients(&layout, scene);
-        self.draw_replicas(&layout, monitor, scene);
-        draw_flights(&flights, scene);
     }
 
     /// Draws a guarantee's name, its lane and any violation in the run.
     fn draw_lane(&self, layout: &Layout, axis: Axis, row: Rect, scene: &mut Scene) {
         let composition = &self.canvas.composed[0];
-        let lane = row.centered(row.w, (row.h * 0.84).min(36.0));
+        let lane = row.centered(row.w, (row.h * 0.88).min(36.0));
         let (name_room, lane) = lane.split_left(layout.services.x - row.x);
-        if !scene.is_narrow() {
+        if !layout.is_narrow {
             scene.fit_text(name_room, &[axis.title()], layout.text.bold());
         }
         let Measurement { brief, violated, .. } =
             result::measure(self.diagram, composition, self.report, axis);
         // A phone reports only a violation that the bands do not already predict.
         let is_kept = axis.at_most(composition.offered[axis], composition.vector[axis]);
-        let has_note = violated && (is_kept || !scene.is_narrow());
+        let has_note = violated && (is_kept || !layout.is_narrow);
         // In the dark theme, red is illegible on a weakened band.
         let state = Preservation::of(composition.offered[axis], composition.vector[axis], axis);
         let colour = if let Preservation::Degraded = state { Color::Ink } else { Color::Red };
@@ -100,7 +150,7 @@ impl Lanes<'_> {
         let note_width =
             if has_last_band && long + BAND_LABEL_WIDTH > spare { short } else { long };
         let note_width =
-            note_width.min(if has_last_band || scene.is_narrow() { spare - 30.0 } else { spare });
+            note_width.min(if has_last_band || layout.is_narrow { spare - 30.0 } else { spare });
         let label_end = lane.right() - if has_note { note_width } else { 0.0 };
         self.draw_bands(layout, axis, (lane, label_end), scene);
         if has_note {
@@ -149,7 +199,7 @@ impl Lanes<'_> {
             let needs_phrase = value > 0 || group[0].has_example(axis);
             let mut texts =
                 vec![if needs_phrase { &phrase } else { &short }.clone(), short.clone()];
-            if is_first && scene.is_narrow() {
+            if is_first && layout.is_narrow {
                 let named = |value: &str| tr!("{label}: {value}", label = name);
                 texts = vec![named(&texts[0]), named(&short), name.to_owned()];
             }

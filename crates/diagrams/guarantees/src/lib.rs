@@ -13,6 +13,7 @@
 //! - `result` measures each guarantee, and `finding` decides and words the main result.
 //! - `stages` arranges the graph as a row, and `layout` places that row in the main picture.
 //! - `services`, `replicas` and `traffic` draw the run, and `lanes` draws the guarantees below it.
+//! - `summary` draws each service's vector, and their meet.
 //! - `trips` finds the service that answered a request, and `legs` finds the messages of that trip.
 //! - `worst_case` plans the requests that keep an old value for longest.
 //! - `narration` describes the trips.
@@ -45,6 +46,7 @@ mod narration;
 mod replicas;
 mod services;
 mod stages;
+mod summary;
 mod target;
 mod text;
 mod text_alternative;
@@ -80,6 +82,8 @@ pub static ENTRY: Entry = Entry {
     controls: &["store", "cache", "lat", "loss", "crash"],
     claims: &[diagram::UPPER_BOUND, diagram::COMPOSED, diagram::OWN_WRITES],
     views: VIEWS,
+    panes: lanes::PANES,
+    labels: summary::LABELS,
     offers: OFFERS,
     keeps_violations: true,
     retired: &[("history", "cluster")],

@@ -4,45 +4,33 @@
 
 use super::lanes::Lanes;
 use super::layout::Layout;
-use diagram_kit::cast::{self, Fill, Node, Side, Status};
-use diagram_kit::lanes::{HAIRLINE, LOST};
-use diagram_kit::parts::text::name;
-use figure::RunTarget;
+use diagram_kit::cast::{self, Fill, Side, Status};
+use diagram_kit::lanes::HAIRLINE;
+use diagram_kit::network::{Actor, Body, Network, NodeBody, Role, Transit};
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use scene::label::try_fit;
 use scene::metrics::text_width;
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
+use scene::{Color, Point, Rect, Scene, Style, TextStyle};
 use sim::LossReason;
 use store_kit::cluster::{self, ClusterMonitor, LoggedMessage, text};
 
 const SMALL: TextStyle = TextStyle::new(13.0).middle();
 const LINE_HEIGHT: f32 = 17.0;
 const RADIUS: f32 = 10.0;
-/// The largest number of replicas that have room for all their links, and for zigzags on them.
+/// The largest number of replicas that have room for all their links.
 const LINKED_MAX: usize = 7;
-const ZIGZAGS_MAX: usize = 3;
-/// The largest numbers of drawn messages, and of drawn losses.
-const MESSAGES_MAX: usize = 24;
-const LOSSES_MAX: usize = 6;
+/// The smallest distance between two replicas that leaves room for a name.
+const NAMED_SPACING_MIN: f32 = 36.0;
 /// The number of messages through which a loss is traced back to a request.
 const CAUSES_MAX: usize = 6;
 
-/// The id, the sender and the receiver of a lost message.
-type Loss = (u32, NodeId, NodeId);
-
 impl Lanes<'_> {
-    /// Returns the latest loss on each link between replicas. In a script, it belongs to a request,
-    /// or has occurred during a request that failed.
-    fn replica_losses(&self, monitor: &ClusterMonitor) -> Vec<Loss> {
+    /// Returns the losses between replicas that belong to a recent request, or have occurred during
+    /// a request that failed.
+    fn replica_losses(&self) -> Vec<Transit> {
         let (log, now) = (&self.report.record.messages, self.report.now);
-        let mut losses: Vec<Loss> = Vec::new();
-        let mut add = |id, from: NodeId, to: NodeId| {
-            let is_new = losses.iter().all(|it| ![(from, to), (to, from)].contains(&(it.1, it.2)));
-            if is_new && from.max(to).0 < self.report.names.servers && losses.len() < LOSSES_MAX {
-                losses.push((id, from, to));
-            }
-        };
+        let mut losses = Vec::new();
         for trip in self.recent_trips() {
             let is_own = |lost: &LoggedMessage| {
                 let causes = std::iter::successors(Some(lost), |it| log.cause_of(it));
@@ -50,37 +38,35 @@ impl Lanes<'_> {
             };
             for it in log.sent_during(trip.request.invoked, trip.answered).iter().rev() {
                 if matches!(it.loss, Some(LossReason::Random | LossReason::Dropped))
+                    && it.from.max(it.to).0 < self.report.names.servers
                     && it.ended.is_some_and(|at| at <= now.min(trip.answered))
                     && (!trip.request.answered_by(trip.ended) || is_own(it))
                 {
-                    add(it.id, it.from, it.to);
-                }
-            }
-        }
-        if !super::trips::is_scripted(self.report) {
-            let snapshot = monitor.snapshot();
-            for it in snapshot.ended_messages.iter().rev().take(MESSAGES_MAX) {
-                if it.lost && !snapshot.blocked_links.is_blocked(it.ends.0, it.ends.1) {
-                    add(it.id, it.ends.0, it.ends.1);
+                    losses.push(Transit {
+                        id: it.id,
+                        ends: (it.from, it.to),
+                        sent: it.sent,
+                        ended: it.ended.unwrap_or(now),
+                        is_lost: true,
+                        role: Role::Followed,
+                        symbol: "",
+                    });
                 }
             }
         }
         losses
     }
 
-    /// Returns the replicas that crashed before the latest request ended.
+    /// Returns the replicas that have crashed so far, including those that run again.
     fn crashed_replicas(&self) -> NodeSet {
-        let (report, mut crashed) = (self.report, NodeSet::default());
-        let until = self.request().and_then(|it| it.ended).unwrap_or(report.now);
-        for outage in report.record.outages(until.min(report.now)) {
-            if outage.is_crash && outage.node.0 < report.names.servers {
-                crashed.insert(outage.node);
-            }
-        }
-        crashed
+        let outages = self.report.record.outages(self.report.now).into_iter();
+        outages
+            .filter(|it| it.is_crash && it.node.0 < self.report.names.servers)
+            .map(|it| it.node)
+            .collect()
     }
 
-    /// Returns two wordings of the most serious fault, which are empty if there is none.
+    /// Returns two wordings of the most serious present fault, which are empty if there is none.
     fn fault_wordings(&self, crashed: NodeSet, has_loss: bool) -> [String; 2] {
         let mut changes = self.report.record.connectivity_changes.iter();
         let network = changes.rfind(|it| it.at <= self.report.now).filter(|it| it.is_partitioned);
@@ -107,9 +93,11 @@ impl Lanes<'_> {
         if area.h < LINE_HEIGHT {
             return;
         }
-        let losses = self.replica_losses(monitor);
+        let losses = self.replica_losses();
         let crashed = self.crashed_replicas();
-        let faults = self.fault_wordings(crashed, !losses.is_empty());
+        let is_down = |id: &NodeId| self.canvas.run.playhead().state(*id).is_none();
+        let faults =
+            self.fault_wordings(crashed.iter().filter(is_down).collect(), !losses.is_empty());
         let (title, nodes, note) = if scene.is_narrow() {
             let (title, rest) = area.split_left(70.0);
             let (nodes, note) =
@@ -136,7 +124,7 @@ impl Lanes<'_> {
             &faults.each_ref().map(String::as_str),
             SMALL.bold().color(Color::Red),
         );
-        let reach = (nodes.w.min(nodes.h) / 2.0 - 2.0 * RADIUS).max(1.0);
+        let reach = (nodes.w.min(nodes.h) / 2.0 - 2.0 * RADIUS - 4.0).max(1.0);
         let position = |index: usize| {
             if scene.is_narrow() {
                 let cell = nodes.column(index, count, 0.0);
@@ -146,57 +134,33 @@ impl Lanes<'_> {
             nodes.center().offset(-sin * reach, -cos * reach)
         };
         let positions: Vec<_> = (0..count).map(position).collect();
-        if !scene.is_narrow() {
-            self.draw_network(&positions, &losses, monitor, scene);
-        }
-        self.draw_nodes(&positions, crashed, area, scene);
-    }
-
-    fn draw_network(
-        &self,
-        positions: &[Point],
-        losses: &[Loss],
-        monitor: &ClusterMonitor,
-        scene: &mut Scene,
-    ) {
-        let (snapshot, now, names) = (monitor.snapshot(), self.report.now, self.report.names);
-        let at = |from: NodeId, to: NodeId, share| {
-            positions[from.index()].lerp(positions[to.index()], share)
-        };
-        for (a, b) in (0..names.servers).flat_map(|a| (0..a).map(move |b| (NodeId(a), NodeId(b)))) {
-            let (link, blocked) = ((at(a, b, 0.0), at(a, b, 1.0)), &snapshot.blocked_links);
-            if !blocked.is_blocked(a, b) && !blocked.is_blocked(b, a) {
-                if positions.len() <= LINKED_MAX {
-                    scene.line(link.0, link.1, HAIRLINE);
-                }
-            } else if positions.len() <= ZIGZAGS_MAX {
-                let [from, to] = [-12.0, 12.0].map(|by| cast::aside(at(a, b, 0.5), link, by));
-                scene.line(link.0, link.1, HAIRLINE.dashed());
-                cast::zigzag(scene, (from, to), 1.0, &[]);
-            } else {
-                scene.line(link.0, link.1, Style::stroke(Color::Red, 1.0).dashed());
-            }
-        }
-        for &(id, from, to) in losses {
-            let area = cast::cross(scene, at(from, to, 0.5));
-            let hit = Hit::pointer_only(RunTarget::Message(id), tr!("message lost"), area);
-            scene.add_hit(hit.symbol(LOST));
-        }
-        if !self
+        let (snapshot, report) = (monitor.snapshot(), self.report);
+        let is_waiting = self
             .recent_trips()
-            .any(|it| (it.request.invoked + it.delay..it.answered).contains(&now))
-        {
-            return;
-        }
-        let internal =
-            snapshot.in_flight.iter().filter(|it| it.ends.0.max(it.ends.1).0 < names.servers);
-        for message in internal.take(MESSAGES_MAX) {
-            let (from, to) = message.ends;
-            let area = cast::faint_dot(scene, at(from, to, message.progress(now)));
-            let label =
-                tr!("Message from {from} to {to}", from = name(names, from), to = name(names, to));
-            scene.add_hit(Hit::pointer_only(RunTarget::Message(message.id), label, area));
-        }
+            .any(|it| (it.request.invoked + it.delay..it.answered).contains(&report.now));
+        let is_steady = !super::trips::is_scripted(report);
+        let mut messages = snapshot.transits(&|_, _| Role::Routine);
+        messages.retain(|it| {
+            it.ends.0.max(it.ends.1).index() < count
+                && if it.ended > report.now { is_waiting } else { is_steady }
+        });
+        messages.extend(losses);
+        let pairs =
+            snapshot.all_servers().iter().flat_map(|b| (0..b.0).map(move |a| (NodeId(a), b)));
+        let changes = report.record.connectivity_changes.iter().map(|it| it.at);
+        let network = Network {
+            now: report.now,
+            area: nodes,
+            actors: self.replica_actors(&positions, crashed, nodes, scene),
+            links: pairs.filter(|_| !scene.is_narrow() && count <= LINKED_MAX).collect(),
+            is_blocked: &|from, to| snapshot.blocked_links.is_blocked(from, to),
+            changed_at: changes.filter(|at| *at <= report.now).max().unwrap_or_default(),
+            messages,
+            token: &|_| cast::Value::default(),
+            names_partition: false,
+            is_main_run: true,
+        };
+        network.draw(scene, &mut |_| {});
     }
 
     /// Returns a replica's value, if the chain has only one store and one key. A write that it has
@@ -218,15 +182,18 @@ impl Lanes<'_> {
         })
     }
 
-    /// Draws each replica, with its name if that fits into `area`.
-    fn draw_nodes(&self, positions: &[Point], crashed: NodeSet, area: Rect, scene: &mut Scene) {
+    /// Returns the replicas at these positions. Only a few have room for their names.
+    fn replica_actors(
+        &self,
+        positions: &[Point],
+        crashed: NodeSet,
+        area: Rect,
+        scene: &Scene,
+    ) -> Vec<Actor> {
         let (report, world) = (self.report, self.canvas.run.playhead());
         let spacing = positions.get(1).map_or(area.w, |it| it.distance(positions[0]));
         let radius = RADIUS.min(0.4 * spacing).min(area.h / 2.0);
-        let has_room = |text: Rect| {
-            area.covers(text) && positions.iter().all(|it| text.distance(*it) >= radius)
-        };
-        for (id, at) in (0..).map(NodeId).zip(positions) {
+        let actor = |(id, at): (NodeId, &Point)| {
             let (status, symbol) = match world.state(id) {
                 None => (Status::Crashed, "crashed"),
                 Some(_) if world.paused(id) => (Status::Paused, "paused"),
@@ -239,28 +206,20 @@ impl Lanes<'_> {
             if is_named || text_width(&value.text, SMALL.font) > 2.0 * radius - 5.0 {
                 value.text.clear();
             }
-            if crashed.contains(id) {
-                (value.tint, value.fill) = (Some(Color::Red), Fill::Pale);
-            }
-            let body = Rect::around(*at, radius, radius);
-            cast::node_body(scene, body, &value, status);
             let is_right = !scene.is_narrow() && at.x > area.center().x + 1.0;
-            let is_low = at.y > area.center().y + 1.0;
-            let sides = [
-                if is_right { Side::Right } else { Side::Left },
-                if is_low { Side::Below } else { Side::Above },
-                Side::Right,
-            ];
-            Node {
-                target: report.actor(id),
-                name: &report.names.name(id),
+            let body = Body::Node(NodeBody {
+                at: *at,
+                radius,
+                captions: Vec::from_iter((spacing >= NAMED_SPACING_MIN).then(|| id.to_string())),
+                side: if is_right { Side::Right } else { Side::Left },
                 value,
                 status,
-                // The circle is too small for the tag, so the line of faults names a crash.
-                was_down: false,
-            }
-            .draw_name(scene, body, &sides, &has_room);
-            scene.add_hit(Hit::new(report.actor(id), report.name(id), body).symbol(symbol));
-        }
+                was_down: crashed.contains(id),
+                is_leader: false,
+            });
+            let (target, name) = (report.actor(id), report.name(id));
+            Actor { id, target, label: name.clone(), name, symbol, body }
+        };
+        (0..).map(NodeId).zip(positions).map(actor).collect()
     }
 }

@@ -87,19 +87,20 @@ impl Lanes<'_> {
     fn draw_buttons(&self, service: u8, row: Rect, scene: &mut Scene) {
         let graph = self.canvas.graph;
         let name = graph.noun(service);
-        let mut button = |target, texts: [&str; 2], label: String, x| {
-            let half_width = (row.w / 4.0 + 2.0).min(36.0);
+        let mut button = |target, sign: &str, label: String, x| {
+            let half_width = (row.w / 4.0).min(16.0);
             let room = Rect::around(Point::new(x, row.center().y), half_width, 8.0);
-            scene.fit_text(room, &texts, NOTE.muted());
+            scene.circle(room.center(), 7.5, Style::stroke(Color::Gray, 1.0));
+            scene.text_middle(room.center(), sign, NOTE.muted());
             scene.add_hit(Hit::new(target, label, room).symbol("edit"));
         };
         if row.w >= 120.0 && graph.chain.apply(Tool::Remove, service).is_some() {
             let label = tr!("Take {name} out of the chain");
-            button(ChainTarget::Remove(service), [tr!("− remove"), "−"], label, row.center().x);
+            button(ChainTarget::Remove(service), "−", label, row.center().x);
         }
         if graph.standalone.len() < SERVICES_MAX {
             let label = tr!("Insert a service in front of {name}");
-            button(ChainTarget::Insert(service), [tr!("+ add"), "+"], label, row.right());
+            button(ChainTarget::Insert(service), "+", label, row.right());
         }
     }
 

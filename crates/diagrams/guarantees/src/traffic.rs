@@ -169,7 +169,7 @@ impl Lanes<'_> {
     pub(super) fn add_trip_hit(&self, layout: &Layout, scene: &mut Scene) {
         let Some(trip) = self.trip else { return };
         let x = layout.place(trip.service).label.x;
-        let area = Rect { x, w: (layout.lanes.right() - x).max(0.0), ..layout.services };
+        let area = Rect { x, w: (layout.right - x).max(0.0), ..layout.services };
         let label = tr!("Latest request: {request}", request = trip.label(self.report.now));
         scene.add_hit(Hit::pointer_only(ChainTarget::Trip, label, area));
     }

@@ -1,6 +1,6 @@
 //! Draws an attempt: a slot for each piece of evidence, and a gate on the way to the action.
 
-use super::cards::{self, ACTION, EVIDENCE, MECHANISM};
+use super::cards::{ACTION, EVIDENCE, MECHANISM};
 use super::chain::{self, Unit};
 use super::evidence::{Act, Attempt, Piece, Wait, Worth};
 use super::params::Guard;
@@ -13,7 +13,7 @@ use protocols::store::raft::{AdminAction, AdminRequest};
 use protocols::store::register::FORGED;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
 use store_kit::cluster::text::assignment;
 
 const TEXT: TextStyle = TextStyle::new(13.0);
@@ -37,7 +37,8 @@ pub fn draw_slot(scene: &mut Scene, rect: Rect, worth: Option<Worth>) {
     }
 }
 
-fn draw_tinted(scene: &mut Scene, rect: Rect, fill: Color, outline: Color) {
+/// Draws a box with a pale fill.
+pub fn draw_tinted(scene: &mut Scene, rect: Rect, fill: Color, outline: Color) {
     scene.rect(rect, 4.0, Style::fill(Color::Surface));
     scene.rect(rect, 4.0, Style::fill(fill).alpha(if fill == Color::Cyan { 40 } else { 90 }));
     scene.rect(rect, 4.0, Style::stroke(outline, 1.5));
@@ -49,8 +50,6 @@ pub struct AttemptView<'a> {
     pub guard: Guard,
     /// True if the run has the mechanism.
     pub on: bool,
-    /// The number of servers.
-    pub servers: usize,
     /// The attempt, or the reason why there is none.
     pub attempt: Result<&'a Attempt, &'static str>,
     /// The next attempt, whose empty slots are drawn while there is no attempt.
@@ -60,34 +59,20 @@ pub struct AttemptView<'a> {
 }
 
 impl AttemptView<'_> {
-    /// Draws the evidence, the gate and the action in a row, below a remark on the evidence. The
-    /// mechanism labels the gate, except in a narrow picture.
+    /// Draws the evidence, the gate and the action in a row, below a remark on the evidence.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
-        let (footer, gap) = if scene.is_narrow() { (0.0, 0.0) } else { (cards::HEIGHT, 3.0) };
-        let [title, body, footer] = area.rows([Fixed(16.0), Share(1.0), Fixed(footer)], gap);
+        let [title, body] = area.rows([Fixed(16.0), Share(1.0)], 2.0);
         let [slots, gate, action] = body.columns([Share(1.0), Fixed(GATE_WIDTH), Share(1.25)], 0.0);
-        let (end, remark, heading) = match self.attempt {
-            Ok(attempt) => {
-                let (end, remark) = self.draw_evidence(attempt, slots, scene);
-                (end, remark, tr!("Evidence at {name}", name = marked(attempt.actor)))
-            }
-            Err(reason) => {
-                let count = self.next.map_or(1, |it| it.needed.max(1));
-                let end = draw_slots(&[], count, slots, scene);
-                let remark = [reason, tr!("evidence" => "None")].map(str::to_owned);
-                (end, remark, tr!("Evidence").to_owned())
-            }
-        };
+        let (end, remark) = self.draw_evidence(slots, scene);
+        let heading = self.attempt.map_or_else(
+            |_| tr!("Evidence").to_owned(),
+            |it| tr!("Evidence at {name}", name = marked(it.actor)),
+        );
         let [long, short] = remark.each_ref().map(|value| tr!("{label}: {value}", label = heading));
         let evidence = scene.fit_text(title, &[&long, &remark[0], &short], TEXT).union(slots);
         self.draw_gate(end + 4.0, gate, scene);
-        let [rule, meaning] = chain::of(self.guard).mechanism_wording();
-        if scene.is_narrow() {
-            scene.add_hit(Hit::new(GuardianTarget::Chain(MECHANISM), translate(meaning), gate));
-        } else {
-            let rule = if self.on { rule } else { tr!(const "Switched off") };
-            cards::draw(MECHANISM, [rule, meaning], footer, scene);
-        }
+        let meaning = translate(chain::of(self.guard).mechanism);
+        scene.add_hit(Hit::new(GuardianTarget::Chain(MECHANISM), meaning, gate));
         let sentence = self.draw_action(action, scene);
         let label = tr!("Evidence: {remark}", remark = remark[0]);
         for (target, link, label, rect) in [
@@ -143,13 +128,25 @@ impl AttemptView<'_> {
         attempt.needed - usize::from(self.guard == Guard::Majority && !self.on && is_blocked)
     }
 
+    /// Draws the evidence that the mechanism requires, with every piece in its slot.
+    pub fn draw_complete(&self, area: Rect, scene: &mut Scene) {
+        let count = self.attempt.ok().or(self.next).map_or(1, |it| it.needed.max(1));
+        let row = slot_row(area, area.h.max(30.0), count);
+        for rect in (0..count).map(|index| row.column(index, count, SLOT_GAP)) {
+            draw_slot(scene, rect, Some(Worth::Valid));
+            scene.mark(rect.center(), Shape::Check, 4.5, Style::stroke(Color::Ink, 2.0));
+        }
+    }
+
     /// Draws the slots. Returns their right edge, and two wordings of a remark on them.
-    fn draw_evidence(
-        &self,
-        attempt: &Attempt,
-        area: Rect,
-        scene: &mut Scene,
-    ) -> (f32, [String; 2]) {
+    pub fn draw_evidence(&self, area: Rect, scene: &mut Scene) -> (f32, [String; 2]) {
+        let attempt = match self.attempt {
+            Ok(attempt) => attempt,
+            Err(reason) => {
+                let end = draw_slots(&[], self.next.map_or(1, |it| it.needed.max(1)), area, scene);
+                return (end, [reason, tr!("evidence" => "None")].map(str::to_owned));
+            }
+        };
         if let Some(wait) = attempt.wait {
             return Self::draw_wait(attempt.waited(wait, self.now), wait, area, scene);
         }
@@ -159,23 +156,16 @@ impl AttemptView<'_> {
         let tally = tally(unit, count, needed);
         let worst = pieces.iter().filter(|piece| piece.remark.is_some()).max_by_key(|it| it.worth);
         let lack = attempt.lack.filter(|_| pieces.is_empty());
-        let is_majority = self.guard == Guard::Majority && needed == self.servers / 2 + 1;
         let remark = match worst.and_then(|piece| piece.remark).or(lack) {
             Some(remark) => remark.text(),
-            None if count == 0 => tally.clone(),
-            None if count < needed && is_majority => tr!(
-                "{count} of {servers} agrees, but a majority is {needed}"
-                    | "{count} of {servers} agree, but a majority is {needed}" % count,
-                servers = self.servers,
-            ),
-            None if count < needed => shortage(unit, count, needed),
+            None if count < needed => tally.clone(),
             None => sufficiency(unit, count),
         };
         (end, [remark, tally])
     }
 
     /// Draws the action, and returns its description.
-    fn draw_action(&self, rect: Rect, scene: &mut Scene) -> String {
+    pub fn draw_action(&self, rect: Rect, scene: &mut Scene) -> String {
         let attempt = self.attempt.ok();
         let is_taken = attempt.and_then(|attempt| attempt.is_taken(self.now));
         let is_unfounded = attempt.is_some_and(|attempt| attempt.lacks_evidence(self.now));
@@ -196,28 +186,25 @@ impl AttemptView<'_> {
         let sentence = attempt.map_or_else(String::new, |it| describe(it, is_taken == Some(true)));
         let inner = rect.inset(2.0, 1.0);
         if attempt.is_none() {
-            scene.fit_text(inner, &[titled, status], TEXT.muted().middle());
+            scene.fit_text(inner, &[status], TEXT.muted().middle());
             return titled.to_owned();
         }
-        if inner.h < 30.0 {
-            let line = tr!("{label}: {value}", label = tr!("Action"), value = sentence);
-            let wordings =
-                if is_taken == Some(true) { [&*line, &*sentence] } else { [titled, status] };
-            scene.fit_text(inner, &[wordings[0], wordings[1], status], TEXT.bold().middle());
-        } else {
-            let lines = inner.centered(inner.w, 32.0);
-            scene.fit_text(lines.row(0, 2, 0.0), &[titled, status], TEXT.bold().middle());
-            scene.fit_text(lines.row(1, 2, 0.0), &[&sentence], TEXT.middle());
-        }
+        let lines = inner.centered(inner.w, 32.0);
+        scene.fit_text(lines.row(0, 2, 0.0), &[status], TEXT.bold().middle());
+        scene.fit_text(lines.row(1, 2, 0.0), &[&sentence], TEXT.middle());
         tr!("title and description" => "{title}. {detail}", title = titled, detail = sentence)
     }
+}
+
+/// Returns the row of `count` slots of this width, which starts at the left of `area`.
+fn slot_row(area: Rect, width: f32, count: usize) -> Rect {
+    Rect { w: ((width + SLOT_GAP) * count as f32 - SLOT_GAP).max(0.0).min(area.w), ..area }
 }
 
 /// Draws `count` slots, of which the first hold `pieces`. Returns their right edge.
 fn draw_slots(pieces: &[&Piece], count: usize, area: Rect, scene: &mut Scene) -> f32 {
     let widths = pieces.iter().map(|piece| text_width(&piece.label, TEXT.bold().font) + 16.0);
-    let width = widths.fold(area.h.max(30.0), f32::max) + SLOT_GAP;
-    let row = Rect { w: (width * count as f32 - SLOT_GAP).max(0.0).min(area.w), ..area };
+    let row = slot_row(area, widths.fold(area.h.max(30.0), f32::max), count);
     for index in 0..count {
         let (rect, piece) = (row.column(index, count, SLOT_GAP), pieces.get(index));
         let (label, symbol) = match piece {
@@ -237,25 +224,14 @@ fn draw_slots(pieces: &[&Piece], count: usize, area: Rect, scene: &mut Scene) ->
 /// Counts the pieces of evidence in few words.
 fn tally(unit: Unit, have: usize, needed: usize) -> String {
     match unit {
-        Unit::Servers => tr!("{have} of {count} server" | "{have} of {count} servers" % needed),
+        Unit::Servers => {
+            tr!("{have} of {count} required server" | "{have} of {count} required servers" % needed)
+        }
         Unit::Votes => tr!("{have} of {count} vote" | "{have} of {count} votes" % needed),
         Unit::Copies => tr!("{have} of {count} copy" | "{have} of {count} copies" % needed),
         Unit::Causes => tr!("{have} of {count} cause" | "{have} of {count} causes" % needed),
         Unit::Single if have == 0 => tr!("evidence" => "None").to_owned(),
         Unit::Single => tr!("evidence" => "Present").to_owned(),
-    }
-}
-
-/// Describes too little evidence. The server has at least one piece.
-fn shortage(unit: Unit, have: usize, needed: usize) -> String {
-    match unit {
-        Unit::Servers => tr!("Only {have} of {count} required server"
-            | "Only {have} of {count} required servers" % needed),
-        Unit::Votes => tr!("Only {have} of {count} required vote"
-            | "Only {have} of {count} required votes" % needed),
-        Unit::Copies => tr!("Only {have} of {count} required copy"
-            | "Only {have} of {count} required copies" % needed),
-        Unit::Causes | Unit::Single => tally(unit, have, needed),
     }
 }
 

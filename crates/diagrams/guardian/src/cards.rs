@@ -17,16 +17,13 @@ pub const EVIDENCE: usize = 3;
 /// The index of the action's card.
 pub const ACTION: usize = 4;
 
-/// The height of a card.
-pub const HEIGHT: f32 = 16.0;
-
 /// Draws the card with this index in the middle of `room`.
 pub fn draw(index: usize, wording: Wording, room: Rect, scene: &mut Scene) {
     let text = TextStyle::new(13.0);
     let (label, style) = match index {
         THREAT => (tr!("Threat"), text.color(Color::Red)),
         INVARIANT => {
-            let size = if room.h > 22.0 { 16.0 } else { 13.0 };
+            let size = if room.h > 22.0 && !scene.is_narrow() { 16.0 } else { 13.0 };
             (tr!("Invariant"), TextStyle::new(size).bold().color(Color::Blue))
         }
         _ => (tr!("Mechanism"), text.muted()),

@@ -1,45 +1,79 @@
-//! The main picture: the same run without a safety mechanism (the *guard*) and with it.
+//! The panes of the main picture: the same run without a safety mechanism (the *guard*) and with it.
 //!
-//! Below the invariant, each run has a panel with the threat, its cluster, one attempt's evidence and
-//! action, and its verdict. The user acts on the *main run*. The other panel shows the *control
-//! run*, in which the mechanism is toggled. The panels are side by side, or stacked on a phone.
+//! Each run has a panel with its cluster, one attempt's evidence and action, and its verdict. The user
+//! acts on the *main run*. The other panel shows the *control run*, in which the mechanism is toggled.
 
 use super::attempt::AttemptView;
-use super::cards::{self, INVARIANT, THREAT};
-use super::cause;
+use super::cards::{self, INVARIANT, MECHANISM, THREAT};
 use super::config::Store;
 use super::diagram::Guardian;
 use super::episode::Script;
 use super::evidence::{Act, Attempt, Attempts};
 use super::finding::{Finding, invariant_verdict, moment};
-use super::pair::{Pair, retarget};
+use super::pair::{Pair, follow_control_run, retarget};
 use super::params::{Guard, Params};
 use super::replicas::ClusterView;
 use super::target::GuardianTarget;
-use super::violation::{self, Wording};
+use super::violation;
+use super::{cause, chain, summary};
+use diagram_kit::summary::{mark_this_run, this_run_size};
+use figure::panes::{Place, SUMMARY};
 use figure::run::Run as _;
-use figure::{Verdict, VerdictStatus};
+use figure::{Pane, Verdict, VerdictStatus};
 use i18n::tr;
 use machine::Time;
 use protocols::store::client::Value;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, Target, TextStyle};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
 use store_kit::cluster::{ClusterMonitor, ClusterReport, DrawContext, Episode, Run, SHOWN_KEY};
 use store_kit::crash_lane;
 
-/// The picture height from which the panels have larger text and margins.
-const ROOMY_HEIGHT: f32 = 400.0;
-/// The room for a radio button, a check or a cross before a text.
+/// The room for a check or a cross before a text.
 const MARK_WIDTH: f32 = 18.0;
 /// The room for the name of the crashes' lane.
 const CRASH_HEAD_WIDTH: f32 = 64.0;
+/// The height from which a panel has room for the crashes' lane, and for larger text.
+const TALL_HEIGHT: f32 = 330.0;
 
-/// Draws the picture into the whole scene. Returns the centres of the main run's replicas.
+const INVARIANT_PANE: Pane = Pane {
+    place: Place::Above(22.0),
+    group_label: STAGE.label,
+    ..Pane::new("invariant", tr!(const "Invariant"), (300.0, 20.0))
+        .about(tr!(const "One line states the invariant that must hold."))
+};
+
+const STAGE: Pane = Pane::new("stage", tr!(const "Selected run"), (300.0, 246.0))
+    .about(tr!(const "A server of the cluster collects evidence before it acts."));
+
+const TWIN: Pane = Pane::new("twin", tr!(const "Other run"), (300.0, 246.0))
+    .about(tr!(const "The same scenario runs again, with the mechanism switched the other way."));
+
+const THREAT_PANE: Pane = Pane {
+    place: Place::Below,
+    group_label: TWIN.label,
+    ..Pane::new("threat", tr!(const "Threat and mechanism"), (300.0, 32.0))
+        .about(tr!(const "Two lines name the threat, and the mechanism that guards against it."))
+};
+
+/// The panes, in the order of their places.
+pub const PANES: &[Pane] = &[
+    INVARIANT_PANE,
+    STAGE,
+    TWIN,
+    THREAT_PANE,
+    Pane {
+        is_default: false,
+        ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 290.0)).about(tr!(
+            const "A chain leads from a threat to an invariant, a mechanism, its evidence and the \
+                   action that the evidence authorizes."
+        ))
+    },
+];
+
+/// Draws the chosen panes. Returns the centres of the main run's replicas.
 pub fn draw(context: &DrawContext<'_, Guardian>, pair: &mut Pair, scene: &mut Scene) -> Vec<Point> {
     let (params, now) = (context.params, context.monitor.snapshot().at);
-    let area = draw_crashes(context, scene);
-    let [top, without, with] = layout(scene, area);
     let main = Some((&*context.monitor, context.run));
     let result = moment(params, context.monitor.report(context.run, now), pair);
     let is_last = params.is_manual() && context.run.inputs().iter().all(|it| it.at <= result);
@@ -50,11 +84,6 @@ pub fn draw(context: &DrawContext<'_, Guardian>, pair: &mut Pair, scene: &mut Sc
     let reports = runs.map(|run| run.map(|(monitor, run)| monitor.report(run, now)));
     let main_first = [params.on, !params.on].map(|on| reports[usize::from(on)]);
     let [threat, invariant] = violation::subject(params.guard, &main_first);
-    let lines = 1 + usize::from(scene.is_narrow());
-    cards::draw(INVARIANT, invariant, top.row(0, lines, 0.0), scene);
-    if scene.is_narrow() {
-        cards::draw(THREAT, threat, top.row(1, lines, 0.0), scene);
-    }
     let Script { episode, .. } =
         Script::of(params, context.run.inputs(), &context.monitor.report(context.run, now));
     let shown @ [followed, _] = shown_attempts(params, reports[0], pair, episode, now);
@@ -65,32 +94,44 @@ pub fn draw(context: &DrawContext<'_, Guardian>, pair: &mut Pair, scene: &mut Sc
         _ => None,
     };
     let revived = revived.filter(|_| params.guard == Guard::Tombstones);
+    let panel = |on: bool| {
+        let (monitor, run) = runs[usize::from(on)]?;
+        let (attempts, attempt) = (pair.attempts(on), shown[usize::from(on)]);
+        let revived = revived.filter(|_| !on);
+        Some(Panel { params, on, monitor, run, attempts, attempt, episode, revived, is_still })
+    };
+    let is_pair = scene.pane(STAGE.id).and(scene.pane(TWIN.id)).is_some();
     let mut centers = Vec::new();
-    for (index, on) in [false, true].into_iter().enumerate() {
-        let (area, attempts) = ([without, with][index], pair.attempts(on));
-        scene.rect(area, 8.0, Style::stroke(Color::Line, 1.25));
-        let Some((monitor, run)) = runs[index] else {
-            let text = if control.run.end() < now {
-                tr!("This run is too long to compare.")
-            } else {
-                scene.is_provisional = true;
-                tr!("Computing this run…")
-            };
-            scene.fit_text(area, &[text], TextStyle::new(13.0).muted().middle());
-            continue;
-        };
-        let first_hit = scene.hits.len();
-        let (attempt, revived) = (shown[index], revived.filter(|_| !on));
-        let panel =
-            Panel { params, on, monitor, run, attempts, attempt, episode, revived, is_still };
-        let drawn = panel.draw(reports[1 - index].as_ref(), area, threat, scene);
-        if on == params.on {
-            centers = drawn;
-        } else {
-            // Clicks in this panel must not act on the main run.
-            retarget(&mut scene.hits[first_hit..]);
+    scene.draw_panes(&mut |pane, scene| {
+        if pane.id == INVARIANT_PANE.id {
+            return cards::draw(INVARIANT, invariant, pane.area, scene);
+        } else if pane.id == THREAT_PANE.id {
+            let (lines, rule) = (pane.area.centered(pane.area.w, 32.0), chain::of(params.guard));
+            cards::draw(THREAT, threat, lines.row(0, 2, 0.0), scene);
+            return cards::draw(MECHANISM, rule.mechanism_wording(), lines.row(1, 2, 0.0), scene);
         }
-    }
+        // Of two runs, the one without the mechanism is always first.
+        let is_twin = pane.id == TWIN.id;
+        let on = if is_pair && pane.id != SUMMARY { is_twin } else { params.on != is_twin };
+        match panel(on) {
+            Some(panel) if pane.id == SUMMARY => {
+                summary::draw([threat, invariant], &panel.attempt_view(), scene);
+            }
+            Some(panel) => {
+                let drawn = panel.draw(reports[usize::from(!on)].as_ref(), is_pair, scene);
+                centers.extend(drawn.into_iter().filter(|_| on == params.on));
+            }
+            None => {
+                let is_over = control.run.end() < now;
+                scene.is_provisional |= !is_over;
+                let text = match is_over {
+                    true => tr!("This run is too long to compare."),
+                    false => tr!("Computing this run…"),
+                };
+                scene.fit_text(pane.area, &[text], scene.typography().note);
+            }
+        }
+    });
     centers
 }
 
@@ -128,32 +169,6 @@ fn violation_times(
     [invariant_verdict(params.guard, &report).since, blamed]
 }
 
-/// Draws the random crashes of the whole run in a lane at the bottom, because the panels show only
-/// the playhead's moment. Returns the remaining area.
-fn draw_crashes(context: &DrawContext<'_, Guardian>, scene: &mut Scene) -> Rect {
-    if context.params.faults.crashes == 0 || scene.is_narrow() && scene.height < ROOMY_HEIGHT {
-        return scene.bounds();
-    }
-    let [area, row] = scene.bounds().rows([Share(1.0), Fixed(crash_lane::HEIGHT)], 0.0);
-    let (head, rect) = row.inset(10.0, 0.0).split_left(CRASH_HEAD_WIDTH);
-    let lane = Lanes { rect, count: 1, from_us: 0, to_us: context.params.length.as_us() };
-    let report = context.monitor.report(context.run, context.monitor.snapshot().at);
-    crash_lane::draw(&report, &lane, head, scene);
-    area
-}
-
-/// Returns the areas of the cards and the two panels.
-fn layout(scene: &Scene, area: Rect) -> [Rect; 3] {
-    if scene.is_narrow() {
-        return area
-            .inset(2.0, 1.0)
-            .rows([Fixed(2.0 * cards::HEIGHT), Share(1.0), Share(1.0)], 2.0);
-    }
-    let height = if scene.height >= ROOMY_HEIGHT { 26.0 } else { 18.0 };
-    let [top, panels] = area.inset(5.0, 3.0).rows([Fixed(height), Share(1.0)], 2.0);
-    [top, panels.column(0, 2, 8.0), panels.column(1, 2, 8.0)]
-}
-
 /// One of the two runs.
 pub struct Panel<'a> {
     /// The parameters of the main run.
@@ -178,85 +193,94 @@ pub struct Panel<'a> {
 }
 
 impl Panel<'_> {
-    /// Returns the target by which a cue names an object of this run.
-    pub fn own(&self, target: Target) -> Target {
-        if self.on == self.params.on { target } else { GuardianTarget::InControlRun(target).into() }
-    }
-
     /// Returns true if a value never has a solid fill, because it precedes the episode or was
     /// deleted.
     pub fn is_old(&self, value: Value) -> bool {
         [self.episode.initial.map(|(_, value)| value), self.revived].contains(&Some(value))
     }
 
-    /// Draws the run, and returns the centres of its replicas.
-    fn draw(
-        &self,
-        other: Option<&ClusterReport<'_>>,
-        area: Rect,
-        threat: Wording,
-        scene: &mut Scene,
-    ) -> Vec<Point> {
-        let now = self.monitor.snapshot().at;
-        let is_roomy = scene.height >= ROOMY_HEIGHT && !scene.is_narrow();
-        let (inner, line, gap) = if is_roomy {
-            (area.inset(12.0, 7.0), 20.0, 6.0)
-        } else {
-            (area.inset(6.0, 3.0), 16.0, 2.0)
-        };
-        let style = TextStyle::new(if is_roomy { 15.0 } else { 13.0 }).bold();
-        let [header, body] = inner.rows([Fixed(line), Share(1.0)], gap);
-        let title_end = self.draw_title(header, style, scene);
-        let (cluster, attempt_area, verdict_area) = if scene.is_narrow() {
-            let [cluster, attempt] = body.rows([Share(1.0), Fixed(36.0)], 1.0);
-            (cluster, attempt, header.split_left(title_end + MARK_WIDTH + 4.0 - header.x).1)
-        } else {
-            let attempt = Fixed(if is_roomy { 80.0 } else { 72.0 });
-            let [label, cluster, attempt, verdict] =
-                body.rows([Fixed(cards::HEIGHT), Share(1.0), attempt, Fixed(line)], gap);
-            cards::draw(THREAT, threat, label, scene);
-            (cluster, attempt, verdict.split_left(MARK_WIDTH).1)
-        };
-        let report = self.monitor.report(self.run, now);
-        let guard = self.params.guard;
-        let (finding, verdict) =
-            Finding::of(guard, &report, &|| Some(invariant_verdict(guard, other?)));
-        self.draw_verdict((finding, &verdict), verdict_area, style, scene);
+    fn attempt_view(&self) -> AttemptView<'_> {
+        let (now, guard) = (self.monitor.snapshot().at, self.params.guard);
         let attempt = match self.attempt {
             _ if !self.attempts.covers(now) => Err(tr!("Not recorded this late")),
             attempt => attempt.ok_or(tr!("None is needed yet")),
         };
-        let (servers, next) = (report.servers(), self.attempts.next(now));
-        AttemptView { guard, on: self.on, servers, attempt, next, now }.draw(attempt_area, scene);
-        let cluster = Rect { x: area.x + 3.0, w: (area.w - 6.0).max(0.0), ..cluster };
-        ClusterView { panel: self, report: &report, verdict: &verdict }.draw(cluster, scene)
+        AttemptView { guard, on: self.on, attempt, next: self.attempts.next(now), now }
     }
 
-    /// Draws the title after a radio button, which selects the main run. Returns its right edge.
-    fn draw_title(&self, header: Rect, style: TextStyle, scene: &mut Scene) -> f32 {
+    /// Draws the run into the present pane, and returns the centres of its replicas. `is_pair` is
+    /// true if the picture also has the `other` run.
+    fn draw(
+        &self,
+        other: Option<&ClusterReport<'_>>,
+        is_pair: bool,
+        scene: &mut Scene,
+    ) -> Vec<Point> {
+        let (area, earlier_hits) = (scene.bounds(), std::mem::take(&mut scene.hits));
+        let beat = (self.on != self.params.on).then(|| follow_control_run(scene));
+        let report = self.monitor.report(self.run, self.monitor.snapshot().at);
+        let (inner, line, gap) = match area.h >= TALL_HEIGHT {
+            true => (area.inset(12.0, 7.0), 20.0, 6.0),
+            false => (area.inset(6.0, 3.0), 17.0, 2.0),
+        };
+        scene.rect(area, 8.0, Style::stroke(Color::Line, 1.25));
+        let inner = self.draw_crashes(&report, inner, scene);
+        let [header, cluster, attempt, verdict_area] =
+            inner.rows([Fixed(line), Share(1.0), Fixed(54.0), Fixed(line)], gap);
+        let style = TextStyle::new(line - 4.0).bold();
+        self.draw_title(header, is_pair, style, scene);
+        let guard = self.params.guard;
+        let (finding, verdict) =
+            Finding::of(guard, &report, &|| Some(invariant_verdict(guard, other?)));
+        self.draw_verdict((finding, &verdict), verdict_area.split_left(MARK_WIDTH).1, style, scene);
+        self.attempt_view().draw(attempt.centered(attempt.w.min(460.0), attempt.h), scene);
+        let cluster = Rect { x: area.x + 3.0, w: (area.w - 6.0).max(0.0), ..cluster };
+        let cluster = cluster.centered(cluster.w.min(2.6 * cluster.h), cluster.h);
+        let view = ClusterView { panel: self, report: &report, verdict: &verdict };
+        let centers = view.draw(cluster, scene);
+        if let Some(beat) = beat {
+            scene.beat = beat;
+            // Clicks in this panel must not act on the main run.
+            retarget(&mut scene.hits);
+            scene.networks.last_mut().into_iter().for_each(|it| it.is_main_run = false);
+        }
+        scene.hits.splice(..0, earlier_hits);
+        centers
+    }
+
+    /// Draws the random crashes of the whole run in a lane at the bottom, because the cluster shows
+    /// only the playhead's moment. Returns the remaining area.
+    fn draw_crashes(&self, report: &ClusterReport<'_>, area: Rect, scene: &mut Scene) -> Rect {
+        if self.params.faults.crashes == 0 || scene.bounds().h < TALL_HEIGHT {
+            return area;
+        }
+        let [area, row] = area.rows([Share(1.0), Fixed(crash_lane::HEIGHT)], 0.0);
+        let (head, rect) = row.split_left(CRASH_HEAD_WIDTH);
+        let lane = Lanes { rect, count: 1, from_us: 0, to_us: self.params.length.as_us() };
+        crash_lane::draw(report, &lane, head, scene);
+        area
+    }
+
+    /// Draws the title. A click on the control run's title makes that run the main one.
+    fn draw_title(&self, header: Rect, is_pair: bool, style: TextStyle, scene: &mut Scene) {
         let mechanism = self.params.guard.label();
         let titles = if self.on {
             [&tr!("With {mechanism}"), tr!("With the mechanism"), tr!("With it")]
         } else {
             [&tr!("Without {mechanism}"), tr!("Without the mechanism"), tr!("Without it")]
         };
-        let share = if scene.is_narrow() { 0.6 } else { 1.0 };
-        let indent = if scene.print { 0.0 } else { MARK_WIDTH };
-        let room = Rect { x: header.x + indent, w: header.w * share - indent, ..header };
+        let is_main = self.on == self.params.on;
+        let mark_width =
+            if is_main && is_pair && !scene.print { this_run_size(scene).0 } else { 0.0 };
+        let (room, mark) = header.split_left(header.w - mark_width);
         let title = scene.fit_text(room, &titles, style);
-        if !scene.print {
-            let button = Point::new(header.x + 7.0, header.center().y);
-            scene.circle(button, 6.0, Style::stroke(Color::Ink, 1.25).filled(Color::Surface));
-            if self.on == self.params.on {
-                scene.circle(button, 3.25, Style::fill(Color::Ink));
-            } else {
-                let label =
-                    if self.on { tr!("The mechanism is off") } else { tr!("The mechanism is on") };
-                let rect = title.union(Rect::around(button, 8.0, 8.0));
-                scene.add_hit(Hit::new(GuardianTarget::Switch, label, rect));
-            }
+        if mark_width > 0.0 {
+            mark_this_run(scene, mark.center().offset(0.0, 1.0));
+        } else if !is_main && !scene.print {
+            let label =
+                if self.on { tr!("The mechanism is off") } else { tr!("The mechanism is on") };
+            scene.add_hit(Hit::new(GuardianTarget::Switch, label, title));
         }
-        title.right()
     }
 
     /// Draws the verdict on the invariant into `room`, after its mark.
@@ -267,7 +291,7 @@ impl Panel<'_> {
         style: TextStyle,
         scene: &mut Scene,
     ) {
-        let style = if scene.is_narrow() { style.end() } else { style.middle() };
+        let style = style.middle();
         // A run without the mechanism has only escaped the threat, so it gets no check mark.
         let (check, color) =
             if self.on { (Some(Shape::Check), Color::Blue) } else { (None, Color::Muted) };

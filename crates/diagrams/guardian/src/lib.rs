@@ -18,8 +18,9 @@
 //! - `bisection` finds the step that the mechanism would have prevented.
 //! - `probe` executes one auxiliary run for the search or the bisection.
 //! - `evidence` replays a run, and records the evidence that each action had.
-//! - `comparison` draws the main picture, with `replicas` for a cluster and `attempt` for evidence.
-//! - `ring` lays out a cluster, and `traffic` draws its network.
+//! - `comparison` draws the panes, with `replicas` for a cluster and `attempt` for evidence.
+//! - `summary` draws the whole chain.
+//! - `ring` lays out a cluster, and `traffic` chooses its messages.
 //! - `draw` draws the other views, and `target` lists the objects that a user can point at.
 
 mod attempt;
@@ -44,6 +45,7 @@ mod replicas;
 mod retries;
 mod ring;
 mod seed_search;
+mod summary;
 mod target;
 mod traffic;
 mod violation;
@@ -77,6 +79,8 @@ pub static ENTRY: Entry = Entry {
     subject: Some("guard"),
     models: &["paxos", "register", "levels", "pbft"],
     views: VIEWS,
+    panes: comparison::PANES,
+    labels: summary::LABELS,
     offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     bare_shows_sketch: false,

@@ -6,13 +6,13 @@ use super::evidence::Attempts;
 use super::params::Params;
 use super::target::GuardianTarget;
 use figure::run::Run as _;
-use scene::Hit;
+use scene::{Beat, Hit, Scene};
 use sim::Input;
 use std::cell::{OnceCell, RefCell, RefMut};
 use store_kit::cluster::ControlRun;
 
 /// Marks hit regions as belonging to the control run, which has tooltips but no menus. Its verdict,
-/// its radio button and the links of the chain keep their own targets.
+/// its title and the links of the chain keep their own targets.
 pub fn retarget(hits: &mut [Hit]) {
     use GuardianTarget::{Chain, InControlRun, Switch, VerdictWith, VerdictWithout};
     for hit in hits {
@@ -20,6 +20,20 @@ pub fn retarget(hits: &mut [Hit]) {
             hit.target = InControlRun(std::mem::take(&mut hit.target)).into();
         }
     }
+}
+
+/// Lets the scene's beat name the objects of the control run as if it were the main run. Returns the
+/// former beat.
+pub fn follow_control_run(scene: &mut Scene) -> Beat {
+    let former = scene.beat.clone();
+    for targets in [&mut scene.beat.actors, &mut scene.beat.key_messages] {
+        let inner = targets.iter().filter_map(|target| match target.decode()? {
+            GuardianTarget::InControlRun(inner) => Some(inner),
+            _ => None,
+        });
+        *targets = inner.collect();
+    }
+    former
 }
 
 /// The control run, with the evidence of both runs.

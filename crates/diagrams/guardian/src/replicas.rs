@@ -7,20 +7,22 @@ use super::comparison::Panel;
 use super::config::{StoreState, byzantine};
 use super::evidence::Act;
 use super::params::Guard;
-use super::ring::{CLIENT_HEIGHT_MIN, Ring};
-use super::traffic::Traffic;
-use super::violation;
-use diagram_kit::cast::{self, Client, Fill, Node, Side, Status};
+use super::ring::Ring;
+use super::{traffic, violation};
+use diagram_kit::cast::{self, Fill, Side};
+use diagram_kit::network::{Actor, Body, ClientBody, Network, NodeBody};
 use diagram_kit::parts::label::{extent, is_free};
 use diagram_kit::parts::text::{attributes, replica};
+use diagram_kit::target::ClusterTarget;
 use figure::names::node::marked;
 use figure::{Verdict, VerdictStatus};
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use protocols::store::client::{Outcome, Value};
 use protocols::store::register::FORGED;
+use scene::metrics::text_width;
 use scene::number::duration;
-use scene::{Anchor, Color, Hit, Point, Rect, Scene, TextStyle};
+use scene::{Anchor, Color, Point, Rect, Scene, TextStyle};
 use sim::LossReason;
 use store_kit::cluster::client_box::{ClientBox, latest_operation};
 use store_kit::cluster::text::{self, assignment};
@@ -34,6 +36,15 @@ const TEXT: TextStyle = TextStyle::new(13.0);
 
 /// A position at which a label may start, end or have its middle.
 type Place = (Point, Anchor);
+
+/// The tag of a replica.
+struct Tag {
+    /// The wordings, longest first.
+    wordings: [String; 6],
+    style: TextStyle,
+    /// The id of the replica's legend symbol.
+    symbol: &'static str,
+}
 
 /// The cluster of one run at the playhead.
 pub struct ClusterView<'a> {
@@ -52,21 +63,44 @@ impl ClusterView<'_> {
         let servers = snapshot.all_servers();
         let clients = NodeSet::first(snapshot.nodes.len()).minus(servers);
         let homes: Vec<_> = clients.iter().map(|id| report.home(id)).collect();
-        let mut ring = Ring::new(scene, area, servers.len(), &homes);
-        let network = report.record.connectivity_changes.iter().rfind(|it| it.at <= report.now);
-        let (sides, changed) = network.map(|it| (&it.components[..], it.at)).unwrap_or_default();
-        ring.partition(sides);
-        let traffic = Traffic { panel: self.panel, report, ring: &ring, changed };
+        let ring = Ring::new(scene, area, servers.len(), &homes);
         let losses = self.panel.episode.losses(report);
-        traffic.draw_links(scene);
-        clients.iter().for_each(|id| self.draw_client(&ring, id, scene));
-        for id in servers.iter() {
+        let tags: Vec<Tag> = servers.iter().map(|id| self.tag(id)).collect();
+        let replicas = servers.iter().zip(&tags).map(|(id, tag)| {
             let was_down = losses.iter().any(|it| (it.to, it.loss) == (id, Some(LossReason::Down)));
-            self.draw_replica(&ring, id, was_down, scene);
-        }
-        servers.iter().for_each(|id| self.draw_tag(&ring, id, scene));
-        traffic.draw_losses(&losses, scene);
-        traffic.draw_messages(scene);
+            self.replica(&ring, id, tag, was_down)
+        });
+        let pairs = servers.iter().flat_map(|b| (0..b.0).map(move |a| (NodeId(a), b)));
+        let changes = report.record.connectivity_changes.iter().map(|it| it.at);
+        let network = Network {
+            now: report.now,
+            area,
+            actors: clients.iter().map(|id| self.client(&ring, id)).chain(replicas).collect(),
+            links: pairs
+                .chain(clients.iter().map(|id| (snapshot.nodes[id.index()].receiver, id)))
+                .collect(),
+            is_blocked: &|from, to| snapshot.blocked_links.is_blocked(from, to),
+            changed_at: changes.filter(|at| *at <= report.now).max().unwrap_or_default(),
+            messages: traffic::transits(self.panel, &losses, scene),
+            token: &|id| traffic::token(self.panel, report, id),
+            names_partition: false,
+            is_main_run: true,
+        };
+        network.draw(scene, &mut |scene| {
+            for (id, tag) in servers.iter().zip(&tags) {
+                // A short tag beside the name is clearer than a long one among the links.
+                let (places, wordings) =
+                    (tag_places(&ring, id), tag.wordings.each_ref().map(String::as_str));
+                if annotate(&ring, &places[..2], &wordings, tag.style, scene).is_none() {
+                    annotate(&ring, &places, &wordings, tag.style, scene);
+                }
+            }
+            for (id, room) in clients.iter().zip(&ring.clients) {
+                let inward =
+                    room.center().offset(0.0, -outward(&ring, id).1 * (room.h / 2.0 + 6.0));
+                annotate(&ring, &[(inward, Anchor::Middle)], &[&self.stamp(id)], TEXT, scene);
+            }
+        });
         ring.centers
     }
 
@@ -113,9 +147,18 @@ impl ClusterView<'_> {
                 let removed = marked(everyone.find(|other| !state.members().is_voter(*other))?);
                 [tr!("excludes {removed}"), tr!("drops {removed}")]
             }
-            (guard, StoreState::Raft(state))
-                if guard == Guard::Vote || violation::is_split(self.verdict) =>
-            {
+            (Guard::Vote, StoreState::Raft(state)) => {
+                let term = tr!("term {term}", term = state.term());
+                match state.voted_for().map(marked) {
+                    Some(candidate) if state.voted_for() != Some(id) => {
+                        let vote = tr!("voted for {candidate}");
+                        [attributes(&[&term, &vote]), vote]
+                    }
+                    Some(_) => same(term),
+                    None => [attributes(&[&term, tr!("no vote")]), tr!("no vote").to_owned()],
+                }
+            }
+            (_, StoreState::Raft(state)) if violation::is_split(self.verdict) => {
                 same(tr!("term {term}", term = state.term()))
             }
             _ => return None,
@@ -146,8 +189,7 @@ impl ClusterView<'_> {
         }
     }
 
-    /// Draws the tag of a replica if it has room, and adds the replica's hit region.
-    fn draw_tag(&self, ring: &Ring, id: NodeId, scene: &mut Scene) {
+    fn tag(&self, id: NodeId) -> Tag {
         let Panel { params, monitor, run, attempt, .. } = *self.panel;
         let server = &monitor.snapshot().nodes[id.index()].server;
         let is_byzantine = byzantine(params).contains(id);
@@ -157,8 +199,6 @@ impl ClusterView<'_> {
             _ if is_byzantine => (tr!("Byzantine"), "replica"),
             _ if !server.special_role.is_empty() => (server.special_role, "replica"),
             Role::Leader if params.guard == Guard::Fencing => (tr!("holder"), "leader"),
-            // In a flat ring, a longer tag would cover the path of the messages.
-            Role::Leader if ring.is_flat() => (tr!("leader"), "leader"),
             Role::Leader => (self.leader_title(id), "leader"),
             _ => ("", "replica"),
         };
@@ -180,15 +220,7 @@ impl ClusterView<'_> {
         let style = if is_red { TEXT.color(Color::Red) } else { TEXT };
         let fault = if is_wrong_leader && !violation::is_split(self.verdict) { &*fact } else { "" };
         let wordings = [&*tag, fault, &with_role(&brief), &brief, role, short_role];
-        // A short tag beside the name is clearer than a long one among the links.
-        let places = tag_places(ring, id);
-        if ring.is_flat() || annotate(ring, &places[..2], &wordings, style, scene).is_none() {
-            annotate(ring, &places, &wordings, style, scene);
-        }
-        let value =
-            if server.has_value { assignment(SHOWN_KEY, server.value) } else { String::new() };
-        let label = attributes(&[&replica(id), &tag, &value, &monitor.situation(run, id)]);
-        scene.add_hit(Hit::new(self.report.actor(id), label, ring.body(id)).symbol(symbol));
+        Tag { wordings: wordings.map(str::to_owned), style, symbol }
     }
 
     /// Returns the last value in a replica's log that it does not know to be committed.
@@ -225,35 +257,28 @@ impl ClusterView<'_> {
         }
     }
 
-    fn draw_replica(&self, ring: &Ring, id: NodeId, was_down: bool, scene: &mut Scene) {
-        let (name, body) = (id.to_string(), ring.body(id));
-        let mut node = Node {
-            target: self.panel.own(self.report.actor(id)),
-            name: &name,
-            value: self.value(id),
-            status: status(self.panel.run, id, byzantine(self.panel.params)),
+    fn replica(&self, ring: &Ring, id: NodeId, tag: &Tag, was_down: bool) -> Actor {
+        let Panel { params, monitor, run, .. } = *self.panel;
+        let (server, mut value) = (&monitor.snapshot().nodes[id.index()].server, self.value(id));
+        if text_width(&value.text, TEXT.font) > 2.0 * ring.radius + 4.0 {
+            value.text.clear();
+        }
+        let body = Body::Node(NodeBody {
+            at: ring.centers[id.index()],
+            radius: ring.radius,
+            captions: vec![id.to_string()],
+            side: if outward(ring, id).1 < 0.0 { Side::Above } else { Side::Below },
+            value,
+            status: status(run, id, byzantine(params)),
             was_down,
-        };
-        let style = TEXT.middle();
-        let width = extent(body.center(), &node.value.text, style);
-        if width.w > body.w + 4.0 || !is_free(scene, width) {
-            node.value.text.clear();
-        }
-        cast::node_body(scene, body, &node.value, node.status);
-        let (x, y) = outward(ring, id);
-        let [outer, inner] =
-            if x < 0.0 { [Side::Left, Side::Right] } else { [Side::Right, Side::Left] };
-        let [far, near] =
-            if y < 0.0 { [Side::Above, Side::Below] } else { [Side::Below, Side::Above] };
-        // A name beside a replica keeps clear of the link to its client.
-        let (body, sides) = if ring.is_flat() {
-            (Rect { y: body.y + 7.0 * y, ..body }, [outer, inner, far, near])
-        } else {
-            (body, [far, outer, inner, near])
-        };
-        if !node.draw_name(scene, body, &sides, &|rect| ring.has_room(rect)) {
-            scene.report_dropped(&[&name]);
-        }
+            is_leader: server.role == Role::Leader,
+        });
+        let stored =
+            if server.has_value { assignment(SHOWN_KEY, server.value) } else { String::new() };
+        let label =
+            attributes(&[&replica(id), &tag.wordings[0], &stored, &monitor.situation(run, id)]);
+        let (target, name) = (self.report.actor(id), self.report.name(id));
+        Actor { id, target, name, label, symbol: tag.symbol, body }
     }
 
     /// Returns true if a read is a victim of the violated invariant. Some stores allow stale reads.
@@ -284,32 +309,25 @@ impl ClusterView<'_> {
         (latest, client)
     }
 
-    /// Draws a client with the outcome of its latest request, and the timestamp of a write.
-    fn draw_client(&self, ring: &Ring, id: NodeId, scene: &mut Scene) {
-        let (name, short) = (self.report.name(id), process_name(self.panel.run, id));
-        let (mut room, body) = (ring.clients[id.index() - ring.centers.len()], ring.body(id));
-        let ((request, client), (x, y)) = (self.activity(id), outward(ring, id));
-        let (outcome, color) = (&client.activity.each_ref().map(String::as_str), client.color);
-        let stamp = request.and_then(|it| self.panel.attempts.stamp(it.id, self.report.now));
+    /// Returns the timestamp of a client's latest write, or an empty text.
+    fn stamp(&self, id: NodeId) -> String {
         let stamp =
-            stamp.map(|it| tr!("stamp {stamp}", stamp = it.as_us() / 1000)).unwrap_or_default();
-        let inward = |by: f32| [(body.center().offset(0.0, -y * by), Anchor::Middle)];
-        if room.h >= CLIENT_HEIGHT_MIN {
-            let target = self.panel.own(self.report.actor(id));
-            Client { target, names: &[&name, &short], outcome, color, status: Status::Running }
-                .draw(scene, room);
-            annotate(ring, &inward(room.h / 2.0 + 6.0), &[&stamp], TEXT, scene);
-        } else {
-            cast::person(scene, body.center(), body.h / 2.0, Status::Running);
-            let beside = [(body.center().offset(x * 22.0, 0.0), Anchor::Middle)];
-            annotate(ring, &beside, &[&short], TEXT.muted(), scene);
-            let wordings = [&stamp, outcome[0], outcome[1]];
-            let text = annotate(ring, &inward(18.0), &wordings, TEXT.bold().color(color), scene);
-            room = room.union(text.unwrap_or(room));
-        }
+            self.activity(id).0.and_then(|it| self.panel.attempts.stamp(it.id, self.report.now));
+        stamp.map(|it| tr!("stamp {stamp}", stamp = it.as_us() / 1000)).unwrap_or_default()
+    }
+
+    /// Returns a client with the outcome of its latest request.
+    fn client(&self, ring: &Ring, id: NodeId) -> Actor {
+        let (name, (request, client)) = (self.report.name(id), self.activity(id));
         let server = request.map_or(self.report.home(id), |it| self.report.receiver(it));
-        let label = attributes(&[&client.label(&name, server), &stamp]);
-        scene.add_hit(Hit::new(self.report.actor(id), label, room).symbol("client"));
+        let label = attributes(&[&client.label(&name, server), &self.stamp(id)]);
+        let body = Body::Client(ClientBody {
+            room: ring.clients[id.index() - ring.centers.len()],
+            captions: vec![name.clone(), process_name(self.panel.run, id)],
+            outcome: client.activity.to_vec(),
+            color: client.color,
+        });
+        Actor { id, target: self.report.actor(id), name, label, symbol: "client", body }
     }
 }
 
@@ -348,7 +366,10 @@ fn annotate(
     for text in wordings.iter().filter(|text| !text.is_empty()) {
         for &(at, anchor) in places {
             let rect = extent(at, text, style.anchor(anchor));
-            if ring.has_room(rect) && !ring.is_cut(rect) && is_free(scene, rect) {
+            let is_cut = scene.hits.iter().any(|hit| {
+                hit.target.decode() == Some(ClusterTarget::Partition) && hit.rect.overlaps(rect)
+            });
+            if ring.has_room(rect) && !is_cut && is_free(scene, rect) {
                 scene.text_middle(at, *text, style.anchor(anchor));
                 return Some(rect);
             }

@@ -13,7 +13,7 @@ targets! {
         VerdictWithout = "said:without",
         /// The card of one of the five links, by index.
         Chain(usize) = "chain",
-        /// The radio button that turns the mechanism on and off.
+        /// The title of the control run, which turns the mechanism on or off.
         Switch = "switch",
         /// The evidence that a server has collected.
         Evidence = "evidence",

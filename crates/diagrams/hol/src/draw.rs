@@ -26,6 +26,7 @@ mod streams;
 pub use packets::{PACKET_LINE, RETRANSMISSION};
 pub use plot::{MISSING, WAITING};
 pub use stream_style::fill as fill_of_stream;
+pub use streams::{LABELS, PANES};
 
 use plot::Plot;
 
@@ -118,7 +119,9 @@ impl Picture<'_> {
         let area = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(area, 0.0, Style::fill(Color::Surface));
         match ViewId::of(frame) {
-            ViewId::Streams => streams::draw(self, area, scene),
+            ViewId::Streams => {
+                scene.draw_panes(&mut |pane, scene| streams::draw(self, pane, scene))
+            }
             ViewId::Charts => self.draw_charts(area, scene),
             ViewId::Tcp => self.draw_packets(TCP, area, scene),
             ViewId::Quic => self.draw_packets(QUIC, area, scene),

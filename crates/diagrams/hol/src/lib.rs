@@ -62,6 +62,8 @@ pub static ENTRY: Entry = Entry {
     controls: &["k", "mode", "d", "rtt", "loss"],
     legend: legend::LEGEND,
     views: VIEWS,
+    panes: draw::PANES,
+    labels: draw::LABELS,
     offers: OFFERS,
     charts: CHARTS,
     causal: &["p", "s", "m", "w", "d"],

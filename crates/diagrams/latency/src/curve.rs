@@ -16,10 +16,30 @@ use super::target::LatencyTarget;
 use i18n::tr;
 
 use ConsistencyLevel as L;
+use figure::Pane;
+use figure::panes::{Place, SUMMARY};
 use machine::{Ratio, Time};
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
+
+/// The id of the pane with the bars.
+pub const LEVELS: &str = "levels";
+
+/// The panes, in the order of their places.
+pub const PANES: &[Pane] = &[
+    Pane::new("stage", tr!(const "Map"), (290.0, 186.0))
+        .about(tr!(const "A local read and a read at the chosen level race across a map.")),
+    Pane {
+        place: Place::Below,
+        ..Pane::new(LEVELS, tr!(const "Levels"), (290.0, 144.0))
+            .about(tr!(const "Each consistency level has a bar for the time that its read takes."))
+    },
+    Pane {
+        is_default: false,
+        ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 290.0)).about(tr!(const "The consistency levels are on a logarithmic axis of time, each with its round trips."))
+    },
+];
 
 /// The levels that share each row. A row shows the selected level, or else its first.
 pub const ROWS: [&[ConsistencyLevel]; 5] = [
@@ -66,15 +86,11 @@ pub struct Curve<'a> {
 }
 
 impl Curve<'_> {
-    /// Returns the height of the chart in a picture that fills `area`.
-    pub fn height(area: Rect) -> f32 {
-        (area.h * 0.39).clamp(144.0, 220.0)
-    }
-
     /// Draws the chart into `area`, and returns its scale.
     pub fn draw(&self, area: Rect, scene: &mut Scene) -> Scale {
         let (settings, narrow) = (&self.params.values, area.is_narrow());
-        let inner = area.inset(if narrow { 10.0 } else { 16.0 }, 0.0);
+        let inner =
+            area.centered(area.w, area.h.min(300.0)).inset(if narrow { 5.0 } else { 11.0 }, 0.0);
         let [header, body, footer] =
             inner.rows([Fixed(22.0), Share(1.0), Fixed(FOOTER_HEIGHT)], 0.0);
         let [names_width, notes_width] = match narrow {
@@ -160,7 +176,7 @@ impl Curve<'_> {
     }
 
     /// Returns a level's bar. The run on screen measures the selected level.
-    fn bar(&self, level: ConsistencyLevel) -> Bar {
+    pub fn bar(&self, level: ConsistencyLevel) -> Bar {
         let (strategy, settings) = (Strategy::Read(level), &self.params.values);
         let measured = |latency, source| Bar { strategy, latency, source, elapsed: None };
         let (reads, median, source) = match self.rows.iter().find(|(own, _)| *own == level) {

@@ -268,7 +268,6 @@ impl ClusterDiagram for Latency {
                 let report = monitor.report(run, monitor.snapshot().at);
                 let (traced, now) = (self.races.get(params, run), report.now);
                 let race = traced.races.iter().rfind(|race| race.start() <= now);
-                let (map_area, chart) = area.split_top((area.h - Curve::height(area)).max(0.0));
                 let median = Median::of(params.texts.sites(), &report);
                 let curve = Curve {
                     params,
@@ -280,9 +279,15 @@ impl ClusterDiagram for Latency {
                     rows: &traced.rows,
                     has_faults: traced.has_faults,
                 };
-                self.scale = Some(curve.draw(chart, scene));
                 let newest = newest_value(report.operations(), now);
-                Track { params, run, monitor, map: &self.map, race, newest }.draw(map_area, scene);
+                let (track, mut scale) =
+                    (Track { params, run, monitor, map: &self.map, race, newest }, None);
+                scene.draw_panes(&mut |pane, scene| match pane.id {
+                    figure::panes::SUMMARY => super::summary::draw(&curve, scene),
+                    super::curve::LEVELS => scale = Some(curve.draw(pane.area, scene)),
+                    _ => track.draw(pane.area, scene),
+                });
+                self.scale = scale;
             }
             ViewId::AllLevels => {
                 self.scale = Some(all_levels::draw(params, costs, area, scene));

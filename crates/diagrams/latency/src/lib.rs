@@ -17,6 +17,7 @@
 //!   describes them. `reason` answers "Why?" from the journey of the median read.
 //! - `track` and `curve` draw the main picture, and `all_levels` its tab. Both use the rows of
 //!   `bars`, whose texts are in `names`. `text_alternative` presents the levels as a table.
+//! - `summary` draws the levels on a logarithmic axis.
 //! - `real` adds the latencies of real servers to that tab.
 //! - `target` lists the objects that a user can point at.
 
@@ -37,6 +38,7 @@ mod real;
 mod reason;
 mod replay;
 mod request_order;
+mod summary;
 mod target;
 #[cfg(test)]
 mod tests;
@@ -72,6 +74,8 @@ pub static ENTRY: Entry = Entry {
     controls: &["level", "sla", "net", "scale", "loss", "crash"],
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,
+    panes: curve::PANES,
+    labels: summary::LABELS,
     retired: &[("history", "lanes")],
     legend: &SYMBOLS,
     claims: &[("promise", tr!(const "guarantee of the level"))],

@@ -91,6 +91,8 @@ pub static ENTRY: Entry = Entry {
     claims: diagram::CLAIMS,
     models: &["pbft", "hotstuff", "bracha", "broadcast", "flood-min", "epaxos", "crdt"],
     views: VIEWS,
+    panes: layers_map::PANES,
+    labels: layers_map::LABELS,
     legend: &FULL_LEGEND,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     faults: &[

@@ -3,6 +3,7 @@
 mod belief;
 mod cards;
 mod cluster;
+mod kinds;
 mod levels;
 mod matrix;
 mod messages;
@@ -22,9 +23,11 @@ pub use cluster::{ProcessMarker, badge, link};
 use diagram_kit::cast::{Fill, Node, Side, Status, Value};
 use figure::{Frame, RunTarget};
 use i18n::tr;
+pub use kinds::LABELS;
 pub use levels::{link_state_style, suspicion};
 use machine::{NodeId, NodeSet, Time};
 pub use messages::{PROBE, RAFT};
+pub use overview::PANES;
 use protocols::detector::estimate::Method;
 use scene::{Color, Hit, Point, Rect, Scene, Shape, Style};
 
@@ -54,7 +57,7 @@ impl Picture<'_> {
         scene.rect(canvas, 0.0, Style::fill(Color::Surface));
         match ViewId::of(frame) {
             ViewId::Faults => match self.params.topic {
-                Topic::Faults => overview::draw(self, canvas, frame.zoom, scene),
+                Topic::Faults => overview::draw(self, frame.zoom, scene),
                 Topic::Classes => matrix::draw(self, canvas, scene),
                 Topic::Heartbeat | Topic::Timeout => {
                     lifecycle::diagram(&self.report_input()).draw(canvas, scene);

@@ -75,6 +75,8 @@ pub static ENTRY: Entry = Entry {
     controls: &["kind", "det", "to", "p50", "base", "crashes"],
     legend: legend::LEGEND,
     views: VIEWS,
+    panes: draw::PANES,
+    labels: draw::LABELS,
     offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     claims: &[

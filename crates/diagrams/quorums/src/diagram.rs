@@ -132,7 +132,10 @@ impl ClusterDiagram for Register {
         let mut shared =
             |view| context.monitor.draw_view(context.run, (view, bounds, frame.zoom), scene);
         match view {
-            ViewId::Overlap => self.row = Some(overlap::draw(&context, scene)),
+            ViewId::Overlap => scene.draw_panes(&mut |pane, scene| match pane.id {
+                figure::panes::SUMMARY => super::summary::draw(&context, scene),
+                _ => self.row = Some(overlap::draw(&context, scene)),
+            }),
             ViewId::Cluster => shared(shared_view::CLUSTER),
             ViewId::Messages => shared(shared_view::MESSAGES),
             ViewId::Staleness => self.staleness.draw(&context.params.values, bounds, scene),

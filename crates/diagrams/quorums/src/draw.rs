@@ -1,9 +1,21 @@
-//! The outlines of the quorums, and the legend.
+//! The panes, the outlines of the quorums, and the legend.
 
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
-use figure::LegendSymbol;
+use figure::panes::SUMMARY;
+use figure::{LegendSymbol, Pane};
 use i18n::tr;
 use scene::{Color, Rect, Scene, Style};
+
+/// The panes, in the order of their places.
+pub const PANES: &[Pane] = &[
+    Pane::new("stage", tr!(const "Quorums"), (290.0, 290.0))
+        .about(tr!(const "A write and a read each gather their quorum from a row of replicas.")),
+    Pane {
+        is_default: false,
+        ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 200.0))
+            .about(tr!(const "A write quorum and a read quorum overlap, or miss each other."))
+    },
+];
 
 /// The outline of a read quorum.
 pub const READ: Style = Style::stroke(Color::Cyan, 2.0).dashed();

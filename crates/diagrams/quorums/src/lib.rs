@@ -15,6 +15,7 @@
 //!   `staleness_chart` draws that estimate.
 //! - `selection` picks the two quorums to show, `region` draws one, `arrows` draws the
 //!   routes of its messages, and `overlap` draws the main picture.
+//! - `summary` draws the two quorums alone.
 //! - `draw` draws the other views, and `target` lists the objects that a user can point at.
 
 mod arrows;
@@ -33,6 +34,7 @@ mod replies;
 mod selection;
 mod staleness;
 mod staleness_chart;
+mod summary;
 mod system;
 mod target;
 mod timing;
@@ -68,6 +70,8 @@ pub static ENTRY: Entry = Entry {
     models: &["register"],
     claims: &[diagram::OVERLAP],
     views: VIEWS,
+    panes: draw::PANES,
+    labels: summary::LABELS,
     offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     retired: &[("history", "cluster")],

@@ -55,10 +55,10 @@ struct Overlap<'a> {
     clients: [Vec<(NodeId, Rect)>; 2],
 }
 
-/// Draws the picture into the whole scene, and returns the layout of the replicas.
+/// Draws the picture into the present pane, and returns the layout of the replicas.
 pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) -> ReplicaRow {
     let count = context.params.values.replicas as usize;
-    let content = scene.bounds().inset(if scene.is_narrow() { 6.0 } else { 20.0 }, 6.0);
+    let content = scene.bounds().inset(if scene.is_narrow() { 1.0 } else { 15.0 }, 1.0);
     let content = timing::draw_crashes(context, content, scene);
     let width = content.w.min(COLUMN_WIDTH_MAX * count as f32);
     let pitch = width / count as f32;
@@ -425,9 +425,9 @@ fn region_labels(
     [full, medium, short, size, letter.to_owned()]
 }
 
-/// Compares the sizes of the quorums with the number of replicas.
-fn draw_rule(scene: &mut Scene, params: &Params, area: Rect) {
-    let Some(pair) = params.texts.analysis().smallest_overlap else { return };
+/// Compares the sizes of the quorums with the number of replicas. Also returns the smallest overlap.
+pub fn rule(params: &Params) -> Option<(String, usize)> {
+    let pair = params.texts.analysis().smallest_overlap?;
     let (settings, shared) = (&params.values, pair.intersection().len());
     let (r, w, n) = (settings.read_quorum, settings.write_quorum, settings.replicas);
     let relation = match (r + w).cmp(&n) {
@@ -439,6 +439,11 @@ fn draw_rule(scene: &mut Scene, params: &Params, area: Rect) {
         QuorumKind::Counts => tr!("R + W {relation} N: {r} + {w} {relation} {n}"),
         _ => tr!("Smallest overlap: {shared} of the {n} replicas"),
     };
+    Some((text, shared))
+}
+
+fn draw_rule(scene: &mut Scene, params: &Params, area: Rect) {
+    let Some((text, shared)) = rule(params) else { return };
     let size = if scene.is_narrow() { 13.0 } else { 15.0 };
     let bounds = scene.fit_text(area, &[&text], TextStyle::new(size).bold().middle());
     let hit = Hit::pointer_only(QuorumTarget::Caption("rule"), text, bounds);

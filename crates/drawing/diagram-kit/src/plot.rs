@@ -88,6 +88,17 @@ impl Plot {
         points.windows(2).for_each(|pair| self.keep_clear(pair[0], pair[1]));
     }
 
+    /// Keeps later labels clear of the texts that the scene already has.
+    pub fn avoid_texts(&mut self, scene: &Scene) {
+        self.occupied.extend(scene.items.iter().filter_map(|item| match item {
+            scene::Item::Text { at, text, font, anchor, color } => {
+                let style = TextStyle { font: *font, anchor: *anchor, color: *color };
+                Some(scene::label::extent(at.offset(0.0, -font.baseline_offset()), text, style))
+            }
+            _ => None,
+        }));
+    }
+
     /// Keeps later labels clear of the line between two points.
     pub fn keep_clear(&mut self, from: Point, to: Point) {
         let steps = (from.distance(to) / OBSTACLE_SPACING) as u32 + 1;

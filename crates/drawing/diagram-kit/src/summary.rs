@@ -1,12 +1,92 @@
 //! The parts that the summaries of all diagrams share.
 
+use crate::plot::Plot;
 use figure::panes::Label;
 use i18n::{tr, translate};
+use scene::layout::{LabelRequest, place_labels};
 use scene::metrics::text_width;
 use scene::{Color, Point, Rect, Scene, Style, TextStyle};
 
 /// The smallest size to which an author's long label shrinks before it is cut short.
 const FONT_SIZE_MIN: f32 = 13.0;
+
+/// The radius of the corners of a box.
+pub const CORNER_RADIUS: f32 = 10.0;
+
+/// The largest size of a summary.
+const SIZE_MAX: (f32, f32) = (820.0, 430.0);
+
+/// Returns the area of a summary, which is in the middle of a large pane.
+#[must_use]
+pub fn area(scene: &Scene) -> Rect {
+    let bounds = scene.bounds();
+    bounds.centered(bounds.w.min(SIZE_MAX.0), bounds.h.min(SIZE_MAX.1)).inset(1.0, 1.0)
+}
+
+/// Draws a tinted box with an outline of the same colour.
+pub fn draw_box(scene: &mut Scene, rect: Rect, color: Color) {
+    scene.rect(rect, CORNER_RADIUS, Style::fill(color).alpha(32));
+    scene.rect(rect, CORNER_RADIUS, Style::stroke(color, 1.5));
+}
+
+/// Draws a straight arrow.
+pub fn draw_arrow(scene: &mut Scene, tail: Point, tip: Point) {
+    scene.line(tail, tip.toward(tail, 5.0), Style::stroke(Color::Ink, 1.5));
+    scene.arrow_head(tail, tip, 6.0, Style::fill(Color::Ink));
+}
+
+/// Finds room of this size in a chart, near the first of `anchors` that has any, and preferably in
+/// the direction `toward`. A line leads from the anchor to distant room.
+pub fn find_room(
+    scene: &mut Scene,
+    plot: &mut Plot,
+    (width, height): (f32, f32),
+    anchors: &[Point],
+    toward: Point,
+) -> Option<Rect> {
+    let mut tries = [10.0, 34.0, 70.0].iter().flat_map(|gap| anchors.iter().map(|at| (*at, *gap)));
+    let (at, room) = tries.find_map(|(at, gap)| {
+        let request = LabelRequest { at, gap, toward, width, height };
+        Some((at, place_labels(plot.rect.inset(2.0, 2.0), &[request], &plot.occupied)[0]?))
+    })?;
+    if room.distance(at) > 18.0 {
+        let line = [at.toward(room.nearest(at), 6.0), room.nearest(at)];
+        plot.draw_line(scene, &line, Style::stroke(Color::Muted, 1.0));
+    }
+    plot.occupied.push(room);
+    Some(room)
+}
+
+/// Draws texts below each other in a chart, in the room that [`find_room`] finds. They wrap if the
+/// chart has no room for whole lines.
+pub fn draw_callout(
+    scene: &mut Scene,
+    plot: &mut Plot,
+    texts: &[(&str, TextStyle)],
+    anchors: &[Point],
+    toward: Point,
+) {
+    let widest = |width: &dyn Fn(&str, TextStyle) -> f32| {
+        texts.iter().map(|(text, style)| width(text, *style)).fold(0.0, f32::max)
+    };
+    let whole = widest(&|text, style| text_width(text, style.font));
+    let room = [1.0, 0.62, 0.45, 0.25].into_iter().find_map(|share| {
+        let word = |text: &str, style: TextStyle| {
+            let words = text.split(' ').filter(|it| it.is_ascii());
+            words.map(|it| text_width(it, style.font)).fold(whole * share, f32::max)
+        };
+        let width = widest(&word) + 4.0;
+        let height = texts.iter().map(|(text, style)| style.font.wrapped_height(text, width)).sum();
+        find_room(scene, plot, (width, height), anchors, toward)
+    });
+    let Some(mut room) = room else {
+        return texts.iter().for_each(|(text, _)| scene.report_dropped(&[text]));
+    };
+    for (text, style) in texts {
+        let height = scene.fit_text_top(room, &[text], *style).h;
+        room = room.split_top(height).1;
+    }
+}
 
 /// Draws a fixed label, or an author's text in its place, wrapped into `room`. `shorter` has other
 /// wordings of the built-in text. Returns the rectangle of the drawn lines.
@@ -56,4 +136,13 @@ pub fn mark_this_run(scene: &mut Scene, center: Point) -> Rect {
     scene.rect(rect, 3.0, Style::fill(Color::Line));
     scene.text_middle(center, tr!("this run"), scene.typography().label);
     rect
+}
+
+/// Draws the mark "this run" and then the first of `wordings` that fits, in the middle of one line.
+pub fn describe_this_run(scene: &mut Scene, line: Rect, wordings: &[&str]) {
+    let (style, mark_width) = (scene.typography().label.bold(), this_run_size(scene).0);
+    let width = wordings.first().map_or(0.0, |text| text_width(text, style.font));
+    let (mark, rest) = line.centered(mark_width + width + 10.0, line.h).split_left(mark_width);
+    mark_this_run(scene, mark.center());
+    scene.fit_text(rest.split_left(8.0).1, wordings, style.anchor(scene::Anchor::Start));
 }

@@ -18,9 +18,12 @@ pub const FOLDER: &str = "docs";
 /// The start of a scenario's code block. In a page that has one, the examples run above their code.
 const SCENARIO_FENCE: &str = "\n```scenario\n";
 
+/// The start of the region with the diagrams' summaries, whose examples also run.
+const SUMMARIES_REGION: &str = "<!-- generated: summaries -->";
+
 impl Topic {
     fn has_figures(&self) -> bool {
-        self.markdown.contains(SCENARIO_FENCE)
+        self.markdown.contains(SCENARIO_FENCE) || self.markdown.contains(SUMMARIES_REGION)
     }
 
     fn document(&self) -> Result<Document> {
@@ -218,6 +221,16 @@ mod tests {
         for (start, _) in html.match_indices("<bivalent-figure") {
             let figure = html[start..].split_inclusive(END).next().unwrap();
             assert!(figure.chars().count() <= 500, "{figure}");
+        }
+    }
+
+    #[test]
+    fn every_summary_is_live_on_the_page_of_figures_for_a_book() {
+        let html = contents::topic("fifteen-figures").unwrap().document().unwrap().html;
+        for entry in catalogue::ENTRIES {
+            let start = format!("<bivalent-figure bare src=\"{}?", entry.id);
+            let (_, rest) = html.split_once(&start).expect(entry.id);
+            assert!(rest.split('"').next().unwrap().contains("panes=summary"), "{}", entry.id);
         }
     }
 

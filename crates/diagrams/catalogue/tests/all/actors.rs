@@ -3,7 +3,7 @@
 mod rules;
 
 use crate::helpers::{assert_none, finish, opening, selected, subject_example, visible_controls};
-use crate::instants::{WITHOUT_SHARED_NETWORK, moved_starts};
+use crate::instants::{has_live_network, moved_starts};
 use figure::curves::grid;
 use figure::{Entry, Figure};
 
@@ -42,7 +42,7 @@ fn during_every_cue_its_actors_are_drawn_and_its_key_messages_move() {
 
 /// `flp-triangle` draws a round in place of a network, and `bivalence` has no sliders.
 fn has_sliders_and_panes(entry: &&Entry) -> bool {
-    entry.id == "flp-triangle" || !WITHOUT_SHARED_NETWORK.contains(&entry.id)
+    entry.id == "flp-triangle" || has_live_network(entry)
 }
 
 #[test]

@@ -42,14 +42,21 @@ fn the_wait_gets_its_price_when_the_new_lease_arrives() {
 }
 
 #[test]
-fn a_lost_renewal_stays_marked_beside_the_cost_of_false_suspicions() {
+fn lost_renewals_play_first_and_do_not_leave_the_crashed_node() {
     for (loss, is_marked, cost) in
         [("0%", false, "$64 a year"), ("25%", true, "$22 million a year")]
     {
         let mut figure = computed(&format!("life=10s&loss={loss}"));
         assert!(shows(&mut figure, Time::s(20), cost), "{loss}");
-        let hits = draw(&mut figure, 0, SIZES[0]).hits;
-        assert_eq!(hits.iter().any(|it| it.target.as_str().starts_with("trial-loss")), is_marked);
+        assert_eq!(shows(&mut figure, Time::s(20), "lost in a trial"), is_marked);
+        for (at, is_drawn) in [(Time::ms(19), is_marked), (Time::s(20), false)] {
+            figure.seek(at);
+            let hits = draw(&mut figure, 0, SIZES[0]).hits;
+            assert_eq!(
+                hits.iter().any(|it| it.target.as_str().starts_with("trial-loss")),
+                is_drawn
+            );
+        }
     }
 }
 

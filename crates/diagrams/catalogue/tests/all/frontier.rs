@@ -407,6 +407,7 @@ fn the_tooltips_name_the_real_systems_with_their_sources() {
 fn the_label_of_a_model_has_its_number_of_replicas() {
     let mut figure =
         crate::helpers::measured("frontier?store=flexible&net=continents&runs=1&x=stored&y=asked");
+    figure.set_panes("chart").expect("a pane");
     assert!(crate::first_screen::main_texts(&mut figure).contains(&"W = 2, R = 4".to_owned()));
     let texts = crate::agreeing_texts::picture(&mut figure, "products").replace('\n', " ");
     for label in ["Spanner model 5 replicas", "CockroachDB model 3 replicas", "W = 2, R = 4"] {

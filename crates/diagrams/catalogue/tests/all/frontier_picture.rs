@@ -1,7 +1,7 @@
 //! The maps of the `frontier` diagram, and the request that ties them to its chart.
 
 use crate::agreeing_texts::picture;
-use crate::first_screen::{SIZES, draw, picture_problems};
+use crate::first_screen::{SIZES, draw, draw_tabs, picture_problems};
 use crate::helpers::{amount, assert_none, finish, opening, run};
 use crate::resting::label_problems;
 use figure::{Figure, Frame};
@@ -11,6 +11,7 @@ use scene::{Color, Item, Point, Rect, Scene, Target};
 
 fn start() -> Figure {
     let mut figure = opening("frontier");
+    figure.set_panes("").expect("the default panes");
     finish(&mut figure);
     figure.seek(Time::s(3));
     figure
@@ -73,7 +74,8 @@ fn pointing_at_a_dot_shows_its_placement() {
     let spanner = hits.iter().find(|hit| hit.label.contains("Spanner")).expect("a model");
     figure.set_highlights(vec![spanner.target.clone()]);
     for size in SIZES {
-        let hits = draw(&mut figure, 0, size).hits;
+        let hits: Vec<_> =
+            draw_tabs(&mut figure, 0, size).into_iter().flat_map(|it| it.hits).collect();
         let map = hits.iter().find(|hit| hit.target == Target::parse("rival-map")).expect("a map");
         assert!(map.label.contains("Frankfurt") && spanner.label.contains(&map.label));
     }
@@ -83,9 +85,8 @@ fn pointing_at_a_dot_shows_its_placement() {
 fn a_lost_read_stays_marked_at_the_result() {
     let mut figure = opening("frontier");
     figure.adjust("loss", "0.5%");
-    let has_cross = |figure: &mut Figure| {
-        draw(figure, 0, SIZES[0]).hits.iter().any(|hit| hit.symbol == "lost-message")
-    };
+    let has_cross =
+        |figure: &mut Figure| draw(figure, 0, SIZES[0]).hits.iter().any(|hit| hit.symbol == "lost");
     assert!(figure.report().caption.is_some() && has_cross(&mut figure));
     assert!(picture(&mut figure, "designs").contains("no answer after 1"));
     figure.seek(figure.episode_start());
@@ -125,7 +126,21 @@ fn at_rest_the_maps_have_the_numbers_of_the_result() {
     assert!(figure.report().caption.expect("a caption").contains("from 151 to 82.2"));
     let texts = picture(&mut figure, "designs");
     let times: Vec<_> = texts.lines().filter(|it| it.ends_with(" ms")).collect();
-    assert_eq!(times, ["in the chart: 82.2 ms", "in the chart: 151 ms"]);
+    assert_eq!(times, ["in the chart: 151 ms", "in the chart: 82.2 ms"]);
+}
+
+#[test]
+fn the_summary_names_its_bound_and_moves_the_design_with_the_latency() {
+    let mut figure = start();
+    figure.set_panes("summary").expect("a summary");
+    let mut draw_at = |scale| {
+        figure.adjust("scale", scale);
+        finish(&mut figure);
+        (picture(&mut figure, "designs"), position(&draw(&mut figure, 0, SIZES[0]), "this run"))
+    };
+    let [(texts, usual), (_, slower)] = ["100%", "60%"].map(&mut draw_at);
+    assert!(texts.contains("read + write under 35 ms") && texts.contains("Trivial"), "{texts}");
+    assert_ne!(usual, slower);
 }
 
 #[test]

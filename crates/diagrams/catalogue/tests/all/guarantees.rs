@@ -367,7 +367,7 @@ proptest! {
     fn any_chain_runs_and_its_link_round_trips(chain in "((cache|router|gateway|causal|x)(:[0-7]){0,3},){0,7}store") {
         let mut figure = run(&format!("chain={chain}&len=1s"));
         drawn(&mut figure);
-        for size in [(902.0, 460.0), (368.0, 330.0), (160.0, 120.0)] {
+        for size in [(902.0, 460.0), (368.0, 330.0), (290.0, 160.0)] {
             main_picture(&mut figure, size);
         }
         let reopened = ENTRY.open(&figure.link(false));

@@ -75,7 +75,7 @@ fn each_failure_slider_leaves_its_mark_at_the_result() {
     for (key, value, mark) in [
         ("loss", "25%", "lost, retried"),
         ("loss", "25%", "message lost"),
-        ("crash", "42", "A crashed"),
+        ("crash", "42", "was down"),
         ("lat", "10ms", "wrote 2 in 22 ms"),
     ] {
         assert!(has(after_change(ID, key, value), mark) && !has(opening(ID), mark), "{mark}");

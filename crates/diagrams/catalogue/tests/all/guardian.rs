@@ -214,7 +214,7 @@ fn a_blocked_write_keeps_its_evidence_at_every_latency() {
     for latency in ["1ms", "21ms", "200ms"] {
         let mut figure = opening("guardian");
         crate::controls::apply(&mut figure, &("lat", latency.to_owned()));
-        let evidence = "2 of 5 agree, but a majority is 3";
+        let evidence = "2 of 3 required servers";
         let expected =
             [evidence, "taken anyway. A confirms x = 2", evidence, "blocked. x = 2 not confirmed"];
         assert_eq!(attempts(&mut figure), expected.join(" | "), "{latency}");
@@ -226,12 +226,12 @@ fn both_runs_and_their_messages_are_drawn_at_every_size_before_any_auxiliary_wor
     let mut figure = run(&example_link("fencing"));
     figure.seek(Time::ms(2010));
     for size in SIZES {
-        let scene = draw(&mut figure, 0, size);
+        let tabs = crate::first_screen::draw_tabs(&mut figure, 0, size);
         for prefix in ["m:", "twin:m:"] {
-            let mut messages =
-                scene.hits.iter().filter(|it| it.target.as_str().starts_with(prefix));
+            let hits = tabs.iter().flat_map(|scene| &scene.hits);
+            let mut messages = hits.filter(|it| it.target.as_str().starts_with(prefix));
             assert!(
-                messages.any(|it| scene.beat.key_messages.contains(&it.target)),
+                messages.any(|it| tabs[0].beat.key_messages.contains(&it.target)),
                 "{prefix} at {size:?}"
             );
         }
@@ -267,7 +267,7 @@ fn attempts(figure: &mut Figure) -> String {
 #[test]
 fn too_little_evidence_blocks_the_action_only_with_the_mechanism() {
     for (id, unfounded, guarded) in [
-        ("majority", "2 of 5 agree, but a majority is 3 | taken anyway", "blocked"),
+        ("majority", "2 of 3 required servers | taken anyway", "blocked"),
         ("vote", "C forgot, and votes twice | taken anyway. B wins term 2", "already voted for A"),
         ("flush", "only in memory | taken anyway. B confirms x = 1", "2 copies | authorized"),
         ("own-term", "only the old entry | taken anyway. B commits entry 2", "commits nothing"),
@@ -278,7 +278,7 @@ fn too_little_evidence_blocks_the_action_only_with_the_mechanism() {
         ("fencing", "token 2 is newer | taken anyway. A returns x = 1", "is newer | blocked"),
         ("write-back", "B has an older value | taken anyway", "2 copies | authorized"),
         ("masking", "Only E reports 999999 | taken anyway", "authorized. B returns x = 1"),
-        ("pbft", "2 of 3 required votes | taken anyway", "3 votes | authorized"),
+        ("pbft", "2 of 3 votes | taken anyway", "3 votes | authorized"),
         ("causes", "x is missing | taken anyway. C stores y = 2", "x is missing | waiting"),
         (
             "commit-wait",
@@ -299,23 +299,36 @@ fn too_little_evidence_blocks_the_action_only_with_the_mechanism() {
 }
 
 #[test]
-fn no_number_of_a_remark_is_alone_on_its_line() {
-    let mut figure = run(&example_link("majority"));
-    figure.seek(Time::ms(2050));
-    for width in (640..1400).step_by(40) {
-        let items = draw(&mut figure, 0, (width as f32, 460.0)).items;
-        let is_cut =
-            |it: &Item| matches!(it, Item::Text { text, .. } if text.ends_with("a majority is"));
-        assert!(!items.iter().any(is_cut), "{width}");
+fn the_summary_sets_the_runs_evidence_beside_a_complete_certificate() {
+    for (on, action) in [("off", "Acts anyway"), ("on", "Blocked")] {
+        let mut figure = opening("guardian");
+        figure.adjust("on", on);
+        figure.set_panes("summary").expect("a summary");
+        let scene = draw(&mut figure, 0, (700.0, 400.0));
+        let slots = scene.hits.iter().map(|it| it.symbol).filter(|it| !it.is_empty());
+        assert_eq!(slots.collect::<Vec<_>>(), ["evidence", "evidence", "missing"]);
+        let has = |word: &str| {
+            scene.items.iter().any(|it| matches!(it, Item::Text { text, .. } if text == word))
+        };
+        assert!(has(action) && has("Authorized"), "{on}");
+    }
+}
+
+#[test]
+fn a_restarted_server_shows_its_vote_only_if_it_was_on_disk() {
+    let mut figure = run(&example_link("vote"));
+    figure.seek(Time::ms(1120));
+    let hits = draw(&mut figure, 0, (902.0, 460.0)).hits;
+    for (target, vote) in [("n:C", "no vote"), ("twin:n:C", "voted for A")] {
+        let hit = hits.iter().find(|it| it.target.as_str() == target).expect(target);
+        assert!(hit.label.contains(vote), "{}", hit.label);
     }
 }
 
 #[test]
 fn evidence_arrives_during_the_run() {
     let mut figure = run(&example_link("majority"));
-    for (ms, expected) in
-        [(630, "1 of 5 agrees, but a majority is 3 | waiting"), (700, "3 servers | auth")]
-    {
+    for (ms, expected) in [(630, "1 of 3 required servers | waiting"), (700, "3 servers | auth")] {
         figure.seek(Time::ms(ms));
         let shown = attempts(&mut figure);
         assert!(shown.contains(expected), "{ms} ms: {shown}");
@@ -362,13 +375,12 @@ fn a_replica_catches_up_on_updates_that_depend_on_each_other() {
 #[test]
 fn each_link_of_the_chain_labels_its_object() {
     let mut figure = opening("guardian");
+    figure.set_panes("").expect("the default panes");
     let texts = crate::first_screen::main_texts(&mut figure);
     // Each of the ten replicas also shows its value.
     let values = texts.iter().filter(|it| ["1", "2"].contains(&it.as_str())).count();
     assert!(values == 10 && texts.len() - values <= 40, "{}: {texts:?}", texts.len());
-    for (label, count) in
-        [("Invariant:", 1), ("Threat:", 2), ("Mechanism:", 2), ("Evidence", 2), ("Action:", 2)]
-    {
+    for (label, count) in [("Invariant:", 1), ("Threat:", 1), ("Mechanism:", 1), ("Evidence", 2)] {
         let copies = texts.iter().filter(|it| it.replace('\u{a0}', " ").starts_with(label));
         assert_eq!(copies.count(), count, "{label}: {texts:?}");
     }

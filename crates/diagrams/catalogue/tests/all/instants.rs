@@ -5,6 +5,7 @@
 
 use crate::first_screen::{PAGE_SIZES, draw_tabs};
 use crate::helpers::{assert_none, opening, selected, visible_controls};
+use figure::export::TraceKind;
 use figure::sketch::{Actor, Fill, Look, Sketch, Status, Value};
 use figure::{Entry, Figure, RunTarget};
 use machine::Time;
@@ -12,20 +13,14 @@ use scene::{DrawnNetwork, DrawnNode};
 use sim::Rng;
 
 /// The diagrams that still draw their networks by themselves.
-pub const WITHOUT_SHARED_NETWORK: [&str; 12] = [
-    "flp-triangle",
-    "bivalence",
-    "evidence",
-    "guarantees",
-    "latency",
-    "guardian",
-    "quorums",
-    "hol",
-    "partitions",
-    "evidence-cost",
-    "layers",
-    "frontier",
-];
+const WITHOUT_SHARED_NETWORK: [&str; 6] =
+    ["flp-triangle", "bivalence", "evidence", "latency", "quorums", "hol"];
+
+/// Returns true if a page's start has a shared network that its sliders act on. Those of `layers` and
+/// `evidence-cost` play recordings of other runs than the link's.
+pub fn has_live_network(entry: &&Entry) -> bool {
+    !["layers", "evidence-cost"].contains(&entry.id) && !WITHOUT_SHARED_NETWORK.contains(&entry.id)
+}
 
 /// The diagrams whose networks rest on an outcome while the playhead moves on.
 const RESTING: [&str; 1] = ["pacelc"];
@@ -118,7 +113,8 @@ fn differences(network: &DrawnNetwork, run: &Sketch, playhead: Time) -> Vec<Stri
         }
         // A control run has the main run's faults, but its own values.
         let drawn = numbers(&node.value);
-        if network.is_main_run && shows_value(node) && !holds(replica, at, &drawn) {
+        let has_values = replica.looks.iter().any(|(_, look)| !look.value.text.is_empty());
+        if network.is_main_run && has_values && shows_value(node) && !holds(replica, at, &drawn) {
             let held = replica.look(at).and_then(shown_register).map(|it| numbers(&it.text));
             let held = held.unwrap_or_default();
             found.push(format!("{name} shows {drawn:?}, but has {held:?} at {at} s"));
@@ -127,10 +123,34 @@ fn differences(network: &DrawnNetwork, run: &Sketch, playhead: Time) -> Vec<Stri
     found
 }
 
+/// Returns the crashes and restarts of a run that has no sketch. Its values are unknown.
+fn crashes_in_trace(figure: &Figure) -> Sketch {
+    let actor = |name: char| Actor {
+        target: RunTarget::Process(&name.to_string()).into(),
+        name: name.to_string(),
+        home: None,
+        looks: vec![(Time::ZERO, Look::default())],
+    };
+    let mut actors: Vec<Actor> = ('A'..='Z').map(actor).collect();
+    figure.trace(&mut |event| {
+        let status = match event.kind {
+            TraceKind::Crash => Status::Crashed,
+            TraceKind::Restart => Status::Running,
+            _ => return,
+        };
+        let actor = actors.iter_mut().find(|it| event.process.as_ref() == Some(&it.name));
+        actor
+            .into_iter()
+            .for_each(|it| it.looks.push((event.at, Look { status, ..Look::default() })));
+    });
+    Sketch { actors, end: figure.end(), ..Sketch::default() }
+}
+
 /// Draws a computed run at many times. Returns the problems of the first time that has any, and
 /// adds the drawn networks to `seen`.
 fn problems(figure: &mut Figure, seen: &mut Vec<DrawnNetwork>) -> Vec<String> {
-    let run = figure.sheet().expect("a sketch").runs[0].1.clone();
+    let sketch = figure.sheet().map(|sheet| sheet.runs[0].1.clone());
+    let run = sketch.unwrap_or_else(|_| crashes_in_trace(figure));
     let (start, end) = (figure.episode_start(), figure.end().min(run.end));
     let mut random = Rng::new(end.as_us());
     let times = (0..TIMES).map(|_| start + Time::us(random.bits() % (end - start).as_us()));
@@ -163,13 +183,20 @@ fn problems(figure: &mut Figure, seen: &mut Vec<DrawnNetwork>) -> Vec<String> {
 #[ignore = "slow: cargo xtask test"]
 fn after_any_move_a_network_shows_the_values_and_crashes_of_its_time() {
     let mut all = Vec::new();
-    for entry in selected().into_iter().filter(|it| !WITHOUT_SHARED_NETWORK.contains(&it.id)) {
+    for entry in selected().into_iter().filter(has_live_network) {
         let mut seen = Vec::new();
         for (name, mut figure) in moved_starts(entry) {
             all.extend(problems(&mut figure, &mut seen).iter().map(|it| format!("{name}, {it}")));
         }
+        // The crashes of `frontier` are too rare for the sample of seeds.
+        let mut crashed = opening(entry.id);
+        crashed.apply_action(&figure::Action::Set("ev=xA@1".to_owned())).expect("a crash");
+        while crashed.work(10_000) {}
+        all.extend(problems(&mut crashed, &mut seen));
         let nodes = seen.iter().filter(|it| it.is_main_run).flat_map(|it| &it.nodes);
-        if !nodes.clone().any(|it| it.is_crashed) || !nodes.clone().any(shows_value) {
+        // The nodes of `partitions` store nothing.
+        let has_values = entry.sketcher.is_some() && entry.id != "partitions";
+        if !nodes.clone().any(|it| it.is_crashed) || has_values && !nodes.clone().any(shows_value) {
             all.push(format!("{}: no crash or no value was compared", entry.id));
         }
     }

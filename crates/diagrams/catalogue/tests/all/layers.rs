@@ -377,7 +377,7 @@ fn the_main_picture_ends_with_a_run_of_the_chosen_protocol() {
         ("at=paxos", "Paxos", "decides 1"),
         ("at=ben-or", "Ben-Or", "decides"),
         ("at=flood-set", "FloodSet", "decides"),
-        ("at=register", "", "no answer"),
+        ("at=register", "", "got 2"),
     ] {
         let Page(mut figure) = page(&format!("from=cap&{query}"));
         let end = figure.end();
@@ -391,6 +391,17 @@ fn the_main_picture_ends_with_a_run_of_the_chosen_protocol() {
         // The route of a selected pattern has no steps, so its stage rests on the outcome.
         let is_at_rest = main_texts(&mut figure).join(" ").contains(outcome);
         assert_eq!(is_at_rest, end == Time::ZERO, "{query}");
+    }
+}
+
+#[test]
+fn a_limit_without_a_fitting_run_shows_none() {
+    for (query, has_run) in [("from=light", false), ("from=flp", false), ("det=off&loss=off", true)]
+    {
+        let Page(mut figure) = page(query);
+        let texts = main_texts(&mut figure).join(" ");
+        assert_eq!(texts.contains("One run of"), has_run, "{query}: {texts}");
+        assert!(!texts.contains("partition"), "{query}: {texts}");
     }
 }
 

@@ -84,7 +84,7 @@ fn a_late_retry_does_not_replace_the_attempt_that_answered() {
     assert_eq!(action(&scene, ""), "Action: taken anyway. B confirms x = 2");
     assert_eq!(action(&scene, "twin:"), "Action: blocked. x = 2 not confirmed");
     let evidence = scene.hits.iter().rfind(|hit| hit.target.as_str() == "evidence");
-    assert_eq!(evidence.expect("evidence").label, "Evidence: 2 of 5 agree, but a majority is 3");
+    assert_eq!(evidence.expect("evidence").label, "Evidence: 2 of 3 required servers");
 }
 
 #[test]

@@ -60,7 +60,7 @@ fn both_runs_have_the_same_crashed_and_isolated_replicas() {
             let hits = hits(&mut figure, view, ms);
             let marked = hits.iter().filter(|hit| hit.symbol == symbol);
             // The second panel of `guardian` is beside the first.
-            let period = if view == "comparison" { 450 } else { i32::MAX };
+            let period = if view == "comparison" { 451 } else { i32::MAX };
             let columns: Vec<_> = marked.map(|hit| hit.rect.center().x as i32 % period).collect();
             let (upper, lower) = columns.split_at(columns.len() / 2);
             assert_eq!(upper, lower, "{link} at {ms} ms");

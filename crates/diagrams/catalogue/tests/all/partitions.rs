@@ -202,9 +202,10 @@ fn the_timer_runs_out_after_the_lost_heartbeats_which_stay_marked() {
     let fault = cues.iter().find(|cue| cue.kind == CueKind::FaultBegins).expect("a fault");
     let [first, _, third] = &fault.key_messages[..] else { panic!("{fault:?}") };
     // The timeline has a cross for each loss before the suspicion, and the link has one more.
+    // A heartbeat that has just been lost adds its own.
     for (at, crosses, timer) in [
-        (first.sent, 0, "time left"),
-        (third.ended, 4, "time left"),
+        (first.sent, 1, "time left"),
+        (third.ended, 5, "time left"),
         (figure.end(), 4, "timed out"),
     ] {
         figure.seek(at);

@@ -3,14 +3,16 @@
 use crate::log::Flight;
 use crate::narration::{MeasuredRun, short_duration};
 use crate::target::CostTarget;
-use diagram_kit::cast::{self, Client, Fill, Line, Message, Node, Side, Status, Value, progress};
+use diagram_kit::cast::{self, Client, Fill, Side, Status, Value, progress};
+use diagram_kit::network::{self, Actor, Body, ClientBody, NodeBody, Role, Transit};
+use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::detector::attestation::SUBJECT;
 use scene::label::try_fit;
 use scene::metrics::text_width;
-use scene::{Color, Hit, Point, Rect, Scene, Style};
+use scene::{Color, Hit, Point, Rect, Scene};
 
 /// The position of each node as shares of the width and the height, and the side of its name.
 type Layout = &'static [(f32, f32, Side)];
@@ -28,10 +30,8 @@ const PENTAGON: Layout = &[
     (0.48, 1.0, Side::Left),
 ];
 
-/// The share of its link after which the network loses a message.
-const LOSS_SHARE: f32 = 0.75;
-/// The largest number of routine messages in one frame.
-const DOTS_MAX: usize = 60;
+/// The client, which is no process of the measurement.
+const CLIENT: NodeId = NodeId(u8::MAX);
 
 struct Network<'a> {
     measured_run: MeasuredRun<'a>,
@@ -56,19 +56,32 @@ pub fn draw(measured_run: MeasuredRun<'_>, playhead: Time, area: Rect, scene: &m
     let radius = cast::node_radius(scene, radius).max(2.0);
     let span = area.split_left((area.w - margin).max(0.0)).0.inset(radius + 4.0, radius + 7.0);
     let network = Network { measured_run, now: run.time(playhead), layout, span, radius };
-    for (from, to) in &run.links {
-        let (from, to) = network.path(*from, *to);
-        scene.line(from, to, Style::stroke(Color::Line, 1.25));
+    let client = client.inset(2.0, (client.h - Client::HEIGHT).max(0.0) / 2.0);
+    let nodes = run.nodes.iter().zip(layout).map(|(node, (.., side))| network.node(*node, *side));
+    let is_trial = playhead < run.lead;
+    let painted = network::Network {
+        now: if is_trial { playhead } else { network.now },
+        area,
+        actors: nodes.chain([network.client(client)]).collect(),
+        links: [&run.links[..], &[(CLIENT, SUBJECT)]].concat(),
+        is_blocked: &|_, _| false,
+        changed_at: Time::ZERO,
+        messages: if is_trial { network.trial_losses() } else { network.flights(scene) },
+        token: &|id| network.token(id, is_trial),
+        names_partition: false,
+        is_main_run: true,
+    };
+    let earlier_hits = std::mem::take(&mut scene.hits);
+    painted.draw(scene, &mut |scene| run.nodes.iter().for_each(|it| network.annotate(scene, *it)));
+    // The measurement is not the link's run, so its messages have their own targets, and its links none.
+    scene.hits.retain(|hit| !matches!(hit.target.decode(), Some(RunTarget::Link(_))));
+    for hit in &mut scene.hits {
+        if let Some(RunTarget::Message(id)) = hit.target.decode() {
+            hit.target =
+                if is_trial { CostTarget::Loss(id) } else { CostTarget::Message(id) }.into();
+        }
     }
-    network.draw_client(scene, client.inset(2.0, (client.h - Client::HEIGHT).max(0.0) / 2.0));
-    for (node, (.., side)) in run.nodes.iter().zip(layout) {
-        network.draw_node(scene, *node, *side);
-    }
-    if playhead < run.lead || network.now >= run.end {
-        network.draw_losses(scene, progress(Time::ZERO, run.lead * 3 / 4, playhead));
-    } else {
-        network.draw_messages(scene);
-    }
+    scene.hits.splice(..0, earlier_hits);
 }
 
 impl Network<'_> {
@@ -78,25 +91,19 @@ impl Network<'_> {
         Point::new(self.span.x + x * self.span.w, self.span.y + y * self.span.h)
     }
 
-    fn path(&self, from: NodeId, to: NodeId) -> Line {
-        let (from, to) = (self.center(from), self.center(to));
-        (from.toward(to, self.radius), to.toward(from, self.radius))
-    }
-
-    fn draw_client(&self, scene: &mut Scene, room: Rect) {
-        let run = self.measured_run.run;
+    fn client(&self, room: Rect) -> Actor {
+        let (run, name) = (self.measured_run.run, tr!("Client").to_owned());
         let duration = short_duration(self.now.saturating_sub(run.crash));
         let is_over = self.now >= run.end && !run.detections.is_empty();
         let wait = if is_over { tr!("waited {duration}") } else { tr!("waits {duration}") };
-        let outcome: &[&str] = if self.now > run.crash { &[&wait, &duration] } else { &[] };
-        let (target, names) = (CostTarget::Client.into(), &[tr!("Client")]);
-        Client { target, names, outcome, color: Color::Red, status: Status::Running }
-            .draw(scene, room);
-        let label = labelled(names[0], outcome.first().unwrap_or(&""));
-        scene.add_hit(Hit::new(CostTarget::Client, label, room).symbol("client"));
+        let outcome = if self.now > run.crash { vec![wait, duration] } else { Vec::new() };
+        let label = labelled(&name, outcome.first().map_or("", String::as_str));
+        let captions = vec![name.clone()];
+        let body = Body::Client(ClientBody { room, captions, outcome, color: Color::Red });
+        Actor { id: CLIENT, target: CostTarget::Client.into(), name, label, symbol: "client", body }
     }
 
-    fn draw_node(&self, scene: &mut Scene, node: NodeId, side: Side) {
+    fn node(&self, node: NodeId, side: Side) -> Actor {
         let (run, is_lease) = (self.measured_run.run, self.measured_run.is_lease());
         let (state, at) = (run.state(node, self.now), self.center(node));
         let is_service = is_lease && node == run.nodes[1];
@@ -114,11 +121,33 @@ impl Network<'_> {
             _ if state.suspects => (tr!("state of a node" => "suspects"), "!", Fill::Hollow),
             _ => (tr!("state of a node" => "trusts"), "", Fill::Pale),
         };
-        let left = state.evidence.map(|(_, since)| {
+        let fits = |text: &&str| text_width(text, super::SMALL.font) <= 2.1 * self.radius;
+        let name = if is_service { tr!("Lock service").to_owned() } else { marked(node) };
+        let (status, symbol) =
+            if is_crashed { (Status::Crashed, "crashed") } else { (Status::Running, "replica") };
+        let body = Body::Node(NodeBody {
+            at,
+            radius: self.radius,
+            captions: vec![name.clone()],
+            side,
+            value: Value::new([word, sign].into_iter().find(fits).unwrap_or_default(), fill),
+            status,
+            was_down: false,
+            is_leader: false,
+        });
+        let (target, label) = (CostTarget::Node(node.0).into(), labelled(&name, word));
+        Actor { id: node, target, name, label, symbol, body }
+    }
+
+    /// Draws the time that is left to a node's evidence, and names its crash or its takeover.
+    fn annotate(&self, scene: &mut Scene, node: NodeId) {
+        let (run, at) = (self.measured_run.run, self.center(node));
+        let evidence = run.state(node, self.now).evidence;
+        let left = evidence.map(|(_, since)| {
             1.0 - progress(since, since + self.measured_run.params.lifetime, self.now)
         });
         if let Some(left) = left.filter(|left| *left > 0.0) {
-            let is_stale = self.now >= run.crash && matches!(state.evidence, Some((SUBJECT, _)));
+            let is_stale = self.now >= run.crash && matches!(evidence, Some((SUBJECT, _)));
             cast::timer(
                 scene,
                 (at, self.radius),
@@ -128,72 +157,55 @@ impl Network<'_> {
             let ring = Rect::around(at, self.radius + 6.0, self.radius + 6.0);
             let hit =
                 Hit::pointer_only(CostTarget::Node(node.0), tr!("time left in the lifetime"), ring);
-            scene.add_hit(hit.symbol("lifetime"));
+            scene.hits.insert(0, hit.symbol("lifetime"));
         }
-        let fits = |text: &&str| text_width(text, super::SMALL.font) <= 2.1 * self.radius;
-        let name = if is_service { tr!("Lock service").to_owned() } else { marked(node) };
-        let target = CostTarget::Node(node.0);
-        let value = Value::new([word, sign].into_iter().find(fits).unwrap_or_default(), fill);
-        let (status, symbol) =
-            if is_crashed { (Status::Crashed, "crashed") } else { (Status::Running, "replica") };
-        let drawn = Node { target: target.into(), name: &name, value, status, was_down: false };
-        let body = drawn.draw(scene, at, self.radius, side);
+        let is_crashed = node == SUBJECT && self.now >= run.crash;
         let has_taken_over = run.detections.iter().any(|it| it.0 <= self.now && it.1 == node);
-        if is_lease && (is_crashed || has_taken_over) {
+        if self.measured_run.is_lease() && (is_crashed || has_taken_over) {
             let event = if is_crashed { tr!("crashed") } else { tr!("took over") };
             let above = at.offset(0.0, -self.radius - 11.0);
             try_fit(scene, scene.bounds(), above, &[event], super::SMALL.middle());
         }
-        scene.add_hit(Hit::new(target, labelled(&name, word), body).symbol(symbol));
     }
 
-    fn draw_messages(&self, scene: &mut Scene) {
-        let (run, mut dots) = (self.measured_run.run, 0);
-        let sent = run.flights.iter().take_while(|it| it.sent <= self.now);
-        for flight in sent.filter(|it| self.now < it.due && run.shows(it)) {
-            let mut message = token(CostTarget::Message(flight.id), flight);
-            if run.carries_suspicion(flight) {
-                message.value = Value::new(
-                    tr!("message" => "{node} down", node = marked(SUBJECT)),
-                    Fill::Hollow,
-                );
+    /// Returns the messages in flight. Only those of the caption have tokens.
+    fn flights(&self, scene: &Scene) -> Vec<Transit> {
+        let run = self.measured_run.run;
+        let sent = run.flights.iter().take_while(|it| it.sent <= self.now && self.now < run.end);
+        let transit = |it: &Flight| {
+            let is_key = scene.beat.key_messages.contains(&CostTarget::Message(it.id).into());
+            let role = if is_key { Role::Followed } else { Role::Routine };
+            let (id, ends) = (it.id, (it.from, it.to));
+            Transit { id, ends, sent: it.sent, ended: it.due, is_lost: false, role, symbol: "" }
+        };
+        sent.filter(|it| self.now < it.due && run.shows(it)).map(transit).collect()
+    }
+
+    /// Returns the trial's lost messages, on the playhead's clock.
+    fn trial_losses(&self) -> Vec<Transit> {
+        let run = self.measured_run.run;
+        let transit = |it: &Flight| Transit {
+            id: it.id,
+            ends: (it.from, it.to),
+            sent: Time::ZERO,
+            ended: run.lead * 3 / 4,
+            is_lost: true,
+            role: Role::Followed,
+            symbol: "",
+        };
+        run.trial.iter().flat_map(|trial| &trial.losses).map(transit).collect()
+    }
+
+    fn token(&self, id: u32, is_trial: bool) -> Value {
+        let run = self.measured_run.run;
+        let flights = run.trial.as_ref().filter(|_| is_trial).map_or(&run.flights, |it| &it.losses);
+        match flights.iter().find(|it| it.id == id) {
+            Some(flight) if !is_trial && run.carries_suspicion(flight) => {
+                Value::new(tr!("message" => "{node} down", node = marked(SUBJECT)), Fill::Hollow)
             }
-            let (path, share) =
-                (self.path(flight.from, flight.to), progress(flight.sent, flight.due, self.now));
-            let rect = if scene.beat.key_messages.contains(&message.target) {
-                message.draw(scene, path, share)
-            } else if dots < DOTS_MAX {
-                dots += 1;
-                cast::faint_dot(scene, path.0.lerp(path.1, share))
-            } else {
-                continue;
-            };
-            scene.add_hit(Hit::pointer_only(message.target, message.value.text, rect));
+            flight => Value::new(flight.map_or("", |it| it.purpose.word()), Fill::Pale),
         }
     }
-
-    /// Draws the trial's lost messages after a share of their way.
-    fn draw_losses(&self, scene: &mut Scene, share: f32) {
-        for flight in self.measured_run.run.trial.iter().flat_map(|trial| &trial.losses) {
-            let message = token(CostTarget::Loss(flight.id), flight);
-            let (from, to) = self.path(flight.from, flight.to);
-            let path = (from, from.lerp(to, LOSS_SHARE));
-            let rect = if share < 1.0 {
-                message.draw(scene, path, share)
-            } else {
-                message.draw_lost(scene, path)
-            };
-            scene.add_hit(Hit::pointer_only(
-                message.target,
-                tr!("Lost in a trial with message loss"),
-                rect,
-            ));
-        }
-    }
-}
-
-fn token(target: CostTarget<'_>, flight: &Flight) -> Message {
-    Message { target: target.into(), value: Value::new(flight.purpose.word(), Fill::Pale) }
 }
 
 /// Returns the accessible name of an actor, with its state if it has one.

@@ -11,11 +11,23 @@ use consistency::analysis::evidence::EvidenceKind;
 use diagram_kit::bars;
 use diagram_kit::parts::label::labelled_box;
 use diagram_kit::state_diagram::{draw_transition, glide};
+use diagram_kit::summary::{draw_wordings, mark_this_run, this_run_size};
 use figure::names::node::marked;
+use figure::panes::Label;
 use i18n::{tr, translate};
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Rect, Scene, Style, number};
+use scene::{Color, Hit, Point, Rect, Scene, Style, number};
+
+/// The names of the boxes that an author can rename, in the order of [`layout`].
+pub const LABELS: &[Label] = &[
+    Label { id: "granted", text: tr!(const "1. Granted (Generated)") },
+    Label { id: "received", text: tr!(const "2. Received (Validated)") },
+    Label { id: "expiring", text: tr!(const "4. Expiring") },
+    Label { id: "active", text: tr!(const "3. Active") },
+    Label { id: "expired", text: tr!(const "5. Expired") },
+    Label { id: "revoked", text: tr!(const "Revoked") },
+];
 
 /// The number of recent leases that are tokens.
 const TOKENS_MAX: usize = 6;
@@ -51,7 +63,7 @@ fn meaning(state: State, checks: Validator) -> (Option<Color>, &'static [&'stati
                 tr!(const "invalid"),
             ],
         ),
-        State::Revoked => (Color::Gray, &[tr!(const "taken back early"), tr!(const "ended early")]),
+        State::Revoked => (Color::Red, &[tr!(const "taken back early"), tr!(const "ended early")]),
         State::Superseded => {
             (Color::Red, &[tr!(const "another term has begun"), tr!(const "its term is over")])
         }
@@ -114,7 +126,7 @@ fn layout(picture: &Picture<'_>, area: Rect, line_height: f32) -> [StateBox; 6] 
 /// Draws the state machine into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (params, style) = (picture.context.params, bars::label_style(scene));
-    let boxes = layout(picture, area.inset(0.0, 6.0), style.font.line_height());
+    let boxes = layout(picture, Rect { h: area.h - 8.0, ..area }, style.font.line_height());
     draw_transitions(picture, &boxes.each_ref().map(|it| it.rect), scene);
     let slot_of = |state| boxes[boxes.iter().position(|it| it.state == state).unwrap_or(5)].slot;
     let mut tokens: Vec<(usize, State, Rect)> = Vec::new();
@@ -134,21 +146,28 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
             Some(color) => bars::draw_box(scene, rect, color),
             None => scene.rect(rect, 10.0, Style::stroke(Color::Gray, 1.25).dashed()),
         }
-        if color == Some(Color::Red) {
-            scene.rect(rect, bars::corner_radius(rect), Style::stroke(Color::Red, 3.0));
-        }
         let name = title(state);
         // The numbers follow a lease that runs out.
         let title = [1, 2, 4, 3, 5]
             .get(index)
             .map_or(name.to_owned(), |number| tr!("numbered title" => "{number}. {name}"));
         let style = if color.is_some() { style.middle() } else { style.middle().muted() };
-        scene.fit_text(lines[0], &[&title], style.bold());
+        let long = if index < 2 { translate(LABELS[index].text) } else { &title };
+        draw_wordings(scene, lines[0], (&LABELS[index], &[long, &title]), style.bold());
         if !tokens.iter().any(|(.., token)| token.contains(lines[1].center())) {
             scene.fit_text(lines[1], &wordings, style);
         }
         let target = EvidenceTarget::Stage(text::state_symbol(state));
         scene.add_hit(Hit::new(target, tr!("{name}: {meaning}", meaning = wordings[0]), rect));
+    }
+    // The summary marks the state of the oldest lease that it shows.
+    if let Some((_, state, _)) = tokens.last().filter(|_| !scene.panes.is_empty()) {
+        let rect = boxes[boxes.iter().position(|it| it.state == *state).unwrap_or(5)].rect;
+        let (width, height) = this_run_size(scene);
+        let at = Point::new(rect.x + width / 2.0, rect.bottom() + height / 2.0 - 3.0);
+        if scene.bounds().covers(Rect::around(at, width / 2.0, height / 2.0 - 3.0)) {
+            mark_this_run(scene, at);
+        }
     }
     for (lease, state, rect) in tokens {
         draw_token(picture, lease, state, rect, scene);

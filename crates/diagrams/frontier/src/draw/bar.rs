@@ -22,8 +22,6 @@ pub struct Geometry {
     pub(super) layer: usize,
     /// The position of the user's design.
     pub user: Option<Point>,
-    /// The number of the design to which the arrow leads.
-    pub better: Option<usize>,
 }
 
 impl Geometry {

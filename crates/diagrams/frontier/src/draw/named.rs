@@ -96,7 +96,7 @@ impl Canvas<'_> {
         groups.extend(user.map(|at| Group { at, has_user: true, products: Vec::new() }));
         // Among green dots or in a narrow cloud, the main picture has no room for the models.
         let is_crowded = self.shows_all || (self.scene.is_narrow() && !is_sparse(self.axes));
-        let has_room = self.chart.is_detailed || !is_crowded;
+        let has_room = self.chart.is_detailed || self.chart.has_models && !is_crowded;
         let has_only_times = self.axes.iter().all(|axis| axis.is_time());
         for (product, design) in designs.products() {
             if has_room && self.is_visible(design) && (has_only_times || !product.models_only_times)
@@ -201,10 +201,6 @@ impl Canvas<'_> {
         } else if group.has_user && !is_sparse && !is_detailed {
             // The map has the replicas and the leader.
             lines = vec![user_name(self.scene).to_owned()];
-            let runs = params.values.runs;
-            if runs > 1 && !narrow && designs.user_design().is_some() {
-                lines.push(tr!("mean of {count} run" | "mean of {count} runs" % runs));
-            }
         } else if group.has_user && !is_sparse {
             let latencies = designs.user_design().and_then(|design| self.latencies(design));
             lines[0].push_str(&latencies.unwrap_or_default());

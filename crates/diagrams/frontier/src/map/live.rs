@@ -3,25 +3,22 @@
 use super::Places;
 use crate::followed_request::FollowedRequest;
 use crate::store::AnyStore;
-use diagram_kit::cast::{self, Message, Status};
+use diagram_kit::cast::Status;
 use diagram_kit::parts::text::{attributes, replica};
 use diagram_kit::plot::Plot;
-use diagram_kit::target::{ClusterTarget, MapTarget};
-use figure::RunTarget;
+use diagram_kit::target::MapTarget;
 use figure::run::{FaultEvent, Run as _};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
-use scene::{Color, Hit, Point, Rect, Scene, Style, Target};
+use scene::{Color, Hit, Point, Rect, Scene, Style};
 use store_kit::cluster::client_box::ClientBox;
-use store_kit::cluster::{
-    ClientOperation, ClusterMonitor, ClusterReport, Outage, Role, Run, draw_partition_mark,
-};
+use store_kit::cluster::{ClientOperation, ClusterMonitor, ClusterReport, Outage, Role, Run};
 use store_kit::geography::Sites;
 
 /// The main run at the playhead.
 pub struct Live<'a> {
-    run: &'a Run<AnyStore>,
-    monitor: &'a ClusterMonitor,
+    pub(super) run: &'a Run<AnyStore>,
+    pub(super) monitor: &'a ClusterMonitor,
     /// The report up to the playhead.
     pub report: ClusterReport<'a>,
     outages: Vec<Outage>,
@@ -65,15 +62,13 @@ impl<'a> Live<'a> {
                 .any(|it| it.node == node && it.is_crash && it.to <= self.report.now)
     }
 
-    /// Makes a replica or a user selectable.
-    pub(super) fn add_node(
+    /// Returns the accessible name and the legend symbol of a replica or a user.
+    pub(super) fn describe(
         &self,
         sites: &Sites,
         id: NodeId,
         is_leader: bool,
-        body: Rect,
-        scene: &mut Scene,
-    ) {
+    ) -> (String, &'static str) {
         let is_user = id.index() >= sites.servers.len();
         let (symbol, state) = match self.status(id) {
             Status::Crashed => ("crashed", tr!("crashed")),
@@ -82,34 +77,19 @@ impl<'a> Live<'a> {
             _ if is_leader => ("leader", tr!("leader")),
             _ => ("replica", if self.was_down(id) { tr!("was down") } else { "" }),
         };
-        if self.monitor.selected().contains(id) {
-            scene.circle(
-                body.center(),
-                body.w / 2.0 + 8.0,
-                Style::stroke(Color::Cyan, 2.0).dashed(),
-            );
-        }
         let name = if is_user { self.report.name(id) } else { replica(id) };
-        let label = attributes(&[&name, sites.region_name_of(id), state]);
-        scene.add_hit(Hit::new(self.report.actor(id), label, body).symbol(symbol));
+        (attributes(&[&name, sites.region_name_of(id), state]), symbol)
     }
 
-    /// Draws the blocked links, and the regions to which a replica can move.
-    pub(super) fn draw_network(&self, sites: &Sites, places: &Places, scene: &mut Scene) {
-        let snapshot = self.monitor.snapshot();
-        let (servers, blocked) = (snapshot.all_servers(), &snapshot.blocked_links);
-        for (a, b) in servers.iter().flat_map(|b| (0..b.0).map(move |a| (NodeId(a), b))) {
-            if blocked.is_blocked(a, b) || blocked.is_blocked(b, a) {
-                let (from, to) = (places.nodes[a.index()], places.nodes[b.index()]);
-                let rect = Rect::around(from.lerp(to, 0.5), 6.0, 8.0);
-                scene.line(from, to, Style::stroke(Color::Red, 1.0).dashed());
-                draw_partition_mark(scene, rect.center());
-                let label = tr!("Messages between these regions are lost.");
-                scene.add_hit(
-                    Hit::pointer_only(ClusterTarget::Partition, label, rect).symbol("cut"),
-                );
-            }
+    /// Marks the processes that the reader has selected.
+    pub(super) fn draw_selection(&self, places: &Places, scene: &mut Scene) {
+        for at in self.monitor.selected().iter().filter_map(|id| places.nodes.get(id.index())) {
+            scene.circle(*at, places.radius + 8.0, Style::stroke(Color::Cyan, 2.0).dashed());
         }
+    }
+
+    /// Draws the regions to which a replica can move.
+    pub(super) fn draw_free_regions(&self, sites: &Sites, places: &Places, scene: &mut Scene) {
         for (region, at) in places.regions.iter().enumerate() {
             if !scene.print && !sites.servers.contains(&region) {
                 for (dx, dy) in [(5.0, 0.0), (0.0, 5.0)] {
@@ -127,16 +107,15 @@ impl<'a> Live<'a> {
         }
     }
 
-    /// Draws the messages and the user that the caption is about, if they are not the followed
-    /// request's.
-    pub(super) fn draw_other_requests(
+    /// Draws the outcome of the user that the caption is about, unless the map follows that request.
+    pub(super) fn draw_other_request(
         &self,
         followed_request: Option<&FollowedRequest>,
         places: &Places,
         room: &mut Plot,
         scene: &mut Scene,
     ) {
-        let (snapshot, now) = (self.monitor.snapshot(), self.report.now);
+        let now = self.report.now;
         let is_subject = |id: NodeId| scene.beat.actors == [self.report.actor(id)];
         let user = NodeSet::first(places.nodes.len()).iter().find(|id| is_subject(*id));
         let latest = self
@@ -154,18 +133,6 @@ impl<'a> Live<'a> {
             let (at, toward) =
                 (places.body(request.id.client).center(), Point::new(0.0, places.radius + 3.0));
             room.draw_label(scene, (&outcome.activity[0], outcome.color), &[at], toward);
-        }
-        for flight in &snapshot.in_flight {
-            let target: Target = RunTarget::Message(flight.id).into();
-            let is_drawn =
-                followed_request.is_some_and(|it| it.messages.iter().any(|it| it.id == flight.id));
-            if !is_drawn && scene.beat.key_messages.contains(&target) {
-                let message =
-                    Message { target, value: self.monitor.message_token(self.run, flight.id) };
-                let path = places.path(flight.ends, flight.will_be_lost);
-                let rect = message.draw(scene, path, cast::progress(flight.sent, flight.due, now));
-                scene.add_hit(Hit::pointer_only(message.target, tr!("message"), rect));
-            }
         }
     }
 }

@@ -54,14 +54,15 @@ impl Places {
         let mut places = Self { projection, radius, regions, nodes };
         let users = (sites.servers.len()..places.nodes.len()).map(|it| NodeId(it as u8));
         for user in followed.into_iter().chain(users.filter(|it| Some(*it) != followed)) {
-            let reach = radius * if Some(user) == followed { 4.6 } else { 2.2 };
+            let reach = radius * if Some(user) == followed { 3.8 } else { 2.2 };
             places.nodes[user.index()] = places.user_position(sites, user, reach, area);
         }
         places
     }
 
     /// Returns a position at the distance `reach` from a user's region. It is clear of the other
-    /// objects and of the links between replicas, and as low as possible.
+    /// objects and of the links between replicas, and towards the nearer pole, where
+    /// it is least likely to stand on another continent.
     fn user_position(&self, sites: &Sites, user: NodeId, reach: f32, area: Rect) -> Point {
         let (home, radius) = (self.nodes[user.index()], self.radius);
         let candidates = (0..DIRECTIONS).map(|step| {
@@ -73,7 +74,8 @@ impl Places {
             let clearance = others().map(|it| it.distance(*at)).fold(3.4 * radius, f32::min);
             let links = self.nodes[..sites.servers.len()].iter().filter(|it| **it != home);
             let aside = links.map(|it| at.distance_to_line(home, *it)).fold(1.3 * radius, f32::min);
-            (8.0 * (clearance + aside + home.distance(*at)) + at.y) as i32
+            let outward = (at.y - area.center().y).abs();
+            (8.0 * (clearance + aside + home.distance(*at)) + outward) as i32
         };
         candidates.max_by_key(score).unwrap_or(home)
     }
@@ -83,13 +85,13 @@ impl Places {
         Rect::around(self.nodes[node.index()], self.radius, self.radius)
     }
 
-    /// Returns the path of a message between two outlines. A lost message stops on its way.
-    pub fn path(&self, (from, to): (NodeId, NodeId), is_lost: bool) -> Line {
+    /// Returns the lane of a route between two outlines.
+    pub fn path(&self, (from, to): (NodeId, NodeId)) -> Line {
         let link @ (from, to) = (self.nodes[from.index()], self.nodes[to.index()]);
         let reach = (self.radius + 3.0).min(from.distance(to) / 3.5);
-        let [start, end] = [from.toward(to, reach), to.toward(from, reach)]
-            .map(|at| cast::aside(at, link, LANE_OFFSET));
-        (start, if is_lost { start.lerp(end, 0.65) } else { end })
+        [from.toward(to, reach), to.toward(from, reach)]
+            .map(|at| cast::aside(at, link, LANE_OFFSET))
+            .into()
     }
 
     /// Returns the region that is nearest to a point.

@@ -16,13 +16,16 @@ use crate::run::{BYTES, PacketRecord, QUIC, TCP};
 use crate::target::{HolTarget, TargetConstructor, lane_target};
 use crate::text;
 use diagram_kit::lanes::draw_axis;
+use diagram_kit::summary::{draw_label, mark_this_run, this_run_size};
+use figure::Pane;
+use figure::panes::{Label, SUMMARY};
 use i18n::tr;
 use machine::Time;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::number::duration;
-use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
+use scene::{Color, Hit, PlacedPane, Point, Rect, Scene, Shape, Style, TextStyle};
 use sim::LossReason;
 
 /// The corner radius of rows, bands and packets.
@@ -97,35 +100,73 @@ struct Panel<'a> {
     text: TextStyle,
 }
 
-/// Draws both transports over one time axis.
-pub fn draw(picture: &Picture<'_>, canvas: Rect, scene: &mut Scene) {
+/// The id of the pane that has only TCP.
+const TCP_PANE: &str = "tcp";
+
+/// The panes, in the order of their places.
+pub const PANES: &[Pane] = &[
+    Pane::new("stage", tr!(const "TCP and QUIC"), (290.0, 290.0))
+        .about(tr!(const "The same packets of several streams arrive over TCP and over QUIC.")),
+    Pane {
+        is_default: false,
+        ..Pane::new(TCP_PANE, tr!(const "TCP"), (330.0, 180.0))
+            .about(tr!(const "The packets of several streams arrive over TCP."))
+    },
+    Pane {
+        is_default: false,
+        ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 290.0)).about(
+            tr!(const "A lost packet stalls every stream over TCP, and only its own over QUIC."),
+        )
+    },
+];
+
+/// The labels that an author can rename, in the order of the transports.
+pub const LABELS: &[Label] = &[
+    Label { id: "tcp", text: tr!(const "TCP (HTTP/2)") },
+    Label { id: "quic", text: tr!(const "QUIC (HTTP/3)") },
+];
+
+/// Draws one pane. The summary has no time axis and no annotations.
+pub fn draw(picture: &Picture<'_>, pane: PlacedPane, scene: &mut Scene) {
+    let (is_summary, has_quic) = (pane.id == SUMMARY, pane.id != TCP_PANE);
+    let canvas =
+        pane.area.centered(pane.area.w, pane.area.h.min(if has_quic { 600.0 } else { 300.0 }));
     let (margin, names_width, status_width, packet_width, text_size) = match canvas.is_narrow() {
-        true => (8.0, 60.0, 72.0, 38.0, 13.0),
-        false => (16.0, 74.0, 176.0, 46.0, 14.0),
+        true => (3.0, 60.0, 72.0, 38.0, 13.0),
+        false => (11.0, 74.0, 176.0, 46.0, 14.0),
     };
     // Only the upper panel names the kinds of packet, in a line above its rows and one below them.
     let (heading, below) = (Fixed(24.0), Fixed(canvas.h * 0.07));
-    let rows = [heading, Share(1.0), below, heading, Share(1.0), Fixed(22.0)];
-    let [tcp_heading, tcp, _, quic_heading, quic, axis] =
-        canvas.inset(margin, margin / 2.0).rows(rows, 0.0);
+    let quic = if has_quic { [heading, Share(1.0)] } else { [Fixed(0.0); 2] };
+    let axis = Fixed(if is_summary { 0.0 } else { 22.0 });
+    let rows = [heading, Share(1.0), below, quic[0], quic[1], axis];
+    let [tcp_heading, tcp, _, quic_heading, quic, axis] = canvas.inset(margin, 0.0).rows(rows, 0.0);
     let (from, to) = window(picture, canvas.is_narrow());
-    for (transport, heading, area) in [(TCP, tcp_heading, tcp), (QUIC, quic_heading, quic)] {
+    let transports = [(TCP, tcp_heading, tcp), (QUIC, quic_heading, quic)];
+    for &(transport, heading, area) in &transports[..=usize::from(has_quic)] {
         let columns = [Fixed(names_width), Share(1.0), Fixed(packet_width), Fixed(status_width)];
         let [_, rect, ..] = area.columns(columns, 0.0);
         let count = picture.workload.streams as usize;
         let rows = Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
         let panel =
             Panel { picture, transport, area, rows, packet_width, text: TextStyle::new(text_size) };
-        let name = text::transports()[transport];
-        scene.fit_text(
-            Rect { h: 20.0, ..heading },
-            &[name],
-            TextStyle::new(text_size + 3.0).bold(),
-        );
+        let (heading, style) =
+            (Rect { h: 20.0, ..heading }, TextStyle::new(text_size + 3.0).bold());
+        if is_summary {
+            let (name, mark) = heading.split_left(heading.w - this_run_size(scene).0);
+            draw_label(scene, name, (&LABELS[transport], &[]), style);
+            if transport == TCP {
+                mark_this_run(scene, mark.center());
+            }
+            panel.draw_rows(scene);
+            continue;
+        }
+        scene.fit_text(heading, &[text::transports()[transport]], style);
         let packets = panel.draw_rows(scene);
         if transport == TCP {
             panel.annotate(packets, scene);
-        } else {
+        }
+        if transport == QUIC || !has_quic {
             let (_, title) = axis.split_left(panel.status_x() - axis.x);
             let title = Rect { y: axis.y + 5.0, h: LABEL_HEIGHT, ..title };
             scene.fit_text(

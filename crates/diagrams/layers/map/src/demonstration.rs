@@ -28,7 +28,7 @@ pub struct Act {
 pub struct Demonstration {
     /// The branches from left to right.
     pub branches: Vec<Branch>,
-    /// The runs in order. There is none if the protocols need a larger picture.
+    /// The runs in order. There is none if no small run fits the limit.
     pub acts: Vec<Act>,
     /// The length of a period.
     pub period: Time,
@@ -43,7 +43,7 @@ impl Demonstration {
         let branches = branches(params);
         let selected = params.texts.node().filter(|it| it.layer != Layer::Limit);
         let offered = branches.iter().filter(|it| selected.is_none_or(|node| contains(it, node)));
-        let run = |it: &Branch| Some(Act { branch: *it, preview: Preview::of(params, it[2])? });
+        let run = |it: &Branch| Some(Act { branch: *it, preview: Preview::of(params, it)? });
         let working = offered.clone().filter(|it| applies(params, it[2]));
         let mut acts: Vec<_> = working.clone().filter_map(run).take(ACTS_MAX).collect();
         acts.dedup_by_key(|act| act.branch[1].id);

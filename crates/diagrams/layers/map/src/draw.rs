@@ -9,6 +9,10 @@ mod circuit;
 mod full_map;
 mod overview;
 mod stage;
+mod three_layers;
+
+pub use overview::PANES;
+pub use three_layers::LABELS;
 
 use super::focus::Settings;
 use super::map::{Assumption, Layer, MapNode, Relation};

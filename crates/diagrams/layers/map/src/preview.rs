@@ -8,8 +8,10 @@ mod labels;
 
 pub use cluster::ISOLATED;
 
+use crate::branch::Branch;
 use crate::focus::Settings;
 use crate::map::MapNode;
+use crate::route::applies;
 use diagram_kit::sketch::EVENTS_MAX;
 use figure::Outcome as _;
 use figure::run::Run as _;
@@ -22,6 +24,9 @@ use scene::Color;
 
 /// The largest number of nodes that are legible beside the map.
 const NODES_MAX: u64 = 4;
+
+/// The limits that are about distance or about an endless wait, which no preview shows.
+const NEEDS_MORE_THAN_A_RUN: [&str; 5] = ["light", "waiting", "pacelc", "flp", "silence"];
 
 /// The recorded run of one protocol.
 pub struct Preview {
@@ -36,10 +41,16 @@ pub struct Preview {
 }
 
 impl Preview {
-    /// Runs a protocol, unless it needs a larger picture.
-    pub fn of(params: &Settings, protocol: &MapNode) -> Option<Self> {
-        cluster::record(protocol.id, params.values.losses)
-            .or_else(|| record_example(params, protocol))
+    /// Runs the protocol of a branch, unless it needs a larger picture or its run is about another
+    /// limit. A store's run and a partition are about CAP, but a reader may also select the store.
+    pub fn of(params: &Settings, [limit, _, protocol]: &Branch) -> Option<Self> {
+        let is_about_cap = limit.id == "cap";
+        let is_selected = params.texts.node().is_some_and(|node| node.id == protocol.id);
+        let preview = cluster::record(protocol.id, params.values.losses && is_about_cap)
+            .or_else(|| record_example(params, protocol))?;
+        let needs_more = NEEDS_MORE_THAN_A_RUN.contains(&limit.id) && applies(params, limit);
+        let fits = is_about_cap || preview.written.is_none() && !needs_more;
+        (fits || is_selected).then_some(preview)
     }
 
     /// Ends a run at its outcome, which is the number of honest nodes that have decided.

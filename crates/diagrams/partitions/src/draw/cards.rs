@@ -4,7 +4,8 @@ use crate::ground_truth::FaultKind;
 use crate::target::DetectorTarget;
 use i18n::{tr, translate};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
+use scene::metrics::text_width;
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TEXT, TextStyle};
 
 /// The title of each kind, and its title with a description, in the order of [`FaultKind::ALL`].
 const TEXTS: [(&str, &str); 5] = [
@@ -21,8 +22,11 @@ const CORNER_RADIUS: f32 = 7.0;
 /// Draws the five cards into `area`, and emphasizes the kind of the current run.
 pub fn draw(current: FaultKind, area: Rect, scene: &mut Scene) {
     let gap = (area.w / 60.0 - 6.0).clamp(2.0, 10.0);
-    for (index, (kind, (title, description))) in FaultKind::ALL.into_iter().zip(TEXTS).enumerate() {
-        let rect = area.column(index, FaultKind::ALL.len(), gap);
+    // In a narrow row, each card is as wide as its title needs.
+    let share =
+        |title| if area.is_narrow() { text_width(translate(title), TEXT.font) + 8.0 } else { 1.0 };
+    let rects = area.columns(TEXTS.map(|(title, _)| Share(share(title))), gap);
+    for ((kind, (title, description)), rect) in FaultKind::ALL.into_iter().zip(TEXTS).zip(rects) {
         let is_current = kind == current;
         let style = TextStyle::new(13.0).middle();
         let (style, outline) = match is_current {
@@ -46,7 +50,7 @@ pub fn draw(current: FaultKind, area: Rect, scene: &mut Scene) {
 }
 
 /// Draws the two directions of a link along the top and the bottom of `rect`.
-fn draw_link(kind: FaultKind, is_current: bool, rect: Rect, scene: &mut Scene) {
+pub fn draw_link(kind: FaultKind, is_current: bool, rect: Rect, scene: &mut Scene) {
     let (left, right) = (Point::new(rect.x, rect.y), Point::new(rect.right(), rect.y));
     let outward = if kind == FaultKind::Asymmetric { FaultKind::Healthy } else { kind };
     let style = Style::stroke(if is_current { Color::Ink } else { Color::Gray }, 1.25);

@@ -2,9 +2,9 @@
 
 use super::Picture;
 use crate::cluster::Msg;
-use crate::ground_truth::LinkState;
 use crate::text;
-use diagram_kit::cast::{Fill, Line, Message, Value, cross, faint_dot, progress};
+use diagram_kit::cast::{Fill, Line, Message, Value, faint_dot, progress};
+use diagram_kit::network::{Role, Transit};
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -32,7 +32,7 @@ fn heartbeat_word((from, to): Line) -> &'static str {
 }
 
 /// Returns the part of a link that a lost message travels.
-pub fn path_to_loss((from, to): Line) -> Line {
+fn path_to_loss((from, to): Line) -> Line {
     (from, from.lerp(to, 0.5).toward(from, LOSS_GAP.min(from.distance(to) / 4.0)))
 }
 
@@ -66,41 +66,61 @@ pub fn draw_flight(
     is_key
 }
 
-/// Draws the selected detector's messages in one direction. A lost message stays at its cross until
-/// another one arrives, or the link changes.
-pub fn draw_direction(
+/// Returns the selected detector's messages in one direction: those in flight, and the last one if
+/// it was lost.
+pub fn transits(
     picture: &Picture<'_>,
-    (from, to): (NodeId, NodeId),
-    link: Line,
-    scene: &mut Scene,
-) {
+    ends @ (from, to): (NodeId, NodeId),
+    scene: &Scene,
+) -> Vec<Transit> {
     let (params, now) = (picture.params, picture.now());
     let is_swim = params.method() == Method::Swim;
-    let mut has_key_message = false;
-    for flight in picture.run.playhead().in_flight_messages() {
-        if (flight.from, flight.to) == (from, to)
-            && let Msg::Detector(msg) = &flight.msg
-            && matches!(msg, monitor::Msg::Swim(_)) == is_swim
-        {
-            has_key_message |= draw_flight(flight, link, now, scene);
-        }
-    }
-    let (interval, word) =
-        if is_swim { (params.swim_period, "") } else { (params.heartbeat, heartbeat_word(link)) };
+    let (role, symbol) =
+        if is_swim { (Role::Followed, "probe") } else { (Role::Watched, "heartbeat") };
+    let is_selected = |it: &&InFlightMessage<Msg>| {
+        (it.from, it.to) == ends
+            && matches!(&it.msg, Msg::Detector(msg) if matches!(msg, monitor::Msg::Swim(_)) == is_swim)
+    };
+    let flights = picture.run.playhead().in_flight_messages().filter(is_selected).map(|it| {
+        let (ended, is_lost) = (it.apparent_due(now).max(now + Time::us(1)), it.loss.is_some());
+        Transit { id: it.id.0, ends, sent: it.sent, ended, is_lost, role, symbol }
+    });
+    let mut transits: Vec<Transit> = flights.collect();
+    let interval = if is_swim { params.swim_period } else { params.heartbeat };
     let recently = (now.saturating_sub(interval * LOSS_INTERVALS), now);
     let last =
         picture.truth.record.heartbeats.transits((to, from), params.method(), recently).next_back();
+    let is_key = |it: &Transit| scene.beat.key_messages.contains(&RunTarget::Message(it.id).into());
+    // A token would cover the zigzag of a link that fails in one direction.
+    let is_one_way =
+        picture.truth.link_state(ends, now) != picture.truth.link_state((to, from), now);
+    let role =
+        if is_one_way || transits.iter().any(is_key) { Role::Watched } else { Role::Followed };
+    let state = |at: Time| picture.truth.link_state(ends, at.min(params.length - Time::us(1)));
     let is_sending = !picture.truth.down(now).contains(from);
-    let state =
-        |at: Time| picture.truth.link_state((from, to), at.min(params.length - Time::us(1)));
-    let Some(lost) = last.filter(|it| it.is_lost && is_sending && state(it.sent) == state(now))
-    else {
-        return;
+    let lost = last.filter(|it| it.is_lost && is_sending && state(it.sent) == state(now));
+    transits.extend(lost.map(|it| Transit {
+        id: it.id,
+        ends,
+        sent: it.sent,
+        ended: it.ended,
+        is_lost: true,
+        role,
+        symbol,
+    }));
+    transits
+}
+
+/// Returns the token of a message on the selected pair's link.
+pub fn token(picture: &Picture<'_>, id: u32, link: Line, key_messages: &[Target]) -> Value {
+    let flight = picture.run.playhead().in_flight_messages().find(|it| it.id.0 == id);
+    let word = match flight.map(|it| &it.msg) {
+        _ if picture.params.method() != Method::Swim => heartbeat_word(link),
+        _ if !key_messages.contains(&RunTarget::Message(id).into()) => "",
+        Some(Msg::Detector(monitor::Msg::Swim(it))) if matches!(it.kind, swim::Kind::Ack) => {
+            tr!("SWIM" => "answer")
+        }
+        _ => tr!("SWIM" => "probe"),
     };
-    if has_key_message && state(now) == LinkState::Dead {
-        cross(scene, path_to_loss(link).1);
-    } else if !has_key_message {
-        let (target, value) = (RunTarget::Message(lost.id).into(), Value::new(word, Fill::Hollow));
-        Message { target, value }.draw_lost(scene, path_to_loss(link));
-    }
+    Value::new(word, Fill::Hollow)
 }

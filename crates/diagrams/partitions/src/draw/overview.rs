@@ -1,13 +1,13 @@
-//! The main picture: the five kinds of fault, the messages between two nodes, and a timeline that
+//! The panes of the main picture: the five kinds of fault, the messages between two nodes, and a timeline that
 //! shows how a silence turns into a belief.
 //!
 //! `by` is the monitoring node, and `of` is the monitored node. From the top, the timeline's rows
 //! show the true state of `of` and its link, the suspicion level, and `by`'s belief about `of`. A
 //! last row marks the false suspicions of the other pairs, which the result also counts.
 
-use super::{CRASHED, Picture, UP, WRONG, cards, wire};
+use super::{CRASHED, Picture, UP, WRONG, cards, kinds, wire};
 use crate::ground_truth::{FaultKind, LinkState};
-use crate::params::{FaultPreset, HeartbeatChoice};
+use crate::params::HeartbeatChoice;
 use crate::record::SuspicionChange;
 use crate::report::ReportInput;
 use crate::target::DetectorTarget;
@@ -15,7 +15,8 @@ use crate::text;
 use diagram_kit::cast::cross;
 use diagram_kit::lanes::draw_axis;
 use diagram_kit::parts::label::try_fit;
-use figure::{RunTarget, ServerPair};
+use figure::panes::{Place, SUMMARY};
+use figure::{Pane, RunTarget, ServerPair};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::detector::estimate::Method;
@@ -49,27 +50,64 @@ struct Timeline<'a> {
     text: TextStyle,
 }
 
-/// Draws the main picture into `canvas`.
-pub fn draw(picture: &Picture<'_>, canvas: Rect, zoom: f32, scene: &mut Scene) {
-    let (params, is_narrow) = (picture.params, canvas.is_narrow());
-    let (margin, names_width, size) =
-        if is_narrow { (8.0, 62.0, 13.0) } else { (16.0, 106.0, 14.0) };
-    let (gap, bar_height) = (canvas.h / 15.0 - 12.0, (canvas.h * 0.08).max(30.0));
-    let wire_height = (canvas.h * if is_narrow { 0.2 } else { 0.26 }).clamp(76.0, 130.0)
-        + wire::others_height(picture, canvas);
-    let has_cards = params.nodes() > 2 || params.kind != FaultPreset::Custom;
-    let rows = [Fixed(if has_cards { 28.0 } else { 0.0 }), Fixed(wire_height), Share(1.0)];
-    let [cards, wire, timeline] = canvas.inset(margin, 6.0).rows(rows, gap.clamp(4.0, 20.0));
-    let (by, of) = text::ids(params.pair());
-    if has_cards {
-        cards::draw(FaultKind::of(params), cards, scene);
-    }
-    wire::draw(picture, wire, scene);
+/// Declares a pane. The other topics replace the whole picture.
+const fn pane(id: &'static str, label: &'static str, size_min: (f32, f32)) -> Pane {
+    Pane { when: Some(("topic", "faults")), ..Pane::new(id, label, size_min) }
+}
 
+const KINDS: Pane = Pane {
+    place: Place::Above(24.0),
+    ..pane("kinds", tr!(const "Kinds of fault"), (290.0, 24.0))
+        .about(tr!(const "Five buttons choose the kind of network fault."))
+};
+
+const STAGE: Pane = Pane {
+    place: Place::Above(106.0),
+    ..pane("stage", tr!(const "Two nodes"), (290.0, 106.0))
+        .about(tr!(const "Two nodes exchange heartbeats, and each trusts or suspects the other."))
+};
+
+const TIMELINE: Pane = pane("timeline", tr!(const "Timeline"), (290.0, 140.0))
+    .about(tr!(const "A timeline compares the true state of a node with another node's belief."));
+
+/// The panes, in the order of their places.
+pub const PANES: &[Pane] = &[
+    KINDS,
+    STAGE,
+    TIMELINE,
+    Pane {
+        is_default: false,
+        ..pane(SUMMARY, tr!(const "Summary"), (330.0, 290.0))
+            .about(tr!(const "Five kinds of network fault each look different to a detector."))
+    },
+];
+
+/// Draws the chosen panes.
+pub fn draw(picture: &Picture<'_>, zoom: f32, scene: &mut Scene) {
+    let kind = FaultKind::of(picture.params);
+    scene.draw_panes(&mut |pane, scene| {
+        let area = pane.area.inset(if scene.is_narrow() { 2.0 } else { 10.0 }, 0.0);
+        if pane.id == KINDS.id {
+            cards::draw(kind, area.centered(area.w, area.h.min(30.0)), scene);
+        } else if pane.id == STAGE.id {
+            wire::draw(picture, area.centered(area.w, area.h.min(150.0)), scene);
+        } else if pane.id == TIMELINE.id {
+            draw_timeline(picture, area, zoom, scene);
+        } else {
+            kinds::draw(kind, scene);
+        }
+    });
+}
+
+fn draw_timeline(picture: &Picture<'_>, timeline: Rect, zoom: f32, scene: &mut Scene) {
+    let (params, canvas) = (picture.params, scene.bounds());
+    let (margin, names_width, size) =
+        if canvas.is_narrow() { (8.0, 70.0, 13.0) } else { (16.0, 106.0, 14.0) };
+    let (bar_height, (by, of)) = ((canvas.h * 0.14).clamp(22.0, 40.0), text::ids(params.pair()));
     let mistakes = other_mistakes(picture);
     let others_height = if mistakes.is_empty() { 0.0 } else { OTHERS_HEIGHT };
     let rows = [Fixed(bar_height), Share(1.0), Fixed(bar_height + others_height), Fixed(14.0)];
-    let [truth, level, beliefs, _] = timeline.rows(rows, 8.0);
+    let [truth, level, beliefs, _] = timeline.rows(rows, (canvas.h * 0.04).min(8.0));
     let (belief, others) = beliefs.split_top(bar_height);
     let is_timeout = params.method() == Method::Fixed && params.topology == HeartbeatChoice::All;
     let level_names: &[&str] = match is_timeout {

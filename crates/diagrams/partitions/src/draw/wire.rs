@@ -1,14 +1,15 @@
 //! The live part of the main picture: the selected pair of nodes, the messages between them, and
 //! the other nodes of the cluster.
 
-use super::{Picture, draw_node, messages, status_symbol};
+use super::{Picture, messages, status_symbol};
 use crate::cause::has_heartbeats;
 use crate::ground_truth::LinkState;
 use crate::params::HeartbeatChoice;
 use crate::report::ReportInput;
 use crate::target::DetectorTarget;
 use crate::text;
-use diagram_kit::cast::{Line, Node, Side, Status, Value, node_body, node_radius, timer, zigzag};
+use diagram_kit::cast::{Node, Side, Value, node_body, node_radius, timer};
+use diagram_kit::network::{Actor, Body, Network, NodeBody};
 use diagram_kit::parts::text::list;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;
@@ -16,10 +17,10 @@ use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::detector::estimate::Method;
 use scene::label::try_fit;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
+use scene::{Color, Hit, Point, Rect, Scene, TextStyle};
 
-/// The distance of each direction of the link from the line between the nodes.
-const DIRECTION_OFFSET: f32 = 12.0;
+/// The distance from the link to the end of a partition's zigzag.
+const ZIGZAG_REACH: f32 = 16.0;
 /// The space around a node for its timer.
 const TIMER_ROOM: f32 = 7.0;
 /// The smallest height that has room for the names above the nodes.
@@ -32,20 +33,16 @@ const LINE: f32 = 16.0;
 /// The height of the row that the other nodes have in a narrow picture.
 const OTHERS_HEIGHT: f32 = 26.0;
 /// The distance of a label from the line between the nodes, which leaves room for the messages.
-const LABEL_OFFSET: f32 = 2.0 * DIRECTION_OFFSET + LINE / 2.0 + 1.0;
+const LABEL_OFFSET: f32 = ZIGZAG_REACH + LINE / 2.0 + 1.0;
 const TEXT: TextStyle = TextStyle::new(13.0).middle();
-
-/// Returns the height of the row for the other nodes, or zero if the picture needs no such row.
-pub fn others_height(picture: &Picture<'_>, area: Rect) -> f32 {
-    if area.is_narrow() && picture.params.nodes() > 2 { OTHERS_HEIGHT } else { 0.0 }
-}
 
 /// Draws the other nodes, the monitoring node and the monitored node, from the left of `area`. A
 /// narrow picture has the other nodes in a row below.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (by, of) = picture.params.pair();
-    let (area, below) = area.split_top(area.h - others_height(picture, area));
-    let (slot, others_width) = if area.is_narrow() { (84.0, 0.0) } else { (110.0, 190.0) };
+    let has_row = scene.is_narrow() && picture.params.nodes() > 2;
+    let (area, below) = area.split_top(area.h - if has_row { OTHERS_HEIGHT } else { 0.0 });
+    let (slot, others_width) = if scene.is_narrow() { (84.0, 0.0) } else { (110.0, 190.0) };
     let has_others = picture.params.nodes() > 2;
     // Two nodes alone keep the order that they have in the sketch.
     let (by, of) = if has_others { (by, of) } else { (by.min(of), by.max(of)) };
@@ -64,22 +61,11 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         draw_opinion(picture, (node, other), suspects[node.index()], status, scene);
         body.center()
     });
-    let reach = radius + TIMER_ROOM;
-    let link =
-        Rect::around(left.lerp(right, 0.5), (right.x - left.x) / 2.0 - reach, DIRECTION_OFFSET);
-    let target = RunTarget::Link(ServerPair(by.min(of), by.max(of)));
-    let label = link_label((by, of));
-    scene.add_hit(Hit::pointer_only(target, label, link.inset(0.0, -LINE)));
-    let (start, end) = (Point::new(link.x, link.y), Point::new(link.right(), link.y));
-    let back = (end.offset(0.0, link.h), start.offset(0.0, link.h));
-    let directions = [((by, of), (start, end)), ((of, by), back)];
-    for ((nodes, ends), outward) in directions.into_iter().zip([-1.0, 1.0]) {
-        let y = left.y + outward * LABEL_OFFSET - LINE / 2.0;
-        draw_direction(picture, nodes, ends, Rect { y, h: LINE, ..between }, scene);
-    }
-    draw_cut(picture, &directions, scene);
+    let label = Rect { y: left.y + LABEL_OFFSET - LINE / 2.0, h: LINE, ..between };
+    let (monitor, monitored) = picture.params.pair();
+    draw_link_label(picture, (monitored, monitor), label, scene);
     if has_others {
-        let [body, status] = if area.is_narrow() {
+        let [body, status] = if scene.is_narrow() {
             let width = ((picture.params.nodes() - 2) as f32 * OTHER_WIDTH).min(0.68 * below.w);
             below.inset(0.0, 1.0).columns([Fixed(width), Share(1.0)], 6.0)
         } else {
@@ -87,32 +73,43 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
             [Rect { w: OTHERS_WIDTH_MAX, ..body }, status]
         };
         name_other_suspects(picture, &suspects, status, scene);
-        draw_others(picture, body, (!area.is_narrow()).then(|| left.offset(-reach, 0.0)), scene);
+        draw_others(picture, body, scene);
     }
-    for (pair, at, side) in [((by, of), left, sides[0]), ((of, by), right, sides[1])] {
-        let name = text::id(pair.0);
-        draw_node(
-            &Node { was_down: false, ..picture.node(pair.0, &name) },
-            (at, radius),
-            side,
-            scene,
-        );
-        draw_past_crash(&picture.node(pair.0, ""), (at, radius), scene);
-        draw_timer(picture, pair, (at, radius), scene);
-    }
-    for (nodes, ends) in directions {
-        messages::draw_direction(picture, nodes, ends, scene);
-    }
-}
-
-/// Marks a node that has restarted. The cast would put the note beside the node, on a link.
-fn draw_past_crash(node: &Node<'_>, (at, radius): (Point, f32), scene: &mut Scene) {
-    if node.was_down && node.status != Status::Crashed {
-        node.draw_name(scene, Rect::around(at, radius, radius), &[], &|_| false);
-        let end = at.offset(-radius * 0.7, -(radius + TIMER_ROOM).max(LABEL_OFFSET));
-        let style = TextStyle::new(13.0).color(Color::Red).end();
-        try_fit(scene, scene.bounds(), end, &[tr!("was down")], style);
-    }
+    let actors = [(by, left, sides[0]), (of, right, sides[1])].map(|(id, at, side)| {
+        let name = text::id(id);
+        let Node { target, value, status, was_down, .. } = picture.node(id, "");
+        let (label, captions) = (tr!("Node {node}", node = name), vec![name.clone()]);
+        let body =
+            NodeBody { at, radius, captions, side, value, status, was_down, is_leader: false };
+        Actor { id, target, name, label, symbol: status_symbol(status), body: Body::Node(body) }
+    });
+    let key_messages = scene.beat.key_messages.clone();
+    let top = (left.y - ZIGZAG_REACH - LINE).max(area.y);
+    let network = Network {
+        now: picture.now(),
+        area: Rect { y: top, h: left.y + ZIGZAG_REACH - top, ..area },
+        actors: actors.into(),
+        links: vec![(by, of)],
+        is_blocked: &|from, to| link_state(picture, (from, to)) == LinkState::Dead,
+        // Only losses in the present state of the link are listed, so no earlier change matters.
+        changed_at: Time::ZERO,
+        messages: [(by, of), (of, by)]
+            .map(|ends| messages::transits(picture, ends, scene))
+            .concat(),
+        token: &|id| messages::token(picture, id, (left, right), &key_messages),
+        names_partition: false,
+        is_main_run: true,
+    };
+    let link = Rect::around(left.lerp(right, 0.5), (right.x - left.x) / 2.0 - radius, ZIGZAG_REACH);
+    let target = RunTarget::Link(ServerPair(by.min(of), by.max(of)));
+    scene.add_hit(Hit::pointer_only(target, link_label((by, of)), link));
+    network.draw(scene, &mut |scene| {
+        draw_timer(picture, (by, of), (left, radius), scene);
+        draw_timer(picture, (of, by), (right, radius), scene);
+    });
+    // A label below the link describes its state, so the legend has no symbols for it.
+    let is_link = |hit: &&mut Hit| ["link", "cut", "one-way", "lost"].contains(&hit.symbol);
+    scene.hits.iter_mut().filter(is_link).for_each(|hit| hit.symbol = "");
 }
 
 /// Draws the time that remains until `by` suspects `of`, as a ring that each heartbeat refills.
@@ -135,20 +132,6 @@ fn draw_timer(
         let start = at.offset(radius * 0.7 + TIMER_ROOM, -(radius + TIMER_ROOM).max(LABEL_OFFSET));
         try_fit(scene, scene.bounds(), start, &[label], TextStyle::new(13.0).muted());
     }
-}
-
-/// Draws one zigzag across the failed directions of a link, which are listed from the top.
-fn draw_cut(picture: &Picture<'_>, directions: &[((NodeId, NodeId), Line)], scene: &mut Scene) {
-    let mut failed =
-        directions.iter().filter(|(nodes, _)| link_state(picture, *nodes) == LinkState::Dead);
-    let Some(&(nodes, top)) = failed.next() else { return };
-    let bottom = failed.next_back().map_or(top, |(_, ends)| *ends);
-    let is_new = |(since_us, _): &(u64, f32)| {
-        picture.truth.link_state(nodes, Time::us(since_us.saturating_sub(1))) != LinkState::Dead
-    };
-    let share = scene.beat.growth.filter(is_new).map_or(1.0, |(_, share)| share);
-    let middle = |(from, to): Line, dy| from.lerp(to, 0.5).offset(0.0, dy);
-    zigzag(scene, (middle(top, -DIRECTION_OFFSET), middle(bottom, DIRECTION_OFFSET)), share, &[]);
 }
 
 /// Returns the state of a link. A change at the very end of the run is not on the timeline, and
@@ -187,29 +170,18 @@ fn draw_opinion(
     ));
 }
 
-/// Draws the rest of the cluster. If the monitoring node is beside it and hears none of its nodes,
-/// a broken arrow points to that node's `edge`.
-fn draw_others(picture: &Picture<'_>, body: Rect, edge: Option<Point>, scene: &mut Scene) {
-    let ((by, of), down) = (picture.params.pair(), picture.truth.down(picture.now()));
+/// Draws the rest of the cluster.
+fn draw_others(picture: &Picture<'_>, body: Rect, scene: &mut Scene) {
+    let (by, of) = picture.params.pair();
     let others =
         NodeSet::first(picture.params.nodes() as usize).minus([by, of].into_iter().collect());
     let count = others.iter().count();
     let grid = Rect { w: body.w.min(count as f32 * OTHER_WIDTH), ..body };
-    let is_cut = |node| link_state(picture, (node, by)) == LinkState::Dead;
-    let unheard = others.minus(down).iter().next().filter(|_| others.iter().all(is_cut));
-    if let Some((node, edge)) = unheard.zip(edge) {
-        let from = Point::new(grid.right() + 4.0, edge.y);
-        let room = Rect::around(from.lerp(edge, 0.5).offset(0.0, -LINE - 6.0), 24.0, LINE / 2.0);
-        draw_direction(picture, (node, by), (from, edge), room, scene);
-        draw_cut(picture, &[((node, by), (from, edge))], scene);
-        let (target, label) = (ServerPair(by.min(node), by.max(node)), link_label((by, node)));
-        scene.add_hit(Hit::pointer_only(RunTarget::Link(target), label, room).along(from, edge));
-    }
     for (index, node) in others.iter().enumerate() {
         let (cell, name) = (grid.column(index, count, 2.0), text::id(node));
-        let (at, radius, side) = match edge {
-            Some(_) => (cell.center(), (cell.w / 2.0).min(12.0), Side::Above),
-            None => (cell.center().offset(6.0, 0.0), (cell.w / 2.0 - 9.0).max(4.0), Side::Left),
+        let (at, radius, side) = match scene.is_narrow() {
+            false => (cell.center(), (cell.w / 2.0).min(12.0), Side::Above),
+            true => (cell.center().offset(6.0, 0.0), (cell.w / 2.0 - 9.0).max(4.0), Side::Left),
         };
         let (actor, rect) = (picture.node(node, &name), Rect::around(at, radius, radius));
         node_body(scene, rect, &Value::default(), actor.status);
@@ -245,17 +217,10 @@ fn name_other_suspects(picture: &Picture<'_>, suspects: &[NodeSet], room: Rect, 
     scene.fit_text(room, &[&long, &tr!("{count} suspected")], TextStyle::new(13.0));
 }
 
-/// Draws and labels one direction of the link. A broken one fades halfway, where its messages are
-/// lost.
-fn draw_direction(
-    picture: &Picture<'_>,
-    nodes: (NodeId, NodeId),
-    (from, to): (Point, Point),
-    room: Rect,
-    scene: &mut Scene,
-) {
+/// Describes one direction of the link.
+fn draw_link_label(picture: &Picture<'_>, nodes: (NodeId, NodeId), room: Rect, scene: &mut Scene) {
     let ((sender, receiver), params, now) = (nodes, picture.params, picture.now());
-    let (state, line) = (link_state(picture, nodes), Style::stroke(Color::Gray, 1.25));
+    let state = link_state(picture, nodes);
     // SWIM sends probes, and a ring sends heartbeats over only some of the links.
     let has_heartbeats = params.method() != Method::Swim && params.topology == HeartbeatChoice::All;
     let down = picture.truth.down(now);
@@ -278,16 +243,4 @@ fn draw_direction(
     };
     let style = if color == Color::Red { TEXT.bold() } else { TEXT };
     scene.fit_text(room, &wordings, style.color(color));
-    if state == LinkState::Dead {
-        scene.line(from, messages::path_to_loss((from, to)).1, line);
-        scene.line(from.lerp(to, 0.5), to, line.dotted());
-    } else {
-        let line = if is_silent { line.alpha(60) } else { line };
-        scene.line(
-            from,
-            to.toward(from, 4.0),
-            if state == LinkState::Poor { line.dashed() } else { line },
-        );
-        scene.arrow_head(from, to, 5.0, Style::fill(Color::Gray).alpha(line.alpha));
-    }
 }

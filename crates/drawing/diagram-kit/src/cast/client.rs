@@ -57,8 +57,12 @@ impl Client<'_> {
         .nearest(other)
     }
 
-    /// Draws the client into `room`. A client among many shows only the texts that fit.
+    /// Draws the client into `room`. A client among many shows only the texts that fit, and a small
+    /// square has only the person.
     pub fn draw(&self, scene: &mut Scene, room: Rect) {
+        if room.h < STACKED_HEIGHT_MIN && (room.w - room.h).abs() < 0.01 {
+            return person(scene, room.center(), room.h / 2.0, self.status);
+        }
         let mut name = name_style(scene, &self.target);
         let mut outcome = SMALL.bold().color(self.color);
         let (text_room, reach) = if room.h >= STACKED_HEIGHT_MIN {

@@ -67,6 +67,7 @@ const REFERENCE: &[Topic] = topics![
     "stories": "Your own steps, captions and questions, and the files of the site's lessons.",
     "embedding": "Put a live figure in a web page or an application.",
     "books": "Put figures in books, documentation sites and notebooks.",
+    "fifteen-figures": "Each diagram's summary, with the block to copy for HTML and for mdBook.",
     "database-answers": "The questions, answers, evidence and settings of the database products.",
     "challenge-files": "Set a challenge, grade a class, and read a result in detail.",
     "command-line": "Every command with its options and exit statuses, and sweeps over many runs.",

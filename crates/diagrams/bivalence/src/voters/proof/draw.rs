@@ -52,7 +52,7 @@ impl Proof {
             let cell = |row: Rect| row.column(run, 2, 24.0);
             // The arrow keeps clear of the pivot's letter.
             let shift =
-                if self.step == Step::Moments { 0.0 } else { [-RADIUS, -2.0 * RADIUS][run] };
+                if self.step == Step::Moments { 0.0 } else { [3.4 * RADIUS, -2.0 * RADIUS][run] };
             let tip = Point::new(cell(states).center().x + shift, states.y);
             draw_arrow(scene, &[tail, tip], Color::Muted);
             if self.step != Step::Starts {
@@ -137,7 +137,7 @@ impl Proof {
         let pivot = row.slot(PIVOT.index());
         scene.circle(pivot, RADIUS + 1.0, Style::stroke(Color::Ink, 2.5));
         scene.text_middle(
-            pivot.offset(6.0, -ROW / 2.0 - LINE / 2.0),
+            pivot.offset(0.0, -ROW / 2.0 - LINE / 2.0),
             PIVOT.to_string(),
             TEXT.bold(),
         );

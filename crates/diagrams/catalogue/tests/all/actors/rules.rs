@@ -73,7 +73,10 @@ pub fn problems(figure: &mut Figure) -> Vec<String> {
     let (narration, end) = (figure.narration(), figure.end());
     let mut problems = Vec::new();
     // A run of no steps, such as one that waits for the reader, has no message to show.
-    if end > Time::ZERO && narration.cues.iter().all(|cue| cue.key_messages.is_empty()) {
+    // Neither has a limit of `layers` that no small run fits, for which the picture draws no network.
+    let has_run = figure.entry().id != "layers"
+        || draw(figure, end, SIZES[0]).iter().any(|scene| !scene.networks.is_empty());
+    if end > Time::ZERO && has_run && narration.cues.iter().all(|cue| cue.key_messages.is_empty()) {
         problems.push("no cue has a key message".to_owned());
     }
     for (index, cue) in narration.cues.iter().enumerate() {

@@ -1,25 +1,25 @@
-//! The main picture: the assumptions, three *bands* with the chosen limit, its design patterns and
-//! their protocols, and the stage. The stage runs the highlighted protocol, and the outcome of each
-//! run stays below its protocol.
+//! The panes of the main picture: the assumptions, three *bands* with the chosen limit, its design
+//! patterns and their protocols, and the stage. The stage runs the highlighted protocol, and the
+//! outcome of each run stays below its protocol.
 
 use super::circuit::{Circuit, PLAIN, wire};
-use super::{COLOURS, MapView, OFF, TITLES, assumption_hit, faded, frame, stage};
+use super::{MapView, OFF, TITLES, assumption_hit, faded, frame, stage, three_layers};
 use crate::branch::{Branch, companion, contains};
 use crate::demonstration::Demonstration;
 use crate::focus::Settings;
 use crate::map::{EDGES, Edge, Layer};
 use crate::overview::{SWITCHES, switched_limit};
 use crate::route::{applies, assumptions};
+use figure::Pane;
+use figure::panes::{Place, SUMMARY};
 use i18n::{tr, translate};
 use layers_shared::params::assumption_key;
 use layers_shared::target::LayersTarget;
 use scene::label::try_fit;
-use scene::layout::Span::{Fixed, Share};
+use scene::layout::Span::Share;
 use scene::metrics::text_width;
 use scene::{Color, Hit, Point, Rect, Scene, Style};
 
-/// The width below which the stage is below the bands.
-const BESIDE_MIN: f32 = 540.0;
 /// The width of a band's title, and the height of a band that has its title above the boxes.
 const TITLE_WIDTH: f32 = 66.0;
 const TALL_BAND_MIN: f32 = 70.0;
@@ -28,25 +28,46 @@ const OUTCOME_HEIGHT: f32 = 16.0;
 const LIGHT: Style = Style::stroke(Color::Gray, 1.25);
 const HEAVY: Style = Style::stroke(Color::Ink, 2.25);
 
+/// Declares a pane of the map. The workbench and the scripted runs have none.
+const fn pane(id: &'static str, label: &'static str, size_min: (f32, f32)) -> Pane {
+    Pane { when: Some(("show", "map")), ..Pane::new(id, label, size_min) }
+}
+
+const ASSUMPTIONS: Pane = Pane {
+    place: Place::Above(28.0),
+    group_label: BANDS.label,
+    ..pane("assumptions", tr!(const "Assumptions"), (330.0, 52.0))
+        .about(tr!(const "Five switches choose the assumptions about the system."))
+};
+
+const BANDS: Pane = pane("bands", tr!(const "Layers"), (320.0, 200.0))
+    .about(tr!(const "A limit leads to design patterns, and each pattern to a protocol."));
+
+const STAGE: Pane = pane("stage", tr!(const "Example run"), (320.0, 200.0))
+    .about(tr!(const "A few nodes run one of the protocols."));
+
+/// The panes, in the order of their places.
+pub const PANES: &[Pane] = &[
+    ASSUMPTIONS,
+    BANDS,
+    STAGE,
+    Pane {
+        is_default: false,
+        ..pane(SUMMARY, tr!(const "Summary"), (330.0, 290.0))
+            .about(tr!(const "Limits constrain design patterns, which enable protocols."))
+    },
+];
+
 impl MapView<'_> {
-    /// Draws the main picture. `earlier` holds the settings before the last change.
+    /// Draws the chosen panes. `earlier` holds the settings before the last change.
     pub fn draw_main(&self, earlier: &Settings, scene: &mut Scene) {
         let demonstration = self.route.demonstration(self.params);
-        let is_beside = scene.width >= BESIDE_MIN;
-        let area = scene.bounds().inset(if is_beside { 8.0 } else { 4.0 }, 3.0);
         let mut circuit = Circuit::new(self, scene);
         (circuit.change, circuit.is_down) = ((earlier, scene.glide.change), true);
-        let switches = circuit.draw_switches(scene, area);
-        let gap = if is_beside { 16.0 } else { 3.0 };
-        let body = area.split_top(switches[SWITCHES.len() - 1].bottom() + gap - area.y).1;
-        let [bands, room] = if is_beside {
-            let share = if demonstration.branches.len() > 2 { 1.15 } else { 0.86 };
-            body.columns([Share(share), Share(1.0)], 12.0)
-        } else {
-            body.rows([Fixed((body.h * 0.48).max(145.0)), Share(1.0)], 2.0)
-        };
+        // Print cannot play one run after the other.
+        let has_all_runs = scene.print && scene.pane(STAGE.id).is_some_and(|it| it.h >= 330.0);
         let acts = match demonstration.act_at(self.now) {
-            Some(act) if !(scene.print && is_beside) => std::slice::from_ref(act),
+            Some(act) if !has_all_runs => std::slice::from_ref(act),
             _ => &demonstration.acts,
         };
         let mut lit: Vec<_> = acts.iter().flat_map(|act| act.branch).collect();
@@ -58,31 +79,42 @@ impl MapView<'_> {
             lit.extend(demonstration.branches.iter().find(is_meant).into_iter().flatten());
         }
         circuit.lit = Some(lit);
-        circuit.draw_bands(scene, demonstration, bands);
-        if is_beside {
-            circuit.draw_premises(scene, &switches);
-        }
-        for (row, act) in acts.iter().enumerate() {
-            let room = room.row(row, acts.len(), 10.0);
-            stage::draw(self.params, act, demonstration.time(self.now), room, scene);
-        }
-        if acts.is_empty() {
-            let text = tr!("This protocol needs a larger picture. Run its example to see it.");
-            scene.fit_text(room.inset(24.0, 0.0), &[text], PLAIN.middle().muted());
-            scene.add_hit(Hit::pointer_only(LayersTarget::Preview, text, room));
-        }
+        let mut switches = Vec::new();
+        scene.draw_panes(&mut |pane, scene| {
+            if pane.id == ASSUMPTIONS.id {
+                let height = if pane.is_band { 28.0 } else { ASSUMPTIONS.size_min.1 };
+                let cells = circuit.draw_switches(scene, pane.area.centered(pane.area.w, height));
+                // In two rows, the wires of the upper switches would cross the lower ones.
+                switches = if pane.is_band { cells } else { Vec::new() };
+            } else if pane.id == BANDS.id {
+                circuit.draw_bands(scene, demonstration, pane.area);
+                circuit.draw_premises(scene, &switches);
+            } else if pane.id == SUMMARY {
+                let branch = demonstration.act_at(self.now).map(|act| &act.branch);
+                three_layers::draw(self.params, branch.or(demonstration.branches.first()), scene);
+            } else if acts.is_empty() {
+                let text = tr!("No small run fits here. Select a box, and run its example.");
+                scene.fit_text(pane.area.inset(24.0, 0.0), &[text], PLAIN.middle().muted());
+                scene.add_hit(Hit::pointer_only(LayersTarget::Preview, text, pane.area));
+            } else {
+                for (row, act) in acts.iter().enumerate() {
+                    let room = pane.area.row(row, acts.len(), 10.0);
+                    stage::draw(self.params, act, demonstration.time(self.now), room, scene);
+                }
+            }
+        });
     }
 }
 
 impl Circuit<'_> {
     /// Draws the assumptions in rows at the top of `area`, and returns their cells.
     fn draw_switches(&self, scene: &mut Scene, area: Rect) -> Vec<Rect> {
-        let (label, height) = (tr!("Assuming:"), if scene.is_narrow() { 25.0 } else { 30.0 });
+        let (label, height) = (tr!("Assuming:"), if scene.is_narrow() { 25.0 } else { 28.0 });
         let mut cell = Rect::new(area.x, area.y, text_width(label, PLAIN.font) + 3.0, height);
         scene.fit_text(cell, &[label], PLAIN.muted());
         let mut cells = Vec::new();
         for switch in &SWITCHES {
-            let name = translate(switch.names[usize::from(scene.width < 800.0)]);
+            let name = translate(switch.names[usize::from(area.w < 790.0)]);
             cell = Rect { x: cell.right(), w: text_width(name, PLAIN.font) + 22.0, ..cell };
             if cell.right() > area.right() {
                 (cell.x, cell.y) = (area.x, cell.bottom());
@@ -173,7 +205,7 @@ impl Circuit<'_> {
     fn add_band(&mut self, scene: &mut Scene, all: &[Branch], layer: usize, area: Rect) -> Rect {
         let band = area.split_top(area.h - OUTCOME_HEIGHT).0.row(layer, 3, 3.0);
         let h = band.h + if layer == 2 { OUTCOME_HEIGHT } else { 0.0 };
-        scene.rect(Rect { h, ..band }, 6.0, Style::fill(COLOURS[layer]).alpha([22, 30, 28][layer]));
+        scene.rect(Rect { h, ..band }, 6.0, Style::fill(Color::Gray).alpha(20));
         let inner = band.inset(6.0, 3.0);
         let (title, row) = if band.h >= TALL_BAND_MIN {
             let (top, rest) = inner.split_top(20.0);

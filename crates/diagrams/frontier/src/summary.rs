@@ -1,0 +1,160 @@
+//! The summary: the impossible zone, the frontier and the trivial zone, by the times of reads and
+//! writes. These axes are fixed, because a theorem bounds the sum of the two times.
+
+use super::designs::{Designs, Scope};
+use super::diagram::latency_bound_ms;
+use super::draw::{FRONTIER_LINE, IMPOSSIBLE, UNBEATEN, USER, draw_ticks};
+use super::measurement::Measurement;
+use super::params::{Axis, Params};
+use super::scale;
+use super::target::FrontierTarget;
+use diagram_kit::plot::Plot;
+use diagram_kit::summary::{
+    self, draw_callout, draw_label, find_room, mark_this_run, this_run_size,
+};
+use figure::panes::Label;
+use i18n::tr;
+use scene::layout::Span::{Fixed, Share};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style};
+
+const IMPOSSIBLE_ZONE: Label = Label { id: "impossible", text: tr!(const "Impossible") };
+const GAP: Label = Label { id: "gap", text: tr!(const "No design found") };
+const FRONTIER: Label = Label { id: "frontier", text: tr!(const "Frontier") };
+const TRIVIAL: Label = Label { id: "trivial", text: tr!(const "Trivial") };
+const SYSTEMS: Label =
+    Label { id: "systems", text: tr!(const "Real systems and their limits (not plotted)") };
+const LIMITS: [Label; 4] = [
+    Label { id: "cap-system", text: tr!(const "Spanner: CAP") },
+    Label { id: "flp-system", text: tr!(const "FoundationDB: FLP") },
+    Label { id: "pacelc-system", text: tr!(const "CockroachDB: PACELC") },
+    Label { id: "quorum-system", text: tr!(const "Flexible Paxos: quorums") },
+];
+
+/// The labels that an author can rename.
+pub const LABELS: &[Label] =
+    &[IMPOSSIBLE_ZONE, GAP, FRONTIER, TRIVIAL, SYSTEMS, LIMITS[0], LIMITS[1], LIMITS[2], LIMITS[3]];
+
+const AXES: [Axis; 2] = [Axis::Read, Axis::Write];
+const UP: Point = Point::new(0.0, -1.0);
+const LEFT: Point = Point::new(-1.0, 0.0);
+const RIGHT: Point = Point::new(1.0, 0.0);
+
+/// Draws the summary into the present pane.
+pub fn draw(params: &Params, designs: &Designs, scene: &mut Scene) {
+    let (area, text) = (summary::area(scene), scene.typography());
+    let list_height = 3.0 * text.label.font.line_height() + 2.0;
+    let [chart, list] = area.rows([Share(1.0), Fixed(list_height)], 0.0);
+    draw_systems(list, scene);
+    let frontier = designs.frontier(AXES, Scope::Linearizable);
+    let own = designs.user_design().filter(|it| it.is_plottable(AXES));
+    let ends = AXES.map(|axis| {
+        let values = frontier.iter().copied().chain(own).map(|it| it.value(axis));
+        // The axes grow in doublings, so that a slider moves the marks.
+        let usual = scale::end(params, axis, 0.0);
+        usual
+            * libm::exp2(libm::ceil(libm::log2(1.08 * values.fold(0.0, f64::max) / usual)).max(0.0))
+    });
+    let plot = Plot::compact(chart);
+    let [x, y] = AXES.map(|it| tr!("{measure} ({unit})", measure = it.heading(), unit = it.unit()));
+    plot.draw_axes(scene, &x, &y);
+    draw_ticks(&plot, true, ends[0], scene);
+    draw_ticks(&plot, false, ends[1], scene);
+    Zones { plot, ends, scene }.draw(latency_bound_ms(params), &frontier, own);
+}
+
+/// Lists the real systems. They have no place in the chart, where they would look measured.
+fn draw_systems(area: Rect, scene: &mut Scene) {
+    let (text, area) = (scene.typography(), area.centered(area.w.min(520.0), area.h));
+    let (heading, grid) = area.split_top(area.h / 3.0);
+    draw_label(scene, heading, (&SYSTEMS, &[tr!("Real systems")]), text.label.bold());
+    for (index, label) in LIMITS.iter().enumerate() {
+        let cell = grid.row(index / 2, 2, 0.0).column(index % 2, 2, 4.0);
+        draw_label(scene, cell, (label, &[]), text.label);
+    }
+}
+
+/// The chart while it is being drawn.
+struct Zones<'a> {
+    plot: Plot,
+    /// The largest value on each axis.
+    ends: [f64; 2],
+    scene: &'a mut Scene,
+}
+
+impl Zones<'_> {
+    fn point(&self, [x, y]: [f64; 2]) -> Point {
+        self.plot.point(x / self.ends[0], y / self.ends[1])
+    }
+
+    fn position(&self, design: &Measurement) -> Point {
+        self.point(AXES.map(|axis| design.value(axis)))
+    }
+
+    fn draw(&mut self, bound: f64, frontier: &[&Measurement], own: Option<&Measurement>) {
+        let (rect, text) = (self.plot.rect, self.scene.typography());
+        let triangle = [[0.0; 2], [bound, 0.0], [0.0, bound]].map(|it| self.point(it));
+        self.scene.path().polyline(triangle).close().draw(IMPOSSIBLE);
+        self.plot.draw_line(self.scene, &triangle[1..], Style::stroke(Color::Red, 2.0));
+        let (mut line, mut y) = (Vec::new(), rect.y);
+        for at in frontier.iter().map(|design| self.position(design)) {
+            line.extend([Point::new(at.x, y), at]);
+            y = at.y;
+        }
+        if !line.is_empty() {
+            line.push(Point::new(rect.right(), y));
+            let outline = self.scene.path().polyline(line.iter().copied());
+            outline
+                .line_to(self.plot.point(1.0, 1.0))
+                .close()
+                .draw(Style::fill(Color::Green).alpha(40));
+            self.plot.draw_line(self.scene, &line, FRONTIER_LINE);
+        }
+        for design in frontier {
+            self.scene.circle(self.position(design), 4.5, UNBEATEN);
+        }
+        if let Some(at) = own.map(|it| self.position(it)) {
+            self.mark_own(at);
+        }
+        let (name, rule) = (
+            IMPOSSIBLE_ZONE.shown(self.scene),
+            tr!("read + write under {bound} ms", bound = bound as u64),
+        );
+        let texts = [(&*name, text.label.bold().color(Color::Red)), (&*rule, text.label)];
+        // The label stands on the horizontal axis, to the right of the triangle.
+        let anchors = [triangle[1].offset(-6.0, -22.0), triangle[2]];
+        draw_callout(self.scene, &mut self.plot, &texts, &anchors, RIGHT);
+        if let [top, first, ..] = line[..] {
+            self.name_zones([top, first], Point::new(rect.right(), y), frontier[0]);
+        }
+    }
+
+    fn mark_own(&mut self, at: Point) {
+        self.scene.mark(at, Shape::Diamond, 8.0, USER);
+        let rect = Rect::around(at, 8.0, 8.0);
+        self.scene.add_hit(Hit::pointer_only(FrontierTarget::UserDesign, tr!("this run"), rect));
+        self.plot.occupied.push(rect);
+        let size = this_run_size(self.scene);
+        if let Some(room) = find_room(self.scene, &mut self.plot, size, &[at], RIGHT) {
+            mark_this_run(self.scene, room.center());
+        }
+    }
+
+    /// Names the frontier with its design of the fastest reads, and the zones on both of its sides.
+    fn name_zones(&mut self, [top, first]: [Point; 2], end: Point, design: &Measurement) {
+        let text = self.scene.typography();
+        let [frontier, trivial, gap] = [FRONTIER, TRIVIAL, GAP].map(|it| it.shown(self.scene));
+        let model = tr!("simulated: {store}", store = design.plan.store.label());
+        let (corner, left) = (self.plot.point(1.0, 1.0), self.plot.point(0.0, 1.0));
+        let mut label = |texts: &[_], anchors: &[Point], toward| {
+            draw_callout(self.scene, &mut self.plot, texts, anchors, toward);
+        };
+        label(&[(&*frontier, text.heading)], &[end.offset(-44.0, 6.0), top.lerp(first, 0.3)], UP);
+        label(&[(&*trivial, text.heading)], &[top.offset(4.0, 16.0), corner.lerp(end, 0.5)], RIGHT);
+        label(
+            &[(&*model, text.label)],
+            &[first.offset(0.0, -10.0), first.offset(0.0, -24.0)],
+            LEFT,
+        );
+        label(&[(&*gap, text.note)], &[left.offset(-4.0, 12.0), end.offset(0.0, 20.0)], RIGHT);
+    }
+}

@@ -1,0 +1,123 @@
+//! The summary: the levels on a logarithmic axis, each with the round trips that it waits for.
+
+use super::bars::{Bar, Source};
+use super::curve::{Curve, ROWS};
+use super::names;
+use super::params::ConsistencyLevel as Level;
+use diagram_kit::summary::{self, draw_wordings, mark_this_run, this_run_size};
+use figure::panes::Label;
+use i18n::tr;
+use machine::Time;
+use scene::label::{extent, try_fit};
+use scene::layout::Span::{Fixed, Share};
+use scene::number::duration;
+use scene::{Anchor, Color, HAIRLINE, Point, Rect, Scene, Style};
+
+/// The labels that an author can rename, in the order of [`ROWS`].
+pub const LABELS: &[Label] = &[
+    Label { id: "eventual", text: tr!(const "Eventual") },
+    Label { id: "causal", text: tr!(const "Causal") },
+    Label { id: "bounded", text: tr!(const "Bounded staleness") },
+    Label { id: "lease", text: tr!(const "Linearizable by lease") },
+    Label { id: "linearizable", text: tr!(const "Linearizable by leader check") },
+];
+
+/// Returns the round trips between replicas for which a read waits.
+fn round_trips(level: Level) -> &'static str {
+    match level {
+        Level::Eventual => tr!("no round trip"),
+        Level::Bounded => tr!("may wait for an update"),
+        Level::Primary | Level::Lease => tr!("1 round trip"),
+        Level::ReadIndex | Level::Log => tr!("2 round trips"),
+        Level::Register | Level::EPaxos => tr!("1 or more round trips"),
+        _ => tr!("usually no round trip"),
+    }
+}
+
+/// A logarithmic axis from 1 ms to a power of ten.
+struct Axis {
+    rect: Rect,
+    decades: u32,
+}
+
+impl Axis {
+    fn x(&self, time: Time) -> f32 {
+        let share = libm::log10(time.as_ms_f64().max(1.0)) / f64::from(self.decades);
+        self.rect.x + self.rect.w * share.min(1.0) as f32
+    }
+
+    fn line(&self, time: Time, style: Style, scene: &mut Scene) {
+        let [top, bottom] = [self.rect.y, self.rect.bottom()].map(|y| Point::new(self.x(time), y));
+        scene.line(top, bottom, style);
+    }
+}
+
+/// Draws the summary into the present pane.
+pub fn draw(curve: &Curve<'_>, scene: &mut Scene) {
+    let (area, text, settings) = (summary::area(scene), scene.typography(), &curve.params.values);
+    let line = text.label.font.line_height();
+    let [top, body, ticks, title] =
+        area.rows([Fixed(line), Share(1.0), Fixed(line), Fixed(line)], 2.0);
+    let (names, tracks) = body.split_left((area.w * 0.34).max(140.0));
+    let levels =
+        ROWS.map(|row| if row.contains(&settings.level) { settings.level } else { row[0] });
+    let bars = levels.map(|level| curve.bar(level));
+    scene.is_provisional |= bars.iter().any(|bar| bar.awaits(curve.costs));
+    let longest = bars.iter().map(|bar| bar.latency).max().unwrap_or_default();
+    let decades = if longest > Time::s(1) { 4 } else { 3 };
+    let axis = Axis { rect: tracks.inset(18.0, 0.0), decades };
+    for time in (0..=decades).map(|power| Time::ms(10_u64.pow(power))) {
+        axis.line(time, Style { alpha: 50, ..HAIRLINE }, scene);
+        let at = Point::new(axis.x(time), ticks.center().y);
+        try_fit(scene, area, at, &[&duration(time.as_us())], text.note);
+    }
+    let wordings = [tr!("Time of a read (log scale)"), tr!("Time of a read")];
+    scene.fit_text(Rect { y: title.y, h: title.h, ..tracks }, &wordings, text.label);
+    if let Some(target) = settings.latency_target() {
+        axis.line(target, Style::stroke(Color::Ink, 1.25).dashed(), scene);
+        let room = Rect { w: axis.x(target) + 24.0 - top.x, ..top };
+        let label = tr!("Target: {time}", time = duration(target.as_us()));
+        scene.fit_text(room, &[&label], text.label.end());
+    }
+    for (index, (level, bar)) in levels.into_iter().zip(bars).enumerate() {
+        let [name, row] = [names, body].map(|it| it.row(index, ROWS.len(), 0.0));
+        let [first, second] = name.centered(name.w, 2.0 * line).rows([Share(1.0); 2], 0.0);
+        let short = if level.is_linearizable() { tr!("Linearizable") } else { "" };
+        let style = text.label.anchor(Anchor::Start);
+        draw_wordings(scene, first, (&LABELS[index], &[names::title(level), short]), style.bold());
+        scene.fit_text(second, &[round_trips(level)], style.muted());
+        draw_point(&axis, row, (level, bar), level == settings.level, scene);
+        scene.add_hit(bar.hit(curve.params, row));
+    }
+}
+
+/// Draws a level's point with its time, or says that it has none.
+fn draw_point(
+    axis: &Axis,
+    row: Rect,
+    (level, bar): (Level, Bar),
+    is_selected: bool,
+    scene: &mut Scene,
+) {
+    let (time, label) = match bar.source {
+        Source::Failed => (Time::ZERO, tr!("fails").to_owned()),
+        Source::Pending => (Time::ZERO, "–".to_owned()),
+        Source::Underway => (bar.elapsed.unwrap_or_default(), "…".to_owned()),
+        Source::Formula => (bar.latency, format!("~{}", duration(bar.latency.as_us()))),
+        _ => (bar.latency, duration(bar.latency.as_us())),
+    };
+    let (at, style) = (Point::new(axis.x(time), row.center().y), scene.typography().label.bold());
+    let color = if level.is_linearizable() { Color::Blue } else { Color::Green };
+    scene.circle(at, 6.0, Style::fill(color));
+    // The texts are on the side that has more room.
+    let side = if at.x > axis.rect.center().x { -1.0 } else { 1.0 };
+    let (mark_width, mark_height) = this_run_size(scene);
+    let shift = if is_selected { mark_height / 2.0 } else { 0.0 };
+    let anchor = if side < 0.0 { Anchor::End } else { Anchor::Start };
+    let (start, style) = (at.offset(11.0 * side, -shift), style.anchor(anchor));
+    scene.rect(extent(start, &label, style).inset(-2.0, -1.0), 0.0, Style::fill(Color::Surface));
+    scene.text_middle(start, label, style);
+    if is_selected {
+        mark_this_run(scene, at.offset((11.0 + mark_width / 2.0) * side, shift - 2.0));
+    }
+}
