@@ -185,7 +185,9 @@ impl Track<'_> {
         let (style, ink) = look.styles();
         let badge = Rect { w: badge.w.min(text_width(&outcome, text.font) + 20.0), ..badge };
         scene.rect(badge.inset(0.0, 0.5), 5.0, style);
-        scene.fit_text(badge, &[&outcome], text.middle().color(ink));
+        let value = racer.and_then(RacingRead::value);
+        let wordings = [outcome.as_str(), value.as_deref().unwrap_or(&outcome)];
+        scene.fit_text(badge, &wordings, text.middle().color(ink));
     }
 
     /// Draws the land and returns the positions on it. Regions that have no coordinates, or that

@@ -127,6 +127,9 @@ const RELEASED_PANELS: [(&str, &[&str]); 6] = [
     ("quorums", &["Client 1", "Stale reads"]),
 ];
 
+/// The least width of the panes of a diagram that shares `view=all` with several panels.
+const PANE_WIDTH: f32 = 280.0;
+
 /// The diagrams with a side view that shortens its texts at half a page's width.
 const NEEDS_FULL_WIDTH: [&str; 2] = ["bivalence", "guarantees"];
 
@@ -148,6 +151,10 @@ fn all_views_add_the_main_picture_to_the_released_panels() {
             let main_sizes = [(w, h), (w / 2.0, h), (w / 3.0, h), (w / 2.0, h / 2.0)];
             let mut mains = main_sizes.into_iter().map(|size| draw(&mut figure, 0, size));
             let main = mains.find(|main| all.items.starts_with(&main.items));
+            // A panel that is narrower than the panes shows them scaled down.
+            let enlarged = draw(&mut figure, 0, (PANE_WIDTH, h * PANE_WIDTH / (w / 3.0)));
+            let is_scaled = w / 3.0 < PANE_WIDTH && texts(&all).starts_with(&texts(&enlarged));
+            let main = main.or(is_scaled.then_some(enlarged));
             let main = main.unwrap_or_else(|| panic!("{name} lacks the main picture"));
             let others = &texts(&all)[texts(&main).len()..];
             assert_eq!(others.is_empty(), size == SIZES[2], "{name}");

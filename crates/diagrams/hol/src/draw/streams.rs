@@ -105,7 +105,7 @@ const TCP_PANE: &str = "tcp";
 
 /// The panes, in the order of their places.
 pub const PANES: &[Pane] = &[
-    Pane::new("stage", tr!(const "TCP and QUIC"), (290.0, 290.0))
+    Pane::new("stage", tr!(const "TCP and QUIC"), (200.0, 290.0))
         .about(tr!(const "The same packets of several streams arrive over TCP and over QUIC.")),
     Pane {
         is_default: false,
