@@ -40,8 +40,8 @@ test("a bare figure without a view reserves the height of its default view", () 
 });
 
 test("a bare figure reserves the height of its default panes, or else that of one pane", () => {
-  const id = "modes";
-  const { heights, when } = STACKS[id];
+  // A diagram whose default settings have panes, and whose panes are stacked on a phone.
+  const [id, { heights, when }] = Object.entries(STACKS).find(([, it]) => it.when && it.when[1] === it.when[2] && it.heights[0] > 500);
   const [narrow, , wide] = heights;
   const plain = reserved({ src: "other", view: null });
   assert.deepEqual(reserved({ src: id, view: null }), [narrow, Math.max(wide, plain[1])]);

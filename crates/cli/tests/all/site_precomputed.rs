@@ -15,7 +15,8 @@ fn an_untouched_page_needs_no_auxiliary_runs_and_shows_the_live_results() {
         let link = &lessons::of(id).first_example().link;
         let (mut page, mut live) = (open(link), open(link));
         let precomputed = Precomputed::of(page.entry());
-        let name = &precomputed.index[&page.link(false).to_string()];
+        let run = params::Link { panes: String::new(), ..page.link(false) };
+        let name = &precomputed.index[&run.to_string()];
         let (_, bytes) = precomputed.files.iter().find(|(file, _)| file == name).expect(name);
         let (words, _) = bytes.as_chunks::<4>();
         let results: Vec<f32> = words.iter().copied().map(f32::from_le_bytes).collect();

@@ -163,7 +163,7 @@ impl ClusterDiagram for Frontier {
             ViewId::Frontier => {
                 let (live, followed_request) =
                     (Live::new(run, context.monitor), self.followed_requests.shown(params));
-                self.picture.draw(&chart, live, followed_request, &self.map, scene);
+                self.picture.draw(&chart, &live, followed_request, &self.map, scene);
             }
             ViewId::AllDesigns => _ = chart.draw(area, scene),
             ViewId::Map => {

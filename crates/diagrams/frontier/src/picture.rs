@@ -91,7 +91,7 @@ impl Picture {
     pub fn draw(
         &mut self,
         chart: &Chart<'_>,
-        live: Live<'_>,
+        live: &Live<'_>,
         followed_request: Option<&FollowedRequest>,
         coasts: &Map,
         scene: &mut Scene,
@@ -150,11 +150,11 @@ impl Picture {
                     sites,
                     coasts,
                     title,
-                    note: &note(params, &live, own),
+                    note: &note(params, live, own),
                     leaders: live.leaders(),
                     followed_request: own,
                     charted: designs.user_design().zip(cites_chart.then(|| params.values.axes())),
-                    live: Some(&live),
+                    live: Some(live),
                 };
                 places = Some(map.draw(pane.area, scene));
             }

@@ -117,13 +117,8 @@ impl Lanes<'_> {
             (title, nodes, note)
         };
         try_fit(scene, title, title.center(), &[tr!("Replicas")], SMALL.muted());
-        try_fit(
-            scene,
-            note,
-            note.center(),
-            &faults.each_ref().map(String::as_str),
-            SMALL.bold().color(Color::Red),
-        );
+        let wordings = faults.each_ref().map(String::as_str);
+        try_fit(scene, note, note.center(), &wordings, SMALL.bold().color(Color::Red));
         let reach = (nodes.w.min(nodes.h) / 2.0 - 2.0 * RADIUS - 4.0).max(1.0);
         let position = |index: usize| {
             if scene.is_narrow() {

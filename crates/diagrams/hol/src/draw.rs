@@ -120,7 +120,7 @@ impl Picture<'_> {
         scene.rect(area, 0.0, Style::fill(Color::Surface));
         match ViewId::of(frame) {
             ViewId::Streams => {
-                scene.draw_panes(&mut |pane, scene| streams::draw(self, pane, scene))
+                scene.draw_panes(&mut |pane, scene| streams::draw(self, pane, scene));
             }
             ViewId::Charts => self.draw_charts(area, scene),
             ViewId::Tcp => self.draw_packets(TCP, area, scene),

@@ -40,10 +40,10 @@ const ASSUMPTIONS: Pane = Pane {
         .about(tr!(const "Five switches choose the assumptions about the system."))
 };
 
-const BANDS: Pane = pane("bands", tr!(const "Layers"), (320.0, 200.0))
+const BANDS: Pane = pane("bands", tr!(const "Layers"), (305.0, 200.0))
     .about(tr!(const "A limit leads to design patterns, and each pattern to a protocol."));
 
-const STAGE: Pane = pane("stage", tr!(const "Example run"), (320.0, 200.0))
+const STAGE: Pane = pane("stage", tr!(const "Example run"), (305.0, 200.0))
     .about(tr!(const "A few nodes run one of the protocols."));
 
 /// The panes, in the order of their places.
