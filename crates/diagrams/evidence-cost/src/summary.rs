@@ -14,7 +14,7 @@ use scene::{Anchor, Color, Hit, Point, Rect, Scene, Style};
 
 const HEARTBEAT: Label = Label { id: "heartbeat", text: tr!(const "Heartbeat") };
 const LEASE: Label = Label { id: "lease", text: tr!(const "Lease") };
-const CERTIFICATE: Label = Label { id: "certificate", text: tr!(const "Quorum certificate") };
+const CERTIFICATE: Label = Label { id: "certificate", text: tr!(const "Expiring certificate") };
 const TLS: Label = Label { id: "tls", text: tr!(const "TLS certificate") };
 const PROOF: Label = Label { id: "proof", text: tr!(const "Proof (FLP)") };
 

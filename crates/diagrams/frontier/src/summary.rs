@@ -17,24 +17,26 @@ use i18n::tr;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Color, Hit, Point, Rect, Scene, Shape, Style};
 
-const IMPOSSIBLE_ZONE: Label = Label { id: "impossible", text: tr!(const "Impossible") };
+const IMPOSSIBLE_ZONE: Label =
+    Label { id: "impossible", text: tr!(const "Impossible if linearizable") };
 const GAP: Label = Label { id: "gap", text: tr!(const "No design found") };
 const FRONTIER: Label = Label { id: "frontier", text: tr!(const "Frontier") };
 const TRIVIAL: Label = Label { id: "trivial", text: tr!(const "Trivial") };
 const SYSTEMS: Label =
     Label { id: "systems", text: tr!(const "Real systems and their limits (not plotted)") };
-const LIMITS: [Label; 4] = [
+const LIMITS: [Label; 3] = [
     Label { id: "cap-system", text: tr!(const "Spanner: CAP") },
-    Label { id: "flp-system", text: tr!(const "FoundationDB: FLP") },
     Label { id: "pacelc-system", text: tr!(const "CockroachDB: PACELC") },
     Label { id: "quorum-system", text: tr!(const "Flexible Paxos: quorums") },
 ];
 
 /// The labels that an author can rename.
 pub const LABELS: &[Label] =
-    &[IMPOSSIBLE_ZONE, GAP, FRONTIER, TRIVIAL, SYSTEMS, LIMITS[0], LIMITS[1], LIMITS[2], LIMITS[3]];
+    &[IMPOSSIBLE_ZONE, GAP, FRONTIER, TRIVIAL, SYSTEMS, LIMITS[0], LIMITS[1], LIMITS[2]];
 
 const AXES: [Axis; 2] = [Axis::Read, Axis::Write];
+/// The width that a label needs between the vertical axis and the frontier.
+const STRIP_WIDTH_MIN: f32 = 60.0;
 const UP: Point = Point::new(0.0, -1.0);
 const LEFT: Point = Point::new(-1.0, 0.0);
 const RIGHT: Point = Point::new(1.0, 0.0);
@@ -145,6 +147,12 @@ impl Zones<'_> {
         let [frontier, trivial, gap] = [FRONTIER, TRIVIAL, GAP].map(|it| it.shown(self.scene));
         let model = tr!("simulated: {store}", store = design.plan.store.label());
         let (corner, left) = (self.plot.point(1.0, 1.0), self.plot.point(0.0, 1.0));
+        // A callout could move into the trivial zone, so this label prefers a fixed place.
+        let strip = Rect::new(left.x + 3.0, left.y, top.x - left.x - 8.0, 36.0);
+        let has_strip = strip.w >= STRIP_WIDTH_MIN;
+        if has_strip {
+            self.plot.occupied.push(draw_label(self.scene, strip, (&GAP, &[]), text.note));
+        }
         let mut label = |texts: &[_], anchors: &[Point], toward| {
             draw_callout(self.scene, &mut self.plot, texts, anchors, toward);
         };
@@ -155,6 +163,8 @@ impl Zones<'_> {
             &[first.offset(0.0, -10.0), first.offset(0.0, -24.0)],
             LEFT,
         );
-        label(&[(&*gap, text.note)], &[left.offset(-4.0, 12.0), end.offset(0.0, 20.0)], RIGHT);
+        if !has_strip {
+            label(&[(&*gap, text.note)], &[end.offset(0.0, 16.0)], LEFT);
+        }
     }
 }

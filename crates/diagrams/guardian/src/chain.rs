@@ -64,7 +64,7 @@ static CHAINS: &[Chain] = &[
     Chain {
         guard: Guard::Majority,
         labels: [
-            tr!(const "Everyone sees the same confirmed writes"),
+            tr!(const "No read misses a confirmed write"),
             tr!(const "A partition splits the network"),
             tr!(const "Wait until a majority agrees"),
             tr!(const "The servers that have agreed"),

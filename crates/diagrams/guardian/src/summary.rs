@@ -20,7 +20,7 @@ pub const LABELS: &[Label] = &[
     Label { id: "threat", text: tr!(const "Threat") },
     Label { id: "threat-text", text: tr!(const "A partition splits the network") },
     Label { id: "invariant", text: tr!(const "Invariant") },
-    Label { id: "invariant-text", text: tr!(const "Everyone sees the same confirmed writes") },
+    Label { id: "invariant-text", text: tr!(const "No read misses a confirmed write") },
     Label { id: "mechanism", text: tr!(const "Mechanism") },
     Label { id: "mechanism-text", text: tr!(const "Wait until a majority agrees") },
     Label { id: "evidence", text: tr!(const "Evidence") },

@@ -192,7 +192,7 @@ fn conflicting_logs_are_a_violation_before_any_read_shows_them() {
         figure.seek(cue.at);
         let is_reported = figure.report().headline.title == "Invariant violated";
         let texts = picture(&mut figure, "comparison");
-        assert!(texts.contains("Invariant: Everyone sees the same confirmed writes"), "{texts}");
+        assert!(texts.contains("Invariant: No read misses a confirmed write"), "{texts}");
         let is_drawn = texts.contains("violated");
         assert_eq!([is_reported, is_drawn], [cue.at >= commit; 2], "{}", cue.text);
         assert_eq!(cue.text.ends_with("disagree on a committed entry."), cue.at == commit);

@@ -26,7 +26,7 @@ const TEXTS: [Corner; 3] = [
     Corner {
         color: Color::Blue,
         name: Label { id: "safety", text: tr!(const "Safety") },
-        meaning: Label { id: "safety-note", text: tr!(const "agreement") },
+        meaning: Label { id: "safety-note", text: tr!(const "valid agreement") },
         edge: Label { id: "no-safety", text: tr!(const "No safety") },
         price: Label { id: "no-safety-note", text: tr!(const "may disagree") },
     },

@@ -25,8 +25,7 @@ pub const LABELS: &[Label] = &[
     HEADING,
 ];
 
-const HEADING: Label =
-    Label { id: "heading", text: tr!(const "Each kind of fault has its own sign for a detector.") };
+const HEADING: Label = Label { id: "heading", text: tr!(const "What the two ends of a link see") };
 
 /// The smallest width at which the kinds are side by side.
 const COLUMNS_WIDTH_MIN: f32 = 620.0;

@@ -78,7 +78,7 @@ pub const PANES: &[Pane] = &[
     Pane {
         is_default: false,
         ..pane(SUMMARY, tr!(const "Summary"), (330.0, 290.0))
-            .about(tr!(const "Five kinds of network fault each look different to a detector."))
+            .about(tr!(const "A healthy link and four kinds of fault are seen from both ends."))
     },
 ];
 
