@@ -1,5 +1,5 @@
-//! Bindings for the editor of scenarios. They are not in the library, because every module with the
-//! feature `scenarios` would then export them.
+//! Bindings for the editor of scenarios. They are not in the library, because the module `all` would
+//! then export them.
 
 use bivalent_web::{entries, to_js};
 use wasm_bindgen::prelude::*;

@@ -25,6 +25,10 @@ use svg::Coloring;
 /// The size of the image that an HTML page shows until the figure is live, in CSS pixels.
 const POSTER_SIZE: (f32, f32) = (640.0, 360.0);
 
+/// The smallest height of a bare figure's panes, which its poster reserves. `web/css/bare.css` has
+/// the same number.
+const BARE_HEIGHT: f32 = 340.0;
+
 /// The width of an image for a phone, where a scaled poster's labels would be too small.
 const PHONE_WIDTH: f32 = 350.0;
 
@@ -69,7 +73,8 @@ impl Picture {
             && figure.stacked_height(options.view, PHONE_WIDTH).is_some();
         let (mut excerpt, mut cut_labels) = (None, Vec::new());
         let mut draw = |width| {
-            let mut options = PrintOptions { size: (width, options.size.1), ..options.clone() };
+            let height = if stacks_panes && book.html { BARE_HEIGHT } else { options.size.1 };
+            let mut options = PrintOptions { size: (width, height), ..options.clone() };
             if is_whole {
                 options.fit_height(figure);
                 excerpt = excerpt.or(image::excerpt(figure, &options));

@@ -15,7 +15,7 @@ pub const FOLDER: &str = "modules/";
 /// The module that workers load. In a draft, all diagrams run in it.
 pub const LAB: &str = "lab";
 
-/// The module that runs every diagram in a page. It lacks the compiler of scenarios.
+/// The module that runs every diagram in a page. It has the compiler of scenarios.
 pub const ALL: &str = "all";
 
 /// The module that runs a reader's scripts.

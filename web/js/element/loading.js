@@ -134,7 +134,7 @@ export async function picture(link, folder) {
   return { src: new URL(`${folder}${path ?? `${id}/cover.svg`}?build=${build}`, site).href, showsRun: Boolean(path) };
 }
 
-/** The module with every diagram. It lacks the compiler, which few pages need. */
+/** The module with every diagram. */
 const ALL = "all";
 const loaded = new Set();
 
@@ -154,11 +154,10 @@ const ownModule = (id, hasText, weights) => (hasText && (compilerModule(id) in w
 function chosen(id, weights) {
   const all = [...document.querySelectorAll(NAME)];
   const others = all.filter((figure) => figure.getAttribute("reveal") !== "interaction");
-  const modules = others.filter((figure) => !linksOf(figure).some(showsText)).map((figure) => diagramOf(sourceOf(figure)));
+  const modules = others.map((figure) => ownModule(diagramOf(sourceOf(figure)), linksOf(figure).some(showsText), weights));
   const needed = [...new Set([id, ...modules])].filter((one) => !loaded.has(one));
   const sum = needed.reduce((sum, one) => sum + (weights[one] ?? 0), 0);
-  const canShare = loaded.size > 0 && !loaded.has(id) && !id.endsWith(compilerModule(""));
-  const name = canShare && (loaded.has(ALL) || sum > weights[ALL]) ? ALL : id;
+  const name = loaded.size > 0 && !loaded.has(id) && (loaded.has(ALL) || sum > weights[ALL]) ? ALL : id;
   loaded.add(name);
   return name;
 }

@@ -79,5 +79,5 @@ export const STACKS = {
   "partitions": { heights: [300, 300, 300], when: ["topic", "faults", "faults"] },
   "evidence-cost": { heights: [300, 300, 300] },
   "layers": { heights: [482, 482, 248], when: ["show", "map", "map"] },
-  "frontier": { heights: [560, 560, 400] },
+  "frontier": { heights: [510, 510, 360] },
 };

@@ -1,4 +1,5 @@
-//! The WebAssembly module with all diagrams, for pages that show several of them.
+//! The WebAssembly module with all diagrams and the compiler of scenarios, for pages that show
+//! several diagrams.
 
 fn main() {
     bivalent_web::run(catalogue::ENTRIES.to_vec());

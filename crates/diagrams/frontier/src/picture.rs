@@ -23,19 +23,19 @@ use store_kit::geography::{Map, Sites};
 
 const STAGE: Pane = Pane {
     group_label: tr!(const "Maps"),
-    ..Pane::new("stage", tr!(const "Map"), (290.0, 150.0))
+    ..Pane::new("stage", tr!(const "Map"), (290.0, 140.0))
         .about(tr!(const "A map shows the replicas of one design, and the route of a request."))
 };
 
 const RIVAL: Pane = Pane {
     group_label: tr!(const "Maps"),
-    ..Pane::new("rival", tr!(const "Another design"), (290.0, 150.0))
+    ..Pane::new("rival", tr!(const "Another design"), (290.0, 140.0))
         .about(tr!(const "A second map shows a better design, or the previous one."))
 };
 
 const CHART: Pane = Pane {
-    place: Place::Above(230.0),
-    ..Pane::new("chart", tr!(const "Chart"), (290.0, 230.0)).about(
+    place: Place::Above(200.0),
+    ..Pane::new("chart", tr!(const "Chart"), (290.0, 200.0)).about(
         tr!(const "Each design is a dot in a chart of two costs, and the best form a frontier."),
     )
 };

@@ -126,7 +126,9 @@ impl Zones<'_> {
         let anchors = [triangle[1].offset(-6.0, -22.0), triangle[2]];
         draw_callout(self.scene, &mut self.plot, &texts, &anchors, RIGHT);
         if let [top, first, ..] = line[..] {
-            self.name_zones([top, first], Point::new(rect.right(), y), frontier[0]);
+            let end = Point::new(rect.right(), y);
+            self.name_gap(top.x, end);
+            self.name_zones([top, first], end, frontier[0]);
         }
     }
 
@@ -141,18 +143,26 @@ impl Zones<'_> {
         }
     }
 
-    /// Names the frontier with its design of the fastest reads, and the zones on both of its sides.
+    /// Names the zone without designs, to the left of the frontier or else below its `end`.
+    fn name_gap(&mut self, frontier_x: f32, end: Point) {
+        let (rect, style) = (self.plot.rect, self.scene.typography().note);
+        // A callout could move into the trivial zone, so this label prefers a fixed place.
+        let strip = Rect::new(rect.x + 3.0, rect.y, frontier_x - rect.x - 8.0, 52.0);
+        let is_free = !self.plot.occupied.iter().any(|it| it.overlaps(strip));
+        if strip.w >= STRIP_WIDTH_MIN && is_free {
+            self.plot.occupied.push(draw_label(self.scene, strip, (&GAP, &[]), style));
+        } else {
+            let (name, anchor) = (GAP.shown(self.scene), end.offset(0.0, 16.0));
+            draw_callout(self.scene, &mut self.plot, &[(&*name, style)], &[anchor], LEFT);
+        }
+    }
+
+    /// Names the frontier with its design of the fastest reads, and the trivial zone.
     fn name_zones(&mut self, [top, first]: [Point; 2], end: Point, design: &Measurement) {
         let text = self.scene.typography();
-        let [frontier, trivial, gap] = [FRONTIER, TRIVIAL, GAP].map(|it| it.shown(self.scene));
+        let [frontier, trivial] = [FRONTIER, TRIVIAL].map(|it| it.shown(self.scene));
         let model = tr!("simulated: {store}", store = design.plan.store.label());
-        let (corner, left) = (self.plot.point(1.0, 1.0), self.plot.point(0.0, 1.0));
-        // A callout could move into the trivial zone, so this label prefers a fixed place.
-        let strip = Rect::new(left.x + 3.0, left.y, top.x - left.x - 8.0, 36.0);
-        let has_strip = strip.w >= STRIP_WIDTH_MIN;
-        if has_strip {
-            self.plot.occupied.push(draw_label(self.scene, strip, (&GAP, &[]), text.note));
-        }
+        let corner = self.plot.point(1.0, 1.0);
         let mut label = |texts: &[_], anchors: &[Point], toward| {
             draw_callout(self.scene, &mut self.plot, texts, anchors, toward);
         };
@@ -163,8 +173,5 @@ impl Zones<'_> {
             &[first.offset(0.0, -10.0), first.offset(0.0, -24.0)],
             LEFT,
         );
-        if !has_strip {
-            label(&[(&*gap, text.note)], &[end.offset(0.0, 16.0)], LEFT);
-        }
     }
 }

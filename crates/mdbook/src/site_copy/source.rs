@@ -180,10 +180,7 @@ impl BuiltSite {
     /// page does so if its other modules are larger together. mdBook's print page has every figure.
     fn needs_all(&self, demand: &Demand) -> bool {
         let names: BTreeSet<_> = demand.figure_modules().map(|(name, _)| name).collect();
-        // The module cannot replace one with the compiler of scenarios, but that one may come first.
-        let weights = names.iter().filter_map(|name| {
-            self.weight(name).map(|weight| if name.ends_with("-scenario") { 0 } else { weight })
-        });
+        let weights = names.iter().filter_map(|name| self.weight(name));
         let others = weights.clone().sum::<u64>() - weights.min().unwrap_or_default();
         // The copies of release 0.8.0 list the module, but never have it.
         self.weight(ALL).is_some_and(|all| others > all) && self.has(&self.asset("modules/all.js"))

@@ -190,8 +190,8 @@ fn the_copy_has_the_module_all_if_a_page_of_the_whole_site_would_load_it() {
     let book = Book::new("all");
     let pair = element("src=cap against='&n=3' language=zh");
     let chapter = [SCENARIO, &pair, &element("src=hol")].concat();
-    // After the scenario's module, which `all` cannot replace, a page still needs 160 bytes.
-    for (weight, is_copied) in [(159, true), (160, false)] {
+    // After the smallest module, a page still needs 220 bytes.
+    for (weight, is_copied) in [(219, true), (220, false)] {
         book.catalogue(RELEASE, weight);
         let files = book.further_files(&chapter);
         for name in ["@modules/all.js", "@modules/all_bg.wasm", "@zh-Hans/all.json"] {

@@ -268,11 +268,42 @@ fn shortened(mut svg: String) -> String {
         }
     }
     // The styles of an image cannot reach the page, so they need no scope.
-    svg.replace(".bv-auto .", ".").replace(">\n<", "><")
+    let svg = svg.replace(".bv-auto .", ".").replace(">\n<", "><");
+    let shorten = |part: &str| {
+        let (text, tag) = part.split_at(part.find('<').unwrap_or(part.len()));
+        // The live figure soon replaces a poster, so a text may keep its font's own width.
+        let tag = tag.split_once(" textLength=").map_or(tag.to_owned(), |(start, rest)| {
+            start.to_owned() + rest.splitn(5, '"').last().unwrap_or_default()
+        });
+        text.to_owned() + &with_whole_pixels(&tag)
+    };
+    svg.split_inclusive('>').map(shorten).collect()
+}
+
+/// Rounds the coordinates of a tag. Numbers below 10 are radii or factors, and stay exact.
+fn with_whole_pixels(tag: &str) -> String {
+    let is_separator = |it: char| !it.is_ascii_digit() && it != '.';
+    let round = |part: &str| {
+        let number = part.trim_end_matches(is_separator);
+        match number.parse::<f64>() {
+            Ok(value) if value >= 10.0 && number.contains('.') => {
+                format!("{}{}", value.round(), &part[number.len()..])
+            }
+            _ => part.to_owned(),
+        }
+    };
+    tag.split_inclusive(is_separator).map(round).collect()
 }
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn a_poster_has_whole_pixels_but_keeps_its_texts_and_radii() {
+        let svg = r#"<path d="M41.4 75.6L-10.7 3.5"/><text x="15.4" textLength="9.5" lengthAdjust="spacing" y="1">12.5 ms</text>"#;
+        let short = r#"<path d="M41 76L-11 3.5"/><text x="15" y="1">12.5 ms</text>"#;
+        assert_eq!(super::shortened(svg.to_owned()), short);
+    }
+
     #[test]
     fn the_page_has_the_switches_of_the_book() {
         let settings = include_str!("../../../../content/chapter/book.toml");

@@ -22,12 +22,13 @@ pub const STANDALONE: [&str; 3] = ["challenge", "check", "reader"];
 /// The end of the name of a diagram's second module, which has the compiler of scenarios.
 pub const SCENARIO_SUFFIX: &str = "-scenario";
 
-/// The cargo arguments that select the diagrams' own modules, `all` and the [`STANDALONE`] ones.
+/// The cargo arguments that select the diagrams' own modules and the [`STANDALONE`] ones.
 pub(super) const PLAIN_PROGRAMS: &[&str] = &["--bins"];
 
-/// The cargo arguments that select the modules with the compiler. They need a call of their
-/// own, because their feature makes each diagram larger.
-pub(super) const SCENARIO_PROGRAMS: &[&str] = &["--bin=*-scenario", "--features=scenarios"];
+/// The cargo arguments that select the modules with the compiler, which include `all`. They need a
+/// call of their own, because their feature makes each diagram larger.
+pub(super) const SCENARIO_PROGRAMS: &[&str] =
+    &["--bin=*-scenario", "--bin=all", "--features=scenarios"];
 
 /// The programs of a draft that one call of Cargo compiles.
 pub(super) struct Programs {

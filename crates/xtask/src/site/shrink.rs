@@ -34,6 +34,7 @@ pub(super) fn shrink(module: &Path) -> Result<()> {
     wasm_opt.arg(tools::wasm_opt()).arg(module).arg("--output").arg(module);
     wasm_opt.args(FEATURES.map(|feature| format!("--enable-{feature}")));
     wasm_opt.args(SKIPPED_PASSES.map(|pass| format!("--skip-pass={pass}")));
+    // A second round removes what the first has exposed.
     // Rust puts the stack at the start of the memory, so only a full stack reaches the first 1 KB.
-    tools::run(wasm_opt.args(["--low-memory-unused", "--strip-producers", "-Oz"]))
+    tools::run(wasm_opt.args(["--low-memory-unused", "--strip-producers", "-Oz", "-Oz"]))
 }

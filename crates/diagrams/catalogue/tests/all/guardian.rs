@@ -129,14 +129,14 @@ fn pbft_changes_view_with_f_byzantine_nodes_and_violates_agreement_with_more() {
 #[test]
 fn the_card_names_the_invariant_that_the_run_has_violated() {
     let mut figure = run(&example_link("majority"));
-    assert!(picture(&mut figure, "comparison").contains("Everyone sees"));
+    assert!(picture(&mut figure, "comparison").contains("No read misses"));
     let mut figure = measured("guardian?guard=majority");
     open_smallest(&mut figure);
     let report = figure.report();
     let election = report.verdicts.iter().find(|verdict| verdict.id == "election-safety");
     figure.seek(election.and_then(|verdict| verdict.since).expect("two leaders in a term"));
     let texts = picture(&mut figure, "comparison");
-    assert!(texts.contains("One leader per") && !texts.contains("Everyone sees"), "{texts}");
+    assert!(texts.contains("One leader per") && !texts.contains("No read misses"), "{texts}");
     // This counterexample needs no fault, and its election tests both runs.
     assert!(!texts.contains("partition") && texts.contains("Invariant holds"), "{texts}");
 }
