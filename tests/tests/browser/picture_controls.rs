@@ -8,6 +8,9 @@ use suite::browser::{BrowserConfig, Screen, Theme, key};
 const CONTROLS: [(&str, &str); 4] =
     [("layers", "lie"), ("guardian", "on"), ("partitions", "kind"), ("latency", "level")];
 
+/// The tab that has a diagram's control, where its panes do not fit together.
+const CONTROL_TABS: [(&str, &str); 2] = [("guardian", "Other run"), ("latency", "Levels")];
+
 fn wait_for_element(reader: &Reader, css: &str) {
     reader.wait_for(css, &format!("return document.querySelector({css:?})"));
 }
@@ -16,6 +19,11 @@ fn wait_for_element(reader: &Reader, css: &str) {
 fn open(reader: &Reader, id: &str, control: &str) -> String {
     reader.open_page(&format!("{id}/"));
     let button = format!(".hits [data-see='control:{control}']:not([aria-pressed=true])");
+    let tab = CONTROL_TABS.iter().find(|it| it.0 == id).map(|it| it.1);
+    wait_for_element(reader, ".hits button");
+    if let Some(tab) = tab.filter(|_| reader.is_shown(".pane-tabs")) {
+        reader.press_named(tab);
+    }
     wait_for_element(reader, &button);
     button
 }
@@ -66,11 +74,13 @@ fn a_step_lights_the_pictures_control_and_other_views_and_embeds_have_the_copy()
     open(&reader, "layers", "lie");
     reader.press_named("Explain it in");
     let steps = lessons::of("layers").first_example().opening_and_steps();
-    for step in steps[1..].iter().take_while(|it| it.highlight != ["control:lie"]) {
+    for step in
+        steps[1..].iter().take_while(|it| !it.highlight.iter().any(|it| it == "control:loss"))
+    {
         reader.wait_for_text(".caption", &step.caption);
         reader.click(".guide-me");
     }
-    wait_for_element(&reader, ".hits .lit[data-see='control:lie']");
+    wait_for_element(&reader, ".hits .lit[data-see='control:loss']");
 
     open(&reader, "latency", "level");
     reader.press_named("Map");
