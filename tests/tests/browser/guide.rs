@@ -82,10 +82,10 @@ fn the_guide_plays_to_each_step_asks_a_question_and_ends_with_a_task() {
     let steps = lessons::of("quorums").first_example().steps();
     reader.press_named(&format!("Step {} of", steps.len() - 1));
     reader.wait_for_step(&steps[steps.len() - 2]);
-    // This step has one control, and a guide without names always shows the result.
+    // This step has one control, and its caption replaces the result.
     assert_eq!(reader.count(".playback .row[data-see='control:r']"), 1);
     assert_eq!(reader.count(".playback .row"), 1);
-    assert!(reader.is_shown(".headline"));
+    assert!(!reader.is_shown(".headline"));
     reader.press_named("Next");
     reader.wait_for_step(&steps[steps.len() - 1]);
 
