@@ -93,6 +93,39 @@ pub fn summaries() -> String {
     out
 }
 
+/// The ways in which a summary departs from the usual drawing, each with its reason.
+const DEPARTURES: &[(&str, &str)] = &[
+    (
+        "evidence",
+        "Revocation branches from the active state, because evidence that has expired needs no revocation.",
+    ),
+    ("guarantees", "The meet is only a ceiling, because the staleness of two services adds up."),
+    (
+        "modes",
+        "Floor is a state of the whole system, because no replica can tell that every side lacks a majority.",
+    ),
+    (
+        "latency",
+        "The levels are rows, and no curve joins them, because levels are categories and not quantities.",
+    ),
+    ("partitions", "The five rows are kinds of failure and not degrees, so no axis orders them."),
+    (
+        "evidence-cost",
+        "A TLS certificate and a proof lie beyond a break in the axis, because their cost is not counted \
+         in messages. The plotted certificate of a majority expires, whereas that of a decision never would.",
+    ),
+    (
+        "layers",
+        "The top layer distinguishes theorems from physics, because each theorem holds only under its own assumptions.",
+    ),
+    (
+        "frontier",
+        "Every point is a simulated design, on axes for the latencies of reads and writes. No product is \
+         plotted, because its place depends on its [settings](databases.md). No product is paired with \
+         FLP, which limits all of them alike.",
+    ),
+];
+
 /// Returns the table of the main picture's panes, and the list of the summary's labels.
 fn panes(entry: &Entry) -> String {
     let Entry { id, panes, labels, .. } = entry;
@@ -120,6 +153,9 @@ fn panes(entry: &Entry) -> String {
     if !labels.is_empty() {
         let heading = "**[Labels of the summary](links.md#labels-of-a-summary):**";
         let _ = writeln!(out, "\n{heading} {}.", labels.join(", "));
+    }
+    if let Some((_, departure)) = DEPARTURES.iter().find(|(diagram, _)| diagram == id) {
+        let _ = writeln!(out, "\n**Difference from the usual drawing:** {departure}");
     }
     out
 }

@@ -327,7 +327,12 @@ fn read_markdown(step: &mut Step) -> Result<(), String> {
 
 /// Returns an example's names as the value of the link key `names`.
 fn names_link_value(example: &Example) -> Result<String, String> {
-    if let Some(name) = example.names.values().find(|name| name.contains(',')) {
+    // The text of a label may have a comma, unless the rest would read as another item.
+    let splits = |(id, name): &(&String, &String)| {
+        name.split_once(',')
+            .is_some_and(|(_, rest)| rest.contains(':') || !figure::names::is_label_id(id))
+    };
+    if let Some((_, name)) = example.names.iter().find(splits) {
         return Err(format!("names: {name:?} contains a comma, which a name cannot have"));
     }
     let items: Vec<_> = example.names.iter().map(|(id, name)| format!("{id}:{name}")).collect();

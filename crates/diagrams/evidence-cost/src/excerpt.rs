@@ -20,8 +20,11 @@ const LOSSES_MAX: usize = 2;
 pub struct Trial {
     pub sent: usize,
     pub lost: usize,
-    /// The first lost signs of life between drawn nodes, each on another link.
+    /// Lost signs of life between drawn nodes, each on another link. They are the last ones before the
+    /// false suspicion, or else before the crash.
     pub losses: Vec<Flight>,
+    /// The first drawn node that wrongly suspects the subject, or the subject if its lease lapses.
+    pub mistaken: Option<NodeId>,
 }
 
 impl Trial {
@@ -32,6 +35,12 @@ impl Trial {
         let sent = flights.len();
         flights.retain(|it| it.is_doomed);
         let link = |it: &Flight| (it.from.min(it.to), it.from.max(it.to));
+        let mistake = log.changes.iter().find(|(at, node, change)| match change {
+            _ if *at >= crash || !nodes.contains(node) => false,
+            Change::Holds(holds) => !holds && *node == SUBJECT,
+            change => matches!(change, Change::Suspects(true)),
+        });
+        let precedes = |it: &Flight| mistake.is_none_or(|(at, ..)| it.sent < *at);
         let mut losses = Vec::new();
         // The trial's lock may change hands, but the picture shows the subject as its holder.
         let is_sign_of_life = |it: &Flight| match it.purpose {
@@ -39,12 +48,13 @@ impl Trial {
             Purpose::Grant => it.to == SUBJECT,
             _ => true,
         };
-        for flight in flights.iter().filter(|it| connects(nodes, it) && is_sign_of_life(it)) {
+        let shown = |it: &&Flight| connects(nodes, it) && is_sign_of_life(it) && precedes(it);
+        for flight in flights.iter().rev().filter(shown) {
             if losses.len() < LOSSES_MAX && losses.iter().all(|it| link(it) != link(flight)) {
                 losses.push(*flight);
             }
         }
-        Self { sent, lost: flights.len(), losses }
+        Self { sent, lost: flights.len(), losses, mistaken: mistake.map(|(_, node, _)| *node) }
     }
 }
 
@@ -136,6 +146,19 @@ impl Excerpt {
     /// Returns the measurement's time at a time of the playhead. It stops at the excerpt's end.
     pub fn time(&self, playhead: Time) -> Time {
         self.end.min(self.start + playhead.saturating_sub(self.lead) * self.speed)
+    }
+
+    /// Returns the playhead's time at which the trial's messages are lost.
+    pub fn trial_loss_time(&self) -> Time {
+        self.lead / 2
+    }
+
+    /// Returns the node whose false suspicion in the trial the picture shows at a time of the playhead.
+    pub fn mistaken_at(&self, playhead: Time) -> Option<NodeId> {
+        self.trial
+            .as_ref()?
+            .mistaken
+            .filter(|_| (self.trial_loss_time()..self.lead).contains(&playhead))
     }
 
     /// Returns true if both ends of a message are drawn.

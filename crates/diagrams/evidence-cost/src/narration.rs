@@ -118,16 +118,27 @@ impl MeasuredRun<'_> {
 
     fn trial(&self) -> Option<Cue> {
         let trial = self.run.trial.as_ref().filter(|trial| !trial.losses.is_empty())?;
-        let text = tr!(
-            "A trial at {loss} loss drops {lost} of {sent} messages. The measured run drops none.",
-            loss = Unit::Percent.format(self.params.network.loss.as_f64() * 100.0),
-            lost = trial.lost,
-            sent = trial.sent,
-        );
+        let loss = Unit::Percent.format(self.params.network.loss.as_f64() * 100.0);
+        let (lost, sent, node) = (trial.lost, trial.sent, marked(SUBJECT));
+        let text = match trial.mistaken.map(marked) {
+            Some(_) if self.is_lease() => {
+                tr!(
+                    "In a trial at {loss} loss, renewals are lost. {node}'s lease lapses without a crash."
+                )
+            }
+            Some(other) => {
+                tr!(
+                    "In a trial at {loss} loss, messages are lost. {other} wrongly suspects {node}."
+                )
+            }
+            None => tr!(
+                "A trial at {loss} loss drops {lost} of {sent} messages. The measured run drops none."
+            ),
+        };
         let keys = trial.losses.iter().map(|it| KeyMessage {
             target: CostTarget::Loss(it.id).into(),
             sent: Time::ZERO,
-            ended: self.run.lead * 3 / 4,
+            ended: self.run.trial_loss_time(),
         });
         let cue = Cue::new(CueKind::PacketLost, Time::ZERO, text).about([CostTarget::RENEWALS]);
         Some(cue.showing(keys).until(self.run.lead))

@@ -42,15 +42,7 @@ impl Lanes<'_> {
                     && it.ended.is_some_and(|at| at <= now.min(trip.answered))
                     && (!trip.request.answered_by(trip.ended) || is_own(it))
                 {
-                    losses.push(Transit {
-                        id: it.id,
-                        ends: (it.from, it.to),
-                        sent: it.sent,
-                        ended: it.ended.unwrap_or(now),
-                        is_lost: true,
-                        role: Role::Followed,
-                        symbol: "",
-                    });
+                    losses.push(it.followed(""));
                 }
             }
         }

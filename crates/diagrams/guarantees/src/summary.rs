@@ -48,7 +48,15 @@ pub fn draw(picture: &Lanes<'_>, scene: &mut Scene) {
     let (area, text, whole) =
         (summary::area(scene), scene.typography(), &picture.canvas.composed[0]);
     let (line, mark_height) = (text.label.font.line_height(), this_run_size(scene).1);
-    let [table, rule, run] = area.rows([Share(1.0), Fixed(2.0 * line), Fixed(mark_height)], 3.0);
+    let spans = [Share(1.0), Fixed(line), Fixed(2.0 * line), Fixed(mark_height)];
+    let [table, key, rule, run] = area.rows(spans, 2.0);
+    let colors = [
+        (Color::Green, tr!("state of a guarantee" => "kept")),
+        (Color::Yellow, tr!("state of a guarantee" => "weakened")),
+        (Color::Red, tr!("state of a guarantee" => "lost")),
+        (Color::Gray, tr!("state of a guarantee" => "not offered")),
+    ];
+    summary::draw_key(scene, key, &colors);
     let (names, grid) = table.split_left(7.3 * text.label.font.size);
     let columns = services(picture, (grid.w / COLUMN_WIDTH_MIN) as usize - 1);
     let row = |area: Rect, index| area.row(index, Axis::ALL.len() + 1, table.h * 0.012);

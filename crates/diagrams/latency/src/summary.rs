@@ -56,8 +56,10 @@ impl Axis {
 pub fn draw(curve: &Curve<'_>, scene: &mut Scene) {
     let (area, text, settings) = (summary::area(scene), scene.typography(), &curve.params.values);
     let line = text.label.font.line_height();
-    let [top, body, ticks, title] =
-        area.rows([Fixed(line), Share(1.0), Fixed(line), Fixed(line)], 2.0);
+    let [top, body, ticks, title, key] =
+        area.rows([Fixed(line), Share(1.0), Fixed(line), Fixed(line), Fixed(line)], 2.0);
+    let colors = [(Color::Green, tr!("May be stale")), (Color::Blue, tr!("Never stale"))];
+    summary::draw_key(scene, key, &colors);
     let (names, tracks) = body.split_left((area.w * 0.34).max(140.0));
     let levels =
         ROWS.map(|row| if row.contains(&settings.level) { settings.level } else { row[0] });
@@ -111,13 +113,16 @@ fn draw_point(
     scene.circle(at, 6.0, Style::fill(color));
     // The texts are on the side that has more room.
     let side = if at.x > axis.rect.center().x { -1.0 } else { 1.0 };
-    let (mark_width, mark_height) = this_run_size(scene);
-    let shift = if is_selected { mark_height / 2.0 } else { 0.0 };
     let anchor = if side < 0.0 { Anchor::End } else { Anchor::Start };
-    let (start, style) = (at.offset(11.0 * side, -shift), style.anchor(anchor));
-    scene.rect(extent(start, &label, style).inset(-2.0, -1.0), 0.0, Style::fill(Color::Surface));
+    let (start, style) = (at.offset(11.0 * side, 0.0), style.anchor(anchor));
+    let bounds = extent(start, &label, style);
+    scene.rect(bounds.inset(-2.0, -1.0), 0.0, Style::fill(Color::Surface));
     scene.text_middle(start, label, style);
     if is_selected {
-        mark_this_run(scene, at.offset((11.0 + mark_width / 2.0) * side, shift - 2.0));
+        let (half, room) = (this_run_size(scene).0 / 2.0, axis.rect.inset(-16.0, 0.0));
+        let beside = start.offset((bounds.w + 6.0 + half) * side, 0.0);
+        let below = room.inset(half, 0.0).nearest(at.offset(0.0, bounds.h + 3.0));
+        let has_room = room.covers(Rect::around(beside, half, 0.0));
+        mark_this_run(scene, if has_room { beside } else { below });
     }
 }

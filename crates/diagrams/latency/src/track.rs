@@ -91,19 +91,17 @@ impl Track<'_> {
         scene.add_hit(Hit::pointer_only(LatencyTarget::Route, label, map_area).symbol("waited"));
         let pins = self.draw_map(map_area, scene);
         self.racers().for_each(|racer| self.draw_trail(racer, &pins, scene));
-        pins.draw(self.run, self.monitor, None, scene);
-        pins.draw_names(self.monitor, &[], &|server| self.late_value(server), scene);
-        self.draw_faults(&pins, scene);
-        self.draw_reads(&pins, scene);
-        self.draw_other_messages(&pins, scene);
-        if let Some(racer) = self.race.map(Race::own) {
-            for (ends, count, time) in racer.read.round_trips(self.now()) {
+        self.draw_network(&pins, scene, &mut |network, scene| {
+            let boundaries = network.boundaries();
+            pins.draw_names(self.monitor, &boundaries, &[], &|it| self.late_value(it), scene);
+            let trips = self.race.map(|race| race.own().read.round_trips(self.now()));
+            for (ends, count, time) in trips.into_iter().flatten() {
                 // The stopwatch of a local read already has the time within the region.
                 if self.leaves_region(ends) {
                     pins.label_round_trips(ends, count, time, scene);
                 }
             }
-        }
+        });
     }
 
     fn now(&self) -> Time {

@@ -67,12 +67,19 @@ impl DetectorOutcome<'_> {
 
     fn suspicion_headline(&self, (by, of): (NodeId, NodeId), others: usize) -> Headline {
         let is_selected = [(by, of), (of, by)].contains(&self.input.params.pair());
+        let ReportInput { record, params, now, .. } = self.input;
+        let since = record.last_change((by, of), params.method(), now).map(|it| it.at);
         let (by, of) = text::ids((by, of));
         let mut sentence = tr!("Node {by} believes that {of} has crashed, but {of} is up.");
         if others > 0 {
             let more = tr!("It also suspects {count} other live node in the cluster."
                 | "It also suspects {count} other live nodes in the cluster." % others);
             sentence = sentences(&sentence, &more);
+        } else if let Some(since) = since.filter(|_| self.input.params.nodes() == 2) {
+            sentence = sentences(
+                &sentence,
+                &tr!("The suspicion began at {time}.", time = duration(since.as_us())),
+            );
         }
         // Under random loss, the pair changes too often during playback for a title to name it.
         let is_fleeting =

@@ -142,7 +142,7 @@ params! {
     /// Kinds of partition, and the detectors that watch.
     pub struct Params {
         /// The links that the fault affects.
-        "on" faulty_links: Choice(FaultyLinks) = FaultyLinks::Node, label "faulty links", idle HEALTHY;
+        "on" faulty_links: Choice(FaultyLinks) = FaultyLinks::Node, label "faulty links", when ("nodes", "n"), idle HEALTHY;
         /// The direction in which the faulty links fail.
         "way" direction: Choice(Direction) = Direction::In, label "direction", idle HEALTHY;
         /// The probability that a faulty link loses a message. At 100 %, the link is down.

@@ -12,8 +12,6 @@ use store_kit::row_traffic::RowTraffic;
 
 /// The width of the widest text that fits into a slot.
 const SLOT_TEXT_WIDTH: f32 = 11.0;
-/// The largest number of lost messages that keep their tokens beside their crosses.
-const LOST_TOKENS_MAX: usize = 2;
 
 fn link(message: &LoggedMessage) -> [machine::NodeId; 2] {
     [message.from.min(message.to), message.from.max(message.to)]
@@ -64,26 +62,6 @@ impl Gathering<'_> {
             }
         }
         lost
-    }
-
-    /// Draws the first lost message on each link. Only the crosses stay after the request succeeds.
-    pub fn draw_losses(
-        &self,
-        report: &ClusterReport<'_>,
-        traffic: &RowTraffic<'_>,
-        scene: &mut Scene,
-    ) {
-        let lost = self.first_losses(report.now);
-        let has_tokens = lost.len() <= LOST_TOKENS_MAX
-            && !scene.is_narrow()
-            && !self.request.answered_by(report.now);
-        for it in lost {
-            let mut later =
-                self.messages.iter().filter(|other| other.id > it.id && link(other) == link(it));
-            let token = (has_tokens && later.clone().next().is_none()).then(|| report.token(it));
-            let is_reused = later.any(|other| other.loss.is_none());
-            traffic.draw_lost(report.record, it, token, is_reused, scene);
-        }
     }
 
     /// Returns the contents of the filled slots: the value that each member has confirmed or

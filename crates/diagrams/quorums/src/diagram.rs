@@ -65,6 +65,8 @@ fn register(settings: &Settings, analysis: &QuorumAnalysis) -> Abd {
         signed: settings.system == QuorumKind::Masking && settings.signed,
         adaptive_forgery: settings.adaptive_forgery,
         thrifty: settings.thrifty && analysis.sites.is_none(),
+        write_to_all: (settings.is_stored && settings.is_filled)
+            .then_some(protocols::store::client::OpId { client: NodeId(replicas), number: 1 }),
         ..Abd::new(replicas)
     }
 }

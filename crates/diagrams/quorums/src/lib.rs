@@ -14,7 +14,7 @@
 //! - `staleness` estimates how soon a read sees a write when quorums need not overlap, and
 //!   `staleness_chart` draws that estimate.
 //! - `selection` picks the two quorums to show, `region` draws one, `arrows` draws the
-//!   routes of its messages, and `overlap` draws the main picture.
+//!   routes of its values, and `overlap` draws the main picture. `network` chooses its messages.
 //! - `summary` draws the two quorums alone.
 //! - `draw` draws the other views, and `target` lists the objects that a user can point at.
 
@@ -26,6 +26,7 @@ mod gathering;
 mod inversions;
 mod measure;
 mod narration;
+mod network;
 mod overlap;
 mod params;
 mod phases;

@@ -3,27 +3,26 @@
 //! compares the sizes of the quorums.
 
 use super::diagram::Register;
-use super::gathering::{Gathering, is_write, is_write_id};
+use super::gathering::{Gathering, is_write};
+use super::network::{ABOVE, BELOW, RowNetwork};
 use super::params::{Params, QuorumKind};
 use super::region::{READ_MARGIN, Region, neighbours, widest_between};
 use super::selection::{self, ShownQuorum};
 use super::target::QuorumTarget;
 use super::timing;
 use diagram_kit::cast::{Client, fills_page, node_radius};
-use diagram_kit::parts::label::{extent, is_free, try_fit};
-use figure::RunTarget;
+use diagram_kit::parts::label::{is_free, try_fit};
 use figure::run::Run as _;
 use i18n::tr;
 use machine::command::Request;
 use machine::{NodeId, NodeSet};
-use protocols::store::client::{Op, Pace, WireMessage};
-use protocols::store::register::{Abd, PeerMessage};
+use protocols::store::client::{Op, Pace};
 use scene::layout::Span::{Fixed, Share};
 use scene::{Color, Hit, Point, Rect, Scene, TextStyle, number};
 use sim::Intervention;
 use std::cmp::Ordering;
 use store_kit::cluster::{ClusterReport, DrawContext, newest_value, text};
-use store_kit::replica_row::{ReplicaRow, draw_client, failed_link_labels};
+use store_kit::replica_row::ReplicaRow;
 use store_kit::row_traffic::RowTraffic;
 
 /// The largest widths of a replica's column and of a client's box.
@@ -37,10 +36,6 @@ const NOTE_HEIGHT: f32 = 18.0;
 const NOTE_WIDTH_MIN: f32 = 100.0;
 /// The distance from the outer edge of a region to the lane in which its messages travel.
 const MESSAGE_LANE_GAP: f32 = 11.0;
-
-/// The indices of the two halves of the picture.
-const BELOW: usize = 0;
-const ABOVE: usize = 1;
 
 /// The run to draw, and the layout of the picture. Each pair is indexed by [`BELOW`] and [`ABOVE`].
 struct Overlap<'a> {
@@ -109,7 +104,7 @@ fn clients_in(context: &DrawContext<'_, Register>, half: usize) -> NodeSet {
 impl Overlap<'_> {
     fn draw(&self, scene: &mut Scene) {
         let Self { context, report, row, bands, .. } = *self;
-        let (monitor, clients) = (&*context.monitor, self.clients.concat());
+        let clients = self.clients.concat();
         let gatherings = selection::gatherings(context, report);
         let quorums = selection::shown(context, report.operations(), &gatherings);
         let span = Rect {
@@ -119,8 +114,7 @@ impl Overlap<'_> {
         };
         let name_height = row.area.h / 2.0 - row.radius - 1.0;
         let traffic = [span.bottom() - MESSAGE_LANE_GAP, span.y + MESSAGE_LANE_GAP]
-            .map(|lane| RowTraffic { monitor, row, clients: &clients, lane, name_height });
-        let mut labels = Vec::new();
+            .map(|lane| RowTraffic { row, clients: &clients, lane, name_height });
         for half in [ABOVE, BELOW] {
             let Some(quorum) = quorums[half] else { continue };
             // A narrow band has room to avoid only the line of the request's own client.
@@ -129,46 +123,37 @@ impl Overlap<'_> {
                 .filter(|_| scene.is_narrow())
                 .map(|it| it.request.id.client);
             let lines = self.link_positions(&traffic[half], half, only);
-            labels.push(self.draw_quorum(scene, (quorum, gatherings[half].as_ref()), half, &lines));
+            self.draw_quorum(scene, (quorum, gatherings[half].as_ref()), half, &lines);
         }
         let above_regions = scene.hits.len();
-        let failed_links =
-            ReplicaRow { area: span, ..row }.draw_partitions(monitor, report.record, scene);
-        // `draw_partitions` has added a hit region for each line, which gives its position.
-        let cuts: Vec<Rect> = scene.hits[above_regions..].iter().map(|hit| hit.rect).collect();
-        row.draw(monitor, context.run, context.run.setup().machine.server.byzantine, scene);
-        for &client in &clients {
-            draw_client(monitor, context.run, client, scene);
-        }
-        self.label_faults(scene, cuts.first().copied(), &failed_links, &labels);
-        if let [Some(read), Some(write)] = quorums
-            && read
-                .operation
-                .zip(write.operation)
-                .is_none_or(|(read, write)| write.answered_by(read.invoked))
-        {
-            let is_covered = |id: &NodeId| {
-                gatherings[BELOW].as_ref().is_none_or(|it| it.grown_share(*id, report.now) >= 1.0)
-            };
-            let shared = read.members.intersection(write.members).iter().filter(is_covered);
-            for columns in neighbours(row, shared.collect()) {
-                let hit = self.label_intersection(scene, columns);
-                scene.hits.insert(above_regions, hit);
+        let network = RowNetwork { context, report, traffic: &traffic, gatherings: &gatherings };
+        // The name of a partition is above the regions.
+        let area = span.union(Rect { y: span.y - NOTE_HEIGHT, ..span });
+        network.draw(area, scene, &mut |cuts, scene| {
+            if let [Some(read), Some(write)] = quorums
+                && read
+                    .operation
+                    .zip(write.operation)
+                    .is_none_or(|(read, write)| write.answered_by(read.invoked))
+            {
+                let is_covered = |id: &NodeId| {
+                    gatherings[BELOW]
+                        .as_ref()
+                        .is_none_or(|it| it.grown_share(*id, report.now) >= 1.0)
+                };
+                let shared = read.members.intersection(write.members).iter().filter(is_covered);
+                for columns in neighbours(row, shared.collect()) {
+                    let hit = self.label_intersection(scene, columns);
+                    scene.hits.insert(above_regions, hit);
+                }
+                self.label_missed(scene, [read, write], cuts);
             }
-            self.label_missed(
-                scene,
-                [read, write],
-                &cuts.iter().map(|it| it.center().x).collect::<Vec<_>>(),
-            );
-        }
-        traffic[BELOW].draw_client_links(scene);
-        for (gathering, traffic) in gatherings.iter().zip(&traffic) {
-            let Some(gathering) = gathering else { continue };
-            self.explain_request(scene, gathering);
-            gathering.draw_arrows(report, traffic, scene);
-            gathering.draw_losses(report, traffic, scene);
-        }
-        self.draw_messages(scene, &traffic);
+            for (gathering, traffic) in gatherings.iter().zip(&traffic) {
+                let Some(gathering) = gathering else { continue };
+                self.explain_request(scene, gathering);
+                gathering.draw_arrows(report, traffic, scene);
+            }
+        });
     }
 
     /// Returns the horizontal positions at which the lines of the clients cross a band.
@@ -179,7 +164,7 @@ impl Overlap<'_> {
         only: Option<NodeId>,
     ) -> Vec<f32> {
         let position = |&(client, _): &(NodeId, Rect)| {
-            let receiver = traffic.monitor.snapshot().nodes[client.index()].receiver;
+            let receiver = self.context.monitor.snapshot().nodes[client.index()].receiver;
             let (from, to) = traffic.route((client, receiver))?.ends;
             Some(from.lerp(to, self.bands[half].h / 2.0 / (to.y - from.y).abs().max(1.0)).x)
         };
@@ -190,14 +175,14 @@ impl Overlap<'_> {
             .collect()
     }
 
-    /// Draws a quorum with a slot for each reply that it needs, and returns the area of its label.
+    /// Draws a quorum with a slot for each reply that it needs.
     fn draw_quorum(
         &self,
         scene: &mut Scene,
         (quorum, gathering): (ShownQuorum<'_>, Option<&Gathering<'_>>),
         half: usize,
         lines: &[f32],
-    ) -> Rect {
+    ) {
         let Self { context, report, row, .. } = *self;
         let (settings, analysis) = (&context.params.values, context.params.texts.analysis());
         let is_complete = [&analysis.reads, &analysis.writes][half].is_quorum(quorum.members);
@@ -211,40 +196,7 @@ impl Overlap<'_> {
         let (is_write, band) = (half == ABOVE, self.bands[half]);
         let labels = region_labels(context, quorum, is_write, needed);
         let region = Region { quorum, is_write, row, band, gathering, now: report.now, slots };
-        region.draw(scene, &labels.each_ref().map(String::as_str), lines)
-    }
-
-    /// Draws the messages of writes above the replicas, and those of reads below them.
-    fn draw_messages(&self, scene: &mut Scene, traffic: &[RowTraffic<'_>; 2]) {
-        let (run, is_scripted) = (self.context.run, is_scripted(self.context));
-        let contents = |id: u32| {
-            let travelling =
-                run.playhead().in_flight_messages().find(|it| it.id.0 == id).map(|it| &it.msg);
-            travelling.or_else(|| run.trail().messages().find(|it| it.id.0 == id).map(|it| &it.msg))
-        };
-        let serves_write = |id| {
-            contents(id)
-                .and_then(text::operation::<Abd>)
-                .is_some_and(|it| is_write_id(self.report, it))
-        };
-        let keys = scene.beat.key_messages.clone();
-        // In steady traffic, a write's search for the latest version is routine, and so is every
-        // message between replicas that carries no value.
-        let has_token = |id| match contents(id) {
-            _ if keys.contains(&RunTarget::Message(id).into()) => true,
-            Some(WireMessage::Peer(PeerMessage::Query { .. } | PeerMessage::Stored { .. })) => {
-                is_scripted
-            }
-            Some(WireMessage::Peer(PeerMessage::Answer { .. })) => is_scripted || !serves_write(id),
-            _ => true,
-        };
-        for half in [ABOVE, BELOW] {
-            let is_selected = |id| serves_write(id) == (half == ABOVE);
-            if !is_scripted {
-                traffic[half].draw_recent_losses(&is_selected, scene);
-            }
-            traffic[half].draw_messages(run, &is_selected, &has_token, scene);
-        }
+        region.draw(scene, &labels.each_ref().map(String::as_str), lines);
     }
 
     /// Labels the members of a read quorum that lack a script's newest write, if there is room.
@@ -289,43 +241,7 @@ impl Overlap<'_> {
             .symbol("shared")
     }
 
-    /// Labels a partition at an end of its line, and the failed links at an end of a row of clients.
-    fn label_faults(
-        &self,
-        scene: &mut Scene,
-        cut: Option<Rect>,
-        failed_links: &[[NodeId; 2]],
-        occupied: &[Rect],
-    ) {
-        let style = TextStyle::new(13.0).bold().color(Color::Red);
-        if let Some(line) = cut {
-            let ends = [
-                line.y - 10.0,
-                line.bottom() + 10.0,
-                self.bands[ABOVE].y - 9.0,
-                self.bands[BELOW].bottom() + 9.0,
-                line.y + 9.0,
-                line.bottom() - 9.0,
-            ];
-            let positions = ends.map(|y| (Point::new(line.center().x, y), style.middle()));
-            if !self.label(scene, &[tr!("partition")], &positions, occupied) {
-                scene.report_dropped(&[tr!("partition")]);
-            }
-        }
-        let ends = |row: Rect| {
-            let y = row.center().y;
-            [(Point::new(row.right(), y), style.end()), (Point::new(row.x, y), style)]
-        };
-        let [bottom, top] = self.client_rows.map(ends);
-        let [long, short] = failed_link_labels(failed_links);
-        if !failed_links.is_empty()
-            && !self.label(scene, &[&long, &short], &[top, bottom].concat(), occupied)
-        {
-            scene.report_dropped(&[&long]);
-        }
-    }
-
-    /// Writes beside a client how long its request took and how many links lost its messages, if
+    /// Writes beside a client how long a slow request took and how many links lost its messages, if
     /// there is room.
     fn explain_request(&self, scene: &mut Scene, gathering: &Gathering<'_>) {
         let (request, now) = (gathering.request, self.report.now);
@@ -356,29 +272,10 @@ impl Overlap<'_> {
             );
             try_fit(scene, above.inset(-1.0, 0.0), at, &[&lost], style.color(Color::Red));
         }
-        if request.answered_by(now) && is_free(scene, room) {
+        if request.answered_by(now) && took >= timing::NOTABLE && is_free(scene, room) {
             let note = scene.fit_text(room, &[&text, &time], style);
             timing::draw_duration(took, note, scene);
         }
-    }
-
-    /// Draws the longest of `texts` that covers no client and no `occupied` area at one of
-    /// `positions`, if there is one.
-    fn label(
-        &self,
-        scene: &mut Scene,
-        texts: &[&str],
-        positions: &[(Point, TextStyle)],
-        occupied: &[Rect],
-    ) -> bool {
-        let mut choices =
-            texts.iter().flat_map(|text| positions.iter().map(move |it| (*text, *it)));
-        choices.any(|(text, (at, style))| {
-            let rect = extent(at, text, style).inset(-4.0, 0.0);
-            self.clients.iter().flatten().all(|(_, client)| !Client::body(*client).overlaps(rect))
-                && occupied.iter().all(|it| !it.overlaps(rect))
-                && try_fit(scene, scene.bounds(), at, &[text], style).is_some()
-        })
     }
 }
 

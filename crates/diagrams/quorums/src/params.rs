@@ -132,6 +132,8 @@ params! {
         "stored" is_stored: Switch = false, label "initial write of the value 1", group "Run", advanced;
         /// The rule that chooses the replica to which each client sends its requests. A list such as `A.B.A` names each client's replica, and sets the number of clients.
         "homes" homes: ChoiceOrServers(Homes) = Homes::Ring, label "replica of each client", when ("net", "even"), group "Run", advanced;
+        /// The initial write goes to every replica, although later requests contact only one quorum.
+        "filled" is_filled: Switch = false, label "initial write to all replicas", when ("stored", "on"), group "Run", advanced, idle &[("thrifty", "off")];
     }
 }
 

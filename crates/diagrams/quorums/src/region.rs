@@ -89,8 +89,8 @@ impl Region<'_> {
     }
 
     /// Draws the region, its slots and the first of `wordings` that fits between the vertical
-    /// `lines` in the band. Returns the rectangle of the label and the slots.
-    pub fn draw(&self, scene: &mut Scene, wordings: &[&str], lines: &[f32]) -> Rect {
+    /// `lines` in the band.
+    pub fn draw(&self, scene: &mut Scene, wordings: &[&str], lines: &[f32]) {
         let (outline, symbol) =
             if self.is_write { (WRITE, "write-quorum") } else { (READ, "read-quorum") };
         let (parts, color) = (self.parts(), outline.stroke.unwrap_or(Color::Ink));
@@ -111,7 +111,6 @@ impl Region<'_> {
         let hit =
             Hit::pointer_only(QuorumTarget::Caption(symbol), wordings[0], extent.unwrap_or(label));
         scene.add_hit(hit.symbol(symbol));
-        label
     }
 
     /// Draws the label and the slots as near to `anchor` as the `lines` allow.

@@ -11,6 +11,8 @@ use store_kit::crash_lane;
 /// The duration that fills half of a client's bar. Longer ones approach its full width, so the bar
 /// changes visibly over the whole range of latencies.
 const HALF_BAR: Time = Time::ms(250);
+/// The shortest duration that the picture reports. A quick request needs no explanation.
+pub const NOTABLE: Time = Time::ms(100);
 const BAR_HEIGHT: f32 = 3.0;
 /// The width of the name of the lane of crashes.
 const HEAD_WIDTH: f32 = 60.0;

@@ -1,5 +1,6 @@
 //! The log of a run's messages, each with its *cause*: the message whose arrival made its sender send it.
 
+use crate::network::{Role, Transit};
 use figure::{KeyMessage, RunTarget};
 use machine::{Machine, NodeId, Time};
 use protocols::store::client::OpId;
@@ -36,6 +37,14 @@ pub struct LoggedMessage<P> {
 }
 
 impl<P> LoggedMessage<P> {
+    /// Returns the message for the painter of networks, which follows it.
+    pub fn followed(&self, symbol: &'static str) -> Transit {
+        let (ended, is_lost) =
+            (self.ended.unwrap_or(self.due), self.loss.is_some() || self.is_doomed);
+        let (id, ends, sent) = (self.id, (self.from, self.to), self.sent);
+        Transit { id, ends, sent, ended, is_lost, role: Role::Followed, symbol }
+    }
+
     /// Returns the message as a cue shows it, if it has ended and has left its sender.
     pub fn key_message(&self) -> Option<KeyMessage> {
         let ended = self.ended.filter(|_| self.from != self.to)?;

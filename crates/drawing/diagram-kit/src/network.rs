@@ -16,15 +16,17 @@ mod actors;
 mod links;
 mod messages;
 mod partitions;
+mod route;
 
 pub use actors::{Actor, Body, ClientBody, LEADER_GAP, NodeBody};
 pub use links::one_way_link;
 pub use messages::{Role, Transit};
+pub use route::Route;
 
 use self::partitions::Boundary;
 use crate::cast::{Line, Status, Value};
 use machine::{NodeId, Time};
-use scene::{DrawnNetwork, DrawnNode, Rect, Scene};
+use scene::{DrawnNetwork, DrawnNode, Point, Rect, Scene};
 
 /// The state of a network at one time, with the places of its actors.
 pub struct Network<'a> {
@@ -50,9 +52,13 @@ pub struct Network<'a> {
     pub is_main_run: bool,
 }
 
+/// The function that returns the route between two actors, for a message's id or else for their link.
+pub type Routes<'a> = &'a dyn Fn((NodeId, NodeId), Option<u32>) -> Option<Route>;
+
 /// A network with its partitions, while it is being drawn.
 struct Painter<'a> {
     network: &'a Network<'a>,
+    routes: Option<Routes<'a>>,
     boundaries: Vec<Boundary>,
 }
 
@@ -60,7 +66,17 @@ impl Network<'_> {
     /// Draws the network. `annotate` adds the diagram's own marks and labels, after the actors and
     /// before the messages, which avoid all earlier text.
     pub fn draw(&self, scene: &mut Scene, annotate: &mut dyn FnMut(&mut Scene)) {
-        let painter = Painter { network: self, boundaries: partitions::find(self) };
+        self.draw_along(None, scene, annotate);
+    }
+
+    /// Draws the network like [`Self::draw`], with `routes` in place of straight lines.
+    pub fn draw_along(
+        &self,
+        routes: Option<Routes<'_>>,
+        scene: &mut Scene,
+        annotate: &mut dyn FnMut(&mut Scene),
+    ) {
+        let painter = Painter { network: self, routes, boundaries: partitions::find(self) };
         let losses = painter.losses(scene);
         painter.draw_links(scene, &losses);
         painter.draw_boundaries(scene);
@@ -76,6 +92,20 @@ impl Network<'_> {
     pub fn line(&self, from: NodeId, to: NodeId) -> Option<Line> {
         let (from, to) = (self.actor(from)?, self.actor(to)?);
         Some((from.port(to.center()), to.port(from.center())))
+    }
+
+    /// Returns the area of each zigzag.
+    #[must_use]
+    pub fn boundaries(&self) -> Vec<Rect> {
+        partitions::find(self).iter().map(Boundary::rect).collect()
+    }
+
+    /// Returns the point at which a message between two actors is lost on a straight link.
+    #[must_use]
+    pub fn loss_point(&self, ends: (NodeId, NodeId)) -> Option<Point> {
+        let painter = Painter { network: self, routes: None, boundaries: partitions::find(self) };
+        let route = painter.route(ends, None)?;
+        Some(route.point(painter.loss_share(ends, route, false)))
     }
 
     fn actor(&self, id: NodeId) -> Option<&Actor> {
@@ -96,7 +126,10 @@ impl Network<'_> {
             value: node.value.text.clone(),
             is_crashed: node.status == Status::Crashed,
         });
-        DrawnNetwork { at: self.now.as_us(), is_main_run: self.is_main_run, nodes: nodes.collect() }
+        DrawnNetwork {
+            is_main_run: self.is_main_run,
+            ..DrawnNetwork::new(self.now.as_us(), nodes.collect())
+        }
     }
 }
 

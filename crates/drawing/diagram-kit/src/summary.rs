@@ -2,7 +2,7 @@
 
 use crate::plot::Plot;
 use figure::panes::Label;
-use i18n::{tr, translate};
+use i18n::translate;
 use scene::layout::{LabelRequest, place_labels};
 use scene::metrics::text_width;
 use scene::{Color, Point, Rect, Scene, Style, TextStyle};
@@ -121,11 +121,25 @@ pub fn draw_wordings(
     scene.fit_text(room, &[&text], style)
 }
 
+/// Draws a key to the colours of a summary, in the middle of one line.
+pub fn draw_key(scene: &mut Scene, line: Rect, items: &[(Color, &str)]) {
+    let style = scene.typography().note.anchor(scene::Anchor::Start);
+    let width = |text: &str| text_width(text, style.font) + 28.0;
+    let mut rest = line.centered(items.iter().map(|(_, text)| width(text)).sum(), line.h);
+    for (color, text) in items {
+        let (item, others) = rest.split_left(width(text));
+        let (swatch, name) = item.split_left(16.0);
+        scene.circle(swatch.center().offset(-2.0, 0.0), 5.0, Style::fill(*color));
+        scene.fit_text(name, &[text], style);
+        rest = others;
+    }
+}
+
 /// Returns the width and the height of the mark that [`mark_this_run`] draws.
 #[must_use]
 pub fn this_run_size(scene: &Scene) -> (f32, f32) {
     let font = scene.typography().label.font;
-    (text_width(tr!("this run"), font) + 16.0, font.size + 7.0)
+    (text_width(&Label::THIS_RUN.shown(scene), font) + 16.0, font.size + 7.0)
 }
 
 /// Draws the neutral mark "this run" around `center`, and returns its rectangle. A summary shows the
@@ -134,7 +148,7 @@ pub fn mark_this_run(scene: &mut Scene, center: Point) -> Rect {
     let (width, height) = this_run_size(scene);
     let rect = Rect::around(center, width / 2.0, height / 2.0);
     scene.rect(rect, 3.0, Style::fill(Color::Line));
-    scene.text_middle(center, tr!("this run"), scene.typography().label);
+    scene.text_middle(center, Label::THIS_RUN.shown(scene), scene.typography().label);
     rect
 }
 

@@ -53,7 +53,7 @@ impl Names {
     /// item is left out, and adds a warning.
     pub fn parse(text: &str, warnings: &mut Vec<Warning>) -> Self {
         let mut names = Self::default();
-        for item in text.split(',').map(str::trim).filter(|item| !item.is_empty()) {
+        for item in items(text).into_iter().map(str::trim).filter(|item| !item.is_empty()) {
             let (id, name) = item.split_once(':').unwrap_or((item, ""));
             let (id, name) = (id.trim(), name.trim());
             if is_label_id(id) && item.contains(':') {
@@ -93,7 +93,9 @@ impl Names {
     /// Removes the texts of the labels that a diagram does not have, and adds a warning for each.
     #[must_use]
     pub fn with_known_labels(mut self, labels: &[Label], warnings: &mut Vec<Warning>) -> Self {
-        let is_unknown = |(id, _): &mut (String, String)| labels.iter().all(|it| it.id != id);
+        let is_unknown = |(id, _): &mut (String, String)| {
+            id != Label::THIS_RUN.id && labels.iter().all(|it| it.id != id)
+        };
         for (id, _) in self.2.extract_if(.., is_unknown) {
             let id = prefix(&id, LABEL_LENGTH_MAX);
             let ids = labels.iter().map(|label| label.id).collect::<Vec<_>>().join(", ");
@@ -329,6 +331,22 @@ impl Names {
     }
 }
 
+/// Splits the value of the key `names` at its commas. A label's text keeps a comma that no id follows.
+fn items(text: &str) -> Vec<&str> {
+    let (mut items, mut start) = (Vec::new(), 0);
+    for (comma, _) in text.match_indices(',') {
+        let is_label =
+            text[start..comma].split_once(':').is_some_and(|(id, _)| is_label_id(id.trim()));
+        let next = text[comma + 1..].split(',').next().unwrap_or_default();
+        if !is_label || next.contains(':') || next.trim().is_empty() {
+            items.push(&text[start..comma]);
+            start = comma + 1;
+        }
+    }
+    items.push(&text[start..]);
+    items
+}
+
 /// Matches the start of a text against a phrase that has a [`GAP`]. Returns the word in the gap,
 /// and the text after the phrase.
 fn split_phrase<'a>(text: &'a str, phrase: &str) -> Option<(&'a str, &'a str)> {
@@ -439,6 +457,9 @@ mod tests {
         };
         let longest = format!("A:Oslo,normal:{}", "é".repeat(LABEL_LENGTH_MAX));
         assert_eq!(read(&longest), (longest.clone(), 0));
+        let with_comma = "A:Oslo,normal:Fast, but stale,this-run:our outage";
+        assert_eq!(read(with_comma), (with_comma.to_owned(), 0));
+        assert_eq!(read("normal:Fast, stale,A:Oslo,"), ("A:Oslo,normal:Fast, stale".to_owned(), 0));
         for bad in [&format!("{longest}e"), "A:Oslo,floor:Last resort", "A:Oslo,normal:"] {
             assert_eq!(read(bad), ("A:Oslo".to_owned(), 1), "{bad}");
         }

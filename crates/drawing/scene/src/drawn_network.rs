@@ -9,8 +9,18 @@ pub struct DrawnNetwork {
     pub at: u64,
     /// False for another run that is shown for comparison.
     pub is_main_run: bool,
+    /// True for a recorded example, which has its own clock and none of the link's faults.
+    pub is_recording: bool,
     /// The drawn nodes.
     pub nodes: Vec<DrawnNode>,
+}
+
+impl DrawnNetwork {
+    /// Returns the record of nodes of the main run, at a time in microseconds.
+    #[must_use]
+    pub fn new(at: u64, nodes: Vec<DrawnNode>) -> Self {
+        Self { at, is_main_run: true, is_recording: false, nodes }
+    }
 }
 
 /// The state that one node shows.

@@ -6,7 +6,7 @@ use diagram_kit::lanes::HAIRLINE;
 use i18n::tr;
 use machine::Time;
 use scene::layout::Lanes;
-use scene::{Color, Point, Rect, Scene, TextStyle, metrics};
+use scene::{Color, Hit, Point, Rect, Scene, TextStyle, metrics};
 
 /// The height of the lane.
 pub const HEIGHT: f32 = 18.0;
@@ -44,6 +44,11 @@ pub fn draw(report: &ClusterReport<'_>, lane: &Lanes, head: Rect, scene: &mut Sc
         let next = spans.get(index + 1).map_or(row.right(), |(_, next)| next.x);
         free_from = free_from.max(bar.right());
         let name = report.name(crash.node);
+        if crash.from <= report.now {
+            // The server's own region, if the picture has one, stays on top.
+            let hit = Hit::pointer_only(report.actor(crash.node), tr!("{name} crashes"), bar);
+            scene.hits.insert(0, hit);
+        }
         let width = metrics::text_width(&name, TEXT.font);
         if free_from + width + 6.0 <= next {
             scene.text_middle(Point::new(free_from + 3.0, y), name, TEXT);

@@ -14,6 +14,6 @@ pub use conditions::{Conditions, UNSCALED};
 pub use map::{Map, Projection};
 pub use map_view::{LEGEND, MapView};
 pub use panes::{MAP_VIEW, MESSAGES_VIEW, draw_map};
-pub use pins::{Pins, ROUTE, move_apart};
+pub use pins::{Pins, ROUTE, Traffic, move_apart};
 pub use regions::{ClientPlacement, Regions, Spread};
 pub use sites::{SERVERS_MAX, Sites};

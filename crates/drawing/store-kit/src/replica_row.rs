@@ -5,18 +5,15 @@
 
 use crate::cluster::client_box::ClientBox;
 use crate::cluster::text::{self, assignment};
-use crate::cluster::{
-    ClusterMonitor, ObservableStore, Record, Run, SHOWN_KEY, newest_value, process_name,
-};
-use diagram_kit::cast::{Fill, Node, Side, Status, Value, node_body, zigzag};
+use crate::cluster::{ClusterMonitor, ObservableStore, Run, SHOWN_KEY, newest_value, process_name};
+use diagram_kit::cast::{Fill, Side, Status, Value};
+use diagram_kit::network::{Actor, Body, NodeBody};
 use diagram_kit::parts::label::{is_free, labelled_box};
 use diagram_kit::parts::text::{attributes, replica};
-use diagram_kit::target::ClusterTarget;
-use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;
-use machine::{NodeId, NodeSet, Time};
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, metrics};
+use machine::{NodeId, NodeSet};
+use scene::{Color, Point, Rect, Scene, Style, TextStyle, metrics};
 
 /// The smallest radius that has room for the word "empty".
 const WORD_RADIUS_MIN: f32 = 21.0;
@@ -52,60 +49,53 @@ impl ReplicaRow {
         (0..self.count).map(|index| self.column(index).center()).collect()
     }
 
-    /// Draws the replicas with their values and tags. Those in `byzantine` are tagged as such.
-    pub fn draw<S: ObservableStore>(
+    /// Returns the replicas for the painter of networks. Those in `byzantine` are marked as such.
+    pub fn actors<S: ObservableStore>(
         &self,
         monitor: &ClusterMonitor,
         run: &Run<S>,
         byzantine: NodeSet,
-        scene: &mut Scene,
-    ) {
+    ) -> Vec<Actor> {
         let snapshot = monitor.snapshot();
         let report = monitor.report(run, snapshot.at);
         let newest = newest_value(report.operations(), snapshot.at);
-        for id in snapshot.all_servers().iter() {
+        let actor = |id: NodeId| {
             let stored = snapshot.nodes[id.index()].server.value;
             let status = status(run, id, byzantine);
-            let (tag, symbol) = match status {
-                Status::Crashed => (tr!("crashed"), "crashed"),
-                Status::Paused => (tr!("paused"), "paused"),
-                Status::Byzantine => (tr!("Byzantine"), "replica"),
-                Status::Running => ("", "replica"),
+            let (symbol, content) = match status {
+                Status::Crashed => ("crashed", String::new()),
+                Status::Paused => ("paused", assignment(SHOWN_KEY, stored)),
+                _ => ("replica", assignment(SHOWN_KEY, stored)),
             };
             let fill = if Some(stored) == newest { Fill::Solid } else { Fill::Hollow };
             let empty = if self.radius >= WORD_RADIUS_MIN { tr!("empty") } else { "–" };
-            let (name, value) = (id.to_string(), Value::new(text::value_or(stored, empty), fill));
-            let node = Node {
-                target: report.actor(id),
-                name: &name,
-                value,
+            let body = Body::Node(NodeBody {
+                at: self.column(id.index()).center(),
+                radius: self.radius,
+                captions: vec![id.to_string()],
+                side: Side::Below,
+                value: Value::new(text::value_or(stored, empty), fill),
                 status,
                 was_down: report.was_down(id),
-            };
-            let rect = self.draw_node(scene, id, &node, Side::Below);
-            self.draw_tag(scene, self.column(id.index()), tag, Color::Red);
-            let content = if status == Status::Crashed {
-                String::new()
-            } else {
-                assignment(SHOWN_KEY, stored)
-            };
-            let label = attributes(&[&replica(id), tag, &content, &monitor.situation(run, id)]);
-            scene.add_hit(Hit::new(node.target, label, rect).symbol(symbol));
-        }
+                is_leader: false,
+            });
+            let (name, situation) = (marked(id), monitor.situation(run, id));
+            let label = attributes(&[&replica(id), tag(status), &content, &situation]);
+            Actor { id, target: report.actor(id), name, label, symbol, body }
+        };
+        snapshot.all_servers().iter().map(actor).collect()
     }
 
-    /// Draws one replica, with its name on `side` if the other replicas leave room there. Returns
-    /// the rectangle for its hit region.
-    pub fn draw_node(&self, scene: &mut Scene, id: NodeId, node: &Node<'_>, side: Side) -> Rect {
-        let body = |index| Rect::around(self.column(index).center(), self.radius, self.radius);
-        let has_room = |rect: Rect| (0..self.count).all(|index| !body(index).overlaps(rect));
-        let (own, sides) =
-            (body(id.index()), [side, Side::Below, Side::Left, Side::Right, Side::Above]);
-        node_body(scene, own, &node.value, node.status);
-        if !node.draw_name(scene, own, &sides, &has_room) {
-            scene.report_dropped(&[node.name]);
+    /// Tags each replica that is not simply running.
+    pub fn draw_tags<S: ObservableStore>(
+        &self,
+        run: &Run<S>,
+        byzantine: NodeSet,
+        scene: &mut Scene,
+    ) {
+        for id in NodeSet::first(self.count).iter() {
+            self.draw_tag(scene, self.column(id.index()), tag(status(run, id, byzantine)));
         }
-        own
     }
 
     /// Places a box for each of `clients` in `strip`, as near to its home replica as the others
@@ -130,8 +120,8 @@ impl ReplicaRow {
         clients.iter().enumerate().map(place_client).collect()
     }
 
-    fn draw_tag(&self, scene: &mut Scene, column: Rect, tag: &str, color: Color) {
-        let style = TextStyle::new(13.0).color(color);
+    fn draw_tag(&self, scene: &mut Scene, column: Rect, tag: &str) {
+        let style = TextStyle::new(13.0).color(Color::Red);
         let at = column.center().offset(0.0, -1.15 * self.radius - 9.0);
         let rect = Rect::around(at, metrics::text_width(tag, style.font) / 2.0 + 5.0, 8.5);
         if !tag.is_empty() && scene.bounds().covers(rect) && is_free(scene, rect.inset(0.0, 2.0)) {
@@ -139,34 +129,14 @@ impl ReplicaRow {
             labelled_box(scene, rect, outline, &[(&[tag], style)]);
         }
     }
+}
 
-    /// Draws a zigzag between neighbouring replicas wherever no link crosses from left to
-    /// right. Returns the failed links that these lines do not show.
-    pub fn draw_partitions(
-        &self,
-        monitor: &ClusterMonitor,
-        record: &Record,
-        scene: &mut Scene,
-    ) -> Vec<[NodeId; 2]> {
-        let change = record.connectivity_changes.iter().rfind(|it| it.at <= monitor.snapshot().at);
-        let share = scene.beat.grown_share(change.map_or(Time::ZERO, |it| it.at).as_us());
-        let (blocked, all) = (&monitor.snapshot().blocked_links, NodeSet::first(self.count));
-        let links = || all.iter().flat_map(|a| all.iter().map(move |b| [a, b]));
-        let has_failed =
-            |[a, b]: &[NodeId; 2]| blocked.is_blocked(*a, *b) || blocked.is_blocked(*b, *a);
-        let mut failed: Vec<_> = links().filter(|[a, b]| a < b).filter(has_failed).collect();
-        for index in 1..self.count {
-            let crosses = |[a, b]: &[NodeId; 2]| a.index() < index && index <= b.index();
-            if !links().filter(crosses).all(|link| has_failed(&link)) {
-                continue;
-            }
-            failed.retain(|link| !crosses(link));
-            let Rect { x, y, h, .. } = self.column(index);
-            zigzag(scene, (Point::new(x, y), Point::new(x, y + h)), share, &[]);
-            let (label, rect) = (tr!("Network partition"), Rect::new(x - 6.0, y, 12.0, h));
-            scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, rect).symbol("cut"));
-        }
-        failed
+fn tag(status: Status) -> &'static str {
+    match status {
+        Status::Crashed => tr!("crashed"),
+        Status::Paused => tr!("paused"),
+        Status::Byzantine => tr!("Byzantine"),
+        Status::Running => "",
     }
 }
 
@@ -180,24 +150,16 @@ pub fn status<S: ObservableStore>(run: &Run<S>, id: NodeId, byzantine: NodeSet) 
     }
 }
 
-/// Draws a client with its name and its latest outcome.
-pub fn draw_client<S: ObservableStore>(
+/// Returns a client with its name and its latest outcome, for the painter of networks.
+pub fn client_actor<S: ObservableStore>(
     monitor: &ClusterMonitor,
     run: &Run<S>,
-    (id, rect): (NodeId, Rect),
-    scene: &mut Scene,
-) {
+    (id, room): (NodeId, Rect),
+) -> Actor {
     let snapshot = monitor.snapshot();
     let report = monitor.report(run, snapshot.at);
     let (name, short) = (report.name(id), process_name(run, id));
     let client = ClientBox::new(report.operations(), id, snapshot.at);
-    client.draw(scene, rect, [&name, &short]);
     let label = client.label(&name, snapshot.nodes[id.index()].receiver);
-    scene.add_hit(Hit::new(RunTarget::Process(&short), label, rect).symbol("client"));
-}
-
-/// Returns two wordings that name failed links, longest first.
-pub fn failed_link_labels(links: &[[NodeId; 2]]) -> [String; 2] {
-    let names: Vec<_> = links.iter().map(|[a, b]| format!("{}–{}", marked(a), marked(b))).collect();
-    [names.join(", "), links.len().to_string()].map(|links| tr!("Failed links: {links}"))
+    client.actor((id, room), [&name, &short], label)
 }

@@ -161,17 +161,15 @@ impl Tree<'_> {
             self.draw_edge(scene, row, (tie, &branch), (1.0, Style::stroke(Color::Gray, 1.25)));
             let rect = branch.draw(scene, self.place(row + 1, &branch), self.radius).rect;
             if row == 0 && scene.panes.len() == 1 {
-                let text = tr!(
-                    "a {value} is late for {name}",
-                    value = bit(1 - value),
-                    name = marked(voter)
-                );
+                let (value, name) = (bit(1 - value), marked(voter));
+                let [long, short] =
+                    [tr!("voter {name} misses a {value}"), tr!("a {value} is late for {name}")];
                 let room = Rect::around(
                     self.place(0, &branch),
                     self.area.w / 6.0 - 2.0,
                     rect.h / 2.0 + 3.0,
                 );
-                scene.fit_text(room, &[&text], scene.typography().label);
+                scene.fit_text(room, &[&long, &short], scene.typography().label);
             }
         }
     }

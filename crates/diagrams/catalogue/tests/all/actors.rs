@@ -3,7 +3,7 @@
 mod rules;
 
 use crate::helpers::{assert_none, finish, opening, selected, subject_example, visible_controls};
-use crate::instants::{has_live_network, moved_starts};
+use crate::instants::moved_starts;
 use figure::curves::grid;
 use figure::{Entry, Figure};
 
@@ -40,16 +40,11 @@ fn during_every_cue_its_actors_are_drawn_and_its_key_messages_move() {
     assert_none(&problems);
 }
 
-/// `flp-triangle` draws a round in place of a network, and `bivalence` has no sliders.
-fn has_sliders_and_panes(entry: &&Entry) -> bool {
-    entry.id == "flp-triangle" || has_live_network(entry)
-}
-
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn after_any_move_the_starts_panes_draw_the_actors_of_every_cue() {
     let mut problems = Vec::new();
-    for entry in selected().into_iter().filter(has_sliders_and_panes) {
+    for entry in selected() {
         for (name, mut figure) in moved_starts(entry) {
             let found = rules::actor_problems(&mut figure).into_iter();
             problems.extend(found.map(|problem| format!("{}, {name}, {problem}", entry.id)));

@@ -169,7 +169,7 @@ fn modes_states_each_number_once() {
 
 #[test]
 fn partitions_draws_the_other_nodes_that_its_result_counts() {
-    let mut figure = opening("partitions");
+    let mut figure = crate::helpers::released_opening("partitions");
     assert!(figure.report().headline.sentence.contains("also suspects 3 other"));
     assert!(picture(&mut figure, "faults").contains("A also suspects C, D and E"));
 }
@@ -230,7 +230,7 @@ fn a_crash_that_prevents_or_ends_the_pause_is_explained() {
 #[test]
 fn a_caption_before_the_first_crash_names_that_crash() {
     let text = caption(&after_change("quorums", "crash", "30"));
-    assert!(text.ends_with("The first crash comes after this answer: B is still up."), "{text}");
+    assert!(text.ends_with("The first crash comes after this answer: E is still up."), "{text}");
 }
 
 #[test]

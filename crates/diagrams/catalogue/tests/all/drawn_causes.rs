@@ -50,7 +50,10 @@ fn a_run_that_has_all_three_corners_is_not_called_impossible() {
 
 #[test]
 fn the_timeline_accounts_for_every_false_suspicion() {
-    let (figure, text) = changed("partitions", &[("kind", "healthy"), ("base", "30%")]);
+    let (figure, text) = changed(
+        "partitions",
+        &[("nodes", "n"), ("len", "10s"), ("kind", "healthy"), ("base", "30%")],
+    );
     // Two of them are in the row of A's beliefs.
     let others = amount(&figure, "mistakes") - 2.0;
     let labels = ["other mistakes", "more"].map(|words| format!("{others} {words}"));

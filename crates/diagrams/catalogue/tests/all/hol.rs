@@ -95,7 +95,9 @@ fn a_change_rests_on_the_whole_stall_and_only_the_caption_counts_its_streams() {
         assert!(caption.starts_with("Packet 21 ") && caption.ends_with("stalls 1."), "{caption}");
         assert!(caption.contains(&format!("stalls {stalled} of")), "{caption}");
         let items = format!("{:?}", draw(&mut figure, 0, (902.0, 460.0)).items);
-        assert_eq!(items.matches("stalled").count(), stalled + 1, "{id}");
+        // Each transport names its loss, and TCP has one status for all the streams behind it.
+        let statuses = ["stalled: needs", "stalled behind"].map(|it| items.matches(it).count());
+        assert_eq!(statuses, [2, 1], "{id}");
         assert!(!items.contains(" streams"), "{id}");
     }
 }

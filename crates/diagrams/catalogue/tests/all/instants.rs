@@ -5,27 +5,18 @@
 
 use crate::first_screen::{PAGE_SIZES, draw_tabs};
 use crate::helpers::{assert_none, opening, selected, visible_controls};
+use figure::curves::grid;
 use figure::export::TraceKind;
 use figure::sketch::{Actor, Fill, Look, Sketch, Status, Value};
 use figure::{Entry, Figure, RunTarget};
 use machine::Time;
-use scene::{DrawnNetwork, DrawnNode};
+use scene::{Color, DrawnNetwork, DrawnNode, Item, Scene, Shape};
 use sim::Rng;
-
-/// The diagrams that still draw their networks by themselves.
-const WITHOUT_SHARED_NETWORK: [&str; 6] =
-    ["flp-triangle", "bivalence", "evidence", "latency", "quorums", "hol"];
-
-/// Returns true if a page's start has a shared network that its sliders act on. Those of `layers` and
-/// `evidence-cost` play recordings of other runs than the link's.
-pub fn has_live_network(entry: &&Entry) -> bool {
-    !["layers", "evidence-cost"].contains(&entry.id) && !WITHOUT_SHARED_NETWORK.contains(&entry.id)
-}
 
 /// The diagrams whose networks rest on an outcome while the playhead moves on.
 const RESTING: [&str; 1] = ["pacelc"];
 
-/// The labels of the sliders that every page with a timed network has.
+/// The labels of the sliders for faults and delays.
 const SLIDERS: [&str; 3] = ["latency", "message loss", "node crashes"];
 
 const SEEDS: u64 = 228;
@@ -39,9 +30,12 @@ pub fn moved_starts(entry: &'static Entry) -> impl Iterator<Item = (String, Figu
         let (mut figure, mut random, mut name) =
             (opening(entry.id), Rng::new(seed), "start".to_owned());
         let mut sliders = visible_controls(&figure);
-        sliders.retain(|spec| SLIDERS.contains(&spec.label));
-        assert_eq!(sliders.len(), SLIDERS.len(), "{} lacks a slider", entry.id);
-        sliders.rotate_left(seed as usize % SLIDERS.len());
+        // A page without all three moves its own sliders.
+        let has_all = SLIDERS.iter().all(|label| sliders.iter().any(|it| it.label == *label));
+        sliders
+            .retain(|it| if has_all { SLIDERS.contains(&it.label) } else { grid::is_slider(it) });
+        let first = seed as usize % sliders.len().max(1);
+        sliders.rotate_left(first);
         for spec in sliders.into_iter().take(1 + (random.bits() % 4) as usize) {
             // Most requests fail at the far end of a slider, so low values are more likely.
             let stops = 1 + random.bits() % ((spec.max - spec.min) / spec.step + 1);
@@ -58,8 +52,34 @@ pub fn moved_starts(entry: &'static Entry) -> impl Iterator<Item = (String, Figu
 
 /// Returns the networks in all panes and tabs of the main picture, at the playhead.
 fn networks(figure: &mut Figure) -> Vec<DrawnNetwork> {
-    let scenes = PAGE_SIZES.into_iter().flat_map(|size| draw_tabs(figure, 0, size));
-    scenes.flat_map(|scene| scene.networks).collect()
+    scenes(figure).into_iter().flat_map(|scene| scene.networks).collect()
+}
+
+fn scenes(figure: &mut Figure) -> Vec<Scene> {
+    PAGE_SIZES.into_iter().flat_map(|size| draw_tabs(figure, 0, size)).collect()
+}
+
+/// Returns true if a picture has a process, which then has to be in a recorded network.
+fn draws_process(figure: &mut Figure) -> bool {
+    let mut hits = scenes(figure).into_iter().flat_map(|scene| scene.hits);
+    hits.any(|hit| matches!(hit.target.decode(), Some(RunTarget::Process(_))))
+}
+
+/// Returns the problems of the recorded examples at the playhead. A recording has no second
+/// simulation, so it is compared with itself: its picture must not depend on earlier pictures.
+fn recording_problems(figure: &mut Figure, drawn: &[DrawnNetwork]) -> Vec<String> {
+    let (now, mut found) = (figure.now(), Vec::new());
+    for detour in
+        [figure.end(), Time::ZERO].into_iter().filter(|_| drawn.iter().any(|it| it.is_recording))
+    {
+        figure.seek(detour);
+        networks(figure);
+        figure.seek(now);
+        if networks(figure) != drawn {
+            found.push(format!("a recording at {now} s differs after a visit to {detour} s"));
+        }
+    }
+    found
 }
 
 /// Returns the values in a text such as `2 | 3`. An empty register has none.
@@ -153,17 +173,17 @@ fn problems(figure: &mut Figure, seen: &mut Vec<DrawnNetwork>) -> Vec<String> {
     let run = sketch.unwrap_or_else(|_| crashes_in_trace(figure));
     let (start, end) = (figure.episode_start(), figure.end().min(run.end));
     let mut random = Rng::new(end.as_us());
-    let times = (0..TIMES).map(|_| start + Time::us(random.bits() % (end - start).as_us()));
+    let times = (0..TIMES).map(|_| start + Time::us(random.bits() % (end - start).as_us().max(1)));
     let cues = figure.narration().cues.into_iter().map(|cue| cue.at).filter(|at| *at <= end);
     let may_rest = RESTING.contains(&figure.entry().id);
     for at in [figure.now().min(end), end].into_iter().chain(cues).chain(times) {
         figure.seek(at);
         let drawn = networks(figure);
-        let mut found = Vec::new();
-        if !drawn.iter().any(|it| it.is_main_run) {
+        let mut found = recording_problems(figure, &drawn);
+        if !drawn.iter().any(|it| it.is_main_run) && draws_process(figure) {
             found.push("no network of the main run is drawn".to_owned());
         }
-        for network in &drawn {
+        for network in drawn.iter().filter(|it| !it.is_recording) {
             found.extend(differences(network, &run, at));
             if network.at < at.as_us() && !may_rest {
                 found.push(format!("the network shows the time {} s", Time::us(network.at)));
@@ -183,19 +203,22 @@ fn problems(figure: &mut Figure, seen: &mut Vec<DrawnNetwork>) -> Vec<String> {
 #[ignore = "slow: cargo xtask test"]
 fn after_any_move_a_network_shows_the_values_and_crashes_of_its_time() {
     let mut all = Vec::new();
-    for entry in selected().into_iter().filter(has_live_network) {
+    for entry in selected() {
         let mut seen = Vec::new();
         for (name, mut figure) in moved_starts(entry) {
             all.extend(problems(&mut figure, &mut seen).iter().map(|it| format!("{name}, {it}")));
         }
-        // The crashes of `frontier` are too rare for the sample of seeds.
+        if !seen.iter().any(|it| !it.is_recording) {
+            continue;
+        }
+        // The sliders' crashes can be too rare for the sample of seeds.
         let mut crashed = opening(entry.id);
-        crashed.apply_action(&figure::Action::Set("ev=xA@1".to_owned())).expect("a crash");
+        let crash = format!("ev=xA@{}", Time::s(1).min(crashed.end() / 4));
+        crashed.apply_action(&figure::Action::Set(crash)).expect("a crash");
         while crashed.work(10_000) {}
         all.extend(problems(&mut crashed, &mut seen));
         let nodes = seen.iter().filter(|it| it.is_main_run).flat_map(|it| &it.nodes);
-        // The nodes of `partitions` store nothing.
-        let has_values = entry.sketcher.is_some() && entry.id != "partitions";
+        let has_values = stores_values(&opening(entry.id));
         if !nodes.clone().any(|it| it.is_crashed) || has_values && !nodes.clone().any(shows_value) {
             all.push(format!("{}: no crash or no value was compared", entry.id));
         }
@@ -203,11 +226,51 @@ fn after_any_move_a_network_shows_the_values_and_crashes_of_its_time() {
     assert_none(&all);
 }
 
-#[test]
-fn a_diagram_that_records_a_network_is_no_exception() {
-    for entry in selected().into_iter().filter(|it| WITHOUT_SHARED_NETWORK.contains(&it.id)) {
-        assert_eq!(networks(&mut opening(entry.id)), [], "remove {} from the list", entry.id);
+/// Returns true if a picture has the painter's mark of the fault with this link code.
+fn has_mark(scene: &Scene, code: &str) -> bool {
+    let is_purple_arrow = |item: &Item| matches!(item, Item::Mark { shape: Shape::Arrow, style, .. } if style.fill == Some(Color::Purple));
+    match code {
+        "oAB" => scene.items.iter().any(is_purple_arrow),
+        "xA" => scene.networks.iter().flat_map(|it| &it.nodes).any(|it| it.is_crashed),
+        _ => scene.hits.iter().any(|hit| hit.target.as_str() == "cut" || hit.symbol == "cut"),
     }
+}
+
+#[test]
+fn every_stage_with_the_nodes_a_and_b_marks_their_faults_alike() {
+    let (mut problems, mut count) = (Vec::new(), 0);
+    for (entry, code) in
+        selected().into_iter().flat_map(|it| ["oAB", "pA", "xA"].map(|code| (it, code)))
+    {
+        let mut figure = opening(entry.id);
+        let at = figure.now();
+        let fault = figure::Action::Set(format!("ev={code}@{}", at.min(Time::ms(100))));
+        let is_accepted =
+            figure.apply_action(&fault).is_ok() && figure.link(false).to_string().contains(code);
+        while figure.work(10_000) {}
+        let has_pair = |it: &DrawnNetwork| {
+            !it.is_recording && it.nodes.iter().filter(|node| node.index < 2).count() == 2
+        };
+        let scenes = [at.min(Time::ms(300)), at].map(|at| {
+            figure.seek(at);
+            scenes(&mut figure)
+        });
+        let scenes = Vec::from_iter(scenes.into_iter().flatten());
+        if is_accepted && scenes.iter().flat_map(|it| &it.networks).any(has_pair) {
+            count += 1;
+            let is_marked = scenes.iter().any(|scene| has_mark(scene, code));
+            problems.extend((!is_marked).then(|| format!("{}: {code}", entry.id)));
+        }
+    }
+    assert_none(&problems);
+    assert!(count > 0 || selected().len() == 1, "no stage was checked");
+}
+
+/// Returns true if a replica in the sketch of a run has a number.
+fn stores_values(figure: &Figure) -> bool {
+    let runs = figure.sheet().map(|sheet| sheet.runs.clone()).unwrap_or_default();
+    let mut looks = runs.iter().flat_map(|(_, run)| &run.actors).flat_map(|it| &it.looks);
+    looks.any(|(_, look)| !numbers(&look.value.text).is_empty())
 }
 
 /// Returns a run in which A stores 2 instead of 1 at 1 s, and B, which has 1, crashes at 2 s.
@@ -236,7 +299,8 @@ fn the_comparison_finds_a_network_that_mixes_two_times() {
             DrawnNode { index, target, value: value.to_owned(), is_crashed }
         };
         let nodes = vec![node(0, value_of_a, false), node(1, "1", is_b_crashed)];
-        let network = DrawnNetwork { at: Time::ms(ms).as_us(), is_main_run, nodes };
+        let network =
+            DrawnNetwork { is_main_run, ..DrawnNetwork::new(Time::ms(ms).as_us(), nodes) };
         differences(&network, &run, Time::s(3)).join("; ")
     };
     assert_eq!([compare(500, "1", false, true), compare(3_000, "2", true, true)], ["", ""]);

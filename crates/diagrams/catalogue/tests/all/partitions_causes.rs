@@ -256,7 +256,7 @@ fn the_first_example_has_its_narration() {
     let texts: Vec<_> = cues.iter().map(|cue| cue.text.as_str()).collect();
     let expected = [
         "Node B sends A a heartbeat every 250 ms to show that it is up. The timeout is 750 ms.",
-        "The network fails in one direction: every node's messages to A are lost.",
+        "The link fails in one direction: every message from B to A is lost.",
         "After 750 ms of silence, A suspects that B has crashed. But B is up. The link had \
          lost 3 heartbeats by then.",
         "The heartbeats from A still arrive, so B trusts A.",

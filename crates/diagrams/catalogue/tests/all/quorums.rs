@@ -284,7 +284,7 @@ fn the_faults_that_delayed_a_request_stay_marked_at_the_result() {
         ("loss", "25%", (true, false)),
         ("crash", "44", (true, true)),
     ] {
-        let mut figure = opening("quorums");
+        let mut figure = partly_stored_start();
         figure.adjust(key, value);
         while figure.work(10_000) {}
         let scene = main_picture(&mut figure);
@@ -349,18 +349,38 @@ fn the_captions_explain_the_version_query_and_each_retry() {
         ("loss", "25%", "retries, and A asks"),
         ("loss", "25%", "The answer is lost."),
     ] {
-        let cues = after_change("quorums", key, value).narration().cues;
+        let cues =
+            crate::agreeing_texts::with_change(partly_stored_start(), key, value).narration().cues;
         assert!(cues.iter().any(|cue| cue.text.contains(sentence)), "{sentence}: {cues:?}");
     }
 }
 
 #[test]
 fn each_counted_loss_has_a_cross_beside_the_successful_answer() {
-    let scene = main_picture(&mut after_change("quorums", "loss", "25%"));
+    let scene =
+        main_picture(&mut crate::agreeing_texts::with_change(partly_stored_start(), "loss", "25%"));
     let centres = |symbol| {
         scene.hits.iter().filter(move |it| it.symbol == symbol).map(|it| it.rect.center().x)
     };
     assert!(has_text(&scene, "Loss on 2 links") && centres("lost").count() == 2);
     let answer = centres("replica").next().expect("replica A");
     assert!(centres("lost").all(|x| (x - answer).abs() > 10.0));
+}
+
+/// Returns the page's start with an initial write that reaches only one quorum.
+fn partly_stored_start() -> Figure {
+    crate::agreeing_texts::with_change(opening("quorums"), "filled", "off")
+}
+
+#[test]
+fn a_filled_register_starts_with_the_first_value_on_every_replica() {
+    let values = |mut figure: Figure| {
+        figure.seek(machine::Time::ms(390));
+        let network = main_picture(&mut figure).networks.remove(0);
+        Vec::from_iter(network.nodes.into_iter().map(|it| it.value))
+            .join(" ")
+            .replace(['\u{2063}', '\u{2064}'], "")
+    };
+    assert_eq!(values(opening("quorums")), "1 1 1 1 1");
+    assert_eq!(values(partly_stored_start()), "1 1 1 empty empty");
 }

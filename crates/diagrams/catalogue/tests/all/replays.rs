@@ -180,7 +180,7 @@ fn a_setting_that_changes_nothing_says_so() {
         ("cap", &[("mode", "cp")], None),
         ("cap", &[("lat", "50ms")], None),
         ("cap", &[("loss", "1%")], None),
-        ("quorums", &[("timeout", "3s"), ("timeout", "10ms")], None),
+        ("quorums", &[("timeout", "3s"), ("r", "2")], None),
         ("quorums", &[("timeout", "3s"), ("timeout", "2200ms")], None),
     ] {
         let mut figure = opening(id);

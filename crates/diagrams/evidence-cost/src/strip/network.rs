@@ -37,6 +37,8 @@ struct Network<'a> {
     measured_run: MeasuredRun<'a>,
     /// The time of the measurement.
     now: Time,
+    /// The node whose false suspicion is shown.
+    mistaken: Option<NodeId>,
     layout: Layout,
     /// The rectangle around the nodes' centres.
     span: Rect,
@@ -55,7 +57,8 @@ pub fn draw(measured_run: MeasuredRun<'_>, playhead: Time, area: Rect, scene: &m
     };
     let radius = cast::node_radius(scene, radius).max(2.0);
     let span = area.split_left((area.w - margin).max(0.0)).0.inset(radius + 4.0, radius + 7.0);
-    let network = Network { measured_run, now: run.time(playhead), layout, span, radius };
+    let (now, mistaken) = (run.time(playhead), run.mistaken_at(playhead));
+    let network = Network { measured_run, now, mistaken, layout, span, radius };
     let client = client.inset(2.0, (client.h - Client::HEIGHT).max(0.0) / 2.0);
     let nodes = run.nodes.iter().zip(layout).map(|(node, (.., side))| network.node(*node, *side));
     let is_trial = playhead < run.lead;
@@ -73,6 +76,7 @@ pub fn draw(measured_run: MeasuredRun<'_>, playhead: Time, area: Rect, scene: &m
     };
     let earlier_hits = std::mem::take(&mut scene.hits);
     painted.draw(scene, &mut |scene| run.nodes.iter().for_each(|it| network.annotate(scene, *it)));
+    scene.networks.last_mut().into_iter().for_each(|it| it.is_recording = true);
     // The measurement is not the link's run, so its messages have their own targets, and its links none.
     scene.hits.retain(|hit| !matches!(hit.target.decode(), Some(RunTarget::Link(_))));
     for hit in &mut scene.hits {
@@ -112,6 +116,12 @@ impl Network<'_> {
         // A small node has room only for the sign.
         let (word, sign, fill) = match &holder {
             _ if is_crashed => (tr!("crashed"), "", Fill::Hollow),
+            _ if self.mistaken == Some(node) && is_lease => {
+                (tr!("state of a lease" => "lapsed"), "!", Fill::Hollow)
+            }
+            _ if self.mistaken == Some(node) => {
+                (tr!("state of a node" => "suspects"), "!", Fill::Hollow)
+            }
             Some(holder) if is_service => {
                 (holder.as_str(), tr!("state of a lock" => "held"), Fill::Hollow)
             }
@@ -142,7 +152,7 @@ impl Network<'_> {
     /// Draws the time that is left to a node's evidence, and names its crash or its takeover.
     fn annotate(&self, scene: &mut Scene, node: NodeId) {
         let (run, at) = (self.measured_run.run, self.center(node));
-        let evidence = run.state(node, self.now).evidence;
+        let evidence = run.state(node, self.now).evidence.filter(|_| self.mistaken != Some(node));
         let left = evidence.map(|(_, since)| {
             1.0 - progress(since, since + self.measured_run.params.lifetime, self.now)
         });
@@ -188,7 +198,7 @@ impl Network<'_> {
             id: it.id,
             ends: (it.from, it.to),
             sent: Time::ZERO,
-            ended: run.lead * 3 / 4,
+            ended: run.trial_loss_time(),
             is_lost: true,
             role: Role::Followed,
             symbol: "",

@@ -24,10 +24,10 @@ use machine::{NodeId, Time};
 use notes::Note;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
+use scene::{Color, DrawnNetwork, DrawnNode, Hit, Point, Rect, Scene, Style, TextStyle, number};
 use sim::{Input, Intervention};
-use store_kit::cluster::Outage;
 use store_kit::cluster::param_groups::Pace;
+use store_kit::cluster::{ClientOperation, Outage};
 use store_kit::crash_lane;
 
 /// The largest number of replicas that have a lane.
@@ -51,6 +51,8 @@ struct Timeline<'a> {
     notes: Vec<Note>,
     /// The shapes that notes must not cover.
     taken: Vec<Rect>,
+    /// The nodes that have been drawn.
+    nodes: Vec<DrawnNode>,
 }
 
 /// Draws the timeline into `area`.
@@ -86,6 +88,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
         text,
         notes: Vec::new(),
         taken: Vec::new(),
+        nodes: Vec::new(),
     };
     bars::draw_axis(scene, &Lanes { rect: rect.union(crash_row), ..timeline.lanes });
     if crash_height > 0.0 {
@@ -106,11 +109,12 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
         timeline.draw_renewals(scene, lease);
     }
     timeline.draw_losses(scene, &report);
+    scene.networks.push(DrawnNetwork::new(now.as_us(), timeline.nodes));
 }
 
 /// Returns the replicas that have a lane, in the order of their first leases, and the share of a
 /// lane that is already set aside for the next holder. These replicas have held or used a lease
-/// since `from`. If they are fewer than two, later holders fill the lanes, and then the replicas
+/// since `from`, or have failed a scripted request. If they are fewer than two, later holders fill the lanes, and then the replicas
 /// that a script uses. The replica of the scheduled pause always has the first lane.
 fn holders(picture: &Picture<'_>, from: Time) -> (Vec<NodeId>, f32) {
     let (ledger, all) = (picture.ledger, &picture.whole_run.evidence);
@@ -120,9 +124,14 @@ fn holders(picture: &Picture<'_>, from: Time) -> (Vec<NodeId>, f32) {
     let future = || all.iter().skip(ledger.evidence.len());
     let paused = (picture.context.params.pause > Time::ZERO).then_some(pause::REPLICA);
     let candidates = paused.into_iter().chain(past.map(|lease| ledger.evidence[lease].holder));
-    let candidates = candidates.map(|replica| (replica, REPLICAS_MAX));
     let report = picture.context.monitor.report(picture.context.run, picture.now);
     let is_scripted = picture.context.params.clients.pace == Pace::Manual;
+    let has_failed = |it: &&ClientOperation| {
+        it.invoked >= from && it.ended_by(picture.now).is_some() && !it.answered_by(picture.now)
+    };
+    let failed = report.operations().iter().take_while(|_| is_scripted).filter(has_failed);
+    let candidates = candidates.chain(failed.map(|it| report.receiver(it)));
+    let candidates = candidates.map(|replica| (replica, REPLICAS_MAX));
     let homes =
         report.operations().iter().take_while(|_| is_scripted).map(|it| report.receiver(it));
     let fillers =

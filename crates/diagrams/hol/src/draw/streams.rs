@@ -7,9 +7,10 @@
 
 mod annotations;
 mod delivery;
+mod labels;
 
 use super::{HITS_MAX, Picture};
-use crate::awaited::{awaited_number, original_number, own_missing_packet};
+use crate::awaited::original_number;
 use crate::bars::bars;
 use crate::release::PACKET_TIMES;
 use crate::run::{BYTES, PacketRecord, QUIC, TCP};
@@ -24,7 +25,6 @@ use machine::Time;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::number::duration;
 use scene::{Color, Hit, PlacedPane, Point, Rect, Scene, Shape, Style, TextStyle};
 use sim::LossReason;
 
@@ -245,11 +245,8 @@ impl Panel<'_> {
             {
                 packets.extend(blocked.into_iter().map(held));
             }
-            let streams_per_label = (LABEL_HEIGHT / height).ceil().max(1.0) as u32;
-            if stream % streams_per_label == 0 {
-                self.draw_labels(stream, row, scene);
-            }
         }
+        self.draw_labels(scene);
         packets
     }
 
@@ -471,50 +468,6 @@ impl Panel<'_> {
             scene.text_middle(rect.center().offset(5.5, 0.0), label, style);
         } else {
             scene.text_middle(rect.center(), label, style);
-        }
-    }
-
-    /// Writes the name of a stream to the left of its row, and its state to the right.
-    fn draw_labels(&self, stream: u32, row: Rect, scene: &mut Scene) {
-        let Picture { workload, lanes, measured, now, .. } = self.picture;
-        let (lane, number) = (&lanes[self.transport], stream + 1);
-        let line = Rect::around(
-            Point::new(self.area.center().x, row.center().y),
-            self.area.w / 2.0,
-            LABEL_HEIGHT / 2.0,
-        );
-        let (name, _) = line.split_left(row.x - line.x);
-        scene.fit_text(name, &[&tr!("Stream {number}"), &number.to_string()], self.text);
-        let [delivered, waiting, missing] = text::counts(workload, lane, stream, *now);
-        let stall = measured[self.transport].stalls[stream as usize];
-        let is_done = lane.done().is_some_and(|done| done <= *now);
-        let is_stalled = waiting + missing > 0;
-        let next_frame = stream + delivered as u32 * workload.streams;
-        let own =
-            is_stalled.then(|| own_missing_packet(workload, lane, next_frame, *now)).flatten();
-        let (long, short) = if let Some(lost) = own.filter(|packet| packet.is_lost_by(*now)) {
-            let packet = lost.shown_number();
-            (tr!("stalled: needs {packet}"), tr!("needs {packet}"))
-        } else if is_stalled {
-            let packet = awaited_number(workload, lane, next_frame, *now);
-            (tr!("stalled behind {packet}"), tr!("behind {packet}"))
-        } else if !is_done && !self.releases(stream).is_empty() {
-            (tr!("delivering held data").to_owned(), tr!("flowing").to_owned())
-        } else if is_done && stall > Time::ZERO {
-            (
-                tr!("done, stalled for {stall}", stall = duration(stall.as_us())),
-                tr!("done").to_owned(),
-            )
-        } else if is_done {
-            (String::new(), tr!("done").to_owned())
-        } else {
-            (String::new(), if delivered == 0 { tr!("no data") } else { tr!("flowing") }.to_owned())
-        };
-        let (_, status) = line.split_left(self.status_x() - line.x);
-        if is_stalled {
-            scene.fit_text(status, &[&long, &short, tr!("stalled")], self.text.bold());
-        } else {
-            scene.fit_text(status, &[&long, &short], self.text);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Draws the messages on the map, the trails of the racing reads, and the faults that touched them.
+//! Chooses the messages and the losses on the map, and draws the trails of the racing reads.
 
 use super::Track;
 use crate::diagram::is_scripted;
@@ -6,48 +6,72 @@ use crate::journey::Hop;
 use crate::narration::episode;
 use crate::params::ConsistencyLevel;
 use crate::race::{Race, RacingRead};
-use diagram_kit::cast::{self, Fill, Line, Message, Node, Side, Status, Value, aside, progress};
-use figure::RunTarget;
+use diagram_kit::cast::{Fill, Value, aside, progress};
+use diagram_kit::network::{Network, Role, Transit};
 use i18n::tr;
-use machine::{NodeId, NodeSet};
-use scene::label::try_fit;
-use scene::{Color, Hit, Scene, Style, TextStyle};
+use machine::NodeSet;
+use scene::{Scene, Style};
 use sim::LossReason;
-use store_kit::cluster::{LoggedMessage, MessageKind, Purpose, SHOWN_KEY, message_style, text};
-use store_kit::geography::{Pins, ROUTE};
+use store_kit::cluster::{LoggedMessage, MessageKind, Purpose, SHOWN_KEY, text};
+use store_kit::geography::{Pins, ROUTE, Traffic};
 
 /// The distance between a link and the lane for each of its directions.
 const LANE_OFFSET: f32 = 3.5;
-/// The largest number of lost messages that stay on the map.
-const LOSSES_MAX: usize = 4;
 
-/// A lost message of the episode.
-struct Loss {
-    message: Message,
-    ends: (NodeId, NodeId),
-    /// True if the receiver was down.
+/// A message with its token.
+struct Shown {
+    transit: Transit,
+    token: Value,
+    /// True if it is lost because its receiver is down.
     found_down: bool,
 }
 
 impl Track<'_> {
-    /// Returns the path of a hop. Each direction of a link has a lane of its own.
-    fn lane(&self, hop: &Hop, pins: &Pins<'_>) -> Line {
-        let path = pins.path(self.monitor, (hop.from, hop.to), hop.is_lost && !hop.found_down);
-        (aside(path.0, path, LANE_OFFSET), aside(path.1, path, LANE_OFFSET))
-    }
-
-    /// Draws the path of a read between regions so far.
+    /// Draws the path of a read between regions so far. Each direction has a lane of its own.
     pub(super) fn draw_trail(&self, racer: &RacingRead, pins: &Pins<'_>, scene: &mut Scene) {
         for (_, hop) in racer.messages() {
-            if hop.sent < self.now() && self.leaves_region([hop.from, hop.to]) {
-                let (from, to) = self.lane(hop, pins);
+            if hop.sent < self.now() && !hop.is_lost && self.leaves_region([hop.from, hop.to]) {
+                let path = pins.path((hop.from, hop.to));
+                let [from, to] = [path.0, path.1].map(|it| aside(it, path, LANE_OFFSET));
                 let reached = from.lerp(to, progress(hop.sent, hop.ended, self.now()));
                 scene.line(from, reached, Style::stroke(ROUTE, 2.0));
-                if hop.ended <= self.now() && !hop.is_lost {
+                if hop.ended <= self.now() {
                     scene.arrow_head(from, from.lerp(to, 0.85), 6.0, Style::fill(ROUTE));
                 }
             }
         }
+    }
+
+    /// Draws the replicas and the clients with the messages of the episode.
+    pub(super) fn draw_network(
+        &self,
+        pins: &Pins<'_>,
+        scene: &mut Scene,
+        annotate: &mut dyn FnMut(&Network<'_>, &mut Scene),
+    ) {
+        let mut shown = self.hops();
+        for other in self.losses().into_iter().chain(self.other_messages(scene)) {
+            if shown.iter().all(|it| it.transit.id != other.transit.id) {
+                shown.push(other);
+            }
+        }
+        // After a restart, the link works again, and the replica's own mark explains the loss.
+        let is_over = |it: &Shown| {
+            it.found_down
+                && it.transit.ended <= self.now()
+                && self.run.playhead().state(it.transit.ends.1).is_some()
+        };
+        let restarted: NodeSet =
+            shown.iter().filter(|it| is_over(it)).map(|it| it.transit.ends.1).collect();
+        shown.retain(|it| !is_over(it));
+        let token = |id| shown.iter().find(|it| it.transit.id == id).map(|it| it.token.clone());
+        let traffic = Traffic {
+            messages: shown.iter().map(|it| it.transit).collect(),
+            token: &|id| token(id).unwrap_or_default(),
+            restarted,
+            own_outcome: None,
+        };
+        pins.draw((self.run, self.monitor), traffic, scene, annotate);
     }
 
     fn token(&self, racer: &RacingRead, hop: &Hop) -> Value {
@@ -69,50 +93,42 @@ impl Track<'_> {
         Value::new(word, Fill::Hollow)
     }
 
-    /// Draws the messages that the read is waiting for.
-    pub(super) fn draw_reads(&self, pins: &Pins<'_>, scene: &mut Scene) {
-        for racer in self.racers() {
-            for (target, hop) in racer.messages() {
-                if hop.from == hop.to || !(hop.sent..hop.ended).contains(&self.now()) {
-                    continue;
-                }
-                let message = Message { target, value: self.token(racer, hop) };
-                let share = progress(hop.sent, hop.ended, self.now());
-                let rect = message.draw(scene, self.lane(hop, pins), share);
-                scene.add_hit(Hit::pointer_only(message.target, &hop.label, rect).symbol("waited"));
-            }
-        }
+    /// Returns the messages of the race that have been sent.
+    fn hops(&self) -> Vec<Shown> {
+        let hops =
+            self.racers().flat_map(|racer| racer.messages().map(move |(_, hop)| (racer, hop)));
+        let shown = |(racer, hop): (&RacingRead, &Hop)| {
+            let Hop { id, from, to, sent, ended, is_lost, found_down, .. } = *hop;
+            let (ends, role, symbol) = ((from, to), Role::Followed, "waited");
+            let transit = Transit { id, ends, sent, ended, is_lost, role, symbol };
+            Shown { transit, token: self.token(racer, hop), found_down }
+        };
+        hops.filter(|(_, hop)| hop.sent <= self.now()).map(shown).collect()
     }
 
-    /// Draws the other key messages, and the writes of a script on their way between replicas.
-    pub(super) fn draw_other_messages(&self, pins: &Pins<'_>, scene: &mut Scene) {
-        for flight in &self.monitor.snapshot().in_flight {
-            let target = RunTarget::Message(flight.id).into();
+    /// Returns the other key messages, and the writes of a script on their way between replicas.
+    fn other_messages(&self, scene: &Scene) -> Vec<Shown> {
+        let (snapshot, checks) = (self.monitor.snapshot(), self.failed_checks());
+        let is_followed = |message: &Transit, kind| {
             // A repeated copy of a value that its receiver has explains nothing.
-            let [sender, receiver] = [flight.ends.0, flight.ends.1]
-                .map(|it| self.monitor.snapshot().nodes[it.index()].server.value);
+            let [sender, receiver] =
+                [message.ends.0, message.ends.1].map(|it| snapshot.nodes[it.index()].server.value);
             let is_write = is_scripted(self.params)
                 && (self.params.values.lazy_level().is_none() || sender != receiver)
-                && matches!(flight.kind, MessageKind::Append | MessageKind::Write);
-            let is_racing =
-                || self.racers().flat_map(RacingRead::messages).any(|it| it.0 == target);
-            let is_key = scene.beat.key_messages.contains(&target);
-            if !(is_write || is_key)
-                || pins.of(flight.ends.0) == pins.of(flight.ends.1)
-                || is_racing()
-            {
-                continue;
-            }
-            let path = pins.path(self.monitor, flight.ends, flight.will_be_lost);
-            let value = match self.failed_checks().iter().any(|[check, _]| check.id == flight.id) {
+                && matches!(kind, MessageKind::Append | MessageKind::Write);
+            is_write
+                || scene.beat.key_messages.contains(&figure::RunTarget::Message(message.id).into())
+        };
+        let mut transits = snapshot.notable_transits(scene, &is_followed);
+        transits.retain(|it| it.role == Role::Followed && it.ended > self.now());
+        let shown = |transit: Transit| {
+            let token = match checks.iter().any(|[check, _]| check.id == transit.id) {
                 true => Value::new(tr!("still leader?"), Fill::Hollow),
-                false => self.monitor.message_token(self.run, flight.id),
+                false => self.monitor.message_token(self.run, transit.id),
             };
-            let message = Message { target, value };
-            let rect = message.draw(scene, path, progress(flight.sent, flight.due, self.now()));
-            let hit = Hit::pointer_only(message.target, tr!("message"), rect);
-            scene.add_hit(hit.symbol(message_style(flight.kind).symbol));
-        }
+            Shown { transit, token, found_down: false }
+        };
+        transits.into_iter().map(shown).collect()
     }
 
     /// Returns the [failed checks](RacingRead::failed_check) of the race.
@@ -122,75 +138,20 @@ impl Track<'_> {
         own.read.hops.iter().filter_map(|hop| own.failed_check(hop, record)).collect()
     }
 
-    /// Returns the lost messages of the race so far, and then those of the script's other requests.
-    fn losses(&self) -> Vec<Loss> {
-        let (mut losses, report) = (Vec::new(), self.monitor.report(self.run, self.now()));
-        for racer in self.racers() {
-            let lost = racer.messages().filter(|(_, hop)| hop.is_lost && hop.ended <= self.now());
-            losses.extend(lost.map(|(target, hop)| Loss {
-                message: Message { target, value: self.token(racer, hop) },
-                ends: (hop.from, hop.to),
-                found_down: hop.found_down,
-            }));
-        }
+    /// Returns the failed checks of the race, and the lost messages of the script's requests.
+    fn losses(&self) -> Vec<Shown> {
+        let report = self.monitor.report(self.run, self.now());
         let episode = episode(self.params, self.run, &report);
         let logged = episode.losses(&report).into_iter();
         let checks = self.failed_checks().into_iter().map(|[_, lost]| lost);
-        let logged = checks
+        let lost = checks
             .filter(|it| it.sent >= episode.start && it.ended <= Some(report.now))
             .chain(logged.filter(|it| it.purpose != Purpose::Heartbeat));
-        // The losses of a partition explain nothing once it has healed.
-        let blocked = &self.monitor.snapshot().blocked_links;
-        let logged = logged
-            .filter(|it| it.loss != Some(LossReason::Cut) || blocked.is_blocked(it.from, it.to));
-        losses.extend(logged.map(|it| Loss {
-            message: Message { target: RunTarget::Message(it.id).into(), value: report.token(it) },
-            ends: (it.from, it.to),
+        let shown = |it: &LoggedMessage| Shown {
+            transit: it.followed("lost"),
+            token: report.token(it),
             found_down: it.loss == Some(LossReason::Down),
-        }));
-        losses
-    }
-
-    /// Marks the replicas that were down when the episode needed them, and one loss on each link.
-    pub(super) fn draw_faults(&self, pins: &Pins<'_>, scene: &mut Scene) {
-        let (losses, report) = (self.losses(), self.monitor.report(self.run, self.now()));
-        let down: NodeSet = losses.iter().filter(|it| it.found_down).map(|it| it.ends.1).collect();
-        for id in down.iter().filter(|id| self.run.playhead().state(*id).is_some()) {
-            let (target, value) = (report.actor(id), Value::default());
-            let node = Node { target, name: "", value, status: Status::Running, was_down: true };
-            let sides = [Side::Above, Side::Below, Side::Right, Side::Left];
-            node.draw_name(scene, pins.body(id), &sides, &|_| true);
-        }
-        let mut links = Vec::new();
-        // After a restart, the link works again, and the replica's own mark explains the loss.
-        let is_current =
-            |it: &Loss| !it.found_down || self.run.playhead().state(it.ends.1).is_none();
-        for Loss { message, ends: ends @ (from, to), found_down } in
-            losses.into_iter().filter(is_current)
-        {
-            let link = (from.min(to), from.max(to));
-            if links.len() < LOSSES_MAX && !links.contains(&link) && pins.of(from) != pins.of(to) {
-                links.push(link);
-                let path = pins.path(self.monitor, ends, !found_down);
-                // On a short link, a token would be in the way of the next attempt.
-                let has_room =
-                    path.0.distance(path.1) > 4.0 * cast::half_width(&message.value) + 28.0;
-                scene.line(path.0, path.1, Style::stroke(Color::Red, 1.25).dashed());
-                let rect = if has_room {
-                    message.draw_lost(scene, path)
-                } else {
-                    cast::cross(scene, path.1)
-                };
-                let (word, style) =
-                    (tr!("message" => "lost"), TextStyle::new(13.0).middle().color(Color::Red));
-                // A loss at a crashed replica has that replica's mark instead of a word.
-                [-15.0, 15.0].into_iter().filter(|_| !found_down).find_map(|dy| {
-                    try_fit(scene, scene.bounds(), path.1.offset(0.0, dy), &[word], style)
-                });
-                scene.add_hit(
-                    Hit::pointer_only(message.target, tr!("message lost"), rect).symbol("lost"),
-                );
-            }
-        }
+        };
+        lost.map(shown).collect()
     }
 }

@@ -85,7 +85,11 @@ fn draw_peer_timer(
     let (label, shown, color) = if remaining == Time::ZERO {
         (tr!("{name} has no running timeout for {other}"), tr!("timed out"), Color::Red)
     } else {
-        (tr!("{name}'s timeout for {other} expires in {time}"), &*time, Color::Ink)
+        (
+            tr!("{name}'s timeout for {other} expires in {time}"),
+            tr!("state of a peer" => "heard"),
+            Color::Ink,
+        )
     };
     try_fit(scene, rect, rect.center(), &[shown], SMALL.middle().color(color));
     scene.add_hit(
@@ -109,9 +113,10 @@ fn draw_status(
     let hears_majority = 2 * heard > total;
     check_or_cross(scene, at.offset(6.0, 0.0), hears_majority);
     scene.text_middle(at.offset(18.0, 0.0), tr!("{heard} of {total}"), SMALL);
-    let swatch = Rect::around(at.offset(MODE_OFFSET + 6.0, 0.0), 6.0, 6.0);
-    draw_mode_bar(scene, swatch, state.mode() as usize, false);
-    scene.text_middle(at.offset(MODE_OFFSET + 17.0, 0.0), title, SMALL);
+    let bar =
+        Rect::new(at.x + MODE_OFFSET - 4.0, at.y - 11.0, STATUS_WIDTH - MODE_OFFSET - 2.0, 22.0);
+    draw_mode_bar(scene, bar, state.mode() as usize, false);
+    scene.text_middle(bar.center(), title, SMALL.middle());
     let rect = Rect::new(at.x - 4.0, at.y - 12.0, STATUS_WIDTH, 24.0);
     scene.add_hit(
         Hit::new(

@@ -76,6 +76,18 @@ impl Node<'_> {
         body
     }
 
+    /// Returns the record of the node with this id, for a picture without the painter of networks.
+    #[must_use]
+    pub fn record(&self, id: machine::NodeId) -> scene::DrawnNode {
+        let (target, value) = (self.target.clone(), self.value.text.clone());
+        scene::DrawnNode {
+            index: id.index(),
+            target,
+            value,
+            is_crashed: self.status == Status::Crashed,
+        }
+    }
+
     /// Writes the name, and the note "was down", each on the first of `sides` that has no text and
     /// that `has_room` accepts. Returns false if the name has no room.
     pub fn draw_name(

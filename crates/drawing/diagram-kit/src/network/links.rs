@@ -1,7 +1,7 @@
 //! Draws the links, and finds the point on a link at which its messages are lost.
 
-use super::messages::Transit;
-use super::{Body, Painter};
+use super::messages::{Role, Transit};
+use super::{Actor, Body, Painter, Route};
 use crate::cast::{self, Line};
 use crate::target::ClusterTarget;
 use figure::{RunTarget, ServerPair};
@@ -17,21 +17,34 @@ const CUT_LINKS_MAX: usize = 2;
 const FAILED_LINKS_MAX: usize = 60;
 /// The distance of each direction of a one-way link from the middle of that link.
 const LANE_OFFSET: f32 = 4.0;
+/// The distance of the cross of an earlier loss from its link.
+const MARK_OFFSET: f32 = 12.0;
 
 const CUT: Style = Style { alpha: 56, ..HAIRLINE };
 const FAILED: Style = Style::stroke(Color::Red, 1.25).dashed();
 
 /// Draws a link on which messages pass only from the start of `line` to its end.
-pub fn one_way_link(scene: &mut Scene, line @ (from, to): Line) {
-    let [tail, tip] = [from, to].map(|point| cast::aside(point, line, LANE_OFFSET));
-    scene.line(tail, tip.toward(tail, 6.0), Style::stroke(Color::Purple, 1.5));
-    scene.arrow_head(tail, tip, 6.0, Style::fill(Color::Purple));
-    let [start, end] = [to, from].map(|point| cast::aside(point, line, -LANE_OFFSET));
-    scene.line(start, start.lerp(end, LOSS_SHARE), FAILED);
-    cast::cross(scene, start.lerp(end, LOSS_SHARE));
+pub fn one_way_link(scene: &mut Scene, line: Line) {
+    draw_one_way(scene, Route::straight(line), LOSS_SHARE);
+}
+
+/// Draws a link whose messages pass along `route`, and are lost after a share of the way back.
+fn draw_one_way(scene: &mut Scene, route: Route, share: f32) {
+    let (open, blocked) = (route.aside(LANE_OFFSET), route.aside(-LANE_OFFSET).reversed());
+    let shaft = open.shortened((1.0 - open.share_of(6.0)).max(0.01));
+    shaft.draw(scene, Style::stroke(Color::Purple, 1.5));
+    scene.arrow_head(shaft.point(1.0), open.ends.1, 6.0, Style::fill(Color::Purple));
+    blocked.shortened(share).draw(scene, FAILED);
+    cast::cross(scene, blocked.point(share));
 }
 
 impl Painter<'_> {
+    /// Returns the route between two actors for a message, or else for their link.
+    pub(super) fn route(&self, ends: (NodeId, NodeId), message: Option<u32>) -> Option<Route> {
+        let line = self.network.line(ends.0, ends.1)?;
+        self.routes.map_or(Some(Route::straight(line)), |routes| routes(ends, message))
+    }
+
     /// Returns the share of a blocked link after which the first boundary stops its messages.
     fn boundary_stop(&self, (from, to): (NodeId, NodeId), line: Line) -> Option<f32> {
         let stops = self.boundaries.iter().filter_map(|boundary| boundary.stop_on(line));
@@ -46,23 +59,36 @@ impl Painter<'_> {
         is_blocked(from, to) && !self.network.line(from, to).is_some_and(is_explained)
     }
 
-    /// Returns the path of a message. That of a lost message ends where it is lost.
-    pub(super) fn path(&self, message: &Transit) -> Option<Line> {
-        let ends @ (from, to) = message.ends;
-        let line @ (start, end) = self.network.line(from, to)?;
-        let share = if !message.is_lost {
-            1.0
-        } else if self.has_own_cross(ends) {
-            if (self.network.is_blocked)(to, from) { 0.5 } else { LOSS_SHARE }
-        } else if let Some(share) = self.boundary_stop(ends, line) {
+    /// Returns the share of a route after which a message is lost.
+    pub(super) fn loss_share(&self, ends: (NodeId, NodeId), route: Route, is_over: bool) -> f32 {
+        if let Some(share) = self.boundary_stop(ends, route.ends) {
             share
-        } else if message.ended <= self.network.now && self.network.actor(to)?.is_crashed() {
+        } else if self.has_own_cross(ends) {
+            if (self.network.is_blocked)(ends.1, ends.0) { 0.5 } else { LOSS_SHARE }
+        } else if is_over && self.network.actor(ends.1).is_some_and(Actor::is_crashed) {
             // The message has reached a node that cannot take it.
             0.9
         } else {
             LOSS_SHARE
+        }
+    }
+
+    /// Returns the path of a message. That of a lost message ends where it is lost.
+    pub(super) fn path(&self, message: &Transit) -> Option<Route> {
+        let route = self.route(message.ends, Some(message.id))?;
+        if !message.is_lost {
+            return Some(route);
+        }
+        let (ends @ (from, to), is_blocked) = (message.ends, self.network.is_blocked);
+        let share = self.loss_share(ends, route, message.ended <= self.network.now);
+        // The blocked direction of a one-way link has its own lane.
+        let is_one_way = is_blocked(from, to) && !is_blocked(to, from);
+        let offset = match message.role {
+            _ if is_one_way => LANE_OFFSET,
+            Role::Marked if !is_blocked(from, to) => MARK_OFFSET,
+            _ => 0.0,
         };
-        Some((start, start.lerp(end, share)))
+        Some(route.aside(offset).shortened(share))
     }
 
     /// Returns the diagram's links, and the other failed links between nodes.
@@ -88,30 +114,32 @@ impl Painter<'_> {
         let blocked = |(a, b)| [(network.is_blocked)(a, b), (network.is_blocked)(b, a)];
         let cut_count = links.iter().filter(|link| blocked(**link) == [true; 2]).count();
         for (a, b) in links {
-            let (Some(line @ (start, end)), Some(from), Some(to)) =
-                (network.line(a, b), network.actor(a), network.actor(b))
+            let (Some(route), Some(from), Some(to)) =
+                (self.route((a, b), None), network.actor(a), network.actor(b))
             else {
                 continue;
             };
             let symbol = match blocked((a, b)) {
                 [false, false] => {
-                    scene.line(start, end, HAIRLINE);
+                    route.draw(scene, HAIRLINE);
                     "link"
                 }
                 [true, true] if self.has_own_cross((a, b)) => {
-                    scene.line(start, end, FAILED);
-                    cast::cross(scene, start.lerp(end, 0.5));
+                    route.draw(scene, FAILED);
+                    cast::cross(scene, route.point(0.5));
                     "cut"
                 }
                 [true, true] => {
                     let has_loss = losses.iter().any(|it| it.ends == (a, b) || it.ends == (b, a));
                     if has_loss || cut_count <= CUT_LINKS_MAX {
-                        scene.line(start, end, CUT);
+                        route.draw(scene, CUT);
                     }
                     ""
                 }
                 [is_reversed, _] => {
-                    one_way_link(scene, if is_reversed { (end, start) } else { line });
+                    let (open, blocked) =
+                        if is_reversed { (route.reversed(), (a, b)) } else { (route, (b, a)) };
+                    draw_one_way(scene, open, self.loss_share(blocked, open.reversed(), false));
                     "one-way"
                 }
             };
@@ -123,6 +151,7 @@ impl Painter<'_> {
                     true => RunTarget::Link(ServerPair(a.min(b), a.max(b))).into(),
                     false => ClusterTarget::Partition.into(),
                 };
+                let (start, end) = route.main_part();
                 let hit =
                     Hit::pointer_only(target, label, Rect::around(start.lerp(end, 0.42), 6.0, 6.0));
                 scene.add_hit(hit.along(start, end).symbol(symbol));

@@ -1,7 +1,7 @@
 //! Chooses and draws the messages in flight, and the losses that still describe the present.
 
-use super::Painter;
-use crate::cast::{self, Fill, Line, Message, Value};
+use super::{Painter, Route};
+use crate::cast::{self, Fill, Message, Value};
 use crate::lanes::LOST;
 use figure::RunTarget;
 use i18n::tr;
@@ -34,6 +34,9 @@ pub enum Role {
     Routine,
     /// A grey dot with a trail, such as a heartbeat that the picture is about.
     Watched,
+    /// An earlier loss. Its cross is beside its link, so that no later message seems lost, and it
+    /// stays until the links change.
+    Marked,
     /// A token. If it is lost, it stays until the links change or its link carries another token.
     Followed,
 }
@@ -81,7 +84,8 @@ impl<'a> Painter<'a> {
         since >= network.changed_at
             && match (role, is_blocked) {
                 (Role::Routine, true) => false,
-                (Role::Watched, true) => !self.has_own_cross(loss.ends),
+                (Role::Watched | Role::Marked, true) => !self.has_own_cross(loss.ends),
+                (Role::Marked, false) => true,
                 (Role::Followed, _) => !later
                     .any(|it| it.role == Role::Followed && !it.is_lost && it.sent <= network.now),
                 (_, false) => {
@@ -107,7 +111,7 @@ impl<'a> Painter<'a> {
         lost.dedup_by_key(|(role, it)| (*role, it.ends));
         let (mut losses, mut crosses) = (Vec::new(), Vec::<Point>::new());
         for (role, loss) in lost {
-            let Some((_, end)) = self.path(loss) else { continue };
+            let Some(end) = self.path(loss).map(|path| path.point(1.0)) else { continue };
             let is_apart = crosses.iter().all(|cross| cross.distance(end) >= CROSS_GAP);
             if is_apart && losses.len() < LOSSES_MAX && self.is_current(loss, role) {
                 losses.push(loss);
@@ -123,13 +127,22 @@ impl<'a> Painter<'a> {
                 continue;
             };
             let Some(path) = clear_of_texts(scene, path) else { continue };
-            let rect = if index < LOST_TOKENS_MAX
-                && loss.role_in(scene, self.network.now) == Role::Followed
+            if loss.role != Role::Marked {
+                path.draw_lost_way(scene);
+            }
+            let has_token =
+                index < LOST_TOKENS_MAX && loss.role_in(scene, self.network.now) == Role::Followed;
+            // On a short path, a word would hide the link and the cross.
+            let fits = |it: &Value| {
+                let width = 2.0 * cast::half_width(it);
+                width <= 2.0 * cast::MESSAGE_RADIUS || path.share_of(width + CROSS_REACH) <= 1.0
+            };
+            let rect = if let Some(value) =
+                has_token.then(|| (self.network.token)(loss.id)).filter(fits)
             {
-                Message { target: target.into(), value: (self.network.token)(loss.id) }
-                    .draw_lost(scene, path)
+                path.draw_lost(scene, &Message { target: target.into(), value })
             } else {
-                cast::cross(scene, path.1)
+                cast::cross(scene, path.point(1.0))
             };
             if self.network.is_main_run {
                 scene.add_hit(Hit::pointer_only(target, tr!("message lost"), rect).symbol(LOST));
@@ -169,14 +182,14 @@ impl<'a> Painter<'a> {
             };
             let target = RunTarget::Message(message.id);
             let progress = cast::progress(message.sent, message.ended, network.now);
-            let at = path.0.lerp(path.1, progress);
+            let (start, at) = path.chord(progress);
             let is_token = role == Role::Followed
                 && (!is_crowded || scene.beat.key_messages.contains(&target.into()));
             let rect = if is_token {
-                Message { target: target.into(), value: (network.token)(message.id) }
-                    .draw(scene, path, progress)
-            } else if role == Role::Watched {
-                draw_dot(scene, path.0, at)
+                let value = (network.token)(message.id);
+                path.draw_message(scene, &Message { target: target.into(), value }, progress)
+            } else if matches!(role, Role::Watched | Role::Marked) {
+                draw_dot(scene, start, at)
             } else {
                 cast::faint_dot(scene, at)
             };
@@ -193,10 +206,9 @@ impl<'a> Painter<'a> {
 }
 
 /// Shortens the path of a lost message until its cross covers no text, if that is possible.
-fn clear_of_texts(scene: &Scene, (start, end): Line) -> Option<Line> {
-    let ends = (0..8_u8).map(|step| end.lerp(start, f32::from(step) / 10.0));
-    let mut clear = ends.filter(|at| is_free(scene, Rect::around(*at, CROSS_REACH, CROSS_REACH)));
-    clear.next().map(|end| (start, end))
+fn clear_of_texts(scene: &Scene, path: Route) -> Option<Route> {
+    let mut paths = (0..8_u8).map(|step| path.shortened(1.0 - f32::from(step) / 10.0));
+    paths.find(|it| is_free(scene, Rect::around(it.point(1.0), CROSS_REACH, CROSS_REACH)))
 }
 
 /// Draws a watched message that has travelled from `start` to `at`, and returns its rectangle.

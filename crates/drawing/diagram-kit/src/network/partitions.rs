@@ -93,7 +93,8 @@ fn client_spans(
             network.links.contains(&(actor.id, node)) || network.links.contains(&(node, actor.id))
         };
         let corners = [Point::new(room.x, room.y), Point::new(room.right(), room.bottom())];
-        nodes.iter().any(is_linked).then(|| corners.map(coordinate).into())
+        let is_in_the_way = network.area.overlaps(room) && nodes.iter().any(is_linked);
+        is_in_the_way.then(|| corners.map(coordinate).into())
     })
 }
 
@@ -102,12 +103,19 @@ impl Painter<'_> {
         let Network { area, changed_at, names_partition, is_main_run, .. } = *self.network;
         let style = scene.typography().label.bold().color(Color::Red);
         for boundary in &self.boundaries {
-            let (mut start, end) = boundary.line;
+            let (mut start, mut end) = boundary.line;
             let name = if boundary.is_two_way { tr!("partition") } else { tr!("one-way") };
             if names_partition || !boundary.is_two_way {
                 if boundary.is_vertical() {
-                    try_fit(scene, area, start.offset(0.0, LABEL_HEIGHT / 2.0), &[name], style);
-                    start.y += LABEL_HEIGHT;
+                    let mut write =
+                        |at: Point, dy| try_fit(scene, area, at.offset(0.0, dy), &[name], style);
+                    if write(start, LABEL_HEIGHT / 2.0).is_none()
+                        && write(end, -LABEL_HEIGHT / 2.0).is_some()
+                    {
+                        end.y -= LABEL_HEIGHT;
+                    } else {
+                        start.y += LABEL_HEIGHT;
+                    }
                 } else {
                     let width = extent(start, name, style).w;
                     try_fit(scene, area, start.offset(width / 2.0 + 1.0, 0.0), &[name], style);

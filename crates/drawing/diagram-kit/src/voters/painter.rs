@@ -14,7 +14,7 @@ use machine::{NodeId, Time};
 use protocols::consensus::voters::VOTERS;
 use scene::label::try_fit;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Point, Rect, Scene, Style};
+use scene::{Color, DrawnNetwork, DrawnNode, Hit, Point, Rect, Scene, Style};
 
 /// The largest size of the drawing.
 const SIZE_MAX: (f32, f32) = (780.0, 440.0);
@@ -95,6 +95,8 @@ impl Painter<'_> {
             }
             self.draw_voter(scene, voter);
         }
+        let voters = super::all().map(|voter| self.record(voter));
+        scene.networks.push(DrawnNetwork::new(now.as_us(), voters.collect()));
         deliveries.clone().for_each(|it| self.draw_delivery(scene, it));
         // One label explains all late votes.
         let mut late =
@@ -274,6 +276,20 @@ impl Painter<'_> {
         let RoundPicture { rounds, now, .. } = *self.picture;
         rounds.is_crashed(voter, now)
             && self.round.results[voter.index()].is_none_or(|(at, _)| at > now)
+    }
+
+    /// Returns the state of a voter's latest circle: its result, or else its vote.
+    fn record(&self, voter: NodeId) -> DrawnNode {
+        let RoundPicture { rounds, now, .. } = *self.picture;
+        let circles = [self.round.results, self.round.votes].map(|all| all[voter.index()]);
+        let latest = circles.into_iter().flatten().find(|(at, _)| *at <= now);
+        let value = latest.map(|(at, value)| rounds.decision(voter, at).unwrap_or(value));
+        DrawnNode {
+            index: voter.index(),
+            target: actor(voter).into(),
+            value: value.map(bit).unwrap_or_default().to_string(),
+            is_crashed: rounds.is_crashed(voter, now),
+        }
     }
 
     fn draw_voter(&self, scene: &mut Scene, voter: NodeId) {

@@ -2,6 +2,7 @@
 
 use crate::cluster::{ClientOperation, SHOWN_KEY, newest_value, text};
 use diagram_kit::cast::{Client, Status};
+use diagram_kit::network::{Actor, Body, ClientBody};
 use diagram_kit::parts::text::attributes;
 use figure::RunTarget;
 use figure::names::node::marked;
@@ -83,6 +84,14 @@ impl ClientBox {
     /// Returns the accessible name of the box, given the client's name and its home replica.
     pub fn label(&self, name: &str, home: NodeId) -> String {
         attributes(&[name, &tr!("connected to {home}", home = marked(home)), &self.activity[0]])
+    }
+
+    /// Returns the client for the painter of networks. `names` has its name, and its id.
+    pub fn actor(&self, (id, room): (NodeId, Rect), names: [&str; 2], label: String) -> Actor {
+        let (captions, outcome) = (names.map(str::to_owned).to_vec(), self.activity.to_vec());
+        let body = Body::Client(ClientBody { room, captions, outcome, color: self.color });
+        let (target, name) = (RunTarget::Process(names[1]).into(), names[0].to_owned());
+        Actor { id, target, name, label, symbol: "client", body }
     }
 
     /// Draws the client into `room`. `names` has its name, and the id that replaces a long name.

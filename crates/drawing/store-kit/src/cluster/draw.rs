@@ -10,7 +10,7 @@ pub mod large_cluster;
 mod logs;
 mod messages;
 mod replicas;
-mod server;
+pub(super) mod server;
 pub mod strip;
 mod triangle;
 mod two_sides;
@@ -34,7 +34,7 @@ use sim::NodeNames;
 
 pub use entries::draw_log_sample;
 pub use groups::groups as replica_groups;
-pub use server::{draw_server, node as server_node};
+pub use server::node as server_node;
 pub use zones::Layout;
 
 /// The data that the views draw.

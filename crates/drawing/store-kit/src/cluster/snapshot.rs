@@ -4,8 +4,10 @@
 use super::config::Run;
 use super::store::{self, LogView, MessageKind, ObservableStore, Role, ServerView};
 use diagram_kit::network::{self, Transit};
+use figure::RunTarget;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Process, ProcessDisk, Timer, Value};
+use scene::Scene;
 use sim::{BlockedLinks, ProcessState};
 
 /// The state of a cluster at one time.
@@ -99,6 +101,30 @@ impl Snapshot {
         &self,
         role_of: &dyn Fn(&Transit, MessageKind) -> network::Role,
     ) -> Vec<Transit> {
+        self.messages().map(|(it, kind)| Transit { role: role_of(&it, kind), ..it }).collect()
+    }
+
+    /// Returns the [`Self::transits`] that are not routine, and the key messages of the scene. Those
+    /// that `has_token` rejects are faint dots.
+    pub fn notable_transits(
+        &self,
+        scene: &Scene,
+        has_token: &dyn Fn(&Transit, MessageKind) -> bool,
+    ) -> Vec<Transit> {
+        let is_notable = |(it, kind): &(Transit, MessageKind)| {
+            (it.is_lost || it.ended > self.at)
+                && (!self.is_routine(*kind, it.ends, it.sent)
+                    || scene.beat.key_messages.contains(&RunTarget::Message(it.id).into()))
+        };
+        let with_role = |(it, kind)| match has_token(&it, kind) {
+            true => Transit { role: network::Role::Followed, ..it },
+            false => it,
+        };
+        self.messages().filter(is_notable).map(with_role).collect()
+    }
+
+    /// Returns each message in the role of a routine one, with its kind.
+    fn messages(&self) -> impl Iterator<Item = (Transit, MessageKind)> {
         let in_flight = self.in_flight.iter().map(|it| {
             // A message that is due now is still in flight.
             (it.id, it.ends, it.sent, it.due.max(self.at + Time::us(1)), it.will_be_lost, it.kind)
@@ -107,10 +133,9 @@ impl Snapshot {
         let ended = ended.map(|it| (it.id, it.ends, it.sent, it.ended, it.lost, it.kind));
         let transit = |(id, ends, sent, ended, is_lost, kind)| {
             let (role, symbol) = (network::Role::Routine, store::message_symbol(kind));
-            let transit = Transit { id, ends, sent, ended, is_lost, role, symbol };
-            Transit { role: role_of(&transit, kind), ..transit }
+            (Transit { id, ends, sent, ended, is_lost, role, symbol }, kind)
         };
-        in_flight.chain(ended).map(transit).collect()
+        in_flight.chain(ended).map(transit)
     }
 
     /// Returns the set of all servers.

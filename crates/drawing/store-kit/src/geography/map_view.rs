@@ -3,21 +3,21 @@
 
 use super::pins::move_apart;
 use super::trip::{BADGE_RADIUS, LEGS_MAX, Leg, Term, Trip, draw_badge, draw_terms};
-use super::{Map, Pins, Projection, ROUTE, Sites};
+use super::{Map, Pins, Projection, ROUTE, Sites, Traffic};
 use crate::cluster::client_box::ClientBox;
 use crate::cluster::{
-    ClusterMonitor, MessageKind, ObservableStore, Role, Run, SHOWN_KEY, message_style,
-    newest_value, text,
+    ClusterMonitor, MessageKind, ObservableStore, Role, Run, SHOWN_KEY, newest_value, text,
 };
-use diagram_kit::cast::{self, Fill, Message, Value};
+use diagram_kit::cast::{self, Fill, Value};
+use diagram_kit::network::{Network, Transit};
 use diagram_kit::parts::label::{extent, is_free, try_fit};
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use diagram_kit::plot::Plot;
 use diagram_kit::target::MapTarget;
-use figure::{LegendSymbol, RunTarget};
+use figure::LegendSymbol;
 use geo::Coordinates;
 use i18n::tr;
-use machine::NodeId;
+use machine::{NodeId, NodeSet};
 use scene::layout::Span::{Fixed, Share};
 use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 
@@ -87,40 +87,57 @@ impl<S: ObservableStore> MapView<'_, S> {
         terms.extend(self.draw_better_route(&points, &pins, scene));
         // Under steady traffic, the client is already busy with a later request than the heading's.
         let blank = ClientBox { activity: Default::default(), color: Color::Muted };
-        pins.draw(self.run, self.monitor, (!self.is_scripted).then_some(&blank), scene);
+        let traffic = Traffic {
+            messages: self.transits(scene),
+            token: &|id| self.monitor.message_token(self.run, id),
+            restarted: NodeSet::default(),
+            own_outcome: (!self.is_scripted).then_some(&blank),
+        };
         let is_unused = |region: &usize| !scene.print && !sites.servers.contains(region);
         let unused: Vec<usize> = (0..regions.len()).filter(is_unused).collect();
         marks.extend(unused.iter().map(|region| points[*region]));
-        let mut room = pins.draw_names(self.monitor, &marks, &|it| self.note(it), scene);
-        for (index, leg) in trip.legs.iter().take(LEGS_MAX).enumerate() {
-            // On a crowded map, a name may have taken the place. The term names the regions too.
-            let at = badge_position(leg, &pins);
-            if is_free(scene, Rect::around(at, BADGE_RADIUS - 2.0, BADGE_RADIUS - 1.0)) {
-                draw_badge(index + 1, at, scene);
+        let mut boundaries = Vec::new();
+        pins.draw((self.run, self.monitor), traffic, scene, &mut |network, scene| {
+            boundaries = network.boundaries();
+            marks.extend(self.draw_blocked_request(&trip, network, scene));
+            let mut room =
+                pins.draw_names(self.monitor, &boundaries, &marks, &|it| self.note(it), scene);
+            draw_badges(&trip, &pins, scene);
+            self.draw_better_leader(&points, &pins, &mut room, scene);
+            for region in &unused {
+                self.draw_unused_region(*region, points[*region], &room, scene);
             }
-        }
-        if let Some(region) = self.better_leader.filter(|region| !sites.servers.contains(region)) {
-            let text = format!("{}\n{}", regions[region].label(), tr!("better leader"));
-            let at = points[region];
-            room.draw_callout(scene, (&text, Color::Ink), at, Point::new(12.0, -8.0));
-            scene.circle(at, 7.0, Style::fill(Color::Yellow).outlined(Color::Ink, 1.75));
-        }
-        if let Some(region) = self.better_leader {
-            room.keep_clear(pins.of(sites.home(sites.own_client_index)), points[region]);
-        }
-        for region in &unused {
-            self.draw_unused_region(*region, points[*region], &room, scene);
-        }
+        });
         if is_full {
             let footer = footer.inset(12.0, 4.0).split_top(5.0).1;
-            match pins.boundary(self.monitor) {
-                Some(line) if terms.is_empty() => self.draw_sides(&pins, line.x, footer, scene),
+            match boundaries[..] {
+                [line] if terms.is_empty() && line.h > line.w => {
+                    self.draw_sides(&pins, line.center().x, footer, scene);
+                }
                 _ => draw_terms(&terms, footer, scene),
             }
             self.draw_key(!unused.is_empty(), key.inset(12.0, 2.0), scene);
         }
-        self.draw_flights(&pins, scene);
         true
+    }
+
+    /// Marks the region that is a better place for the leader, if there is one.
+    fn draw_better_leader(
+        &self,
+        points: &[Point],
+        pins: &Pins<'_>,
+        room: &mut Plot,
+        scene: &mut Scene,
+    ) {
+        let Some(region) = self.better_leader else { return };
+        let (sites, at) = (self.sites, points[region]);
+        if !sites.servers.contains(&region) {
+            let text =
+                format!("{}\n{}", sites.matrix.regions()[region].label(), tr!("better leader"));
+            room.draw_callout(scene, (&text, Color::Ink), at, Point::new(12.0, -8.0));
+            scene.circle(at, 7.0, Style::fill(Color::Yellow).outlined(Color::Ink, 1.75));
+        }
+        room.keep_clear(pins.of(sites.home(sites.own_client_index)), at);
     }
 
     /// Draws the land around the regions in use, and returns the position of every region. Close
@@ -204,7 +221,7 @@ impl<S: ObservableStore> MapView<'_, S> {
         let mut marks = Vec::new();
         for leg in &trip.legs {
             let (sender, receiver) = leg.first.ends;
-            let (from, to) = pins.path(self.monitor, leg.first.ends, false);
+            let (from, to) = pins.path(leg.first.ends);
             let [start, end] = [from.toward(to, 5.0), to.toward(from, 5.0)];
             for (from, to) in [(start, end), (end, start)].into_iter().take(leg.messages as usize) {
                 let (dx, dy) = sideways(from, to, LANE_OFFSET);
@@ -217,17 +234,29 @@ impl<S: ObservableStore> MapView<'_, S> {
         if trip.legs.is_empty() {
             add_hit(self.sites.own_client(), home, scene);
         }
-        if let Some(leader) = trip.unreachable_leader() {
-            let (from, stop) = (pins.of(home), pins.stop(self.monitor, (home, leader)));
-            let (cross, red) = (stop.toward(from, 16.0), Style::stroke(Color::Red, 2.5));
-            scene.line(from, cross.toward(from, 18.0), red);
-            scene.arrow_head(from, cross.toward(from, 11.0), 6.5, Style::fill(Color::Red));
-            cast::cross(scene, cross);
-            let label = tr!("The request cannot reach the leader.");
-            scene.add_hit(link_hit(MapTarget::AwaitedRoute, label, from, cross));
-            marks.extend((1..=8_u8).map(|step| from.lerp(cross, f32::from(step) / 8.0)));
-        }
         marks
+    }
+
+    /// Draws a request that cannot reach the leader, and returns the points that names must avoid.
+    fn draw_blocked_request(
+        &self,
+        trip: &Trip<'_>,
+        network: &Network<'_>,
+        scene: &mut Scene,
+    ) -> Vec<Point> {
+        let home = self.sites.home(self.sites.own_client_index);
+        let Some(leader) = trip.unreachable_leader() else { return Vec::new() };
+        let (Some((from, _)), Some(cross)) =
+            (network.line(home, leader), network.loss_point((home, leader)))
+        else {
+            return Vec::new();
+        };
+        scene.line(from, cross.toward(from, 18.0), Style::stroke(Color::Red, 2.5));
+        scene.arrow_head(from, cross.toward(from, 11.0), 6.5, Style::fill(Color::Red));
+        cast::cross(scene, cross);
+        let label = tr!("The request cannot reach the leader.");
+        scene.add_hit(link_hit(MapTarget::AwaitedRoute, label, from, cross));
+        (1..=8_u8).map(|step| from.lerp(cross, f32::from(step) / 8.0)).collect()
     }
 
     /// Draws the way from the client to the better place for the leader, and returns its term.
@@ -313,36 +342,32 @@ impl<S: ObservableStore> MapView<'_, S> {
         }
     }
 
-    /// Draws the messages between regions, except routine ones. The reader's get labels first.
-    fn draw_flights(&self, pins: &Pins<'_>, scene: &mut Scene) {
-        let snapshot = self.monitor.snapshot();
-        let home = self.sites.home(self.sites.own_client_index);
-        let mut flights: Vec<_> = snapshot.in_flight.iter().collect();
-        flights.retain(|it| {
-            self.sites.is_between_regions(it.ends)
-                && (!snapshot.is_routine(it.kind, it.ends, it.sent)
-                    || scene.beat.key_messages.contains(&RunTarget::Message(it.id).into()))
+    /// Returns the messages between regions, except routine ones. The reader's get tokens first.
+    fn transits(&self, scene: &Scene) -> Vec<Transit> {
+        let (snapshot, home) =
+            (self.monitor.snapshot(), self.sites.home(self.sites.own_client_index));
+        let mut tokens: Vec<_> = snapshot.in_flight.iter().collect();
+        tokens.retain(|it| {
+            self.is_scripted
+                && it.kind != MessageKind::Ack
+                && self.sites.is_between_regions(it.ends)
+                && !snapshot.is_routine(it.kind, it.ends, it.sent)
         });
-        // Acknowledgements have no label, and go beneath the other messages.
-        machine::sort_by_key(&mut flights, |it| {
-            (it.kind != MessageKind::Ack, it.ends.0 != home && it.ends.1 != home, it.id)
-        });
-        let mut labels = 0;
-        for flight in flights {
-            let path = pins.path(self.monitor, flight.ends, flight.will_be_lost);
-            let share = cast::progress(flight.sent, flight.due, snapshot.at);
-            let target = RunTarget::Message(flight.id).into();
-            let has_token = scene.beat.key_messages.contains(&target)
-                || self.is_scripted && labels < LABELS_MAX && flight.kind != MessageKind::Ack;
-            let rect = if has_token {
-                labels += 1;
-                let value = self.monitor.message_token(self.run, flight.id);
-                Message { target, value }.draw(scene, path, share)
-            } else {
-                cast::faint_dot(scene, path.0.lerp(path.1, share))
-            };
-            let hit = Hit::pointer_only(RunTarget::Message(flight.id), tr!("message"), rect);
-            scene.add_hit(hit.symbol(message_style(flight.kind).symbol));
+        machine::sort_by_key(&mut tokens, |it| (it.ends.0 != home && it.ends.1 != home, it.id));
+        tokens.truncate(LABELS_MAX);
+        let has_token = |message: &Transit, _| tokens.iter().any(|it| it.id == message.id);
+        let mut transits = snapshot.notable_transits(scene, &has_token);
+        transits.retain(|it| self.sites.is_between_regions(it.ends));
+        transits
+    }
+}
+
+/// Numbers the legs of the request. On a crowded map, a name may have taken a number's place.
+fn draw_badges(trip: &Trip<'_>, pins: &Pins<'_>, scene: &mut Scene) {
+    for (index, leg) in trip.legs.iter().take(LEGS_MAX).enumerate() {
+        let at = badge_position(leg, pins);
+        if is_free(scene, Rect::around(at, BADGE_RADIUS - 2.0, BADGE_RADIUS - 1.0)) {
+            draw_badge(index + 1, at, scene);
         }
     }
 }

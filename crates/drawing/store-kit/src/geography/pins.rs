@@ -7,22 +7,34 @@ mod clients;
 
 use super::Sites;
 use crate::cluster::client_box::ClientBox;
-use crate::cluster::{ClusterMonitor, ObservableStore, Role, Run, draw_partition_mark};
-use diagram_kit::cast::{self, Client, Line};
+use crate::cluster::{ClusterMonitor, ObservableStore, Role, Run};
+use diagram_kit::cast::{Client, Line, Value};
+use diagram_kit::network::{Body, Network, Role::Followed, Transit};
 use diagram_kit::parts::pill::pill;
 use diagram_kit::plot::Plot;
-use diagram_kit::target::ClusterTarget;
 use figure::names::node;
 use i18n::tr;
-use machine::{NodeId, Time};
+use machine::{NodeId, NodeSet, Time};
 use scene::metrics::text_width;
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
+use scene::{Color, Point, Rect, Scene, Style, TextStyle, number};
 
 /// The colour of the messages that a request waits for.
 pub const ROUTE: Color = Color::Cyan;
 const TEXT: TextStyle = TextStyle::new(13.0).bold().middle();
 /// The room around a replica for the ring of a leader.
 const RING: f32 = 5.0;
+
+/// The part of a run that a map shows besides its replicas and its clients.
+pub struct Traffic<'a> {
+    /// The messages, each with its importance.
+    pub messages: Vec<Transit>,
+    /// The function that returns the token of a message.
+    pub token: &'a dyn Fn(u32) -> Value,
+    /// The replicas that run again after a crash that has lost one of those messages.
+    pub restarted: NodeSet,
+    /// The outcome of the reader's client, in place of its last one.
+    pub own_outcome: Option<&'a ClientBox>,
+}
 
 /// The positions of the replicas and of the clients that are drawn.
 pub struct Pins<'a> {
@@ -63,87 +75,69 @@ impl<'a> Pins<'a> {
         self.room(node).map_or(Rect::around(self.of(node), self.radius, self.radius), Client::body)
     }
 
-    /// Returns the path of a message between the outlines of two nodes. A message that `stops` on its
-    /// way has a shorter path.
-    pub fn path(&self, monitor: &ClusterMonitor, ends: (NodeId, NodeId), stops: bool) -> Line {
+    /// Returns the line between the outlines of two nodes.
+    pub fn path(&self, ends: (NodeId, NodeId)) -> Line {
         let (from, to) = (self.of(ends.0), self.of(ends.1));
         // A steep path ends before the texts above and below a client.
         let is_steep = (to.y - from.y).abs() > (to.x - from.x).abs();
         let outline = |node| self.room(node).filter(|_| is_steep).unwrap_or(self.body(node));
         let reach = |node| (outline(node).h / 2.0).min(from.distance(to) * 0.45);
-        let end = if stops { self.stop(monitor, ends) } else { to.toward(from, reach(ends.1)) };
-        (from.toward(to, reach(ends.0)), end)
+        (from.toward(to, reach(ends.0)), to.toward(from, reach(ends.1)))
     }
 
-    /// Returns the room of the line that separates the sides of a partition, if one side lies to
-    /// the west of the other.
-    pub fn boundary(&self, monitor: &ClusterMonitor) -> Option<Rect> {
-        let blocked = &monitor.snapshot().blocked_links;
-        let is_cut = |(a, b)| blocked.is_blocked(a, b) || blocked.is_blocked(b, a);
-        let (mut west, mut east) = (f32::MIN, f32::MAX);
-        for (a, b) in self.links().filter(|link| is_cut(*link)) {
-            let (a, b) = (self.of(a).x, self.of(b).x);
-            (west, east) = (west.max(a.min(b)), east.min(a.max(b)));
-        }
-        if !self.links().any(is_cut) || east - west < 2.0 * (self.radius + RING) + 12.0 {
-            return None;
-        }
-        let x = west.midpoint(east);
-        let crosses = |(a, b)| (self.of(a).x < x) != (self.of(b).x < x);
-        let line = Rect::new(x - 4.0, self.area.y + 24.0, 8.0, (self.area.h - 30.0).max(1.0));
-        self.links().all(|link| crosses(link) == is_cut(link)).then_some(line)
+    /// Returns a node, or the nearest replica of a client that has no pin.
+    fn pinned(&self, node: NodeId) -> NodeId {
+        let client = node.index().checked_sub(self.servers.len());
+        client.filter(|_| self.room(node).is_none()).map_or(node, |it| self.sites.home(it))
     }
 
-    /// Returns the point at which a lost message stops: at the boundary, or else halfway.
-    pub fn stop(&self, monitor: &ClusterMonitor, (from, to): (NodeId, NodeId)) -> Point {
-        let (from, to) = (self.of(from), self.of(to));
-        let share = self.boundary(monitor).map(|line| (line.center().x - from.x) / (to.x - from.x));
-        from.lerp(to, share.filter(|share| (0.0..1.0).contains(share)).unwrap_or(0.5))
-    }
-
-    /// Draws the boundary of a partition, or else a mark on each blocked link. A new boundary
-    /// has only the `share` of its length.
-    fn draw_partition(&self, monitor: &ClusterMonitor, share: f32, scene: &mut Scene) {
-        let label = tr!("Messages between these regions are lost.");
-        let hit = |rect| Hit::pointer_only(ClusterTarget::Partition, label, rect).symbol("cut");
-        if let Some(line) = self.boundary(monitor) {
-            let ends = [line.y, line.bottom()].map(|y| Point { y, ..line.center() });
-            cast::zigzag(scene, ends.into(), share, &[]);
-            scene.add_hit(hit(line));
-            return;
-        }
-        let blocked = &monitor.snapshot().blocked_links;
-        for (a, b) in self.links() {
-            if blocked.is_blocked(a, b) || blocked.is_blocked(b, a) {
-                let (from, to) = (self.of(a), self.of(b));
-                let rect = Rect::around(from.lerp(to, 0.5), 6.0, 8.0);
-                scene.line(from, to, Style::stroke(Color::Red, 1.0).dashed());
-                draw_partition_mark(scene, rect.center());
-                scene.add_hit(hit(rect));
-            }
-        }
-    }
-
-    /// Draws the partition, the replicas and the clients. `own_outcome` replaces the last outcome of
-    /// the reader's client.
+    /// Draws the replicas, the clients, the faults and the `traffic` with the painter of networks.
+    /// `annotate` adds the names and the marks of a picture.
     pub fn draw<S: ObservableStore>(
         &self,
-        run: &Run<S>,
-        monitor: &ClusterMonitor,
-        own_outcome: Option<&ClientBox>,
+        (run, monitor): (&Run<S>, &ClusterMonitor),
+        mut traffic: Traffic<'_>,
         scene: &mut Scene,
+        annotate: &mut dyn FnMut(&Network<'_>, &mut Scene),
     ) {
-        let report = monitor.report(run, monitor.snapshot().at);
-        let change = report.record.connectivity_changes.iter().rfind(|it| it.at <= report.now);
-        let share = change.map_or(1.0, |it| scene.beat.grown_share(it.at.as_us()));
-        self.draw_partition(monitor, share, scene);
-        for (client, _) in &self.clients {
-            let home = self.sites.home(client.index() - self.servers.len());
-            let (from, to) = self.path(monitor, (*client, home), false);
-            scene.line(from, to, scene::HAIRLINE);
+        let (snapshot, circles) = (monitor.snapshot(), (&self.servers[..], self.radius));
+        let report = monitor.report(run, snapshot.at);
+        let mut actors = monitor.server_actors(run, circles, scene);
+        for actor in &mut actors {
+            if let Body::Node(node) = &mut actor.body {
+                node.was_down = traffic.restarted.contains(actor.id);
+            }
         }
-        monitor.draw_servers(run, &self.servers, self.radius, scene);
-        self.draw_clients(&report, own_outcome, scene);
+        actors.extend(self.client_actors(&report, traffic.own_outcome));
+        let home = |client: NodeId| self.sites.home(client.index() - self.servers.len());
+        let mut links: Vec<_> = self.clients.iter().map(|(id, _)| (*id, home(*id))).collect();
+        for message in &mut traffic.messages {
+            let (from, to) = (self.pinned(message.ends.0), self.pinned(message.ends.1));
+            message.ends = (from, to);
+            // A lost token needs a line, which shows where it was going.
+            let is_new = from != to && !links.contains(&(from, to)) && !links.contains(&(to, from));
+            if message.is_lost && message.role == Followed && message.sent <= report.now && is_new {
+                links.push((from, to));
+            }
+        }
+        traffic.messages.retain(|it| it.ends.0 != it.ends.1);
+        let change = report.record.connectivity_changes.iter().rfind(|it| it.at <= report.now);
+        let network = Network {
+            now: report.now,
+            area: self.area.inset(0.0, 3.0),
+            actors,
+            links,
+            is_blocked: &|from, to| snapshot.blocked_links.is_blocked(from, to),
+            changed_at: change.map_or(Time::ZERO, |it| it.at),
+            messages: traffic.messages,
+            token: traffic.token,
+            names_partition: true,
+            is_main_run: true,
+        };
+        network.draw(scene, &mut |scene| {
+            monitor.mark_servers(run, circles, scene);
+            annotate(&network, scene);
+        });
     }
 
     /// Names each replica's region, clear of the `dots` and of the links that requests may take, so
@@ -152,6 +146,7 @@ impl<'a> Pins<'a> {
     pub fn draw_names(
         &self,
         monitor: &ClusterMonitor,
+        boundaries: &[Rect],
         dots: &[Point],
         note: &dyn Fn(usize) -> Option<String>,
         scene: &mut Scene,
@@ -160,6 +155,12 @@ impl<'a> Pins<'a> {
         let mut room = Plot::over(self.area);
         room.occupied.extend(self.servers.iter().map(|at| Rect::around(*at, reach, reach)));
         room.occupied.extend(self.clients.iter().map(|(_, room)| *room));
+        // The painter has named each boundary at its start.
+        let name_width = text_width(tr!("partition"), scene.typography().label.bold().font) + 8.0;
+        room.occupied.extend(boundaries.iter().map(|line| {
+            let x = if line.h > line.w { line.center().x - name_width / 2.0 } else { line.x };
+            Rect::new(x, line.y - 3.0, name_width + 8.0, 30.0)
+        }));
         let pin_count = room.occupied.len();
         room.occupied.extend(dots.iter().map(|at| Rect::around(*at, 5.0, 5.0)));
         let is_leader = |index: usize| monitor.snapshot().nodes[index].server.role == Role::Leader;
@@ -171,9 +172,8 @@ impl<'a> Pins<'a> {
             let home = self.of(self.sites.home(client.index() - self.servers.len()));
             room.keep_clear(home, rect.center());
         }
-        let boundary = self.boundary(monitor);
-        room.occupied.extend(boundary);
-        if let Some(line) = boundary {
+        room.occupied.extend(boundaries);
+        if let Some(line) = boundaries.first().filter(|it| it.h > it.w) {
             let home = self.of(self.sites.home(self.sites.own_client_index));
             let same_side = self.servers.iter().filter(|at| (at.x < line.x) == (home.x < line.x));
             same_side.for_each(|at| room.keep_clear(home, *at));
@@ -199,18 +199,13 @@ impl<'a> Pins<'a> {
             if ![&full, &name, region, place].into_iter().any(|text| draw(&mut room, text, scene)) {
                 // On a crowded map, a name may cross a link or need a pointer, but is not left out.
                 room.occupied[links.clone()].fill(Rect::new(0.0, 0.0, 0.0, 0.0));
-                room.occupied.extend(boundary);
+                room.occupied.extend(boundaries);
                 let count = room.occupied.len();
                 room.draw_callout(scene, (place, Color::Ink), *at, toward);
                 if room.occupied.len() == count && !draw(&mut room, &id, scene) {
                     scene.report_dropped(&[region]);
                 }
             }
-        }
-        if let Some(line) = boundary {
-            let anchors =
-                [0.0, 0.3, 1.0].map(|it| Point::new(line.center().x, line.y + it * line.h));
-            room.draw_label(scene, (tr!("partition"), Color::Red), &anchors, Point::new(0.0, -3.0));
         }
         room
     }

@@ -60,6 +60,8 @@ pub struct Abd {
     /// True if each phase contacts only one quorum: the servers whose ids are nearest to the
     /// coordinator's. A retry still contacts all servers.
     pub thrifty: bool,
+    /// A write that goes to all servers even if the register is thrifty.
+    pub write_to_all: Option<OpId>,
 }
 
 /// The policy for when a read writes its value back before it responds.
@@ -92,6 +94,7 @@ impl Abd {
             signed: false,
             adaptive_forgery: false,
             thrifty: false,
+            write_to_all: None,
         }
     }
 

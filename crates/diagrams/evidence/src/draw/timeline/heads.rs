@@ -66,6 +66,7 @@ impl Timeline<'_> {
             Rect::around(at, radius, radius),
         );
         node_body(scene, body, &node.value, node.status);
+        self.nodes.push(node.record(replica));
         // The name is outside the ring.
         let ring = body.inset(-3.0, -3.0);
         // A narrow picture needs the space above its first lane for notes.
@@ -97,6 +98,7 @@ impl Timeline<'_> {
             Node { target: target.into(), name, value, status: Status::Running, was_down: false }
         } else {
             let node = self.node(storage, &label, value);
+            self.nodes.push(node.record(storage));
             scene.add_hit(Hit::new(node.target.clone(), node.name, body));
             node
         };

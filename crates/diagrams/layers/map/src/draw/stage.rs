@@ -132,6 +132,7 @@ impl<'a> Stage<'a> {
         network.draw(scene, &mut |scene| {
             (0..sketch.node_count()).for_each(|index| self.draw_remark(index, now, scene));
         });
+        scene.networks.last_mut().into_iter().for_each(|it| it.is_recording = true);
         // A recorded example offers no actions, and the legend is about the map.
         for hit in &mut scene.hits {
             (hit.focusable, hit.symbol) = (false, "");

@@ -2,15 +2,14 @@
 
 use super::large_cluster::LargeCluster;
 use super::replicas::ANNOTATED_MIN;
-use super::{server, state_symbol, triangle};
+use super::{server, triangle};
 use crate::cluster::episode;
-use crate::cluster::store::Role;
-use diagram_kit::cast::{Node, Side};
-use diagram_kit::network::{Actor, Body, NodeBody};
-use diagram_kit::parts::text::{attributes, name};
+use diagram_kit::cast::Side;
+use diagram_kit::network::{Actor, Body};
+use diagram_kit::parts::text::attributes;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
-use scene::{Rect, Scene};
+use scene::Scene;
 use std::cmp::Reverse;
 
 /// The largest number of replicas whose names are outside their circles.
@@ -33,39 +32,22 @@ impl LargeCluster<'_> {
     }
 
     fn replica(&self, scene: &mut Scene, id: NodeId) -> Actor {
-        let (input, at, radius) = (self.input, self.position(id), self.layout.radius);
-        server::add_value_hit(input, scene, Rect::around(at, radius, radius), id);
-        let Node { target, mut value, status, .. } = server::node(input, id, "");
-        let (letter, mut captions) = (input.names.name(id), Vec::new());
+        let (input, radius) = (self.input, self.layout.radius);
+        let mut actor = server::actor(input, scene, (self.position(id), radius), id);
+        let Body::Node(body) = &mut actor.body else { return actor };
+        let letter = input.names.name(id);
         if self.is_captioned_leader(scene, id) && radius >= CAPTIONED_MIN {
-            captions.push(attributes(&[&letter, tr!("leader")]));
+            body.captions.push(attributes(&[&letter, tr!("leader")]));
         }
         if self.has_names_inside() {
-            value.text = letter;
+            body.value.text =
+                if server::fits_inside(&letter, radius) { letter } else { String::new() };
         } else if radius >= CAPTIONED_MIN {
-            captions.push(letter);
+            body.captions.push(letter);
         }
-        if !server::fits_inside(&value.text, radius) {
-            value.text.clear();
-        }
-        let body = NodeBody {
-            at,
-            radius,
-            captions,
-            side: self.caption_side(id),
-            value,
-            status,
-            was_down: episode::was_down(&self.episode_losses, id),
-            is_leader: self.node(id).server.role == Role::Leader,
-        };
-        Actor {
-            id,
-            target,
-            name: name(input.names, id),
-            label: server::label(input, id),
-            symbol: state_symbol(self.node(id)),
-            body: Body::Node(body),
-        }
+        body.side = self.caption_side(id);
+        body.was_down = episode::was_down(&self.episode_losses, id);
+        actor
     }
 
     /// Returns the side of a replica that is farthest from its links, and has room for a name.

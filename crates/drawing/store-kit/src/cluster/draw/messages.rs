@@ -131,14 +131,7 @@ impl LargeCluster<'_> {
                 .filter(|it| it.invoked <= loss.sent && it.ended.is_none_or(|at| loss.sent <= at));
             is_missing || during.any(|it| !it.answered_by(now))
         };
-        self.episode_losses.iter().filter(move |it| has_effect(it)).map(move |it| Transit {
-            id: it.id,
-            ends: (it.from, it.to),
-            sent: it.sent,
-            ended: it.ended.unwrap_or(now),
-            is_lost: true,
-            role: Role::Followed,
-            symbol: message_symbol(MessageKind::Append),
-        })
+        let losses = self.episode_losses.iter().filter(move |it| has_effect(it));
+        losses.map(|it| it.followed(message_symbol(MessageKind::Append)))
     }
 }

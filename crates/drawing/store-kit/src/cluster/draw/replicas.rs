@@ -96,7 +96,11 @@ impl LargeCluster<'_> {
     /// Marks a candidate that has no room for a tag.
     fn mark_candidate(&self, scene: &mut Scene, id: NodeId) {
         if self.candidates.contains(id) {
-            server::draw_state_mark(scene, (self.position(id), self.layout.radius), self.node(id));
+            server::draw_candidate_mark(
+                scene,
+                (self.position(id), self.layout.radius),
+                self.node(id),
+            );
         }
     }
 

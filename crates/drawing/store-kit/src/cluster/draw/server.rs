@@ -5,8 +5,8 @@ use crate::cluster::snapshot::{ProcessStatus, ProcessView};
 use crate::cluster::store::{NEVER_WRITTEN, Role, SHOWN_KEY};
 use crate::cluster::text;
 use crate::cluster::text_alternative::{role_name, situation};
-use diagram_kit::cast::{self, Fill, Node, Status, Value};
-use diagram_kit::parts::label::{extent, is_free};
+use diagram_kit::cast::{Fill, Node, Side, Status, Value};
+use diagram_kit::network::{Actor, Body, NodeBody};
 use diagram_kit::parts::text::{attributes, name, replica};
 use diagram_kit::target::ClusterTarget;
 use i18n::tr;
@@ -17,25 +17,18 @@ use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, metrics};
 const ROLE_GAP: f32 = 4.0;
 const SELECTION_GAP: f32 = 8.0;
 
-/// Half the size of the smallest hit area.
-const HIT_REACH_MIN: f32 = 9.0;
-
-/// Draws a small replica, as on the world map, with marks for its role and status.
-pub fn draw_server(input: &ViewInput<'_>, scene: &mut Scene, circle: (Point, f32), id: NodeId) {
-    let (at, radius) = circle;
-    let Node { mut value, status, .. } = node(input, id, "");
-    let (state, rect) = (&input.snapshot.nodes[id.index()], Rect::around(at, radius, radius));
-    let style = TextStyle::new(13.0).middle();
-    if !fits_inside(&value.text, radius) || !is_free(scene, extent(at, &value.text, style)) {
+/// Returns a replica without a caption for the painter of networks, and adds the region of its value.
+pub fn actor(input: &ViewInput<'_>, scene: &mut Scene, circle: (Point, f32), id: NodeId) -> Actor {
+    let ((at, radius), state) = (circle, &input.snapshot.nodes[id.index()]);
+    add_value_hit(input, scene, Rect::around(at, radius, radius), id);
+    let Node { target, mut value, status, was_down, .. } = node(input, id, "");
+    if !fits_inside(&value.text, radius) {
         value.text.clear();
     }
-    cast::node_body(scene, rect, &value, status);
-    draw_selection(input, scene, circle, id);
-    add_value_hit(input, scene, rect, id);
-    let bounds = rect.union(Rect::around(at, HIT_REACH_MIN, HIT_REACH_MIN));
-    let hit = Hit::new(target(input.names, id), label(input, id), bounds);
-    scene.add_hit(hit.symbol(state_symbol(state)));
-    draw_state_mark(scene, circle, state);
+    let (captions, side, is_leader) = (Vec::new(), Side::Below, state.server.role == Role::Leader);
+    let body = NodeBody { at, radius, captions, side, value, status, was_down, is_leader };
+    let (name, label, symbol) = (name(input.names, id), label(input, id), state_symbol(state));
+    Actor { id, target, name, label, symbol, body: Body::Node(body) }
 }
 
 /// Returns a replica as the cast draws it. It is solid if it stores the newest value. In a script,
@@ -89,15 +82,10 @@ pub fn add_value_hit(input: &ViewInput<'_>, scene: &mut Scene, rect: Rect, id: N
     }
 }
 
-/// Marks a replica that has no room for a word about its role.
-pub fn draw_state_mark(scene: &mut Scene, (at, radius): (Point, f32), node: &ProcessView) {
-    let ring = Style::stroke(Color::Ink, 1.5);
-    match (node.status, node.server.role) {
-        (ProcessStatus::Running, Role::Leader) => scene.circle(at, radius + ROLE_GAP, ring),
-        (ProcessStatus::Running, Role::Candidate) => {
-            scene.circle(at, radius + ROLE_GAP, ring.dashed());
-        }
-        _ => {}
+/// Marks a candidate that has no room for a word about its role.
+pub fn draw_candidate_mark(scene: &mut Scene, (at, radius): (Point, f32), node: &ProcessView) {
+    if (node.status, node.server.role) == (ProcessStatus::Running, Role::Candidate) {
+        scene.circle(at, radius + ROLE_GAP, Style::stroke(Color::Ink, 1.5).dashed());
     }
 }
 

@@ -3,9 +3,10 @@
 use super::ClusterMonitor;
 use crate::cluster::analysis::newest_value;
 use crate::cluster::config::{self, Run, names};
-use crate::cluster::draw::{ViewInput, draw_server};
+use crate::cluster::draw::{ViewInput, server};
 use crate::cluster::store::ObservableStore;
 use diagram_kit::lanes::longest_span;
+use diagram_kit::network::Actor;
 use figure::run::Run as _;
 use figure::{Frame, View};
 use i18n::tr;
@@ -76,17 +77,32 @@ impl ClusterMonitor {
         }
     }
 
-    /// Draws the replicas at positions that the diagram chooses.
-    pub fn draw_servers<S: ObservableStore>(
+    /// Returns the servers at `positions` for the painter of networks, without captions.
+    pub fn server_actors<S: ObservableStore>(
         &self,
         run: &Run<S>,
-        positions: &[Point],
-        radius: f32,
+        (positions, radius): (&[Point], f32),
+        scene: &mut Scene,
+    ) -> Vec<Actor> {
+        self.with_view_input(run, 1.0, |input| {
+            let actor =
+                |id: NodeId| server::actor(input, scene, (positions[id.index()], radius), id);
+            self.snapshot.all_servers().iter().map(actor).collect()
+        })
+    }
+
+    /// Marks the selected servers and the candidates at `positions`.
+    pub fn mark_servers<S: ObservableStore>(
+        &self,
+        run: &Run<S>,
+        (positions, radius): (&[Point], f32),
         scene: &mut Scene,
     ) {
         self.with_view_input(run, 1.0, |input| {
-            for (index, at) in positions.iter().enumerate() {
-                draw_server(input, scene, (*at, radius), NodeId(index as u8));
+            for id in self.snapshot.all_servers().iter() {
+                let circle = (positions[id.index()], radius);
+                server::draw_selection(input, scene, circle, id);
+                server::draw_candidate_mark(scene, circle, &self.snapshot.nodes[id.index()]);
             }
         });
     }

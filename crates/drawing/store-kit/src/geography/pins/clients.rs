@@ -1,12 +1,13 @@
-//! Places and draws the clients on a map. A client's *room* holds its symbol and its two texts.
+//! Places the clients on a map. A client's *room* holds its symbol and its two texts.
 
 use super::{Pins, RING};
 use crate::cluster::ClusterReport;
 use crate::cluster::client_box::ClientBox;
+use diagram_kit::network::Actor;
 use figure::names::node;
 use i18n::tr;
 use machine::NodeId;
-use scene::{Hit, Point, Rect, Scene};
+use scene::{Point, Rect};
 
 /// The distance between a client and its region, in radii of a replica. A message fits in between.
 const REACH: f32 = 4.8;
@@ -68,25 +69,24 @@ impl Pins<'_> {
         self.clients.iter().find(|(id, _)| *id == client).map(|(_, room)| *room)
     }
 
-    pub(super) fn draw_clients(
+    pub(super) fn client_actors(
         &self,
         report: &ClusterReport<'_>,
         own_outcome: Option<&ClientBox>,
-        scene: &mut Scene,
-    ) {
-        for &(id, room) in &self.clients {
+    ) -> Vec<Actor> {
+        let actor = |&(id, room): &(NodeId, Rect)| {
             let (latest, short) =
                 (ClientBox::new(report.operations(), id, report.now), report.names.name(id));
-            let label = if id == self.sites.own_client() {
-                own_outcome.unwrap_or(&latest).draw(scene, room, [tr!("You"), &short]);
+            if id == self.sites.own_client() {
                 let (client, region) = (node::marked(&short), self.sites.own_region_name());
-                tr!("You: client {client}, in {region}")
+                let label = tr!("You: client {client}, in {region}");
+                own_outcome.unwrap_or(&latest).actor((id, room), [tr!("You"), &short], label)
             } else {
                 let name = report.name(id);
-                latest.draw(scene, room, [&name, &short]);
-                latest.label(&name, self.sites.home(id.index() - self.servers.len()))
-            };
-            scene.add_hit(Hit::new(report.actor(id), label, room).symbol("client"));
-        }
+                let label = latest.label(&name, self.sites.home(id.index() - self.servers.len()));
+                latest.actor((id, room), [&name, &short], label)
+            }
+        };
+        self.clients.iter().map(actor).collect()
     }
 }

@@ -169,7 +169,11 @@ impl StepContext<'_> {
         let PendingOp { op, key, write, phase, contacted } = &mut self.state.pending[index];
         debug_assert!(matches!(phase, Phase::Query(_)), "{op} stores once");
         let silent = contacted.minus(phase.responders());
-        let to = self.server.first_contacts(&self.server.writes, self.me, silent);
+        let to = if self.server.write_to_all == Some(*op) {
+            NodeSet::first(self.server.servers.into())
+        } else {
+            self.server.first_contacts(&self.server.writes, self.me, silent)
+        };
         (*phase, *contacted) = (Phase::Store(copy, NodeSet::default()), to);
         let (op, key, is_write) = (*op, *key, write.is_some());
         self.state.disk.store(key, copy);
