@@ -22,7 +22,7 @@ const BYTES_PER_SECOND: u32 = 9_000_000 / 8;
 /// The round-trip time of the slow network, in milliseconds.
 const ROUND_TRIP: u32 = 60;
 
-/// The factor by which the CPU is slowed down while a page loads.
+/// The factor by which the CPU is slowed down while a page loads, and for the slowed responses.
 const SLOWDOWN: u32 = 4;
 
 /// The number of loads for a time, and for the ratio of two languages, which needs more precision.
@@ -54,7 +54,11 @@ fn main() -> io::Result<()> {
     let mut worst = BTreeMap::new();
     for entry in catalogue::ENTRIES.iter().filter(is_wanted) {
         let loads = load_times(&sites, entry, LOADS).into_iter().zip(&sites);
-        let mut per_site = loads.map(|(loads, site)| [loads, response_times(site, entry)].concat());
+        let mut per_site = loads.map(|(loads, site)| {
+            let [fast, slowed] =
+                [1, SLOWDOWN].map(|slowdown| response_times(site, entry, slowdown));
+            [loads, fast, slowed].concat()
+        });
         let (times, before) =
             (per_site.next().expect("the site"), per_site.next().unwrap_or_default());
         // A page without sliders has no time for them.
@@ -181,15 +185,19 @@ fn load_times(sites: &[String], entry: &Entry, count: usize) -> Vec<[(&'static s
 
 /// Returns the 95th percentiles of a frame's script time and of the time from a slider's move to
 /// the new picture. Frames are measured in the default run, from the moment that a static image
-/// shows. Sliders are measured in the page's opening.
-fn response_times(site: &str, entry: &Entry) -> [(&'static str, f64); 2] {
+/// shows. Sliders are measured in the page's opening. The CPU is slower by the factor `slowdown`.
+fn response_times(site: &str, entry: &Entry, slowdown: u32) -> [(&'static str, f64); 2] {
     let mut figure = entry.open(&Link::default());
     while figure.work(image::SLICE) {}
     let opening = format!("{site}{}/", entry.id);
     let default = format!("{opening}?v=1&t={}", figure.representative_time());
     let browser = instrumented_browser();
-    let measurements =
-        [("frame p95", "frameTimes", default), ("slider p95", "sliderTimes", opening)];
+    browser.devtools("Emulation.setCPUThrottlingRate", &json!({ "rate": slowdown }));
+    let [frame, slider] = match slowdown {
+        1 => ["frame p95", "slider p95"],
+        _ => ["frame p95 on a slowed CPU", "slider p95 on a slowed CPU"],
+    };
+    let measurements = [(frame, "frameTimes", default), (slider, "sliderTimes", opening)];
     measurements.map(|(name, function, address)| {
         browser.open(&address);
         let times = browser.run_async(&format!("return bench.{function}()"), &[]);

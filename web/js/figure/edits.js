@@ -67,8 +67,9 @@ export class Edits {
   }
 
   show() {
-    // A button that appears could move a slider that the reader is dragging.
-    this.figure.controls.free(() => show(this.button, this.#canUndo));
+    // A button that appears could move a slider that the reader is dragging. A change is recorded only after its run
+    // has begun, so an immediate update would hide the button and show it again, which costs a layout.
+    queueMicrotask(() => this.figure.controls.free(() => show(this.button, this.#canUndo)));
   }
 
   undo() {

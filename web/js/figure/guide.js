@@ -1,7 +1,7 @@
 // The caption under the picture, and the state of the guide. guide-steps.js leads through the steps.
 
 import { Commentary } from "./commentary.js";
-import { button, content, h, show, text } from "./dom.js";
+import { assign, button, content, h, show, text } from "./dom.js";
 import { tr } from "../i18n.js";
 import { sentences } from "../sentences.js";
 
@@ -201,7 +201,7 @@ export class Guide {
       if (this.step) this.steps?.renderStep(this.step);
       else this.renderIdle();
       this.frame?.render();
-      for (const el of [this.words, this.asked, this.answers]) el.lang = this.steps?.captionTag ?? this.figure.root.lang;
+      for (const el of [this.words, this.asked, this.answers]) assign(el, "lang", this.steps?.captionTag ?? this.figure.root.lang);
       this.figure.root.classList.toggle("guiding", this.guiding || this.isFramed);
       this.figure.root.classList.toggle("asking", !this.answers.hidden);
       const heading = this.example?.byline ?? "";
@@ -253,7 +253,7 @@ export class Guide {
   fill({ words, asked = "", count = "", label = "", pending = false }) {
     // A screen reader hears a playback that the reader has started, but not the sentences that a drag of the time slider passes.
     const isUnrequested = this.figure.voice.isMuted || (this.figure.cycle?.repeats && this.figure.playing);
-    this.words.ariaLive = isUnrequested || this.figure.transport.range.matches(":active") ? "off" : "polite";
+    assign(this.words, "ariaLive", isUnrequested || this.figure.transport.range.matches(":active") ? "off" : "polite");
     content(this.words, words);
     content(this.asked, asked);
     text(this.count, count);

@@ -9,7 +9,7 @@ import { pressed } from "./keys.js";
 import { offerPanels } from "./offers.js";
 import { lateStyles } from "./late-styles.js";
 import { hasWholeSite } from "../site/addresses.js";
-import { button, h, list, show } from "./shell.js";
+import { attribute, button, h, list, show } from "./shell.js";
 import { Tasks } from "./tasks.js";
 import { ValueColors } from "./value-colors.js";
 import { tr } from "../i18n.js";
@@ -168,7 +168,7 @@ export class Notes {
    * @param {Example | null} open
    */
   showOpen(open) {
-    for (const { example, el } of this.examples ?? []) el.setAttribute("aria-current", String(example === open));
+    for (const { example, el } of this.examples ?? []) attribute(el, "aria-current", String(example === open));
   }
 
   /**

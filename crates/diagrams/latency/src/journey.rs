@@ -7,9 +7,11 @@ use super::diagram::{Store, StoreMsg};
 use consistency::{OpStatus, RegisterOp};
 use diagram_kit::message_log::{LoggedMessage, MessageLog};
 use machine::{Machine, NodeId, Time};
-use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, Value, WireMessage};
+use protocols::store::client::{
+    ClientNote, Key, Note, Op, OpId, Outcome, Pace, Value, WireMessage,
+};
 use protocols::store::{levels, raft, register};
-use sim::{Observer, SimEvent, World};
+use sim::{Input, Intervention, Observer, SimEvent, World};
 use store_kit::cluster::{Cluster, HistoryRecorder, MessageKind, ObservableStore, Run, text};
 
 /// The largest number of events that are traced. Later reads have no journey.
@@ -154,11 +156,18 @@ impl Trace {
     /// Simulates `run` again, and traces the reads of `client`.
     pub fn of(run: &Run<Store>, client: NodeId) -> Self {
         let mut tracer = Tracer { client: Some(client), ..Tracer::default() };
-        let observer: &mut dyn Observer<Cluster<Store>> = &mut tracer;
-        let mut world = World::new(run.setup(), observer);
-        while world.events() < EVENTS_MAX && world.next(run.setup(), run.end(), observer) {}
+        let is_request = |it: &&Input| matches!(it.intervention, Intervention::Command { node, .. } if node == client);
+        // After a script's only request, the rest of the run is heartbeats.
+        let has_one_request = run.setup().machine.workload.pace == Pace::Manual
+            && run.setup().inputs.iter().filter(is_request).count() == 1;
+        let is_done = |tracer: &Tracer| has_one_request && !tracer.trace.reads.is_empty();
+        let mut world = World::new(run.setup(), &mut tracer);
+        while !is_done(&tracer)
+            && world.events() < EVENTS_MAX
+            && world.next(run.setup(), run.end(), &mut tracer)
+        {}
         tracer.mark_stale_reads(client);
-        Self { end: world.now(), ..tracer.trace }
+        Self { end: if is_done(&tracer) { run.end() } else { world.now() }, ..tracer.trace }
     }
 
     /// Counts the faults that had begun or ended by the time `at`.

@@ -7,7 +7,7 @@ use super::followed::is_read;
 use super::requests::{Phases, Request};
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{ClientNote, Op, OpId, Outcome, Value};
-use sim::{BlockedLinks, Setup, World};
+use sim::{BlockedLinks, Observer, Setup, SimEvent, World};
 use store_kit::cluster::{
     self, ClientOperation, Cluster, HistoryAnalysis, LoggedMessage, ObservableStore, Purpose,
     Record, RecordWriter, Role, SHOWN_KEY,
@@ -81,6 +81,26 @@ impl Exchange {
     }
 }
 
+/// The observer of a replay, which also notes the processes whose states may have changed.
+struct Recorder {
+    writer: RecordWriter<ProductStore>,
+    changed: NodeSet,
+}
+
+impl Observer<Cluster<ProductStore>> for Recorder {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<ProductStore>>) {
+        if let SimEvent::Restarted(node, _) = event {
+            self.changed.insert(*node);
+        }
+        self.writer.on_event(at, event);
+    }
+
+    fn on_step(&mut self, world: &World<Cluster<ProductStore>>, node: NodeId) {
+        self.changed.insert(node);
+        self.writer.on_step(world, node);
+    }
+}
+
 /// The record of a replay.
 #[derive(Default)]
 pub struct Replay {
@@ -104,31 +124,33 @@ impl Replay {
     /// last of them, but not before `stop`.
     pub fn new(setup: &RunSetup, followed: &[(OpId, Time)], [tail, stop, end]: [Time; 3]) -> Self {
         let servers = setup.machine.workload.servers;
-        let mut writer =
-            RecordWriter::new(setup.machine.server.clone(), NodeSet::first(servers.into()));
-        let mut world = World::new(setup, &mut writer);
+        let all = NodeSet::first(servers.into());
+        let writer = RecordWriter::new(setup.machine.server.clone(), all);
+        let mut recorder = Recorder { writer, changed: all };
+        let mut world = World::new(setup, &mut recorder);
         let mut replay = Self { values: vec![Vec::new(); servers.into()], ..Self::default() };
-        replay.sample(&world);
+        replay.sample(&world, &mut recorder);
         for &(id, start) in followed {
-            writer.logs_messages = false;
+            recorder.writer.logs_messages = false;
             let before = start.saturating_sub(Time::us(1));
-            while replay.step(&mut world, setup, before, &mut writer) {}
-            writer.logs_messages = true;
+            while replay.step(&mut world, setup, before, &mut recorder) {}
+            recorder.writer.logs_messages = true;
             let (mut until, mut seen) = (end, 0);
             loop {
-                for (at, note) in &writer.record.history[seen..] {
+                for (at, note) in &recorder.writer.record.history[seen..] {
                     if matches!(note, ClientNote::Returned(returned, _) if *returned == id) {
                         until = end.min(*at + tail);
                     }
                 }
-                seen = writer.record.history.len();
-                if !replay.step(&mut world, setup, until, &mut writer) {
+                seen = recorder.writer.record.history.len();
+                if !replay.step(&mut world, setup, until, &mut recorder) {
                     break;
                 }
             }
         }
-        writer.logs_messages = false;
-        while replay.step(&mut world, setup, stop, &mut writer) {}
+        recorder.writer.logs_messages = false;
+        while replay.step(&mut world, setup, stop, &mut recorder) {}
+        let writer = recorder.writer;
         replay.end = if world.events() < EVENTS_MAX { Time::MAX } else { world.now() };
         let changes = writer.record.connectivity_changes.iter();
         replay.connectivity = changes.map(|it| (it.at, it.blocked.clone())).collect();
@@ -199,20 +221,23 @@ impl Replay {
         world: &mut World<Cluster<ProductStore>>,
         setup: &RunSetup,
         until: Time,
-        writer: &mut RecordWriter<ProductStore>,
+        recorder: &mut Recorder,
     ) -> bool {
-        let has_stepped =
-            world.now() <= until && world.events() < EVENTS_MAX && world.next(setup, until, writer);
+        let has_stepped = world.now() <= until
+            && world.events() < EVENTS_MAX
+            && world.next(setup, until, recorder);
         let is_due = world.events() < EXACT_EVENTS || world.events().is_multiple_of(SAMPLE_EVENTS);
-        if writer.logs_messages || !has_stepped || is_due {
-            self.sample(world);
+        if recorder.writer.logs_messages || !has_stepped || is_due {
+            self.sample(world, recorder);
         }
         has_stepped
     }
 
-    fn sample(&mut self, world: &World<Cluster<ProductStore>>) {
-        for (node, changes) in self.values.iter_mut().enumerate() {
-            let Some(state) = cluster::server(world, NodeId(node as u8)) else { continue };
+    /// Records the states of the replicas that have taken a step since the last sample.
+    fn sample(&mut self, world: &World<Cluster<ProductStore>>, recorder: &mut Recorder) {
+        for node in std::mem::take(&mut recorder.changed).iter() {
+            let Some(changes) = self.values.get_mut(node.index()) else { continue };
+            let Some(state) = cluster::server(world, node) else { continue };
             let view = ProductStore::server_view(state);
             let (value, leads) = (view.has_value.then_some(view.value), view.role == Role::Leader);
             if changes.last().is_none_or(|last| (last.1, last.2) != (value, leads)) {
