@@ -99,7 +99,10 @@ const DEPARTURES: &[(&str, &str)] = &[
         "evidence",
         "Revocation branches from the active state, because evidence that has expired needs no revocation.",
     ),
-    ("guarantees", "The meet is only a ceiling, because the staleness of two services adds up."),
+    (
+        "guarantees",
+        "The chain can be weaker than the meet, because the staleness of two services adds up.",
+    ),
     (
         "modes",
         "Floor is a state of the whole system, because no replica can tell that every side lacks a majority.",

@@ -15,6 +15,8 @@ use protocols::detector::attestation::SUBJECT;
 const NODES_MAX: usize = 5;
 /// The largest number of drawn losses.
 const LOSSES_MAX: usize = 2;
+/// The largest number of trials that are searched for a false suspicion.
+const TRIALS_MAX: u64 = 6;
 
 /// The messages of the trial before its crash.
 pub struct Trial {
@@ -28,8 +30,15 @@ pub struct Trial {
 }
 
 impl Trial {
+    /// Returns the first trial that has a false suspicion to show, or else the very first.
     fn of(params: &Params, nodes: &[NodeId]) -> Self {
-        let Recording { log, crash, .. } = runs::record(params, params.network.loss);
+        let mut trials = (0..TRIALS_MAX).map(|attempt| Self::attempt(params, nodes, attempt));
+        let shows_mistake = |it: &Self| it.mistaken.is_some() && !it.losses.is_empty();
+        trials.find(shows_mistake).unwrap_or_else(|| Self::attempt(params, nodes, 0))
+    }
+
+    fn attempt(params: &Params, nodes: &[NodeId], attempt: u64) -> Self {
+        let Recording { log, crash, .. } = runs::record(params, params.network.loss, attempt);
         let mut flights = log.messages.all().to_vec();
         flights.retain(|it| it.sent < crash);
         let sent = flights.len();
@@ -97,7 +106,7 @@ pub struct Excerpt {
 impl Excerpt {
     /// Repeats the measurement of the selected kind and lifetime.
     pub fn of(params: &Params) -> Self {
-        let Recording { log, interval, crash, end } = runs::record(params, Ratio::ZERO);
+        let Recording { log, interval, crash, end } = runs::record(params, Ratio::ZERO, 0);
         let mut flights = log.messages.all().to_vec();
         let start = crash - interval - interval / 2;
         let detections = log.changes.iter().filter_map(|&(at, node, change)| {

@@ -221,7 +221,7 @@ pub fn reply_times(params: &Params, kind: EvidenceKind) -> Option<[Time; 2]> {
 /// Returns the message rate and the time to detect a crash, for a kind of evidence at the lifetime
 /// in `params`. The time is `None` if the crash was not detected.
 pub fn measure(params: &Params, kind: EvidenceKind) -> (f64, Option<Time>) {
-    simulate(params, kind, Ratio::ZERO, false).result(kind)
+    simulate(params, kind, (Ratio::ZERO, 0), false).result(kind)
 }
 
 /// The log of a run, and its times.
@@ -234,17 +234,23 @@ pub struct Recording {
     pub end: Time,
 }
 
-/// Records the run of the selected kind and lifetime. Without `loss`, it is the run of [`measure`].
-pub fn record(params: &Params, loss: Ratio) -> Recording {
-    let meter = simulate(params, params.kind, loss, true);
+/// Records the run of the selected kind and lifetime. Each `attempt` has another seed. Without `loss`,
+/// attempt 0 is the run of [`measure`].
+pub fn record(params: &Params, loss: Ratio, attempt: u64) -> Recording {
+    let meter = simulate(params, params.kind, (loss, attempt), true);
     let Schedule { interval, crash, end, .. } = meter.schedule;
     let end = meter.result(params.kind).1.map_or(end, |downtime| crash + downtime);
     let log = meter.log.unwrap_or_else(|| Log::new(params.kind));
     Recording { log, interval, crash, end }
 }
 
-fn simulate(params: &Params, kind: EvidenceKind, loss: Ratio, is_logged: bool) -> Meter {
-    let params = &mut Params { kind, seed: Params::default().seed, ..params.clone() };
+fn simulate(
+    params: &Params,
+    kind: EvidenceKind,
+    (loss, attempt): (Ratio, u64),
+    is_logged: bool,
+) -> Meter {
+    let params = &mut Params { kind, seed: Params::default().seed + attempt, ..params.clone() };
     params.network.loss = loss;
     match kind {
         EvidenceKind::All | EvidenceKind::Ring | EvidenceKind::Swim => {

@@ -23,7 +23,7 @@ use store_kit::geography::{Map, Sites};
 
 const STAGE: Pane = Pane {
     group_label: tr!(const "Maps"),
-    ..Pane::new("stage", tr!(const "Map"), (290.0, 140.0))
+    ..Pane::new("stage", tr!(const "Replicas"), (290.0, 140.0))
         .about(tr!(const "A map shows the replicas of one design, and the route of a request."))
 };
 

@@ -166,12 +166,8 @@ impl Zones<'_> {
         let mut label = |texts: &[_], anchors: &[Point], toward| {
             draw_callout(self.scene, &mut self.plot, texts, anchors, toward);
         };
-        label(&[(&*frontier, text.heading)], &[end.offset(-44.0, 6.0), top.lerp(first, 0.3)], UP);
+        let texts = [(&*frontier, text.heading), (&*model, text.label)];
+        label(&texts, &[end.offset(-44.0, 2.0), end.lerp(first, 0.5), top.lerp(first, 0.3)], UP);
         label(&[(&*trivial, text.heading)], &[top.offset(4.0, 16.0), corner.lerp(end, 0.5)], RIGHT);
-        label(
-            &[(&*model, text.label)],
-            &[first.offset(0.0, -10.0), first.offset(0.0, -24.0)],
-            LEFT,
-        );
     }
 }

@@ -37,7 +37,7 @@ const SERVICES: [Label; 3] = [
 const MEET: Label = Label { id: "meet", text: tr!(const "Meet") };
 const RULE: Label = Label {
     id: "meet-rule",
-    text: tr!(const "The meet takes the weakest of each row. It is only a ceiling, because staleness adds up."),
+    text: tr!(const "The meet takes the weakest of each row. The chain can be weaker still: staleness adds up."),
 };
 
 /// The smallest width of a column. The services that have no column of their own share the last one.
@@ -122,9 +122,12 @@ fn draw_cell(
         _ => "",
     };
     let style = scene.typography().label;
+    // A service cannot pass on what no store offers.
+    let text =
+        if matches!(state, Preservation::NotOffered) { "–".to_owned() } else { axis.text(value) };
     scene.fit_text(
         cell.inset(2.0, 0.0),
-        &[&axis.text(value), short],
+        &[&text, short],
         if is_meet { style.bold() } else { style },
     );
 }

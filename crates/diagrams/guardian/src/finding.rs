@@ -204,7 +204,7 @@ impl<'a> MainFinding<'a> {
         match self.cause() {
             Some(cause) => sentences(&event, &cause.sentence),
             None if violation::is_in_logs(&self.verdict) => {
-                sentences(&event, tr!("Not every log entry sets x, so a replica can look empty."))
+                sentences(&event, tr!("The picture shows only x, and not the logs."))
             }
             None => sentences(&event, &of_read().map(|it| it.sentence).unwrap_or_default()),
         }

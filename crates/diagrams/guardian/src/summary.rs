@@ -12,6 +12,7 @@ use diagram_kit::summary::{
 use figure::panes::Label;
 use i18n::{tr, translate};
 use scene::layout::Span::{Fixed, Share};
+use scene::metrics::text_width;
 use scene::{Anchor, Color, Hit, Point, Rect, Scene, Style, TEXT};
 
 /// The labels that an author can rename. Each link has its name and then its text, in the order of
@@ -40,13 +41,12 @@ pub fn draw([threat, invariant]: [Wording; 2], view: &AttemptView<'_>, scene: &m
     let (area, text, chain) = (summary::area(scene), scene.typography(), chain::of(view.guard));
     let area = area.centered(area.w.min(WIDTH_MAX), area.h);
     let rows = area.rows([33.0, 33.0, 33.0, 77.0, 64.0].map(Share), area.h * 0.042);
-    let mechanism =
-        LABELS[5].renamed(scene).unwrap_or(translate(chain.labels[MECHANISM])).to_owned();
+    let mechanism = translate(chain.labels[MECHANISM]);
     let switched_off = tr!("{mechanism} (off in this run)");
     let links = [
         (THREAT, Color::Red, translate(threat[0])),
         (INVARIANT, Color::Blue, translate(invariant[0])),
-        (MECHANISM, Color::Gray, if view.on { &mechanism } else { &switched_off }),
+        (MECHANISM, Color::Gray, if view.on { mechanism } else { &switched_off }),
         (EVIDENCE, Color::Green, translate(chain.labels[EVIDENCE])),
         (ACTION, Color::Cyan, translate(chain.labels[ACTION])),
     ];
@@ -55,15 +55,18 @@ pub fn draw([threat, invariant]: [Wording; 2], view: &AttemptView<'_>, scene: &m
         let row = rows[index];
         draw_box(scene, row, color);
         let header = Rect { h: if link < EVIDENCE { row.h } else { line }, ..row }.inset(8.0, 0.0);
-        let [name, rest] = header.columns([Fixed(6.4 * text.heading.font.size), Share(1.0)], 4.0);
+        let [name, mut rest] =
+            header.columns([Fixed(6.4 * text.heading.font.size), Share(1.0)], 4.0);
         draw_label(scene, name, (&LABELS[2 * index], &[]), text.heading.anchor(Anchor::Start));
         let style = text.label.anchor(Anchor::Start);
-        if link == MECHANISM {
-            // The wording already has the author's text.
-            scene.fit_text(rest, &[wording], style);
-        } else {
-            draw_wordings(scene, rest, (&LABELS[2 * index + 1], &[wording]), style);
+        let label = &LABELS[2 * index + 1];
+        if link == MECHANISM && !view.on && label.renamed(scene).is_some() {
+            let note = tr!("state of a mechanism" => "(off)");
+            let (own, end) = rest.split_left(rest.w - text_width(note, style.font) - 2.0);
+            scene.fit_text(end, &[note], style);
+            rest = own;
         }
+        draw_wordings(scene, rest, (label, &[wording]), style);
         scene.add_hit(Hit::pointer_only(GuardianTarget::Chain(link), wording, header));
         if link < EVIDENCE {
             let x = area.center().x;

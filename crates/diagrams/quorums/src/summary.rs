@@ -34,8 +34,11 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) {
         selection::shown(context, report.operations(), &selection::gatherings(context, report));
     let [read, write] = shown.map(|quorum| quorum.map(|it| it.members).unwrap_or_default());
     let mut replicas: Vec<NodeId> = context.monitor.snapshot().all_servers().iter().collect();
+    // The members of a quorum become neighbours. The quorum with the earlier letters stays on the left.
+    let starts_with_read = read.iter().next() < write.iter().next() && !read.is_empty();
+    let (left, right) = if starts_with_read { (read, write) } else { (write, read) };
     machine::sort_by_key(&mut replicas, |id| {
-        (!write.contains(*id), read.contains(*id) == write.contains(*id))
+        (!left.contains(*id), left.contains(*id) == right.contains(*id))
     });
     let line = Fixed(this_run_size(scene).1);
     let [rule, above, row, below, note] = area.rows([line, line, Share(1.0), line, line], 4.0);

@@ -33,6 +33,7 @@ impl Scene {
         self.names.clear();
         self.labels.clear();
         self.panes.clear();
+        self.has_chosen_panes = false;
         self.networks.clear();
         self.highlights.clear();
         self.reserved.clear();

@@ -197,7 +197,7 @@ fn a_violation_that_the_replicas_do_not_show_points_to_the_logs() {
     let mut figure = crate::helpers::released_opening("guardian");
     crate::controls::apply(&mut figure, &("loss", "50%".to_owned()));
     let cause = figure.report().caption.expect("a caption");
-    assert!(cause.contains("lacked a committed entry. Not every log entry sets x"), "{cause}");
+    assert!(cause.contains("lacked a committed entry. The picture shows only x"), "{cause}");
     let texts = picture(&mut figure, "comparison");
     for expected in ["Leaders have all committed entries", "incomplete", "wins term"] {
         assert!(texts.contains(expected), "{expected}: {texts}");

@@ -122,3 +122,15 @@ fn the_column_of_costs_is_drawn_with_its_label_nearby() {
         assert!(items.iter().any(is_label), "{size:?}");
     }
 }
+
+#[test]
+fn heavy_loss_plays_a_lease_that_lapses_without_a_crash() {
+    let mut figure = crate::agreeing_texts::after_change("evidence-cost", "loss", "20%");
+    let trial = figure.narration().cues.remove(0);
+    assert!(trial.text.contains("lease lapses without a crash"), "{}", trial.text);
+    let shows_lapse = [trial.at, trial.until * 3 / 4, trial.until].map(|at| {
+        figure.seek(at);
+        main_texts(&mut figure).join(" ").contains("lapsed")
+    });
+    assert_eq!(shows_lapse, [false, true, false]);
+}

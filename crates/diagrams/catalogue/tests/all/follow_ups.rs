@@ -71,11 +71,7 @@ fn no_button_covers_the_better_design_and_the_models_follow_it() {
 
 #[test]
 fn the_result_says_that_the_plot_lacks_the_false_suspicions() {
-    let mut figure = crate::agreeing_texts::with_change(
-        crate::helpers::released_opening("partitions"),
-        "kind",
-        "healthy",
-    );
+    let mut figure = with_change(crate::helpers::released_opening("partitions"), "kind", "healthy");
     figure.adjust("base", "25%");
     finish(&mut figure);
     let headline = figure.report().headline;

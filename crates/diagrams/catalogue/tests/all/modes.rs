@@ -34,8 +34,10 @@ fn the_floor_is_active_only_when_all_sides_lack_a_majority_and_have_noticed() {
         let is_reported = figure.report().headline.title == "No side has a majority";
         assert_eq!(is_reported, expected == "At the floor", "{part} at {ms} ms");
     }
-    // Beside the stage, a run that never reaches the floor does not show it.
-    for (panes, has_floor) in [("", false), ("&panes=summary", true)] {
+    // Beside the stage, a run that never reaches the floor shows it only in a link without panes.
+    for (panes, has_floor) in
+        [("&panes=stage,summary", false), ("&panes=summary", true), ("", true)]
+    {
         let hits = draw(&mut run(&format!("modes?part=minority{panes}")), 0, SIZES[0]).hits;
         assert_eq!(hits.iter().any(|hit| hit.target.as_str() == "state:floor"), has_floor);
     }

@@ -112,6 +112,8 @@ fn beside_the_stage_only_a_run_that_reaches_the_floor_shows_it() {
         let shown = words(&start(keys, 900, PAGE_SIZES[0]));
         assert_eq!(shown.contains("Floor"), has_floor, "{keys}: {shown}");
     }
+    // A released caption names the floor of a link without panes.
+    assert!(words(&draw(&mut run("modes"), 0, PAGE_SIZES[0])).contains("Floor"));
 }
 
 #[test]
@@ -192,7 +194,7 @@ fn the_start_stays_legible_and_about_b_at_both_ends_of_its_sliders() {
 fn the_invited_crash_leads_to_the_floor() {
     let lesson = lessons::of("modes");
     let crash = &lesson.invitation.as_ref().expect("an invitation").does;
-    let mut figure = run(&format!("{},{crash}", lesson.first_example().link));
+    let mut figure = run(&lesson.first_example().link.replace("ev=", &format!("ev={crash},")));
     figure.seek(lesson.first_example().at);
     assert_eq!(figure.report().headline.title, "No side has a majority");
 }

@@ -1,6 +1,6 @@
 //! The verdicts and metrics of the `quorums` diagram for known links.
 
-use crate::agreeing_texts::after_change;
+use crate::agreeing_texts::with_change;
 use crate::helpers::{metric_text, opening, run, status};
 use catalogue::ENTRIES;
 use content::lessons;
@@ -349,16 +349,14 @@ fn the_captions_explain_the_version_query_and_each_retry() {
         ("loss", "25%", "retries, and A asks"),
         ("loss", "25%", "The answer is lost."),
     ] {
-        let cues =
-            crate::agreeing_texts::with_change(partly_stored_start(), key, value).narration().cues;
+        let cues = with_change(partly_stored_start(), key, value).narration().cues;
         assert!(cues.iter().any(|cue| cue.text.contains(sentence)), "{sentence}: {cues:?}");
     }
 }
 
 #[test]
 fn each_counted_loss_has_a_cross_beside_the_successful_answer() {
-    let scene =
-        main_picture(&mut crate::agreeing_texts::with_change(partly_stored_start(), "loss", "25%"));
+    let scene = main_picture(&mut with_change(partly_stored_start(), "loss", "25%"));
     let centres = |symbol| {
         scene.hits.iter().filter(move |it| it.symbol == symbol).map(|it| it.rect.center().x)
     };
@@ -369,7 +367,7 @@ fn each_counted_loss_has_a_cross_beside_the_successful_answer() {
 
 /// Returns the page's start with an initial write that reaches only one quorum.
 fn partly_stored_start() -> Figure {
-    crate::agreeing_texts::with_change(opening("quorums"), "filled", "off")
+    with_change(opening("quorums"), "filled", "off")
 }
 
 #[test]

@@ -136,7 +136,8 @@ pub fn draw(picture: &Picture<'_>, pane: PlacedPane, scene: &mut Scene) {
         false => (11.0, 74.0, 176.0, 46.0, 14.0),
     };
     // Only the upper panel names the kinds of packet, in a line above its rows and one below them.
-    let (heading, below) = (Fixed(24.0), Fixed(canvas.h * 0.07));
+    let below = if has_quic { canvas.h * 0.07 } else { 24.0 };
+    let (heading, below) = (Fixed(24.0), Fixed(below));
     let quic = if has_quic { [heading, Share(1.0)] } else { [Fixed(0.0); 2] };
     let axis = Fixed(if is_summary { 0.0 } else { 22.0 });
     let rows = [heading, Share(1.0), below, quic[0], quic[1], axis];
@@ -174,7 +175,8 @@ pub fn draw(picture: &Picture<'_>, pane: PlacedPane, scene: &mut Scene) {
                 &[tr!("arrival time"), tr!("time")],
                 TextStyle::new(13.0).muted(),
             );
-            draw_axis(scene, &panel.rows, axis, None);
+            let rect = Rect { h: axis.y - panel.rows.rect.y, ..panel.rows.rect };
+            draw_axis(scene, &Lanes { rect, ..panel.rows }, axis, None);
         }
     }
 }

@@ -286,7 +286,7 @@ impl Painter<'_> {
         let value = latest.map(|(at, value)| rounds.decision(voter, at).unwrap_or(value));
         DrawnNode {
             index: voter.index(),
-            target: actor(voter).into(),
+            target: actor(voter),
             value: value.map(bit).unwrap_or_default().to_string(),
             is_crashed: rounds.is_crashed(voter, now),
         }

@@ -22,6 +22,7 @@ impl Figure {
         let Frame { width, height, .. } = frame;
         into.clear(width / scale, height / scale);
         into.panes = panes;
+        into.has_chosen_panes = self.has_chosen_panes();
         self.draw_view(Frame { width: into.width, height: into.height, ..frame }, into);
         if scale < 1.0 {
             scene::scale_scene(into, scale);
