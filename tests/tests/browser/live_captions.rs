@@ -98,6 +98,11 @@ fn an_exercise_is_solved_only_while_every_condition_is_met() {
         ("0", "sentence().startsWith('Not yet:')"),
         ("figure.goal = 'linearizable', await figure.start(), slide('lat', '400ms')", "sentence()"),
         ("0", "!figure.figure.working && !sentence().includes('solved')"),
+        (
+            "figure.goal = 'lat>=50ms', await figure.start(), slide('lat', '30ms')",
+            "sentence().includes('too low')",
+        ),
+        ("slide('lat', '60ms')", "sentence().includes('Exercise solved')"),
         ("figure.goal = 'lat<=fast'", "shown('.notice')[0]?.textContent.includes('lat<=fast')"),
     ];
     follow(&store("view=cluster live-caption goal='linearizable,lat<=40ms'"), &steps);

@@ -7,16 +7,16 @@ import { tr } from "../i18n.js";
 /** @import { Figure } from "../figure/figure.js" */
 
 /**
- * Reads a limit on the sum of some sliders, such as `cache+behind<=4s`. Returns undefined for any other text.
+ * Reads a limit on the sum of some sliders, such as `cache+behind<=4s` or `w>=2`. Returns undefined for any other text.
  * @param {Figure} figure
  * @param {string} condition
  */
 function limitIn({ entry: { specs } }, condition) {
-  const [keys, value = ""] = condition.split("<=");
+  const [keys, value = ""] = condition.split(/[<>]=/);
   const indexes = keys.split("+").map((key) => specs.findIndex(({ id }) => id === key));
   if (!indexes.every((at) => at >= 0 && specs[at].kind === specs[indexes[0]].kind)) return undefined;
   try {
-    return { indexes, limit: readAmount(specs[indexes[0]], value) };
+    return { indexes, limit: readAmount(specs[indexes[0]], value), isLower: condition.includes(">=") };
   } catch {
     return undefined;
   }
@@ -54,8 +54,11 @@ export function shortfalls(figure, goal) {
     const sum = limitIn(figure, condition);
     if (sum) {
       const excess = sum.indexes.reduce((total, at) => total + values[at].raw, 0) - sum.limit;
-      if (excess <= 0) return [];
-      return tr("Not yet: the total is {amount} too high.", { amount: writeAmount(figure.entry.specs[sum.indexes[0]], excess) });
+      if (sum.isLower ? excess >= 0 : excess <= 0) return [];
+      const amount = writeAmount(figure.entry.specs[sum.indexes[0]], Math.abs(excess));
+      return sum.isLower
+        ? tr("Not yet: the total is {amount} too low.", { amount })
+        : tr("Not yet: the total is {amount} too high.", { amount });
     }
     const verdict = verdicts.find(({ id }) => id === condition);
     if (verdict?.standing === "holds" && !verdict.waiting) return [];

@@ -8,12 +8,12 @@ use crate::markdown;
 /// The text with which a fold starts, in the source and in its HTML.
 pub(super) const START: &str = "<details>\n<summary>";
 
-const WORDS_PER_MINUTE: usize = 200;
+const WORDS_PER_MINUTE: usize = 150;
 
 /// The time to watch a figure whose paragraph has explained it.
-const SKETCH_SECONDS: usize = 15;
+const SKETCH_SECONDS: usize = 30;
 /// The time to study a figure with a caption, or a step of a proof.
-const STUDY_SECONDS: usize = 60;
+const STUDY_SECONDS: usize = 90;
 /// The time to solve a puzzle or an exercise.
 const PUZZLE_SECONDS: usize = 180;
 
@@ -69,8 +69,8 @@ mod tests {
 
     #[test]
     fn a_section_takes_the_time_of_its_main_path() {
-        let three_minutes = "[word](a \"b c\") ".repeat(400) + "\n\n";
-        let three_minutes = three_minutes + &"```bivalent\ncap\nA crashes\n```\n\n".repeat(4);
+        let three_minutes = "[word](a \"b c\") ".repeat(300) + "\n\n";
+        let three_minutes = three_minutes + &"```bivalent\ncap\nA crashes\n```\n\n".repeat(2);
         let fold = format!("{START}More</summary>\n\n{}</details>\n\n", three_minutes.repeat(4));
         let section = format!("{three_minutes}{fold}{three_minutes}## References\n{three_minutes}");
         assert_eq!(minutes(&main_path(&section)), 6);
