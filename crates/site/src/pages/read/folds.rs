@@ -81,9 +81,9 @@ mod tests {
     #[test]
     fn a_puzzle_takes_longer_than_a_figure_to_study_and_that_longer_than_a_sketch() {
         for (block, minutes_for_four) in [
-            ("cap\nbare", 1),
-            ("cap\ncaption = \"A read\"", 4),
-            ("bivalence?proof=column&paint=0\nbare\nview = \"why\"", 4),
+            ("cap\nbare", 2),
+            ("cap\ncaption = \"A read\"", 6),
+            ("bivalence?proof=column&paint=0\nbare\nview = \"why\"", 6),
             ("bivalence?proof=column&paint=0\ninstruction = \"Paint a row.\"", 12),
             ("cap\ncaption = \"A read\"\ngoal = \"available\"", 12),
         ] {
