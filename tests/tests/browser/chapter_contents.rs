@@ -57,8 +57,8 @@ fn the_reading_times_add_up_in_every_language_and_are_not_printed() {
     assert_eq!(chinese, english);
     let (total, sections) = english.split_last().expect("a total");
     assert_eq!((sections.len(), sections.iter().sum::<u32>()), (12, *total));
-    // The README and the manual say "about 70 minutes".
-    assert!((65..=75).contains(total), "the main path takes {total} minutes");
+    // The README and the manual say "about 90 minutes".
+    assert!((85..=95).contains(total), "the main path takes {total} minutes");
     if Capability::PrintMedia.is_supported() {
         browser.emulate_print();
         let is_shown = "return document.querySelector(arguments[0]).checkVisibility()";
