@@ -1,5 +1,5 @@
 //! The marks that a scripted request leaves in the main picture: the arrows along which its value
-//! travelled, the contents of its reply slots, and its lost messages.
+//! travelled, and the contents of its reply slots. It also finds the lost messages.
 
 use super::gathering::{Gathering, Reply, is_write};
 use diagram_kit::cast::{self, Fill, progress};
