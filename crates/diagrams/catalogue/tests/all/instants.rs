@@ -19,6 +19,9 @@ const RESTING: [&str; 1] = ["pacelc"];
 /// The labels of the sliders for faults and delays.
 const SLIDERS: [&str; 3] = ["latency", "message loss", "node crashes"];
 
+/// The pages that need not have all of [`SLIDERS`].
+const WITH_OTHER_SLIDERS: [&str; 3] = ["bivalence", "layers", "hol"];
+
 const SEEDS: u64 = 228;
 
 /// The number of random times at which each run is drawn, besides the times of its cues.
@@ -48,6 +51,17 @@ pub fn moved_starts(entry: &'static Entry) -> impl Iterator<Item = (String, Figu
         (name, figure)
     };
     [("start".to_owned(), opening(entry.id))].into_iter().chain(sampling::seeds(SEEDS).map(moved))
+}
+
+#[test]
+fn the_pages_with_a_timed_network_have_the_sliders_for_faults_and_delays() {
+    let has_all = |entry: &&Entry| {
+        let sliders = visible_controls(&opening(entry.id));
+        SLIDERS.iter().all(|label| sliders.iter().any(|it| it.label == *label))
+    };
+    let mut others = selected();
+    others.retain(|it| !has_all(it) && !WITH_OTHER_SLIDERS.contains(&it.id));
+    assert_eq!(Vec::from_iter(others.iter().map(|it| it.id)), [""; 0]);
 }
 
 /// Returns the networks in all panes and tabs of the main picture, at the playhead.

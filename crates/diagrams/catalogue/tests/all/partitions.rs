@@ -187,6 +187,26 @@ fn crashes_never_turn_the_opening_into_a_success() {
 }
 
 #[test]
+fn crashes_never_turn_the_start_into_a_success() {
+    let start = &lessons::of("partitions").first_example().link;
+    for query in ["crashes=10", "crashes=30", "crashes=50", "crashes=60", "ev=xA@1", "ev=xA@6"] {
+        let headline = run(&format!("{start}&{query}")).report().headline;
+        assert_ne!(headline.tone, Tone::Holds, "{query}: {headline:?}");
+    }
+}
+
+#[test]
+fn the_start_draws_exactly_two_nodes_and_both_directions_at_every_size() {
+    let mut figure = opening("partitions");
+    for size in SIZES {
+        let hits = draw(&mut figure, 0, size).hits;
+        let drawn = ["c:AB", "c:BA", "n:A", "n:B", "n:C"]
+            .map(|target| hits.iter().any(|hit| hit.target.as_str() == target));
+        assert_eq!(drawn, [true, true, true, true, false], "{size:?}");
+    }
+}
+
+#[test]
 fn a_suspicion_that_a_crash_has_ended_is_not_the_result() {
     // A suspects B, and forgets that when it crashes itself.
     let link = "partitions?kind=asymmetric&det=fixed&hb=250ms&p50=200ms&p99=220ms&to=750ms&sp=500ms\

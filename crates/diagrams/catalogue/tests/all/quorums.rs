@@ -365,6 +365,14 @@ fn each_counted_loss_has_a_cross_beside_the_successful_answer() {
     assert!(centres("lost").all(|x| (x - answer).abs() > 10.0));
 }
 
+#[test]
+fn the_start_marks_losses_only_under_message_loss() {
+    for (key, value, is_marked) in [("lat", "90ms", false), ("loss", "25%", true)] {
+        let scene = main_picture(&mut with_change(opening("quorums"), key, value));
+        assert_eq!(scene.hits.iter().any(|it| it.symbol == "lost"), is_marked, "{key}");
+    }
+}
+
 /// Returns the page's start with an initial write that reaches only one quorum.
 fn partly_stored_start() -> Figure {
     with_change(opening("quorums"), "filled", "off")
