@@ -174,7 +174,7 @@ impl<'a> NarratedRun<'a> {
         let [own, other] = [self, other].map(|run| {
             let record = run.report.record;
             let later = &record.events[record.events.partition_point(|event| event.at < at)..];
-            let network = record.connectivity_changes.iter().rfind(|change| change.at <= at);
+            let network = record.connectivity_at(at);
             (&later[..later.partition_point(|event| event.at == at)], network)
         });
         own == other

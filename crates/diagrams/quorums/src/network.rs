@@ -42,7 +42,7 @@ impl RowNetwork<'_> {
         let RowTraffic { row, clients, .. } = traffic[BELOW];
         let mut actors = row.actors(monitor, run, byzantine);
         actors.extend(clients.iter().map(|client| client_actor(monitor, run, *client)));
-        let change = report.record.connectivity_changes.iter().rfind(|it| it.at <= report.now);
+        let change = report.record.connectivity_at(report.now);
         let network = Network {
             now: report.now,
             area,

@@ -63,7 +63,6 @@ pub use config::{ClusterConfig, NetworkModel, Run, process_name};
 pub use control_run::ControlRun;
 pub use diagram::{ClusterAt, ClusterDiagram, DrawContext};
 pub use diagram_kit::parts::text::ids;
-pub use draw::message_style;
 pub use episode::{Episode, token as message_token};
 pub use finding::{StoreFinding, fits_caption, with_remark};
 pub use legend::LEGEND;

@@ -142,7 +142,7 @@ fn glyph(kind: MessageKind) -> (Shape, f32, Style) {
 ///
 /// Reads and responses are cyan, writes are blue, and heartbeats and gossip are pale. Requests are
 /// solid lines, and responses are dashed.
-pub fn message_style(kind: MessageKind) -> MessageStyle {
+pub(super) fn message_style(kind: MessageKind) -> MessageStyle {
     let (shape, size, style) = glyph(kind);
     let line = match kind {
         MessageKind::Read => Style::stroke(Color::Cyan, 1.5),

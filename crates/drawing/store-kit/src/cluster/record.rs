@@ -132,6 +132,11 @@ impl Record {
         Ledger::from_events(&self.evidence[..self.evidence.partition_point(|(at, _)| *at <= now)])
     }
 
+    /// Returns the connectivity that holds at the time `at`.
+    pub fn connectivity_at(&self, at: Time) -> Option<&Connectivity> {
+        self.connectivity_changes.iter().rfind(|change| change.at <= at)
+    }
+
     /// Returns the periods in which a process was paused or down, truncated at `now`.
     pub fn outages(&self, now: Time) -> Vec<Outage> {
         let mut outages: Vec<Outage> = Vec::new();

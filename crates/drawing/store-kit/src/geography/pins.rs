@@ -121,7 +121,7 @@ impl<'a> Pins<'a> {
             }
         }
         traffic.messages.retain(|it| it.ends.0 != it.ends.1);
-        let change = report.record.connectivity_changes.iter().rfind(|it| it.at <= report.now);
+        let change = report.record.connectivity_at(report.now);
         let network = Network {
             now: report.now,
             area: self.area.inset(0.0, 3.0),

@@ -107,7 +107,7 @@ impl<'a> Trip<'a> {
         let mut recent = past.take_while(|it| it.at >= invoked);
         let has_same_leader =
             !recent.any(|it| matches!(it.kind, EventKind::BecameLeader(_) | EventKind::InSync(_)));
-        let network = report.record.connectivity_changes.iter().rfind(|it| it.at <= snapshot.at);
+        let network = report.record.connectivity_at(snapshot.at);
         let failure = request.and_then(|it| report.record.failure(it.id, it.ended?));
         let is_cut_off = failure.zip(network).is_some_and(|(failure, network)| {
             let lacks_leader = matches!(
