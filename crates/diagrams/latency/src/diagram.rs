@@ -240,6 +240,10 @@ impl ClusterDiagram for Latency {
         self.races = Races::default();
     }
 
+    fn take_results(&mut self, other: &mut Self) {
+        self.races = std::mem::take(&mut other.races);
+    }
+
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
         let (params, run) = (at.params, at.run);
         narration::narrate(params, run, &at.report, &self.races.get(params, run).races)

@@ -120,6 +120,12 @@ pub trait Diagram: Sized + 'static {
         let _ = params;
     }
 
+    /// Takes over what `other` has derived from a checked run that has just become this diagram's
+    /// run, so that it is not computed again. [`Diagram::on_new_run`] has been called.
+    fn take_results(&mut self, other: &mut Self) {
+        let _ = other;
+    }
+
     /// Updates the diagram's state after the playhead has moved or the run before it has changed.
     fn sync_to_playhead(&mut self, params: &Self::Params, run: &mut Self::Run) {
         let _ = (params, run);

@@ -46,7 +46,7 @@ pub trait Instance: Any {
     fn set_params(&mut self, params: &dyn AnyParams);
     /// Builds the run again, with the valid interventions of `ev` or else with its own.
     fn rebuild(&mut self, ev: Option<&str>, events: u64);
-    /// Takes the run of `other`, which has the same diagram and settings, in exchange for its own.
+    /// Takes the checked run of `other`, which has the same diagram and settings.
     fn take_run(&mut self, other: &mut dyn Instance);
     fn fingerprint(&self) -> Fingerprint;
     fn sync_to_playhead(&mut self);
@@ -198,6 +198,7 @@ impl<D: Diagram> Instance for TypedInstance<D> {
             (other as &mut dyn Any).downcast_mut().expect("a figure has one diagram");
         std::mem::swap(&mut self.run, &mut other.run);
         self.diagram.on_new_run(&self.params);
+        self.diagram.take_results(&mut other.diagram);
         self.sync_to_playhead();
     }
 

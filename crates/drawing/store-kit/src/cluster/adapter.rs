@@ -153,6 +153,11 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
         self.specific.on_new_run();
     }
 
+    fn take_results(&mut self, other: &mut Self) {
+        std::mem::swap(&mut self.monitor.analysis, &mut other.monitor.analysis);
+        self.specific.take_results(&mut other.specific);
+    }
+
     fn sync_to_playhead(&mut self, _params: &C::Params, run: &mut Run<C::Store>) {
         self.monitor.sync_to_playhead(run);
         self.specific.sync_to_playhead(run);

@@ -205,6 +205,11 @@ pub trait ClusterDiagram: Default + 'static {
         *self = Self::default();
     }
 
+    /// Takes over the results that `other` has derived from the new run. See [`Diagram::take_results`].
+    fn take_results(&mut self, other: &mut Self) {
+        let _ = other;
+    }
+
     /// Updates the diagram's own state after the playhead has moved or the run before it has
     /// changed.
     fn sync_to_playhead(&mut self, run: &Run<Self::Store>) {
