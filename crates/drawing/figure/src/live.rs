@@ -138,6 +138,8 @@ pub struct Figure {
     fault_note: RefCell<Option<(Time, Option<String>)>>,
     /// True once the reader has changed a setting, so that the report explains its effects.
     is_adjusted: bool,
+    /// True if the reader's last change continued a gesture, such as a slider's drag.
+    is_dragged: bool,
     /// True if the last picture was the view "Many runs".
     shows_curve: bool,
     /// True if the last picture was the sketch or the sequence.
@@ -210,6 +212,7 @@ impl Figure {
             comparison: Comparison::default(),
             fault_note: RefCell::new(None),
             is_adjusted: false,
+            is_dragged: false,
             shows_curve: false,
             shows_sketch: false,
             shows_durations: false,

@@ -3,7 +3,7 @@
 use crate::agreeing_texts::after_change;
 use crate::first_screen::{SIZES, draw, main_texts};
 use crate::helpers::{assert_none, opening, run, selected};
-use figure::Figure;
+use figure::{Change, Figure, PlaybackState};
 use machine::Time;
 
 /// Returns the clients' outcomes as the main picture words them.
@@ -78,4 +78,18 @@ fn a_harmless_loss_is_not_marked() {
 fn a_vote_for_a_crashed_process_is_not_marked_as_lost() {
     let mut figure = run("flp-triangle?len=800ms&safe=off&crashes=2&loss=13%");
     assert_eq!(loss_marks(&mut figure), 0);
+}
+
+#[test]
+fn during_a_drag_the_line_waits_for_the_auxiliary_work() {
+    for continues_gesture in [false, true] {
+        let mut figure = opening("cap");
+        let moment = figure.now();
+        let state = PlaybackState { moment, continues_gesture, ..PlaybackState::default() };
+        figure.react(Change::Control("loss", "1%"), state);
+        while figure.work(10_000) {}
+        assert_eq!(figure.report().harmless_faults.is_none(), continues_gesture);
+        while figure.work_auxiliary(10_000) {}
+        assert!(figure.report().harmless_faults.is_some());
+    }
 }

@@ -83,6 +83,10 @@ impl Figure {
     /// Returns the sentence about the random faults, if they were harmless. The playhead must be at
     /// the moment of a finding.
     pub(super) fn harmless_faults(&self) -> Option<String> {
+        // The test costs two more runs, so a drag postpones it like any auxiliary work.
+        if self.is_dragged && !self.is_checked {
+            return None;
+        }
         let (now, mut cached) = (self.now(), self.fault_note.borrow_mut());
         cached.take_if(|(at, _)| *at != now);
         cached.get_or_insert_with(|| (now, self.test_faults(now))).1.clone()

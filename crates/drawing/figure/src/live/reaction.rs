@@ -159,6 +159,7 @@ fn controlled_ids(change: Change<'_>) -> Option<Vec<String>> {
 impl Figure {
     /// Applies a reader's change, and decides the playhead and the playback that follow it.
     pub fn react(&mut self, change: Change<'_>, playback: PlaybackState) -> Reaction {
+        self.is_dragged = playback.continues_gesture;
         let can_replay = playback.director == Director::Reader && !playback.is_timeless;
         if let Some(ids) = controlled_ids(change).filter(|_| can_replay) {
             return self.react_with_replay(change, &ids, playback);
