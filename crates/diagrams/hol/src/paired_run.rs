@@ -53,12 +53,12 @@ impl PairedRun {
         self.now = self.now.min(self.end());
     }
 
-    /// Returns the end of the run: one packet-time after the last arrival or loss.
+    /// Returns the end of the run: one packet-time after the last arrival or loss, or else [`END`].
     pub fn end(&self) -> Time {
         let ends =
             self.lanes.iter().flat_map(|lane| &lane.transmissions).map(|record| record.ended);
         let flows = self.flows.iter().flat_map(|flows| flows.done).map(|at| at.unwrap_or(END));
-        ends.chain(flows).max().unwrap_or_default() + self.packet_time
+        END.min(ends.chain(flows).max().unwrap_or_default() + self.packet_time)
     }
 
     fn sends_packet(&self, number: u32) -> bool {

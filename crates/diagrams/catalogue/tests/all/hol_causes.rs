@@ -194,3 +194,10 @@ fn the_first_example_has_its_narration() {
     ];
     assert_eq!(texts, expected);
 }
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn a_stopped_run_ends_at_its_time_limit() {
+    let figure = run("hol?mode=window&loss=13%&rtt=536ms&queue=500&n=2000&pt=1ms&seed=641");
+    assert_eq!(figure.end(), Time::s(300));
+}
