@@ -12,7 +12,7 @@ use consistency::analysis::statistics::mean;
 use figure::curves::{Measure, Plot, Remark, Sample, Series, Unit, percent};
 use figure::{Cure, Explanation};
 use i18n::tr;
-use machine::{Ratio, Time};
+use machine::{NodeSet, Ratio, Time};
 use protocols::detector::estimate::Method;
 use scene::Color;
 use scene::number::duration;
@@ -139,6 +139,15 @@ fn detection_allowance(params: &Params) -> Time {
     wait + ring_delay + params.p99 * 2 + params.extra_delay + params.jitter * 5
 }
 
+/// Returns the last time at which a node is up. Only the detectors of live nodes are measured.
+fn last_live_time(record: &Record, params: &Params) -> Time {
+    let last_up = |node| {
+        let (_, crash) = record.up_periods(node).pop()?;
+        Some(crash.map_or(params.length, |at| at.saturating_sub(Time::us(1))))
+    };
+    NodeSet::first(params.nodes() as usize).iter().filter_map(last_up).max().unwrap_or_default()
+}
+
 /// Computes a run without a playhead or checkpoints, and measures the selected detector.
 pub fn sample(params: &Params, inputs: Vec<Input>, events: u64) -> Sample {
     let (setup, mut writer) = run::setup(params, inputs, events);
@@ -148,7 +157,7 @@ pub fn sample(params: &Params, inputs: Vec<Input>, events: u64) -> Sample {
         return Sample::new();
     }
     let (record, nodes) = (&writer.record, params.nodes() as usize);
-    let quality = record.quality(nodes, params.method(), params.length);
+    let quality = record.quality(nodes, params.method(), last_live_time(record, params));
     // Behind a dead link, the timeout starts before the crash, and detects the link's failure.
     let truth = GroundTruth { network: &setup.network, record };
     let is_connected = |(by, of)| {

@@ -324,6 +324,11 @@ fn every_chart_of_an_opening_is_legible_in_both_sizes() {
 }
 
 #[test]
+fn two_nodes_have_their_shares_of_suspicion_at_every_crash_rate() {
+    assert_none(&small_chart_problems(curve_of(&mut opening("partitions"), "crashes")));
+}
+
+#[test]
 #[ignore = "slow: cargo xtask test"]
 fn labels_stay_at_their_curves_and_a_single_outcome_needs_no_plot() {
     for (id, slider, value, has_plot) in [
