@@ -155,7 +155,7 @@ impl<'a> LeaseOutcome<'a> {
             return Headline::new(Tone::Measured, tr!("A request got no answer"), request);
         }
         let sentence = figure::sentences(tr!("No write was late."), &request);
-        Headline::new(Tone::Measured, tr!("The lease outlasted the pause"), sentence)
+        Headline::new(Tone::Measured, tr!("The lease outlasts the pause"), sentence)
     }
 
     /// Returns the title and the sentence of a run without a test.

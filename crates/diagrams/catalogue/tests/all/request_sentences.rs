@@ -93,7 +93,7 @@ pub fn confirms_lost_preparation(cause: &figure::Fact, trace: &[TraceEvent]) -> 
 fn a_long_lease_outlasts_the_pause() {
     let figure = run(&link("evidence", "lease=4800ms"));
     let result = figure.report().headline;
-    assert_eq!(result.title, "The lease outlasted the pause");
+    assert_eq!(result.title, "The lease outlasts the pause");
     assert!(result.sentence.ends_with("at C was not confirmed."), "{}", result.sentence);
 }
 
