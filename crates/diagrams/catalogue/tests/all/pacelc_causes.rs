@@ -213,7 +213,12 @@ fn standbys(claim: &Claim<'_>) -> Option<bool> {
         };
         let has_resumed =
             past.of_kind(figure::TraceKind::Resume).any(|it| is_at(it, node) && it.at == now);
+        // B is the one named standby, so it has none once it is the primary itself.
+        let is_own_standby = node == "B"
+            && claim.figure.param_value("pg-names").is_some_and(|it| it == "one")
+            && past.has_logged(node, "becomes the primary");
         has_resumed
+            || is_own_standby
             || !has_heard(now.saturating_sub(machine::Time::s(2)), "heartbeat")
             || past.0.iter().rfind(begins_role).is_some_and(|it| !has_heard(it.at, "received"))
     })
@@ -276,6 +281,7 @@ fn the_trace_confirms_every_cause() {
          keys=1&homes=A.C&len=90s&ev=pC@2,xC@3,ic1-1@4,rC@5,ic2-0@6,ic2-1@7,ic2-1@80,ic1-0@82",
     );
     extra.push("pacelc?db=postgres&pg-mode=on&pg-from=standby&crash=2");
+    extra.push("pacelc?db=postgres&pg-names=one&values=increasing&seed=171&ev=xA@9.257,rA@36.902");
     extra.push("pacelc?db=redis&redis-min=1&redis-wait=1&crash=2");
     let products = ["etcd", "kafka", "mongodb", "mysql", "postgres", "redis", "riak", "spanner"];
     let products = products.map(|product| format!("pacelc?db={product}"));
