@@ -53,7 +53,7 @@ impl PairedRun {
         self.now = self.now.min(self.end());
     }
 
-    /// Returns the end of the run: one packet-time after the last arrival or loss, or else [`END`].
+    /// Returns the end of the run: one packet-time after the last arrival or loss, but at most [`END`].
     pub fn end(&self) -> Time {
         let ends =
             self.lanes.iter().flat_map(|lane| &lane.transmissions).map(|record| record.ended);
