@@ -134,8 +134,8 @@ pub struct Figure {
     is_sampled: bool,
     sliders: Sliders,
     comparison: Comparison,
-    /// The last time for which the random faults were tested, with the sentence about them.
-    fault_note: RefCell<Option<(Time, Option<String>)>>,
+    /// The last time for which the random faults were tested, with the harmless ones.
+    fault_note: RefCell<Option<(Time, Option<harmless_faults::HarmlessFaults>)>>,
     /// True once the reader has changed a setting, so that the report explains its effects.
     is_adjusted: bool,
     /// True if the reader's last change continued a gesture, such as a slider's drag.

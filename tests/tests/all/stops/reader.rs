@@ -304,8 +304,6 @@ impl Start {
         {
             auxiliary::complete(figure);
             scene = self.draw(figure);
-            // The figure keeps the first wording of the line about harmless faults, which needs its marks.
-            figure.report();
         }
         // A name can replace words of a template, so the marks may hide it from the figure.
         let english = i18n::with_translator(

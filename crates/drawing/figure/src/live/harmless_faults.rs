@@ -66,8 +66,15 @@ fn loss_marks(run: &mut dyn Instance, at: Time, panes: &[PlacedPane]) -> Vec<Rec
     scene.hits.iter().filter(|hit| hit.symbol == LOST).map(|hit| hit.rect).collect()
 }
 
+/// The numbers of a run's harmless faults.
+#[derive(Clone, Copy)]
+pub(super) struct HarmlessFaults {
+    losses: usize,
+    crashes: usize,
+}
+
 /// Returns the sentence about harmless faults.
-fn sentence(losses: usize, crashes: usize) -> String {
+fn sentence(HarmlessFaults { losses, crashes }: HarmlessFaults) -> String {
     match (losses, crashes) {
         (0, 0) => tr!("By chance, no random fault has occurred so far.").to_owned(),
         (_, 0) => tr!("{count} message was lost at random, but it did not matter."
@@ -89,10 +96,10 @@ impl Figure {
         }
         let (now, mut cached) = (self.now(), self.fault_note.borrow_mut());
         cached.take_if(|(at, _)| *at != now);
-        cached.get_or_insert_with(|| (now, self.test_faults(now))).1.clone()
+        cached.get_or_insert_with(|| (now, self.test_faults(now))).1.map(sentence)
     }
 
-    fn test_faults(&self, at: Time) -> Option<String> {
+    fn test_faults(&self, at: Time) -> Option<HarmlessFaults> {
         let (run, calm) = (&*self.instance, without_faults(&self.params, self.entry.specs));
         // The second run of a pair has random faults of its own.
         if *calm == *self.params || run.faults().is_none() || self.timing.pair().is_some() {
@@ -121,7 +128,7 @@ impl Figure {
         // A partition leaves marks in both runs.
         let expected = loss_marks(&mut *control, moment, &panes);
         let is_expected = |mark: &Rect| expected.iter().any(|it| it.overlaps(*mark));
-        marks.iter().all(is_expected).then(|| sentence(losses, crashes))
+        marks.iter().all(is_expected).then_some(HarmlessFaults { losses, crashes })
     }
 
     /// Returns the moment of the control run's result, if that run has the episode `cues`, and this
