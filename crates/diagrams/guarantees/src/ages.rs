@@ -154,7 +154,8 @@ impl Timeline<'_> {
         let total = duration(worst_case::total(self.canvas.graph).as_us());
         let y = self.clients_y() + 2.0 * LINE_HEIGHT + 3.0;
         let room = Rect { y, h: 2.0 * LINE_HEIGHT, ..column };
-        scene.fit_text(room, &[&tr!("Total lifetime: {total}")], TEXT.bold());
+        let [long, short] = [tr!("Total lifetime: {total}"), tr!("Total: {total}")];
+        scene.fit_text(room, &[&long, &short], TEXT.bold());
     }
 
     /// Draws a value up to the playhead. A cache's bar states how long the copy stayed, once it

@@ -91,6 +91,10 @@ fn the_shop_draws_a_read_that_is_too_stale_unless_the_total_is_small_enough() {
         assert_eq!(picture.matches("read ").count(), 1, "{picture}");
         assert!(total - 0.25 < age && age < total, "{picture}");
         assert_eq!(age <= 6.0, cache + behind <= 4_000, "{picture}");
+        let view = figure.entry().view_index(Some("ages")).expect("the view");
+        let mut phone = Scene::default();
+        figure.draw(Frame { width: 370.0, height: 460.0, view, zoom: 1.0 }, &mut phone);
+        assert_eq!(phone.unfitted, [], "{values:?}");
         if (cache, behind) == (1_000, 3_000) {
             let caption = figure.conclusion(figure.now());
             assert!(caption.contains("2 s + 3 s + 1 s = 6 s"), "{caption}");
