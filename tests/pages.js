@@ -40,7 +40,7 @@
     await settled();
     frames.clear();
     document.body.dispatchEvent(new KeyboardEvent("keydown", { key: " ", bubbles: true }));
-    await sleep(3000);
+    await Promise.race([sleep(3000), settled()]);
     return [...frames.values()];
   };
 

@@ -29,6 +29,10 @@ const SLOWDOWN: u32 = 4;
 const LOADS: usize = 5;
 const LOADS_FOR_A_LANGUAGE: usize = 11;
 
+/// The number of playbacks for a frame's time. Some have so few frames that their 95th percentile
+/// is the slowest frame, which one interruption of the browser can double.
+const PLAYBACKS: usize = 3;
+
 fn main() -> io::Result<()> {
     let (options, wanted): (Vec<_>, Vec<_>) =
         env::args().skip(1).partition(|arg| arg.starts_with('-'));
@@ -53,12 +57,9 @@ fn main() -> io::Result<()> {
     let sites: Vec<String> = [site].into_iter().chain(baseline.transpose()?).collect();
     let mut worst = BTreeMap::new();
     for entry in catalogue::ENTRIES.iter().filter(is_wanted) {
-        let loads = load_times(&sites, entry, LOADS).into_iter().zip(&sites);
-        let mut per_site = loads.map(|(loads, site)| {
-            let [fast, slowed] =
-                [1, SLOWDOWN].map(|slowdown| response_times(site, entry, slowdown));
-            [loads, fast, slowed].concat()
-        });
+        let loads = load_times(&sites, entry, LOADS);
+        let [fast, slowed] = [1, SLOWDOWN].map(|slowdown| response_times(&sites, entry, slowdown));
+        let mut per_site = (0..sites.len()).map(|at| [loads[at], fast[at], slowed[at]].concat());
         let (times, before) =
             (per_site.next().expect("the site"), per_site.next().unwrap_or_default());
         // A page without sliders has no time for them.
@@ -176,36 +177,45 @@ fn load_times(sites: &[String], entry: &Entry, count: usize) -> Vec<[(&'static s
     let rounds: Vec<Vec<Value>> = (0..count).map(|_| sites.iter().map(load).collect()).collect();
     let median = |site: usize, name| {
         let time = |loads: &Vec<Value>| loads[site][name].as_f64().expect("a time");
-        let mut times: Vec<f64> = rounds.iter().map(time).collect();
-        times.sort_by(f64::total_cmp);
-        (name, times[times.len() / 2])
+        (name, percentile(rounds.iter().map(time).collect(), 50))
     };
     (0..sites.len()).map(|site| ["first picture", "live"].map(|name| median(site, name))).collect()
 }
 
-/// Returns the 95th percentiles of a frame's script time and of the time from a slider's move to
-/// the new picture. Frames are measured in the default run, from the moment that a static image
-/// shows. Sliders are measured in the page's opening. The CPU is slower by the factor `slowdown`.
-fn response_times(site: &str, entry: &Entry, slowdown: u32) -> [(&'static str, f64); 2] {
+/// Returns, for each site, the 95th percentiles of a frame's script time and of the time from a
+/// slider's move to the new picture. Frames are measured in the default run, from the moment that a
+/// static image shows, and the sites take turns. Sliders are measured in the page's opening. The CPU
+/// is slower by the factor `slowdown`.
+fn response_times(sites: &[String], entry: &Entry, slowdown: u32) -> Vec<[(&'static str, f64); 2]> {
     let mut figure = entry.open(&Link::default());
     while figure.work(image::SLICE) {}
-    let opening = format!("{site}{}/", entry.id);
-    let default = format!("{opening}?v=1&t={}", figure.representative_time());
-    let browser = instrumented_browser();
-    browser.devtools("Emulation.setCPUThrottlingRate", &json!({ "rate": slowdown }));
+    let default = format!("?v=1&t={}", figure.representative_time());
     let [frame, slider] = match slowdown {
         1 => ["frame p95", "slider p95"],
         _ => ["frame p95 on a slowed CPU", "slider p95 on a slowed CPU"],
     };
-    let measurements = [(frame, "frameTimes", default), (slider, "sliderTimes", opening)];
-    measurements.map(|(name, function, address)| {
-        browser.open(&address);
+    let p95 = |site: &String, query: &str, function: &str| {
+        // A browser that has seen the page would reuse its compiled code and the reader's place.
+        let browser = instrumented_browser();
+        browser.devtools("Emulation.setCPUThrottlingRate", &json!({ "rate": slowdown }));
+        browser.open(&format!("{site}{}/{query}", entry.id));
         let times = browser.run_async(&format!("return bench.{function}()"), &[]);
         let times = times.as_array().expect("a list of times").iter();
-        let mut times: Vec<f64> = times.filter_map(Value::as_f64).collect();
-        times.sort_by(f64::total_cmp);
-        (name, times.get(times.len() * 95 / 100).copied().unwrap_or(0.0))
-    })
+        percentile(times.filter_map(Value::as_f64).collect(), 95)
+    };
+    let play = |site| p95(site, &default, "frameTimes");
+    let rounds: Vec<Vec<f64>> = (0..PLAYBACKS).map(|_| sites.iter().map(play).collect()).collect();
+    let times = |(at, site)| {
+        let frames = percentile(rounds.iter().map(|round: &Vec<f64>| round[at]).collect(), 50);
+        [(frame, frames), (slider, p95(site, "", "sliderTimes"))]
+    };
+    sites.iter().enumerate().map(times).collect()
+}
+
+/// Returns a percentile of some times, or 0 if there are none.
+fn percentile(mut times: Vec<f64>, percent: usize) -> f64 {
+    times.sort_by(f64::total_cmp);
+    times.get(times.len() * percent / 100).copied().unwrap_or(0.0)
 }
 
 /// Returns the times from the first change of an opening to its coarse and to its final curves.
