@@ -137,8 +137,7 @@ export class Guide {
   narrate(sentence) {
     const { figure } = this;
     if (!this.commentary.follow(figure, sentence) || this.guiding) return;
-    // The caption keeps its height, so that the controls below it stay in place.
-    if (this.commentary.isNarrating) this.el.style.minHeight ||= `${this.el.offsetHeight}px`;
+    this.keepHeight();
     this.render();
     // An embedded figure may hide its caption.
     if (this.commentary.isNarrating && !figure.page && !figure.cycle && !this.el.offsetParent) figure.voice.narrate(sentence);
@@ -148,6 +147,11 @@ export class Guide {
   startNarrating() {
     if (this.#proseHighlight.length) this.highlight([]);
     this.commentary.setSubject("playhead");
+  }
+
+  /** Keeps a narrating caption from shrinking, so that the controls below it stay in place. */
+  keepHeight() {
+    if (this.commentary.isNarrating && !this.guiding) this.el.style.minHeight ||= `${this.el.offsetHeight}px`;
   }
 
   /** Makes the caption describe the whole run again, after a replay. */

@@ -4,7 +4,7 @@ import { choicesFor } from "./choices.js";
 import { attribute, button, show, text } from "./shell.js";
 import { byPointer } from "../i18n.js";
 
-/** @import { Invitation } from "../../types/page.d.ts" */
+/** @import { Hit, Invitation } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
 /** The distance beyond the tip of the button's arrow at which its object is looked for, in pixels of the scene. */
@@ -14,7 +14,7 @@ export class InvitationButton {
   #figure;
   /** @type {Invitation | undefined} the lesson's invitation, until the reader first clicks in the picture */
   #first;
-  /** @type {ReturnType<Figure["stage"]["under"]>} the object that the arrow points at */
+  /** @type {Hit | null | undefined} the object that the arrow points at */
   #object = null;
   /** @type {HTMLButtonElement} */
   #el = button("", () => this.#accept(), null, "button.invitation");
@@ -67,7 +67,7 @@ export class InvitationButton {
     el.style.setProperty("--angle", `${Math.atan2(dy, dx)}rad`);
     const lengths = { left: x, top: y, width, "--arrow-x": arrowX - x, "--arrow-y": arrowY - y, "--reach": reach };
     for (const [name, length] of Object.entries(lengths)) el.style.setProperty(name, `${length}px`);
-    this.#object = figure.stage.under(tipX + (DEPTH * dx) / reach, tipY + (DEPTH * dy) / reach, true);
+    this.#object = figure.call("hit", tipX + (DEPTH * dx) / reach, tipY + (DEPTH * dy) / reach, true);
     attribute(el, "aria-description", this.#object?.label ?? "");
   }
 

@@ -31,14 +31,20 @@ export class ValueColors {
    */
   constructor(caption, signal) {
     this.#caption = caption;
-    const changes = new MutationObserver(() => this.show(this.#values));
+    const changes = new MutationObserver(() => this.#mark());
     changes.observe(caption, { childList: true, characterData: true, subtree: true });
     signal.addEventListener("abort", () => changes.disconnect());
   }
 
   /** @param {Values} values */
   show(values) {
+    if (JSON.stringify(values) === JSON.stringify(this.#values)) return;
     this.#values = values;
+    this.#mark();
+  }
+
+  #mark() {
+    const values = this.#values;
     for (const { text } of values) this.#wrap(text);
     // A value that loses its colour keeps its element, so that a screen reader does not read the caption again.
     for (const chip of this.#caption.querySelectorAll("[data-value]")) {
