@@ -2,7 +2,9 @@
 
 use crate::reader::Reader;
 use content::lessons;
+use serde_json::json;
 use suite::browser::{BrowserConfig, Screen, Theme};
+use suite::site;
 
 const IS_PAUSED: &str = "return document.querySelector('.play').ariaLabel === 'Play'";
 const CAUGHT_UP: &str = "The running replicas have caught up";
@@ -94,4 +96,32 @@ fn a_retired_view_opens_its_successor() {
     let reader = Reader::on_desktop("quorums/?t=1&view=history");
     reader.wait_for_view("Cluster");
     assert!(!reader.is_shown(".notice"));
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_glide_after_a_step_is_neither_painted_whole_nor_reported_in_every_frame() {
+    // Each frame gets a time 10 ms after the last, so the counts do not depend on the machine.
+    let script = "const { Player } = await imported(arguments[0], 'layers.js'); \
+                  const calls = { glide: 0, paint: 0, report: 0 }; \
+                  for (const name of Object.keys(calls)) { \
+                    const method = Player.prototype[name]; \
+                    Player.prototype[name] = function (...args) { calls[name]++; return method.apply(this, args) }; \
+                  } \
+                  let time = performance.now(); \
+                  const request = requestAnimationFrame.bind(window); \
+                  window.requestAnimationFrame = (callback) => request(() => callback(time += 10)); \
+                  document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true })); \
+                  while (calls.glide < 35) await new Promise(request); \
+                  return [calls.paint, calls.report]";
+    let reader = Reader::blank(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
+    reader.open(&format!("{}layers/?v=1&t=0", site::url()));
+    reader.wait_for_figure();
+    reader.wait_for_targets();
+    let calls = reader.run_async(script, &[json!(site::url())]);
+    let [paintings, reports] = [0, 1].map(|at| calls[at].as_u64().expect("a count"));
+    assert!(
+        paintings < 5 && reports < 12,
+        "35 frames had {paintings} paintings and {reports} reports"
+    );
 }

@@ -261,22 +261,22 @@ export class Stage {
   rest(dark) {
     if (!this.width || this.ratio === 1) return;
     this.frame(1);
-    this.draw(dark);
+    this.draw(dark, false);
   }
 
-  paint(dark) {
+  paint(dark, isMoving) {
     if (!this.width) return;
     // A figure that is resized while it is out of view still has a canvas of the old size.
     const [width, height] = this.pixels;
     if (this.canvas.width !== width || this.canvas.height !== height || this.ratio !== this.fineness) this.frame();
-    this.draw(dark);
+    this.draw(dark, isMoving);
   }
 
-  draw(dark) {
+  draw(dark, isMoving) {
     this.context ??= this.canvas.getContext("2d");
     if (!this.context) return this.figure.fail(new Error(tr("the browser gives no canvas to draw on")));
-    // Most of a picture stays the same from one frame of a playback to the next.
-    this.isPatched = this.figure.playback.isPlaying;
+    // Most of a picture stays the same from one frame of an animation to the next.
+    this.isPatched = isMoving;
     if (!this.context.isContextLost?.()) this.figure.call(this.isPatched ? "paint_changes" : "paint", this.context, dark);
   }
 

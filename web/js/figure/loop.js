@@ -186,13 +186,17 @@ export class Loop {
     if (this.#computing && !busy && !this.#cut) this.#work(time, free ? 8 : Math.max(figure.page ? 4 : 1, (elapsed - 12) / 6));
     // After a slice that could not be kept short, the page may answer its reader before the picture is drawn.
     if ((this.#cut = !this.#cut && performance.now() - begun > 16)) return this.wake();
+    const wasPlaying = playback.isPlaying;
     this.#advance(elapsed);
     this.#advanceGlide(elapsed);
+    const isMoving = wasPlaying || playback.isPlaying || this.glide.steps !== 0;
     // Antialiasing can differ along the edge of a patch, so a picture at rest is painted whole.
-    if (figure.stage.isPatched && !playback.isPlaying) this.#dirty = true;
+    if (figure.stage.isPatched && !isMoving) this.#dirty = true;
     // A new result can change the picture without changing the report.
     if (due && this.#computing && this.isProvisional) this.#dirty = true;
-    if (this.#dirty && this.#visible && this.canPaint) this.paint();
+    if (this.#dirty && this.#visible && this.canPaint) this.paint(isMoving);
+    // The final report may change the picture, so the whole painting waits for the next frame.
+    if (wasPlaying && !playback.isPlaying) this.#dirty = true;
     if (due) shared.told = time;
     return () => this.#updateElements(time, due);
   }
@@ -212,8 +216,9 @@ export class Loop {
     // A bare figure hides the time and the slider of this bar, so it need not follow every frame of a playback.
     if (due || !(figure.cycle?.isBare && playback.isPlaying && figure.transport.playing))
       figure.transport.show(figure.call("now"), figure.call("end"), playback.isPlaying);
-    if (due || !(playback.isPlaying || this.#computing)) this.#report((shared.told = time));
-    if (playback.isPlaying || this.#computing || playback.isSeeking || this.#dirty || this.glide.isMoving) return this.wake();
+    const isChanging = () => playback.isPlaying || this.#computing || this.glide.isMoving;
+    if (due || !isChanging()) this.#report((shared.told = time));
+    if (isChanging() || playback.isSeeking || this.#dirty) return this.wake();
     this.#last = 0;
   }
 
@@ -282,10 +287,13 @@ export class Loop {
     this.#dirty = true;
   }
 
-  /** Paints the picture now. */
-  paint() {
+  /**
+   * Paints the picture now.
+   * @param {boolean} [isMoving] true for a frame of an animation, of which only the changed areas are painted
+   */
+  paint(isMoving = this.#figure.playback.isPlaying) {
     this.#dirty = false;
-    this.#figure.stage.paint(dark(this.#figure.themed));
+    this.#figure.stage.paint(dark(this.#figure.themed), isMoving);
   }
 
   #report(time) {

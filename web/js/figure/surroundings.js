@@ -59,7 +59,7 @@ function plate(figure) {
   if (hasWholeSite) figure.status(figure.address(permalink(figure, true)));
   figure.call("set_print", true);
   figure.stage.panes.setPrinting(true);
-  figure.stage.paint(false);
+  figure.stage.paint(false, false);
 }
 
 /** @param {Figure} figure */
