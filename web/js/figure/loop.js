@@ -212,7 +212,10 @@ export class Loop {
     if (!figure.player) return;
     if (this.#hasMoved) figure.notify("moved");
     this.#hasMoved = false;
-    show(figure.stage.progress, this.#isRunPending || this.isProvisional);
+    const { isProvisional } = this;
+    show(figure.stage.progress, this.#isRunPending || isProvisional);
+    // The texts name the files of the results that the site build has computed.
+    if (isProvisional && this.#computing) figure.loadDeferredTexts();
     // A bare figure hides the time and the slider of this bar, so it need not follow every frame of a playback.
     if (due || !(figure.cycle?.isBare && playback.isPlaying && figure.transport.playing))
       figure.transport.show(figure.call("now"), figure.call("end"), playback.isPlaying);
