@@ -157,3 +157,12 @@ fn every_visible_assumption_changes_the_main_picture() {
         }
     }
 }
+
+#[test]
+fn a_route_without_a_run_is_played_at_an_even_speed() {
+    let figure = open("layers");
+    let narration = figure.narration();
+    assert_eq!(narration.cues.len(), 1);
+    let times: Vec<u64> = narration.pace.iter().map(|(at, _)| at.as_us()).collect();
+    assert_eq!(times, [0, figure.end().as_us()]);
+}

@@ -59,7 +59,7 @@ pub fn route_cues(params: &Settings, route: &Route) -> Vec<Cue> {
             Layer::Pattern => Cue::new(CueKind::Pattern, at, introduction(node)),
             Layer::Implementation => Cue::new(CueKind::Protocol, at, introduction(node)),
         };
-        cues.push(cue.about([LayersTarget::Node(node.id)]));
+        cues.push(cue.about([LayersTarget::Node(node.id)]).until(route.end()));
     }
     cues
 }

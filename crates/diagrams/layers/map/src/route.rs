@@ -150,7 +150,7 @@ impl Route {
 
     /// A selected protocol takes one step, in which its demonstration plays. Any other single node
     /// has none.
-    fn end(&self) -> Time {
+    pub(crate) fn end(&self) -> Time {
         Time::s(self.nodes.len() as u64 - u64::from(self.nodes[0].layer != Layer::Implementation))
     }
 }
