@@ -406,8 +406,6 @@ export class Figure extends EventTarget {
 
   toggle() {
     this.#takeOver();
-    // Measuring the caption during a frame would force a layout.
-    this.guide.keepHeight();
     this.playback.toggle();
     this.replay.followPlayback();
     this.loop.followPlayback();

@@ -88,6 +88,8 @@ export class Transport {
     if (figure.guide.waits) return void figure.guide.steps?.next();
     if (figure.guide.isFramed) return this.#playStep();
     if (!figure.replay.accept()) figure.toggle();
+    // Measuring the caption during a frame would force a layout.
+    figure.guide.keepHeight();
     if (figure.cycle?.repeats) switchLoops(figure);
   }
 
