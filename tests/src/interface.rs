@@ -3,7 +3,7 @@
 use serde_json::Value;
 use std::collections::BTreeSet;
 
-const RECORDS: [&str; 8] = [
+const RECORDS: [&str; 9] = [
     include_str!("../compatibility/interface-0.1.0.json"),
     include_str!("../compatibility/interface-0.2.0.json"),
     include_str!("../compatibility/interface-0.3.0.json"),
@@ -12,6 +12,7 @@ const RECORDS: [&str; 8] = [
     include_str!("../compatibility/interface-0.6.0.json"),
     include_str!("../compatibility/interface-0.7.0.json"),
     include_str!("../compatibility/interface-0.8.0.json"),
+    include_str!("../compatibility/interface-0.9.0.json"),
 ];
 
 /// Returns a part of the interface, such as `flags`, from each release that has recorded it.

@@ -8,7 +8,7 @@ use sha2::{Digest, Sha256};
 use std::sync::Mutex;
 
 /// The links of each release, and the SHA-256 hash of that file.
-const CORPUS: [(&str, &str); 8] = [
+const CORPUS: [(&str, &str); 9] = [
     (
         include_str!("../../compatibility/links-0.1.0.tsv"),
         "7939d014ed4c7fdeacf55a6d4e62434fcb5ebfa23188b4d7870f0c9e8758e705",
@@ -40,6 +40,10 @@ const CORPUS: [(&str, &str); 8] = [
     (
         include_str!("../../compatibility/links-0.8.0.tsv"),
         "80101ad71133540c053997d99ef22e186d9211ae123e39a13013d1d8cfdc2ff0",
+    ),
+    (
+        include_str!("../../compatibility/links-0.9.0.tsv"),
+        "9b851ab78755a2666220f0222250f6e10920b5f9949d3e86bbb7c55071dd82d6",
     ),
 ];
 const CORRECTIONS: &str = include_str!("../../compatibility/corrections.tsv");
@@ -135,7 +139,7 @@ fn links_of_frontier_replay_as_recorded() {
 #[test]
 fn the_corpus_is_not_edited() {
     for (links, hash) in CORPUS {
-        let found = format!("{:x}", Sha256::digest(links));
+        let found = hex::encode(Sha256::digest(links));
         assert_eq!(found, hash, "corrections belong in tests/compatibility/corrections.tsv");
     }
 }

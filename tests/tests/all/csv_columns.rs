@@ -11,6 +11,7 @@ const HEADERS: &str = concat!(
     include_str!("../../compatibility/csv-headers-0.6.0.tsv"),
     include_str!("../../compatibility/csv-headers-0.7.0.tsv"),
     include_str!("../../compatibility/csv-headers-0.8.0.tsv"),
+    include_str!("../../compatibility/csv-headers-0.9.0.tsv"),
 );
 
 fn recorded(flag: &str) -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {

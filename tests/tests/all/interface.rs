@@ -1,4 +1,4 @@
-//! Every link key of every release keeps its default and its values.
+//! The link keys of every release keep their defaults and their values, and its ids remain.
 
 use suite::interface::recorded_entries;
 
@@ -25,6 +25,25 @@ fn link_keys_keep_their_defaults_and_values() {
         }
         for view in items("views") {
             assert!(entry.view_index(Some(view)).is_ok(), "{id} has lost the view {view}");
+        }
+    }
+}
+
+/// Links and books name panes and labels, and browsers store the ids of completed tasks.
+#[test]
+fn the_ids_of_panes_labels_and_tasks_remain() {
+    for (id, recorded) in &recorded_entries("ids") {
+        let entry = lab::open::entry(id).expect(id);
+        let lesson = content::lessons::of(id);
+        let present: [(_, Vec<&str>); 3] = [
+            ("panes", entry.panes.iter().map(|pane| pane.id).collect()),
+            ("labels", entry.labels.iter().map(|label| label.id).collect()),
+            ("tasks", lesson.tasks.iter().map(|task| &*task.id).collect()),
+        ];
+        for (kind, present) in present {
+            for item in recorded[kind].as_str().expect(kind).split_whitespace() {
+                assert!(present.contains(&item), "{id} has lost {item} among its {kind}");
+            }
         }
     }
 }

@@ -211,6 +211,21 @@ mod tests {
         }
     }
 
+    #[test]
+    fn the_former_wordings_of_0_9_0_still_lead_to_their_messages() {
+        let recorded =
+            include_str!("../../../../tests/compatibility/files-0.9.0/former-wordings.json");
+        let recorded: BTreeMap<String, Vec<String>> = serde_json::from_str(recorded).expect("JSON");
+        let domains = extract(&root()).expect("the messages");
+        for key in domains.values().flatten().map(|it| &it.key) {
+            let now: Vec<_> = po_files::former_keys(key).collect();
+            let wordings = now.iter().copied().chain([key]);
+            for former in wordings.filter_map(|it| recorded.get(it)).flatten() {
+                assert!(former == key || now.contains(&former), "{key:?} has lost {former:?}");
+            }
+        }
+    }
+
     fn root() -> std::path::PathBuf {
         Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
     }

@@ -54,6 +54,7 @@ fn the_story_lesson_and_incident_files_of_every_release_are_valid() {
             ("0.6.0", &["incidents", "lessons"]),
             ("0.7.0", &["lessons"]),
             ("0.8.0", all),
+            ("0.9.0", &["lessons"]),
         ] {
             for story in kinds.iter().flat_map(|kind| recorded_stories(release, kind)) {
                 if sampling::includes_diagram(

@@ -6,12 +6,17 @@ use std::fs;
 
 const STYLE: &str = "src/bivalent/assets/b1-partial/style.css";
 
+/// The copy that release 0.8.0 made for the figure `cap`.
+const COPY_0_8_0: &str = include_str!("copy-0.8.0.json");
+
+/// The copy that release 0.9.0 made for the figures `cap` and `hol`, with the module `all`.
+const COPY_0_9_0: &str = include_str!("copy-0.9.0.json");
+
 impl Book {
-    /// Returns a book with the copy that release 0.8.0 made for the figure `cap`.
-    fn of_release_0_8_0(name: &str, line_ending: &str) -> Self {
+    /// Returns a book with a recorded copy.
+    fn with_copy(name: &str, recorded: &str, line_ending: &str) -> Self {
         let book = Self::new(name);
-        let files: BTreeMap<String, String> =
-            serde_json::from_str(include_str!("copy-0.8.0.json")).expect("the files");
+        let files: BTreeMap<String, String> = serde_json::from_str(recorded).expect("the files");
         for (path, text) in files {
             book.write(&format!("{COPY}/{path}"), &text.replace('\n', line_ending));
         }
@@ -51,7 +56,7 @@ fn a_sufficient_copy_replaces_a_missing_site() {
 #[test]
 fn the_copy_of_0_8_0_outlasts_a_site_of_another_release() {
     for (line_ending, release) in [("\n", "0.7.0"), ("\r\n", "99.0.0")] {
-        let book = Book::of_release_0_8_0("kept", line_ending);
+        let book = Book::with_copy("kept", COPY_0_8_0, line_ending);
         book.catalogue(release, 250);
         let files = book.files();
         let log = book.build(&element("src=cap")).expect("a book");
@@ -65,7 +70,7 @@ fn the_copy_of_0_8_0_outlasts_a_site_of_another_release() {
 
 #[test]
 fn a_site_of_an_earlier_release_is_copied_if_the_copy_is_not_sufficient() {
-    for book in [Book::new("ignored-copy"), Book::of_release_0_8_0("new-figure", "\n")] {
+    for book in [Book::new("ignored-copy"), Book::with_copy("new-figure", COPY_0_8_0, "\n")] {
         book.catalogue("0.8.0", 250);
         let log = book.build(&element("src=hol")).expect("a book");
         assert!(log.contains("the book gets a copy of release 0.8.0"), "{log}");
@@ -75,7 +80,7 @@ fn a_site_of_an_earlier_release_is_copied_if_the_copy_is_not_sufficient() {
 
 #[test]
 fn a_copy_whose_line_endings_git_has_converted_is_updated() {
-    let book = Book::of_release_0_8_0("line-endings", "\r\n");
+    let book = Book::with_copy("line-endings", COPY_0_8_0, "\r\n");
     assert!(book.read(STYLE).contains("\r\n"));
     book.build(&element("src=hol")).expect("a book");
     assert_eq!(book.read(STYLE), "style.css");
@@ -87,7 +92,7 @@ fn a_copy_whose_line_endings_git_has_converted_is_updated() {
 
 #[test]
 fn an_author_keeps_their_own_git_attributes() {
-    let book = Book::of_release_0_8_0("attributes", "\n");
+    let book = Book::with_copy("attributes", COPY_0_8_0, "\n");
     book.write("src/bivalent/.gitattributes", "* binary\n");
     book.build(&element("src=cap")).expect("a book");
     assert_eq!(book.read("src/bivalent/.gitattributes"), "* binary\n");
@@ -112,4 +117,22 @@ fn a_deleted_manifest_is_written_again() {
     fs::remove_file(book.0.join(MANIFEST)).expect("the manifest");
     book.build(&element("src=cap")).expect("a book");
     assert_eq!(book.read(MANIFEST), manifest);
+}
+
+#[test]
+fn the_copy_of_0_9_0_is_kept_without_a_site_and_updated_with_one() {
+    let chapter = element("src=cap") + &element("src=hol");
+    let kept = Book::with_copy("kept-0.9.0", COPY_0_9_0, "\n");
+    kept.remove_site();
+    let files = kept.files();
+    assert!(files.contains_key(".gitattributes") && files.contains_key("@modules/all_bg.wasm"));
+    let log = kept.build(&chapter).expect("a book");
+    assert!(log.contains("the book keeps its copy of release 0.9.0"), "{log}");
+    assert_eq!(kept.files(), files);
+
+    let updated = Book::with_copy("updated-0.9.0", COPY_0_9_0, "\n");
+    updated.build(&chapter).expect("a book");
+    assert_eq!(updated.read(STYLE), "style.css");
+    updated.build("No figure.").expect("a book");
+    assert!(!updated.0.join(COPY).exists());
 }
