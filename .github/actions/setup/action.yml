@@ -10,9 +10,9 @@ inputs:
 runs:
   using: composite
   steps:
-    - uses: actions/setup-node@v5
+    - uses: actions/setup-node@v7
       with:
-        node-version: 22
+        node-version: 26
     # In a container, the checkout belongs to another user, so Git would refuse to read it.
     - id: rust
       shell: bash
@@ -22,7 +22,7 @@ runs:
         echo "cargo-home=${CARGO_HOME:-$HOME/.cargo}" >> "$GITHUB_OUTPUT"
     # An outdated cache is still useful, because `cargo xtask` checks the version of each tool.
     - name: Cache the downloaded crates and the tools
-      uses: actions/cache@v5
+      uses: actions/cache@v6
       with:
         path: |
           ${{ steps.rust.outputs.cargo-home }}/registry/index
@@ -32,7 +32,7 @@ runs:
         restore-keys: tools-${{ inputs.cache }}-
     # An outdated cache is not restored, because Cargo never deletes old artifacts.
     - name: Cache the compiled dependencies
-      uses: actions/cache@v5
+      uses: actions/cache@v6
       with:
         path: |
           target/*
