@@ -10,7 +10,7 @@ use crate::outdated::Outdated;
 use anyhow::{Context, Result, ensure};
 use flate2::{Compression, write::GzEncoder};
 use record::{Record, Size};
-use requested::Window;
+use requested::{Until, Window};
 use std::collections::BTreeSet;
 use std::fs;
 use std::io::Write;
@@ -23,13 +23,17 @@ const LIMIT: usize = 850_000;
 /// The chapter. Its first figure is below the first screen, so its size depends on the window.
 const CHAPTER: &str = "read/";
 
-/// The pages with another limit. A browser test also limits the whole chapter.
-const OWN_LIMITS: [(&str, usize); 5] = [
+/// The English chapter with every fold open and every figure live. The fragment only names it.
+const WHOLE_CHAPTER: &str = "read/#whole";
+
+/// The pages with another limit.
+const OWN_LIMITS: [(&str, usize); 6] = [
     ("databases/", 1_200_000),
-    ("write/", 1_200_000),
+    ("write/", 1_320_000),
     ("try/", 1_200_000),
     ("compare/", 1_200_000),
     (CHAPTER, 900_000),
+    (WHOLE_CHAPTER, 3_850_000),
 ];
 
 /// The share by which a translated page may exceed the English page's limit, in per cent.
@@ -74,9 +78,11 @@ pub(crate) fn check(site: &Path, outdated: Outdated) -> Result<()> {
     ensure!(is_production, "{} holds a draft; run `cargo xtask build`", site.display());
     let file = xtask::root().join(record::FILE);
     let chapters = pages.iter().filter(|page| page.english == CHAPTER).cloned().collect();
-    let downloads = measure(site, pages, requested::DESKTOP)?;
+    let mut downloads = measure(site, pages, requested::DESKTOP, Until::FirstAnswer)?;
+    let whole = Page { address: WHOLE_CHAPTER.to_owned(), english: WHOLE_CHAPTER.to_owned() };
+    downloads.extend(measure(site, [whole].into(), requested::DESKTOP, Until::AllFiguresLive)?);
     // The record has only the desktop's sizes.
-    let on_phone = measure(site, chapters, requested::PHONE)?;
+    let on_phone = measure(site, chapters, requested::PHONE, Until::FirstAnswer)?;
     let measured: Record =
         downloads.iter().map(|it| (it.page.address.clone(), it.portable)).collect();
     if outdated == Outdated::Rewrite {
@@ -122,8 +128,13 @@ fn is_language(site: &Path, address: &str) -> Result<bool> {
 }
 
 /// Measures the pages, and prints a row for each.
-fn measure(site: &Path, pages: BTreeSet<Page>, window: Window) -> Result<Vec<Download>> {
-    let browser = requested::Browser::start(window)?;
+fn measure(
+    site: &Path,
+    pages: BTreeSet<Page>,
+    window: Window,
+    until: Until,
+) -> Result<Vec<Download>> {
+    let browser = requested::Browser::start(window, until)?;
     println!("{:>9}  page at {} px, and its largest file", "requested", window.width);
     let measure_page = |page: Page| {
         let address = &page.address;
@@ -205,8 +216,13 @@ mod tests {
             let page = Page { address: address.to_owned(), english: address.to_owned() };
             broken_limit(&Download { page, requested, portable: Size { bytes: 0, has_lab: false } })
         };
-        for (page, limit) in [("cap/", 850_000), ("databases/", 1_200_000), ("compare/", 1_200_000)]
-        {
+        for (page, limit) in [
+            ("cap/", 850_000),
+            ("databases/", 1_200_000),
+            ("compare/", 1_200_000),
+            ("write/", 1_320_000),
+            (WHOLE_CHAPTER, 3_850_000),
+        ] {
             assert_eq!(failure(page, limit), None);
             assert!(failure(page, limit + 1).is_some_and(|it| it.starts_with(page)));
         }

@@ -1,5 +1,4 @@
-//! Finds the files that a page and its workers request in Chromium before the page's first answer.
-//! `first-answer.js` defines that answer, and blocks the later requests.
+//! Finds the files that a page and its workers request in Chromium.
 
 use anyhow::{Result, ensure};
 use serde_json::json;
@@ -30,18 +29,35 @@ pub(super) struct Window {
 pub(super) const DESKTOP: Window = Window { width: 1280, height: 800 };
 pub(super) const PHONE: Window = Window { width: 390, height: 844 };
 
+/// The end of a measurement.
+#[derive(Clone, Copy)]
+pub(super) enum Until {
+    FirstAnswer,
+    AllFiguresLive,
+}
+
+impl Until {
+    /// Returns the script that recognises this end, and defines the function `pendingWork`.
+    fn script(self) -> &'static str {
+        match self {
+            Self::FirstAnswer => include_str!("first-answer.js"),
+            Self::AllFiguresLive => include_str!("whole-chapter.js"),
+        }
+    }
+}
+
 /// A browser with the light theme.
 pub(super) struct Browser(Session);
 
 impl Browser {
-    pub(super) fn start(Window { width, height }: Window) -> Result<Self> {
+    pub(super) fn start(Window { width, height }: Window, until: Until) -> Result<Self> {
         let session = Session::start()?;
         let screen =
             json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false });
         session.devtools("Emulation.setDeviceMetricsOverride", &screen)?;
         let theme = json!({ "features": [{ "name": "prefers-color-scheme", "value": "light" }] });
         session.devtools("Emulation.setEmulatedMedia", &theme)?;
-        let script = json!({ "source": include_str!("first-answer.js") });
+        let script = json!({ "source": until.script() });
         session.devtools("Page.addScriptToEvaluateOnNewDocument", &script)?;
         Ok(Self(session))
     }
