@@ -22,7 +22,7 @@ fn main() {
     // This page does not exist, so no script but the benchmark runs in it.
     browser.open(&format!("{}empty", site::url()));
     let script = concat!(include_str!("../bench.js"), "return measure(...arguments);");
-    let modules = site::url().to_owned() + &site::modules_path();
+    let modules = [site::url(), &site::modules_path()].concat();
     let measurements =
         browser.run_async(script, &[json!(site::url()), json!(diagram), json!(modules)]);
     for measurement in measurements.as_array().expect("a list of measurements") {

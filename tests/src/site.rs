@@ -7,6 +7,15 @@ use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 use xtask::server::Server;
 
+/// Returns the folder of the commands `bivalent` and `mdbook-bivalent`, which the site's build has
+/// compiled with the same profile as the running test.
+#[must_use]
+pub fn commands() -> PathBuf {
+    let test = std::env::current_exe().expect("the test's path");
+    let folder = test.ancestors().find(|folder| folder.join("bivalent").is_file());
+    folder.expect("the built command").to_owned()
+}
+
 /// Returns the *bridge script*, which the test server adds to the site as `hands_over.js`.
 ///
 /// A test cannot import a module itself, because some engines run a driver's scripts outside the

@@ -211,7 +211,7 @@ impl Player {
     /// Takes up to `count` of the runs that the curves still need.
     #[wasm_bindgen(unchecked_return_type = "wire.SampledRun[]")]
     pub fn take_pending_runs(&mut self, count: usize) -> JsValue {
-        to_js(&self.figure.curves().map(|curves| curves.take_pending(count)).unwrap_or_default())
+        to_js(&self.figure.curves().map_or_default(|curves| curves.take_pending(count)))
     }
 
     /// Computes sampled runs of this diagram, usually in a worker. Each link has one seed.
@@ -279,7 +279,7 @@ impl Player {
     /// Runs work items in a worker. Pass the results to [`Player::share`] on the page's player for
     /// the same link.
     pub fn run_units(&mut self, units: &[usize]) -> Vec<f32> {
-        self.figure.work_items().map(|work| work.run(units)).unwrap_or_default()
+        self.figure.work_items().map_or_default(|work| work.run(units))
     }
 
     /// Returns the time of the playhead.

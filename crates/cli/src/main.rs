@@ -193,7 +193,7 @@ fn may_have_secrets() -> bool {
 /// The clap definition of the command, with the exit statuses appended to every help text.
 fn command() -> clap::Command {
     let with_statuses = |command: clap::Command| {
-        let notes = command.get_after_help().map(ToString::to_string).unwrap_or_default();
+        let notes = command.get_after_help().map_or_default(ToString::to_string);
         command.after_help(format!("{notes}\n\n{}", exit_status_help()))
     };
     with_statuses(Cli::command()).mut_subcommands(with_statuses)

@@ -256,14 +256,14 @@ fn format_report(figure: &mut Figure, report: &Report) -> String {
     out.push_str(&wrapped(&format!("Result: {title}. {sentence}"), 0));
     out.push('\n');
     for verdict in &report.verdicts {
-        let since = verdict.since.map(|at| format!(", since {at} s")).unwrap_or_default();
+        let since = verdict.since.map_or_default(|at| format!(", since {at} s"));
         out.push_str(&format!("{} {}{since}\n", lab::verdict_glyph(verdict), verdict.label));
         out.push_str(&wrapped(&verdict.explanation, 4));
     }
     out.push('\n');
     let row = |metric: &Metric| {
         // A metric without a value has no unit.
-        let unit = metric.amount.map(|_| metric.unit_text()).unwrap_or_default();
+        let unit = metric.amount.map_or_default(|_| metric.unit_text());
         vec![metric.label.to_owned(), metric.text(), unit]
     };
     let rows: Vec<_> = report.metrics.iter().map(row).collect();

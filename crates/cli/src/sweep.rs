@@ -102,7 +102,7 @@ fn option_error(error: Error) -> anyhow::Error {
         |id: &str, known_ids: &[String]| text::suggestion(id, known_ids.iter().map(String::as_str));
     match &error {
         Error::NoParameter { diagram, key } => {
-            let specs = lab::open::entry(diagram).map(|entry| entry.specs).unwrap_or_default();
+            let specs = lab::open::entry(diagram).map_or_default(|entry| entry.specs);
             anyhow!("--vary: {error}{}", text::suggestion(key, specs.iter().map(|spec| spec.id)))
         }
         Error::VariesSeed => anyhow!("--vary: the seed cannot be varied here; use --seeds"),

@@ -58,7 +58,7 @@ pub fn load(
 /// is built in.
 pub fn site_folder(block: &Block) -> String {
     let language = block.value("language").and_then(languages::find);
-    language.map(|language| format!("{}/", language.tag)).unwrap_or_default()
+    language.map_or_default(|language| format!("{}/", language.tag))
 }
 
 /// Reads the PO file `messages`, which is beside the story that `FILE` or `FILE#ID` names.

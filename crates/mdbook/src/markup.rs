@@ -60,7 +60,7 @@ pub fn element(
     translation: Option<&Translation>,
     embedding: Embedding<'_>,
 ) -> String {
-    let id = block.value("label").map(|label| format!(" id=\"{label}\"")).unwrap_or_default();
+    let id = block.value("label").map_or_default(|label| format!(" id=\"{label}\""));
     // A story's poster is its first step, because the run's own image might give an answer away.
     let posters = if pictures.steps.is_empty() { &pictures.runs[..] } else { &pictures.steps[..1] };
     let poster_images = |attributes: &str| -> String {
@@ -130,10 +130,10 @@ pub fn print(
 ) -> String {
     let caption = &(legend(block) + outcome(block, pictures));
     let anchor = block.value("label").map(|label| format!("<span id=\"{label}\"></span>"));
-    let figure_prefix = block.number.map(|it| markdown::figure_label(it) + " ").unwrap_or_default();
+    let figure_prefix = block.number.map_or_default(|it| markdown::figure_label(it) + " ");
     // A picture's parsed link has lost `zoom`, the span of the time axis, so copy the author's.
     let zoom = block.link.split(['?', '&']).find(|pair| pair.starts_with("zoom="));
-    let zoom = zoom.map(|pair| format!("&{pair}")).unwrap_or_default();
+    let zoom = zoom.map_or_default(|pair| format!("&{pair}"));
     let base = base.map(|base| base.to_owned() + &language::site_folder(block));
     let base = base.as_deref();
     let captioned = |picture: &Picture, alt: &str, caption: &str| {
@@ -194,7 +194,7 @@ fn captioned_image(url: &str, alt: &str, caption: &str, address: Option<String>)
 /// Returns the caption. Its outcome is marked if a number or a legend must outlast a reader's change.
 fn caption_html(block: &Block, pictures: &Pictures) -> String {
     let label = block.number.map(markdown::figure_label);
-    let number = label.map(|label| format!("<b>{}</b> ", escaped(&label))).unwrap_or_default();
+    let number = label.map_or_default(|label| format!("<b>{}</b> ", escaped(&label)));
     let lasting = number + &escaped(&legend(block));
     let outcome = escaped(outcome(block, pictures));
     if lasting.is_empty() {

@@ -172,7 +172,7 @@ fn expand_chapters(
         let file_name = chapter.source_path.as_deref().unwrap_or_else(|| chapter.name.as_ref());
         let path_in_book = context.config.book.src.join(file_name);
         let path_on_disk = context.root.join(&path_in_book);
-        let folders = chapter.path.as_deref().map(parent_folders).unwrap_or_default();
+        let folders = chapter.path.as_deref().map_or_default(parent_folders);
         let site_url = base.as_deref().map(|base| {
             if site_has_pages {
                 base_from_root(base, &source_dir, &folders)

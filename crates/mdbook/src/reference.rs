@@ -198,7 +198,7 @@ fn cells_as_sublist(columns: &[String], row: &Row) -> String {
 
 /// Returns the line of a block that selects a view. The main picture needs no such line.
 fn view_option(id: Option<&str>) -> String {
-    id.map(|id| format!("view = {id}\n")).unwrap_or_default()
+    id.map_or_default(|id| format!("view = {id}\n"))
 }
 
 fn duality(duality: &Duality) -> String {

@@ -20,8 +20,7 @@ pub fn opening_curves(entry: &Entry) -> Vec<SampledRun> {
     if let Some(slider) = entry.charted {
         figure.enlarge_curve(slider);
     }
-    let mut runs =
-        figure.curves().map(|curves| curves.take_pending(usize::MAX)).unwrap_or_default();
+    let mut runs = figure.curves().map_or_default(|curves| curves.take_pending(usize::MAX));
     runs.iter_mut().for_each(|run| entry.sample(run));
     runs
 }

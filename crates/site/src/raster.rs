@@ -2,6 +2,7 @@
 
 mod fonts;
 mod palette;
+mod resolver;
 
 use anyhow::{Context, Result, ensure};
 use fonts::Fonts;

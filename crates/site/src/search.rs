@@ -151,7 +151,7 @@ fn examples() -> impl Iterator<Item = Item> {
     catalogue::examples().map(|(entry, example)| {
         let step = example.steps().into_iter().next().unwrap_or_else(|| example.opening());
         let query = step.link.split_once('?').map_or("v=1", |(_, query)| query).replace('%', "%25");
-        let view = step.view.map(|view| format!("&view={view}")).unwrap_or_default();
+        let view = step.view.map_or_default(|view| format!("&view={view}"));
         let address = format!("{}/?{query}&t={}{view}", entry.id, step.at.as_s_f64());
         item(
             &example.title,

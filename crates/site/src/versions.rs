@@ -25,7 +25,7 @@ pub(crate) struct Version {
 /// Returns the folder of a language's pages, with a final slash. It is empty for English.
 #[must_use]
 pub fn folder(language: Option<&Language>) -> String {
-    language.map(|language| format!("{}/", language.tag)).unwrap_or_default()
+    language.map_or_default(|language| format!("{}/", language.tag))
 }
 
 /// Returns true if an address within the site names a page that has translations.

@@ -126,7 +126,7 @@ impl Coverage {
 
 impl Step {
     fn name(self) -> String {
-        self.to_possible_value().map(|value| value.get_name().to_owned()).unwrap_or_default()
+        self.to_possible_value().map_or_default(|value| value.get_name().to_owned())
     }
 
     fn requirements(self, all_browsers: bool) -> Vec<Requirement> {

@@ -4,13 +4,17 @@
 //! The folder `crates/xtask/hosts/` pins their versions. mdBook is a dependency of the tests.
 
 use crate::tool_path::cache;
-use crate::tools::{command, conda_install, npm_install, pip_install, run};
-use anyhow::{Context, Result};
+use crate::tools::{conda_install, npm_install, pip_install};
+use anyhow::Result;
 use std::path::PathBuf;
 
 /// Docusaurus, KaTeX, MathJax, MyST, React, reveal.js, Vite and VitePress.
+/// MathJax stays at version 3, which the recipe of MkDocs Material loads.
 const NPM: &str = include_str!("../hosts/package.json");
 const NPM_LOCK: &str = include_str!("../hosts/package-lock.json");
+
+/// The Python of MkDocs and Sphinx, from conda-forge. The system's can be too old for Sphinx.
+const PYTHON: &str = "python=3.15.1\npip";
 
 /// MkDocs Material, and Sphinx with myst-parser and Furo.
 const REQUIREMENTS: &str = include_str!("../hosts/requirements.txt");
@@ -40,22 +44,14 @@ pub fn command_folders() -> [PathBuf; 2] {
 /// Installs the hosts into the tool cache, unless the pinned versions are already there.
 ///
 /// # Errors
-/// Fails if Node.js, Python or micromamba is missing, or if a package cannot be installed.
+/// Fails if Node.js or micromamba is missing, or if a package cannot be installed.
 pub fn install() -> Result<()> {
-    npm_install("hosts/npm", "Docusaurus, MyST, Vite and the other hosts from npm", NPM, NPM_LOCK)
-        .context("the host tests need Node.js 20.19 or later with npm")?;
-    install_python_packages()
-        .context("the host tests need Python 3.11 or later with the module venv")?;
+    npm_install("hosts/npm", "Docusaurus, MyST, Vite and the other hosts from npm", NPM, NPM_LOCK)?;
+    conda_install(&python_environment(), "Python from conda-forge", PYTHON)?;
+    pip_install(&python_environment(), "MkDocs Material and Sphinx from PyPI", REQUIREMENTS)?;
     conda_install(&conda_environment(), "Quarto from conda-forge", CONDA)
 }
 
 fn python_environment() -> PathBuf {
-    cache().join("hosts/python")
-}
-
-fn install_python_packages() -> Result<()> {
-    let dir = python_environment();
-    pip_install(&dir, "MkDocs Material and Sphinx from PyPI", REQUIREMENTS, || {
-        run(command("python3").args(["-m", "venv", "--clear"]).arg(&dir))
-    })
+    cache().join("hosts/python-packages")
 }

@@ -48,8 +48,7 @@ pub fn test(chosen: &[String]) -> Result<()> {
              namespaces, and to open /dev/net/tun; see \"Real databases\" in docs/contributing.md",
         )?;
     }
-    npm_install("real/npm", "the databases' clients from npm", NPM, NPM_LOCK)
-        .context("the tests of real databases need Node.js 20.19 or later with npm")?;
+    npm_install("real/npm", "the databases' clients from npm", NPM, NPM_LOCK)?;
     products.retain(|it| test_product(it).inspect_err(|error| eprintln!("{error:#}")).is_err());
     ensure!(products.is_empty(), "the tests of these products failed: {}", products.join(", "));
     Ok(())
@@ -74,7 +73,7 @@ fn test_product(product: &str) -> Result<()> {
         let description = format!("{product} {version} from conda-forge");
         conda_install(&dir, &description, &packages.replace(' ', "\n"))?;
         if product == "postgres" {
-            pip_install(&dir, "Patroni from PyPI", PATRONI, || Ok(()))?;
+            pip_install(&dir, "Patroni from PyPI", PATRONI)?;
         }
         cargo.arg(format!("{version}={}", dir.join("bin").display()));
     }

@@ -132,8 +132,10 @@ fn pack_into(out: &Path, native: &Commands, other_platforms: &[Commands]) -> Res
     for commands in [native].into_iter().chain(other_platforms) {
         files.push(commands.pack(out)?);
     }
-    let checksum_line =
-        |file: String| Ok(format!("{:x}  {file}\n", Sha256::digest(fs::read(out.join(&file))?)));
+    let checksum_line = |file: String| {
+        let sum = hex::encode(Sha256::digest(fs::read(out.join(&file))?));
+        Ok(format!("{sum}  {file}\n"))
+    };
     let sums = files.into_iter().map(checksum_line).collect::<Result<String>>()?;
     print!("in {}:\n{sums}", out.display());
     Ok(fs::write(out.join("SHA256SUMS"), sums)?)
@@ -193,7 +195,7 @@ mod tests {
     use super::*;
 
     fn stdout(command: &mut Command) -> String {
-        let output = command.output().map(|output| output.stdout).unwrap_or_default();
+        let output = command.output().map_or_default(|output| output.stdout);
         String::from_utf8_lossy(&output).into_owned()
     }
 

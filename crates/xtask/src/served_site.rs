@@ -29,7 +29,7 @@ pub fn publish(draft: &Path, root: &Path, server: Option<&Server>) -> Result<()>
     // The assets come first, so that no page is served before them.
     files::copy_into(&draft.join(&assets), &root.join(&assets))?;
     files::copy_into(draft, root)?;
-    let requested = server.map(Server::served).unwrap_or_default();
+    let requested = server.map_or_default(Server::served);
     let needed: Vec<PathBuf> =
         requested.into_iter().chain([root.join(assets), root.join(previous)]).collect();
     for build in fs::read_dir(root.join("assets"))? {

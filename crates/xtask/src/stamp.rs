@@ -101,7 +101,7 @@ fn hash_all(paths: &[PathBuf], tests: Tests) -> Result<String> {
     for path in paths {
         hash_tree(path, tests, &mut hasher).with_context(|| path.display().to_string())?;
     }
-    Ok(format!("{:.16x}", hasher.finalize()))
+    Ok(hex::encode(&hasher.finalize()[..8]))
 }
 
 /// Adds bytes with their length, so that the boundary between two parts counts.

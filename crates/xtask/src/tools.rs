@@ -18,43 +18,22 @@ use std::time::Instant;
 
 /// A program that `cargo install` builds.
 struct Tool {
+    /// The name of the package, and of its program.
     package: &'static str,
-    program: &'static str,
     version: &'static str,
     /// True to build with default features. Without them Trunk cannot download tools, which it
     /// never needs to do.
     default_features: bool,
-    /// True if conda-forge has a build of this version, which micromamba installs in seconds.
-    prebuilt: bool,
 }
 
 const CARGO_TOOLS: [Tool; 3] = [
-    // This is the newest version that compiles with Rust 1.95.
-    Tool {
-        package: "trunk",
-        program: "trunk",
-        version: "0.21.14",
-        default_features: false,
-        prebuilt: true,
-    },
-    Tool {
-        package: "cargo-deny",
-        program: "cargo-deny",
-        version: "0.19.0",
-        default_features: true,
-        prebuilt: true,
-    },
-    Tool {
-        package: "geckodriver",
-        program: "geckodriver",
-        version: "0.37.1",
-        default_features: true,
-        prebuilt: false,
-    },
+    Tool { package: "trunk", version: "0.22.1", default_features: false },
+    Tool { package: "cargo-deny", version: "0.22.3", default_features: true },
+    Tool { package: "geckodriver", version: "0.37.1", default_features: true },
 ];
 
 /// The version of the wasm-bindgen library in Cargo.lock. The command must have the same version.
-const BINDGEN_VERSION: &str = "0.2.126";
+const BINDGEN_VERSION: &str = "0.2.132";
 
 /// The revision of crates/xtask/bindgen, our reduced `wasm-bindgen` command, which prints it after
 /// its version. An installed command with another revision is rebuilt.
@@ -235,17 +214,11 @@ fn install_cargo_tool(package: &str) -> Result<()> {
         bail!("{package} is not among the pinned tools");
     };
     let version = tool.version;
-    if output(tool.program, &["--version"]).is_some_and(|text| contains_version(&text, version)) {
+    if output(package, &["--version"]).is_some_and(|text| contains_version(&text, version)) {
         return Ok(());
     }
     let install_root = cache();
     announce(&format!("{package} {version}"), || {
-        if tool.prebuilt && which("micromamba").is_some() {
-            match install_prebuilt(tool) {
-                Ok(()) => return Ok(()),
-                Err(error) => println!("{error:#}: building {package} instead"),
-            }
-        }
         let mut cargo = command("cargo");
         cargo.args(["install", "--locked", "--force", package, "--version", version, "--root"]);
         cargo.arg(&install_root).args((!tool.default_features).then_some("--no-default-features"));
@@ -274,24 +247,8 @@ pub fn is_root() -> bool {
     output("id", &["-u"]).is_some_and(|id| id.trim() == "0")
 }
 
-/// Installs a tool from conda-forge into its own environment, and links it into the cache's `bin`.
-fn install_prebuilt(tool: &Tool) -> Result<()> {
-    let environment = cache().join("conda").join(tool.program);
-    let bin = cache().join("bin");
-    let package = format!("{}={}", tool.package, tool.version);
-    let mut micromamba = command("micromamba");
-    micromamba.args(["create", "--yes", "--channel", "conda-forge", "--prefix"]);
-    run(micromamba.arg(&environment).arg(package))?;
-    fs::create_dir_all(&bin).with_context(|| format!("cannot make {}", bin.display()))?;
-    let (executable, link) = (environment.join("bin").join(tool.program), bin.join(tool.program));
-    _ = fs::remove_file(&link);
-    std::os::unix::fs::symlink(&executable, &link)
-        .with_context(|| format!("cannot link {}", link.display()))
-}
-
 fn install_npm_packages() -> Result<()> {
     npm_install("npm", "esbuild, axe-core and the linters from npm", NPM, NPM_LOCK)
-        .context("Node.js 20.19 or later with npm is needed for esbuild and axe-core")
 }
 
 /// Installs the packages of a lock file into a folder of the cache, unless they are already there.
@@ -301,6 +258,7 @@ pub(crate) fn npm_install(
     manifest: &str,
     lock: &str,
 ) -> Result<()> {
+    system::check_node()?;
     let dir = cache().join(folder);
     // Written last, so that an interrupted installation is repeated.
     let marker = dir.join("installed");
@@ -336,20 +294,14 @@ pub(crate) fn conda_install(dir: &Path, description: &str, packages: &str) -> Re
 }
 
 /// Installs exactly the pinned `requirements` into the Python environment `dir`, unless they are
-/// already there. `prepare` runs first, and may create the environment.
-pub(crate) fn pip_install(
-    dir: &Path,
-    description: &str,
-    requirements: &str,
-    prepare: impl FnOnce() -> Result<()>,
-) -> Result<()> {
+/// already there.
+pub(crate) fn pip_install(dir: &Path, description: &str, requirements: &str) -> Result<()> {
     // Written last, so that an interrupted installation is repeated.
     let marker = dir.join("pip-installed");
     if fs::read_to_string(&marker).is_ok_and(|installed| installed == requirements) {
         return Ok(());
     }
     announce(description, || {
-        prepare()?;
         let file = dir.join("requirements.txt");
         fs::write(&file, requirements)?;
         let mut pip = command(&dir.join("bin/pip").to_string_lossy());

@@ -37,7 +37,8 @@ fn violations(
     seed: u64,
 ) -> Vec<(&'static str, String)> {
     let mut rng = Rng::new(seed);
-    let ttl = Some(Time::ms(u64::from(100 + rng.below(400)))).filter(|_| rng.below(2) == 0);
+    let lifetime = Time::ms(u64::from(100 + rng.below(400)));
+    let ttl = (rng.below(2) == 0).then_some(lifetime);
     let server = LazyReplication {
         disabled,
         ttl,

@@ -14,7 +14,6 @@ use protocols::store::lock::{self, Lock};
 use protocols::store::pnuts::{self, Pnuts, ReadMode, Versions};
 use protocols::store::raft::{self, Raft, Role};
 use protocols::store::register::{self, Abd, WriteBack};
-use std::convert::Infallible;
 use std::fmt::Display;
 use suite::script::ScriptAdapter;
 
@@ -276,7 +275,7 @@ impl Scriptable for Abd {
         Ok((abd, [servers; 2]))
     }
 
-    fn timer(_: &str) -> Option<Infallible> {
+    fn timer(_: &str) -> Option<!> {
         None
     }
 

@@ -81,8 +81,8 @@ fn every_archive_has_its_checksum() {
     assert!(archives.len() >= 4, "{archives:?}");
     assert_eq!(archives.len(), sums.lines().count());
     for name in archives {
-        let sum = Sha256::digest(fs::read(packed(&name)).expect("an archive"));
-        assert!(sums.contains(&format!("{sum:x}  {name}\n")), "{name}");
+        let sum = hex::encode(Sha256::digest(fs::read(packed(&name)).expect("an archive")));
+        assert!(sums.contains(&format!("{sum}  {name}\n")), "{name}");
     }
 }
 

@@ -26,7 +26,7 @@ fn german() -> Value {
 
 /// Returns an element with a story of two steps during a partition.
 fn story(attributes: &str, translation: Option<&Value>) -> String {
-    let data = translation.map(|json| format!("data-translation='{json}'")).unwrap_or_default();
+    let data = translation.map_or_default(|json| format!("data-translation='{json}'"));
     format!(
         "<bivalent-figure src='cap?{}' {attributes}><ol slot=steps {data}>\
          <li data-t=1>Eins</li><li data-t=1.1>Zwei</li></ol></bivalent-figure>",

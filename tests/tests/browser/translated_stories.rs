@@ -44,9 +44,7 @@ const UNTRANSLATED: &str = "\
 
 /// Runs an action of `bivalent story` on the story in a folder, and returns its output.
 fn story(folder: &Path, action: &str, options: &[&str]) -> String {
-    // The site's build has compiled the command into the folder above `deps`.
-    let test = env::current_exe().expect("the test's path");
-    let mut command = Command::new(test.ancestors().nth(2).expect("a folder").join("bivalent"));
+    let mut command = Command::new(site::commands().join("bivalent"));
     command.current_dir(folder).args(["story", action, "preis.toml"]).args(options);
     let output = command.output().expect("the command starts");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));

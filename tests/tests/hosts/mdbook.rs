@@ -1,10 +1,11 @@
 //! mdBook, with its own theme.
 
-use crate::project::{Project, assert_in_order, commands, snippet, snippets};
+use crate::project::{Project, assert_in_order, snippet, snippets};
 use crate::reader::Reader;
 use mdbook_driver::MDBook;
 use mdbook_driver::config::Config;
 use suite::browser::{Browser, Screen, Theme, key};
+use suite::site::commands;
 
 /// The most bytes that "A first book" may publish from the production site.
 const FIRST_BOOK_MAX: u64 = 6_000_000;

@@ -47,12 +47,6 @@ pub fn snippet(section: &str, language: &str) -> String {
     snippets(section, language).remove(0)
 }
 
-/// Returns the folder of the built commands `bivalent` and `mdbook-bivalent`.
-pub fn commands() -> PathBuf {
-    let test = env::current_exe().expect("the test's path");
-    test.ancestors().nth(2).expect("the folder above deps").to_owned()
-}
-
 /// A project in target/books/.
 pub struct Project {
     pub dir: PathBuf,
@@ -134,7 +128,7 @@ impl Project {
 
     fn command(&self, program: &str) -> Command {
         let system = env::var_os("PATH").unwrap_or_default();
-        let own = xtask::hosts::command_folders().into_iter().chain([commands()]);
+        let own = xtask::hosts::command_folders().into_iter().chain([site::commands()]);
         let path = env::join_paths(own.chain(env::split_paths(&system))).expect("a PATH");
         let mut command = Command::new(program);
         command.current_dir(&self.dir).env("PATH", path).stdin(Stdio::null());

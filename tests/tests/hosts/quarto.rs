@@ -85,7 +85,7 @@ fn a_page_with_embedded_resources_is_live_or_lists_its_steps() {
     project.run("bivalent story embed raft.toml --images . --base bivalent > _plain.html");
     project.run("bivalent story render raft.toml --no-animation");
     let header = "---\ntitle: Notes\nembed-resources: true\nhtml-math-method: plain\n---\n\n";
-    project.append("notes.qmd", &(header.to_owned() + &snippets("Quarto", "markdown").join("\n")));
+    project.append("notes.qmd", &[header, &snippets("Quarto", "markdown").join("\n")].concat());
     project.append(
         "plain.qmd",
         &format!("{header}```{{=html}}\n{}```\n", project.read("_plain.html")),

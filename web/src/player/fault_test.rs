@@ -23,6 +23,6 @@ impl Player {
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.FaultReport")]
     pub fn fault_report(&self) -> JsValue {
-        to_js(&self.fault_test.as_ref().map(FaultTest::report).unwrap_or_default())
+        to_js(&self.fault_test.as_ref().map_or_default(FaultTest::report))
     }
 }

@@ -27,7 +27,7 @@ impl Configuration<'_> {
             input: None,
             link: self.link(),
             regions: self.locations(),
-            reads: reads.map(|it| it.text.clone()).unwrap_or_default(),
+            reads: reads.map_or_default(|it| it.text.clone()),
             assumptions: wording::assumptions(self.deployment.clocks, product.clock_bound_ms),
             timers: product.timers.clone(),
             differences: product.differences.clone(),

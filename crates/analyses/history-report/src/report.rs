@@ -35,7 +35,7 @@ impl CheckedHistory<'_> {
         let violator =
             self.violating_operation().map(|op| self.history.operations().of_event(op.event));
         let violator_key =
-            violator.and_then(|op| op.invoke().keyed().0).map(Value::key_name).unwrap_or_default();
+            violator.and_then(|op| op.invoke().keyed().0).map_or_default(Value::key_name);
         // Several keys may be violated. Name the violating operation's key, or else the first one.
         let mut violated_keys =
             keys.iter().filter(|(_, status)| *status == consistency::Status::Violated);

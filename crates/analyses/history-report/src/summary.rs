@@ -102,9 +102,9 @@ impl CheckSummary {
 
 fn headline_sentence(checked: &CheckedHistory<'_>) -> String {
     match checked.status() {
-        VerdictStatus::Violated => checked.heading().as_deref().map(sentence).unwrap_or_default(),
+        VerdictStatus::Violated => checked.heading().as_deref().map_or_default(sentence),
         VerdictStatus::Unknown if checked.limit() == Some("empty") => checked.empty_reason(),
-        VerdictStatus::Unknown => checked.explanation().map(sentence).unwrap_or_default(),
+        VerdictStatus::Unknown => checked.explanation().map_or_default(sentence),
         VerdictStatus::Holds if checked.history.model().is_linearizability() => {
             tr!("There is an order of all operations that explains every response.").into()
         }

@@ -104,7 +104,7 @@ impl Comparison {
         let lines = |describe: fn(&TraceEvent) -> String| {
             let line =
                 |event: &TraceEvent| format!("{}: {}", self.format_time(event.at), describe(event));
-            events.each_ref().map(|event| event.as_ref().map(line).unwrap_or_default())
+            events.each_ref().map(|event| event.as_ref().map_or_default(line))
         };
         // The sentence for an event omits details. If only those differ, the lines of the traces
         // are shown instead.

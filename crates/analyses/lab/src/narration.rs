@@ -63,7 +63,7 @@ impl Transcript {
         let narration =
             cues.into_iter().map(|cue| statement(cue.at, cue.kind.id(), cue.text, cue.basis));
         let why = reason.map(|reason| statement(now, reason.kind, reason.text, reason.basis));
-        let faults = figure.fault_test().map(FaultTest::finish).unwrap_or_default();
+        let faults = figure.fault_test().map_or_default(FaultTest::finish);
         Self { narration: narration.collect(), why, faults }
     }
 }

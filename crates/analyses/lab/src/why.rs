@@ -290,7 +290,7 @@ impl CausalGraph {
             let mut words = names.applied(event.sentence());
             // The figure describes the event's message, operation or other object as it was then.
             figure.seek(event.at);
-            let process = Some(&event.process).filter(|_| event.kind == TraceKind::Server);
+            let process = (event.kind == TraceKind::Server).then_some(&event.process);
             let mut objects = event.subject.iter().chain(event.targets.first()).chain(process);
             if let Some(details) = objects.find_map(|object| figure.describe(object)) {
                 words = format!("{words} {details}");

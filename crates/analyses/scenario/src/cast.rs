@@ -287,7 +287,7 @@ impl Cast {
         let id = match field {
             "value" if word == "none" && self.value(word).is_none() => None,
             // No event has an empty value.
-            "value" => Some(self.value(word).map(|it| it.to_string()).unwrap_or_default()),
+            "value" => Some(self.value(word).map_or_default(|it| it.to_string())),
             "key" => self.find_key(word).map(|index| KEYS[index].to_owned()),
             _ if word.parse::<u64>().is_ok() => None,
             _ => self.find_client(word).or(self.find_server(word)).map(|it| self.ids.name(it)),

@@ -64,7 +64,7 @@ pub fn describe(run: &Performance, original: &Performance) -> Option<String> {
             of_event(run, expected, occurrence, reason)
         }
     };
-    Some(sentences(&reason.map(|it| of_request(it, run.ids)).unwrap_or_default(), &actual))
+    Some(sentences(&reason.map_or_default(|it| of_request(it, run.ids)), &actual))
 }
 
 /// Returns the sentence that follows an expected fact which comes after its line.

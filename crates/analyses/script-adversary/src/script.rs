@@ -52,7 +52,7 @@ type Outcome<T> = Result<T, Box<EvalAltResult>>;
 #[must_use]
 pub fn warnings(source: &str, model: SystemModel) -> Vec<ScriptError> {
     let find = |(source, _): (String, AST)| warnings::find(&Outline::of(&source), model);
-    parse(&engine_without_functions(), source).map(find).unwrap_or_default()
+    parse(&engine_without_functions(), source).map_or_default(find)
 }
 
 /// Parses a script. Returns the text that was parsed, with its tree.

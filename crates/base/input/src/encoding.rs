@@ -150,7 +150,7 @@ fn wide_encoding(bytes: &[u8]) -> Option<WideEncoding> {
     }
     // Without a byte order mark, UTF-16 is recognized by its digits and separators, whose high byte
     // is zero. The zeros in one position must outnumber those in the other by a third of the units.
-    let units = || bytes.chunks_exact(2).take(SAMPLE_BYTES / 2);
+    let units = || bytes.as_chunks::<2>().0.iter().take(SAMPLE_BYTES / 2);
     let zeros = |position: usize| units().filter(|unit| unit[position] == 0).count();
     let (first_zeros, second_zeros) = (zeros(0), zeros(1));
     let is_utf16 = 3 * first_zeros.abs_diff(second_zeros) > units().count();

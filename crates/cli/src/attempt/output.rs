@@ -88,9 +88,7 @@ fn status_and_reason(report: &Report) -> (&'static str, String) {
         }
         Status::Unknown if report.runs.is_empty() => ("unknown", report.summary.clone()),
         Status::Unknown => ("unknown", "A run makes no progress.".to_owned()),
-        Status::Invalid => {
-            ("invalid", report.error.as_ref().map(ToString::to_string).unwrap_or_default())
-        }
+        Status::Invalid => ("invalid", report.error.as_ref().map_or_default(ToString::to_string)),
     }
 }
 

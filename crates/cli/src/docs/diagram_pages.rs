@@ -144,8 +144,7 @@ fn panes(entry: &Entry) -> String {
          | Id | Contents | Shown without the key `panes` |\n|---|---|---|"
     );
     for Pane { id, about, is_default, when, default_when, .. } in *panes {
-        let condition =
-            when.map(|(key, value)| format!(" It needs `{key}={value}`.")).unwrap_or_default();
+        let condition = when.map_or_default(|(key, value)| format!(" It needs `{key}={value}`."));
         let default = match default_when {
             Some((key, value)) => format!("with `{key}={value}`"),
             None => if *is_default { "yes" } else { "no" }.to_owned(),

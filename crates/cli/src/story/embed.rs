@@ -133,7 +133,7 @@ impl Embed<'_> {
             .replace("<bivalent-figure ", "<bivalent-figure data-external=\"1\" ")
             .replace(" data-src=\"", " data-external=\"1\" data-src=\"");
         let label = self.label();
-        let script = self.script_url().as_deref().map(quarto_loader).unwrap_or_default();
+        let script = self.script_url().as_deref().map_or_default(quarto_loader);
         let title = print::literal(self.story.title.trim());
         let picture = self.quarto_picture(1);
         let (mut steps, mut answers) = (Vec::new(), Vec::new());
@@ -190,6 +190,6 @@ impl Embed<'_> {
 
     fn script_tag(&self) -> String {
         let tag = |address| format!("<script type=\"module\" src=\"{address}\"></script>\n");
-        self.script_url().map(tag).unwrap_or_default()
+        self.script_url().map_or_default(tag)
     }
 }

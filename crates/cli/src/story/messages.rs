@@ -134,7 +134,7 @@ impl Args {
         if self.all || !kept.keys().all(|key| is_shown(key, &shown)) {
             add_explored(&mut shown, stories)?;
         }
-        let built_in = built_in(tag).map(|it| it.messages).unwrap_or_default();
+        let built_in = built_in(tag).map_or_default(|it| it.messages);
         shown.retain(|(place, key)| {
             let is_needed = *place < Place::Exploring && !built_in.contains_key(*key);
             let is_kept =

@@ -126,8 +126,7 @@ fn format_csv(curves: &Curves, curve: &SliderCurve) -> String {
     for CurvePoint { value, link } in &curve.points {
         let numbers =
             (0..series.len()).flat_map(|index| mean_and_bounds(curves.estimate(link, index)));
-        let cells =
-            numbers.map(|number| number.map(|number| number.to_string()).unwrap_or_default());
+        let cells = numbers.map(|number| number.map_or_default(|number| number.to_string()));
         let first = [curve.spec.text(*value), curves.runs(link).count().to_string()];
         out += &(lab::csv(first.into_iter().chain(cells)) + "\n");
     }
@@ -147,7 +146,7 @@ fn format_text(curves: &Curves, curve: &SliderCurve) -> String {
         table(&columns, &rows) + "\n",
         "Each cell has the mean, and its 95 % confidence interval in parentheses.\n".to_owned(),
         wrapped(&curve_table.caption, 0),
-        curves.remark(curve, &all).map(|remark| wrapped(remark, 0)).unwrap_or_default(),
+        curves.remark(curve, &all).map_or_default(|remark| wrapped(remark, 0)),
     ];
     // No-break spaces are needed only on a web page.
     parts.concat().replace('\u{a0}', " ")

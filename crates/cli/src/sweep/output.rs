@@ -103,7 +103,7 @@ fn metric_table(row: &Row<'_>) -> String {
         let dash = |cell: String| if cell.is_empty() { "\u{2013}".to_owned() } else { cell };
         cells.extend(format_rounded(summary.statistics).map(dash));
         // A metric without a value has no unit.
-        cells.push(summary.statistics.map(|_| column.unit.clone()).unwrap_or_default());
+        cells.push(summary.statistics.map_or_default(|_| column.unit.clone()));
         cells.push(summary.n.to_string());
         rows.push(cells);
     }

@@ -194,7 +194,7 @@ struct Located {
 
 /// Returns the strings that readers see, in order.
 fn located_texts(toml: &str) -> Vec<Located> {
-    let table = DeTable::parse(toml).map(Spanned::into_inner).unwrap_or_default();
+    let table = DeTable::parse(toml).map_or_default(Spanned::into_inner);
     let path = root_path(table.values().all(|value| value.get_ref().is_str()));
     let mut found = Vec::new();
     locate(&Spanned::new(0..toml.len(), DeValue::Table(table)), path, &mut found);

@@ -94,7 +94,7 @@ fn merge(language: &str, domains: &[Domain<'_>]) -> Result<Vec<File>, (usize, Po
     let mut reused = BTreeSet::new();
     for (file, domain) in files.iter_mut().zip(domains) {
         for Message { key, references } in without_repeats(domain.messages) {
-            let mut entry = old.get(&key).map(|(_, entry)| entry.clone()).unwrap_or_default();
+            let mut entry = old.get(&key).map_or_default(|(_, entry)| entry.clone());
             let mut former = former_keys(&key).filter_map(|former| old.get(former));
             if entry.status().is_none()
                 && let Some((_, original)) = former.find(|(_, it)| it.status().is_some())

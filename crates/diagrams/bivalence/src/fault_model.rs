@@ -93,7 +93,7 @@ impl<M: Machine> Machine for FaultModel<M> {
     }
 
     fn crash(&self, state: Self::State) -> M::Disk {
-        state.map(|alive| self.inner.crash(alive.state)).unwrap_or_default()
+        state.map_or_default(|alive| self.inner.crash(alive.state))
     }
 }
 

@@ -76,7 +76,7 @@ fn add_inputs(
             Observed::Message(from, message) => (InputKind::Message, describe(*from, message)),
             Observed::Coin(value) => (InputKind::Choice, tr!("the coin shows {value}")),
             Observed::Suspicion(_) => {
-                let suspect = suspected(sender).map(name).unwrap_or_default();
+                let suspect = suspected(sender).map_or_default(name);
                 (InputKind::Timeout, tr!("suspects {suspect}"))
             }
             Observed::Clock { .. } => (InputKind::Timeout, tr!("reliable timeouts").to_owned()),

@@ -112,7 +112,7 @@ impl Schedule {
     /// Returns the fingerprint of the deliveries, suspicions and decisions. Delivery N happens at
     /// second N.
     pub fn fingerprint(&self) -> Fingerprint {
-        let mut fingerprint = self.wall.as_ref().map(Wall::fingerprint).unwrap_or_default();
+        let mut fingerprint = self.wall.as_ref().map_or_default(Wall::fingerprint);
         let Some(PlayedRun { run, .. }) = &self.played else { return fingerprint };
         let steps = (1..).map(Time::s).zip(run.turns.iter().zip(&run.executions[1..]));
         for (at, (turn, after)) in steps.filter(|(_, (turn, _))| !turn.delivery.is_clock()) {

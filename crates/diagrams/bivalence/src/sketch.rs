@@ -145,7 +145,7 @@ fn journey(
 ) -> Option<Message> {
     let PendingMessage { id, from, to, since, .. } = *message;
     let (value, contents) = message_look(&message.payload)?;
-    let mut label = run.annotations.letter(message).map(String::from).unwrap_or_default();
+    let mut label = run.annotations.letter(message).map_or_default(String::from);
     let turn = |step: u32| &run.turns[step as usize - 1];
     let (step, is_ignored) = if let Some(step) = arrival {
         (step, turn(step).is_ignored())

@@ -99,7 +99,7 @@ fn describe_request(
     let ClientBox { activity: [result, short_result], color } =
         ClientBox::new(&all[..until], request.id.client, ended.unwrap_or(report.now));
     let duration = ended.map(|at| number::duration((at - request.invoked).as_us()));
-    let detail = duration.map(|duration| tr!("after {duration}")).unwrap_or_default();
+    let detail = duration.map_or_default(|duration| tr!("after {duration}"));
     // The summary does not show the request itself.
     let (result, short_result) = match (request.ended_by(report.now), request.op) {
         (Some(Outcome::Refused), Op::Read(_)) => (tr!("read refused").to_owned(), result),

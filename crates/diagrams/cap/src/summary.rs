@@ -97,7 +97,7 @@ fn draw_zone(scene: &mut Scene, zone: Rect, mode: Mode, report: Option<&ClusterR
     draw_label(scene, rule_room.inset(spare / 2.0, 0.0), (&rule, &[]), text.label);
     draw_label(scene, products_room, (&products, &[]), text.label);
     scene.rect(card, CORNER_RADIUS - 3.0, Style::fill(Color::Surface));
-    let outcomes = report.map(sides::outcomes).unwrap_or_default();
+    let outcomes = report.map_or_default(sides::outcomes);
     draw_card(scene, card, &outcomes, text);
     let mut parts = vec![name.shown(scene)];
     parts.extend(

@@ -94,7 +94,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         let report = figure.report();
         let caption =
             format!("[{change}] {}. {}", report.headline.title, report.caption.unwrap_or_default());
-        println!("{caption}\n  Why? {}", figure.reason().map(|it| it.text).unwrap_or_default());
+        println!("{caption}\n  Why? {}", figure.reason().map_or_default(|it| it.text));
         let cure = report.explanation.and_then(|it| it.cure).map_or("none", |it| it.label);
         println!("  {:?} at {} s, cure: {cure}", report.headline.tone, figure.now());
         for (sheet, (name, width, height, columns)) in sheets.iter_mut().zip(SHEETS) {

@@ -74,7 +74,7 @@ impl MeasuredRun<'_> {
     /// Returns the measured run as a row of the text alternative.
     pub fn table_row(&self) -> Vec<String> {
         let (renewal, renewed) = self.renewal();
-        let traffic = self.traffic(renewed).map(|cue| cue.text).unwrap_or_default();
+        let traffic = self.traffic(renewed).map_or_default(|cue| cue.text);
         vec![
             tr!("Measured run").to_owned(),
             lifetime(self.params),

@@ -268,7 +268,7 @@ where
     Meter: Observer<M>,
 {
     run.record.log = is_logged.then(|| Log::new(run.key.0));
-    Batch::new([run]).work(u32::MAX).map(|run| run.record).unwrap_or_default()
+    Batch::new([run]).work(u32::MAX).map_or_default(|run| run.record)
 }
 
 fn setup<M: Machine>(params: &Params, machine: M) -> Setup<M> {

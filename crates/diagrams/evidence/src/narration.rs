@@ -294,7 +294,7 @@ pub fn action_cue(
 ) -> Cue {
     let (lease, at) = (&ledger.evidence[action.evidence], action.at);
     let holder = marked(lease.holder);
-    let value = values::operation_of(report, action).map(values::value).unwrap_or_default();
+    let value = values::operation_of(report, action).map_or_default(values::value);
     let accepted = cause::accepted(lease, at, params.checks == Validator::Storage);
     match action.act.kind {
         _ if action.late.is_none() => {

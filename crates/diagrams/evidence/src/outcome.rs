@@ -425,7 +425,7 @@ impl Outcome for LeaseOutcome<'_> {
             }
             Finding::Unanswered(index, _) => {
                 let cause = self.at.report.cause(&self.at.report.operations()[index]);
-                let cause = cause.map(|it| it.sentence).unwrap_or_default();
+                let cause = cause.map_or_default(|it| it.sentence);
                 figure::sentences(&self.headline().sentence, &cause)
             }
             _ => self.explanation().map_or_else(|| self.headline().sentence, |it| it.cause),

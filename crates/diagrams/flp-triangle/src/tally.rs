@@ -165,9 +165,7 @@ impl ReportInput<'_> {
                 tr!("reports")
             },
             needed,
-            result: completed
-                .map(|_| self.phase_result(&counted, next.payload))
-                .unwrap_or_default(),
+            result: completed.map_or_default(|_| self.phase_result(&counted, next.payload)),
             counted: counted
                 .into_iter()
                 .filter_map(notation::ben_or)

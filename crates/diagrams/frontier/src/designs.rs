@@ -317,7 +317,7 @@ impl WorkItems for Designs {
     }
 
     fn add_results(&mut self, results: &[f32]) {
-        for result in results.chunks_exact(HEADER_WIDTH + Measurement::WIDTH) {
+        for result in results.as_chunks::<{ HEADER_WIDTH + Measurement::WIDTH }>().0 {
             let item = result[0] as usize;
             let stamp = [result[1], result[2]].map(f32::to_bits);
             if self.stamp(item).is_some_and(|expected| expected.map(f32::to_bits) == stamp) {

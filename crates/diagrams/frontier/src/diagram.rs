@@ -132,7 +132,7 @@ impl ClusterDiagram for Frontier {
 
     fn on_checked(&mut self, params: &Params, report: Option<&ClusterReport<'_>>) {
         self.followed_requests =
-            report.map(|report| FollowedRequests::of(params, report)).unwrap_or_default();
+            report.map_or_default(|report| FollowedRequests::of(params, report));
     }
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {

@@ -165,7 +165,7 @@ impl Lanes<'_> {
             Role::Store(_) if held == Some(0) && self.is_recovering(service) => {
                 tr!("recovering").to_owned()
             }
-            Role::Store(_) => held.map(text).unwrap_or_default(),
+            Role::Store(_) => held.map_or_default(text),
             Role::Cache(_) => match self.entry(service, replica) {
                 Some((value, expiry)) if now < expiry => {
                     let time = duration((expiry - now).as_us());
@@ -191,7 +191,7 @@ impl Lanes<'_> {
 
     /// Draws a store or a cache with its value.
     fn draw_holder(&self, service: u8, place: &Place, held: Option<Value>, scene: &mut Scene) {
-        let mut value = held.map(|it| self.value(self.canvas.key(service), it)).unwrap_or_default();
+        let mut value = held.map_or_default(|it| self.value(self.canvas.key(service), it));
         if 2.0 * cast::half_width(&value) > place.label.w {
             value.text.clear();
         }

@@ -261,9 +261,9 @@ impl ClusterDiagram for Guardian {
         let without = if params.on { pair.is_narrated.then_some(other) } else { Some(report) };
         // Steady traffic has too many attempts to narrate one.
         let without = without.filter(|_| params.is_manual() || params.guard == Guard::Pbft);
-        let decisive = without
-            .map(|_| comparison::shown_attempts(params, without, &pair, episode, report.now))
-            .unwrap_or_default();
+        let decisive = without.map_or_default(|_| {
+            comparison::shown_attempts(params, without, &pair, episode, report.now)
+        });
         let narrated = |on, run, report| {
             let cause = cause::find(&Params { on, ..params.clone() }, report, &pair);
             NarratedRun::new(

@@ -206,7 +206,7 @@ impl<'a> MainFinding<'a> {
             None if violation::is_in_logs(&self.verdict) => {
                 sentences(&event, tr!("The picture shows only x, and not the logs."))
             }
-            None => sentences(&event, &of_read().map(|it| it.sentence).unwrap_or_default()),
+            None => sentences(&event, &of_read().map_or_default(|it| it.sentence)),
         }
     }
 }
@@ -307,7 +307,7 @@ impl Outcome for MainFinding<'_> {
                     "The run lacks the mechanism, but has kept the invariant so far. It breaks only \
                      if the threat occurs at the wrong moment."
                 );
-                let text = sentences(text, &failed.map(|it| self.failure(it)).unwrap_or_default());
+                let text = sentences(text, &failed.map_or_default(|it| self.failure(it)));
                 reason("holds-without-mechanism", &text)
                     .because(failed.and_then(|it| report.cause(it)))
             }
@@ -345,7 +345,7 @@ impl Outcome for MainFinding<'_> {
                     latest_operation(report.operations(), it.id.client, report.now).map(|it| it.id)
                 };
                 let failed = failed.filter(|it| latest(it) == Some(it.id));
-                let failure = failed.map(|it| self.failure(it)).unwrap_or_default();
+                let failure = failed.map_or_default(|it| self.failure(it));
                 let text = if params.on {
                     sentences(&tr!("With {mechanism}, the invariant holds."), rule)
                 } else {

@@ -244,10 +244,7 @@ impl ClusterView<'_> {
         if params.guard == Guard::Pbft {
             let mut decisions = self.panel.attempts.begun(self.report.now);
             let own = decisions.find(|it| it.actor == id && it.taken_at().is_some());
-            return cast::Value::new(
-                own.map(|it| it.result.to_string()).unwrap_or_default(),
-                Fill::Hollow,
-            );
+            return cast::Value::new(own.map_or_default(|it| it.result.to_string()), Fill::Hollow);
         }
         match self.uncommitted(id).filter(|value| params.is_manual() && *value != server.value) {
             _ if !server.has_value || self.report.operations().is_empty() => cast::Value::default(),
@@ -313,7 +310,7 @@ impl ClusterView<'_> {
     fn stamp(&self, id: NodeId) -> String {
         let stamp =
             self.activity(id).0.and_then(|it| self.panel.attempts.stamp(it.id, self.report.now));
-        stamp.map(|it| tr!("stamp {stamp}", stamp = it.as_us() / 1000)).unwrap_or_default()
+        stamp.map_or_default(|it| tr!("stamp {stamp}", stamp = it.as_us() / 1000))
     }
 
     /// Returns a client with the outcome of its latest request.

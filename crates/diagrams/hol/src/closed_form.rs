@@ -47,7 +47,7 @@ impl Prediction {
                 let frames = [1, workload.streams]
                     .map(|sequences| expected(&workload, sequences, resend_after, loss));
                 // The frame model does not cover headers that QPACK blocks.
-                let frames = Some(frames).filter(|_| !workload.qpack);
+                let frames = (!workload.qpack).then_some(frames);
                 let packet_times = f64::from(workload.packets - 1)
                     + completion(workload.packets, resend_after, loss);
                 let done = packet_times * packet_time.as_us() as f64 + link.one_way.as_us() as f64;

@@ -116,8 +116,7 @@ impl Diagram for Hol {
             self.at_end = measure_at(run, run.end());
             // The formulas assume random losses, so they do not apply after a manual drop.
             let loss_probability = params.loss_probability().filter(|_| run.inputs().is_empty());
-            self.prediction =
-                loss_probability.map(|loss| Prediction::of(params, loss)).unwrap_or_default();
+            self.prediction = loss_probability.map_or_default(|loss| Prediction::of(params, loss));
         }
         self.playhead = run.now();
         self.at_playhead = measure_at(run, run.now());
@@ -243,8 +242,7 @@ impl Objects for Query<'_> {
         self.diagram
             .target_context(self.at)
             .target(target)
-            .map(|target| target.related())
-            .unwrap_or_default()
+            .map_or_default(|target| target.related())
     }
 
     fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {

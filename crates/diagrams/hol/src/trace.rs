@@ -57,7 +57,7 @@ impl Tracer<'_> {
         let (from, to) = (self.name(flight.from), self.name(flight.to));
         // Both runs number their messages from 0, so TCP gets the even ids and QUIC the odd ones.
         let id = 2 * u64::from(flight.id.0) + self.transport as u64;
-        let targets = index.map(|index| self.targets(kind, index)).unwrap_or_default();
+        let targets = index.map_or_default(|index| self.targets(kind, index));
         let lost = index.filter(|_| kind == TraceKind::Lost);
         let fact = lost.map(|index| {
             Fact::new(FactKind::Lost).with("packet", transmissions[index].shown_number())

@@ -281,7 +281,7 @@ impl Costs {
         let run_strategy = Strategy::all().nth(item);
         let strategies =
             Strategy::all().filter(|strategy| Some(strategy.measured_with()) == run_strategy);
-        for (strategy, values) in strategies.zip(values.chunks_exact(VALUES_PER_STRATEGY)) {
+        for (strategy, values) in strategies.zip(values.as_chunks::<VALUES_PER_STRATEGY>().0) {
             self.rows.push(cost(&self.params, strategy, values));
         }
     }

@@ -192,7 +192,7 @@ impl Auxiliary {
             return;
         }
         let Some(store) = store_of(*item) else {
-            let requests = values.chunks_exact(2).map(|pair| Request::decode([pair[0], pair[1]]));
+            let requests = values.as_chunks::<2>().0.iter().copied().map(Request::decode);
             self.repeated[*item] = (Some(*stamp), requests.collect());
             return;
         };

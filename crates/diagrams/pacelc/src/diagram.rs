@@ -352,7 +352,7 @@ impl ClusterDiagram for Pacelc {
         let metric = Metric::new("cost", tr!("yearly cost"), cost.map(|cost| cost.mean))
             .unit(tr!("million $"))
             .decimals(cost.map_or(0, Cost::decimals))
-            .note(cost.map(Cost::margin_text).unwrap_or_default());
+            .note(cost.map_or_default(Cost::margin_text));
         // A product has no cost, so its empty metric comes last.
         let position = if params.values.has_product() { metrics.len() } else { 0 };
         metrics.insert(position, metric.auxiliary());

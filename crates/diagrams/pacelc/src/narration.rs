@@ -360,6 +360,6 @@ fn opening(
         None if is_read => tr!("The read from {region} is sent to {home}."),
         None => tr!("The write from {region} is sent to {home}."),
     };
-    cue.basis = causes.of_latency(request).map(|cause| cause.basis).unwrap_or_default();
+    cue.basis = causes.of_latency(request).map_or_default(|cause| cause.basis);
     cue
 }

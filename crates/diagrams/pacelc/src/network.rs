@@ -83,7 +83,7 @@ impl<'a> LeafNetwork<'a> {
             actors,
             links,
             is_blocked: &|from, to| blocked.is_some_and(|it| it.is_blocked(from, to)),
-            changed_at: change.map(|(at, _)| *at).unwrap_or_default(),
+            changed_at: change.map_or_default(|(at, _)| *at),
             messages,
             token: &|id| self.token(id),
             names_partition: false,
@@ -173,7 +173,7 @@ impl<'a> LeafNetwork<'a> {
         };
         let content = match value {
             Some(NEVER_WRITTEN) => "\u{2013}".to_owned(),
-            value => value.map(text::value).unwrap_or_default(),
+            value => value.map_or_default(text::value),
         };
         let was_down = (0..2).filter_map(|side| self.latest(side)).any(|exchange| {
             let mut crashes = outages.iter().filter(|it| it.node == id && it.is_crash);

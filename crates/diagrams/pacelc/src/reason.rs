@@ -131,6 +131,6 @@ fn stale_read(outcome: &PacelcOutcome<'_>, read: &ClientOperation) -> Reason {
     );
     // The tree shows the values of another read, so the sentences of the cause are left out.
     let mut reason = Reason::new("stale-read", text, Vec::new());
-    reason.basis = cause.map(|cause| cause.basis).unwrap_or_default();
+    reason.basis = cause.map_or_default(|cause| cause.basis);
     reason
 }

@@ -191,8 +191,7 @@ impl Overlap<'_> {
             // The size depends on which replicas reply, so one empty slot stands for the rest.
             _ => quorum.members.len() + usize::from(!is_complete),
         };
-        let slots =
-            gathering.map(|it| (needed, it.slots(report, context.monitor))).unwrap_or_default();
+        let slots = gathering.map_or_default(|it| (needed, it.slots(report, context.monitor)));
         let (is_write, band) = (half == ABOVE, self.bands[half]);
         let labels = region_labels(context, quorum, is_write, needed);
         let region = Region { quorum, is_write, row, band, gathering, now: report.now, slots };

@@ -32,7 +32,7 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) {
     let report = &context.monitor.report(context.run, context.monitor.snapshot().at);
     let shown =
         selection::shown(context, report.operations(), &selection::gatherings(context, report));
-    let [read, write] = shown.map(|quorum| quorum.map(|it| it.members).unwrap_or_default());
+    let [read, write] = shown.map(|quorum| quorum.map_or_default(|it| it.members));
     let mut replicas: Vec<NodeId> = context.monitor.snapshot().all_servers().iter().collect();
     // The members of a quorum become neighbours. The quorum with the earlier letters stays on the left.
     let starts_with_read = read.iter().next() < write.iter().next() && !read.is_empty();

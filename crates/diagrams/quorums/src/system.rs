@@ -163,7 +163,7 @@ impl TypedQuorums {
         }
         let [Some(reads), writes] = typed else { return Err(usage.to_owned()) };
         let [reads_key, writes_key] = [READS, WRITES].map(|index| CustomQuorums::ALL[index].id);
-        let typed_writes = writes.as_ref().map(ToString::to_string).unwrap_or_default();
+        let typed_writes = writes.as_ref().map_or_default(ToString::to_string);
         Ok(Self {
             reads: reads.to_string(),
             writes: writes.unwrap_or_else(|| reads.dual()).to_string(),

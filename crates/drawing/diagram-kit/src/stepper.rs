@@ -172,7 +172,7 @@ impl<M: Machine, A: Adapter<M>> Stepper for SimStepper<M, A> {
     }
 
     fn describe(&self, id: MsgId) -> String {
-        self.log.payload(id).map(A::describe).unwrap_or_default()
+        self.log.payload(id).map_or_default(A::describe)
     }
 }
 

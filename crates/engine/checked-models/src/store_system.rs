@@ -167,7 +167,7 @@ impl<S: Server> StoreSystem<S> {
             return;
         }
         // Linearizability must hold between independent clients, which share no session token.
-        let token = Some(&client.session).filter(|_| self.guarantee != ReadGuarantee::Linearizable);
+        let token = (self.guarantee != ReadGuarantee::Linearizable).then_some(&client.session);
         let others = NodeSet::first(self.servers.into()).iter().filter(|&other| other != me);
         for other in others {
             out.send(other, Message::Notice(result, token.cloned().unwrap_or_default()));

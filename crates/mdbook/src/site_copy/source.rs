@@ -250,7 +250,7 @@ impl BuiltSite {
 }
 
 fn folder_of(language: Language) -> String {
-    language.map(|tag| format!("{tag}/")).unwrap_or_default()
+    language.map_or_default(|tag| format!("{tag}/"))
 }
 
 /// Returns true if a figure can load this script on demand. Its file is `NAME.js` or `NAME-HASH.js`.

@@ -124,7 +124,7 @@ impl Formula {
         };
         let value = |key, default: &str| attribute(tag, key).unwrap_or_else(|| default.to_owned());
         let list = |sign: &str| children.iter().map(Self::text).collect::<Vec<_>>().join(sign);
-        let part = |at: usize| grouped(&children.get(at).map(Self::text).unwrap_or_default());
+        let part = |at: usize| grouped(&children.get(at).map_or_default(Self::text));
         let row = |is_whole: bool| {
             let parts = children.iter().map(|child| child.written(is_whole && children.len() == 1));
             parts.fold(String::new(), |text, next| {

@@ -35,10 +35,7 @@ pub fn block(options: &str) -> String {
 
 /// Returns the first error as `LINE: MESSAGE`, or an empty string.
 fn error(chapter: &str) -> String {
-    expand(chapter, HTML)
-        .err()
-        .map(|it| format!("{}: {}", it[0].line, it[0].message))
-        .unwrap_or_default()
+    expand(chapter, HTML).err().map_or_default(|it| format!("{}: {}", it[0].line, it[0].message))
 }
 
 fn images(text: &str) -> Vec<String> {

@@ -71,7 +71,7 @@ fn product(product: &Product, has_runs: bool) -> Result<Value> {
     let report = has_runs.then(|| database_answers::answer(catalogue(), id, &[]));
     let report = report.transpose().with_context(|| format!("cannot answer for {name}"))?;
     let assumed = |it: &Report| [&it.assumptions[..], std::slice::from_ref(&it.reads)].concat();
-    let assumptions = report.as_ref().map(assumed).unwrap_or_default();
+    let assumptions = report.as_ref().map_or_default(assumed);
     Ok(context! {
         id,
         name,

@@ -1,14 +1,13 @@
 //! The fonts of a PNG or GIF: the embedded fonts, with installed fonts as fallbacks.
 
+use super::resolver::{Resolver, has_glyph};
 use anyhow::Result;
 use po_files::east_asian;
-use resvg::usvg::fontdb::{Database, FaceInfo, ID, Stretch, Style, Weight};
-use resvg::usvg::{Group, Node, Options, Tree};
+use resvg::usvg::fontdb::{Database, FaceInfo, Stretch, Style, Weight};
+use resvg::usvg::{Group, Node, Options, Resolvers, Tree};
 use scene::metrics::LINE_BREAK;
-use skrifa::{FontRef, MetadataProvider, Tag};
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
-use std::sync::Arc;
 
 /// The family used for all sans-serif text. It derives from Liberation Sans, whose metrics the
 /// scenes use for layout.
@@ -26,8 +25,8 @@ const EMBEDDED: [&[u8]; 3] = [
 const BOX: &str = "□";
 
 pub struct Fonts {
-    /// The options whose database holds the embedded fonts, and the installed ones needed so far.
-    options: Options<'static>,
+    /// The embedded fonts, and the installed ones needed so far.
+    in_use: Database,
     /// All installed fonts. They are read only if the embedded fonts lack a character.
     installed: LazyCell<Database>,
     /// The families that East Asian characters come from, best first, if one is installed.
@@ -54,20 +53,12 @@ impl Fonts {
     }
 
     fn new(east_asian_families: &'static [&'static str], installed: fn() -> Database) -> Self {
-        let mut options = Options { font_family: FAMILY.to_owned(), ..Options::default() };
-        let fonts = options.fontdb_mut();
-        EMBEDDED.iter().for_each(|font| fonts.load_font_data(font.to_vec()));
-        fonts.set_sans_serif_family(FAMILY);
-        // Fall back to the untried font that has the glyph and is nearest in weight to the first.
-        options.font_resolver.select_fallback = Box::new(|character, tried, fonts| {
-            let weight = fonts.face(*tried.first()?)?.weight;
-            let faces = fonts.faces().filter(|face| !tried.contains(&face.id));
-            let faces = faces.filter(|face| has_glyph(fonts, face.id, character));
-            Some(faces.min_by_key(|face| face.weight.0.abs_diff(weight.0))?.id)
-        });
+        let mut in_use = Database::new();
+        EMBEDDED.iter().for_each(|font| in_use.load_font_data(font.to_vec()));
+        in_use.set_sans_serif_family(FAMILY);
         let (in_no_font, failed_to_draw) = Default::default();
         Self {
-            options,
+            in_use,
             installed: LazyCell::new(installed),
             east_asian_families,
             in_no_font,
@@ -103,7 +94,9 @@ impl Fonts {
         let svg = svg
             .replace(LINE_BREAK, "")
             .replace(|character| self.in_no_font.contains(&character), BOX);
-        let (tree, mut lacking) = (Tree::from_str(&svg, &self.options)?, BTreeSet::new());
+        let resolvers = Resolvers { font: &Resolver(&self.in_use), ..Resolvers::default() };
+        let tree = Tree::from_str(&svg, &Options::default(), &resolvers)?;
+        let mut lacking = BTreeSet::new();
         collect_lacking(tree.root(), &mut lacking);
         Ok((tree, lacking))
     }
@@ -112,7 +105,7 @@ impl Fonts {
     fn add_font_for(&mut self, character: char) {
         let has_character =
             |fonts: &Database| fonts.faces().any(|face| has_glyph(fonts, face.id, character));
-        if has_character(&self.options.fontdb) {
+        if has_character(&self.in_use) {
             return;
         }
         let installed: &Database = &self.installed;
@@ -134,7 +127,7 @@ impl Fonts {
             let best =
                 faces.iter().copied().min_by_key(|face| (position(face), rank(face, weight)));
             if let Some(face) = best {
-                Arc::make_mut(&mut self.options.fontdb).push_face_info(face.clone());
+                self.in_use.push_face_info(face.clone());
             }
         }
     }
@@ -148,17 +141,6 @@ fn rank(face: &FaceInfo, weight: Weight) -> ([bool; 4], u16, &str) {
     let mismatches =
         [face.style != Style::Normal, face.monospaced, !is_sans, face.stretch != Stretch::Normal];
     (mismatches, face.weight.0.abs_diff(weight.0), name)
-}
-
-/// Returns true if a font has an outline for a character. The renderer cannot draw bitmap fonts.
-fn has_glyph(fonts: &Database, id: ID, character: char) -> bool {
-    let outline = |data: &[u8], index| {
-        let font = FontRef::from_index(data, index).ok()?;
-        font.outline_glyphs().get(font.charmap().map(character)?)?;
-        // The table `sbix` holds bitmap glyphs.
-        font.table_data(Tag::new(b"sbix")).is_none().then_some(())
-    };
-    fonts.with_face_data(id, outline).flatten().is_some()
 }
 
 fn collect_lacking(group: &Group, lacking: &mut BTreeSet<char>) {

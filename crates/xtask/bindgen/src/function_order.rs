@@ -5,7 +5,6 @@
 //! (2 %) of the smallest diagram page, and 23 KB (3.5 %) of the largest.
 
 use anyhow::{Result, anyhow};
-use std::convert::Infallible;
 use wasm_encoder::reencode::{Error, Reencode};
 use wasm_encoder::{CodeSection, FunctionSection, Module};
 use wasmparser::{CodeSectionReader, FunctionSectionReader, Parser, Payload, TypeRef};
@@ -46,7 +45,7 @@ struct Permutation {
 }
 
 impl Reencode for Permutation {
-    type Error = Infallible;
+    type Error = !;
 
     fn function_index(&mut self, old: u32) -> Result<u32, Error> {
         Ok(self.new_indices[old as usize])

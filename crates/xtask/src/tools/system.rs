@@ -5,25 +5,25 @@ use crate::platform::Platform;
 use crate::tool_path::which;
 use anyhow::{Context, Result, ensure};
 
-/// The major and minor version of the oldest Node.js that runs the npm packages.
-const NODE_MIN: (u32, u32) = (20, 19);
+/// The major version of the oldest supported Node.js.
+const NODE_MIN: u32 = 26;
 
-/// Checks that npm and a recent Node.js are installed.
+/// Checks that npm and a supported Node.js are installed.
 pub(super) fn check_node() -> Result<()> {
-    let (major, minor) = NODE_MIN;
-    let version = output("node", &["--version"]);
-    ensure!(
-        version.as_deref().is_some_and(is_recent_node) && which("npm").is_some(),
-        "Node.js {major}.{minor} or later is needed, with npm. Install it from https://nodejs.org, \
-         or with a version manager: `nvm install --lts`."
-    );
-    Ok(())
+    check_node_version(output("node", &["--version"]).as_deref())?;
+    which("npm").map(drop).context("npm is missing. It comes with Node.js: https://nodejs.org")
 }
 
-/// Returns true if the output of `node --version` names a version that is recent enough.
-fn is_recent_node(version: &str) -> bool {
-    let mut numbers = version.trim_start_matches('v').split('.').map_while(|it| it.parse().ok());
-    numbers.next().zip(numbers.next()).is_some_and(|version| version >= NODE_MIN)
+/// Checks the output of `node --version`, which is `None` if Node.js is missing.
+fn check_node_version(version: Option<&str>) -> Result<()> {
+    let major = version.and_then(|it| it.trim_start_matches('v').split('.').next()?.parse().ok());
+    ensure!(
+        major >= Some(NODE_MIN),
+        "Node.js {NODE_MIN} or later is needed (found: {}). Install it from https://nodejs.org, \
+         or with a version manager: `nvm install {NODE_MIN}`.",
+        version.map_or("none", str::trim)
+    );
+    Ok(())
 }
 
 /// The missing programs, and the Debian packages that provide them.
@@ -116,8 +116,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn node_versions_are_compared_as_numbers() {
-        let versions = ["v20.19.0\n", "v22.1.0\n", "v20.9.9\n", "v18.20.4\n", ""];
-        assert_eq!(versions.map(is_recent_node), [true, true, false, false, false]);
+    fn an_older_node_gets_the_version_to_install() {
+        for supported in ["v26.0.0\n", "v100.1.0\n"] {
+            assert!(check_node_version(Some(supported)).is_ok(), "{supported}");
+        }
+        for (version, found) in [(Some("v24.21.0\n"), "(found: v24.21.0)"), (None, "(found: none)")]
+        {
+            let message = check_node_version(version).expect_err(found).to_string();
+            assert!(message.contains(found) && message.contains("nvm install 26"), "{message}");
+        }
     }
 }

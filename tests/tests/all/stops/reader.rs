@@ -327,7 +327,7 @@ impl Start {
 
 /// Returns the sentences that the fault test adds to "Why?", as in `web/js/figure/fault-test.js`.
 fn fault_test(figure: &Figure) -> impl Iterator<Item = Text> {
-    let report = figure.fault_test().map(figure::FaultTest::finish).unwrap_or_default();
+    let report = figure.fault_test().map_or_default(figure::FaultTest::finish);
     let sufficient = report.sufficient.into_iter().map(|it| it.text);
     let removals = report.removals.into_iter().map(|it| it.text);
     let sentences = report.notes.into_iter().chain(sufficient).chain(removals);

@@ -30,7 +30,7 @@ pub struct Evidence {
 impl Evidence {
     pub fn of(figure: &Figure, scene: &Scene) -> Self {
         let (report, entry) = (figure.report(), figure.entry());
-        let causes = figure.reason().map(|it| it.basis.causes).unwrap_or_default();
+        let causes = figure.reason().map_or_default(|it| it.basis.causes);
         let cure = report.explanation.as_ref().and_then(|it| it.cure.as_ref());
         let mut hasher = DefaultHasher::new();
         let shapes = scene.items.iter().filter(|item| !matches!(item, Item::Text { .. }));
@@ -41,9 +41,7 @@ impl Evidence {
             verdict: report.headline.verdict,
             causes,
             has_explanation: report.explanation.is_some(),
-            cure: cure
-                .map(|it| it.settings.iter().map(|(id, _)| *id).collect())
-                .unwrap_or_default(),
+            cure: cure.map_or_default(|it| it.settings.iter().map(|(id, _)| *id).collect()),
             failures: failures_outside_partitions(figure, &report.marks),
             faults: entry.faults.iter().map(|it| it.key).chain(marked).collect(),
             shapes: hasher.finish(),

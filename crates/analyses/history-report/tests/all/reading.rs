@@ -20,7 +20,7 @@ fn faults(names: &[&str], events: usize) -> Vec<String> {
     let logged = |f: &&str| format!(":nemesis\t:info\t:{f}\n").repeat(events) + READ;
     let history = read(&names.iter().map(logged).collect::<String>()).unwrap();
     let span = |fault: &consistency::import::Fault| {
-        let end = fault.end.map(|end| (end / 2).to_string()).unwrap_or_default();
+        let end = fault.end.map_or_default(|end| (end / 2).to_string());
         format!("{} {}..{end}", fault.name, fault.start / 2)
     };
     history.faults().iter().map(span).collect()

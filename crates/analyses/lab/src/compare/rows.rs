@@ -66,7 +66,7 @@ fn interventions(run: &Figure) -> Field {
 
 /// Returns the field for a metric. A metric without a value is shown without its unit.
 pub(super) fn metric(metric: &Metric) -> Field {
-    let unit = metric.amount.map(|_| metric.unit_text()).unwrap_or_default();
+    let unit = metric.amount.map_or_default(|_| metric.unit_text());
     let display = format!("{} {unit}", metric.text()).trim_end().to_owned();
     Field::new(metric.id, metric.label, display)
 }

@@ -290,11 +290,7 @@ fn draw_heat_map(scene: &mut Scene, data: &PlotData<'_>, across: &VariedParam<'_
             row,
             value: quantity.estimate(result).map(|estimate| estimate.value),
             label: quantity.describe(result, &setting),
-            target: result
-                .worst
-                .as_ref()
-                .map(|worst| Address(&worst.link).into())
-                .unwrap_or_default(),
+            target: result.worst.as_ref().map_or_default(|worst| Address(&worst.link).into()),
         });
     }
     let note = if quantity.is_verdict { tr!("share of the runs") } else { tr!("mean of the runs") };

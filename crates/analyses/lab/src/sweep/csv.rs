@@ -34,7 +34,7 @@ impl Group<'_> {
         match self {
             Self::Metric(id) => {
                 let found = row.metrics.iter().find(|(column, _)| column.id == id);
-                let n = found.map(|(_, summary)| summary.n.to_string()).unwrap_or_default();
+                let n = found.map_or_default(|(_, summary)| summary.n.to_string());
                 let statistics = format_exact(found.and_then(|(_, summary)| summary.statistics));
                 [n].into_iter().chain(statistics).collect()
             }
@@ -43,7 +43,7 @@ impl Group<'_> {
                 let counts = found.map(|(_, counts)| counts.map(|count| count.to_string()));
                 counts.unwrap_or_default().into()
             }
-            Self::Worst => vec![row.worst.as_ref().map(|run| run.link.clone()).unwrap_or_default()],
+            Self::Worst => vec![row.worst.as_ref().map_or_default(|run| run.link.clone())],
         }
     }
 }

@@ -59,9 +59,7 @@ impl WorstCriterion {
         let value = metric_index.and_then(|metric_index| run.values[metric_index]);
         let description = match (verdict_index, value) {
             (Some(verdict_index), _) => run.verdicts[verdict_index].as_str().to_owned(),
-            (None, value) => {
-                value.map(|amount| format_thousandths(amount.get())).unwrap_or_default()
-            }
+            (None, value) => value.map_or_default(|amount| format_thousandths(amount.get())),
         };
         Ok(Some(WorstRun { seed, link, description, value }))
     }
@@ -111,7 +109,7 @@ fn format_each(statistics: Option<SampleStatistics>, text: impl Fn(f64) -> Strin
     let Some(SampleStatistics { mean, ci95, p50, p99 }) = statistics else {
         return Default::default();
     };
-    [Some(mean), ci95, Some(p50), Some(p99)].map(|number| number.map(&text).unwrap_or_default())
+    [Some(mean), ci95, Some(p50), Some(p99)].map(|number| number.map_or_default(&text))
 }
 
 /// Formats a number with at most three decimals, without trailing zeros.

@@ -163,7 +163,7 @@ fn the_example_in_an_error_is_valid_for_the_protocol() {
             let error = error(&format!("{start}; {} to to", form.keyword));
             let example = error.message.rsplit('"').nth(1).expect("an example");
             let result = scenario::compile(&format!("{start}\n{example}"), catalogue::ENTRIES);
-            let problem = result.err().map(|it| it.message).unwrap_or_default();
+            let problem = result.err().map_or_default(|it| it.message);
             let is_foreign = ["has no statement", "cannot select", "verdict", "not a statement"];
             assert!(!is_foreign.iter().any(|it| problem.contains(it)), "{start}: {problem}");
         }

@@ -19,7 +19,7 @@ const CALLS: [&str; 9] = [
 
 /// Explains the undefined variable `name`, which is the token with this index.
 pub fn unknown_variable(outline: &Outline<'_>, name: &str, index: usize) -> String {
-    let locals = outline.function_at(index).map(|it| outline.variables(it)).unwrap_or_default();
+    let locals = outline.function_at(index).map_or_default(|it| outline.variables(it));
     let is_global = (0..outline.tokens.len()).any(|it| {
         outline.text(it) == name && outline.is_declaration(it) && outline.function_at(it).is_none()
     });

@@ -12,7 +12,7 @@ fn error_in(challenge: &Challenge, script: &str) -> Option<ScriptError> {
 }
 
 fn error(script: &str) -> String {
-    error_in(challenge("register"), script).map(|error| error.to_string()).unwrap_or_default()
+    error_in(challenge("register"), script).map_or_default(|error| error.to_string())
 }
 
 /// Checks a table whose lines have a script, ` ⇒ `, and a part of its error. `⏎` is a line break.

@@ -7,7 +7,7 @@ use script_adversary::{Attack, ScriptError, Status};
 use std::cell::Cell;
 
 /// The version of Rhai whose source was checked, function by function.
-const AUDITED_VERSION: &str = "1.27.0";
+const AUDITED_VERSION: &str = "1.28.1";
 
 /// The functions that scripts can call in that version, without operators and Bivalent's own.
 const FUNCTIONS: &str = "abs all append bits bytes chars chop clear contains crop dedup drain end \
@@ -87,7 +87,7 @@ fn no_function_panics_or_hangs_on_extreme_arguments() {
              for c in [{all}] {{ try {{ {name}({a}, {b}, c) }} catch {{ }} }} throw \"returned\""
         );
         // Some errors cannot be caught, and `exit` ends the handler without an error.
-        let message = run(&body).map(|error| error.message).unwrap_or_default();
+        let message = run(&body).map_or_default(|error| error.message);
         let can_end_early = matches!(name, "exit" | "parse_json") || message.contains("the limit");
         assert!(message == "returned." || can_end_early, "{name}({a}, {b}, …): {message}");
     }

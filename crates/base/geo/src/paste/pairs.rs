@@ -149,7 +149,7 @@ fn cells(table: &Table<'_>) -> Result<Cells, String> {
     let numeric: Vec<_> =
         (0..width).filter(|index| ![from, to].contains(index)).filter(has_numbers).collect();
     let time_column = choose_time_column(header, &numeric, first_pair)?;
-    let title = header.map(|header| label(header.cell(time_column))).unwrap_or_default();
+    let title = header.map_or_default(|header| label(header.cell(time_column)));
     cells.unit = Unit::in_label(title).or_else(|| Unit::parse(title));
     title.clone_into(&mut cells.heading);
     cells.is_list = true;

@@ -151,7 +151,7 @@ fn number_and_word(text: &str) -> Option<(&str, &str)> {
     // A slash stays in the word, so that a rate such as `ms/op` is not a unit of time.
     let ends_word = |c: char| c == ' ' || c == '\t' || (c.is_ascii_punctuation() && c != '/');
     let word = rest.trim_start().split(ends_word).next()?;
-    Some((number, word)).filter(|_| is_number(number) && !word.is_empty())
+    (is_number(number) && !word.is_empty()).then_some((number, word))
 }
 
 /// Reads the output of `fping -C N -q`: `host : 1.21 - 1.35`, where a dash is a lost packet.

@@ -39,7 +39,7 @@ impl Run {
     #[must_use]
     pub fn page(&self) -> String {
         let (id, query) = self.link.split_once('?').unwrap_or((&self.link, ""));
-        let view = self.view.as_ref().map(|id| format!("&view={id}")).unwrap_or_default();
+        let view = self.view.as_ref().map_or_default(|id| format!("&view={id}"));
         // A link may have a literal percent sign, as in `loss=1%`, which a URL must escape.
         format!("{id}/?{}{view}", query.replace('%', "%25"))
     }

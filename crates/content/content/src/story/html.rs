@@ -84,7 +84,7 @@ impl Syntax {
             [] => self.text(step.caption.trim()),
             spans => spans.iter().map(|span| self.span(span)).collect(),
         };
-        let question = step.question.as_ref().map(|it| self.question(it)).unwrap_or_default();
+        let question = step.question.as_ref().map_or_default(|it| self.question(it));
         format!("<li{}>{caption}{image}{question}</li>", attributes.concat())
     }
 
@@ -124,7 +124,7 @@ impl Syntax {
 /// Returns the start tag of the list of steps, which carries the author's translations as JSON.
 #[must_use]
 pub fn list_start(translation: Option<&Translation>) -> String {
-    let json = translation.map(|it| serde_json::json!(it).to_string()).unwrap_or_default();
+    let json = translation.map_or_default(|it| serde_json::json!(it).to_string());
     // An attribute's spaces are collapsed. Template engines, such as Jinja and Hugo, read `{{`, `{%`
     // and `{#` even in an attribute. JSON has none of these outside its strings.
     let escapes =

@@ -93,9 +93,9 @@ impl Draft {
             return Err(PoError::new(line, format!("expected {expected}")));
         };
         let context = context.as_ref().map_or("", |field| &field.1);
-        let suffix = plural.as_ref().map(|field| plural_context(&field.1)).unwrap_or_default();
+        let suffix = plural.as_ref().map_or_default(|field| plural_context(&field.1));
         let context = context.strip_suffix(&suffix).unwrap_or(context);
-        let plural = plural.as_ref().map(|field| format!("\0{}", field.1)).unwrap_or_default();
+        let plural = plural.as_ref().map_or_default(|field| format!("\0{}", field.1));
         let separator = if context.is_empty() { "" } else { "\u{4}" };
         entry.key = format!("{context}{separator}{}{plural}", id.1);
         entry.line = first.2;

@@ -43,7 +43,7 @@ fn write_entry(out: &mut fmt::Formatter<'_>, entry: &Entry, shares_singular: boo
 pub fn key_lines(key: &str, shares_singular: bool) -> Vec<String> {
     let (context, text) = key.split_once('\u{4}').unwrap_or(("", key));
     let plural = text.split_once('\0').map(|(_, plural)| plural);
-    let suffix = plural.filter(|_| shares_singular).map(plural_context).unwrap_or_default();
+    let suffix = plural.filter(|_| shares_singular).map_or_default(plural_context);
     let context = format!("{context}{suffix}");
     let mut lines = if context.is_empty() { Vec::new() } else { field("msgctxt", &context) };
     lines.extend(field("msgid", without_plural(text)));

@@ -196,7 +196,7 @@ impl Outcome for &Proof {
     fn headline(&self) -> Headline {
         let names = series(self.alike.iter().copied().map(figure::names::node::marked).collect());
         let (name, value) =
-            (figure::names::node::marked(PIVOT), self.decision(0).map(bit).unwrap_or_default());
+            (figure::names::node::marked(PIVOT), self.decision(0).map_or_default(bit));
         match self.step {
             Step::Starts => {
                 let sentence = tr!(

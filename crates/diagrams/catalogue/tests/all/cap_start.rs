@@ -10,7 +10,7 @@ fn heavy_loss_delays_a_request() {
     let longest_wait = |figure: &mut Figure| {
         figure.seek(figure.end());
         let history = figure.history();
-        let waits = history.chunks_exact(2).map(|pair| pair[1].at - pair[0].at);
+        let waits = history.as_chunks::<2>().0.iter().map(|[call, reply]| reply.at - call.at);
         waits.max().expect("a request")
     };
     let calm = longest_wait(&mut opening("cap"));

@@ -9,7 +9,7 @@ const DISK_LOSS: &str =
 const TWO_NODES: &str = "cap?nodes=2&stored=on&clients=2&pace=manual&part=none&r=1&w=1";
 
 fn report_of(figure: &Figure) -> FaultReport {
-    figure.fault_test().map(FaultTest::finish).unwrap_or_default()
+    figure.fault_test().map_or_default(FaultTest::finish)
 }
 
 fn blamed(report: &FaultReport) -> Vec<&'static str> {

@@ -130,9 +130,10 @@ fn a_brief_sketch_has_textbook_labels_and_one_colour_for_each_value() {
     let first = ["prepare 1", "promise 1", "accept 1: 1", "accepted"];
     let second = ["prepare 3", "promise 3: 1 from 1", "accept 3: 1", "accepted", "decision"];
     assert_eq!(labels, [&first[..], &second[..]].concat());
-    let looks = sketch.actors[2].looks.iter().map(|(_, look)| {
-        (look.value.fill, look.remark.as_ref().map(|it| plain(&it.0)).unwrap_or_default())
-    });
+    let looks = sketch.actors[2]
+        .looks
+        .iter()
+        .map(|(_, look)| (look.value.fill, look.remark.as_ref().map_or_default(|it| plain(&it.0))));
     let expected = [
         (Fill::Hollow, ""),
         (Fill::Hollow, "proposes 2"),

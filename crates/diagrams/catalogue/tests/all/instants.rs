@@ -116,7 +116,7 @@ fn shown_register(look: &Look) -> Option<&Value> {
 /// latest value is not committed, may also show an earlier value.
 fn holds(replica: &Actor, at: Time, drawn: &[u32]) -> bool {
     let agrees = |look: &Look| {
-        let held = shown_register(look).map(|it| numbers(&it.text)).unwrap_or_default();
+        let held = shown_register(look).map_or_default(|it| numbers(&it.text));
         held.is_empty() == drawn.is_empty() && drawn.iter().all(|it| held.contains(it))
     };
     let allows_earlier = |look: &Look| {
@@ -282,7 +282,7 @@ fn every_stage_with_the_nodes_a_and_b_marks_their_faults_alike() {
 
 /// Returns true if a replica in the sketch of a run has a number.
 fn stores_values(figure: &Figure) -> bool {
-    let runs = figure.sheet().map(|sheet| sheet.runs.clone()).unwrap_or_default();
+    let runs = figure.sheet().map_or_default(|sheet| sheet.runs.clone());
     let mut looks = runs.iter().flat_map(|(_, run)| &run.actors).flat_map(|it| &it.looks);
     looks.any(|(_, look)| !numbers(&look.value.text).is_empty())
 }

@@ -6,7 +6,7 @@ use figure::{Figure, HistoryEventKind};
 use machine::Time;
 
 fn reason(figure: &Figure) -> String {
-    figure.reason().map(|reason| reason.text).unwrap_or_default()
+    figure.reason().map_or_default(|reason| reason.text)
 }
 
 /// Moves a control of the example with steady traffic.

@@ -82,7 +82,7 @@ fn stacks() -> String {
     let mut script = PANES_HEADER.to_owned();
     for entry in ENTRIES.iter().filter(|entry| !entry.panes.is_empty()) {
         let (id, when) = (entry.id, entry.panes[0].when);
-        let setting = when.map(|(key, value)| format!("{key}={value}")).unwrap_or_default();
+        let setting = when.map_or_default(|(key, value)| format!("{key}={value}"));
         let figure = open(&format!("{id}?{setting}"));
         let heights = [358.0, 540.0, 700.0].map(|it| figure.stacked_height(Some(0), it));
         let heights = heights.map(|it| it.expect("default panes") as u32);

@@ -88,12 +88,12 @@ fn the_fault_of_a_cure_is_among_those_of_why() {
             // A false alarm of `modes` is about heartbeats, and not about a request.
             let explanation =
                 figure.report().explanation.filter(|it| !it.cause.contains("false alarm"));
-            let cause = explanation.map(|it| it.cause).unwrap_or_default();
+            let cause = explanation.map_or_default(|it| it.cause);
             let Some((_, kinds)) = EXPLANATIONS.iter().find(|it| cause.starts_with(it.0)) else {
                 continue;
             };
             compared += 1;
-            let stated = figure.reason().map(|it| it.basis.causes).unwrap_or_default();
+            let stated = figure.reason().map_or_default(|it| it.basis.causes);
             if !stated.iter().any(|it| kinds.contains(&it.kind)) {
                 problems.push(format!("{}: {cause} {stated:?}", figure.link(true)));
             }

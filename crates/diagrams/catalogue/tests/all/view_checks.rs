@@ -60,7 +60,7 @@ pub fn flaws(figure: &mut Figure, id: &str) -> Vec<(Flaw, String)> {
     let mut cues = figure.narration_of(Some(view)).cues;
     cues.retain(|cue| cue.at <= figure.now());
     let newest = figure.report().values.into_iter().find(|it| it.role == ValueRole::Newest);
-    let newest = newest.map(|it| it.text).unwrap_or_default();
+    let newest = newest.map_or_default(|it| it.text);
     for (width, height) in DESKTOP_AND_PHONE {
         // A page makes room for the whole sequence.
         let needed = figure.needed_height(Some(view), width).unwrap_or(height);

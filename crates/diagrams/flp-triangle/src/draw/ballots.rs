@@ -159,11 +159,7 @@ fn draw_process(
         Some(value) => (circle(value, Fill::Solid), Status::Running, "decision"),
         None => {
             let vote = state(picture, node).and_then(State::vote);
-            (
-                vote.map(|(_, value)| circle(value, Fill::Pale)).unwrap_or_default(),
-                Status::Running,
-                "value",
-            )
+            (vote.map_or_default(|(_, value)| circle(value, Fill::Pale)), Status::Running, "value")
         }
     };
     let (name, was_down) = (&marked(node), picture.has_crashed(node));

@@ -207,7 +207,7 @@ impl<'a> Lane<'a> {
         if self.detail.is_brief() {
             self.look.version = state.vote().map_or(0, |(ballot, _)| ballot);
             let hidden = decision.filter(|_| self.contradicts_decision).map(bit);
-            self.look.state = hidden.map(|value| tr!("has decided {value}")).unwrap_or_default();
+            self.look.state = hidden.map_or_default(|value| tr!("has decided {value}"));
         } else {
             let number = state.promised();
             self.look.state = if number > 0 { tr!("ballot {number}") } else { String::new() };

@@ -22,7 +22,7 @@ impl DesignMap<'_> {
         let token = |id| {
             let own =
                 request.and_then(|it| Some(it.word(it.messages.iter().find(|it| it.id == id)?)));
-            let other = || live.map(|it| it.monitor.message_token(it.run, id)).unwrap_or_default();
+            let other = || live.map_or_default(|it| it.monitor.message_token(it.run, id));
             own.map_or_else(other, |word| Value::new(word, Fill::Hollow))
         };
         let network = Network {
@@ -52,7 +52,7 @@ impl DesignMap<'_> {
     fn actor(&self, places: &Places, id: NodeId, scene: &Scene) -> Actor {
         let (live, at, is_leader) =
             (self.live, places.nodes[id.index()], self.leaders.contains(id));
-        let name = live.map(|it| it.report.name(id)).unwrap_or_default();
+        let name = live.map_or_default(|it| it.report.name(id));
         // An author's name has no room inside the circle.
         let letter =
             live.map(|_| id.to_string()).filter(|id| scene.names.iter().all(|it| it.0 != *id));
@@ -77,9 +77,8 @@ impl DesignMap<'_> {
                 color: Color::Ink,
             })
         };
-        let (label, symbol) =
-            live.map(|it| it.describe(self.sites, id, is_leader)).unwrap_or_default();
-        let target = live.map(|it| it.report.actor(id)).unwrap_or_default();
+        let (label, symbol) = live.map_or_default(|it| it.describe(self.sites, id, is_leader));
+        let target = live.map_or_default(|it| it.report.actor(id));
         Actor { id, target, name, label, symbol, body }
     }
 

@@ -225,7 +225,7 @@ impl Outcome for MapOutcome<'_> {
         let parts = match (self.params.texts.node(), switched_limit(self.params, limit)) {
             (Some(node), _) if node.layer != Layer::Limit => vec![
                 tr!("{title}. {summary}.", title = title(node), summary = summary(node)),
-                self.obstacle(node).map(|cause| cause.sentence).unwrap_or_default(),
+                self.obstacle(node).map_or_default(|cause| cause.sentence),
             ],
             (None, Some((other, assumption))) => {
                 let remark = match Finding::of(self.params, other) {

@@ -248,7 +248,7 @@ impl<'a> Timeline<'a> {
     fn draw_group_name(&self, scene: &mut Scene, row: Rect, servers: NodeSet) {
         let report = &self.picture.report;
         let [first, last] = [servers.iter().next(), servers.iter().last()]
-            .map(|server| server.map(|it| report.name(it)).unwrap_or_default());
+            .map(|server| server.map_or_default(|it| report.name(it)));
         let names = [&*list(report.names, servers), &*format!("{first}–{last}")];
         self.draw_name(scene, row, &names, self.text.muted());
     }

@@ -287,7 +287,7 @@ impl Painter<'_> {
         DrawnNode {
             index: voter.index(),
             target: actor(voter),
-            value: value.map(bit).unwrap_or_default().to_string(),
+            value: value.map_or_default(bit).to_string(),
             is_crashed: rounds.is_crashed(voter, now),
         }
     }

@@ -78,6 +78,6 @@ impl Curves {
 
     /// Returns the sentence that names the hidden faults. It is empty if there are none.
     pub(super) fn fault_sentence(&self) -> String {
-        self.fault_list().map(|faults| tr!("The runs include {faults}.")).unwrap_or_default()
+        self.fault_list().map_or_default(|faults| tr!("The runs include {faults}."))
     }
 }

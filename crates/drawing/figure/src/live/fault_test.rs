@@ -148,7 +148,7 @@ impl Figure {
     /// `None` if there is no result yet, or if no fault has occurred.
     pub fn fault_test(&self) -> Option<FaultTest> {
         let (now, nodes) = (self.now(), self.instance.node_names());
-        let inputs = nodes.map(|it| it.read_inputs(&self.instance.ev()).0).unwrap_or_default();
+        let inputs = nodes.map_or_default(|it| it.read_inputs(&self.instance.ev()).0);
         let of_setting = |it| Some(Fault::of_setting(it, self.start_of(it)?, &inputs));
         let mut faults: Vec<_> = self.entry.faults.iter().copied().filter_map(of_setting).collect();
         // Settings and recent interventions come first, in case the budget runs out.

@@ -69,7 +69,7 @@ impl Sliders {
 /// Returns the link of the sample for these settings and interventions, and notes its faults.
 fn sample_link(entry: &Entry, params: &Params, ev: &str, faults: &mut HiddenFaults) -> String {
     let (params, ev) = params.steady(ev);
-    let inputs = params.node_names().map(|names| names.read_inputs(&ev).0).unwrap_or_default();
+    let inputs = params.node_names().map_or_default(|names| names.read_inputs(&ev).0);
     faults.add(&|id| params.text(id), &inputs);
     let mut pairs = params.to_pairs();
     pairs.retain(|(id, _)| entry.seed().is_none_or(|seed| seed.id != id));

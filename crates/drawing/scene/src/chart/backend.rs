@@ -18,7 +18,6 @@ use plotters::style::{
 use plotters_backend::{
     BackendColor, BackendCoord, BackendStyle, BackendTextStyle, DrawingBackend, DrawingErrorKind,
 };
-use std::convert::Infallible;
 
 /// The number of plotters units in a pixel.
 const UNITS_PER_PIXEL: f32 = 20.0;
@@ -29,7 +28,7 @@ const CORNER_RADIUS: f32 = 2.0;
 pub struct SceneBackend<'a>(pub &'a mut Scene);
 
 /// The result of drawing into a scene, which cannot fail.
-pub type DrawResult = Result<(), DrawingErrorKind<Infallible>>;
+pub type DrawResult = Result<(), DrawingErrorKind<!>>;
 
 /// Converts pixels to plotters units.
 pub fn units(pixels: f32) -> i32 {
@@ -60,7 +59,7 @@ pub fn draw_text(scene: &mut Scene, at: Point, text: &str, (text_style, v_pos): 
 }
 
 /// Consumes a drawing result, and asserts in debug builds that it is a success.
-pub fn assert_drawn(result: &Result<(), DrawingAreaErrorKind<Infallible>>) {
+pub fn assert_drawn(result: &Result<(), DrawingAreaErrorKind<!>>) {
     debug_assert!(result.is_ok(), "drawing into a scene cannot fail");
 }
 
@@ -107,7 +106,7 @@ fn decode_font(style: &impl BackendTextStyle) -> Font {
 }
 
 impl DrawingBackend for SceneBackend<'_> {
-    type ErrorType = Infallible;
+    type ErrorType = !;
 
     fn get_size(&self) -> (u32, u32) {
         (units(self.0.width).unsigned_abs(), units(self.0.height).unsigned_abs())
@@ -215,7 +214,7 @@ impl DrawingBackend for SceneBackend<'_> {
         &self,
         text: &str,
         style: &T,
-    ) -> Result<(u32, u32), DrawingErrorKind<Infallible>> {
+    ) -> Result<(u32, u32), DrawingErrorKind<!>> {
         let font = decode_font(style);
         let (width, height) = (units(text_width(text, font)), units(2.0 * font.baseline_offset()));
         Ok((width.unsigned_abs(), height.unsigned_abs()))

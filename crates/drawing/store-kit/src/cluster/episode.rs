@@ -152,7 +152,7 @@ pub fn token(purpose: Kind, operations: &[ClientOperation], now: Time) -> cast::
     let write = begun.iter().rev().take(RECENT).find(writes_value);
     let digits = match write.map(|it| it.op) {
         Some(Op::Write(key, value)) if key != SHOWN_KEY => text::register(key, value),
-        _ => value.map(|it| text::value_or(it, tr!("value" => "empty"))).unwrap_or_default(),
+        _ => value.map_or_default(|it| text::value_or(it, tr!("value" => "empty"))),
     };
     let is_new = write.is_some_and(|it| !it.is_initial && !it.is_stored_by(now))
         || value.is_some() && value == newest_value(operations, now);

@@ -42,12 +42,12 @@ fn parse_coast(path: &str) -> Vec<Point> {
     let numbers = path.split([' ', 'l', 'z', '\n']).filter_map(|number| number.parse::<i16>().ok());
     let numbers: Vec<i16> = numbers.collect();
     let (mut x, mut y) = (0, 0);
-    let step = |offset: &[i16]| {
-        x += offset[0];
-        y += offset[1];
+    let step = |[dx, dy]: &[i16; 2]| {
+        x += dx;
+        y += dy;
         Point::new(f32::from(x) / UNITS_PER_DEGREE, f32::from(y) / UNITS_PER_DEGREE)
     };
-    numbers.chunks_exact(2).map(step).collect()
+    numbers.as_chunks::<2>().0.iter().map(step).collect()
 }
 
 /// The projection of a part of the map onto a rectangle of the scene.

@@ -97,7 +97,7 @@ impl<'a> Trip<'a> {
         let report = monitor.report(run, snapshot.at);
         let mut request = report.operations().iter().rfind(has_ended);
         let answered = request.filter(|it| it.answered_by(snapshot.at));
-        let mut path = answered.map(|it| monitor.critical_path(run, it)).unwrap_or_default();
+        let mut path = answered.map_or_default(|it| monitor.critical_path(run, it));
         if path.iter().any(|it| snapshot.blocked_links.is_blocked(it.ends.0, it.ends.1)) {
             (request, path) = (None, Vec::new());
         }

@@ -143,9 +143,7 @@ impl RecentWitness {
 
     /// Returns an order of the witness, like [`crate::LinearizabilityChecker::partial_linearization`].
     pub(crate) fn partial_linearization(&self) -> Vec<u32> {
-        self.history_ids(
-            self.shrinker.as_ref().map(Shrinker::partial_linearization).unwrap_or_default(),
-        )
+        self.history_ids(self.shrinker.as_ref().map_or_default(Shrinker::partial_linearization))
     }
 
     fn history_ids(&self, ops: Vec<u32>) -> Vec<u32> {

@@ -174,8 +174,8 @@ impl<'a, 'w> Builder<'a, 'w> {
         match process {
             _ if process.as_str() == Some("nemesis") => {
                 let value = Some(self.log.value(fields.value)).filter(|value| *value != Value::Nil);
-                let detail = value.map(|value| value.key_name().into_owned()).unwrap_or_default();
-                let f = fields.f.map(Value::key_name).unwrap_or_default();
+                let detail = value.map_or_default(|value| value.key_name().into_owned());
+                let f = fields.f.map_or_default(Value::key_name);
                 self.add_nemesis(kind, &f, &detail, line);
             }
             // Jepsen's other helpers also have keywords as names, and log only `info` events.

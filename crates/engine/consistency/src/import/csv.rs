@@ -275,7 +275,7 @@ impl<'a> RowParser<'a> {
             .add(&Fields { process, kind, f, key, value, time: None, is_final: false }, row.line)?;
         // A row of the nemesis or of a helper process adds no event, so it needs no time.
         if let Some(time) = self.time.as_mut().filter(|_| builder.log.len() > events) {
-            time.cells.push(row.cells.get_mut(time.column).map(std::mem::take).unwrap_or_default());
+            time.cells.push(row.cells.get_mut(time.column).map_or_default(std::mem::take));
         }
         Ok(())
     }

@@ -22,7 +22,7 @@ pub(super) fn unknown(op: Operation<'_>, known: &str) -> OpError {
 
 /// Joins an operation's name, key and value, and leaves out those that are empty.
 pub(super) fn describe_parts(f: &str, key: Option<Value<'_>>, value: &str) -> String {
-    let key = key.map(Value::key_name).unwrap_or_default();
+    let key = key.map_or_default(Value::key_name);
     [f, &key, value].into_iter().filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
 }
 

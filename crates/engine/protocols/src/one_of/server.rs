@@ -21,6 +21,7 @@ macro_rules! forward_server {
         }
 
         // The block keeps the imports and the adapter out of the caller's module.
+        #[allow(unreachable_code, reason = "a store without timers has the timer `!`")]
         const _: () = {
             use machine::{ClockReading, ElectionTimer, NodeId, Time};
             use std::ops::RangeInclusive;

@@ -31,7 +31,6 @@ use crate::quorum::QuorumSystem;
 use crate::store::client::{self, Key, OpId, Outcome, Server, ServerEffects, ServerEvent, Value};
 use crate::store::reason::Obstacle;
 use machine::{NodeId, NodeSet, Time};
-use std::convert::Infallible;
 
 /// The configuration, the same at every server.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -357,7 +356,7 @@ impl Server for Abd {
     type State = State;
     type Disk = Disk;
     type Peer = PeerMessage;
-    type Timer = Infallible;
+    type Timer = !;
     type Note = Note;
     type Session = ();
 

@@ -221,7 +221,7 @@ impl Timeline<'_> {
             self.draw_inner_pin(scene, from, Color::Red)
         };
         let operation = operation_of(report, action);
-        let written = operation.map(value).unwrap_or_default();
+        let written = operation.map_or_default(value);
         let (name, delay) = (marked(holder), number::duration(action.late?.as_us()));
         let (long, short) = match action.act.kind {
             ActionKind::Write => {
@@ -264,7 +264,7 @@ impl Timeline<'_> {
 
     /// Marks the last write that a replaced Raft leader has sent in vain.
     fn draw_late_append(&mut self, scene: &mut Scene, report: &ClusterReport<'_>) -> Option<()> {
-        let ledger = Some(self.picture.ledger).filter(|_| self.picture.is_raft())?;
+        let ledger = self.picture.is_raft().then_some(self.picture.ledger)?;
         let LateAppend { term, value, at, .. } = LateAppend::of(report, ledger)?;
         let gap = self.draw_stopped_arrow(scene, self.point(term.holder, at)?);
         let (value, term) = (value_text(value), term.epoch);

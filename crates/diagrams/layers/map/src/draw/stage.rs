@@ -123,7 +123,7 @@ impl<'a> Stage<'a> {
             messages: sketch.messages.iter().filter(|it| it.sent < now).map(transit).collect(),
             token: &|id| {
                 let message = sketch.messages.iter().find(|it| id_of(it) == id);
-                message.map(|it| it.value.clone()).unwrap_or_default()
+                message.map_or_default(|it| it.value.clone())
             },
             names_partition: true,
             is_main_run: true,

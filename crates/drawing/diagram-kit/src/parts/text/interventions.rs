@@ -105,7 +105,7 @@ fn processes(names: NodeNames, action: &Intervention) -> [String; 2] {
         | Intervention::Release(a, b) => [Some(a), Some(b)],
         _ => [None; 2],
     };
-    nodes.map(|node| node.map(|node| shown_name(names, node)).unwrap_or_default())
+    nodes.map(|node| node.map_or_default(|node| shown_name(names, node)))
 }
 
 fn partition(names: NodeNames, groups: &[NodeSet]) -> String {

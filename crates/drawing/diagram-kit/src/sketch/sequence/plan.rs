@@ -309,9 +309,8 @@ impl<'a> Spacing<'a> {
         let depth =
             |actor| self.grid.y(run_lanes.lane(actor)) - self.grid.y(run_lanes.lane(message.from));
         let mut obstacles = Vec::new();
-        for index in from + 1..to {
-            for &(lane, half) in self.columns[index].touches.iter().filter(|it| it.0 % runs == run)
-            {
+        for (index, column) in self.columns.iter().enumerate().take(to).skip(from + 1) {
+            for &(lane, half) in column.touches.iter().filter(|it| it.0 % runs == run) {
                 let [before, whole] = [lane / runs, message.to].map(depth);
                 let share = before / whole;
                 if 0.0 < share && share < 1.0 {

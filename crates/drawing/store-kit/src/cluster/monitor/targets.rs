@@ -133,14 +133,14 @@ impl ClusterMonitor {
     /// Returns the label of a message in a picture. The label is empty if the run no longer keeps
     /// the message.
     pub fn message_label<S: ObservableStore>(run: &Run<S>, id: u32) -> String {
-        find_message(run, id)
-            .map(|message| match text::message_label::<S>(message.msg) {
+        find_message(run, id).map_or_default(|message| {
+            match text::message_label::<S>(message.msg) {
                 label if message.status == Status::Held && !label.is_empty() => {
                     tr!("{label} (held)")
                 }
                 label => label,
-            })
-            .unwrap_or_default()
+            }
+        })
     }
 
     /// Returns the token of a message. It is empty if the run no longer keeps the message.

@@ -81,7 +81,7 @@ impl<S: SketchedStore> Labels<Cluster<S>> for StoreLabels<'_, S> {
         if !matches!(message.msg, WireMessage::Peer(_) | WireMessage::Request(_, Op::Read(_), _)) {
             return String::new();
         }
-        self.payload(message.id).map(|it| it.contents(&self.wording.values)).unwrap_or_default()
+        self.payload(message.id).map_or_default(|it| it.contents(&self.wording.values))
     }
 
     fn inbox_text(&self, from: NodeId, message: &Msg<S>) -> String {

@@ -217,7 +217,7 @@ impl Node {
                 // The disk does not record which entries are committed.
                 let known = self.state.log.as_ref();
                 let commit = known.map_or(0, |it| it.commit);
-                let duplicates = known.map(|it| it.duplicates.clone()).unwrap_or_default();
+                let duplicates = known.map_or_default(|it| it.duplicates.clone());
                 NodeState {
                     role: None,
                     tag: None,
@@ -300,7 +300,7 @@ impl Node {
         let has_no_data = detail.is_brief_protocol() && values.is_empty();
         let is_replica = !self.state.values.is_empty() && !has_no_data;
         let shown = values.latest(&held).or(is_replica.then_some(NEVER_WRITTEN));
-        let mut circle = shown.map(|value| values.circle(value)).unwrap_or_default();
+        let mut circle = shown.map_or_default(|value| values.circle(value));
         if key == SHOWN_KEY && self.state.values.len() > 1 {
             circle.text = values.siblings(&self.state.values);
         }

@@ -229,7 +229,7 @@ impl Payload {
         if let Some(batch @ Tag::Batch(_)) = self.tag {
             return batch.text();
         }
-        attributes(&[&self.action(values), &self.tag.map(Tag::text).unwrap_or_default()])
+        attributes(&[&self.action(values), &self.tag.map_or_default(Tag::text)])
     }
 
     fn action(self, values: &Values) -> String {

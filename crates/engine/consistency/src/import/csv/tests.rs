@@ -7,7 +7,7 @@ fn read(text: &str) -> Result<Vec<String>, String> {
     let events = parse(text, Format::Auto).map_err(|error| error.to_string())?;
     let describe = |event: &RawEvent| {
         let (op, time) = (events.op(event), event.time_us.unwrap_or_default());
-        let key = op.key.map(|key| key.to_string()).unwrap_or_default();
+        let key = op.key.map_or_default(|key| key.to_string());
         format!("{} {} {key} {} {time}", event.process, op.f, op.value)
     };
     Ok(events.iter().map(describe).collect())

@@ -176,7 +176,7 @@ impl Cluster {
     /// Formats a server's version vector and values for key 0.
     fn describe(&self, server: NodeId) -> String {
         let state = self.state(server);
-        let vector = state.version_vector(0).map(ToString::to_string).unwrap_or_default();
+        let vector = state.version_vector(0).map_or_default(ToString::to_string);
         let values: Vec<_> = state.siblings(0).iter().map(|sibling| sibling.value).collect();
         format!("{vector} {values:?}")
     }

@@ -211,8 +211,7 @@ pub fn draw(params: &Params, setup: &Setup<Protocol>, area: Rect, scene: &mut Sc
         scene.rect(cell(index, 2).inset(3.0, 3.0), 3.0, Style::fill(tint(proposal)).alpha(50));
         scene.fit_text(cell(index, 2), &[&bit(proposal)], style);
         scene.fit_text(cell(index, 3), &[&run.receivers()], style);
-        let observers =
-            columns.get(index + 1).map(|next| column.observers(next)).unwrap_or_default();
+        let observers = columns.get(index + 1).map_or_default(|next| column.observers(next));
         for row in observers.iter().map(|node| HEADER_ROWS + node.index()) {
             let [from, to] = [index, index + 1].map(|index| cell(index, row).center());
             scene.line(from, to, Style::stroke(Color::Ink, 3.0));

@@ -185,6 +185,7 @@ macro_rules! forward_observable_store {
                     }
                 }
 
+                #[allow(unreachable_code, reason = "a store without timers has the timer `!`")]
                 fn election_timer(&self) -> Option<(StoreTimer, Time)> {
                     match self {
                         $(Self::$variant(store) => {

@@ -52,6 +52,7 @@ macro_rules! forward_sketched_store {
                     }
                 }
 
+                #[allow(unreachable_code, reason = "a store without timers has the timer `!`")]
                 fn tuned_timeout(&self, timer: StoreTimer) -> Option<Time> {
                     match (self, timer) {
                         $((Self::$variant(store), StoreTimer::$variant(timer)) => {

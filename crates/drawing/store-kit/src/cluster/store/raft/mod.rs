@@ -183,7 +183,7 @@ impl ObservableStore for Raft {
     fn has_converged(&self, goal: &raft::Index, servers: &Servers<'_, Self>) -> bool {
         // A server that is no longer a member receives no entries.
         let latest = running_servers(self, servers).max_by_key(|(_, state)| state.commit_index());
-        let members = latest.map(|(_, state)| state.members()).unwrap_or_default();
+        let members = latest.map_or_default(|(_, state)| state.members());
         running_servers(self, servers)
             .all(|(node, state)| state.commit_index() >= *goal || !members.is_member(node))
     }
