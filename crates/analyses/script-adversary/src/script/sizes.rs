@@ -46,6 +46,7 @@ pub fn register(engine: &mut Engine, meter: &Rc<Meter>) {
     });
 
     let meter = Rc::clone(meter);
+    #[expect(deprecated, reason = "Rhai marks this function as unstable, not as obsolete")]
     engine.on_var(move |name, _, context| {
         if meter.in_handler() > UNCHECKED_OPERATIONS {
             for value in context.scope().get(name).into_iter().chain(context.this_ptr()) {

@@ -7,7 +7,7 @@ use script_adversary::{Attack, ScriptError, Status};
 use std::cell::Cell;
 
 /// The version of Rhai whose source was checked, function by function.
-const AUDITED_VERSION: &str = "1.28.1";
+const AUDITED_VERSION: &str = "1.27.0";
 
 /// The functions that scripts can call in that version, without operators and Bivalent's own.
 const FUNCTIONS: &str = "abs all append bits bytes chars chop clear contains crop dedup drain end \
