@@ -10,14 +10,13 @@
 import { spawn, spawnSync } from "node:child_process";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
-import { fileURLToPath } from "node:url";
 import { Refusal } from "./connections.mjs";
 import { HOST, Network } from "./network.mjs";
 
 /** @typedef {import("./member.mjs").Member} Member */
 /** @typedef {import("./network.mjs").Endpoint} Endpoint */
 
-const HELPER = fileURLToPath(new URL("namespaces.py", import.meta.url));
+const HELPER = `${import.meta.dirname}/namespaces.py`;
 const IP_HEADER_BYTES = 20;
 /** A client retransmits a message on a cut link at this interval, and gives up after this many attempts. */
 const [RETRANSMISSION_MS, TRANSMISSIONS] = [200, 25];

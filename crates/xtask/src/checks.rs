@@ -300,19 +300,24 @@ fn pages() -> Result<Counts> {
 }
 
 fn lint_native() -> Result<()> {
-    tools::run(&mut cargo("clippy --workspace --all-targets --all-features -- -D warnings"))
+    deny_warnings("clippy --workspace --all-targets --all-features")
 }
 
 /// Lints the pages' modules as they ship: for WebAssembly, and without any feature.
 fn lint_modules() -> Result<()> {
-    let modules = "clippy --package bivalent_web --target wasm32-unknown-unknown -- -D warnings";
-    tools::run(&mut cargo(modules))
+    deny_warnings("clippy --package bivalent_web --target wasm32-unknown-unknown")
+}
+
+/// Runs Cargo, and fails on any warning. Unlike a compiler flag, the setting also covers Cargo's own
+/// lints, and needs no second compilation.
+fn deny_warnings(args: &str) -> Result<()> {
+    tools::run(cargo(args).env("CARGO_BUILD_WARNINGS", "deny"))
 }
 
 fn docs() -> Result<()> {
     tools::run(&mut cargo("test --doc"))?;
     // These are the same features as in the lints, so Cargo reuses the checked dependencies.
-    tools::run(cargo("doc --workspace --all-features --no-deps").env("RUSTDOCFLAGS", "-D warnings"))
+    deny_warnings("doc --workspace --all-features --no-deps")
 }
 
 /// Tests the embedding instructions of docs/books.md in *hosts*: book generators such as Sphinx.

@@ -131,14 +131,7 @@ pub(super) fn compile(profile: &str, programs: &[&str]) -> Result<Vec<PathBuf>> 
 pub fn deny_warnings() -> Result<()> {
     let mut cargo = tools::command("cargo");
     with_flags(&mut cargo).args(cargo_arguments(WEB_PROFILE, PLAIN_PROGRAMS));
-    let output = cargo.args(["--message-format", "json"]).output().context("cannot start cargo")?;
-    let lines = String::from_utf8(output.stdout)?;
-    let messages = lines.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
-    let warnings: String =
-        messages.filter_map(|it| Some(it["message"]["rendered"].as_str()?.to_owned())).collect();
-    ensure!(output.status.success(), "the modules do not compile:\n{warnings}");
-    ensure!(warnings.is_empty(), "the modules compile with warnings:\n{warnings}");
-    Ok(())
+    tools::run(cargo.env("CARGO_BUILD_WARNINGS", "deny"))
 }
 
 /// Writes a compiled program as a module that scripts can load.
