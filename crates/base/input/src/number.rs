@@ -168,9 +168,8 @@ impl Unit {
         words.find_map(|word| {
             let previous_word = std::mem::replace(&mut last_seen, word);
             let unit = Self::parse(word)?;
-            // `word` is a slice of `label`, so their addresses give its offset.
-            let offset = word.as_ptr().addr() - label.as_ptr().addr();
-            let (before, after) = (&label[..offset], &label[offset + word.len()..]);
+            let range = label.substr_range(word)?;
+            let (before, after) = (&label[..range.start], &label[range.end..]);
             UnitWord { word, unit, previous_word, before, after }.states_unit().then_some(unit)
         })
     }
