@@ -30,8 +30,9 @@ pub struct Args {
     /// quoracle's choose(2, [a, b, c]) and majority([a, b, c]) also work
     #[arg(verbatim_doc_comment, value_name = "EXPR")]
     reads_from: String,
-    /// The write quorums [default: the minimal sets that intersect all read quorums]
-    #[arg(long, value_name = "EXPR")]
+    /// The write quorums. By default they are the read quorums if these intersect each
+    /// other, as majorities do, and otherwise the minimal sets that intersect them all
+    #[arg(long, value_name = "EXPR", verbatim_doc_comment)]
     writes: Option<String>,
     /// A table of round-trip times, with a region named after each node: a matrix,
     /// or one pair of regions per line. Times without a unit are in ms.
@@ -54,6 +55,9 @@ pub struct Args {
 }
 
 const NOTES: &str = "\
+The column \"both\" describes a system that can serve reads and writes at the same time. The last
+column describes the mix of operations that --reads sets.
+
 Load is the utilization of the busiest node at one operation per second, when operations are spread
 optimally over the quorums. Capacity is the number of operations per second that the system can
 serve. A node without a stated capacity serves one operation per second. Latency is the round-trip
@@ -67,6 +71,11 @@ Examples:
   bivalent quorum \"2 of (a:100/50, b:100/50, c:400/200)\" --reads 0.9 --json
   bivalent quorum \"2 of (iad, dub, sin)\" --from sin
   bivalent quorum \"tokyo + paris\" --matrix rtt.csv --from paris";
+
+/// The lines that state the assumed write quorums.
+const SAME_WRITES: &str = "Writes use the read quorums; --writes sets others.\n";
+const DERIVED_WRITES: &str =
+    "Writes use the minimal sets that intersect all read quorums; --writes sets others.\n";
 
 /// The analysis of a quorum system, as printed by `--json`.
 #[derive(Serialize)]
@@ -84,6 +93,8 @@ struct Analysis {
     availability: f64,
     read_availability: f64,
     write_availability: f64,
+    /// The probability that a read quorum and a write quorum are both up.
+    joint_availability: f64,
     load: f64,
     capacity: f64,
     read_strategy: Vec<QuorumShare>,
@@ -127,12 +138,18 @@ struct MinimalQuorums {
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let mut nodes = Nodes::default();
     let reads = nodes.parse(&args.reads_from).map_err(|error| anyhow!("EXPR, {error}"))?;
-    let writes = match &args.writes {
-        Some(writes) => nodes.parse(writes).map_err(|error| anyhow!("--writes, {error}"))?,
-        None => reads.dual(),
-    };
     let too_large = || anyhow!("the system is too large: it has more than 25,000 quorums");
-    let smallest = QuorumSystem::smallest_intersection(&reads, &writes).ok_or_else(too_large)?;
+    let smallest_with = |writes: &QuorumSystem| {
+        QuorumSystem::smallest_intersection(&reads, writes).ok_or_else(too_large)
+    };
+    let (writes, origin) = match &args.writes {
+        Some(writes) => (nodes.parse(writes).map_err(|error| anyhow!("--writes, {error}"))?, ""),
+        // The smallest sets that intersect the majorities of four nodes are pairs. Two pairs can be
+        // disjoint, so a real cluster writes to a majority.
+        None if !smallest_with(&reads)?.intersection().is_empty() => (reads.clone(), SAME_WRITES),
+        None => (reads.dual(), DERIVED_WRITES),
+    };
+    let smallest = smallest_with(&writes)?;
     let system = MinimalQuorums {
         reads: reads.minimal_quorums().ok_or_else(too_large)?,
         writes: writes.minimal_quorums().ok_or_else(too_large)?,
@@ -143,7 +160,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if args.json {
         writeln!(out, "{}", serde_json::to_string(&analysis)?)?;
     } else {
-        write!(out, "{}", format_analysis(&analysis))?;
+        write!(out, "{}", format_analysis(&analysis, origin, args.reads))?;
     }
     Ok(if analysis.intersection.is_empty() { ExitStatus::Violated } else { ExitStatus::Holds })
 }
@@ -156,10 +173,11 @@ fn analyse(args: &Args, nodes: &Nodes, system: &MinimalQuorums) -> Result<Analys
         Availability::new(quorums, all_nodes)
             .ok_or_else(|| anyhow!("the system has more than {NODES_MAX} nodes"))
     };
-    let failure_models = [availability_of(&system.reads)?, availability_of(&system.writes)?];
-    let [read_resilience, write_resilience] =
-        failure_models.each_ref().map(Availability::resilience);
-    let [read_availability, write_availability] =
+    let (of_reads, of_writes) = (availability_of(&system.reads)?, availability_of(&system.writes)?);
+    let failure_models = [&of_reads, &of_writes, &of_reads.and(&of_writes)];
+    let [read_resilience, write_resilience, resilience] =
+        failure_models.map(Availability::resilience);
+    let [read_availability, write_availability, joint_availability] =
         failure_models.map(|model| 1.0 - model.failure_probability(|_| args.p));
     let capacity = |node: NodeId| nodes.capacities[node.index()].unwrap_or_default();
     let strategy = optimal_strategy(&system.reads, &system.writes, read_share, capacity);
@@ -183,12 +201,13 @@ fn analyse(args: &Args, nodes: &Nodes, system: &MinimalQuorums) -> Result<Analys
         write_quorums: to_names(&system.writes),
         intersection: Vec::new(),
         meeting: Default::default(),
-        resilience: read_resilience.min(write_resilience),
+        resilience,
         read_resilience,
         write_resilience,
         availability: read_share * read_availability + (1.0 - read_share) * write_availability,
         read_availability,
         write_availability,
+        joint_availability,
         load,
         capacity: 1.0 / load,
         read_strategy: to_shares(reads),
@@ -352,7 +371,8 @@ fn parse_share(text: &str) -> Result<f64, String> {
 /// Maximum number of quorums in each list of the text output.
 pub const SHOWN_MAX: usize = 12;
 
-fn format_analysis(analysis: &Analysis) -> String {
+/// Formats the result as text. `origin` is a line on the assumed write quorums, or is empty.
+fn format_analysis(analysis: &Analysis, origin: &str, read_share: f64) -> String {
     let quorums = |name: &str, sets: &[Vec<String>]| {
         let shown = sets.iter().take(SHOWN_MAX).map(|set| set.join(" ")).collect::<Vec<_>>();
         let more = sets.len().saturating_sub(SHOWN_MAX);
@@ -361,6 +381,7 @@ fn format_analysis(analysis: &Analysis) -> String {
     };
     let mut out = quorums("read quorums", &analysis.read_quorums);
     out.push_str(&quorums("write quorums", &analysis.write_quorums));
+    out.push_str(origin);
     let [read, write] = analysis.meeting.each_ref().map(|set| set.join(" "));
     out.push_str(&match analysis.intersection.as_slice() {
         [] => format!("✗ read quorum {{{read}}} and write quorum {{{write}}} do not intersect\n\n"),
@@ -369,25 +390,30 @@ fn format_analysis(analysis: &Analysis) -> String {
             format!("✓ every read quorum intersects every write quorum in at least {nodes}\n\n")
         }
     });
-    let row = |name: &str, cells: [String; 3]| [vec![name.to_owned()], cells.to_vec()].concat();
-    let header = ["reads", "writes", "both"].map(str::to_owned);
-    let mut rows = vec![row("", header)];
+    let row = |name: &str, cells: [String; 4]| [vec![name.to_owned()], cells.to_vec()].concat();
+    let blank = String::new;
+    let mix = format!("{} % reads", (read_share * 1e4).round() / 100.0);
+    let mut rows = vec![row("", ["reads", "writes", "both", &mix].map(str::to_owned))];
     let resilience = [analysis.read_resilience, analysis.write_resilience, analysis.resilience];
-    rows.push(row("failures tolerated", resilience.map(|count| count.to_string())));
-    let availabilities =
-        [analysis.read_availability, analysis.write_availability, analysis.availability];
+    let [reads, writes, both] = resilience.map(|count| count.to_string());
+    rows.push(row("failures tolerated", [reads, writes, both, blank()]));
+    let availabilities = [
+        analysis.read_availability,
+        analysis.write_availability,
+        analysis.joint_availability,
+        analysis.availability,
+    ];
     rows.push(row("availability", availabilities.map(percent)));
     if let Some(latency) = &analysis.latency {
         let latencies = [latency.read_latency_ms, latency.write_latency_ms, latency.latency_ms];
-        rows.push(row("latency (ms)", latencies.map(|ms| format!("{ms:.1}"))));
+        let [reads, writes, mean] = latencies.map(|ms| format!("{ms:.1}"));
+        rows.push(row("latency (ms)", [reads, writes, blank(), mean]));
     }
-    let blank = || String::new();
-    rows.push(row("load", [blank(), blank(), format!("{:.3}", analysis.load)]));
-    rows.push(row(
-        "capacity (operations/s)",
-        [blank(), blank(), format!("{:.3}", analysis.capacity)],
-    ));
-    out.push_str(&table(&[Align::Left, Align::Right, Align::Right, Align::Right], &rows));
+    for (name, value) in [("load", analysis.load), ("capacity (operations/s)", analysis.capacity)] {
+        rows.push(row(name, [blank(), blank(), blank(), format!("{value:.3}")]));
+    }
+    let right = Align::Right;
+    out.push_str(&table(&[Align::Left, right, right, right, right], &rows));
     out
 }
 

@@ -33,7 +33,26 @@ fn a_majority_of_five_has_the_known_resilience_load_and_availability() {
 }
 
 #[test]
-fn default_write_quorums_are_the_minimal_sets_that_intersect_all_reads() {
+fn four_nodes_tolerate_no_more_failures_than_three() {
+    let (_, out, _) = quorum(&["majority(a, b, c, d)"], "");
+    assert!(out.contains("Writes use the read quorums"), "{out}");
+    assert_eq!(out.matches("99.941 %").count(), 4, "{out}");
+    assert_eq!(analyse(&["majority(a, b, c, d)"], "")["write_resilience"], 1);
+}
+
+#[test]
+fn both_means_that_reads_and_writes_are_possible() {
+    let args = ["a + b", "--writes", "c", "--p", "0.1"];
+    let (_, out, _) = quorum(&args, "");
+    let words = out.split_whitespace().collect::<Vec<_>>().join(" ");
+    let table = "reads writes both 50 % reads failures tolerated 1 0 0 \
+                 availability 99.0 % 90 % 89 % 94.5 %";
+    assert!(words.contains(table), "{out}");
+    assert!(is_near(&analyse(&args, "")["joint_availability"], 0.99 * 0.9));
+}
+
+#[test]
+fn disjoint_read_quorums_get_the_minimal_write_quorums_that_intersect_them() {
     let rows = analyse(&["a*b + c*d", "--reads", "100%"], "");
     assert_eq!(rows["write_quorums"], json!([["a", "c"], ["b", "c"], ["a", "d"], ["b", "d"]]));
     assert!(is_near(&rows["load"], 0.5), "{rows}");

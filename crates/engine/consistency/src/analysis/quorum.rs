@@ -47,6 +47,14 @@ impl Availability {
         Some(Self { nodes, has_quorum })
     }
 
+    /// Returns the table of the sets that contain a quorum of both tables, which must have the same
+    /// nodes.
+    #[must_use]
+    pub fn and(&self, other: &Self) -> Self {
+        let has_quorum = self.has_quorum.iter().zip(&other.has_quorum).map(|(a, b)| a & b);
+        Self { nodes: self.nodes.clone(), has_quorum: has_quorum.collect() }
+    }
+
     /// Returns the largest number of nodes that can fail, in any combination, and still leave a
     /// quorum.
     #[must_use]
