@@ -18,7 +18,7 @@ use crate::{ExitStatus, terminal};
 use anyhow::{Result, anyhow, bail};
 use consistency::Budget;
 use consistency::history::transactions::IsolationLevel as Isolation;
-use consistency::import::{CheckOptions, Format, ModelName};
+use consistency::import::{CheckOptions, EventOrder, Format, Interface, ModelName};
 use figure::VerdictStatus;
 use history_report::{ImportError, ImportedHistory, JsonReport, KnownVerdict};
 use machine::Progress;
@@ -39,12 +39,25 @@ pub struct Args {
     /// model is inferred from the operations
     #[arg(long, verbatim_doc_comment, default_value = "auto", hide_possible_values = true, value_parser = str::parse::<ModelName>)]
     model: ModelName,
-    /// The initial state: a value, a map from names to values for
-    /// multi-register, free or held for mutex, or the total or a map from
-    /// accounts to balances for bank. The default is nil, the empty string,
-    /// free or 0, depending on the model; a bank's total is inferred
-    #[arg(long, value_name = "VALUE", verbatim_doc_comment)]
+    /// The initial state: one value for all keys or a map from keys to values,
+    /// free or held for mutex, or the total or a map from accounts to
+    /// balances for bank. The default is nil, the empty string, free or 0,
+    /// depending on the model; a bank's total is inferred
+    #[arg(long, value_name = "VALUE", verbatim_doc_comment, allow_negative_numbers = true)]
     init: Option<String>,
+    /// The field or column that holds the key, if its name is not key. With
+    /// none, no field does. With value, the value of a lock's operation
+    /// names the lock
+    #[arg(long, value_name = "FIELD", verbatim_doc_comment)]
+    key: Option<String>,
+    /// The source of the order of events: lines, times or index. With auto,
+    /// the lines decide, unless the times or indices put the verdict in doubt
+    #[arg(long, verbatim_doc_comment, default_value = "auto", hide_possible_values = true, value_parser = parsers::one_of(&EventOrder::ALL))]
+    order: EventOrder,
+    /// The result by which a cas, an acquire or a release that ends in ok
+    /// reports a refusal, such as 0. Other numbers and maps then mean success
+    #[arg(long, value_name = "VALUE", verbatim_doc_comment, allow_negative_numbers = true)]
+    refusal: Option<String>,
     /// The isolation level that determines the verdict and the exit status
     /// for list-append and rw-register. The output reports all levels. The
     /// default is strict-serializable
@@ -139,9 +152,16 @@ const GRACE_PERIOD: Duration = Duration::from_millis(600);
 
 impl Args {
     fn options(&self) -> CheckOptions<'_> {
-        let budget = Budget { steps: u64::MAX, bytes: BYTES_MAX };
-        let (model, isolation) = (self.model, self.isolation);
-        CheckOptions { model, init: self.init.as_deref(), isolation, budget }
+        CheckOptions {
+            model: self.model,
+            init: self.init.as_deref(),
+            isolation: self.isolation,
+            order: self.order,
+            key: self.key.as_deref(),
+            refusal: self.refusal.as_deref(),
+            interface: Interface::Command,
+            budget: Budget { steps: u64::MAX, bytes: BYTES_MAX },
+        }
     }
 
     /// Returns the name of the input in messages.

@@ -5,7 +5,7 @@
 //! progress. A *window* is the part of the history's timeline that the page shows.
 
 use consistency::Budget;
-use consistency::import::{CheckOptions, Format};
+use consistency::import::{CheckOptions, Format, Interface};
 use history_report::{HistoryDisplay, ImportedHistory, TimelineWindow};
 use i18n::tr;
 use js_sys::{Date, Object, Reflect};
@@ -62,18 +62,31 @@ impl HistoryCheck {
         self.text.clone()
     }
 
-    /// Parses the history. `init` and `isolation` may be empty. The page receives messages with the
+    /// Parses the history. Every option but `model` may be empty. The page receives messages with the
     /// `fraction` of the work that is done.
     ///
     /// # Errors
     /// Fails if an option is invalid, or if the history is empty or malformed.
-    pub fn start(&mut self, model: &str, init: &str, isolation: &str) -> Result<(), JsError> {
+    pub fn start(
+        &mut self,
+        model: &str,
+        init: &str,
+        isolation: &str,
+        order: Option<String>,
+        key: Option<String>,
+        refusal: Option<String>,
+    ) -> Result<(), JsError> {
         let invalid = |error: String| JsError::new(&error);
+        let [order, key, refusal] = [order, key, refusal].map(Option::unwrap_or_default);
         let non_empty = |text| Some(str::trim(text)).filter(|text| !text.is_empty());
         let options = CheckOptions {
             model: model.parse().map_err(invalid)?,
             init: non_empty(init),
             isolation: non_empty(isolation).map(str::parse).transpose().map_err(invalid)?,
+            order: non_empty(&order).unwrap_or("auto").parse().map_err(invalid)?,
+            key: non_empty(&key),
+            refusal: non_empty(&refusal),
+            interface: Interface::Page,
             budget: Budget { steps: u64::MAX, bytes: BYTES_MAX },
         };
         let mut last_report = Date::now();

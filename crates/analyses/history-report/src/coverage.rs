@@ -1,12 +1,9 @@
 //! Reports the coverage of a check: the model, the operations' outcomes and the skipped input.
-//!
-//! The check takes the order of events from the lines of the file, and ignores their timestamps.
-//! This module therefore also warns if the timestamps suggest a different order.
 
 use super::CheckedHistory;
 use super::hint::accesses;
 use consistency::OpStatus;
-use consistency::import::{EventType, LoadedHistory, Operation, Operations, Skipped};
+use consistency::import::{EventType, LoadedHistory, Operation, Setting, Skipped};
 use i18n::tr;
 use machine::Time;
 use serde::Serialize;
@@ -27,16 +24,12 @@ pub(super) struct Coverage {
     /// The successful reads that count as having no result, because they returned nil although
     /// there is an initial value.
     pub(super) nil_reads: usize,
-    /// True if some operation succeeded with a known result.
-    has_results: bool,
     /// True if some successful operation has a result that could contradict the model.
-    observes_state: bool,
+    has_evidence: bool,
     /// The number of events with an earlier time than a preceding event.
     backward_events: usize,
     /// The largest amount by which the time goes back, in microseconds.
     backward_max_us: u64,
-    /// True if the times put two operations in the opposite order to the lines.
-    times_contradict_lines: bool,
 }
 
 impl Coverage {
@@ -47,10 +40,7 @@ impl Coverage {
         for op in operations.iter() {
             let outcomes = &mut coverage.outcomes;
             match op.status() {
-                OpStatus::Ok => {
-                    outcomes.ok += 1;
-                    coverage.has_results = true;
-                }
+                OpStatus::Ok => outcomes.ok += 1,
                 OpStatus::Failed => outcomes.failed += 1,
                 // The file says `ok`, but the import made the outcome unknown: this is a nil read.
                 OpStatus::Unknown
@@ -62,8 +52,14 @@ impl Coverage {
                 OpStatus::Unknown | OpStatus::Pending => outcomes.indeterminate += 1,
             }
         }
-        let mut results = operations.iter().filter(|op| op.status() == OpStatus::Ok);
-        coverage.observes_state = results.any(observes_state);
+        // The check of a workload reports missing reads itself.
+        let count = |op| if loaded.model.is_workload() { 1 } else { observations(op) };
+        let results = operations.iter().filter(|op| op.status() == OpStatus::Ok);
+        let mut observed = 0;
+        coverage.has_evidence = results.map(count).any(|count| {
+            observed += count;
+            observed > loaded.checker.nil_reads()
+        });
         let mut latest = 0;
         for time in operations.events().iter().filter_map(|event| event.time_us) {
             if time < latest {
@@ -72,27 +68,16 @@ impl Coverage {
             }
             latest = latest.max(time);
         }
-        coverage.times_contradict_lines =
-            coverage.backward_events > 0 && times_contradict_lines(operations);
         coverage
     }
 
-    /// Returns true if an operation has a known result. Otherwise there is nothing to check.
-    pub(super) fn has_results(&self) -> bool {
-        self.has_results
+    /// Returns true if an operation observed a value. Otherwise there is nothing to check.
+    pub(super) fn has_evidence(&self) -> bool {
+        self.has_evidence
     }
 
-    /// Returns the notes on a history whose order may be wrong, and then on one that proves little.
-    pub(super) fn notes(&self) -> impl Iterator<Item = String> {
-        let no_reads = (self.has_results() && !self.observes_state).then(|| {
-            tr!("no successful operation reads anything, so this history cannot reveal a lost or \
-                 stale write")
-            .to_owned()
-        });
-        self.backwards_note().into_iter().chain(no_reads)
-    }
-
-    fn backwards_note(&self) -> Option<String> {
+    /// Returns a note if the times go backward.
+    pub(super) fn backwards_note(&self) -> Option<String> {
         let (count, max_difference) = (self.backward_events, Time(self.backward_max_us));
         (count > 0).then(|| {
             tr!("{count} line has an earlier time than a preceding line, by up to \
@@ -102,66 +87,27 @@ impl Coverage {
                     % count)
         })
     }
-
-    /// Returns true if the times contradict the order that was checked.
-    pub(super) fn has_order_warning(&self) -> bool {
-        self.times_contradict_lines
-    }
-
-    fn order_warning(&self) -> Option<String> {
-        let (count, max_difference) = (self.backward_events, Time(self.backward_max_us));
-        self.has_order_warning().then(|| tr!(
-            "{count} line has an earlier time than a preceding line, by up to {max_difference} s; \
-             the check used the order of the lines, so the verdict may be wrong: sort the file by \
-             time."
-                | "{count} lines have an earlier time than a preceding line, by up to \
-                   {max_difference} s; the check used the order of the lines, so the verdict may \
-                   be wrong: sort the file by time." % count
-        ))
-    }
 }
 
-/// Returns true if there are successful operations A and B such that A ends before B begins by the
-/// lines, but B ends before A begins by the timestamps.
-fn times_contradict_lines(operations: &Operations) -> bool {
-    // A file with only completions is checked without any real-time order.
-    if !operations.events().has_invocations {
-        return false;
-    }
-    // The latest start time of any A: an operation whose completion the loop has passed.
-    let mut latest_start_us = 0;
-    for index in 0..operations.events().len() {
-        let op = operations.of_event(index);
-        let Some(end) = op.end_event().filter(|end| end.kind == EventType::Ok) else { continue };
-        let is_completion = index != op.start();
-        if is_completion {
-            latest_start_us = latest_start_us.max(op.invoke_event().time_us.unwrap_or(0));
-        } else if end.time_us.is_some_and(|end_us| end_us < latest_start_us) {
-            return true;
-        }
-    }
-    false
-}
-
-/// Returns true if the result of a successful operation depends on the state.
-fn observes_state(op: Operation<'_>) -> bool {
+/// Returns the number of results of a successful operation that depend on the state.
+fn observations(op: Operation<'_>) -> usize {
+    let reads = || accesses(op).iter().filter(|access| !access.is_write).count();
     match op.f() {
-        // A transaction may also be named `write`, and still contain reads.
-        "txn" | "write" => accesses(op).iter().any(|access| !access.is_write),
-        "put" | "append" | "enqueue" | "add" | "broadcast" => false,
-        _ => true,
+        "put" | "append" | "enqueue" | "add" | "broadcast" => 0,
+        // A transaction may also be named `read` or `write`.
+        "txn" | "write" => reads(),
+        "read" => reads().max(1),
+        _ => 1,
     }
 }
 
 impl CheckedHistory<'_> {
-    /// Returns sentences on the model, the outcomes of the operations, and what was skipped. A
-    /// warning comes first if the times contradict the order of the lines.
+    /// Returns sentences on the model, the outcomes of the operations, and what was skipped.
     #[must_use]
     pub fn coverage(&self) -> Vec<String> {
         let model = self.history.model().name();
         let coverage = &self.history.coverage;
         let mut sentences = Vec::new();
-        sentences.extend(coverage.order_warning());
         if !self.history.is_empty() {
             sentences.push(match &self.history.loaded.reason {
                 Some(reason) => tr!("The model is {model}, because {reason}."),
@@ -210,15 +156,24 @@ impl CheckedHistory<'_> {
         sentences
     }
 
-    /// Returns a sentence on why there was nothing to check, for a history without known results.
+    /// Returns a sentence on why there was nothing to check, for a history that observed nothing.
     #[must_use]
     pub fn empty_reason(&self) -> String {
-        let sentence = match self.history.coverage.outcomes.ok {
+        let coverage = &self.history.coverage;
+        let sentence = match coverage.outcomes.ok {
             _ if self.history.is_empty() => {
                 tr!("The history has no operations, so there was nothing to check.")
             }
             0 => tr!("No operation succeeded, so there was nothing to check."),
-            _ => tr!("No operation has a known result, so there was nothing to check."),
+            _ if coverage.nil_reads > 0 => {
+                return tr!(
+                    "Every successful read returned nil, which means an unknown result if there \
+                     is an initial value, so there was nothing to check. If nil means that \
+                     nothing had been written, use {choice}.",
+                    choice = self.history.interface.choice(Setting::Init, "nil")
+                );
+            }
+            _ => tr!("No successful operation reads anything, so there was nothing to check."),
         };
         sentence.to_owned()
     }

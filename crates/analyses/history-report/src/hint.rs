@@ -1,10 +1,10 @@
-//! Suggests an initial value if its absence may be the cause of a violation, and explains a
+//! Finds a violation that only the absence of an initial value may have caused, and explains a
 //! disagreement with Knossos, Jepsen's linearizability checker.
 
 use super::ImportedHistory;
 use super::report::violating_operation;
 use consistency::OpStatus;
-use consistency::import::{CheckResult, ModelName, Operation, Value};
+use consistency::import::{CheckResult, ModelName, Operation, Setting, Value};
 use i18n::tr;
 use std::collections::BTreeSet;
 
@@ -41,15 +41,17 @@ pub(super) fn accesses(op: Operation<'_>) -> Vec<Access<'_>> {
     }
 }
 
-/// Returns a note if the violating operation found a value that nobody had written, and that could
-/// be the initial value.
-pub(super) fn initial_value(history: &ImportedHistory, result: &CheckResult) -> Option<String> {
+/// Returns the reason to doubt a violation, if the violating operation found a value that nobody had
+/// tried to write, and that could be the initial value.
+pub(super) fn initial_value(history: &ImportedHistory) -> Option<String> {
     use ModelName::{CasRegister, Kv, MultiRegister, Register};
     let model = history.model();
     if history.init.is_some() || !matches!(model, Register | CasRegister | MultiRegister | Kv) {
         return None;
     }
-    let violator = violating_operation(history, result)?;
+    let result = history.loaded.checker.report();
+    // The checker's only note on these models says that a failed write explains the read.
+    let violator = violating_operation(history, &result).filter(|_| result.notes.is_empty())?;
     let reader = history.operations().of_event(violator.event);
     let is_blank = |value| matches!(value, Value::Nil | Value::Text(""));
     let mut reads: Vec<Access<'_>> = accesses(reader);
@@ -59,40 +61,51 @@ pub(super) fn initial_value(history: &ImportedHistory, result: &CheckResult) -> 
     reads.retain(|read| !read.is_write && !is_blank(read.value));
     reads.truncate(READS_MAX);
     let (start, end) = (reader.start(), reader.end()?);
-    // If the reader is the whole witness, no cas can have written its value, whatever it tried.
-    let is_unexplained = model == CasRegister && result.witness.len() == 1;
     let may_have_written =
         |op: &Operation<'_>| op.status() != OpStatus::Failed && op.start() != start;
-    // Discard each read that a write explains, or whose key had already been overwritten.
-    for op in history.operations().iter().take_while(|op| op.start() < end).filter(may_have_written)
-    {
-        if reads.is_empty() {
-            break;
+    let writers =
+        || history.operations().iter().take_while(|op| op.start() < end).filter(may_have_written);
+    let is_initial = |read: &Access<'_>| {
+        let has_same_key =
+            |other: &Access<'_>| read.key.map(Value::key_name) == other.key.map(Value::key_name);
+        let (mut is_written, mut may_leave_nil) = (false, false);
+        for op in writers() {
+            let accesses = accesses(op);
+            for write in accesses.iter().filter(|it| it.is_write && has_same_key(it)) {
+                if op.status() == OpStatus::Ok && op.end() < Some(start) {
+                    return false;
+                }
+                // In a key-value store, an append can be a part of any value.
+                is_written |= model == Kv || read.value.canonical() == write.value.canonical();
+                // A cas of another value than nil needs an earlier write.
+                may_leave_nil |= op.f() != "cas" || accesses[0].value == Value::Nil;
+            }
         }
-        let overwrote = op.status() == OpStatus::Ok && op.end() < Some(start);
-        for write in accesses(op).iter().filter(|access| access.is_write) {
-            let has_same_key =
-                |read: &Access<'_>| read.key.map(Value::key_name) == write.key.map(Value::key_name);
-            // In a key-value store, an append can be a part of any value.
-            let explains = |read: &Access<'_>| {
-                model == Kv || !is_unexplained && read.value.canonical() == write.value.canonical()
-            };
-            reads.retain(|read| !(has_same_key(read) && (overwrote || explains(read))));
-        }
-    }
-    let Access { key, value, .. } = reads.first()?;
-    let init = match key {
-        Some(key) if model == MultiRegister => format!("{{{key} {value}}}"),
-        _ => value.to_string(),
+        !(is_written && may_leave_nil)
     };
-    let is_plain = init.bytes().all(|byte| byte.is_ascii_alphanumeric());
-    let init = if is_plain { init } else { format!("'{init}'") };
-    (init.len() <= SUGGESTION_BYTES_MAX).then(|| {
-        tr!(
-            "line {line} found {value}, which no operation had written; if that is the initial \
-             value, set it with --init {init}",
-            line = violator.end_line.unwrap_or(violator.line)
-        )
+    let Access { key, value, .. } = reads.into_iter().find(is_initial)?;
+    let (value, interface) = (value.to_string(), history.interface);
+    let map = key.map(|key| format!("{{{key} {value}}}"));
+    let choice = |init: &str| match init.len() {
+        ..=SUGGESTION_BYTES_MAX => interface.choice(Setting::Init, init),
+        _ => interface.name(Setting::Init),
+    };
+    let (line, nil) = (violator.end_line.unwrap_or(violator.line), choice("nil"));
+    Some(match map {
+        Some(map) if model != MultiRegister => tr!(
+            "line {line} found {found}, which no operation had written; use {all} if every key \
+             starts with that value, a map such as {each} if each key has its own, or {nil} if the \
+             keys start empty",
+            found = input::quote(&value),
+            all = choice(&value),
+            each = choice(&map)
+        ),
+        map => tr!(
+            "line {line} found {found}, which no operation had written; use {init} if that is the \
+             initial value, or {nil} if there is none",
+            found = input::quote(&value),
+            init = choice(map.as_ref().unwrap_or(&value))
+        ),
     })
 }
 

@@ -23,8 +23,8 @@ pub use timeline::{TimelineFocus, TimelineOutline};
 
 use consistency::Status;
 use consistency::import::{
-    self, CheckOptions, CheckResult, EventType, Fault, Format, LoadedHistory, ModelName,
-    OpDescription, Operations,
+    self, CheckOptions, CheckResult, EventType, Fault, Format, Interface, LoadedHistory, ModelName,
+    OpDescription, Operations, Setting,
 };
 use coverage::Coverage;
 use i18n::tr;
@@ -48,7 +48,7 @@ pub fn check_initial_value(options: &CheckOptions<'_>) -> Result<(), ImportError
 }
 
 /// The largest number of characters in an error message, which may quote any part of the input.
-const MESSAGE_MAX: usize = 300;
+const MESSAGE_MAX: usize = 350;
 
 /// Cuts an error's message to [`MESSAGE_MAX`] characters, and keeps it on one line.
 fn truncate_message(mut error: ImportError) -> ImportError {
@@ -68,7 +68,12 @@ pub struct ImportedHistory {
     loaded: LoadedHistory,
     /// The initial value, as the user gave it.
     init: Option<String>,
+    interface: Interface,
     coverage: Coverage,
+    /// The result and the steps of the check in the order of the times, once it has ended.
+    by_times: Option<(Status, u64)>,
+    /// Set once the checker has a verdict: the reason to withhold that verdict, if there is one.
+    doubt: OnceCell<Option<String>>,
 }
 
 impl ImportedHistory {
@@ -88,7 +93,14 @@ impl ImportedHistory {
         let loaded = import::load(&input::normalize(text), format, options, on_progress);
         let loaded = loaded.map_err(truncate_message)?;
         let coverage = Coverage::of(&loaded);
-        Ok(Self { loaded, init: options.init.map(str::to_owned), coverage })
+        Ok(Self {
+            loaded,
+            init: options.init.map(str::to_owned),
+            interface: options.interface,
+            coverage,
+            by_times: None,
+            doubt: OnceCell::new(),
+        })
     }
 
     /// Returns true if the history has no operations.
@@ -130,12 +142,49 @@ impl ImportedHistory {
     /// Returns the number of search steps taken so far.
     #[must_use]
     pub fn steps(&self) -> u64 {
-        self.loaded.checker.steps()
+        let running = self.loaded.checker_by_times.as_ref().map(|checker| checker.steps());
+        self.loaded.checker.steps() + running.or(self.by_times.map(|(_, steps)| steps)).unwrap_or(0)
     }
 
     /// Continues the search for about `steps` steps.
     pub fn advance(&mut self, steps: u64) -> Progress {
-        self.loaded.checker.advance(steps)
+        // The check in the order of the times comes first, and then frees its memory.
+        if let Some(checker) = &mut self.loaded.checker_by_times {
+            let is_done = checker.advance(steps) == Progress::Done;
+            if is_done || !matches!(checker.status(), Status::Unknown(_)) {
+                self.by_times = Some((checker.status(), checker.steps()));
+                self.loaded.checker_by_times = None;
+            }
+            return Progress::Working;
+        }
+        let progress = self.loaded.checker.advance(steps);
+        if self.doubt().is_some() { Progress::Done } else { progress }
+    }
+
+    /// Returns the reason to withhold the checker's verdict, with the option that settles it.
+    fn doubt(&self) -> Option<&str> {
+        let status = self.loaded.checker.status();
+        if matches!(status, Status::Unknown(_)) || !self.coverage.has_evidence() {
+            return None;
+        }
+        let find = || match self.by_times {
+            Some((other, _)) if other != status => Some(tr!(
+                "the times and the lines give different orders of the events, and the result \
+                 depends on the order; use {times} to sort the events, or {lines} to keep the \
+                 order of the lines",
+                times = self.interface.choice(Setting::Order, "times"),
+                lines = self.interface.choice(Setting::Order, "lines")
+            )),
+            _ if status == Status::Violated => hint::initial_value(self),
+            _ => None,
+        };
+        self.doubt.get_or_init(find).as_deref()
+    }
+
+    /// Returns true if the verdict is unknown whatever the checker finds. A test that observed
+    /// nothing must not pass.
+    fn withholds_verdict(&self) -> bool {
+        !self.coverage.has_evidence() || self.doubt().is_some()
     }
 
     /// Returns the result of the check so far.
@@ -143,12 +192,20 @@ impl ImportedHistory {
     pub fn result(&self) -> CheckedHistory<'_> {
         let mut result = self.loaded.checker.report();
         let events = self.operations().events();
-        result.notes.extend(hint::initial_value(self, &result));
+        if self.withholds_verdict() {
+            // `CheckedHistory::limit` names the real reason, whatever the limit here.
+            let status = Status::Unknown(Limit::Slice);
+            result = CheckResult {
+                explanation: self.doubt().unwrap_or_default().to_owned(),
+                keys: result.keys.into_iter().map(|(key, _)| (key, status)).collect(),
+                models: result.models.into_iter().map(|(level, _)| (level, status)).collect(),
+                ..CheckResult::new(status, result.operations, result.steps)
+            };
+        }
         result.notes.extend(hint::nil_read(self, &result));
         result.notes.extend(self.loaded.notes.iter().cloned());
         result.notes.extend(events.notes.iter().cloned());
-        let order_note = self.coverage.has_order_warning().then_some(result.notes.len());
-        result.notes.extend(self.coverage.notes());
+        result.notes.extend(self.coverage.backwards_note());
         if !events.has_invocations {
             // Each invocation was put just before its completion, which is no real order.
             result.models.retain(|(level, _)| !level.needs_real_time());
@@ -157,16 +214,9 @@ impl ImportedHistory {
                 tr!("the history has no invocations, so no real-time order was assumed").into(),
             );
         }
-        if !self.coverage.has_results() {
-            // A test that never reached its database must not pass. `CheckedHistory::limit` reports
-            // this case as `empty`, whatever the limit here.
-            result.status = Status::Unknown(Limit::Slice);
-            result.models.iter_mut().for_each(|(_, status)| *status = result.status);
-        }
         CheckedHistory {
             history: self,
             report: result,
-            order_note,
             order: OnceCell::new(),
             states: OnceCell::new(),
         }
@@ -178,8 +228,6 @@ pub struct CheckedHistory<'a> {
     history: &'a ImportedHistory,
     /// The checker's report.
     pub report: CheckResult,
-    /// The index of the note that [`Self::coverage`] repeats as a warning, if there is one.
-    order_note: Option<usize>,
     order: OnceCell<Vec<u32>>,
     states: OnceCell<Vec<String>>,
 }
@@ -198,11 +246,13 @@ impl CheckedHistory<'_> {
     }
 
     /// Returns the reason for an unknown verdict: `memory`, `time`, `empty` for a history that has
-    /// nothing to check, or `inconclusive` for a workload that lacks the reads to decide it.
+    /// nothing to check, or `inconclusive` for a workload that lacks the reads to decide it, or for a
+    /// verdict that depends on an option that the user has not set.
     #[must_use]
     pub fn limit(&self) -> Option<&'static str> {
         match self.report.status {
-            Status::Unknown(_) if !self.history.coverage.has_results() => Some("empty"),
+            Status::Unknown(_) if !self.history.coverage.has_evidence() => Some("empty"),
+            Status::Unknown(_) if self.history.doubt().is_some() => Some("inconclusive"),
             Status::Unknown(Limit::Memory) => Some("memory"),
             // A workload's check has an explanation only if it ran to its end.
             Status::Unknown(_)
@@ -218,7 +268,10 @@ impl CheckedHistory<'_> {
     /// Returns the indices of the operations in the order that the checker found. After a
     /// violation, the last one fits nowhere. The order is computed on first use.
     pub fn order(&self) -> &[u32] {
-        self.order.get_or_init(|| self.history.loaded.checker.linearization())
+        self.order.get_or_init(|| match self.report.status {
+            Status::Unknown(_) => Vec::new(),
+            Status::Holds | Status::Violated => self.history.loaded.checker.linearization(),
+        })
     }
 
     /// Returns the state after each operation of [`CheckedHistory::order`], except for an operation

@@ -44,13 +44,13 @@ impl CheckedHistory<'_> {
             .find(|(key, _)| *key == violator_key)
             .or_else(|| violated_keys.next());
         let key = violated.filter(|_| keys.len() > 1).map(|(key, _)| key);
-        let valid_prefix = violation_line.map(|line| match key {
+        // Once the events have been sorted, the earlier lines are not the earlier events.
+        let has_line_order = || self.history.operations().events().is_sorted_by_key(|it| it.line);
+        let valid_prefix = violation_line.filter(|_| has_line_order()).map(|line| match key {
             Some(key) => tr!("Before line {line}, the history of key {key} has a valid order."),
             None => tr!("Before line {line}, the history has a valid order."),
         });
-        // `Self::coverage` turns the note on unsorted timestamps into a warning, so leave it out.
-        let notes = notes.iter().enumerate().filter(|(index, _)| Some(*index) != self.order_note);
-        let notes = notes.map(|(_, note)| sentence(note));
+        let notes = notes.iter().map(|note| sentence(note));
         attempted_order
             .into_iter()
             .chain(valid_prefix)
@@ -216,7 +216,7 @@ impl ImportedHistory {
     pub fn known_verdict(&self) -> Option<KnownVerdict> {
         let checker_status = self.loaded.checker.status();
         let status = verdict_status(checker_status);
-        (status != VerdictStatus::Unknown && self.coverage.has_results()).then(|| KnownVerdict {
+        (status != VerdictStatus::Unknown && !self.withholds_verdict()).then(|| KnownVerdict {
             status,
             label: label(self.loaded.checker.criterion(), checker_status),
             is_minimising: status == VerdictStatus::Violated && self.model().is_linearizability(),
@@ -255,7 +255,12 @@ pub(super) fn violating_operation<'a>(
     let ends_by_violation = |op: &&OpDescription| {
         result.violation_line.is_none_or(|line| op.end_line.is_some_and(|end| end <= line))
     };
-    let end = |op: &&OpDescription| history.operations().of_event(op.event).end();
+    let end = |op: &&OpDescription| {
+        (
+            result.violation_line.is_some_and(|line| op.end_line == Some(line)),
+            history.operations().of_event(op.event).end(),
+        )
+    };
     result.witness.iter().filter(ends_by_violation).max_by_key(end)
 }
 

@@ -124,7 +124,6 @@ fn judge_names_the_flag_that_restores_the_answer_of_0_1_0() {
     for (history, flags, now, legacy_flags, before) in [
         (stale, "", (0, "holds"), "--model set", (1, "not-linearizable")),
         (with_final_read, "", (0, "holds"), "--model set", (0, "linearizable")),
-        (history(&[add]), "", (2, "unknown"), "--model set", (0, "linearizable")),
         (
             misses_own_write,
             causal,

@@ -45,9 +45,9 @@ fn shards_are_read_in_any_encoding() {
 
 #[test]
 fn a_log_may_have_a_line_in_a_code_page() {
-    let log = b"INFO  jepsen.util - 0\t:invoke\t:write\t1\n\
+    let log = b"INFO  jepsen.util - 0\t:invoke\t:read\tnil\n\
                 WARN  Verbindung zur\xfcckgesetzt\n\
-                INFO  jepsen.util - 0\t:ok\t:write\t1\n";
+                INFO  jepsen.util - 0\t:ok\t:read\tnil\n";
     let output = call(&["judge", "-"], log);
     assert!(output.status == 0 && output.err.contains("note: "), "{}", output.err);
 }

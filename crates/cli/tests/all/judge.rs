@@ -166,7 +166,9 @@ fn a_witness_has_the_process_value_and_times_of_each_operation() {
 #[test]
 fn an_initial_value_can_explain_a_history() {
     let read = b"0 :invoke :read nil\n0 :ok :read 5\n";
-    let refuted = call(&["judge", "-", "--model", "register"], read);
+    let unknown = call(&["judge", "-", "--json"], read);
+    assert_eq!((unknown.status, &unknown.json()["limit"]), (2, &"inconclusive".into()));
+    let refuted = call(&["judge", "-", "--init", "nil"], read);
     assert_eq!(refuted.status, 1);
     assert!(refuted.out.contains("\n  1 operation, "), "{}", refuted.out);
     assert_eq!(call(&["judge", "-", "--model", "register", "--init", "5"], read).status, 0);
@@ -204,10 +206,24 @@ fn a_parse_error_reports_its_line() {
 fn a_list_of_violated_keys_says_if_it_may_be_incomplete() {
     let output = |ops: [&str; 2]| {
         let history = ops.map(|op| format!("0 :invoke :{op}\n0 :ok :{op}\n")).concat();
-        call(&["judge", "-"], history.as_bytes()).out
+        call(&["judge", "-", "--init", "nil"], history.as_bytes()).out
     };
     let stopped = output(["read [:a 1]", "read [:b 1]"]);
     assert!(stopped.contains("2): a\n  The check stopped with 1 key undecided"), "{stopped}");
     let complete = output(["write [:a 1]", "read [:b 1]"]);
     assert!(complete.contains("2): b\n") && !complete.contains("undecided"), "{complete}");
+}
+
+#[test]
+fn flags_settle_an_unclear_order_key_and_result() {
+    let table = b"time_us,process,type,f,register,value\n\
+                  5,1,invoke,read,x,\n6,1,ok,read,x,1\n7,1,invoke,read,y,\n8,1,ok,read,y,\n\
+                  1,0,invoke,write,x,1\n2,0,ok,write,x,1\n3,0,invoke,cas,x,[2 3]\n4,0,ok,cas,x,-1\n";
+    let mut args = vec!["judge", "-"];
+    for [flag, value] in [["--order", "times"], ["--key", "register"], ["--refusal", "-1"]] {
+        let refused = call(&args, table);
+        assert!(refused.status == 3 && refused.err.contains(flag), "{flag}: {}", refused.err);
+        args.extend([flag, value]);
+    }
+    assert_eq!(call(&args, table).status, 0);
 }

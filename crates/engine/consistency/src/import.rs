@@ -21,14 +21,14 @@
 //! - `value` is the value written or, in the `ok` event, the value read. `null` means that nothing
 //!   has been written yet. If a register has an initial value, `null` is an unknown result.
 //!   Numbers are compared by value, and `:a`, `a` and `"a"` are equal. `"1"` differs from `1`.
-//! - `time` is in microseconds and is used only for display. The check uses the order of the lines.
+//! - `time` is in microseconds. [`EventOrder`] says when the times decide the order of the events.
 //!   Times that look like Jepsen's are read as nanoseconds. In place of `time`, the fields
 //!   `time_ns`, `time_us`, `time_ms` and `time_s` state the unit.
 //!
 //! The models have these operations:
 //!
 //! - register: `read` and `write`.
-//! - cas-register: also `cas`, with the value `[old, new]`.
+//! - cas-register: also `cas`, with the value `[old, new]` or `[key, old, new]`.
 //! - multi-register and rw-register: `txn`, with a value such as `[["r", "x", 1], ["w", "y", 2]]`.
 //! - list-append: `txn`, with a value such as `[["r", "x", [1, 2]], ["append", "y", 3]]`.
 //! - kv: `get`, `put` and `append`, on strings.
@@ -63,8 +63,11 @@ mod csv;
 mod datum;
 mod event;
 mod fault;
+mod initial;
+mod interface;
 mod interner;
 mod isolation;
+mod keys;
 mod linearizability;
 mod linearizer;
 mod lines;
@@ -74,6 +77,7 @@ mod log;
 mod maps;
 mod model_name;
 mod ops;
+mod order;
 mod outcome;
 mod packed;
 mod pairing;
@@ -89,9 +93,11 @@ mod workload;
 pub use datum::Datum;
 pub use event::Format;
 pub use fault::Fault;
+pub use interface::{Interface, Setting};
 pub use load::{CheckOptions, LoadedHistory, load, parse, start_check};
 pub use log::{EventLog, EventType, RawEvent, RawOp, Skipped};
 pub use model_name::ModelName;
+pub use order::EventOrder;
 pub use packed::Items;
 pub use pairing::{Operation, Operations};
 pub use reader::DEPTH_MAX;

@@ -1,8 +1,7 @@
 //! Keys, values and times that could be misread are either understood or reported.
 
-use crate::reading::read_with;
 use consistency::Status;
-use consistency::import::{CheckOptions, CheckResult, Format, ModelName, parse, start_check};
+use consistency::import::{CheckOptions, CheckResult, Format, parse, start_check};
 use machine::Progress;
 
 /// Checks operations that run one after another. Each has its name and the remaining fields of its
@@ -86,18 +85,5 @@ fn a_numeric_key_is_called_a_key() {
         let (append, read) = (format!("[[:append {key} 1]]"), format!("[[:r {key} nil]]"));
         let result = check("auto", None, &[["txn", &append, &append], ["txn", &read, &read]]);
         assert!(result.unwrap().explanation.contains(name));
-    }
-}
-
-#[test]
-fn times_that_reverse_two_operations_are_reported_first() {
-    for (end, is_reversed) in [(4, true), (5, false)] {
-        let text = format!(
-            "time_us,process,type,f,value\n5,0,invoke,write,1\n6,0,ok,write,1\n\
-             3,1,invoke,read,\n{end},1,ok,read,1\n"
-        );
-        let history = read_with(&text, &CheckOptions::new(ModelName::Auto)).unwrap();
-        let first = &history.result().coverage()[0];
-        assert_eq!(first.ends_with("sort the file by time."), is_reversed, "{first}");
     }
 }

@@ -47,7 +47,7 @@ fn a_broadcast_that_maelstrom_accepts_gets_a_note() {
 #[test]
 fn a_set_respects_the_memory_budget() {
     let adds: Vec<_> = (0..3_000).map(|element| format!("ok add {element}")).collect();
-    let text = edn(&adds.join(";"));
+    let text = edn(&format!("ok read nil -> []; {}", adds.join(";")));
     // A copy of the set for each add would take 18 MB.
     for (bytes, expected) in
         [(8 << 20, Holds), (2 << 20, consistency::Status::Unknown(Limit::Memory))]

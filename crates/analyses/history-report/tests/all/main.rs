@@ -3,6 +3,7 @@
 mod ambiguity;
 mod counters_and_sets;
 mod display;
+mod doubts;
 mod queues;
 mod reading;
 mod real_histories;

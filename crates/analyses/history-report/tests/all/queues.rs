@@ -116,7 +116,8 @@ fn a_queue_respects_the_memory_budget() {
         for model in [ModelName::FifoQueue, ModelName::UnorderedQueue] {
             let mut options = CheckOptions::new(model);
             options.budget.bytes = bytes;
-            let mut history = read_with(&edn(&ops.join(";")), &options).unwrap();
+            let mut history =
+                read_with(&edn(&format!("ok dequeue nil; {}", ops.join(";"))), &options).unwrap();
             while history.advance(1_000) == Progress::Working {}
             assert_eq!(history.result().limit(), Some("memory"));
         }

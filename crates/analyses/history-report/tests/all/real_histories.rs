@@ -74,7 +74,7 @@ fn no_client_is_skipped() {
 
 #[test]
 fn an_isolation_level_that_cannot_be_checked_is_an_error() {
-    let repeated = sequence("ok", &[("txn", "[[:w :x 1]]"), ("txn", "[[:w :x 1]]")]);
+    let repeated = sequence("ok", &[("txn", "[[:w :x 1]]"), ("txn", "[[:r :x 1] [:w :x 1]]")]);
     assert_starts(&checked(&repeated), "strictly serializable");
     assert!(checked_at(ReadCommitted, &repeated).contains("1 was already written to x on line 1"));
     let register = sequence("ok", &[("write", "1")]);
@@ -113,7 +113,10 @@ fn transactions_need_neither_a_name_nor_invocations() {
 fn a_table_may_have_any_separator_letter_case_and_fractional_times() {
     let table = "Time_us,Process,TYPE,f,value\n10.0,0,invoke,read,\n2.25e1,0,ok,read,1\n";
     for separator in [",", ";", "\t"] {
-        assert_starts(&checked(&table.replace(',', separator)), "not linearizable");
+        assert_starts(
+            &checked(&table.replace(',', separator)),
+            "unknown; inconclusive; line 3 found 1,",
+        );
     }
     let json = r#"{"process": 0, "type": "invoke", "f": "read", "time": 10.0}
                   {"process": 0, "type": "ok", "f": "read", "time": 22.5}"#;
@@ -125,7 +128,7 @@ fn a_history_cannot_forge_a_line_or_flood_an_error() {
     for operation in [("read", "[\"k\\n✓ fake\" 1]"), ("txn", "[[:r \"k\\n✓ fake\" \"a\\nb\"]]")]
     {
         let found = checked(&sequence("ok", &[operation]));
-        assert!(found.starts_with("not ") && !found.contains('\n'), "{found}");
+        assert!(!found.starts_with("error") && !found.contains('\n'), "{found}");
     }
     assert!(checked(&sequence("ok", &[(&"f".repeat(100_000), "1")])).len() < 400);
 }

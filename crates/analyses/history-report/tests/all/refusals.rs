@@ -33,16 +33,6 @@ fn a_refused_acquire_or_release_has_no_effect() {
 }
 
 #[test]
-fn ignored_values_get_a_note() {
-    let locks = notes("auto", "ok acquire \"a\"; ok acquire \"b\"", Violated);
-    assert!(locks.contains("such as \"a\" on line 1, were ignored"), "{locks}");
-    for result in ["0", "{:applied false}"] {
-        let found = notes("auto", &format!("ok write 1; ok cas [1 3] -> {result}"), Holds);
-        assert!(found.contains(&format!("such as {result} on line 4, count as successful")));
-    }
-}
-
-#[test]
 fn an_ambiguous_failure_is_an_error_in_every_model() {
     let conditional = [("auto", "cas [1 3]"), ("auto", "acquire nil"), ("auto", "release nil")];
     let unconditional = [

@@ -51,24 +51,6 @@ fn the_result_counts_outcomes_and_everything_that_was_skipped() {
 }
 
 #[test]
-fn a_history_without_reads_gets_a_note() {
-    assert!(notes(&sequence(&["write 1"])).starts_with("No successful operation reads anything"));
-    assert!(notes(&sequence(&["txn [[:append :x 1]]"])).contains("reads anything"));
-    assert_eq!(notes(&sequence(&["write 1", "read 1"])), "");
-    assert_eq!(checked(&sequence(&["read nil"]), Some("0")).result().limit(), Some("empty"));
-}
-
-#[test]
-fn a_value_that_nobody_wrote_may_be_the_initial_value() {
-    let failed_later = sequence(&["read 0"]) + "1 :invoke :write 0\n1 :fail :write 0";
-    assert!(notes(&failed_later).ends_with("set it with --init 0."));
-    assert!(notes(&sequence(&["cas [7 8]"])).ends_with("--init 7."));
-    for overwritten in [&["write 1", "read 0"][..], &["write 0", "write 1", "read 0"]] {
-        assert!(!notes(&sequence(overwritten)).contains("--init"));
-    }
-}
-
-#[test]
 fn a_violation_names_the_faults_that_were_active() {
     let (start, stop) = (":nemesis :info :start-partition\n", ":nemesis :info :stop-partition\n");
     let (write, stale) = (sequence(&["write 1"]), sequence(&["read nil"]));
@@ -98,29 +80,27 @@ fn a_long_contradiction_starts_with_the_operation_that_caused_it() {
 }
 
 #[test]
-fn times_and_indices_that_go_back_are_reported() {
-    let text = |field: &str, [first, second]: [u32; 2]| {
+fn times_that_go_back_are_reported() {
+    let text = |[first, second]: [u32; 2]| {
         format!(
-            "{{:process 0 :type :invoke :f :read :{field} {first}}}
-             {{:process 0 :type :ok :f :read :{field} {second}}}"
+            "{{:process 0 :type :invoke :f :read :time {first}}}
+             {{:process 0 :type :ok :f :read :time {second}}}"
         )
     };
-    assert_eq!(notes(&text("time", [3_000, 5_000])), "");
+    assert_eq!(notes(&text([3_000, 5_000])), "");
     assert_eq!(
-        notes(&text("time", [5_000_000, 3_000_000])),
+        notes(&text([5_000_000, 3_000_000])),
         "1 line has an earlier time than a preceding line, by up to 0.002 s; the check used the \
          order of the lines."
     );
-    assert_eq!(notes(&text("index", [1, 5])), "");
-    assert!(notes(&text("index", [5, 1])).starts_with("The index on line 2 is lower"));
 }
 
 #[test]
 fn a_violation_names_the_nodes_whose_clocks_were_wrong() {
     let text = r#"{"process": "nemesis", "type": "info", "f": "bump-clock", "value": {"n1": 8, "n2": 4}}
         {"process": "nemesis", "type": "info", "f": "reset-clock", "value": ["n1"]}
-        {"process": 0, "type": "invoke", "f": "read"}
-        {"process": 0, "type": "ok", "f": "read", "value": 1}"#;
+        {"process": 0, "type": "invoke", "f": "release"}
+        {"process": 0, "type": "ok", "f": "release"}"#;
     assert!(notes(text).contains("Faults active at the violation: clock on n2 (from line 1)."));
     let report = serde_json::to_value(checked(text, None).result().json_report()).unwrap();
     let fault =
@@ -182,16 +162,6 @@ fn a_witness_that_begins_with_a_read_shows_the_value_of_that_read() {
     let witness: Vec<_> = result.report.witness.iter().map(|op| &*op.text).collect();
     assert_eq!(witness, ["read 2", "read 1"]);
     assert_eq!(result.states(), ["2"]);
-}
-
-#[test]
-fn an_operation_that_wrote_nothing_does_not_hide_the_initial_value() {
-    for (op, end) in [("cas [3 0]", "fail"), ("write 0", "fail"), ("cas [3 0]", "info")] {
-        let text = format!("1 :invoke :{op}\n1 :{end} :{op}\n") + &sequence(&["read 0"]);
-        assert!(notes(&text).contains("set it with --init 0."), "{text}");
-        assert_eq!(checked(&text, Some("0")).result().label(), "linearizable");
-    }
-    assert!(notes(&sequence(&["cas [0 0]"])).ends_with("--init 0."));
 }
 
 #[test]

@@ -4,6 +4,7 @@
 //! faults. Keys and values are already packed into one byte buffer, the log's *arena*.
 
 use super::fault::{self, NemesisEvent};
+use super::keys::Candidates;
 use super::progress::{PARSING_SHARE, ProgressReporter};
 use super::{EventLog, EventType, LoadError, RawEvent, Value};
 use i18n::tr;
@@ -34,6 +35,9 @@ pub(super) struct Fields<'a> {
 /// A history that is being parsed.
 pub(super) struct Builder<'a, 'w> {
     pub(super) log: EventLog,
+    /// The name of the field or the column that holds the key.
+    pub(super) key_field: &'a str,
+    pub(super) key_candidates: Candidates,
     nemesis: Vec<NemesisEvent>,
     /// The number of faults that the events of the nemesis can start.
     faults_max: usize,
@@ -50,12 +54,15 @@ pub(super) struct Builder<'a, 'w> {
 impl<'a, 'w> Builder<'a, 'w> {
     pub(super) fn new(
         text_len: usize,
+        key_field: &'a str,
         bytes_max: usize,
         progress: &'a mut ProgressReporter<'w>,
     ) -> Self {
         let (log, nemesis) = (EventLog::default(), Vec::new());
         Self {
             log,
+            key_field,
+            key_candidates: Candidates::default(),
             nemesis,
             faults_max: 0,
             is_anonymous: false,

@@ -10,7 +10,7 @@
 use super::interner::NameTable;
 use super::loader::Loader;
 use super::ops::{is_query, mutex_key};
-use super::outcome::{self, Assumptions, is_acknowledgement};
+use super::outcome::{self, is_acknowledgement};
 use super::pairing::error_at;
 use super::workload::{abbreviated, key_and_value};
 use super::{EventType, Items, LoadError, ModelName, Operation, RawOp, Value};
@@ -20,15 +20,11 @@ use i18n::tr;
 const WORK_PER_OP: usize = 2;
 const BYTES_PER_WORK_UNIT: usize = 16;
 
-/// Compares each completion with its invocation, and returns notes on the assumptions made.
-pub(super) fn check(
-    loader: &mut Loader<'_, '_>,
-    model: ModelName,
-) -> Result<Vec<String>, LoadError> {
+/// Compares each completion with its invocation.
+pub(super) fn check(loader: &mut Loader<'_, '_>, model: ModelName) -> Result<(), LoadError> {
     let events = loader.operations.events();
     let is_transactional = model.has_levels() || model == ModelName::MultiRegister;
     let mut transaction_keys = TransactionKeys::default();
-    let mut assumptions = Assumptions::default();
     for op in loader.operations.iter() {
         loader.progress.tick(WORK_PER_OP + op.result_size() / BYTES_PER_WORK_UNIT)?;
         if is_transactional {
@@ -40,9 +36,9 @@ pub(super) fn check(
             // The value of such an event often describes an error.
             completion.value = Value::Nil;
         } else if outcome::is_conditional(invoke.f) {
-            assumptions.add(op, completion, end.line);
             outcome::require_success(op).map_err(|message| error_at(end, message))?;
-            if op.ok().is_none() || is_acknowledgement(outcome::result(invoke, completion)) {
+            // Only a list can repeat the key or the arguments.
+            if op.ok().is_none() || !matches!(outcome::result(invoke, completion), Value::Seq(_)) {
                 completion.value = Value::Nil;
             }
         }
@@ -73,7 +69,11 @@ pub(super) fn check(
             outcome::require_success(op).map_err(|message| error_at(end, message))?;
         }
     }
-    Ok(assumptions.notes())
+    for op in loader.operations.iter().filter(|op| outcome::is_conditional(op.f())) {
+        loader.progress.tick(WORK_PER_OP)?;
+        outcome::require_familiar(op, loader.options).map_err(|message| op.error(message))?;
+    }
+    Ok(())
 }
 
 /// Returns an error message if the completion and the invocation differ in their keys or values.
@@ -134,7 +134,7 @@ fn has_scalar_values(model: ModelName) -> bool {
 }
 
 /// Returns the key of the invocation. Models differ in which values they read as `[key value]`.
-fn invocation_key(op: Operation<'_>, model: ModelName) -> Option<Value<'_>> {
+pub(super) fn invocation_key(op: Operation<'_>, model: ModelName) -> Option<Value<'_>> {
     if model == ModelName::Mutex {
         return mutex_key(op.invoke());
     }

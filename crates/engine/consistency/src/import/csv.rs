@@ -8,6 +8,7 @@ mod thousands;
 mod times;
 
 use super::builder::{Builder, Fields};
+use super::keys::is_candidate;
 use super::log::NIL_POSITION;
 use super::packed::{self, tag};
 use super::reader::Reader;
@@ -79,7 +80,8 @@ pub(super) fn parse(text: &str, builder: &mut Builder<'_, '_>) -> Result<(), Loa
         return if text.trim().is_empty() { Ok(()) } else { Err(error(1, no_column("process"))) };
     };
     let header = table.header();
-    let mut parser = RowParser::new(&table).map_err(|message| error(header.line, message))?;
+    let mut parser =
+        RowParser::new(&table, builder.key_field).map_err(|message| error(header.line, message))?;
     for &(line, title) in table.titles() {
         let mut words = title.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
         let starts_with_number = words.clone().next().is_some_and(is_number);
@@ -91,12 +93,14 @@ pub(super) fn parse(text: &str, builder: &mut Builder<'_, '_>) -> Result<(), Loa
         }
     }
     builder.log.skipped.lines += table.titles().len();
-    builder.log.notes.extend(parser.ignored_columns(header));
+    let ignored = parser.ignored_columns(header);
+    builder.log.notes.extend(ignored_note(&ignored));
+    parser.key_candidates = ignored.into_iter().filter(|(_, name)| is_candidate(name)).collect();
     // The first line that looks like a footnote. It is an error if an event follows it.
     let mut footnote = None;
     for row in table.rows() {
         let row = row.map_err(|open| error(open.line, open.to_string()))?;
-        builder.reached(row.text.as_ptr().addr() - text.as_ptr().addr())?;
+        builder.reached(text.substr_range(row.text).map_or(0, |range| range.start))?;
         // If the first column is not the process, its cell in an event may start with `#`.
         let is_comment =
             row.text.starts_with('#') && (parser.process == 0 || !parser.is_event(&row));
@@ -133,6 +137,18 @@ fn no_column(name: &str) -> String {
     )
 }
 
+/// Returns a note on the ignored columns, if there are any.
+fn ignored_note(columns: &[(usize, String)]) -> Option<String> {
+    let names: Vec<_> = columns.iter().map(|(_, name)| name.as_str()).collect();
+    (!names.is_empty()).then(|| {
+        tr!(
+            "this column was ignored: {columns}"
+                | "these columns were ignored: {columns}" % names.len(),
+            columns = quote(&names.join(", "))
+        )
+    })
+}
+
 /// Turns the rows of one table into events.
 struct RowParser<'a> {
     process: usize,
@@ -141,6 +157,8 @@ struct RowParser<'a> {
     key: Option<usize>,
     value: Option<usize>,
     time: Option<TimeColumn<'a>>,
+    /// The ignored columns that are named like keys, with their names.
+    key_candidates: Vec<(usize, String)>,
     thousands: Thousands<'a>,
     /// The number of cells in the header, without and with the empty cells at its end.
     named_width: usize,
@@ -155,10 +173,12 @@ struct RowParser<'a> {
 }
 
 impl<'a> RowParser<'a> {
-    fn new(table: &Table<'a>) -> Result<Self, String> {
+    fn new(table: &Table<'a>, key_field: &str) -> Result<Self, String> {
         let cells = &table.header().cells;
         let count = |name: &str| cells.iter().filter(|cell| is_word(cell, name)).count();
-        let [process, kind, f, key, value] = positions(table.header());
+        let [process, kind, f, _, value] = positions(table.header());
+        let key = cells.iter().position(|cell| is_word(cell, key_field.trim_start_matches(':')));
+        let key = key.filter(|_| key != value);
         let process = process.ok_or_else(|| no_column("process"))?;
         let kind = kind.ok_or_else(|| no_column("type"))?;
         f.or(value).ok_or_else(|| no_column("f"))?;
@@ -176,6 +196,7 @@ impl<'a> RowParser<'a> {
             key,
             value,
             time: TimeColumn::find(table.header()),
+            key_candidates: Vec::new(),
             thousands: Thousands::new(table, [key, value]),
             named_width: named,
             full_width: cells.len(),
@@ -186,20 +207,13 @@ impl<'a> RowParser<'a> {
         })
     }
 
-    /// Returns a note on the columns that have a name but no meaning.
-    fn ignored_columns(&self, header: &Row<'_>) -> Option<String> {
+    /// Returns the columns that have a name but no meaning, with their names.
+    fn ignored_columns(&self, header: &Row<'_>) -> Vec<(usize, String)> {
         let time = self.time.as_ref().map(|time| time.column);
         let used = [Some(self.process), Some(self.kind), self.f, self.key, self.value, time];
         let ignored = (0..self.named_width)
             .filter(|&column| !used.contains(&Some(column)) && !header.cell(column).is_empty());
-        let names: Vec<_> = ignored.map(|column| unquote(header.cell(column))).collect();
-        (!names.is_empty()).then(|| {
-            tr!(
-                "this column was ignored: {columns}"
-                    | "these columns were ignored: {columns}" % names.len(),
-                columns = quote(&names.join(", "))
-            )
-        })
+        ignored.map(|column| (column, unquote(header.cell(column)).to_owned())).collect()
     }
 
     fn is_event(&self, row: &Row<'_>) -> bool {
@@ -273,8 +287,14 @@ impl<'a> RowParser<'a> {
         let events = builder.log.len();
         builder
             .add(&Fields { process, kind, f, key, value, time: None, is_final: false }, row.line)?;
-        // A row of the nemesis or of a helper process adds no event, so it needs no time.
-        if let Some(time) = self.time.as_mut().filter(|_| builder.log.len() > events) {
+        // A row of the nemesis or of a helper process adds no event.
+        if builder.log.len() == events {
+            return Ok(());
+        }
+        for (column, name) in &self.key_candidates {
+            builder.key_candidates.record(&mut builder.log, name, row.cell(*column));
+        }
+        if let Some(time) = &mut self.time {
             time.cells.push(row.cells.get_mut(time.column).map_or_default(std::mem::take));
         }
         Ok(())
@@ -283,7 +303,7 @@ impl<'a> RowParser<'a> {
 
 /// Appends a cell as nil if it is empty, as one EDN value if it is one, or else as text. Returns
 /// its position.
-fn pack(cell: &str, into: &mut Vec<u8>) -> usize {
+pub(super) fn pack(cell: &str, into: &mut Vec<u8>) -> usize {
     let start = into.len();
     let mut reader = Reader::edn(cell);
     if cell.is_empty() {

@@ -3,7 +3,7 @@
 use super::builder::Builder;
 use super::progress::ProgressReporter;
 use super::reader::Reader;
-use super::{EventLog, LoadError, csv, lines, maps};
+use super::{EventLog, LoadError, csv, keys, lines, maps};
 
 /// The file format of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,14 +22,16 @@ pub enum Format {
 }
 
 /// Parses the events of a history. The text and the loaded history may use `bytes_max` of memory.
+/// `key_field` is as in [`super::CheckOptions::key`].
 pub(super) fn parse(
     text: &str,
     format: Format,
+    key_field: Option<&str>,
     bytes_max: usize,
     progress: &mut ProgressReporter<'_>,
 ) -> Result<EventLog, LoadError> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    let mut builder = Builder::new(text.len(), bytes_max, progress);
+    let mut builder = Builder::new(text.len(), key_field.unwrap_or("key"), bytes_max, progress);
     let format = if format == Format::Auto { detect(text) } else { format };
     match format {
         Format::Auto | Format::JepsenLog => lines::parse(text, &mut builder)?,
@@ -37,6 +39,9 @@ pub(super) fn parse(
             maps::parse(text, format == Format::Json, &mut builder)?;
         }
         Format::Csv => csv::parse(text, &mut builder)?,
+    }
+    if key_field == Some("value") {
+        keys::name_locks_by_value(&mut builder.log);
     }
     builder.finish()
 }

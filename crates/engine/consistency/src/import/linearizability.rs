@@ -3,14 +3,16 @@
 //! Each model has a function that converts the operations and returns a [`LinearizabilityCheck`].
 //! That type runs the checker, and describes its *witness*: the operations that prove a violation.
 
+use super::initial::{InitialValues, Preloaded};
 use super::interner::{Interner, NameTable};
 use super::linearizer::{Linearizer, Registers};
 use super::loader::{ConvertedOp, Loader, invalid_init};
-use super::{CheckResult, HistoryChecker, LoadError, OpDescription, Operation, Operations, ops};
+use super::{CheckResult, HistoryChecker, LoadError, OpDescription, Operation, Operations};
+use super::{Value, ops};
 use crate::history::model::{KeyValue, Model, MultiRegister, Mutex, PrefixSet, Set};
 use crate::history::witness::{EXPLAINED_MAX, explain};
 use crate::history::{NEVER, OpStatus};
-use crate::{LinearizabilityChecker, Op, Register, Status};
+use crate::{LinearizabilityChecker, Op, Register, RegisterOp, Status};
 use i18n::tr;
 use machine::{Limit, Progress};
 use std::cell::Cell;
@@ -29,8 +31,28 @@ const SEARCHED_MAX: usize = 16;
 
 pub(super) fn register(loader: &mut Loader<'_, '_>, allows_cas: bool) -> Started {
     let mut names = Interner::default();
-    let init = names.intern_value(loader.init).map_err(|message| invalid_init(&message))?;
-    let convert = |op: Operation<'_>, names: &mut Interner| ops::register_op(op, allows_cas, names);
+    let initial = initial_values(loader, |value| names.intern_value(value))?;
+    let init = names.intern_value(initial.common).map_err(|message| invalid_init(&message))?;
+    let convert = |op: Operation<'_>, names: &mut Interner| {
+        let (key, data) = ops::register_op(op, allows_cas, names)?;
+        if initial.by_key.is_empty() {
+            return Ok((key, data));
+        }
+        // All keys share the model's initial id. Ids are only compared within a key, so the key's
+        // own initial value can swap its id with that one.
+        let own = names.intern_value(initial.of(op.invoke().keyed().0))?;
+        let swap = |id| match id {
+            _ if id == own => init,
+            _ if id == init => own,
+            _ => id,
+        };
+        let data = match data {
+            RegisterOp::Read(value) => RegisterOp::Read(swap(value)),
+            RegisterOp::Write(value) => RegisterOp::Write(swap(value)),
+            RegisterOp::Cas(old, new) => RegisterOp::Cas(swap(old), swap(new)),
+        };
+        Ok((key, data))
+    };
     let model = Register { init };
     let text = ops::keyed_text;
     if loader.operations.len() <= SEARCHED_MAX {
@@ -39,6 +61,26 @@ pub(super) fn register(loader: &mut Loader<'_, '_>, allows_cas: bool) -> Started
     let history = loader.history(|op| convert(op, &mut names))?;
     let checker = Box::new(Registers::new(model, history, loader.options.budget));
     Ok(complete(loader, model, checker, names.keys, text))
+}
+
+/// Returns the initial value of each key. Fails if `convert` rejects a value, or if a map names none
+/// of the history's keys.
+fn initial_values<'a, T>(
+    loader: &Loader<'a, '_>,
+    mut convert: impl FnMut(Value<'_>) -> Result<T, String>,
+) -> Result<InitialValues<'a>, LoadError> {
+    let initial = InitialValues::new(loader.init);
+    for &value in initial.by_key.values() {
+        convert(value).map_err(|message| invalid_init(&message))?;
+    }
+    let is_named = |op: Operation<'_>| {
+        op.invoke().keyed().0.is_some_and(|key| initial.by_key.contains_key(&*key.key_name()))
+    };
+    let operations = loader.operations;
+    if initial.by_key.is_empty() || operations.is_empty() || operations.iter().any(is_named) {
+        return Ok(initial);
+    }
+    Err(invalid_init(tr!("the map names no key of the history")))
 }
 
 /// Completes a checker that already has its history. `text` describes an operation.
@@ -68,7 +110,8 @@ pub(super) fn multi_register(loader: &mut Loader<'_, '_>) -> Started {
 }
 
 pub(super) fn key_value(loader: &mut Loader<'_, '_>) -> Started {
-    let init = ops::text(loader.init).map_err(|message| invalid_init(&message))?;
+    let initial = initial_values(loader, ops::text)?;
+    let init = ops::text(initial.common).map_err(|message| invalid_init(&message))?;
     // The results of all gets let the search merge the states that no get can observe.
     let mut results = Vec::new();
     loader.each(|op| {
@@ -83,7 +126,20 @@ pub(super) fn key_value(loader: &mut Loader<'_, '_>) -> Started {
     let answers = PrefixSet::from_texts(texts, PREFIXES_MAX).map(Rc::new);
     outcome?;
     let model = KeyValue { init, answers };
-    Ok(Box::new(start(loader, model, Interner::default(), ops::kv_op, ops::keyed_text)?))
+    if initial.by_key.is_empty() {
+        return Ok(Box::new(start(
+            loader,
+            model,
+            Interner::default(),
+            ops::kv_op,
+            ops::keyed_text,
+        )?));
+    }
+    let convert = |op: Operation<'_>, names: &mut Interner| {
+        let (key, data) = ops::kv_op(op, names)?;
+        Ok((key, (ops::text(initial.of(op.invoke().keyed().0))?, data)))
+    };
+    Ok(Box::new(start(loader, Preloaded(model), Interner::default(), convert, ops::keyed_text)?))
 }
 
 pub(super) fn mutex(loader: &mut Loader<'_, '_>) -> Started {

@@ -1,11 +1,12 @@
 //! Reads a history, chooses its model and starts its check.
 
-use super::loader::{Loader, invalid_init};
+use super::initial::{self, InitialValues};
+use super::loader::Loader;
 use super::progress::ProgressReporter;
-use super::reader::Reader;
 use super::{
-    EventLog, Format, HistoryChecker, LoadError, ModelName, Operations, Value, completion, event,
-    isolation, linearizability, model_name, queue, workload,
+    EventLog, EventOrder, Format, HistoryChecker, Interface, LoadError, ModelName, Operations,
+    Value, completion, csv, event, isolation, keys, linearizability, model_name, order, outcome,
+    queue, workload,
 };
 use crate::history::queues::Discipline;
 use crate::history::transactions::IsolationLevel;
@@ -25,12 +26,23 @@ const HISTORY_BYTES_MAX: usize = 3 << 30;
 pub struct CheckOptions<'a> {
     /// The model to check against.
     pub model: ModelName,
-    /// The initial state, in EDN or JSON. It is a value for a register, a map from names to values
-    /// for a multi-register, a string for kv, and `free` or `held` for a mutex. A counter takes an
-    /// integer, and a bank takes its total or a map from accounts to balances.
+    /// The initial state, in EDN or JSON. Registers and kv take one value or a map from keys to
+    /// values, a multi-register takes such a map, and a mutex takes `free` or `held`. A counter
+    /// takes an integer, and a bank takes its total or a map from accounts to balances.
     pub init: Option<&'a str>,
     /// The isolation level that transactions must satisfy, if the user chose one.
     pub isolation: Option<IsolationLevel>,
+    /// The source of the order of the events.
+    pub order: EventOrder,
+    /// The field or the column that holds the key, in place of `key`. It is `none` if no field
+    /// does, and `value` if the value of a lock's operation names the lock. Only [`load`] uses it
+    /// to parse a file.
+    pub key: Option<&'a str>,
+    /// The result by which a `cas`, an `acquire` or a `release` reports a refusal. If it is given,
+    /// an unfamiliar result means success. Otherwise such a result is an error.
+    pub refusal: Option<&'a str>,
+    /// The program whose options the messages name.
+    pub interface: Interface,
     /// The budget of the check.
     pub budget: Budget,
 }
@@ -40,7 +52,16 @@ impl CheckOptions<'_> {
     /// default budget.
     #[must_use]
     pub fn new(model: ModelName) -> Self {
-        Self { model, init: None, isolation: None, budget: Budget::default() }
+        Self {
+            model,
+            init: None,
+            isolation: None,
+            order: EventOrder::Auto,
+            key: None,
+            refusal: None,
+            interface: Interface::Command,
+            budget: Budget::default(),
+        }
     }
 
     /// Returns the isolation level to check. The default is strict serializability.
@@ -66,6 +87,9 @@ pub struct LoadedHistory {
     pub notes: Vec<String>,
     /// The check.
     pub checker: Box<dyn HistoryChecker>,
+    /// A second check in the order of the times, if they go backward and the user chose no order.
+    /// The verdict is in doubt unless both checks agree.
+    pub checker_by_times: Option<Box<dyn HistoryChecker>>,
 }
 
 /// Parses a history and prepares its check. `on_progress` is called every few milliseconds with the
@@ -84,13 +108,29 @@ pub fn load(
     let mut progress = ProgressReporter::new(on_progress);
     let Budget { steps, bytes } = options.budget;
     let bytes_max = (bytes / 4 * 3).saturating_add(UNCOUNTED_BYTES).min(HISTORY_BYTES_MAX);
-    let events = Rc::new(event::parse(text, format, bytes_max, &mut progress)?);
-    let bytes = bytes.saturating_sub(events.loaded_bytes().saturating_sub(UNCOUNTED_BYTES));
-    load_events(
-        &events,
-        &CheckOptions { budget: Budget { steps, bytes }, ..*options },
-        &mut progress,
-    )
+    let mut events = event::parse(text, format, options.key, bytes_max, &mut progress)?;
+    if matches!(options.order, EventOrder::Times | EventOrder::Index) {
+        events = order::sorted(&events, options.order, options.interface)?;
+    }
+    let events = Rc::new(events);
+    let backward = order::first_backward(&events).filter(|_| options.order == EventOrder::Auto);
+    let mut used_bytes = events.loaded_bytes();
+    let by_times = match backward.filter(|_| events.iter().all(|event| event.time_us.is_some())) {
+        Some(event) if 2 * used_bytes > bytes_max => {
+            return Err(order::conflict_with_times(event, options.interface).into());
+        }
+        // Times that go backward within a process give no order.
+        Some(_) => order::sorted(&events, EventOrder::Times, options.interface).ok().map(Rc::new),
+        None => None,
+    };
+    used_bytes += by_times.as_ref().map_or(0, |events| events.loaded_bytes());
+    let bytes = bytes.saturating_sub(used_bytes.saturating_sub(UNCOUNTED_BYTES));
+    let options = CheckOptions { budget: Budget { steps, bytes }, ..*options };
+    let mut loaded = load_events(&events, &options, &mut progress)?;
+    if let Some(events) = by_times {
+        loaded.checker_by_times = Some(load_events(&events, &options, &mut progress)?.checker);
+    }
+    Ok(loaded)
 }
 
 /// Parses the events of a history.
@@ -100,7 +140,7 @@ pub fn load(
 /// expected there.
 pub fn parse(text: &str, format: Format) -> Result<Rc<EventLog>, LoadError> {
     let mut never_stop = |_| ControlFlow::Continue(());
-    event::parse(text, format, HISTORY_BYTES_MAX, &mut ProgressReporter::new(&mut never_stop))
+    event::parse(text, format, None, HISTORY_BYTES_MAX, &mut ProgressReporter::new(&mut never_stop))
         .map(Rc::new)
 }
 
@@ -135,18 +175,30 @@ fn load_events(
     options: &CheckOptions<'_>,
     progress: &mut ProgressReporter<'_>,
 ) -> Result<LoadedHistory, LoadError> {
-    let init = options.init.map(initial).transpose()?.unwrap_or_default();
+    let init = options.init.map(initial::parse).transpose()?.unwrap_or_default();
     let init = Value::at(&init);
     if !events.has_invocations && options.level().needs_real_time() {
         return Err(LoadError::Isolation(translate(NO_REAL_TIME)));
     }
+    let mut packed = Vec::new();
+    let position = options.refusal.map(|text| csv::pack(text, &mut packed));
+    let refusal = position.map(|position| Value::at(&packed[position..]));
     // With an initial value, a read of nil stands for a read whose result is unknown.
     let nil_is_unknown = |model| {
         use ModelName::{CasRegister, MultiRegister, Register};
         init != Value::Nil && matches!(model, Register | CasRegister | MultiRegister)
     };
-    let mut operations =
-        Rc::new(Operations::pair(events, nil_is_unknown(options.model), progress)?);
+    let initial = InitialValues::new(init);
+    let pair = |model, progress: &mut ProgressReporter<'_>| {
+        let has_value = |key: Option<Value<'_>>| {
+            nil_is_unknown(model) && (key.is_none() || initial.of(key) != Value::Nil)
+        };
+        Operations::pair(events, &has_value, refusal, progress).map(Rc::new)
+    };
+    let mut operations = pair(options.model, progress)?;
+    if options.order == EventOrder::Auto {
+        order::require_agreement(&operations, options.interface)?;
+    }
     let (model, reason) = match options.model {
         ModelName::Auto => {
             let mut loader =
@@ -160,16 +212,18 @@ fn load_events(
     }
     // Detection needed paired operations, but the detected model may read nil differently.
     if nil_is_unknown(model) != nil_is_unknown(options.model) {
-        operations = Rc::new(Operations::pair(events, nil_is_unknown(model), progress)?);
+        operations = pair(model, progress)?;
     }
     let detection = reason
         .as_ref()
         .map(|reason| tr!("the model is {model}, because {reason}", model = model.name()));
     let mut loader = Loader { operations: &operations, options, init, progress, detection };
-    let notes = completion::check(&mut loader, model)?;
+    keys::require_clear(&operations, model, options)?;
+    completion::check(&mut loader, model)?;
+    let notes = outcome::refusals_note(&operations).into_iter().collect();
     // If the detected model lacks an operation, tell the user why that model was chosen.
     let checker = start_model(model, &mut loader)?;
-    Ok(LoadedHistory { operations, model, reason, notes, checker })
+    Ok(LoadedHistory { operations, model, reason, notes, checker, checker_by_times: None })
 }
 
 /// Calls the loader of a model.
@@ -202,17 +256,5 @@ fn start_model(
             loader.refuse_init()?;
             Ok(Box::new(isolation::load(loader, model)?))
         }
-    }
-}
-
-/// Parses an initial state, and returns it packed.
-pub(super) fn initial(text: &str) -> Result<Vec<u8>, LoadError> {
-    let json = text.trim_start().starts_with("{\"");
-    let mut reader = Reader::new(text, json, 1);
-    let mut bytes = Vec::new();
-    match reader.pack(&mut bytes).and_then(|()| reader.skip()) {
-        Ok(None) => Ok(bytes),
-        Ok(Some(_)) => Err(invalid_init(tr!("expected one value"))),
-        Err(error) => Err(invalid_init(&error.message)),
     }
 }

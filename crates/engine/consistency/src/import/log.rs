@@ -68,7 +68,7 @@ impl<'a> RawOp<'a> {
     /// Splits the operation into its key and its value.
     ///
     /// The value may be a pair `[key value]`. The pair of a `cas` is read this way only if its
-    /// second element is also a sequence.
+    /// second element is also a sequence. A `cas` may also have the flat value `[key old new]`.
     #[must_use]
     pub fn keyed(&self) -> (Option<Value<'a>>, Value<'a>) {
         if let (None, Value::Seq(items)) = (self.key, self.value)
@@ -77,7 +77,14 @@ impl<'a> RawOp<'a> {
         {
             return (Some(key), value);
         }
-        (self.key, self.value)
+        self.flat_cas().map_or((self.key, self.value), |(key, pair)| (Some(key), pair))
+    }
+
+    /// Returns the key and `[old new]` of a `cas` whose value is `[key old new]`.
+    pub(super) fn flat_cas(&self) -> Option<(Value<'a>, Value<'a>)> {
+        let (None, Value::Seq(mut items)) = (self.key, self.value) else { return None };
+        let key = items.next().filter(|_| self.f == "cas" && items.len() == 2)?;
+        Some((key, Value::Seq(items)))
     }
 }
 
@@ -100,6 +107,10 @@ pub struct EventLog {
     pub(super) arena: Vec<u8>,
     /// The names of the operations.
     pub(super) names: NameTable,
+    /// The field `index` of each event. It is empty unless every event has that field.
+    pub(super) indices: Vec<u64>,
+    /// The name of an unused field that looks like a key, and a line that shows its second value.
+    pub(super) likely_key: Option<(String, usize)>,
     /// The faults that the nemesis injected, in order of their start.
     pub faults: Vec<Fault>,
     /// The parts of the file that are not events of clients.
@@ -117,6 +128,8 @@ impl Default for EventLog {
             events: Vec::new(),
             arena: vec![super::packed::tag::NIL],
             names: NameTable::default(),
+            indices: Vec::new(),
+            likely_key: None,
             faults: Vec::new(),
             skipped: Skipped::default(),
             notes: Vec::new(),
@@ -175,6 +188,7 @@ impl EventLog {
         for fault in &mut self.faults {
             (fault.start, fault.end) = (2 * fault.start, fault.end.map(|end| 2 * end));
         }
+        self.indices = self.indices.iter().flat_map(|&index| [index; 2]).collect();
         self.has_invocations = false;
     }
 }

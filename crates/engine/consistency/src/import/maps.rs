@@ -7,6 +7,7 @@ mod times;
 
 use super::builder::{Builder, Fields};
 use super::event::whole_time;
+use super::keys::is_candidate;
 use super::reader::{Parsed, Reader};
 use super::{LoadError, Value};
 use i18n::tr;
@@ -32,7 +33,7 @@ pub(super) fn parse(
     json: bool,
     builder: &mut Builder<'_, '_>,
 ) -> Result<(), LoadError> {
-    let mut parser = MapParser::new(text, json);
+    let mut parser = MapParser::new(text, json, builder.key_field);
     let mut in_list = false;
     loop {
         let reader = &mut parser.reader;
@@ -53,13 +54,10 @@ pub(super) fn parse(
             Some(_) => parser.event(builder).map_err(|error| *error)?,
         }
     }
-    if let Some(line) = parser.first_unordered {
-        builder.log.notes.push(tr!(
-            "the index on line {line} is lower than that of the preceding event; the check used \
-             the order of the lines"
-        ));
+    if builder.log.indices.len() < builder.log.len() {
+        builder.log.indices = Vec::new();
     }
-    parser.times.finish(&mut builder.log, json, parser.index.is_some());
+    parser.times.finish(&mut builder.log, json, parser.has_index);
     Ok(())
 }
 
@@ -67,9 +65,10 @@ struct MapParser<'a> {
     reader: Reader<'a>,
     /// The packed values of the current event, other than its key and its value.
     scratch: Vec<u8>,
-    /// The latest value of the field `index`, and the first line on which it decreased.
-    index: Option<i64>,
-    first_unordered: Option<usize>,
+    key_field: &'a str,
+    /// The fields of the current event that are named like keys, with their values.
+    key_candidates: Vec<(String, String)>,
+    has_index: bool,
     times: TimeSource,
 }
 
@@ -101,6 +100,7 @@ struct Slots<'a> {
     kind: Slot<'a>,
     f: Slot<'a>,
     time: Slot<'a>,
+    index: Option<u64>,
     /// A field such as `time_ms`, with its index in [`UNIT_FIELDS`].
     unit_field: Option<(usize, Slot<'a>)>,
     /// The positions of the key and the value in the arena. Nil is at position 0.
@@ -122,13 +122,14 @@ impl Slots<'_> {
 }
 
 impl<'a> MapParser<'a> {
-    fn new(text: &'a str, json: bool) -> Self {
+    fn new(text: &'a str, json: bool, key_field: &'a str) -> Self {
         let reader = Reader::new(text, json, 1);
         Self {
             reader,
             scratch: Vec::new(),
-            index: None,
-            first_unordered: None,
+            key_field,
+            key_candidates: Vec::new(),
+            has_index: false,
             times: TimeSource::UnitFields,
         }
     }
@@ -137,6 +138,7 @@ impl<'a> MapParser<'a> {
     fn event(&mut self, builder: &mut Builder<'_, '_>) -> Parsed {
         let start = self.reader;
         self.scratch.clear();
+        self.key_candidates.clear();
         self.open_map()?;
         let mut slots = Slots::default();
         while !self.reader.closes(b'}')? {
@@ -171,6 +173,10 @@ impl<'a> MapParser<'a> {
                 .unit_field
                 .and_then(|(index, slot)| Some((index, slot.value(&self.scratch)?)));
             self.times.record(&mut builder.log, unit_field);
+            builder.log.indices.extend(slots.index);
+            for (name, value) in &self.key_candidates {
+                builder.key_candidates.record(&mut builder.log, name, value);
+            }
         }
         Ok(())
     }
@@ -211,14 +217,14 @@ impl<'a> MapParser<'a> {
             "type" => (Field::Type, &mut slots.kind),
             "f" => (Field::F, &mut slots.f),
             "time" => (Field::Time, &mut slots.time),
-            "key" => {
-                slots.mark_seen(Field::Key);
-                slots.key = arena.len() as u32;
-                return self.reader.pack(arena);
-            }
             "value" => {
                 slots.mark_seen(Field::Value);
                 slots.value = arena.len() as u32;
+                return self.reader.pack(arena);
+            }
+            _ if name == self.key_field => {
+                slots.mark_seen(Field::Key);
+                slots.key = arena.len() as u32;
                 return self.reader.pack(arena);
             }
             _ => return self.other_field(name, slots),
@@ -244,13 +250,14 @@ impl<'a> MapParser<'a> {
         self.reader.is_lenient = false;
         match (name, value.value(&self.scratch)) {
             ("index", Some(Value::Integer(index))) => {
-                let last = self.index.replace(index);
-                if last.is_some_and(|last| index < last) {
-                    self.first_unordered.get_or_insert(self.reader.line);
-                }
+                slots.index = index.try_into().ok();
+                self.has_index = true;
             }
             ("final?", Some(value)) => slots.is_final = value.as_str() == Some("true"),
             (_, None | Some(Value::Nil)) => {}
+            (_, Some(value)) if is_candidate(name) => {
+                self.key_candidates.push((name.to_owned(), value.to_string()));
+            }
             _ => {
                 if let Some(index) = UNIT_FIELDS.iter().position(|(field, _)| *field == name)
                     && slots.unit_field.is_none_or(|(other, _)| index < other)

@@ -3,7 +3,7 @@
 use super::loader::Loader;
 use super::pairing::error_at;
 use super::workload::abbreviated;
-use super::{LoadError, Operations, isolation, workload};
+use super::{LoadError, Operations, Value, isolation, workload};
 use i18n::tr;
 
 /// The model that an imported history is checked against.
@@ -167,6 +167,10 @@ pub(super) fn detect(loader: &mut Loader<'_, '_>) -> Result<(ModelName, String),
 
 fn detect_transactions(loader: &mut Loader<'_, '_>) -> Result<(ModelName, String), LoadError> {
     let model = match isolation::model_of(loader)? {
+        ModelName::RwRegister if loader.init != Value::Nil && loader.options.is_strict() => {
+            let reason = tr!("the transactions use registers that have initial values");
+            return Ok((ModelName::MultiRegister, reason.to_owned()));
+        }
         // A multi-register can be checked only for strict serializability. For any other
         // level, let the rw-register loader fail: its error names the repeated write.
         ModelName::MultiRegister if !loader.options.is_strict() => ModelName::RwRegister,

@@ -3,9 +3,8 @@
 //! Many clients log every call that returned as `ok`, and put its success in the value. A `cas`, an
 //! `acquire` or a `release` is *conditional*: it may be refused, and then has no effect.
 
-use super::ops::mutex_key;
 use super::workload::abbreviated;
-use super::{Operation, RawOp, Value};
+use super::{CheckOptions, EventType, Operation, Operations, RawOp, Setting, Value};
 use crate::OpStatus;
 use i18n::tr;
 
@@ -49,11 +48,14 @@ pub(super) fn is_conditional(f: &str) -> bool {
 /// Returns the result of an update, without a repeated key or the repeated `[old new]` of a `cas`.
 pub(super) fn result<'a>(invoke: RawOp<'_>, completion: RawOp<'a>) -> Value<'a> {
     let mut result = completion.value;
-    if let (None, (Some(key), _), Value::Seq(items)) = (invoke.key, invoke.keyed(), result)
-        && let Some([repeated, value]) = items.exactly()
-        && repeated.key_name() == key.key_name()
+    if let (None, (Some(key), _), Value::Seq(mut items)) = (invoke.key, invoke.keyed(), result)
+        && items.next().is_some_and(|repeated| repeated.key_name() == key.key_name())
     {
-        result = value;
+        match items.exactly() {
+            Some([value]) => result = value,
+            None if invoke.flat_cas().is_some() => result = Value::Seq(items),
+            None => {}
+        }
     }
     match result {
         Value::Seq(items)
@@ -66,9 +68,15 @@ pub(super) fn result<'a>(invoke: RawOp<'_>, completion: RawOp<'a>) -> Value<'a> 
     }
 }
 
-/// Returns true if a conditional operation reports that it had no effect.
-pub(super) fn is_refused(invoke: RawOp<'_>, completion: RawOp<'_>) -> bool {
-    is_among(result(invoke, completion), &REFUSALS)
+/// Returns true if a conditional operation reports that it had no effect. `refusal` is the result
+/// that the user has named for this.
+pub(super) fn is_refused(
+    invoke: RawOp<'_>,
+    completion: RawOp<'_>,
+    refusal: Option<Value<'_>>,
+) -> bool {
+    let result = result(invoke, completion);
+    is_among(result, &REFUSALS) || refusal.is_some_and(|it| it.canonical() == result.canonical())
 }
 
 /// Fails if the result of a successful update denies its success. For an unconditional update, even
@@ -91,69 +99,46 @@ pub(super) fn require_success(op: Operation<'_>) -> Result<(), String> {
     ))
 }
 
-/// The conditional operations whose values the check had to interpret or ignore.
-#[derive(Default)]
-pub(super) struct Assumptions {
-    refusals: Occurrences,
-    unknown_results: Occurrences,
-    lock_values: Occurrences,
+/// Returns true if the completion of a conditional operation repeats an argument, and so has no
+/// result of its own.
+fn is_echo(invoke: RawOp<'_>, completion: RawOp<'_>) -> bool {
+    let is_pair = matches!(result(invoke, completion), Value::Seq(items) if items.len() == 2);
+    completion.value == invoke.value || (invoke.f == "cas" && is_pair)
 }
 
-#[derive(Default)]
-struct Occurrences {
-    count: usize,
-    /// The line and the value of the first occurrence.
-    first: Option<(usize, String)>,
+/// Fails if the result of a conditional operation could mean success or refusal, as 0 can. Once the
+/// user has named the result of a refusal, every other result means success.
+pub(super) fn require_familiar(
+    op: Operation<'_>,
+    options: &CheckOptions<'_>,
+) -> Result<(), String> {
+    let Some(ok) = op.ok().filter(|_| options.refusal.is_none()) else { return Ok(()) };
+    let result = result(op.invoke(), ok);
+    if result == Value::Nil || is_acknowledgement(result) || is_echo(op.invoke(), ok) {
+        return Ok(());
+    }
+    Err(tr!(
+        "this {f} returns {result}, which could mean success or refusal; give the result of a \
+         refused {f} with {refusal}, or use {none} if every ok is a success",
+        f = op.f(),
+        result = abbreviated(result),
+        refusal = options.interface.name(Setting::Refusal),
+        none = options.interface.choice(Setting::Refusal, "false")
+    ))
 }
 
-impl Occurrences {
-    fn add(&mut self, line: usize, value: Value<'_>) {
-        self.count += 1;
-        self.first.get_or_insert_with(|| (line, abbreviated(value)));
-    }
-}
-
-impl Assumptions {
-    /// Records the assumptions about a conditional operation, whose `ok` event is `completion`.
-    pub(super) fn add(&mut self, op: Operation<'_>, completion: RawOp<'_>, line: usize) {
-        let invoke = op.invoke();
-        let result = result(invoke, completion);
-        let is_pair = matches!(result, Value::Seq(items) if items.count() == 2);
-        let is_echo = completion.value == invoke.value || (invoke.f == "cas" && is_pair);
-        if op.status() == OpStatus::Failed {
-            self.refusals.add(line, result);
-        } else if !is_echo && result != Value::Nil && !is_acknowledgement(result) {
-            self.unknown_results.add(line, result);
-        }
-        let names_lock = invoke.key.is_none() && mutex_key(invoke).is_some();
-        if invoke.f != "cas" && invoke.value != Value::Nil && !names_lock {
-            self.lock_values.add(op.invoke_event().line, invoke.value);
-        }
-    }
-
-    /// Returns the notes for the user.
-    pub(super) fn notes(self) -> Vec<String> {
-        let mut notes = Vec::new();
-        if let Occurrences { count, first: Some((line, value)) } = self.refusals {
-            notes.push(tr!(
-                "operations that returned a refusal, such as {value} on line {line}, count as \
-                 failed ({count} in all); the check does not test whether a refusal was \
-                 justified"
-            ));
-        }
-        if let Occurrences { count, first: Some((line, value)) } = self.unknown_results {
-            notes.push(tr!(
-                "operations that returned an unfamiliar result, such as {value} on line {line}, \
-                 count as successful ({count} in all); a refused operation must end in fail or \
-                 return false"
-            ));
-        }
-        if let Some((line, value)) = self.lock_values.first {
-            notes.push(tr!(
-                "the values of acquire and release, such as {value} on line {line}, were ignored; \
-                 if they name different locks, put each name in the field key"
-            ));
-        }
-        notes
-    }
+/// Returns a note on the operations that ended in `ok` but were refused, if there are any.
+pub(super) fn refusals_note(operations: &Operations) -> Option<String> {
+    let mut refusals = operations.iter().filter_map(|op| {
+        let end = op.end_event().filter(|end| end.kind == EventType::Ok)?;
+        (op.status() == OpStatus::Failed).then_some((op, end))
+    });
+    let (op, end) = refusals.next()?;
+    Some(tr!(
+        "operations that returned a refusal, such as {value} on line {line}, count as failed \
+         ({count} in all); the check does not test whether a refusal was justified",
+        value = abbreviated(result(op.invoke(), operations.events().op(end))),
+        line = end.line,
+        count = 1 + refusals.count()
+    ))
 }

@@ -144,10 +144,12 @@ impl Running {
 }
 
 impl Operations {
-    /// Finds the completion of each invocation. If `nil_is_unknown`, a read of nil has no result.
+    /// Finds the completion of each invocation. A read of nil has no result if `nil_is_unknown` is
+    /// true for its key. `refusal` is a further result by which an operation reports a refusal.
     pub(super) fn pair(
         events: &Rc<EventLog>,
-        nil_is_unknown: bool,
+        nil_is_unknown: &dyn Fn(Option<Value<'_>>) -> bool,
+        refusal: Option<Value<'_>>,
         progress: &mut ProgressReporter<'_>,
     ) -> Result<Self, LoadError> {
         let mut pairs: Vec<Pair> = Vec::with_capacity(events.len() / 2);
@@ -166,17 +168,20 @@ impl Operations {
                 pairs.push(Pair { invoke: index as u32, end: 0, status: OpStatus::Pending });
                 continue;
             };
-            let is_nil_read =
-                || events.f(event) == "read" && events.op(event).keyed().1 == Value::Nil;
             let pair = &mut pairs[op as usize];
             pair.end = index as u32;
+            let invoke = || events.op(&events[pair.invoke as usize]);
             let was_refused = || {
-                is_conditional(events.f(event))
-                    && is_refused(events.op(&events[pair.invoke as usize]), events.op(event))
+                is_conditional(events.f(event)) && is_refused(invoke(), events.op(event), refusal)
+            };
+            let is_unknown_read = || {
+                events.f(event) == "read"
+                    && events.op(event).keyed().1 == Value::Nil
+                    && nil_is_unknown(invoke().keyed().0)
             };
             pair.status = match event.kind {
                 EventType::Ok if was_refused() => OpStatus::Failed,
-                EventType::Ok if !(nil_is_unknown && is_nil_read()) => OpStatus::Ok,
+                EventType::Ok if !is_unknown_read() => OpStatus::Ok,
                 EventType::Fail => OpStatus::Failed,
                 EventType::Ok | EventType::Info | EventType::Invoke => OpStatus::Unknown,
             };

@@ -6,7 +6,9 @@ use super::linearizer::Linearizer;
 use super::loader::{ConvertedOp, Loader};
 use super::ops::{self, describe_parts};
 use super::workload::{abbreviated, key_and_value, require_same_key};
-use super::{CheckResult, HistoryChecker, LoadError, OpDescription, Operation, Operations, Value};
+use super::{
+    CheckResult, HistoryChecker, Interface, LoadError, OpDescription, Operation, Operations, Value,
+};
 use crate::history::model::{Queue, QueueOp, UnorderedQueue};
 use crate::history::queues::{Discipline, QueueChecker, QueueHistory};
 use crate::{LinearizabilityChecker, OpStatus, Status};
@@ -52,7 +54,8 @@ pub(super) fn load(
         Discipline::Unordered => complete(loader, UnorderedQueue, checker, names.keys, text),
     };
     let operations = Rc::clone(loader.operations);
-    Ok(Box::new(QueueCheck { check, operations, discipline, undelivered }))
+    let interface = loader.options.interface;
+    Ok(Box::new(QueueCheck { check, operations, discipline, undelivered, interface }))
 }
 
 fn convert(op: Operation<'_>, names: &mut Interner) -> ConvertedOp<QueueOp> {
@@ -130,6 +133,7 @@ struct QueueCheck {
     discipline: Discipline,
     /// See [`undelivered`].
     undelivered: usize,
+    interface: Interface,
 }
 
 /// Returns true for a dequeue or a drain whose outcome is unknown.
@@ -180,12 +184,11 @@ impl QueueCheck {
         let returns_element = |op: Operation<'_>| op.ok().is_some() && !finds_only_emptiness(op);
         let has_delivery = members().any(|op| op.f() != "enqueue" && returns_element(op));
         if self.discipline == Discipline::Fifo && enqueues > 1 && has_delivery {
-            notes.push(
-                tr!("this model requires elements to leave in the order in which they were \
-                     enqueued; if the queue does not promise that order, use --model \
-                     unordered-queue")
-                .into(),
-            );
+            notes.push(tr!(
+                "this model requires elements to leave in the order in which they were \
+                     enqueued; if the queue does not promise that order, use {choice}",
+                choice = self.interface.model("unordered-queue")
+            ));
         }
         notes
     }

@@ -1,7 +1,7 @@
 //! Describes the state of an object after each operation of a linearization.
 
+use super::initial;
 use super::interner::NameTable;
-use super::load::initial;
 use super::ops::is_add;
 use super::workload::key_and_value;
 use super::{ModelName, Operation, Operations, Value};
@@ -25,7 +25,7 @@ pub fn describe_states<'a>(
     init: Option<&str>,
     order: &'a [u32],
 ) -> impl Iterator<Item = String> + use<'a> {
-    let init = init.and_then(|init| initial(init).ok()).unwrap_or_default();
+    let init = init.and_then(|init| initial::parse(init).ok()).unwrap_or_default();
     let mut objects = Objects { model, init, keys: NameTable::default(), states: Vec::new() };
     // A map gives the initial state of each key that it names, and all other keys start as nil.
     if let Value::Map(items) = Value::at(&objects.init) {

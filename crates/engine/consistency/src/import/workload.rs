@@ -17,7 +17,7 @@ pub(super) use unique_ids::load as unique_ids;
 use super::interner::Interner;
 use super::loader::Loader;
 use super::ops::{describe_parts, is_add};
-use super::{CheckResult, HistoryChecker, LoadError, ModelName, OpDescription};
+use super::{CheckResult, HistoryChecker, Interface, LoadError, ModelName, OpDescription};
 use super::{Operation, Operations, Value};
 use crate::history::workload::{Workload, WorkloadChecker};
 use crate::{History, Status};
@@ -46,9 +46,18 @@ struct Findings {
 struct Context {
     operations: Rc<Operations>,
     names: Interner,
+    interface: Interface,
 }
 
 impl Context {
+    fn new(loader: &Loader<'_, '_>, names: Interner) -> Self {
+        Self {
+            operations: Rc::clone(loader.operations),
+            names,
+            interface: loader.options.interface,
+        }
+    }
+
     /// Names an operation in a sentence, such as "the read of process 2 (line 7)".
     fn mention(&self, id: u32) -> String {
         let op = self.operations.get(id as usize);
@@ -249,30 +258,43 @@ pub(super) fn detect_adds(loader: &mut Loader<'_, '_>) -> Result<(ModelName, Str
         }
         Ok(())
     })?;
-    let (model, reason) = match first_result {
+    let interface = loader.options.interface;
+    Ok(match first_result {
         Some(Value::Seq(_) | Value::Set(_)) if is_plainly_linearizable(loader)? => (
             ModelName::Set,
-            tr!("the reads return collections, and the history passes even this strongest check; \
-                 use --model g-set to require only eventual consistency"),
+            tr!(
+                "the reads return collections, and the history passes even this strongest check; \
+                 use {choice} to require only eventual consistency",
+                choice = interface.model("g-set")
+            ),
         ),
         Some(Value::Seq(_) | Value::Set(_)) => (
             ModelName::GSet,
-            tr!("the reads return collections, and such a set may be only eventually consistent; \
-                 use --model set to require linearizability"),
+            tr!(
+                "the reads return collections, and such a set may be only eventually consistent; \
+                 use {choice} to require linearizability",
+                choice = interface.model("set")
+            ),
         ),
         // Only a counter has an initial value.
         Some(Value::Nil) if loader.init == Value::Nil => {
-            (ModelName::GSet, tr!("the reads return nil, which counts as an empty set"))
+            (ModelName::GSet, tr!("the reads return nil, which counts as an empty set").into())
         }
-        Some(_) if has_negative_add => {
-            (ModelName::PnCounter, tr!("the reads return numbers, and some adds are negative"))
+        Some(_) if has_negative_add => (
+            ModelName::PnCounter,
+            tr!("the reads return numbers, and some adds are negative").into(),
+        ),
+        Some(_) => {
+            (ModelName::GCounter, tr!("the reads return numbers, and no add is negative").into())
         }
-        Some(_) => (ModelName::GCounter, tr!("the reads return numbers, and no add is negative")),
         None => (
             ModelName::GSet,
-            tr!("the history has adds but no successful read; use --model set for a linearizable \
-                 set, or --model pn-counter for a counter"),
+            tr!(
+                "the history has adds but no successful read; use {set} for a linearizable \
+                 set, or {counter} for a counter",
+                set = interface.model("set"),
+                counter = interface.model("pn-counter")
+            ),
         ),
-    };
-    Ok((model, reason.to_owned()))
+    })
 }

@@ -1,4 +1,4 @@
-//! Reads the time column of a table. Times are only displayed, and never affect a verdict.
+//! Reads the time column of a table.
 
 use crate::import::builder::Builder;
 use crate::import::{LoadError, ParseError};

@@ -1,4 +1,4 @@
-//! Converts the times of EDN and JSON events to microseconds. Times never affect a verdict.
+//! Converts the times of EDN and JSON events to microseconds.
 //!
 //! A *unit field*, such as `time_ms`, names its unit, whereas the unit of `time` must be guessed.
 //! A file may use such a name for other data, such as a latency. Unit fields therefore count only
@@ -98,10 +98,8 @@ fn has_nanoseconds(log: &mut EventLog, has_index: bool) -> bool {
     } else if latest >= BILLION {
         (
             false,
-            tr!(
-                "the times were read as microseconds, and do not affect the verdict; to state the \
-                 unit, rename \"time\" to time_ns, time_us, time_ms or time_s"
-            ),
+            tr!("the times were read as microseconds; to state the unit, \
+                 rename \"time\" to time_ns, time_us, time_ms or time_s"),
         )
     } else {
         return false;

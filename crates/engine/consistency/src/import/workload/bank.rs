@@ -6,9 +6,8 @@ use crate::history::workload::Workload;
 use crate::history::workload::bank::{Bank, BankFault, BankOp, TotalSource};
 use crate::import::interner::Interner;
 use crate::import::loader::{Loader, OpError, invalid_init};
-use crate::import::{Operation, Value, ops};
+use crate::import::{Operation, Setting, Value, ops};
 use i18n::tr;
-use std::rc::Rc;
 
 pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, allows_overdrafts: bool) -> Started {
     // The interner's keys are the accounts.
@@ -17,7 +16,7 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, allows_overdrafts: bo
     bank.allows_overdrafts = allows_overdrafts;
     // There is only one bank, so every operation has the key 0.
     let history = loader.history(|op| Ok((0, convert(op, &mut names)?)))?;
-    let context = Context { operations: Rc::clone(loader.operations), names };
+    let context = Context::new(loader, names);
     Ok(WorkloadCheck::start((bank, history), context, "balanced", explain))
 }
 
@@ -91,6 +90,7 @@ fn balances(value: Value<'_>, names: &mut Interner) -> Result<Vec<(u32, Option<i
 fn explain(bank: &Bank, context: &Context) -> Findings {
     let account = |account: u32| abbreviated(context.names.keys.name(account));
     let mut findings = Findings::default();
+    let init = context.interface.name(Setting::Init);
     // Without a total, no read has a wrong total, so the 0 is never printed.
     let (total, source) = bank.total.unwrap_or((0, TotalSource::Given));
     let (reference_read, inference) = match source {
@@ -98,17 +98,17 @@ fn explain(bank: &Bank, context: &Context) -> Findings {
         TotalSource::InitialRead(read) => {
             let note = tr!(
                 "the total of {total} was inferred from {reader}, which precedes all transfers; \
-                 --init sets it",
+                 {init} sets it",
                 reader = context.mention(read)
             );
             (Some(read), Some(note))
         }
         TotalSource::MostReads(read, agreeing) => {
             let note = tr!(
-                "the total of {total} was inferred from {agreeing} of the {count} read; --init \
+                "the total of {total} was inferred from {agreeing} of the {count} read; {init} \
                  sets it"
                     | "the total of {total} was inferred from {agreeing} of the {count} reads; \
-                       --init sets it"
+                       {init} sets it"
                         % bank.reads
             );
             (Some(read), Some(note))
@@ -145,10 +145,9 @@ fn explain(bank: &Bank, context: &Context) -> Findings {
         }
     } else if let Status::Unknown(_) = bank.status() {
         findings.explanation = match bank.reads {
-            0 => tr!("no read succeeded, so there was nothing to check"),
-            _ => tr!("there are too few reads to infer the total; give it with --init"),
-        }
-        .to_owned();
+            0 => tr!("no read succeeded, so there was nothing to check").to_owned(),
+            _ => tr!("there are too few reads to infer the total; give it with {init}"),
+        };
         return findings;
     }
     findings.notes.extend(inference);
@@ -172,7 +171,8 @@ fn explain_negative_balance(bank: &Bank, context: &Context, findings: &mut Findi
             tr!("{reader} returned the negative balance {balance} for account {account}");
         findings.notes.push(tr!(
             "a balance is negative in {reads}, and no read has another fault; if your bank allows \
-             overdrafts, use --model bank-overdraft"
+             overdrafts, use {choice}",
+            choice = context.interface.model("bank-overdraft")
         ));
     }
 }

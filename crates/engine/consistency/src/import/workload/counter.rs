@@ -8,7 +8,6 @@ use crate::import::interner::Interner;
 use crate::import::loader::{Loader, invalid_init};
 use crate::import::{ModelName, Value, ops};
 use i18n::tr;
-use std::rc::Rc;
 
 /// Loads a counter of one of the three models. A g-counter accepts no negative add.
 pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, model: ModelName) -> Started {
@@ -41,7 +40,7 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, model: ModelName) -> 
         };
         Ok((names.intern_key(key), data))
     })?;
-    let context = Context { operations: Rc::clone(loader.operations), names };
+    let context = Context::new(loader, names);
     let (counter, criterion) = match model {
         ModelName::Counter => (Counter::strict(init), "within bounds (counter)"),
         ModelName::GCounter => (Counter::new(init), "eventually consistent (g-counter)"),
@@ -81,7 +80,8 @@ fn leniency_notes(counter: &Counter, context: &Context) -> Vec<String> {
     let stale = counter.first_stale.map(|stale| {
         tr!(
             "some reads were stale ({count} in all): {example}; eventual consistency allows this, \
-             but Jepsen's counter test (--model counter) does not",
+             but Jepsen's counter test ({choice}) does not",
+            choice = context.interface.model("counter"),
             count = counter.stale_reads,
             example = strict_mismatch(stale, context)
         )

@@ -8,7 +8,6 @@ use crate::import::interner::Interner;
 use crate::import::loader::Loader;
 use crate::import::{Value, ops};
 use i18n::tr;
-use std::rc::Rc;
 
 pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, is_broadcast: bool) -> Started {
     let (operation_names, criterion) = match is_broadcast {
@@ -38,7 +37,7 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, is_broadcast: bool) -
         };
         Ok((names.intern_key(key), data))
     })?;
-    let context = Context { operations: Rc::clone(loader.operations), names };
+    let context = Context::new(loader, names);
     Ok(WorkloadCheck::start((GSet::default(), history), context, criterion, explain))
 }
 
@@ -71,10 +70,11 @@ fn explain(set: &GSet, context: &Context) -> Findings {
     if explanation.is_empty() && set.stale > 0 {
         notes.push(tr!(
             "stale reads missed {count} element that had already been added; eventual consistency \
-             allows this, but linearizability (--model set) does not"
+             allows this, but linearizability ({choice}) does not"
                 | "stale reads missed {count} elements that had already been added; eventual \
-                   consistency allows this, but linearizability (--model set) does not"
-                    % set.stale
+                   consistency allows this, but linearizability ({choice}) does not"
+                    % set.stale,
+            choice = context.interface.model("set")
         ));
     }
     if let Some(bad) = set.lagging.filter(|_| explanation.is_empty()) {

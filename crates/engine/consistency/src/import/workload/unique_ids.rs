@@ -6,7 +6,6 @@ use crate::import::interner::{Interner, NameTable};
 use crate::import::loader::Loader;
 use crate::import::{Items, Value, ops};
 use i18n::tr;
-use std::rc::Rc;
 
 pub(in crate::import) fn load(loader: &mut Loader<'_, '_>) -> Started {
     loader.refuse_init()?;
@@ -17,7 +16,7 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>) -> Started {
         }
         Ok((names.intern_key(op.invoke().key), op.ok().map_or(0, |ok| ids.id(&identity(ok.value)))))
     })?;
-    let context = Context { operations: Rc::clone(loader.operations), names };
+    let context = Context::new(loader, names);
     Ok(WorkloadCheck::start((UniqueIds::default(), history), context, "globally unique", explain))
 }
 
