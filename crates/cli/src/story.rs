@@ -48,9 +48,9 @@ enum Action {
 const NOTES: &str = "\
 A story is a TOML file with captioned steps. \"Make a story\" in a diagram's Share dialog writes
 one. An invalid file gives status 3, with the file and the line. An expected fact that is false
-gives status 1. Expected wording that is not found, and a likely mistake such as an unused name,
-give a warning, or status 1 with --strict. A highlight that is not drawn gives a warning, or
-status 1 with --strict-highlights.
+gives status 1. In `check`, so do expected wording that is not found and a likely mistake, such as
+an unused name, unless you pass --no-strict. The other actions warn about these, unless you pass
+--strict. A highlight that is not drawn gives a warning, or status 1 with --strict-highlights.
 Run `bivalent story ACTION --help` for the options of an action.
 
 Examples:
@@ -83,6 +83,9 @@ struct CheckArgs {
     /// Also print the facts at each step, as expectations to copy into the file
     #[arg(long)]
     facts: bool,
+    /// Only warn about outdated wording and likely mistakes
+    #[arg(long, overrides_with = "strict")]
+    no_strict: bool,
 }
 
 /// Runs the action.
@@ -97,13 +100,14 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     }
 }
 
-fn check(CheckArgs { source, facts }: &CheckArgs, out: &mut dyn Write) -> Result<ExitStatus> {
-    let mut worst = Outcome::Met;
+fn check(args: &CheckArgs, out: &mut dyn Write) -> Result<ExitStatus> {
+    let CheckArgs { source, facts, no_strict } = args;
+    let (mut worst, mut has_warnings) = (Outcome::Met, false);
     for mut story in source.stories()? {
         // The report is English, so that its texts can be copied into expectations.
         let locale = story.locale.take();
         let mut report = format!("{}\n", one_line(&story.title));
-        let outcome = source.play(&story, |step| {
+        let problems = source.problems(&story, |step| {
             report += &summary(&story, &step);
             if *facts {
                 let observed = Observed { figure: step.figure, since: step.since, log: &step.log };
@@ -113,14 +117,20 @@ fn check(CheckArgs { source, facts }: &CheckArgs, out: &mut dyn Write) -> Result
         write!(out, "{report}")?;
         out.flush()?;
         // An error is returned only now, so that the steps before it are still printed.
-        worst = worst.max(outcome?);
+        let problems = problems?;
+        has_warnings |= problems.iter().any(|problem| problem.kind == ProblemKind::Warning);
+        worst = worst.max(source.report(problems, !no_strict));
         if let Some(locale) = locale {
-            worst = worst.max(source.report(messages::warnings(&story, &locale)?));
+            // A partial translation claims nothing false, so it fails only on request.
+            worst = worst.max(source.report(messages::warnings(&story, &locale)?, source.strict));
         }
     }
     match worst {
         Outcome::Met => writeln!(out, "All steps are valid, and all expectations are met.")?,
         Outcome::Warned => writeln!(out, "All steps are valid, but there are warnings.")?,
+        Outcome::Failed if has_warnings && !no_strict => terminal::print_stderr(
+            "note: with --no-strict, outdated wording and likely mistakes are only warnings\n",
+        ),
         Outcome::Failed => {}
     }
     Ok(worst.status())
@@ -243,19 +253,22 @@ impl StoryFile {
     /// Plays a story, and calls `visit` at each step. Reports warnings and unmet expectations on
     /// standard error.
     fn play(&self, story: &Story, visit: impl FnMut(ReachedStep<'_>)) -> Result<Outcome> {
-        let name = self.name();
-        let unmet = story.play(ENTRIES, visit).map_err(|problem| anyhow!("{name}:{problem}"))?;
-        Ok(self.report(unmet))
+        Ok(self.report(self.problems(story, visit)?, self.strict))
+    }
+
+    /// Plays a story, and returns its warnings and unmet expectations.
+    fn problems(&self, story: &Story, visit: impl FnMut(ReachedStep<'_>)) -> Result<Vec<Problem>> {
+        story.play(ENTRIES, visit).map_err(|problem| anyhow!("{}:{problem}", self.name()))
     }
 
     /// Prints problems on standard error.
-    fn report(&self, problems: Vec<Problem>) -> Outcome {
+    fn report(&self, problems: Vec<Problem>, is_strict: bool) -> Outcome {
         let name = self.name();
         let mut worst = Outcome::Met;
         for problem in problems {
             let is_tolerated = match problem.kind {
                 ProblemKind::Error => false,
-                ProblemKind::Warning => !self.strict,
+                ProblemKind::Warning => !is_strict,
                 ProblemKind::Highlight => !self.strict_highlights,
             };
             let (outcome, prefix) =

@@ -34,10 +34,8 @@ pub struct Block {
     pub translation: Option<String>,
     /// The figure's number, if the book numbers its figures.
     pub number: Option<usize>,
-    /// The likely mistakes in the values of the options.
-    pub notes: Vec<BlockError>,
-    /// The likely mistakes that fail no book.
-    pub hints: Vec<BlockError>,
+    /// The likely mistakes in the statements and in the values of the options.
+    pub warnings: Vec<BlockError>,
 }
 
 /// One `key = value` line of a block.
@@ -180,7 +178,20 @@ impl Block {
         self.switch("bare").is_none() || self.value("caption").or(self.value("legend")).is_some()
     }
 
-    /// Turns on each of the book's switches that affects this block, unless the block has set it.
+    /// Returns true if the figure has controls that change its run.
+    pub fn has_controls(&self) -> bool {
+        let lists_any = |key| self.option(key).is_some_and(|option| option.ids().next().is_some());
+        // A small figure has only the controls that its options name.
+        let parts = ["view", "verdicts", "params", "actions", "transport"];
+        let is_small =
+            self.switch("bare").is_some() || parts.iter().any(|key| self.option(key).is_some());
+        !is_small
+            || self.switch("controls").is_some()
+            || lists_any("params")
+            || lists_any("actions")
+    }
+
+    /// Turns on each of these switches that affects this block, unless the block has set it.
     pub fn inherit(&mut self, switches: &[&'static str]) {
         for &key in switches {
             let has_effect = match key {
@@ -253,18 +264,18 @@ impl Block {
             .filter(move |option| !PREPROCESSOR_OPTIONS.contains(&option.key) && !is_off(option))
     }
 
-    /// Returns a value without its quotes, and adds a note if a part of it is lost.
+    /// Returns a value without its quotes, and adds a warning if a part of it is lost.
     fn read_value(&mut self, line: usize, key: &str, text: &str) -> Result<String, String> {
         let value = unquoted(text, PROSE_OPTIONS.contains(&key))?;
         if value != unquoted(text, true)? {
             let message =
                 format!(r"{key}: a backslash was ignored; remove it, or write \\ to keep it");
-            self.notes.push(BlockError::new(line, message));
+            self.warnings.push(BlockError::new(line, message));
         }
         if key == "titles"
             && let (_, Some(warning)) = split_titles(&value)
         {
-            self.notes.push(BlockError::new(line, format!("titles: {}", warning.message)));
+            self.warnings.push(BlockError::new(line, format!("titles: {}", warning.message)));
         }
         Ok(value)
     }

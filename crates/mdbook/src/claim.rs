@@ -2,28 +2,11 @@
 
 use crate::block::Block;
 use crate::comparison;
-use crate::error::BlockError;
-use crate::output::OutputTarget;
 use content::lessons::{Expectations, Observed, Unmet};
 use figure::Figure;
-use figure::claim::{EventPattern, Events};
 use machine::Time;
 use params::Link;
 use std::collections::BTreeSet;
-
-/// Adds a problem to the book's warnings, or returns it as an error.
-///
-/// # Errors
-/// Returns `error`, unless it is only a warning and the book collects warnings.
-pub fn report(
-    error: BlockError,
-    is_warning: bool,
-    book: OutputTarget<'_>,
-) -> Result<(), BlockError> {
-    let Some(warnings) = book.warnings.filter(|_| is_warning) else { return Err(error) };
-    warnings.borrow_mut().push(error);
-    Ok(())
-}
 
 /// The runs that a claim is about.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -181,7 +164,7 @@ impl<'a> Claim<'a> {
         }
         let log = figure.take_log_lines();
         let unmet = expectations.unmet(Observed { figure, since: Time::ZERO, log: &log }).pop();
-        unmet.or_else(|| hidden_event(figure, expectations.event.first()?)).map_or(Ok(()), Err)
+        unmet.map_or(Ok(()), Err)
     }
 
     fn check_verdict(&self, figure: &Figure) -> Result<(), Unmet> {
@@ -193,22 +176,10 @@ impl<'a> Claim<'a> {
         if let Some(verdict) = figure.report().verdicts.iter().find(|verdict| verdict.id == id) {
             unmet.message = format!("{}: {}", unmet.message, verdict.explanation);
         }
-        // A property that the run never tested has the status `waiting`. Books for earlier releases
-        // could claim `holds` for it, so that claim is only a warning.
+        // A property that the run never tested has the status `waiting`.
         if self.expected == "holds" && mismatch_with("waiting")?.is_none() {
             unmet.message += " Choose a run that tests the property, or expect waiting.";
-            unmet.is_warning = true;
         }
         Err(unmet)
     }
-}
-
-/// Returns a warning if, of the events up to the playhead, only one of the write of `stored=on`
-/// matches. Books for earlier releases could claim such an event.
-fn hidden_event(figure: &Figure, pattern: &EventPattern) -> Option<Unmet> {
-    figure.param_value("stored").filter(|value| value == "on")?;
-    let mut authored = Events::of(figure).authored.into_iter();
-    let message = format!("event: only the hidden write of stored=on matches {:?}", pattern.text);
-    let is_shown = authored.any(|(at, fact)| at <= figure.now() && pattern.matches(at, &fact));
-    (!is_shown).then(|| Unmet { is_warning: true, ..message.into() })
 }

@@ -43,7 +43,7 @@ pub fn expand_in(
     };
     let has_definitions = markdown::parser(chapter, book.definition_lists)
         .any(|event| event == Event::Start(Tag::DefinitionList));
-    if !has_definitions || book.notes.is_none() || errors.iter().any(|it| it.is_false_claim) {
+    if !has_definitions || book.warnings.is_none() || errors.iter().any(|it| it.is_false_claim) {
         return Err(errors);
     }
     // Releases up to 0.5.0 did not read definition lists, so mistakes in them must not fail a book.
@@ -56,9 +56,9 @@ pub fn expand_in(
         return Err(errors);
     };
     let effect = "until this is fixed, blocks in this chapter's definition lists may stay code";
-    let notes =
+    let warnings =
         errors.iter().map(|it| BlockError::new(it.line, format!("{} ({effect})", it.message)));
-    book.note(notes).map(|()| expanded).map_err(|error| vec![error])
+    book.warn(warnings).map(|()| expanded).map_err(|error| vec![error])
 }
 
 fn expand_chapter(
@@ -70,20 +70,21 @@ fn expand_chapter(
     let with_site_links =
         linked_site.map(|site| links::to_site(chapter, site, book.definition_lists));
     let chapter = with_site_links.as_deref().unwrap_or(chapter);
-    let mut words = Words::find(chapter, book);
+    let words = Words::find(chapter, book);
     let mut writer = Writer {
         book,
         language,
         reference: ReferenceWriter::new(book),
         needs_script: true,
         ids: words.figure_ids(book.chapter_number),
+        words,
         labels: BTreeSet::new(),
         figures: Vec::new(),
     };
     localized(language::of_book(language).as_ref(), || {
         let mut edits = expand_blocks(chapter, &mut writer)?;
-        words.bind(&writer.figures, book)?;
-        edits.extend(words.edits(book.html));
+        writer.words.bind(&writer.figures, book)?;
+        edits.extend(writer.words.edits(book.html));
         Ok(edited(chapter, edits) + &writer.reference.answers())
     })
 }
@@ -98,6 +99,7 @@ struct Writer<'a> {
     needs_script: bool,
     /// The ids for the remaining figures, by which the chapter's linked words name them.
     ids: Box<dyn Iterator<Item = String>>,
+    words: Words,
     /// The labels of the chapter's figures so far.
     labels: BTreeSet<String>,
     /// The chapter's figures so far, to which its words may refer.
@@ -122,11 +124,12 @@ impl Writer<'_> {
     fn expand_figure(&mut self, body: &str, line: usize) -> Result<String, BlockError> {
         let mut block = Block::read(body, line)?;
         block.inherit(self.book.switches);
-        let compiled = statements::compile(&mut block, line);
-        if let Some(hints) = self.book.hints {
-            hints.borrow_mut().append(&mut block.hints);
+        // With fixed times, a changed setting could reorder the requests, or lose other messages.
+        if block.has_controls() || self.words.change_settings_of(&block, &self.figures) {
+            block.inherit(&["perform"]);
         }
-        compiled.and(self.book.note(block.notes.drain(..)))?;
+        let compiled = statements::compile(&mut block, line);
+        compiled.and(self.book.warn(block.warnings.drain(..)))?;
         if let Some(value) = self.ids.next() {
             // A label would not do, because mdBook's print page renames an id that two chapters use.
             block.options.push(BlockOption { line, key: "id", value });
@@ -193,7 +196,7 @@ impl Writer<'_> {
 }
 
 /// Checks and draws a block. If the block fits only the opening of an earlier release, it gets that
-/// run and a note.
+/// run and a warning.
 fn draw(
     block: &mut Block,
     story: Option<&Story>,
@@ -211,7 +214,7 @@ fn draw(
                 error.message, former.link
             );
             *block = former;
-            return book.note([BlockError::new(error.line, message)]).map(|()| pictures);
+            return book.warn([BlockError::new(error.line, message)]).map(|()| pictures);
         }
         give_up();
         Err(error)
@@ -329,7 +332,6 @@ mod tests {
         page: None,
         warnings: None,
         highlight_warnings: None,
-        notes: None,
         hints: None,
         chapter_number: 1,
         definition_lists: true,

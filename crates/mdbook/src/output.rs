@@ -28,13 +28,11 @@ pub struct OutputTarget<'a> {
     pub figure_count: Option<&'a Cell<usize>>,
     /// The page that receives the HTML. Without one, the HTML brings its own script and images.
     pub page: Option<&'a dyn HostPage>,
-    /// Collects the problems that still allow a figure. Without a collector, they are errors.
+    /// Collects the outdated wordings and likely mistakes that still allow a figure. They fail a strict
+    /// book. Without a collector, they are errors.
     pub warnings: Option<&'a RefCell<Vec<BlockError>>>,
     /// Collects the highlights that are not drawn. Without a collector, they are errors.
     pub highlight_warnings: Option<&'a RefCell<Vec<BlockError>>>,
-    /// Collects the problems that an earlier release accepted even in a strict book. Without a
-    /// collector, they are errors.
-    pub notes: Option<&'a RefCell<Vec<BlockError>>>,
     /// Collects the problems that fail no book. Without a collector, they are ignored.
     pub hints: Option<&'a RefCell<Vec<BlockError>>>,
 }
@@ -45,21 +43,21 @@ impl OutputTarget<'_> {
         self.site.filter(|_| self.site_has_pages).map(Site::url)
     }
 
-    /// Adds problems to the notes. Without a collector, returns the first as an error.
-    pub(crate) fn note(
+    /// Adds problems to the warnings. Without a collector, returns the first as an error.
+    pub(crate) fn warn(
         self,
         problems: impl IntoIterator<Item = BlockError>,
     ) -> Result<(), BlockError> {
-        let Some(notes) = self.notes else {
+        let Some(warnings) = self.warnings else {
             return problems.into_iter().next().map_or(Ok(()), Err);
         };
-        notes.borrow_mut().extend(problems);
+        warnings.borrow_mut().extend(problems);
         Ok(())
     }
 
     /// Returns a function that restores the present warnings and figure count, for another attempt.
     pub(crate) fn checkpoint(self) -> impl Fn() {
-        let lists = [self.warnings, self.highlight_warnings, self.notes, self.hints];
+        let lists = [self.warnings, self.highlight_warnings, self.hints];
         let lists: Vec<_> =
             lists.into_iter().flatten().map(|list| (list, list.borrow().clone())).collect();
         let count = self.figure_count.map(|cell| (cell, cell.get()));

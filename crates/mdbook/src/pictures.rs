@@ -5,7 +5,6 @@
 //! it with some link keys overridden. A story adds one image for each of its steps.
 
 use crate::block::Block;
-use crate::claim;
 use crate::error::BlockError;
 use crate::output::OutputTarget;
 use crate::run::{Run, Runs};
@@ -94,11 +93,12 @@ impl Picture {
         };
         let image = draw(options.size.0);
         let narrow = ((is_sketch || stacks_panes) && book.html).then(|| draw(PHONE_WIDTH));
-        if let Some(notes) = book.notes {
+        // Any release may redraw a picture, so these warnings fail no book.
+        if let Some(hints) = book.hints {
             in_english(|| {
                 let warnings = excerpt.map(Excerpt::warning).into_iter();
                 let warnings = warnings.chain(cut_labels.iter().map(CutLabel::warning));
-                notes.borrow_mut().extend(warnings.map(|it| BlockError::new(block.line, it)));
+                hints.borrow_mut().extend(warnings.map(|it| BlockError::new(block.line, it)));
             });
         }
         Self {
@@ -187,10 +187,7 @@ impl Pictures {
             runs.check_options(block, book)?;
         }
         let entry = runs.first.figure.entry();
-        if let Err(message) = runs.first.choose_curve(block) {
-            let is_warning = true;
-            claim::report(block_error(message), is_warning, book)?;
-        }
+        book.warn(runs.first.choose_curve(block).err().map(block_error))?;
         let draw = |mut run| Picture::of_run(&mut run, block, &style, book).map_err(block_error);
         let runs = runs.into_shown(block)?.into_iter().map(draw).collect::<Result<_, _>>()?;
         let mut steps = Vec::new();

@@ -13,6 +13,12 @@ use std::cell::{Cell, RefCell};
 use std::io::{self, Write};
 use std::path::{Component, Path};
 
+const INCLUDE_ADVICE: &str = "{{#include}} is expanded after this preprocessor, so bivalent blocks \
+    in included files remain code blocks; add after = [\"links\"] under [preprocessor.bivalent]";
+
+const STRICT_ADVICE: &str = "with strict = false under [preprocessor.bivalent], outdated wording \
+    and likely mistakes are only warnings";
+
 /// The arguments with which mdBook calls a preprocessor.
 #[derive(clap::Args)]
 pub struct Args {
@@ -61,12 +67,10 @@ struct Settings {
     switches: Vec<&'static str>,
     /// The tag of the figures' language.
     language: Option<String>,
-    /// True if a warning about a block fails the build, unless it is about a highlight.
+    /// True if outdated wording, a likely mistake or a site of another release fails the build.
     strict: bool,
     /// True if a highlight that is not drawn fails the build.
     strict_highlights: bool,
-    /// True if every warning about a block or a linked word fails the build.
-    strict_all: bool,
     /// mdBook's own setting, from `[output.html]`.
     definition_lists: bool,
 }
@@ -81,12 +85,11 @@ impl Settings {
             );
         }
         let base = base.map(|base| format!("{}/", base.trim_end_matches('/')));
-        let is_on = |key| {
+        let switch = |key| {
             let value = context.config.get::<bool>(&format!("preprocessor.bivalent.{key}"));
-            value
-                .map(Option::unwrap_or_default)
-                .with_context(|| format!("book.toml: invalid {key}"))
+            value.with_context(|| format!("book.toml: invalid {key}"))
         };
+        let is_on = |key| switch(key).map(Option::unwrap_or_default);
         let site_links = is_on("site-links")?;
         let number_figures = is_on("number-figures")?;
         let mut switches = Vec::new();
@@ -94,7 +97,7 @@ impl Settings {
             switches.extend(is_on(key)?.then_some(key));
         }
         let strict_all = is_on("strict-all")?;
-        let strict = is_on("strict")? || strict_all;
+        let strict = switch("strict")?.unwrap_or(true) || strict_all;
         let strict_highlights = is_on("strict-highlights")? || strict_all;
         let definition_lists = context.config.html_config().unwrap_or_default().definition_lists;
         if site_links && base.is_none() {
@@ -123,7 +126,6 @@ impl Settings {
             language,
             strict,
             strict_highlights,
-            strict_all,
             definition_lists,
         })
     }
@@ -145,7 +147,7 @@ fn expand_book() -> Result<()> {
     if let Some(copy) = copy {
         let mut demand = Demand::default();
         book.for_each_chapter_mut(|it| demand.add_chapter(&it.content, settings.definition_lists));
-        for line in copy.update(&demand).context("copy-from")? {
+        for line in copy.update(&demand, settings.strict).context("copy-from")? {
             log(&line);
         }
     }
@@ -164,10 +166,10 @@ fn expand_chapters(
         i18n::set_process_catalogue(built_in.whole().catalogue());
     }
     let source_dir = context.root.join(&context.config.book.src);
-    // `expand` updates both cells. Figure numbers continue from one chapter to the next.
+    // `expand` updates these cells. Figure numbers continue from one chapter to the next.
     let figure_count = Cell::new(0);
-    let warnings = RefCell::new(Vec::new());
-    let (mut failures, mut chapter_number) = (Vec::new(), 0);
+    let (mistakes, warnings) = (RefCell::new(Vec::new()), RefCell::new(Vec::new()));
+    let (mut failures, mut chapter_number, mut has_mistakes) = (Vec::new(), 0, false);
     book.for_each_chapter_mut(|chapter| {
         let file_name = chapter.source_path.as_deref().unwrap_or_else(|| chapter.name.as_ref());
         let path_in_book = context.config.book.src.join(file_name);
@@ -192,10 +194,8 @@ fn expand_chapters(
             switches: &settings.switches,
             figure_count: settings.number_figures.then_some(&figure_count),
             page: None,
-            // Without a list to collect them in, `expand` returns warnings as errors.
-            warnings: (!settings.strict).then_some(&warnings),
+            warnings: Some(if settings.strict { &mistakes } else { &warnings }),
             highlight_warnings: (!settings.strict_highlights).then_some(&warnings),
-            notes: (!settings.strict_all).then_some(&warnings),
             hints: Some(&warnings),
         };
         let expanded = expand_in(language.as_deref(), &chapter.content, target);
@@ -206,21 +206,19 @@ fn expand_chapters(
         for warning in warnings.take() {
             log(&format!("warning: {}", with_location(&warning)));
         }
+        has_mistakes |= !mistakes.borrow().is_empty();
+        failures.extend(mistakes.take().iter().map(with_location));
         match expanded {
             Ok(content) => {
                 if has_unexpanded_include(&chapter.content) {
-                    log(&format!(
-                        "{}: {{{{#include}}}} is expanded after this preprocessor, so bivalent \
-                         blocks in included files remain code blocks; add after = [\"links\"] \
-                         under [preprocessor.bivalent]",
-                        chapter.name
-                    ));
+                    log(&format!("{}: {INCLUDE_ADVICE}", chapter.name));
                 }
                 chapter.content = content;
             }
             Err(errors) => failures.extend(errors.iter().map(with_location)),
         }
     });
+    failures.extend(has_mistakes.then(|| STRICT_ADVICE.to_owned()));
     if !failures.is_empty() {
         bail!("{}", failures.join("\n"));
     }

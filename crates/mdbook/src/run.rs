@@ -1,7 +1,7 @@
 //! The computed runs of a block, and the check of its options against them.
 
 use crate::block::{Block, BlockOption, link_from_address};
-use crate::claim::{self, Claim};
+use crate::claim::Claim;
 use crate::controls;
 use crate::error::BlockError;
 use crate::output::OutputTarget;
@@ -72,7 +72,7 @@ impl Runs {
     }
 
     /// Reports the runs' warnings, and checks the block's claims and the ids in its other options.
-    /// An unknown id is a warning.
+    /// An unknown id still allows a figure, so it is a warning.
     pub fn check_options(
         &mut self,
         block: &Block,
@@ -81,7 +81,7 @@ impl Runs {
         let second = self.second.as_ref().zip(block.option("against").map(|it| it.line));
         for (run, line) in [(&self.first, block.line)].into_iter().chain(second) {
             let located = |it: &Warning| BlockError::new(line, &it.message);
-            book.note(run.warnings.iter().map(located))?;
+            book.warn(run.warnings.iter().map(located))?;
         }
         if let Some(hints) = book.hints {
             let second = self.second.as_ref().map(|run| &run.figure);
@@ -95,17 +95,19 @@ impl Runs {
                 let claim = Claim::parse(&option.value).map_err(in_claim)?;
                 let checked = self.check_claim(&claim, block, &mut variants);
                 if let Some(runs) = variants.get(claim.overrides) {
-                    book.note(runs.warnings_about(claim.overrides).into_iter().map(in_claim))?;
+                    book.warn(runs.warnings_about(claim.overrides).into_iter().map(in_claim))?;
                 }
                 if let Err(unmet) = checked {
                     let error = BlockError { is_false_claim: true, ..in_claim(unmet.message) };
-                    claim::report(error, unmet.is_warning, book)?;
+                    if !unmet.is_warning {
+                        return Err(error);
+                    }
+                    book.warn([error])?;
                 }
             } else if option.key == "ranges" {
                 self.check_ranges(block).map_err(at_line)?;
             } else if let Err(message) = self.first.check_option_ids(option) {
-                let is_warning = true;
-                claim::report(at_line(message), is_warning, book)?;
+                book.warn([at_line(message)])?;
             }
         }
         Ok(())

@@ -2,6 +2,9 @@
 //!
 //! This *partial copy* has only the files that the book's figures can request, and no pages. It
 //! travels with the book, so it can replace a site that is missing or belongs to another release.
+//!
+//! The command checks the book's claims and draws its static images. The figures of another release
+//! could contradict both, so a strict book accepts only figures of the command's own release.
 
 mod demand;
 mod destination;
@@ -9,7 +12,7 @@ mod source;
 
 pub use demand::Demand;
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Context, Result, anyhow, bail, ensure};
 use destination::Destination;
 use source::BuiltSite;
 use std::path::{Path, PathBuf};
@@ -53,12 +56,13 @@ impl SiteCopy {
     }
 
     /// Gives the book the files of its figures, and returns the lines to report. It prefers a site
-    /// of this release, then the existing copy, and then a site of an earlier release.
+    /// of this release, then the existing copy, and then a site of an earlier release. If `is_strict`,
+    /// the files must be of this release.
     ///
     /// # Errors
     /// Fails if none of these has every file, if the copy would replace an author's file, or if a
     /// file cannot be written.
-    pub fn update(&self, demand: &Demand) -> Result<Vec<String>> {
+    pub fn update(&self, demand: &Demand, is_strict: bool) -> Result<Vec<String>> {
         self.destination.delete_temporary_files()?;
         let problem = match &self.site {
             Ok(site) if site.release == RELEASE => return self.copy(site, demand),
@@ -81,12 +85,24 @@ impl SiteCopy {
             let risk = if site.release == RELEASE { "" } else { risk };
             format!("warning: copy-from: {problem}; {outcome} of release {}{risk}", site.release)
         };
+        let refusal = |source: &str, site: &BuiltSite| {
+            anyhow!(
+                "{problem}; the book needs a site of release {RELEASE}, because the figures of \
+                 {source} (release {}) may contradict its claims and its static images; to publish \
+                 them anyway, set strict = false under [preprocessor.bivalent]",
+                site.release
+            )
+        };
         match (kept, &self.site) {
+            (Ok(copy), _) if is_strict && copy.release != RELEASE => {
+                Err(refusal("its copy", &copy))
+            }
             (Ok(copy), _) => {
                 let advice = if copy.is_draft() { DRAFT_ADVICE } else { "" };
                 Ok(vec![warning("the book keeps its copy", &copy) + advice])
             }
             (_, Ok(site)) if can_copy(&site.release) => {
+                ensure!(!is_strict, refusal("that site", site));
                 Ok([vec![warning("the book gets a copy", site)], self.copy(site, demand)?].concat())
             }
             (Err(lack), _) if folder.exists() => bail!(

@@ -1,6 +1,7 @@
 //! The statements of a block that holds a scenario. They compile to the block's link, so everything
 //! else treats such a block like any other, and checks the link that readers get. With the switch
-//! `perform`, that link also carries the text.
+//! `perform`, that link also carries the text. The switch is on by default if a reader can change
+//! the run.
 
 use crate::block::Block;
 use crate::error::BlockError;
@@ -8,7 +9,7 @@ use content::story::locale::in_english;
 use params::Link;
 
 /// Replaces the link of a block that has a scenario with the compiled link. The block's body starts
-/// at `first_line`. The scenario's warnings become notes or hints of the block, even after an error.
+/// at `first_line`. The scenario's warnings become warnings of the block, even after an error.
 ///
 /// # Errors
 /// Fails if the scenario is invalid, if one of its expectations is false, or if the block has
@@ -29,8 +30,7 @@ pub fn compile(block: &mut Block, first_line: usize) -> Result<(), BlockError> {
     let compiled = in_english(|| scenario::compile(text, catalogue::ENTRIES));
     let warnings = compiled.as_ref().map_or_else(|error| &error.warnings, |it| &it.warnings);
     for warning in warnings {
-        let list = if warning.is_hint { &mut block.hints } else { &mut block.notes };
-        list.push(at(warning.line, in_english(|| warning.explanation())));
+        block.warnings.push(at(warning.line, in_english(|| warning.explanation())));
     }
     let compiled = compiled.map_err(|it| at(it.line, in_english(|| it.explanation())))?;
     if let Some(line) = compiled.unmet().next() {
@@ -48,9 +48,9 @@ pub fn compile(block: &mut Block, first_line: usize) -> Result<(), BlockError> {
     // Each performance finds the numbers again.
     block.uses_message_numbers = compiled.uses_message_numbers && perform.is_none();
     let numbered = compiled.lines.iter().find(|line| line.uses_message_numbers);
-    if let Some(line) = numbered.filter(|_| block.uses_message_numbers && has_controls(block)) {
-        let advice = "add perform, or write bare without params, actions and controls";
-        block.notes.push(at(line.line, format!("{NUMBERS_WARNING}; {advice}")));
+    if let Some(line) = numbered.filter(|_| block.uses_message_numbers && block.has_controls()) {
+        let advice = "remove perform = false, or write bare without params, actions and controls";
+        block.warnings.push(at(line.line, format!("{NUMBERS_WARNING}; {advice}")));
     }
     keep_names(block);
     Ok(())
@@ -59,16 +59,6 @@ pub fn compile(block: &mut Block, first_line: usize) -> Result<(), BlockError> {
 /// The warning about a scenario that depends on message numbers, in a figure that a reader can change.
 pub const NUMBERS_WARNING: &str = "this scenario loses or holds single messages by their numbers, \
                                    which may shift when a reader changes the run";
-
-/// Returns true if the figure has controls that change its run.
-fn has_controls(block: &Block) -> bool {
-    let lists_any = |key| block.option(key).is_some_and(|option| option.ids().next().is_some());
-    // A small figure has only the controls that its options name.
-    let parts = ["view", "verdicts", "params", "actions", "transport"];
-    let is_small =
-        block.switch("bare").is_some() || parts.iter().any(|key| block.option(key).is_some());
-    !is_small || block.switch("controls").is_some() || lists_any("params") || lists_any("actions")
-}
 
 /// Adds the scenario's names to the option `names`, which replaces all names of the link.
 fn keep_names(block: &mut Block) {

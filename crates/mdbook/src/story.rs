@@ -41,7 +41,7 @@ pub fn load(block: &mut Block, folder: Option<&Path>) -> Result<Option<Story>, B
 ///
 /// # Errors
 /// Fails at the first step that does not fit its run, or whose expectation is not met.
-/// Expected wording and a highlight that is not drawn are only warnings, if the book collects them.
+/// Outdated wording and a highlight that is not drawn go to the book's collectors, if it has them.
 pub fn play(
     story: &Story,
     block: &Block,

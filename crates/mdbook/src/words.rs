@@ -58,16 +58,16 @@ impl Word {
         BlockError::new(self.line, format!("fig: {message}"))
     }
 
-    /// Reports a mistake, and returns it if it fails the build. Releases up to 0.5.0 did not check
-    /// an `<a>`, so its mistakes are only notes.
+    /// Reports a mistake, and returns it if it is an error. The browser also checks an `<a>`, so its
+    /// mistakes are warnings.
     fn report(&self, message: &str, book: OutputTarget<'_>) -> Option<BlockError> {
         match self.form {
             Form::Markdown(_) => Some(self.error(message)),
-            Form::Html(_) => book.note([self.error(message)]).err(),
+            Form::Html(_) => book.warn([self.error(message)]).err(),
         }
     }
 
-    /// Returns a note if the word is blue, although its value is green or orange in the sketch. Only
+    /// Returns a warning if the word is blue, although its value is green or orange in the sketch. Only
     /// a live figure can correct that colour.
     fn wrong_color(&self, figure: &Figure) -> Option<BlockError> {
         let stem = match self.look.as_str() {
@@ -176,6 +176,13 @@ impl Words {
         Box::new(ids.filter(move |id| !taken.contains(id)))
     }
 
+    /// Returns true if a word changes the settings of `block`, which follows the figures `earlier`.
+    pub fn change_settings_of(&self, block: &Block, earlier: &[Block]) -> bool {
+        let figures = || earlier.iter().chain([block]);
+        let mut phrases = self.all.iter().filter(|word| !word.address.settings.is_empty());
+        phrases.any(|word| self.figure_of(word, figures()) == Ok(Some(earlier.len())))
+    }
+
     /// Returns the edits that replace the links. Unless the figures are live, a word gets only a class.
     pub fn edits(&self, is_live: bool) -> Vec<Edit> {
         let mut edits = Vec::new();
@@ -199,7 +206,8 @@ impl Words {
         figures: &[Block],
         book: OutputTarget<'_>,
     ) -> Result<(), Vec<BlockError>> {
-        let found: Vec<_> = self.all.iter().map(|word| self.figure_of(word, figures)).collect();
+        let found: Vec<_> =
+            self.all.iter().map(|word| self.figure_of(word, figures.iter())).collect();
         let (mut by_figure, mut errors) = (vec![Vec::new(); figures.len()], Vec::new());
         for (word, found) in self.all.iter_mut().zip(found) {
             match found {
@@ -225,7 +233,11 @@ impl Words {
 
     /// Checks a word's form, and returns the index of its figure. Returns `None` if the word refers
     /// to the author's own HTML, which only the browser can check.
-    fn figure_of(&self, word: &Word, figures: &[Block]) -> Result<Option<usize>, String> {
+    fn figure_of<'a>(
+        &self,
+        word: &Word,
+        mut figures: impl Iterator<Item = &'a Block>,
+    ) -> Result<Option<usize>, String> {
         let WordAddress { targets, settings, figure: label } = &word.address;
         if !word.look.is_empty() {
             require_one_of("the look", &word.look, &LOOKS)?;
@@ -233,12 +245,12 @@ impl Words {
             return Err("expected a target or a setting, as in fig:n:B or fig:?lat=200ms".into());
         }
         if label.is_empty() {
-            let blocks = figures.iter().enumerate().map(|(index, block)| (block.line, Some(index)));
+            let blocks = figures.enumerate().map(|(index, block)| (block.line, Some(index)));
             let all = blocks.chain(self.element_lines.iter().map(|line| (*line, None)));
             let next = all.filter(|(line, _)| *line >= word.line).min().map(|(_, index)| index);
             return next.ok_or("no figure follows in this chapter; name one with #LABEL".into());
         }
-        let named = figures.iter().position(|block| block.value("label") == Some(label));
+        let named = figures.position(|block| block.value("label") == Some(label));
         if named.is_none() && (self.element_lines.is_empty() || !self.ids.contains(label)) {
             return Err(format!("no figure in this chapter has the label {label}"));
         }
@@ -270,14 +282,14 @@ fn mistakes(
         match vary(&word.address.settings) {
             Ok((shown, warnings)) => {
                 variants.extend(shown);
-                errors.extend(book.note(warnings.iter().map(|it| word.error(it))).err());
+                errors.extend(book.warn(warnings.iter().map(|it| word.error(it))).err());
             }
             Err(message) => errors.extend(word.report(&message, book)),
         }
     }
     if !book.html && entry.is_sketch(view) {
-        let notes = words.iter().filter_map(|word| word.wrong_color(&runs.first.figure));
-        errors.extend(book.note(notes).err());
+        let colors = words.iter().filter_map(|word| word.wrong_color(&runs.first.figure));
+        errors.extend(book.warn(colors).err());
     }
     let is_outside = |target: &str| {
         target == "result" || target.strip_prefix("control:").is_some_and(|id| keys.contains(&id))

@@ -175,8 +175,8 @@ fn a_false_claim_or_an_invalid_link_fails_the_build() {
 }
 
 #[test]
-fn an_unknown_id_is_a_warning_unless_the_book_is_strict() {
-    for (settings, builds) in [("", true), ("strict = true", false)] {
+fn an_unknown_id_fails_the_build_unless_strict_is_off() {
+    for (settings, builds) in [("", false), ("strict = false", true)] {
         let root = folder("unknown-id");
         let write = |name: &str, text: &str| fs::write(root.join(name), text).expect("a file");
         write("book.toml", &format!("[preprocessor.bivalent]\n{settings}\n"));

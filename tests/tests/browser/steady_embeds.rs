@@ -69,7 +69,6 @@ fn embeds(text: &str) -> [String; 2] {
         page: None,
         warnings: None,
         highlight_warnings: None,
-        notes: None,
         hints: None,
     };
     [element, mdbook_bivalent::expand(&block, book).expect("a valid block")]

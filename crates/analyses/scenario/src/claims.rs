@@ -115,13 +115,14 @@ fn check_verdict(
         return Err(ScenarioError { suggestion, ..line.error(message) });
     };
     let (status, explanation) = (claim::status(verdict), &verdict.explanation);
-    let message = if status == expected {
+    let is_met = claim::has_status(verdict, expected);
+    let message = if is_met {
         tr!("The verdict {id} has the status \"{status}\". {explanation}")
     } else {
         tr!("Expected the status \"{expected}\" for {id}, got \"{status}\". {explanation}")
     };
     let actual = Actual::Sentence(deviation::of_verdict(verdict, expected));
-    Ok(ExpectationResult::new(status == expected, message, actual))
+    Ok(ExpectationResult::new(is_met, message, actual))
 }
 
 fn check_event(

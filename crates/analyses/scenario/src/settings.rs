@@ -391,7 +391,7 @@ pub fn replication_warning(scenario: &Scenario, entries: Entries<'_>) -> Option<
     let mut link = scenario.link.clone();
     link.pairs.push(("copies".to_owned(), meant.to_string()));
     let suggestion = Some(first_line(scenario, link));
-    Some(ScenarioWarning { line: scenario.link_line, message: problem, suggestion, is_hint: true })
+    Some(ScenarioWarning { line: scenario.link_line, message: problem, suggestion })
 }
 
 /// Returns the value of the key `homes`. A client's home is the first server that it names.

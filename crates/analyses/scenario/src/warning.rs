@@ -14,14 +14,11 @@ pub struct ScenarioWarning {
     pub message: String,
     /// A correction, which can replace the whole line.
     pub suggestion: Option<String>,
-    /// True if the warning must not fail even a strict book, because an earlier release accepted the text.
-    #[serde(skip)]
-    pub is_hint: bool,
 }
 
 impl ScenarioWarning {
     pub(crate) fn new(line: usize, message: String) -> Self {
-        Self { line, message, suggestion: None, is_hint: false }
+        Self { line, message, suggestion: None }
     }
 
     /// Returns the message together with the suggestion.

@@ -133,7 +133,8 @@ fn no_spelling_of_a_status_lets_a_false_claim_pass() {
              &len=2s&ev=ic1-0@0.4,pCD@0.5,ic1-1@0.6,ic2-0@1'\nsteps = [\n{}]",
             claims.iter().map(step).collect::<String>()
         );
-        let Output { status, err, .. } = call(&["story", "check", "-"], file.as_bytes());
+        let arguments = ["story", "check", "-", "--no-strict"];
+        let Output { status, err, .. } = call(&arguments, file.as_bytes());
         assert_eq!(status, 1, "{err}");
         let fails = |(_, line): &(&&str, usize)| {
             err.lines().any(|message| message.starts_with(&format!("standard input:{line}: ")))

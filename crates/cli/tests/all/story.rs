@@ -72,17 +72,42 @@ fn a_problem_has_its_status_file_and_line() {
 }
 
 #[test]
-fn a_story_of_0_2_0_survives_a_rewording_unless_the_check_is_strict() {
+fn a_story_of_0_2_0_with_outdated_wording_is_shown_but_fails_the_check() {
     let (dir, file) =
         (folder("story-reworded"), read("tests/compatibility/files-0.2.0/book/reworded.toml"));
-    for args in [&["check"][..], &["embed"], &["render", "--no-animation"]] {
+    let (status, _, errors) = story(&dir, &file, &["check"]);
+    assert!(status == 1 && errors.contains("with --no-strict"), "{errors}");
+    let link = ["link", "--base", "https://example.org/"];
+    for args in [&["check", "--no-strict"][..], &["embed"], &link, &["render", "--no-animation"]] {
         let (status, _, errors) = story(&dir, &file, args);
         assert_eq!((status, errors.matches("warning: raft.toml:9: ").count()), (0, 4), "{errors}");
         let (status, _, errors) = story(&dir, &file, &[args, &["--strict"]].concat());
-        assert!(status == 1 && !errors.contains("warning"), "{errors}");
+        assert!(status == 1 && !errors.contains("warning: "), "{errors}");
     }
     for (old, new) in [("\"holds\"", "\"violated\""), ("1 finished", "2 finished")] {
-        assert_eq!(story(&dir, file.replace(old, new), &["check"]).0, 1, "{new}");
+        assert_eq!(story(&dir, file.replace(old, new), &["check", "--no-strict"]).0, 1, "{new}");
+    }
+}
+
+#[test]
+fn a_claim_without_evidence_fails_the_check_but_the_story_is_shown() {
+    let dir = folder("story-false-claims");
+    let idle = "cap?mode=cp&pace=manual&part=none&len=2s";
+    for (link, at, expectation, reason) in [
+        ("cap?mode=ap&len=6s", 6, "result = 'Linearizable and available'", "Not linearizable"),
+        (idle, 2, "verdict.linearizable = 'linearizable'", "expect waiting"),
+        (&format!("{idle}&stored=on"), 2, "event = 'written'", "only the hidden write"),
+    ] {
+        let file = format!(
+            "[[examples]]\ntitle = 'T'\nlink = '{link}'\nat = '{at}s'\ncaption = 'C'\n\
+             expect.{expectation}"
+        );
+        for (args, expected) in
+            [(&["check"][..], 1), (&["check", "--no-strict"], 0), (&["embed"], 0)]
+        {
+            let (status, _, errors) = story(&dir, &file, args);
+            assert!(status == expected && errors.contains(reason), "{args:?}: {status}: {errors}");
+        }
     }
 }
 

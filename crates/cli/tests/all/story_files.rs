@@ -178,7 +178,7 @@ fn an_error_names_its_cause_and_what_to_write() {
 }
 
 #[test]
-fn a_likely_mistake_is_a_warning_that_fails_only_a_strict_check() {
+fn a_likely_mistake_fails_the_check_unless_strict_is_off() {
     for (old, new, message) in [
         ("is done", "$\\frac{n}{2}$", "20: the backslash in \\frac makes a control character"),
         ("Is it safe", "Is $a \\neq b$", "13: the backslash in \\neq"),
@@ -197,10 +197,10 @@ fn a_likely_mistake_is_a_warning_that_fails_only_a_strict_check() {
         ("Is it safe?", "", "9: the question or one of its answers is empty"),
     ] {
         let file = edited_story(old, new);
-        let output = story(&["check"], &file);
+        let output = story(&["check", "--no-strict"], &file);
         let warning = format!("warning: standard input:{message}");
         assert!(output.status == 0 && output.err.starts_with(&warning), "{new}: {}", output.err);
-        assert_eq!(story(&["check", "--strict"], &file).status, 1, "{new}");
+        assert_eq!(story(&["check"], &file).status, 1, "{new}");
     }
     for caption in ["'$\\frac{n}{2}$'", "\"$\\\\frac{n}{2}$\"", "\"One\\nnot two\""] {
         let output =

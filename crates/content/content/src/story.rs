@@ -84,8 +84,8 @@ pub struct Problem {
 pub enum ProblemKind {
     /// The story is invalid, or an expected fact is false.
     Error,
-    /// The story still works: it has a likely mistake, or only the wording of a result differs
-    /// from the expected text.
+    /// The story can still be shown, but a strict check fails: it has a likely mistake, or the
+    /// wording of a result differs from the expected text.
     Warning,
     /// A highlighted item is not shown. Any release may redraw a picture, so even a strict check
     /// passes, unless its author has asked for strict highlights.

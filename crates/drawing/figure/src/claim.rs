@@ -14,6 +14,12 @@ pub fn status(verdict: &Verdict) -> &'static str {
     if verdict.waiting { "waiting" } else { verdict.status.as_str() }
 }
 
+/// Returns true if a verdict has the expected status. A verdict that is `waiting` is also `unknown`.
+#[must_use]
+pub fn has_status(verdict: &Verdict, expected: &str) -> bool {
+    expected == status(verdict) || (verdict.waiting && expected == "unknown")
+}
+
 /// The kind of an expected event, and the values that some of its fields must have.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EventPattern {

@@ -113,9 +113,9 @@ fn a_property_that_the_run_never_tested_is_waiting_and_does_not_hold() {
     assert_eq!(expand(&claim("linearizable: waiting"), HTML).err(), None);
     let (_, message) = error(&claim("linearizable: holds"));
     assert!(message.contains("expected holds, found waiting"), "{message}");
-    assert_eq!(expand(&claim("linearizable: holds"), lenient).err(), None);
-    assert_eq!(warnings.take().iter().map(|it| it.line).collect::<Vec<_>>(), [3]);
+    assert_eq!(expand(&claim("linearizable: unknown"), HTML).err(), None);
     for text in [
+        "linearizable: holds",
         "linearizable: violated",
         "linearizable: hodls",
         "beautiful: holds",

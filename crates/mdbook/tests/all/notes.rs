@@ -1,13 +1,13 @@
-//! The mistakes that only warn, even in a strict book, because an earlier release accepted them.
+//! The likely mistakes, which fail a strict book but still allow a figure.
 
 use crate::sketches::{HTML, PAIR, block};
 use mdbook_bivalent::{OutputTarget, expand};
 use std::cell::{Cell, RefCell};
 
-/// Returns a strict book's chapter and its one note, which must be an error without a collector.
+/// Returns a lenient book's chapter and its one warning, which must be an error without a collector.
 pub fn noted(chapter: &str) -> (String, String) {
     let (notes, count) = (RefCell::default(), Cell::new(0));
-    let book = OutputTarget { notes: Some(&notes), figure_count: Some(&count), ..HTML };
+    let book = OutputTarget { warnings: Some(&notes), figure_count: Some(&count), ..HTML };
     let html = expand(chapter, book).expect(chapter);
     let [note] = <[_; 1]>::try_from(notes.take()).expect(chapter);
     assert_eq!(expand(chapter, HTML).expect_err(chapter)[0].line, note.line);
@@ -15,7 +15,7 @@ pub fn noted(chapter: &str) -> (String, String) {
 }
 
 fn fails(chapter: &str) -> bool {
-    expand(chapter, OutputTarget { notes: Some(&RefCell::default()), ..HTML }).is_err()
+    expand(chapter, OutputTarget { warnings: Some(&RefCell::default()), ..HTML }).is_err()
 }
 
 #[test]

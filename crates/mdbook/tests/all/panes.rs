@@ -32,7 +32,7 @@ fn a_label_that_is_cut_short_is_noted() {
     let notes_for = |text: &str| {
         let notes = RefCell::default();
         let chapter = block("modes?panes=summary", &format!("names = \"normal:{text}\""));
-        expand(&chapter, OutputTarget { notes: Some(&notes), ..HTML }).expect("a figure");
+        expand(&chapter, OutputTarget { hints: Some(&notes), ..HTML }).expect("a figure");
         notes.take().into_iter().map(|note| note.message).collect::<String>()
     };
     assert_eq!(notes_for("Target"), "");

@@ -13,11 +13,12 @@ const RECORDS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/compatib
 const MARKUP: [&str; 6] =
     ["<bivalent-figure ", " bare=", " observer=", " data-highlight=", " data-set=", ";scenario="];
 
-/// The chapter's settings without the strict options, with which reworded texts would fail.
+/// The chapter's settings. It is not strict, because its claims quote texts that have been reworded.
 const SETTINGS: &str = "[preprocessor.bivalent]
 base = 'https://example.org/bivalent'
 number-figures = true
-site-links = true";
+site-links = true
+strict = false";
 
 fn recorded_book(folder: &str) -> Book {
     let mut book = Book::new();

@@ -36,9 +36,7 @@ impl HostPage for Page {
 
 #[test]
 fn a_scenario_gives_the_figure_of_its_link_in_every_output() {
-    let link = scenario::compile(&[LINK, STATEMENTS].join("\n"), catalogue::ENTRIES)
-        .expect("a scenario")
-        .link;
+    let link = link_with_text(STATEMENTS);
     for book in [HTML, PAPER, OutputTarget { page: Some(&Page), ..HTML }] {
         for language in [None, Some("zh-Hans")] {
             let figure = |lines| expand_in(language, &chapter(lines), book).expect("a figure");
@@ -100,10 +98,12 @@ fn a_false_expectation_fails_the_build() {
 }
 
 #[test]
-fn a_variant_keeps_the_compiled_times() {
+fn without_perform_a_variant_keeps_the_compiled_times() {
     // Compiled at 100 ms, the read would wait for the update, and would not be stale.
     let claim = "expect = \"with lat=100ms: linearizable: violated\"";
-    html(&[LINK, "Alice writes 1 at A", "Bob reads at B", "expect Bob reads 1", claim]);
+    let statements = "Alice writes 1 at A\nBob reads at B\nexpect Bob reads 1";
+    html(&[LINK, statements, "perform = false", claim]);
+    assert!(error(&[LINK, statements, claim]).is_false_claim);
 }
 
 /// Returns the link of [`LINK`] with statements, as `bivalent scenario` prints it.
@@ -114,9 +114,31 @@ fn link_with_text(statements: &str) -> String {
 }
 
 #[test]
-fn only_a_block_with_perform_carries_its_text() {
-    let (plain, pasted) = (html(&[LINK, STATEMENTS]), link_with_text(STATEMENTS));
-    assert!(!plain.contains(";scenario=") && plain == html(&[LINK, STATEMENTS, "perform = false"]));
+fn a_scenario_is_performed_by_default_if_a_reader_can_change_its_run() {
+    for (words, options, is_performed) in [
+        ("", "", true),
+        ("", "bare\nparams = lat", true),
+        ("", "bare\ncontrols", true),
+        ("[Slow](fig:?lat=500ms)", "bare", true),
+        ("[Slow](fig:?lat=500ms#lag)", "bare\nlabel = lag", true),
+        ("", "bare", false),
+        ("", "params = none", false),
+        ("", "perform = false", false),
+        ("[Bob](fig:n:c2)", "bare", false),
+        ("[Slow](fig:?lat=500ms)\n```bivalent\ncap?len=1s\n```", "bare", false),
+    ] {
+        let text = format!("{words}\n{}", chapter(&[LINK, STATEMENTS, options]));
+        assert_eq!(
+            expand(&text, HTML).expect(&text).contains(";scenario="),
+            is_performed,
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn a_block_with_perform_carries_its_text() {
+    let pasted = link_with_text(STATEMENTS);
     let performed = html(&[LINK, "perform", "# Lag", STATEMENTS]);
     assert!(performed.contains(&format!(" src=\"{}\">", pasted.replace('&', "&amp;"))));
     assert!(performed == html(&[&pasted]) && performed == html(&[&pasted, "perform"]));
@@ -131,7 +153,7 @@ fn a_variant_of_a_link_with_a_text_is_performed_in_both_runs() {
                   expect = with lat=500ms&ev=ic1-1@0.1,ic2-0@0.2: linearizable: violated";
     html(&[LINK, statements, "perform", claims]);
     html(&[&link_with_text(statements), claims]);
-    assert!(error(&[LINK, statements, claims]).is_false_claim);
+    assert!(error(&[LINK, statements, "perform = false", claims]).is_false_claim);
     for (setting, part) in [("lat=slow", "lat"), ("colour=red", "colour")] {
         let claim = format!("expect = with {setting}: linearizable: holds");
         assert!(error(&[LINK, statements, "perform", &claim]).message.contains(part));
@@ -187,6 +209,7 @@ fn a_switch_of_the_book_applies_to_each_block_that_it_affects_and_that_does_not_
     for (lines, own) in [
         ([LINK, STATEMENTS, ""], "perform\nlive-caption\nno-chart"),
         ([LINK, STATEMENTS, off], ""),
+        ([LINK, STATEMENTS, "bare"], "perform"),
         (["cap?len=1s", "bare", ""], ""),
         (["cap?len=1s", "bare", "caption = Five"], "live-caption"),
     ] {
@@ -198,8 +221,8 @@ fn a_switch_of_the_book_applies_to_each_block_that_it_affects_and_that_does_not_
 }
 
 #[test]
-fn message_numbers_give_a_warning_only_if_a_reader_can_change_the_run() {
-    let lossy = "lose the next update from A to B\nAlice writes 1 at A";
+fn without_perform_message_numbers_are_a_mistake_if_a_reader_can_change_the_run() {
+    let lossy = "lose the next update from A to B\nAlice writes 1 at A\nperform = false";
     for options in ["", "bare\nparams = lat", "bare\nactions = heal", "bare\ncontrols"] {
         let (_, note) = noted(&chapter(&[LINK, lossy, options]));
         assert!(note.starts_with("5: ") && note.contains("numbers"), "{note}");
@@ -211,7 +234,7 @@ fn message_numbers_give_a_warning_only_if_a_reader_can_change_the_run() {
 }
 
 #[test]
-fn a_character_that_could_be_misread_only_warns_in_a_strict_book() {
+fn a_character_that_could_be_misread_is_a_likely_mistake() {
     let hidden = "Al writes 1 to cart\nBo reads cart\u{200b}";
     for (lines, start, character) in [
         ([LINK, hidden, "expect Bo reads 1"], "6: ", "U+200B"),
@@ -225,12 +248,9 @@ fn a_character_that_could_be_misread_only_warns_in_a_strict_book() {
 }
 
 #[test]
-fn more_servers_than_copies_fail_no_book() {
-    let hints = std::cell::RefCell::default();
-    let book = OutputTarget { warnings: None, notes: None, hints: Some(&hints), ..HTML };
-    expand(&chapter(&["cap?n=5", "Al writes 1"]), book).expect("a figure");
-    let hints = hints.into_inner();
-    assert!(matches!(&hints[..], [hint] if hint.message.ends_with("Try: cap?n=5&copies=5")));
+fn more_servers_than_copies_are_a_likely_mistake() {
+    let (_, note) = noted(&chapter(&["cap?n=5", "Al writes 1"]));
+    assert!(note.ends_with("Try: cap?n=5&copies=5"), "{note}");
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The setting `copy-from`, through the preprocessor's program and with a small imitation of a site.
 
 mod portable;
+mod strict;
 
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

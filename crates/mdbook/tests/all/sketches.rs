@@ -16,7 +16,6 @@ pub const HTML: OutputTarget<'static> = OutputTarget {
     page: None,
     warnings: None,
     highlight_warnings: None,
-    notes: None,
     hints: None,
     chapter_number: 1,
     definition_lists: true,

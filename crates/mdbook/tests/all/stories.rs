@@ -19,7 +19,6 @@ fn strict_book(html: bool) -> OutputTarget<'static> {
         page: None,
         warnings: None,
         highlight_warnings: None,
-        notes: None,
         hints: None,
         chapter_number: 1,
         definition_lists: true,

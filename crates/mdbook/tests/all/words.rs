@@ -97,7 +97,7 @@ fn without_a_live_figure_a_blue_word_for_a_decision_gets_a_note() {
     let chapter = "[1](fig:value:1 \"new\") [0](fig:value:0 \"new\") [0](fig:value:0 \"old\")\n\n\
                    ```bivalent\nflp-triangle?give=safe&same=on\nbare\n```\n";
     let notes = RefCell::default();
-    expand(chapter, OutputTarget { notes: Some(&notes), ..PAPER }).expect("a book");
+    expand(chapter, OutputTarget { warnings: Some(&notes), ..PAPER }).expect("a book");
     let looks: Vec<_> =
         notes.take().iter().map(|it| it.message.rsplit(' ').next().unwrap().to_owned()).collect();
     assert_eq!(looks, ["decided-1", "decided-0"]);

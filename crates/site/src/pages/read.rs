@@ -174,7 +174,6 @@ pub fn files(site: &Site<'_>, selection: Selection<'_>) -> Result<Vec<(String, S
         // Without a list to collect them in, warnings are errors.
         warnings: None,
         highlight_warnings: None,
-        notes: None,
         hints: None,
     };
     let (mut html, mut ids) = (String::new(), BTreeSet::new());

@@ -32,7 +32,6 @@ const TARGET: OutputTarget<'static> = OutputTarget {
     page: Some(&PlainPage),
     warnings: None,
     highlight_warnings: None,
-    notes: None,
     hints: None,
     // The chapter turns on all of them, and `perform` decides what a move does.
     switches: &mdbook_bivalent::BOOK_SWITCHES,

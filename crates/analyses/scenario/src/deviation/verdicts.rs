@@ -7,7 +7,7 @@ use i18n::tr;
 /// Returns the sentences about a verdict that lacked the `expected` status at its line. `last` is
 /// that verdict at the end of the run, which is the one that the picture shows.
 pub fn describe(last: &Verdict, expected: &str) -> String {
-    let (check, is_tested) = (&last.label, !last.waiting && last.status != VerdictStatus::Unknown);
+    let (check, is_tested) = (&last.label, last.status != VerdictStatus::Unknown);
     let holds = last.status == VerdictStatus::Holds;
     let fact = match (is_tested, last.id) {
         (true, id) => tested(id).map(|[held, violated]| if holds { held } else { violated }),
@@ -22,7 +22,7 @@ pub fn describe(last: &Verdict, expected: &str) -> String {
         None if is_tested => tr!("The run has the result \"{check}\"."),
         None => tr!("Now the check \"{check}\" has no result."),
     };
-    sentences(&fact, if claim::status(last) == expected { only_later() } else { "" })
+    sentences(&fact, if claim::has_status(last, expected) { only_later() } else { "" })
 }
 
 /// Returns the sentences for a verdict that holds, and for one that is violated.

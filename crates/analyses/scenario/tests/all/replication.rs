@@ -7,14 +7,14 @@ const ONE_CRASH: &str =
     "C crashes; Alice writes 2 at A; until Alice is done; expect available: holds";
 
 #[test]
-fn more_servers_than_copies_give_a_hint_whose_line_makes_the_run_that_was_meant() {
+fn more_servers_than_copies_give_a_warning_whose_line_makes_the_run_that_was_meant() {
     let no_overlap = "partition A B | C D E; Alice writes 2 at A; Bob reads at D; \
         until Bob is done; expect Bob reads 1";
     for (line, statements) in [(FIVE, ONE_CRASH), (&FIVE.replace("=3&", "=2&"), no_overlap)] {
         let written = compiled(&format!("# Quorums; {line}; {statements}"));
         assert!(!written.link.contains("copies") && written.unmet().count() == 1);
         let [warning] = &written.warnings[..] else { panic!("{:?}", written.warnings) };
-        assert!(warning.line == 2 && warning.is_hint);
+        assert_eq!(warning.line, 2);
         assert!(warning.message.starts_with("Only 3 of the 5 servers"), "{}", warning.message);
         let corrected = warning.suggestion.as_deref().expect("a corrected line");
         assert_eq!(met(&format!("{corrected}; {statements}")).warnings, []);

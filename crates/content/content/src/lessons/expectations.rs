@@ -1,7 +1,7 @@
 //! The results that a caption relies on, and the comparison of those results with a run.
 //!
 //! An expectation is about a fact or about wording. A fact is the same in every release. Wording
-//! may change, so a caller may treat a difference in wording as a warning.
+//! may change, so an author may turn off the strict check, which makes a difference a warning.
 //!
 //! A run reports verdicts (checked properties, such as linearizability), metrics, and one overall
 //! result, its headline. The tone classifies that result. A verdict is `waiting` until the run has
@@ -93,8 +93,8 @@ impl Observed<'_> {
 pub struct Unmet {
     /// The expected and the actual result.
     pub message: String,
-    /// True if only a strict caller should fail, because no fact is known to contradict the
-    /// expectation. A difference in wording is such a case.
+    /// True if the story can still be shown, so that only a strict check fails. A difference in
+    /// wording is such a case.
     pub is_warning: bool,
 }
 
@@ -150,13 +150,7 @@ impl Expectations {
         let Observed { figure, log, .. } = observed;
         let label_when_holding = |id: &str| verdict::label_when_holding(figure, id);
         let mut unmet = self.unmet_except_events(&figure.report(), log, &label_when_holding);
-        // Finding the events replays the run, so skip that unless an event is expected.
-        if !self.event.is_empty() {
-            let events = event::between(figure, observed.since);
-            unmet.extend(
-                self.event.iter().filter_map(|it| event::failure(it, &events)).map(Unmet::from),
-            );
-        }
+        unmet.extend(event::unmet(&self.event, figure, observed.since));
         unmet
     }
 
@@ -244,6 +238,7 @@ mod tests {
     fn true_expectations_pass() {
         for text in [
             "verdict = { live = 'holds', safe = 'waiting' }",
+            "verdict.safe = 'unknown'",
             "verdict.live = 'all decided'",
             "metric.stale = '3'",
             "tone = 'waiting'",
@@ -258,6 +253,8 @@ mod tests {
         for (text, is_warning) in [
             ("verdict.live = 'violated'", false),
             ("verdict.safe = 'holds'", false),
+            ("verdict.live = 'unknown'", false),
+            ("verdict.safe = 'no conflict'", true),
             ("verdict.other = 'holds'", false),
             ("metric.stale = '4'", false),
             ("metric.other = '3'", false),

@@ -1,6 +1,7 @@
 //! A book with `copy-from` on another machine, with another release, or after an interruption.
 
 use super::{Book, COPY, MANIFEST, RELEASE, SCENARIO, element};
+use serde_json::json;
 use std::collections::BTreeMap;
 use std::fs;
 
@@ -21,6 +22,17 @@ impl Book {
             book.write(&format!("{COPY}/{path}"), &text.replace('\n', line_ending));
         }
         book
+    }
+
+    /// Builds the HTML book with `strict = false`. By default, the build must fail and write nothing,
+    /// because it has only figures of `release`.
+    fn build_leniently(&self, chapter: &str, release: &str) -> String {
+        let files = self.files();
+        let error = self.build(chapter).expect_err("figures of another release");
+        assert!(error.contains(&format!("(release {release}) may contradict")), "{error}");
+        assert_eq!(self.files(), files);
+        let [_, log] = self.run("html", &json!({ "strict": false }), chapter).expect("a book");
+        log
     }
 
     fn remove_site(&self) {
@@ -59,7 +71,7 @@ fn the_copy_of_0_8_0_outlasts_a_site_of_another_release() {
         let book = Book::with_copy("kept", COPY_0_8_0, line_ending);
         book.catalogue(release, 250);
         let files = book.files();
-        let log = book.build(&element("src=cap")).expect("a book");
+        let log = book.build_leniently(&element("src=cap"), "0.8.0");
         assert!(log.contains(&format!("is release {release}, but this command")), "{log}");
         assert!(log.contains("the book keeps its copy of release 0.8.0"), "{log}");
         // This program cannot know the files of either release.
@@ -69,13 +81,22 @@ fn the_copy_of_0_8_0_outlasts_a_site_of_another_release() {
 }
 
 #[test]
-fn a_site_of_an_earlier_release_is_copied_if_the_copy_is_not_sufficient() {
+fn a_lenient_book_copies_a_site_of_an_earlier_release_if_its_copy_is_not_sufficient() {
     for book in [Book::new("ignored-copy"), Book::with_copy("new-figure", COPY_0_8_0, "\n")] {
         book.catalogue("0.8.0", 250);
-        let log = book.build(&element("src=hol")).expect("a book");
+        let log = book.build_leniently(&element("src=hol"), "0.8.0");
         assert!(log.contains("the book gets a copy of release 0.8.0"), "{log}");
         assert!(book.files().contains_key("@modules/hol_bg.wasm"));
     }
+}
+
+#[test]
+fn a_copy_of_this_release_outlasts_a_site_of_another_release() {
+    let book = Book::new("outdated-site");
+    book.build(&element("src=cap")).expect("a book");
+    book.catalogue("0.8.0", 250);
+    let log = book.build(&element("src=cap")).expect("a book");
+    assert!(log.contains(&format!("the book keeps its copy of release {RELEASE}")), "{log}");
 }
 
 #[test]
@@ -126,7 +147,7 @@ fn the_copy_of_0_9_0_is_kept_without_a_site_and_updated_with_one() {
     kept.remove_site();
     let files = kept.files();
     assert!(files.contains_key(".gitattributes") && files.contains_key("@modules/all_bg.wasm"));
-    let log = kept.build(&chapter).expect("a book");
+    let log = kept.build_leniently(&chapter, "0.9.0");
     assert!(log.contains("the book keeps its copy of release 0.9.0"), "{log}");
     assert_eq!(kept.files(), files);
 

@@ -20,8 +20,7 @@ pub fn unmet(metric: &Metric, expected: &str) -> Option<Unmet> {
                     if operator == ">" { amount.get() > bound } else { amount.get() < bound }
                 })
             };
-            // Version 0.2.0 compared a bound with the rounded value that the figure displays. A
-            // bound that only this value meets is therefore a warning, not an error.
+            // If only the rounded value meets the bound, the caption still agrees with the picture.
             (meets(metric.amount), meets(metric.rounded))
         }
         _ => {

@@ -1,11 +1,11 @@
 //! Expected verdicts.
 //!
 //! An author expects either a status, which is a fact, or the verdict's label, which is wording. A
-//! text that is neither may be the label of an earlier release, so it is only a warning. However,
-//! a text that clearly means another status than the run has is a false fact.
+//! text that is neither may be the label of an earlier release, so only a strict check fails.
+//! However, a text that clearly means another status than the run has is a false fact.
 
 use super::Unmet;
-use figure::claim::{STATUSES, status};
+use figure::claim::{STATUSES, has_status, status};
 use figure::{Figure, Verdict};
 
 const HOLDS: &str = "holds";
@@ -43,7 +43,7 @@ pub fn unmet(
 ) -> Option<Unmet> {
     let Verdict { id, label, .. } = verdict;
     let found = status(verdict);
-    if [found, label].contains(&expected) {
+    if has_status(verdict, expected) || (expected == label && !verdict.waiting) {
         return None;
     }
     let message = format!("verdict {id}: expected {expected}, found {found} ({label})");
@@ -53,7 +53,12 @@ pub fn unmet(
     let is_label = text == words(label);
     let meant = if is_label { None } else { status_of_word(&text).or_else(from_label) };
     Some(match meant {
-        Some(meant) if meant != found => Unmet::from(message),
+        Some(meant) if !has_status(verdict, meant) => Unmet::from(message),
+        // An untested verdict has the label of one that holds, which proves nothing.
+        None if is_label && verdict.waiting => Unmet {
+            message: format!("{message}. Choose a run that tests the property, or expect waiting"),
+            is_warning: true,
+        },
         Some(_) => Unmet { message: format!("{message}. Write {found:?}"), is_warning: true },
         None => Unmet::wording(&message, &format!("one of {}", STATUSES.join(", "))),
     })
