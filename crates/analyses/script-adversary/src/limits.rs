@@ -11,6 +11,14 @@ pub const CALL_DEPTH: usize = 12;
 pub const EXPRESSION_DEPTH: usize = 48;
 /// The items of one array or map with everything inside it, and the bytes of all its texts.
 pub const ITEMS: usize = 1_000;
+/// The number of bytes of a text or a key that count as one more item.
+pub const BYTES_PER_ITEM: usize = 16;
+/// The bytes of all keys inside one array or map. The keys of a valid state have fewer.
+pub const KEY_BYTES: usize = ITEMS * BYTES_PER_ITEM;
+/// The items in all variables of a handler and of the functions that it is calling.
+pub const MEMORY_ITEMS: usize = 100_000;
+/// The values that the unfinished expressions of one function hold, such as a call's arguments.
+pub const OPERANDS: usize = 24;
 /// The depth of nested arrays and maps in a state or a message.
 pub const VALUE_DEPTH: usize = 16;
 /// The depth of nested arrays and maps in a variable.

@@ -4,7 +4,8 @@
 //! script defines for one kind of event. It sees its node's state as `this`.
 //!
 //! Some functions of Rhai's library evade its limits, so `collections` and `sizes` replace them.
-//! The test `library.rs` names the version of Rhai whose functions were checked.
+//! The test `library.rs` names the version of Rhai whose functions were checked. Rhai limits only
+//! single values, so `memory` limits their total.
 //!
 //! `paste` repairs copied code. `handlers` and `warnings` check the script's `outline`, which is
 //! built from its `tokens`. `messages` words the interpreter's errors, with advice from `habits`
@@ -16,6 +17,7 @@ mod collections;
 mod errors;
 mod habits;
 mod handlers;
+mod memory;
 mod messages;
 mod meter;
 mod names;
@@ -35,6 +37,7 @@ use crate::value::Value;
 use calls::Context;
 use challenge_format::SystemModel;
 use i18n::tr;
+use memory::Memory;
 use outline::Outline;
 use rhai::packages::{
     BasicArrayPackage, BasicMapPackage, BasicMathPackage, CorePackage, LogicPackage,
@@ -74,15 +77,18 @@ pub struct Script {
     /// The running handler's node and effects, shared with the functions that a script calls.
     context: Rc<RefCell<Context>>,
     meter: Rc<Meter>,
+    memory: Rc<Memory>,
 }
 
 impl Script {
     /// Compiles a script.
     pub fn compile(source: &str, model: SystemModel, meter: Meter) -> Result<Self, ScriptError> {
         let (context, meter) = (Rc::default(), Rc::new(meter));
-        let engine = engine(&context, &meter, model);
+        let mut engine = engine(&context, &meter, model);
+        let memory = Memory::watch(&mut engine, &meter);
         let (source, ast) = parse(&engine, source)?;
-        Ok(Self { source, engine, ast, context, meter })
+        memory::check_source(&Outline::of(&source))?;
+        Ok(Self { source, engine, ast, context, meter, memory })
     }
 
     /// Checks the names and the parameters of the handlers.
@@ -124,6 +130,7 @@ impl Script {
             return Ok((state.clone(), Vec::new()));
         }
         self.meter.start_handler();
+        self.memory.start_handler();
         let mut this = state.to_dynamic();
         let options = CallFnOptions::new().eval_ast(false).bind_this_ptr(&mut this);
         let scope = &mut Scope::new();
@@ -163,7 +170,7 @@ fn engine(context: &Rc<RefCell<Context>>, meter: &Rc<Meter>, model: SystemModel)
     engine.on_progress(move |count| (!shared.record(count)).then_some(Dynamic::UNIT));
     calls::register(&mut engine, context, model);
     collections::register(&mut engine, meter);
-    sizes::register(&mut engine, meter);
+    sizes::register(&mut engine);
 
     // Rhai evaluates JSON as an expression, with a new count of operations and of nested calls.
     // Without functions, that expression can neither loop nor recurse.

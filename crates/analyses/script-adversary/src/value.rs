@@ -1,6 +1,6 @@
 //! The states and messages of a script, in a form that can be compared and hashed.
 
-use crate::limits;
+use crate::limits::{self, BYTES_PER_ITEM};
 use i18n::{tr, translate};
 use machine::stable_hash;
 use rhai::Dynamic;
@@ -9,9 +9,6 @@ use std::fmt::{self, Display, Formatter};
 
 /// The fields whose value names the kind of a message.
 const KIND_FIELDS: [&str; 2] = ["type", "kind"];
-
-/// The number of bytes of a text or a field name that count as one more item.
-const BYTES_PER_ITEM: usize = 16;
 
 /// The largest number that a pattern keeps as it is. Proposals and most phases are no larger.
 const SMALL_MAX: i64 = 2;

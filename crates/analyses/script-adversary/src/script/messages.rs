@@ -86,6 +86,15 @@ pub fn from_call_error(error: &EvalAltResult, function_line: u32, source: &str) 
             "Arrays and maps are nested beyond the limit of {limit} levels.",
             limit = limits::VARIABLE_DEPTH
         ),
+        EvalAltResult::ErrorDataTooLarge(subject, _) if subject == sizes::KEYS => tr!(
+            "The keys inside one array or map have grown beyond the limit of {limit} bytes.",
+            limit = limits::KEY_BYTES
+        ),
+        EvalAltResult::ErrorDataTooLarge(subject, _) if subject == sizes::MEMORY => tr!(
+            "The variables of one handler exceed the limit of {limit} items. Each variable and \
+             each argument is a copy of its value.",
+            limit = limits::MEMORY_ITEMS
+        ),
         EvalAltResult::ErrorDataTooLarge(..) => {
             tr!(
                 "An array or map has grown beyond the limit of {limit} items.",

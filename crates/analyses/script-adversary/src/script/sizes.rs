@@ -1,30 +1,28 @@
 //! Enforces the limits on the size of values where Rhai does not.
 //!
-//! Rhai checks a function's result only after it has allocated that result, and it never checks
-//! the container in an assignment such as `table[key] = list`.
+//! Rhai checks a function's result only after it has allocated that result. It never checks the
+//! container in an assignment such as `table[key] = list`, and it does not count a map's keys.
 
 use super::Outcome;
-use super::meter::Meter;
 use crate::limits;
 use i18n::tr;
 use rhai::{
     Array, Dynamic, Engine, EvalAltResult, FuncRegistration, ImmutableString, Map,
     NativeCallContext, Position,
 };
-use std::rc::Rc;
 
 /// The subject of a size error about texts. Rhai's own errors use the same words.
 pub const TEXT: &str = "Length of string";
 /// The subject of a size error about nesting.
 pub const NESTING: &str = "Nesting";
+/// The subject of a size error about the keys of maps.
+pub const KEYS: &str = "Keys";
+/// The subject of a size error about all variables together.
+pub const MEMORY: &str = "Memory";
 const ITEMS: &str = "Items";
 
-/// The operations of a handler before its variables are checked. Few operations cannot build a
-/// dangerous value, and most handlers never pay for the check.
-const UNCHECKED_OPERATIONS: u64 = 200;
-
-/// Replaces `pad`, `replace` and `to_debug`, and checks each variable when a handler uses it.
-pub fn register(engine: &mut Engine, meter: &Rc<Meter>) {
+/// Replaces `pad`, `replace` and `to_debug`.
+pub fn register(engine: &mut Engine) {
     let mutating = |name| FuncRegistration::new(name).with_purity(false);
     mutating("pad").register_into_engine(engine, pad_array);
     mutating("pad").register_into_engine(engine, pad_text);
@@ -44,20 +42,10 @@ pub fn register(engine: &mut Engine, meter: &Rc<Meter>) {
         let fields = fields.iter_mut().map(field).collect::<Outcome<Vec<_>>>();
         fields.map(|fields| format!("#{{{}}}", fields.join(", ")))
     });
-
-    let meter = Rc::clone(meter);
-    #[expect(deprecated, reason = "Rhai marks this function as unstable, not as obsolete")]
-    engine.on_var(move |name, _, context| {
-        if meter.in_handler() > UNCHECKED_OPERATIONS {
-            for value in context.scope().get(name).into_iter().chain(context.this_ptr()) {
-                Size::default().add(value, 0)?;
-            }
-        }
-        Ok(None)
-    });
 }
 
-fn ensure_at_most(size: usize, limit: usize, subject: &str) -> Outcome<()> {
+/// Fails with an error that `try` cannot catch if a size exceeds its limit.
+pub fn ensure_at_most(size: usize, limit: usize, subject: &str) -> Outcome<()> {
     if size > limit {
         return Err(EvalAltResult::ErrorDataTooLarge(subject.to_owned(), Position::NONE).into());
     }
@@ -66,12 +54,25 @@ fn ensure_at_most(size: usize, limit: usize, subject: &str) -> Outcome<()> {
 
 /// The size of a value. As in Rhai, the items of arrays and the fields of maps count separately.
 #[derive(Default)]
-struct Size {
+pub struct Size {
     items: usize,
     fields: usize,
+    key_bytes: usize,
+    text_bytes: usize,
 }
 
 impl Size {
+    /// Measures a value. Fails if it exceeds a limit.
+    pub fn of(value: &Dynamic) -> Outcome<Self> {
+        let mut size = Self::default();
+        size.add(value, 0).map(|()| size)
+    }
+
+    /// Returns the number of items, counted as in a state.
+    pub fn total(&self) -> usize {
+        1 + self.items + self.fields + (self.key_bytes + self.text_bytes) / limits::BYTES_PER_ITEM
+    }
+
     /// Adds a value at a depth of nesting. Fails as soon as a limit is exceeded.
     fn add(&mut self, value: &Dynamic, depth: usize) -> Outcome<()> {
         ensure_at_most(depth, limits::VARIABLE_DEPTH, NESTING)?;
@@ -82,9 +83,14 @@ impl Size {
         } else if let Ok(fields) = value.as_map_ref() {
             self.fields += fields.len();
             ensure_at_most(self.fields, limits::ITEMS, ITEMS)?;
-            fields.values().try_for_each(|field| self.add(field, depth + 1))
+            fields.iter().try_for_each(|(key, field)| {
+                self.key_bytes += key.len();
+                ensure_at_most(self.key_bytes, limits::KEY_BYTES, KEYS)?;
+                self.add(field, depth + 1)
+            })
         } else {
             let bytes = value.as_immutable_string_ref().map_or(0, |text| text.len());
+            self.text_bytes += bytes;
             ensure_at_most(bytes, limits::ITEMS, TEXT)
         }
     }
@@ -112,7 +118,7 @@ fn pad_array(
     if length > items.len() {
         ensure_at_most(length, limits::ITEMS, ITEMS)?;
         context.engine().ensure_data_size_within_limits(&item)?;
-        let mut size = Size { items: length, fields: 0 };
+        let mut size = Size { items: length, ..Size::default() };
         (items.len()..length).try_for_each(|_| size.add(&item, 0))?;
         items.resize(length, item);
     }

@@ -202,6 +202,7 @@ fn no_value_grows_beyond_the_limits() {
         "let a = []; for i in 0..143 { a.push(\"prepare\"); }",
         "let s = \"a\"; s.pad(1001, \"a\")",
         "let s = \"a\"; s.pad(999, \"a\"); s.replace(\"\", s)",
+        "let s = \"a\"; s.pad(999, \"a\"); s.replace('a', s)",
         "let s = \"a\"; for i in 0..600 { s[0..0] = \"ab\"; }",
     ];
     assert_errors(texts, 1, "limit of 1000 bytes");
@@ -211,6 +212,56 @@ fn no_value_grows_beyond_the_limits() {
     assert_errors(["let s = \"a\"; s.pad(5, \"\")"], 2, "empty text");
     // Rhai's own `parse_json` calls functions, each time with new limits.
     assert_errors(["parse_json(`{\"a\": parse_json(\"{}\")}`)"], 2, "No function");
+}
+
+#[test]
+fn the_keys_of_a_map_count() {
+    let keys = |count, length| {
+        format!(
+            "let k = \"\"; k.pad({length}, 'x'); let m = #{{}}; for i in 0..{count} {{ m[k + i] = 0; }}"
+        )
+    };
+    assert_errors([keys(500, 990).as_str()], 1, "limit of 16000 bytes");
+    // This is the largest map that a state can hold.
+    assert_eq!(run(&format!("{} this = m", keys(999, 12))), None);
+    assert_errors([format!("#{{ {}: 0 }}", "k".repeat(1001)).as_str()], 2, "A name exceeds");
+}
+
+#[test]
+fn the_variables_of_all_running_functions_share_one_limit() {
+    let error = |copied: &str, count: usize, depth: usize| {
+        let copies = format!("let v{{}} = {copied}; ");
+        let copies: String = (0..count).map(|it| copies.replace("{}", &it.to_string())).collect();
+        let script = format!(
+            "fn start() {{ this = []; this.pad(900, 0); this.f(this, {depth}); this = 0; }}
+             fn f(a, depth) {{ {copies} if depth > 1 {{ this.f(a, depth - 1); }} }}"
+        );
+        let attack = Attack::new(challenge("register"), &script);
+        attack.map_or_else(Some, |attack| attack.finish().0.error).map(|it| it.message)
+    };
+    for (copied, count, depth) in [("a", 300, 1), ("this", 300, 1), ("a", 30, 9)] {
+        let message = error(copied, count, depth).expect("too many copies");
+        assert!(message.contains("limit of 100000 items"), "{message}");
+    }
+    assert_eq!(error("a", 8, 9), None);
+    // A copy that no longer exists does not count.
+    assert_eq!(run("let a = []; a.pad(900, 0); for i in 0..900 { let b = a; }"), None);
+}
+
+#[test]
+fn an_expression_holds_a_limited_number_of_values() {
+    let arguments = |count| vec!["this"; count].join(", ");
+    let eight = arguments(8);
+    let cases = [
+        format!("f({})", arguments(24)),
+        format!("f({eight}, f({eight}, f({eight})))"),
+        format!("this.f({eight}).f({eight}).f({eight})"),
+    ];
+    assert_errors(cases.iter().map(String::as_str), 2, "limit of 24 arguments");
+    // These values are not held at the same time.
+    let branches = "if a[0].to_string().len() == add(1, 2) { } else { } ".repeat(40);
+    let items = "add(a[0].abs(), 1), ".repeat(40);
+    assert_eq!(run(&format!("let a = [1]; {branches} let b = [{items}]")), None);
 }
 
 #[test]
