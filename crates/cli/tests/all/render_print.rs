@@ -89,6 +89,9 @@ fn the_default_svg_is_light_for_a_renderer_without_custom_properties() {
     let (_, query) = auto.split_once("@media (prefers-color-scheme:dark){").expect("a query");
     let (query, by_fragment) = query.split_once("}}@media screen{").expect("the rules of #dark");
     let (by_fragment, _) = by_fragment.split_once("}}</style>").expect("they come last");
+    // LibreOffice ignores a media query, and skips only the rules with a pseudo-class.
+    assert!(query.split('}').all(|rule| rule.starts_with(".bv-auto:not(:target) ")), "{query}");
+    let query = query.replace(":not(:target)", "");
     assert_eq!(by_fragment, query.replace(".bv-auto ", ".bv-auto:target "));
     assert!(query.split('}').all(|rule| dark.contains(rule)), "{query}");
 }

@@ -112,7 +112,9 @@ impl StyleSheet {
         }
         // WebKit does not pass a page's colour scheme to its images, so the fragment `#dark`, which
         // names the root, also selects the dark colours.
-        for (media, state) in [("(prefers-color-scheme:dark)", ""), ("screen", ":target")] {
+        // LibreOffice applies the rules inside any media query, but skips those with a pseudo-class.
+        let cases = [("(prefers-color-scheme:dark)", ":not(:target)"), ("screen", ":target")];
+        for (media, state) in cases {
             out.extend(["@media ", media, "{"]);
             for rule in self.rules.iter().filter(|rule| !rule.dark.is_empty()) {
                 out.extend([".", root, state, " .", &rule.class, "{", &rule.dark, "}"]);
