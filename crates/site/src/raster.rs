@@ -20,6 +20,9 @@ const LOOP_FOREVER: u32 = 0;
 
 const MS_PER_SECOND: u16 = 1_000;
 
+/// CSS defines 96 pixels as one inch.
+const CSS_PIXELS_PER_METRE: f32 = 96.0 / 0.0254;
+
 /// A GIF measures delays in ticks of a hundredth of a second.
 const MS_PER_GIF_TICK: u32 = 10;
 
@@ -94,13 +97,14 @@ impl Rasterizer {
     }
 
     /// Renders `svg` with `scale` pixels per CSS pixel, and stores `description` in the metadata.
+    /// The file states its density, so that its size on paper does not depend on `scale`.
     ///
     /// # Errors
     /// Fails if `svg` is invalid or the image is too large to allocate.
     pub fn png(&mut self, svg: &str, scale: f32, description: &str) -> Result<Vec<u8>> {
         let pixmap = self.rasterize(svg, scale)?;
         let mut file = Vec::new();
-        let mut writer = png_encoder(&mut file, &pixmap, description)?.write_header()?;
+        let mut writer = png_encoder(&mut file, &pixmap, scale, description)?.write_header()?;
         writer.write_image_data(&pixmap.take_demultiplied())?;
         writer.finish()?;
         Ok(file)
@@ -114,7 +118,8 @@ impl Rasterizer {
         let Animation { frames, scale, description, .. } = *animation;
         let first = frames.first().context("an animation needs a picture")?;
         let mut file = Vec::new();
-        let mut encoder = png_encoder(&mut file, &self.rasterize(&first.svg, scale)?, description)?;
+        let first = self.rasterize(&first.svg, scale)?;
+        let mut encoder = png_encoder(&mut file, &first, scale, description)?;
         encoder.set_animated(frames.len() as u32, LOOP_FOREVER)?;
         let mut writer = encoder.write_header()?;
         for frame in frames {
@@ -188,10 +193,14 @@ impl Rasterizer {
 fn png_encoder<'a>(
     file: &'a mut Vec<u8>,
     first: &Pixmap,
+    scale: f32,
     description: &str,
 ) -> Result<png::Encoder<'static, &'a mut Vec<u8>>> {
     let mut encoder = png::Encoder::new(file, first.width(), first.height());
     encoder.set_color(png::ColorType::Rgba);
+    let density = (scale * CSS_PIXELS_PER_METRE).round() as u32;
+    let unit = png::Unit::Meter;
+    encoder.set_pixel_dims(Some(png::PixelDimensions { xppu: density, yppu: density, unit }));
     encoder.add_itxt_chunk("Description".to_owned(), description.to_owned())?;
     Ok(encoder)
 }

@@ -25,9 +25,11 @@ impl ScenarioText {
         Self { packed: compression::pack(&text), text }
     }
 
-    /// Reads the key's value.
+    /// Reads the key's value. A copy of a printed link has a space at each line break.
     pub(super) fn parse(value: &str) -> Result<Self, Warning> {
-        let (packed, text) = compression::unpack(value).ok_or_else(Self::damage_warning)?;
+        let joined: String = value.split_whitespace().collect();
+        let unpacked = compression::unpack(value).or_else(|| compression::unpack(&joined));
+        let (packed, text) = unpacked.ok_or_else(Self::damage_warning)?;
         Ok(Self { text, packed: packed.to_owned() })
     }
 

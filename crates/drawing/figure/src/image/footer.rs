@@ -148,20 +148,12 @@ pub struct PrintedLink {
 }
 
 impl PrintedLink {
-    /// Breaks `address` at any character, to fit an image of this size. If the size is exact, a
-    /// link that would crowd out the picture ends in an ellipsis.
+    /// Breaks `address` into lines, to fit an image of this size. If the size is exact, a link
+    /// that would crowd out the picture ends in an ellipsis.
     #[must_use]
     pub fn new(address: &str, (width, height): (f32, f32), is_size_exact: bool) -> Self {
         let width = width - 2.0 * MARGIN;
-        let mut lines = vec![String::new()];
-        for character in address.chars() {
-            let last = lines.len() - 1;
-            lines[last].push(character);
-            if text_width(&lines[last], LINK_TEXT.font) > width {
-                lines[last].pop();
-                lines.push(character.into());
-            }
-        }
+        let mut lines = break_link(address, &|line| text_width(line, LINK_TEXT.font) <= width);
         let room = if is_size_exact { (height * LINK_SHARE_MAX / LINE_HEIGHT) as usize } else { 0 };
         let reserved_lines = lines.len().min(room.max(LINK_LINES));
         if is_size_exact {
@@ -189,4 +181,41 @@ impl PrintedLink {
             scene.add_hit(Hit::new(Address(&self.address), tr!("Open this run"), area));
         }
     }
+}
+
+/// Breaks a link where a space does not change its run, because a PDF reader may copy each line
+/// break as a space. Lines end between keys. A key that is longer than a line breaks between its
+/// items. Only a free text or a scenario's text has an item that is longer than a line.
+fn break_link(address: &str, fits: &dyn Fn(&str) -> bool) -> Vec<String> {
+    let pieces = address.split_inclusive('&').flat_map(|key| {
+        let is_long = !fits(key);
+        key.split_inclusive(move |it| is_long && it == ',')
+    });
+    let (mut lines, mut line) = (Vec::new(), String::new());
+    for mut piece in pieces {
+        if !line.is_empty() && !fits(&[&line, piece].concat()) {
+            lines.push(std::mem::take(&mut line));
+        }
+        while !fits(piece)
+            && let Some(end) = breaks(piece).take_while(|end| fits(&piece[..*end])).last()
+        {
+            lines.push(piece[..end].to_owned());
+            piece = &piece[end..];
+        }
+        line.push_str(piece);
+    }
+    lines.push(line);
+    lines
+}
+
+/// Returns the positions at which a text can break. None is inside an escaped character, or after
+/// a hyphen, which a PDF reader would remove.
+fn breaks(text: &str) -> impl Iterator<Item = usize> {
+    text.char_indices().skip(1).map(|(offset, _)| offset).filter(|offset| {
+        let (before, after) = text.split_at(*offset);
+        let is_in_escape = before.bytes().rev().take(2).any(|it| it == b'%');
+        // The further bytes of a character in UTF-8 range from %80 to %BF.
+        let is_in_character = ["%8", "%9", "%A", "%B"].iter().any(|it| after.starts_with(it));
+        !is_in_escape && !is_in_character && !before.ends_with('-')
+    })
 }
