@@ -44,6 +44,7 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
+use std::{panic, thread};
 
 /// The exit status of a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -133,7 +134,18 @@ const STATUSES: &str = "\
 3  invalid input: the error message names the problem
 ";
 
+/// The stack size that Linux gives a main thread. Windows gives only 1 MB.
+const STACK_SIZE: usize = 8 << 20;
+
 fn main() -> ExitCode {
+    match thread::Builder::new().stack_size(STACK_SIZE).spawn(run_program) {
+        Ok(program) => program.join().unwrap_or_else(|payload| panic::resume_unwind(payload)),
+        // A system that refuses a further thread may still have a large enough stack.
+        Err(_) => run_program(),
+    }
+}
+
+fn run_program() -> ExitCode {
     let stdout = pipe::DiscardWhenClosed::new(io::stdout().lock());
     let mut out = terminal::Sanitized(BufWriter::new(stdout));
     let result = parse_and_run(&mut out).and_then(|status| {

@@ -24,6 +24,7 @@ mod mdbook;
 mod messages;
 mod panes;
 mod permalinks;
+mod printed;
 mod quorum;
 mod reference;
 mod released_stories;
@@ -38,6 +39,8 @@ mod serve;
 mod shrink;
 mod site;
 mod site_precomputed;
+#[cfg(unix)]
+mod stack;
 mod story;
 mod story_embed;
 mod story_files;
