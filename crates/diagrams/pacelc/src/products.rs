@@ -17,9 +17,11 @@ const CHIP_GAP: f32 = 4.0;
 const TEXT: TextStyle = TextStyle::new(13.0).middle();
 
 /// Returns the products to name. They make the leaf's choice, and if possible the other one too.
-fn named(card: &Card) -> &'static [Product] {
+/// Below a title that `has_class`, they must make both.
+fn named(card: &Card, has_class: bool) -> &'static [Product] {
     match (card.class, card.leaf.partitioned) {
         (PC_EL, true) => &[],
+        (PA_EC, true) if has_class => &[],
         // Their settings can make them PA/EC. Even then, their minority side is not available.
         (PA_EC, false) => &[Product::MongoDb, Product::Kafka],
         (PA_EL, false) => &[Product::Cassandra],
@@ -54,6 +56,8 @@ fn add_targets(product: Product, label: &str, rect: Rect, scene: &mut Scene) {
 /// the switches do not select, names only that. Beside a product, a card names its generic store.
 pub fn draw(card: &Card, room: Rect, is_centered: bool, settings: &Settings, scene: &mut Scene) {
     let style = if is_centered { TEXT } else { TEXT.anchor(Anchor::Start) };
+    // The titles of the summary, which is centred, and of a short run name only the leaf's choice.
+    let products = named(card, !is_centered && !settings.is_short());
     if card.leaf.examples.renamed(scene).is_some() {
         draw_label(scene, room, (&card.leaf.examples, &[]), style);
     } else if card.is_chosen() && settings.has_product() {
@@ -62,18 +66,24 @@ pub fn draw(card: &Card, room: Rect, is_centered: bool, settings: &Settings, sce
         let room = room.inset(if is_centered { -3.0 } else { 0.0 }, 0.0);
         scene.fit_text(room, &[&tr!("{name} model"), name, short], style);
     } else if settings.has_product() {
-        let [name, short] = class::store_names(class::representative(card.class));
-        scene.fit_text(room, &[&tr!("Generic: {name}"), name, short], style.muted());
+        draw_generic_store(card, room, style, scene);
     } else if card.is_chosen() && !settings.is_generic() {
         let store = settings.store;
         let rect = scene.fit_text(room, &class::store_names(store), style);
         scene.add_hit(Hit::pointer_only(PacelcTarget::Store(store.id()), store.label(), rect));
-    } else if named(card).is_empty() {
+    } else if !products.is_empty() {
+        draw_chips(products, room, is_centered, scene);
+    } else if card.class == PC_EL {
         let wordings = [tr!("Lagging replicas refuse reads"), tr!("May refuse reads")];
         scene.fit_text(room, &wordings[usize::from(is_centered)..], style.muted());
     } else {
-        draw_chips(named(card), room, is_centered, scene);
+        draw_generic_store(card, room, style, scene);
     }
+}
+
+fn draw_generic_store(card: &Card, room: Rect, style: TextStyle, scene: &mut Scene) {
+    let [name, short] = class::store_names(class::representative(card.class));
+    scene.fit_text(room, &[&tr!("Generic: {name}"), name, short], style.muted());
 }
 
 /// Draws chips in a row, or in a column if `room` is narrow and high. A low row drops those that

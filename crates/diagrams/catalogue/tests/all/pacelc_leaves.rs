@@ -319,6 +319,35 @@ fn a_leaf_offers_only_products_that_behave_like_it() {
 }
 
 #[test]
+fn a_product_appears_only_below_the_letters_of_its_own_class() {
+    let classes = [
+        ("Cassandra", "PA/EL"),
+        ("MongoDB", "PA/EC"),
+        ("Kafka", "PA/EC"),
+        ("DynamoDB", "PC/EL"),
+        ("Cosmos DB", "PC/EL"),
+        ("etcd", "PC/EC"),
+        ("Spanner", "PC/EC"),
+    ];
+    let starts = [opening("pacelc").link(false).to_string(), "pacelc?v=1&len=2s".to_owned()];
+    for keys in ["", "&p=available", "&e=fast", "&p=available&e=fast"] {
+        for start in &starts {
+            let (mut letters, mut products) = (String::new(), 0);
+            for text in main_texts(&mut run(&format!("{start}{keys}"))) {
+                let last = text.rsplit('(').next().unwrap_or_default().trim_end_matches(')');
+                if last.split('/').all(|it| ["PA", "PC", "EL", "EC"].contains(&it)) {
+                    last.clone_into(&mut letters);
+                } else if let Some((_, class)) = classes.iter().find(|it| it.0 == text) {
+                    assert!(!letters.is_empty() && class.contains(&letters), "{keys}: {text}");
+                    products += 1;
+                }
+            }
+            assert!(products >= 2, "{start}{keys} names {products} products");
+        }
+    }
+}
+
+#[test]
 fn no_text_numbers_the_clients_of_the_leaves() {
     for loss in ["8%", "17%", "43%", "50%"] {
         let figure = after_change("pacelc", "loss", loss);
