@@ -35,6 +35,9 @@ pub enum Finding {
     Unanswered,
     /// The median read outside a partition took this long.
     ReadLatency(Time),
+    /// A script without a result for its reads has this blocked write, which is now confirmed. The
+    /// number is its index among the operations.
+    BlockedWrite(usize),
     /// No read has returned outside a partition.
     NoReads,
     /// One request of a scenario is the result, as in any other store diagram.
@@ -79,6 +82,7 @@ impl Finding {
         let script = by_request.then(|| StoreFinding::of(report));
         let request =
             |is_wanted: fn(&StoreFinding) -> bool| script.filter(is_wanted).map(Self::Request);
+        let is_blocked = |it: &ClientOperation| by_request && report.blocked_duration(it).is_some();
         let findings = [
             (lost > 0 && !(discards_writes(params) && has_price)).then_some(Self::LostWrites(lost)),
             request(|it| matches!(it, StoreFinding::NotLinearizable { .. })),
@@ -92,6 +96,7 @@ impl Finding {
             request(|it| matches!(it, StoreFinding::NotAvailable(_))),
             healthy.median_read.map(Self::ReadLatency),
             request(|it| it.request().is_some()),
+            report.last_ended(&is_blocked).map(Self::BlockedWrite),
             Some(Self::NoReads),
         ];
         (findings.into_iter().flatten().collect(), [healthy, partitioned])
@@ -159,6 +164,7 @@ impl<'a> PacelcOutcome<'a> {
             }
             Finding::ReadLatency(_) => typical_read(self.requests(Phase::Healthy)),
             Finding::Request(finding) => Some(&report.operations()[finding.request()?]),
+            Finding::BlockedWrite(index) => Some(&report.operations()[index]),
             Finding::LostWrites(_) | Finding::NotLinearizable(_) | Finding::NoReads => None,
         }
     }
@@ -250,7 +256,8 @@ impl Outcome for PacelcOutcome<'_> {
     fn failures(&self) -> Vec<OutcomeKind> {
         let mut findings = self.comparable_findings();
         findings.retain(|it| {
-            !matches!(it, Finding::ReadLatency(_) | Finding::NoReads | Finding::Request(_))
+            use Finding::{BlockedWrite, NoReads, ReadLatency, Request};
+            !matches!(it, ReadLatency(_) | BlockedWrite(_) | NoReads | Request(_))
         });
         if self.at.params.values.is_scripted() {
             findings

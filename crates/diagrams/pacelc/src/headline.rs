@@ -76,6 +76,11 @@ fn plain_headline(outcome: &PacelcOutcome<'_>) -> Headline {
         }
         Finding::ReadLatency(median) => return read_latency(median, outcome),
         Finding::Request(finding) => return finding.headline(report),
+        Finding::BlockedWrite(index) => {
+            let confirmation = report.late_confirmation(&report.operations()[index]);
+            let sentence = report.noting_open_requests(confirmation.map_or_default(|it| it.text));
+            return Headline::new(Tone::Measured, tr!("The write had to wait"), sentence);
+        }
         Finding::NoReads => return no_reads(outcome),
     };
     Headline::new(Tone::Violated, title, sentence).explained_by(verdict)

@@ -239,7 +239,13 @@ fn is_change_of_role(cue: &Cue) -> bool {
 /// and values instead of regions and latencies.
 fn narrate_scenario(narrator: &Narrator<'_>, report: &ClusterReport<'_>) -> Vec<Cue> {
     let mut cues = narrator.all();
-    cues.extend(narrator.notes().into_iter().filter(is_change_of_role));
+    // A smaller in-sync set is what ends a blocked write's wait.
+    let blocked = report.operations().iter().filter(|it| report.blocked_duration(it).is_some());
+    let is_blocked_at = |at| blocked.clone().any(|it| it.invoked < at && Some(at) <= it.ended);
+    cues.extend(narrator.notes().into_iter().filter_map(|cue| match cue.kind {
+        CueKind::InSyncSet if is_blocked_at(cue.at) => Some(Cue { is_optional: false, ..cue }),
+        _ => is_change_of_role(&cue).then_some(cue),
+    }));
     for &(at, id, value) in &report.record.lost_writes {
         let Some(write) = report.operations().iter().find(|it| it.id == id) else { continue };
         let value = text::assignment(write.op.key(), value);

@@ -78,7 +78,7 @@ pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
                 Reason::new(reason.kind, text, Vec::new()).because(causes.of_outcome(read)),
             );
         }
-        Finding::NoReads => return None,
+        Finding::BlockedWrite(_) | Finding::NoReads => return None,
     };
     let (class, in_partition) = (outcome.at.params.values.switches(), phase == Phase::Partitioned);
     let mut leaves = leaf::ALL.iter();

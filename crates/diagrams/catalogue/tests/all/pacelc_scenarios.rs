@@ -46,6 +46,28 @@ fn a_scenario_never_has_too_few_data() {
 }
 
 #[test]
+fn a_blocked_write_has_its_outcome_in_the_narration_and_the_result() {
+    let mut figure = run(&format!(
+        "{SCENARIO}&db=kafka&acks=all&min-isr=2&stored=on&tries=1&keys=1&homes=A&len=9.66s&\
+         ev=xC@1.3505,ic1-1@1.464"
+    ));
+    let outcome = "Client 1's write of x = 2 is confirmed after 8.08 s.";
+    let text = narration(&figure);
+    assert!(text.ends_with(&format!("D records the in-sync set {{A B}}.\n{outcome}")), "{text}");
+    // A page rests at the confirmation, before the run's end.
+    figure.seek(machine::Time::us(9_545_500));
+    let headline = figure.report().headline;
+    assert_eq!(headline.title, "The write had to wait");
+    assert_eq!(headline.sentence.replace('\u{a0}', " "), outcome);
+}
+
+#[test]
+fn the_controller_is_not_counted_as_a_replica() {
+    let text = narration(&run(&format!("{SCENARIO}&db=kafka&len=3s&ev=ic1-1@2")));
+    assert!(text.starts_with("3 replicas wait for requests."), "{text}");
+}
+
+#[test]
 fn clients_share_a_region_and_find_the_stored_value() {
     let figure = run(&format!("{SCENARIO}&n=3&homes=B.B.B.B&stored=on&len=3s&ev=ic4-0@2"));
     let text = narration(&figure);

@@ -24,6 +24,10 @@ use protocols::store::reason::Reason;
 use scene::Target;
 use sim::{Input, Intervention, LossReason};
 
+/// The number of the slowest link's delays above which a write counts as blocked. A write that is
+/// forwarded to a leader and replicated takes six.
+const BLOCKED_DELAYS: u64 = 10;
+
 /// The narrator of a store's run. A diagram uses [`Narrator::all`], or combines some of the parts
 /// with cues of its own.
 pub struct Narrator<'a> {
@@ -33,6 +37,8 @@ pub struct Narrator<'a> {
     is_scripted: bool,
     /// The servers that store the first key, if there are others that never do.
     owners: Option<NodeSet>,
+    /// The number of servers, without a controller.
+    replicas: usize,
 }
 
 impl<'a> Narrator<'a> {
@@ -40,7 +46,8 @@ impl<'a> Narrator<'a> {
     pub fn new<S: ObservableStore>(run: &'a Run<S>, report: &'a ClusterReport<'a>) -> Self {
         let is_scripted = run.setup().machine.workload.pace == Pace::Manual;
         let owners = run.setup().machine.server.exclusive_owners();
-        Self { report, inputs: run.inputs(), is_scripted, owners }
+        let replicas = report.servers() - run.setup().machine.server.controller().iter().len();
+        Self { report, inputs: run.inputs(), is_scripted, owners, replicas }
     }
 
     /// Returns the complete narration.
@@ -66,7 +73,7 @@ impl<'a> Narrator<'a> {
 
     /// Returns the cue for the start of the run.
     pub fn introduction(&self) -> Cue {
-        let count = self.report.names.servers;
+        let count = self.replicas;
         let cue =
             |text| Cue::new(CueKind::Introduction, Time::ZERO, text).about(self.all_servers());
         let mut events = self.report.record.events.iter();
@@ -159,7 +166,8 @@ impl<'a> Narrator<'a> {
         self.request_cues(false)
     }
 
-    /// Returns the cues of [`Self::requests`]. `is_detailed` adds those of scripted commits and retries.
+    /// Returns the cues of [`Self::requests`]. `is_detailed` adds those of retries, and of the
+    /// commits and the late confirmations of scripted writes.
     fn request_cues(&self, is_detailed: bool) -> Vec<Cue> {
         let violation = self.report.linearizability_violation();
         let pair = violation.and_then(|found| found.ordered_pair(self.report.operations()));
@@ -170,11 +178,12 @@ impl<'a> Narrator<'a> {
                 cues.extend(self.request(operation));
                 if is_detailed
                     && self.is_scripted
-                    && let Some(commit) = self.commit(operation)
+                    && let Some(outcome) =
+                        self.commit(operation).or_else(|| self.report.late_confirmation(operation))
                     && let Some(invocation) = cues.last_mut()
                 {
                     invocation.is_outcome = false;
-                    cues.push(commit);
+                    cues.push(outcome);
                 }
                 cues.extend(self.retries(operation).into_iter().filter(|_| is_detailed));
             } else if completes_violation || operation.stale.is_some() || has_failed(operation) {
@@ -305,6 +314,27 @@ impl<'a> Narrator<'a> {
 }
 
 impl ClusterReport<'_> {
+    /// Returns the duration of a confirmed write that was *blocked*: it took far longer than its
+    /// messages need.
+    pub fn blocked_duration(&self, write: &ClientOperation) -> Option<Time> {
+        let ended = write.ended.filter(|_| write.outcome == Some(Outcome::Written))?;
+        let delay = self.network.delays.iter().map(sim::Delay::typical).max()?;
+        Some(ended - write.invoked).filter(|it| *it > delay * BLOCKED_DELAYS && !write.is_initial)
+    }
+
+    /// Returns the cue for the confirmation of a blocked write.
+    pub fn late_confirmation(&self, write: &ClientOperation) -> Option<Cue> {
+        let Op::Write(key, value) = write.op else { return None };
+        let text = tr!(
+            "{client}'s write of {value} is confirmed after {duration}.",
+            client = self.name(write.id.client),
+            value = text::assignment(key, value),
+            duration = scene::number::duration(self.blocked_duration(write)?.as_us()),
+        );
+        let cue = Cue::new(CueKind::WriteResult, write.ended?, text);
+        Some(cue.about([self.actor(write.id.client)]).outcome())
+    }
+
     /// Returns the cue for the response to a request, without its cause.
     pub(super) fn response(&self, operation: &ClientOperation) -> Option<Cue> {
         let (client, at) = (self.name(operation.id.client), operation.ended?);

@@ -105,6 +105,10 @@ pub trait ObservableStore: Payloads + Traced + 'static {
     fn exclusive_owners(&self) -> Option<NodeSet> {
         None
     }
+    /// Returns the server that only coordinates the others, and so is not a replica.
+    fn controller(&self) -> Option<NodeId> {
+        None
+    }
     /// Returns true if a Byzantine server answers reads with forged values.
     fn has_forger(&self) -> bool {
         false

@@ -173,6 +173,12 @@ macro_rules! forward_observable_store {
                     }
                 }
 
+                fn controller(&self) -> Option<machine::NodeId> {
+                    match self {
+                        $(Self::$variant(store) => ObservableStore::controller(store),)+
+                    }
+                }
+
                 fn has_key_owners(&self) -> bool {
                     match self {
                         $(Self::$variant(store) => ObservableStore::has_key_owners(store),)+

@@ -126,6 +126,10 @@ impl ObservableStore for IsrLog {
         running.max_by_key(|state| state.disk.metadata.version)?.disk.metadata.leader
     }
 
+    fn controller(&self) -> Option<NodeId> {
+        Some(self.controller)
+    }
+
     fn server_view(state: &State) -> ServerView {
         if state.is_controller {
             return ServerView {
