@@ -22,7 +22,7 @@ const CP_RULE: Label =
 const CP_PRODUCTS: Label = Label { id: "cp-products", text: tr!(const "Spanner, etcd") };
 const AP: Label = Label { id: "ap", text: tr!(const "Availability (AP)") };
 const AP_RULE: Label = Label { id: "ap-rule", text: tr!(const "Always answers, but may be stale") };
-const AP_PRODUCTS: Label = Label { id: "ap-products", text: tr!(const "Dynamo, Cassandra") };
+const AP_PRODUCTS: Label = Label { id: "ap-products", text: tr!(const "Dynamo, Cassandra at ONE") };
 
 /// The labels that an author can rename.
 pub const LABELS: &[Label] =
@@ -95,7 +95,8 @@ fn draw_zone(scene: &mut Scene, zone: Rect, mode: Mode, report: Option<&ClusterR
     let is_balanced = inner.w < WIDE_CARD_MIN && rule.renamed(scene).is_none();
     let spare = if is_balanced { (inner.w - RULE_WIDTH).max(0.0) } else { 0.0 };
     draw_label(scene, rule_room.inset(spare / 2.0, 0.0), (&rule, &[]), text.label);
-    draw_label(scene, products_room, (&products, &[]), text.label);
+    let fewer: &[&str] = if mode == Mode::Ap { &[tr!("Cassandra at ONE")] } else { &[] };
+    draw_label(scene, products_room, (&products, fewer), text.label);
     scene.rect(card, CORNER_RADIUS - 3.0, Style::fill(Color::Surface));
     let outcomes = report.map_or_default(sides::outcomes);
     draw_card(scene, card, &outcomes, text);

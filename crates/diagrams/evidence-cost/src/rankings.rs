@@ -52,8 +52,8 @@ const LEASES: [RealSystem; 3] = [
         name: tr!(const "Spanner"),
         lifetime: 10.0,
         description: tr!(
-            const "Spanner, Chubby: a leader's lease of 10 s (Corbett et al. 2012, sec. 2.1), or \
-                   of 12 s (Burrows 2006, sec. 2.8)"
+            const "Spanner: a leader's lease of 10 s (Corbett et al. 2012, sec. 2.1). Chubby: a \
+                   client's session lease of 12 s (Burrows 2006, sec. 2.8)"
         ),
     },
     RealSystem {
@@ -78,19 +78,20 @@ const CERTIFICATES: [RealSystem; 3] = [
     },
     RealSystem {
         id: "Let's Encrypt",
-        name: tr!(const "Let's Encrypt, usual"),
+        name: tr!(const "Let's Encrypt, 2026"),
         lifetime: 90.0 * DAY,
         description: tr!(
-            const "Let's Encrypt: certificate of 90 days, the default in 2026"
+            const "Let's Encrypt: certificate of 90 days, the default in 2026; 64 days from 10 \
+                   February 2027"
         ),
     },
     RealSystem {
         id: "TLS, at most",
-        name: tr!(const "Longest allowed"),
+        name: tr!(const "Maximum, 2026"),
         lifetime: 200.0 * DAY,
         description: tr!(
-            const "TLS, at most: certificate of 200 days, from 15 March 2026 (CA/B Forum, ballot \
-                   SC-081v3)"
+            const "TLS, at most: certificate of 200 days, from 15 March 2026; 100 days from 15 \
+                   March 2027 (CA/B Forum, ballot SC-081v3)"
         ),
     },
 ];

@@ -15,7 +15,7 @@ use scene::{Anchor, Color, Hit, Point, Rect, Scene, Style};
 const HEARTBEAT: Label = Label { id: "heartbeat", text: tr!(const "Heartbeat") };
 const LEASE: Label = Label { id: "lease", text: tr!(const "Lease") };
 const CERTIFICATE: Label = Label { id: "certificate", text: tr!(const "Expiring certificate") };
-const TLS: Label = Label { id: "tls", text: tr!(const "TLS certificate") };
+const TLS: Label = Label { id: "tls", text: tr!(const "TLS certificate (2026)") };
 const PROOF: Label = Label { id: "proof", text: tr!(const "Proof (FLP)") };
 
 /// The labels that an author can rename.
@@ -28,8 +28,8 @@ const KINDS: [(EvidenceKind, Time, Label); 3] = [
     (EvidenceKind::Certificate, Time::s(30), CERTIFICATE),
 ];
 
-/// The longest validity of a public TLS certificate from March 2026, in seconds. [CA/Browser Forum,
-/// ballot SC-081]
+/// The longest validity of a public TLS certificate from March 2026 to March 2027, in seconds.
+/// [CA/Browser Forum, ballot SC-081]
 const TLS_LIFETIME: f64 = 200.0 * DAY;
 const DAY: f64 = 86_400.0;
 /// The share of each axis before its break.
