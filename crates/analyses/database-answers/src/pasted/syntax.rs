@@ -374,8 +374,7 @@ impl<'a> Scanner<'a> {
 
     /// Returns the position of a part of the text.
     fn span(&self, part: &'a str) -> Range<usize> {
-        let start = part.as_ptr().addr() - self.text.as_ptr().addr();
-        start..start + part.len()
+        self.text.substr_range(part).expect("the scanner only slices its text").into()
     }
 }
 

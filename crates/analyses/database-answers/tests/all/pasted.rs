@@ -56,6 +56,18 @@ fn a_connection_string_names_its_product_and_its_settings() {
 }
 
 #[test]
+fn the_last_argument_of_a_call_ends_before_its_bracket() {
+    assert_reads(&[
+        ("MongoClient(\"mongodb://db1,db2,db3/\", w=1)", "mongodb w=1"),
+        ("client = MongoClient(\"mongodb://db1,db2,db3/\", w=1)", "mongodb w=1"),
+        ("db = MongoClient(\"mongodb://u:p@h/?replicaSet=a\", w=1)[\"shop\"]", "mongodb w=1"),
+        ("db = MongoClient(host=\"mongodb://h/\", w=1).shop", "mongodb w=1"),
+        ("producer = KafkaProducer(bootstrap_servers=\"h:9092\", acks=1)", "kafka acks=1"),
+        ("synchronous_standby_names = FIRST 1 (a)", "postgres synchronous_standby_names=one"),
+    ]);
+}
+
+#[test]
 fn each_form_of_a_line_is_read() {
     assert_reads(&[
         ("\u{feff}retries=0\r\n# acks=all\r\nacks : 1\r\n", "kafka acks=1"),

@@ -124,13 +124,14 @@ fn first_sign(text: &str) -> Option<Sign> {
 /// The things that end a value without quotes.
 #[derive(Clone, Copy)]
 pub struct Ends {
-    /// A comma or a closing bracket, as within a list.
+    /// A comma, as within a list.
     pub at_comma: bool,
     /// An option or a `name=value`, as on a command line.
     pub at_pair: bool,
 }
 
-/// Returns the length of a value without quotes. A semicolon, and a comma before a pair, always end it.
+/// Returns the length of a value without quotes. A semicolon, a comma before a pair, and a bracket
+/// that the value has not opened always end it.
 pub fn value_length(text: &str, ends: Ends) -> usize {
     let (mut previous, mut follows_comma, mut depth) = ('=', false, 0_usize);
     for (index, letter) in text.char_indices() {
@@ -145,8 +146,8 @@ pub fn value_length(text: &str, ends: Ends) -> usize {
         match letter {
             '{' | '[' | '(' => depth += 1,
             '}' | ']' | ')' if depth > 0 => depth -= 1,
-            '}' | ';' => return index,
-            ']' | ')' | ',' if ends.at_comma && depth == 0 => return index,
+            '}' | ']' | ')' | ';' => return index,
+            ',' if ends.at_comma && depth == 0 => return index,
             _ => {}
         }
         follows_comma = letter == ',' || (follows_comma && letter.is_whitespace());
