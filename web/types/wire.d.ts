@@ -1120,8 +1120,8 @@ since?: number,
  */
 asked: boolean,
 /**
- * True if the run has not tested the property yet, so that it holds only vacuously. The page
- * then shows a waiting symbol instead of a tick. The status is unaffected.
+ * True if the status is unknown because the run has not tested the property yet. The page
+ * then shows a waiting symbol.
  */
 waiting: boolean, };
 
@@ -2377,6 +2377,10 @@ answer: DatabaseVerdict,
  */
 label: string,
 /**
+ * The start of `label`, without the limits and the doubts. For `latency`, it is "Measured".
+ */
+shortLabel: string,
+/**
  * The link of the first of the `runs`.
  */
 link: string,
@@ -2655,7 +2659,11 @@ text: string,
 /**
  * The questions whose answers could be worse with the other value.
  */
-questions: Array<DatabaseQuestion>, };
+questions: Array<DatabaseQuestion>,
+/**
+ * The form in a page's address, unless the doubt cannot change an answer under any settings.
+ */
+key: string | null, };
 
 /**
  * An invalid choice, or a scenario that cannot give an answer.

@@ -6,7 +6,7 @@ use crate::parsers::{self, RunLength};
 use crate::text::{Align, table, wrapped};
 use crate::{ExitStatus, open};
 use anyhow::Result;
-use lab::compare::{Comparison, Error};
+use lab::compare::Comparison;
 use std::io::Write;
 
 /// Compare two runs of the same diagram
@@ -27,7 +27,7 @@ pub struct Args {
 
 const NOTES: &str = "\
 Prints the first event at which the two runs diverge, and then every parameter, verdict and metric
-that differs. The exit status is 1 if there is any difference.
+that differs. The exit status is 1 if there is any difference, and else 2 if a run is incomplete.
 
 With --observer, compares the node's initial state and all its inputs in order. The status is 0 if
 no observer can tell the runs apart, 1 if one can, and 2 if one received nothing. It is 3 for an
@@ -44,17 +44,21 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if !args.observer.is_empty() {
         return observer::run(args, out);
     }
-    let opened = Comparison::new([&args.one, &args.other]).map_err(|error| {
-        let unknown = if let Error::NoDiagram(unknown) = &error { Some(unknown) } else { None };
-        open::with_suggestion(&error, unknown)
-    });
-    let (mut comparison, warnings) = opened?;
-    warnings.iter().for_each(open::print_warning);
+    let links = [&args.one, &args.other];
+    let policies = links.map(|link| open::Policy::of(link));
+    let runs = [policies[0].open(links[0])?.0, policies[1].open(links[1])?.0];
+    let mut comparison = Comparison::of(runs)?;
     while comparison.work() {}
-    comparison.take_warnings().iter().for_each(open::print_warning);
+    for (policy, warnings) in policies.iter().zip(comparison.take_warnings()) {
+        policy.report(&warnings)?;
+    }
     let divergence = comparison.divergence();
     let mut differences = comparison.differences();
     if divergence.is_none() && differences.rows.is_empty() {
+        if comparison.is_incomplete() {
+            writeln!(out, "No difference was found, but the runs are incomplete.")?;
+            return Ok(ExitStatus::Unknown);
+        }
         writeln!(out, "The two runs are the same.")?;
         return Ok(ExitStatus::Holds);
     }

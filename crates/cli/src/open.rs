@@ -1,21 +1,114 @@
-//! Opens links and reports their warnings on standard error.
+//! Opens links, and decides whether a warning about a link is printed or refuses it.
 
 use crate::{terminal, text};
-use anyhow::{Result, anyhow};
+use anyhow::{Result, anyhow, ensure};
 use catalogue::ENTRIES;
 use figure::{Figure, image};
 use lab::UnknownDiagram;
-use params::Warning;
+use params::{Link, Spec, Warning, WarningKind};
 
-/// Opens a link. Invalid link values are reported on standard error.
+/// The rule for the warnings about one link.
 ///
-/// # Errors
-/// The link names no known diagram.
-pub fn link(link: &str) -> Result<(Figure, Vec<Warning>)> {
-    let (figure, warnings) =
-        lab::open::link(link).map_err(|error| with_suggestion(&error, Some(&error)))?;
-    warnings.iter().for_each(print_warning);
-    Ok((figure, warnings))
+/// A typed link is refused if its run would differ from its text. A link with `v=1` may have been
+/// shared or stored, so it always runs.
+#[derive(Default)]
+pub struct Policy {
+    is_versioned: bool,
+    /// The keys that were typed as changes to another link.
+    typed_keys: Vec<String>,
+}
+
+impl Policy {
+    /// Returns the policy for a link as the user has given it.
+    pub fn of(link: &str) -> Self {
+        Self { is_versioned: Link::is_versioned(link), typed_keys: Vec::new() }
+    }
+
+    /// Returns the policy for the second link of a pair, which may list only its changes to `first`.
+    pub fn of_second(first: &str, second: &str) -> Self {
+        if figure::second_link(first, second) == second {
+            return Self::of(second);
+        }
+        Self { typed_keys: Link::keys_in(second.trim()).collect(), ..Self::of(first) }
+    }
+
+    fn refuses(&self, warning: &Warning) -> bool {
+        let is_typed = |key: &String| key.eq_ignore_ascii_case(&warning.key);
+        warning.kind != WarningKind::Remark
+            && (!self.is_versioned || self.typed_keys.iter().any(is_typed))
+    }
+
+    /// Prints warnings on standard error.
+    ///
+    /// # Errors
+    /// One of the warnings refuses the link.
+    pub fn report(&self, warnings: &[Warning]) -> Result<()> {
+        let refusals = warnings.iter().filter(|warning| self.refuses(warning));
+        let reasons: String = refusals.map(|it| format!("  {}\n", it.message)).collect();
+        ensure!(
+            reasons.is_empty(),
+            "the link was not run, because it would need these changes:\n\
+             {reasons}Correct the link. To accept the changes, give the whole link with v=1."
+        );
+        warnings.iter().for_each(print_warning);
+        Ok(())
+    }
+
+    /// Opens a link, and reports and returns its warnings.
+    ///
+    /// # Errors
+    /// The link names no known diagram, or is refused.
+    pub fn open(&self, link: &str) -> Result<(Figure, Vec<Warning>)> {
+        let (figure, mut warnings) =
+            lab::open::link(link).map_err(|error| with_suggestion(&error, Some(&error)))?;
+        let mut unused = unused_keys(&figure, &Link::parse(link).0);
+        unused.retain(|it| self.refuses(it) && warnings.iter().all(|known| known.key != it.key));
+        warnings.extend(unused);
+        self.report(&warnings)?;
+        Ok((figure, warnings))
+    }
+
+    /// Computes and checks the whole run, with the auxiliary runs that `view` can show. Reports and
+    /// returns the warnings that this reveals, such as an intervention without effect.
+    ///
+    /// # Errors
+    /// The link is refused.
+    pub fn complete(&self, figure: &mut Figure, view: Option<usize>) -> Result<Vec<Warning>> {
+        let mut warnings = Vec::from_iter(image::run_for_view(figure, view));
+        warnings.extend(figure.take_warnings());
+        self.report(&warnings)?;
+        Ok(warnings)
+    }
+
+    /// Reports the warnings of a run, for a command that does not need the auxiliary runs. The run
+    /// is computed until it ends, or until `is_interrupted` returns true.
+    ///
+    /// # Errors
+    /// The link is refused.
+    pub fn check(&self, figure: &mut Figure, is_interrupted: impl Fn() -> bool) -> Result<()> {
+        while !is_interrupted() && figure.work(image::SLICE) {}
+        self.report(&figure.take_warnings())
+    }
+}
+
+/// Returns a warning for each valid value that another setting has replaced, and for an unknown
+/// `curve`. A page needs no such warnings, because its controls show the values in use.
+fn unused_keys(figure: &Figure, link: &Link) -> Vec<Warning> {
+    let specs = figure.entry().specs;
+    let replaced = |(key, text): &(String, String)| {
+        let spec: &Spec = &specs[params::find(specs, key).ok()?];
+        let (id, used) = (spec.id, figure.param_value(spec.id)?);
+        let asked = spec.text(spec.parse_strict(text).ok()?);
+        (asked != used && spec.affects_run(|id| figure.param_value(id))).then(|| {
+            Warning::adjustment(
+                id,
+                format!("The other settings replace {id}={asked} with {id}={used}."),
+            )
+        })
+    };
+    let curve = link.curve.as_ref().and_then(|id| params::find(specs, id).err());
+    let curve = curve.map(|it| Warning::adjustment("curve", format!("curve: {}", it.message)));
+    link.pairs.iter().filter_map(replaced).chain(curve).collect()
 }
 
 /// Converts an error, and adds a suggestion if its cause is an unknown diagram id.
@@ -30,27 +123,6 @@ pub fn with_suggestion(
         _ => String::new(),
     };
     anyhow!("{error}{suggestion}")
-}
-
-/// Computes and checks the whole run. Prints and returns the warnings that this reveals, such as an
-/// intervention without effect.
-pub fn complete(figure: &mut Figure) -> Vec<Warning> {
-    complete_for_view(figure, None)
-}
-
-/// Like [`complete`], but computes the auxiliary runs only if `view` can show their results.
-pub fn complete_for_view(figure: &mut Figure, view: Option<usize>) -> Vec<Warning> {
-    let limit_warning = image::run_for_view(figure, view);
-    let warnings: Vec<Warning> = limit_warning.into_iter().chain(figure.take_warnings()).collect();
-    warnings.iter().for_each(print_warning);
-    warnings
-}
-
-/// Prints the warnings of a run, for a command that does not need the auxiliary runs. The run is
-/// computed until it ends, or until `is_interrupted` returns true.
-pub fn check(figure: &mut Figure, is_interrupted: impl Fn() -> bool) {
-    while !is_interrupted() && figure.work(image::SLICE) {}
-    figure.take_warnings().iter().for_each(print_warning);
 }
 
 /// Prints a warning on standard error.

@@ -86,12 +86,13 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let locale = args.picture.locale(Some("en"))?;
     let opening = args.opening.then(|| lessons::with_opening(&args.link)).flatten();
     let link = opening.as_ref().unwrap_or(&args.link);
-    let (mut figure, _) = open::link(link)?;
+    let policy = open::Policy::of(&args.link);
+    let (mut figure, _) = policy.open(link)?;
     if args.opening && opening.is_none() {
         terminal::print_stderr(COMPLETE_RUN);
     }
     let (mut parsed, _) = Link::parse(link);
-    let second = args.pair.second_link(link, args.opening)?;
+    let second = args.pair.second_link(link, &args.link, args.opening)?;
     let view = args.view(figure.entry(), &parsed, second.as_ref())?;
     let is_sketch = figure.entry().is_sketch(view);
     if let Some(at) = args.at.filter(|_| is_sketch) {
@@ -104,7 +105,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if let Some(at) = args.at.filter(|at| *at > figure.end()) {
         bail!("--at {at} s is too late: the run ends at {} s", figure.end());
     }
-    open::complete_for_view(&mut figure, view);
+    policy.complete(&mut figure, view)?;
     let options = args.picture.print_options(view, link);
     let mut rasterizer = rasterizer_for(locale.as_ref());
     let picture = localized(locale.as_ref(), || {

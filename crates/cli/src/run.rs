@@ -51,11 +51,13 @@ pub struct Args {
 }
 
 const NOTES: &str = "\
-Invalid link values are reported on standard error, and the run uses the nearest valid settings. If
-the link has a fingerprint (fp) and the run does not match it, a warning is printed there too.
+A link with an unknown key or an invalid value is refused with status 3. A link with v=1, as pages
+write it, always runs. It gets the nearest valid settings, and a warning for each change or for a
+fingerprint (fp) that does not match.
 
 Without --verdict, the exit status is 1 if any verdict is violated. It is 2 if no verdict is
-violated but the first verdict, which is the diagram's main property, is unknown.
+violated but the first verdict, which is the diagram's main property, is unknown, or if a limit has
+left the run incomplete. A property that the run has not tested is unknown.
 
 Examples:
   bivalent run 'cap?seed=7' --until 20s
@@ -69,17 +71,20 @@ Examples:
 
 /// Simulates the run and prints it in the requested format.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
-    let (mut figure, mut warnings) = open::link(&args.link)?;
+    let policy = open::Policy::of(&args.link);
+    let (mut figure, mut warnings) = policy.open(&args.link)?;
     let mut until = Time::MAX;
     if let Some(length) = args.until {
         let (requested_end, warning) = set_length(&mut figure, length)?;
         until = requested_end;
+        warning.iter().for_each(open::print_warning);
         warnings.extend(warning);
     }
-    warnings.extend(open::complete(&mut figure));
+    warnings.extend(policy.complete(&mut figure, None)?);
     figure.seek(until.min(figure.end()));
     let report = figure.report();
-    let status = exit_status(&report, args.verdict.as_deref())?;
+    let is_incomplete = figure.is_incomplete_at(figure.now());
+    let status = exit_status(&report, args.verdict.as_deref(), is_incomplete)?;
     let transcript = args.narration.then(|| Transcript::of(&figure));
     if let Some(format) = args.trace {
         write_lines(out, |line| trace::write(&figure, format, line))?;
@@ -119,18 +124,20 @@ pub fn set_length(figure: &mut Figure, until: RunLength) -> Result<(Time, Option
             bail!("--until: the maximum run length is {}", spec.display(spec.link_max));
         }
         Some(spec) => figure.set_param("len", &spec.text(length)).err(),
-        None if end > figure.end() => Some(Warning {
-            key: "until".to_owned(),
-            message: format!("This run ends at {} s.", figure.end()),
-        }),
+        None if end > figure.end() => {
+            Some(Warning::remark("until", format!("This run ends at {} s.", figure.end())))
+        }
         None => None,
     };
-    warning.iter().for_each(open::print_warning);
     Ok((end, warning))
 }
 
 /// Derives the exit status from the verdict `verdict_id`, or else by the rule in [`NOTES`].
-fn exit_status(report: &Report, verdict_id: Option<&str>) -> Result<ExitStatus> {
+fn exit_status(
+    report: &Report,
+    verdict_id: Option<&str>,
+    is_incomplete: bool,
+) -> Result<ExitStatus> {
     let verdicts = &report.verdicts;
     if let Some(id) = verdict_id {
         let selected = verdicts.iter().find(|verdict| verdict.id == id);
@@ -149,7 +156,8 @@ fn exit_status(report: &Report, verdict_id: Option<&str>) -> Result<ExitStatus> 
         |status| move |verdict: &Verdict| verdict.is_promised && verdict.status == status;
     Ok(if verdicts.iter().any(is_promised_and(VerdictStatus::Violated)) {
         ExitStatus::Violated
-    } else if verdicts.first().is_some_and(is_promised_and(VerdictStatus::Unknown)) {
+    } else if is_incomplete || verdicts.first().is_some_and(is_promised_and(VerdictStatus::Unknown))
+    {
         ExitStatus::Unknown
     } else {
         ExitStatus::Holds
@@ -176,6 +184,8 @@ struct RunJson<'a> {
     fingerprint: Option<String>,
     events: u64,
     until: Time,
+    /// False if a limit has stopped the run, or lost a request or a message, by `until`.
+    complete: bool,
     result: &'a Headline,
     verdicts: Vec<VerdictJson<'a>>,
     /// The metrics.
@@ -198,6 +208,8 @@ struct VerdictJson<'a> {
     since: Option<Time>,
     /// True if the run's configuration promises the property.
     asked: bool,
+    /// True if the verdict is unknown because the run has not tested the property.
+    waiting: bool,
 }
 
 impl<'a> RunJson<'a> {
@@ -209,6 +221,7 @@ impl<'a> RunJson<'a> {
             fingerprint: figure.fingerprint().map(|fingerprint| fingerprint.to_string()),
             events: figure.event_count(),
             until: figure.now(),
+            complete: !figure.is_incomplete_at(figure.now()),
             result: &report.headline,
             verdicts: report.verdicts.iter().map(VerdictJson::of).collect(),
             readout: &report.metrics,
@@ -221,7 +234,7 @@ impl<'a> RunJson<'a> {
 
 impl<'a> VerdictJson<'a> {
     fn of(verdict: &'a Verdict) -> Self {
-        let Verdict { id, label, status, explanation, since, is_promised, .. } = verdict;
+        let Verdict { id, label, status, explanation, since, is_promised, waiting } = verdict;
         let witness = if *status == VerdictStatus::Violated { explanation } else { "" };
         Self {
             id,
@@ -231,6 +244,7 @@ impl<'a> VerdictJson<'a> {
             witness,
             since: *since,
             asked: *is_promised,
+            waiting: *waiting,
         }
     }
 }

@@ -33,7 +33,8 @@ Examples:
 /// Shrinks the run and prints the link of the result.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     // The warnings come first, because they may explain why the run has no violation.
-    open::check(&mut open::link(&args.link)?.0, || false);
+    let policy = open::Policy::of(&args.link);
+    policy.check(&mut policy.open(&args.link)?.0, || false)?;
     let (mut shrinker, _) = Shrinker::new(&args.link, args.verdict.as_deref())?;
     let interrupt = Interrupt::install()?;
     let is_finished = loop {

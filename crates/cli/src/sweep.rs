@@ -9,8 +9,9 @@ pub use output::OutputArgs;
 use crate::interrupt::Interrupt;
 use crate::parsers::{self, RunLength};
 use crate::{ExitStatus, open, run, text};
-use anyhow::{Result, anyhow, bail};
+use anyhow::{Result, anyhow, bail, ensure};
 use lab::sweep::{self, Error, Plan, Shard};
+use params::WarningKind;
 use std::io::Write;
 use std::ops::Range;
 
@@ -71,22 +72,27 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
              options to `bivalent merge`"
         );
     }
-    let (mut figure, _) = open::link(&args.link)?;
+    let policy = open::Policy::of(&args.link);
+    let (mut figure, _) = policy.open(&args.link)?;
     if let Some(until) = args.until {
-        run::set_length(&mut figure, until)?;
+        // Every run is measured at its end, so another length would give other results.
+        if let (_, Some(warning)) = run::set_length(&mut figure, until)? {
+            ensure!(warning.kind == WarningKind::Remark, "--until: {}", warning.message);
+            open::print_warning(&warning);
+        }
     }
     if let Some(key) = &args.curve {
-        return curve::run(&mut figure, key, args.output.curve_format(), out);
+        return curve::run(&mut figure, &policy, key, args.output.curve_format(), out);
     }
     // clap requires `--seeds` unless there is a `--curve`.
     let seeds = args.seeds.clone().unwrap_or_default();
     let vary = args.vary.clone();
     let request = sweep::SweepRequest { seeds, vary, runs_max: sweep::SweepRequest::RUNS_MAX };
     let plan = Plan::new(&figure, request).map_err(option_error)?;
-    plan.warnings.iter().for_each(open::print_warning);
+    policy.report(&plan.warnings)?;
     args.output.check(&plan)?;
     let interrupt = Interrupt::install()?;
-    open::check(&mut figure, || interrupt.is_requested());
+    policy.check(&mut figure, || interrupt.is_requested())?;
     let outcomes = runner::run_shard(&plan, args.shard.unwrap_or(Shard::WHOLE), &interrupt)?;
     let output = match args.shard {
         Some(shard) => sweep::format_shard(&plan, shard, &outcomes) + "\n",

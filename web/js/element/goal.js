@@ -4,19 +4,21 @@ import { wordsIn } from "./attributes.js";
 import { readAmount, writeAmount } from "./ranges.js";
 import { tr } from "../i18n.js";
 
+/** @import { Parameter } from "../../types/page.d.ts" */
 /** @import { Figure } from "../figure/figure.js" */
 
 /**
  * Reads a limit on the sum of some sliders, such as `cache+behind<=4s` or `w>=2`. Returns undefined for any other text.
- * @param {Figure} figure
+ * @param {Parameter[]} specs
  * @param {string} condition
  */
-function limitIn({ entry: { specs } }, condition) {
-  const [keys, value = ""] = condition.split(/[<>]=/);
+export function limitIn(specs, condition) {
+  const [, keys, relation, value] = /^([^<>=]+)([<>]=)([^<>=]+)$/.exec(condition) ?? [];
+  if (!keys) return undefined;
   const indexes = keys.split("+").map((key) => specs.findIndex(({ id }) => id === key));
   if (!indexes.every((at) => at >= 0 && specs[at].kind === specs[indexes[0]].kind)) return undefined;
   try {
-    return { indexes, limit: readAmount(specs[indexes[0]], value), isLower: condition.includes(">=") };
+    return { indexes, limit: readAmount(specs[indexes[0]], value), isLower: relation === ">=" };
   } catch {
     return undefined;
   }
@@ -51,7 +53,7 @@ export function shortfalls(figure, goal) {
   if (!conditions?.length) return null;
   const [verdicts, values] = [finalVerdicts(figure), figure.call("values")];
   return conditions.flatMap((condition) => {
-    const sum = limitIn(figure, condition);
+    const sum = limitIn(figure.entry.specs, condition);
     if (sum) {
       const excess = sum.indexes.reduce((total, at) => total + values[at].raw, 0) - sum.limit;
       if (sum.isLower ? excess >= 0 : excess <= 0) return [];
@@ -61,7 +63,7 @@ export function shortfalls(figure, goal) {
         : tr("Not yet: the total is {amount} too high.", { amount });
     }
     const verdict = verdicts.find(({ id }) => id === condition);
-    if (verdict?.standing === "holds" && !verdict.waiting) return [];
+    if (verdict?.standing === "holds") return [];
     if (verdict?.standing !== "violated") return "";
     // The label of this verdict would make a double negative.
     return condition === "available" ? tr("Not yet: a request fails.") : tr("Not yet: {verdict}.", { verdict: verdict.label });
@@ -75,8 +77,8 @@ export function shortfalls(figure, goal) {
  */
 export function goalMistakes(figure, goal) {
   const ids = figure.report.verdicts.map(({ id }) => id);
-  const values = [...ids, "KEY+KEY<=VALUE"].join(", ");
+  const values = [...ids, "KEY+KEY<=VALUE", "KEY+KEY>=VALUE"].join(", ");
   return (wordsIn(goal) ?? [])
-    .filter((condition) => !ids.includes(condition) && !limitIn(figure, condition))
+    .filter((condition) => !ids.includes(condition) && !limitIn(figure.entry.specs, condition))
     .map((value) => ({ key: "goal", message: tr('unknown value "{value}"; the valid values are {values}', { value, values }) }));
 }

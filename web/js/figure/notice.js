@@ -17,13 +17,13 @@ export class Notice {
   showIssues(issues, fresh = false) {
     if (!issues || (!fresh && issues.length === this.count)) return;
     this.count = issues.length;
-    const replay = issues.find(({ key }) => key === "fp");
-    const adjusted = issues.filter((issue) => issue !== replay);
-    this.show(tr("Some settings in the link were adjusted:"), adjusted, replay?.message);
+    const aboutRun = issues.filter(({ key }) => key === "fp" || key === "events");
+    const adjusted = issues.filter((issue) => !aboutRun.includes(issue));
+    this.show(tr("Some settings in the link were adjusted:"), adjusted, aboutRun.map(({ message }) => message).join(" "));
   }
 
   /**
-   * Shows only whether a run that the reader has changed is too large. Its other issues concern links.
+   * Shows only whether a run that the reader has changed has met a limit. Its other issues concern links.
    * @param {Issue[] | null} issues
    */
   showLimit(issues) {

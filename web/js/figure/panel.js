@@ -83,8 +83,10 @@ export class Panel {
     const earlier = this.#announced;
     if (this.figure.replay.isRunning || earlier === this.#shown) return;
     this.#announced = this.#shown;
-    for (const verdict of this.#shown)
-      if (earlier.find(({ id }) => id === verdict.id)?.standing !== verdict.standing) this.figure.emit("verdict", verdict);
+    for (const verdict of this.#shown) {
+      const before = earlier.find(({ id }) => id === verdict.id);
+      if (before?.standing !== verdict.standing || before.waiting !== verdict.waiting) this.figure.emit("verdict", verdict);
+    }
   }
 
   showRows(body, readings) {
@@ -139,7 +141,7 @@ export class Panel {
     text(el.what, this.measures[verdict.id] ?? "");
     attribute(el, "data-standing", verdict.standing);
     // What was not asked for is no fault.
-    const given = !verdict.asked && verdict.standing !== "holds";
+    const given = !verdict.asked && verdict.standing !== "holds" && !verdict.waiting;
     text(el.sign, given ? "–" : verdict.waiting ? "…" : SIGNS[verdict.standing]);
     attribute(el.sign, "title", given ? tr("This configuration does not promise the property") : "");
     el.classList.toggle("given", given);

@@ -66,12 +66,20 @@ impl Comparison {
     pub fn new(links: [&str; 2]) -> Result<(Self, Vec<Warning>), Error> {
         let [(left, mut warnings), (right, right_warnings)] =
             [open::link(links[0])?, open::link(links[1])?];
-        let [left_id, right_id] = [&left, &right].map(|run| run.entry().id);
+        warnings.extend(right_warnings);
+        Ok((Self::of([left, right])?, warnings))
+    }
+
+    /// Compares two opened runs.
+    ///
+    /// # Errors
+    /// Fails if the runs belong to different diagrams.
+    pub fn of(runs: [Figure; 2]) -> Result<Self, Error> {
+        let [left_id, right_id] = runs.each_ref().map(|run| run.entry().id);
         if left_id != right_id {
             return Err(Error::DifferentDiagrams(left_id, right_id));
         }
-        warnings.extend(right_warnings);
-        Ok((Self { runs: [left, right] }, warnings))
+        Ok(Self { runs })
     }
 
     /// Computes one more slice. Returns false once both runs are computed and checked, with their
@@ -85,9 +93,15 @@ impl Comparison {
         working
     }
 
-    /// Returns the new warnings of both runs. See [`Figure::take_warnings`].
-    pub fn take_warnings(&mut self) -> Vec<Warning> {
-        self.runs.iter_mut().flat_map(Figure::take_warnings).collect()
+    /// Returns the new warnings of each run. See [`Figure::take_warnings`].
+    pub fn take_warnings(&mut self) -> [Vec<Warning>; 2] {
+        self.runs.each_mut().map(Figure::take_warnings)
+    }
+
+    /// Returns true if a limit has left one of the computed runs incomplete.
+    #[must_use]
+    pub fn is_incomplete(&self) -> bool {
+        self.runs.iter().any(|run| run.is_incomplete_at(run.now()))
     }
 
     /// Returns the first difference between the traces, or `None` if they are identical.

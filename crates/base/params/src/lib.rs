@@ -22,6 +22,7 @@ mod spec;
 mod text;
 mod text_params;
 mod values;
+mod warning;
 
 pub use declaration::Parameters;
 #[doc(hidden)]
@@ -38,8 +39,7 @@ pub use spec::{
 pub use text::{AUTO_TEXT, InvalidValue, parse_duration_us};
 pub use text_params::{TextParams, TextSpec, WithTexts};
 pub use values::{find, from_pairs, to_pairs};
-
-use serde::Serialize;
+pub use warning::{Warning, WarningKind};
 
 /// True if help texts are compiled in. The WebAssembly modules of live figures omit them.
 pub(crate) const HELP: bool = cfg!(any(feature = "help", not(target_arch = "wasm32")));
@@ -49,14 +49,4 @@ pub(crate) const HELP: bool = cfg!(any(feature = "help", not(target_arch = "wasm
 #[must_use]
 pub const fn help(doc: &'static str) -> &'static str {
     if HELP { doc.trim_ascii() } else { "" }
-}
-
-/// A warning that a value from a link or a control was adjusted or ignored.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Issue"))]
-pub struct Warning {
-    /// The key that the warning is about.
-    pub key: String,
-    /// A message for the user that names the problem and the action taken.
-    pub message: String,
 }

@@ -83,7 +83,7 @@ pub(crate) const RESERVED: [&str; 15] = [
 ];
 
 /// The keys that only a page reads. They do not affect the run.
-const PAGE_KEYS: [&str; 2] = ["why", "zoom"];
+const PAGE_KEYS: [&str; 6] = ["why", "zoom", "tab", "task", "guide", "caption"];
 
 /// The rest of `&amp;`, which precedes each key in a link that was copied from HTML source.
 const AMPERSAND: &str = "amp;";
@@ -108,18 +108,22 @@ impl Link {
     #[must_use]
     pub fn parse(text: &str) -> (Self, Vec<Warning>) {
         let mut warnings = Vec::new();
-        let text = Self::unwrapped(text.trim());
-        let (text, fragment) = text.split_once('#').unwrap_or((&text, ""));
-        let (path, query) = split(text);
-        let (query, fragment) = appended::restored(query, fragment);
-        let query = compression::expanded(&query, &fragment, &mut warnings);
-        let (path, query) = truncate(path, &query, &mut warnings);
+        let (path, query) = path_and_query(text, &mut warnings);
+        let (path, query) = truncate(&path, &query, &mut warnings);
         let mut link = Self { diagram: diagram(path), ..Self::default() };
         let fp = link.parse_query(query, &mut warnings);
         // The checksum in `fp` shows whether the link was encoded again after it was shared.
         link.fingerprint = fingerprint::read(&link, &fp)
             .or_else(|| fingerprint::read(&link.decoded_again()?, &fp));
         (link, warnings)
+    }
+
+    /// Returns true if a link has `v=1`, as every link does that Bivalent has written with a query.
+    #[must_use]
+    pub fn is_versioned(text: &str) -> bool {
+        let (_, query) = path_and_query(text, &mut Vec::new());
+        let version = query.rsplit('&').find(|pair| key_in(pair) == "v");
+        version.and_then(|it| it.split_once('=')).is_some_and(|(_, it)| decode(it).trim() == "1")
     }
 
     /// Returns the keys of a query, in lower case and without escapes.
@@ -360,7 +364,7 @@ fn parse_time(key: &str, value: &str, time: &mut Option<u64>) -> Option<Warning>
 }
 
 fn warning(key: &str, message: String) -> Warning {
-    Warning { key: key.to_string(), message }
+    Warning::adjustment(key, message)
 }
 
 fn too_many() -> Warning {
@@ -376,6 +380,15 @@ fn key_in(pair: &str) -> String {
 /// Strips every leading `amp;` from a key. A link may have been HTML-escaped more than once.
 fn strip_ampersands(key: &str) -> &str {
     key.strip_prefix(AMPERSAND).map_or(key, strip_ampersands)
+}
+
+/// Returns the path and the expanded query of a link, without a redirect and without appended text.
+fn path_and_query(text: &str, warnings: &mut Vec<Warning>) -> (String, String) {
+    let text = Link::unwrapped(text.trim());
+    let (text, fragment) = text.split_once('#').unwrap_or((&text, ""));
+    let (path, query) = split(text);
+    let (query, fragment) = appended::restored(query, fragment);
+    (path.to_owned(), compression::expanded(&query, &fragment, warnings))
 }
 
 /// Splits a link into path and query. If `=` occurs before any `/` or `?`, the whole text is the

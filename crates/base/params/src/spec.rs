@@ -263,6 +263,12 @@ impl Spec {
         !self.idle.is_empty() && self.idle.iter().all(|condition| is_met(*condition, &value_of))
     }
 
+    /// Returns true if the parameter [applies](Self::applies) and is not [idle](Self::is_idle).
+    #[must_use]
+    pub fn affects_run(&self, value_of: impl Fn(&str) -> Option<String>) -> bool {
+        self.applies(&value_of) && !self.is_idle(&value_of)
+    }
+
     /// Marks a parameter that serves authors, or whose effect is hard to find (`advanced`).
     #[must_use]
     pub const fn advanced(mut self) -> Self {

@@ -51,7 +51,7 @@ impl Spec {
             | InvalidValue::TooPrecise(value) => value,
         };
         let message = self.describe_correction(text, error, value);
-        (value, Some(Warning { key: self.id.to_string(), message }))
+        (value, Some(Warning::adjustment(self.id, message)))
     }
 
     /// Parses a value like [`Spec::parse`], but never substitutes another value.

@@ -41,7 +41,7 @@ fn text_index<T: TextParams>(key: &str) -> Option<usize> {
 
 impl<P: Parameters, T: TextParams> WithTexts<P, T> {
     fn set_text_at(&mut self, index: usize, text: &str) -> Result<(), Warning> {
-        let warning = |message| Warning { key: T::ALL[index].id.to_owned(), message };
+        let warning = |message: String| Warning::adjustment(T::ALL[index].id, message);
         self.texts.parse_text(index, text).map_err(warning)
     }
 }
@@ -64,7 +64,10 @@ impl<P: Parameters, T: TextParams> Parameters for WithTexts<P, T> {
             pairs.iter().cloned().partition(|(key, _)| text_index::<T>(key).is_some());
         let (values, mut warnings) = P::from_pairs(&pairs);
         let mut this = Self { values, texts: T::default() };
-        for (key, text) in &texts {
+        for (position, (key, text)) in texts.iter().enumerate() {
+            if texts[..position].iter().any(|(earlier, _)| earlier == key) {
+                warnings.push(Warning::twice(key));
+            }
             let result = text_index::<T>(key).map_or(Ok(()), |index| this.set_text_at(index, text));
             warnings.extend(result.err());
         }

@@ -61,15 +61,8 @@ pub fn find(specs: &[Spec], key: &str) -> Result<usize, Warning> {
             Some(id) => tr!("There is no parameter {name}, so it was ignored; did you mean {id}?"),
             None => tr!("There is no parameter {name}, so it was ignored."),
         };
-        Warning { key: key.trim().chars().take(REPORTED_KEY_MAX).collect(), message }
+        Warning::adjustment(&key.trim().chars().take(REPORTED_KEY_MAX).collect::<String>(), message)
     })
-}
-
-impl Warning {
-    pub(crate) fn twice(key: &str) -> Self {
-        let message = tr!("The link sets {key} more than once; the last value is used.");
-        Self { key: key.to_string(), message }
-    }
 }
 
 /// Suggests an id for an unknown key: the id of the parameter with that label, or else the nearest

@@ -1,6 +1,7 @@
 //! `bivalent compare --observer`: reports whether a node can tell two runs apart.
 
 use super::Args;
+use crate::open::Policy;
 use crate::parsers::RunLength;
 use crate::run::set_length;
 use crate::{ExitStatus, open};
@@ -41,9 +42,9 @@ const DISPLAY_KEYS: [&str; 22] = [
 
 /// Compares the runs for each observer. Prints nothing unless all comparisons are possible.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
-    let (first, until) = compute(&args.one, args.until)?;
+    let (first, until) = compute(&args.one, &Policy::of(&args.one), args.until)?;
     let other = second_link(&args.one, &args.other);
-    let (second, _) = compute(&other, args.until)?;
+    let (second, _) = compute(&other, &Policy::of_second(&args.one, &args.other), args.until)?;
     let (runs, clock) = ([&first, &second], first.clock());
     let [id, other_id] = runs.map(|run| run.entry().id);
     ensure!(id == other_id, lab::compare::Error::DifferentDiagrams(id, other_id));
@@ -58,7 +59,9 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         ExitStatus::Violated
     } else if until > end {
         bail!("--until: the shorter run ends at {}", moment(clock, end));
-    } else if observations.iter().any(Observation::is_empty) {
+    } else if observations.iter().any(Observation::is_empty)
+        || runs.iter().any(|run| run.is_incomplete_at(until))
+    {
         ExitStatus::Unknown
     } else {
         ensure_readable(runs, [&args.one, &other])?;
@@ -75,7 +78,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     Ok(status)
 }
 
-/// Fails if a difference between the links was ignored, because the runs may then look the same only
+/// Fails if a difference between two links with `v=1` was ignored, because the runs may then look the same only
 /// because of a typing mistake.
 fn ensure_readable([first, second]: [&Figure; 2], links: [&str; 2]) -> Result<()> {
     let [one, other] = links.map(|link| Link::parse(link).0);
@@ -93,9 +96,13 @@ fn ensure_readable([first, second]: [&Figure; 2], links: [&str; 2]) -> Result<()
 }
 
 /// Computes a link's run, which is extended if it ends before `until`. Also returns that time.
-fn compute(link: &str, until: Option<RunLength>) -> Result<(Figure, Option<Time>)> {
-    let (mut run, _) = open::link(link)?;
-    open::complete(&mut run);
+fn compute(
+    link: &str,
+    policy: &Policy,
+    until: Option<RunLength>,
+) -> Result<(Figure, Option<Time>)> {
+    let (mut run, _) = policy.open(link)?;
+    policy.complete(&mut run, None)?;
     let mut end = None;
     if let Some(until) = until {
         let time = match (until, run.clock()) {
@@ -106,8 +113,8 @@ fn compute(link: &str, until: Option<RunLength>) -> Result<(Figure, Option<Time>
             (RunLength::Time(time), _) => time,
         };
         if time > run.computed_until() {
-            set_length(&mut run, until)?;
-            open::check(&mut run, || false);
+            set_length(&mut run, until)?.1.iter().for_each(open::print_warning);
+            policy.check(&mut run, || false)?;
         }
         end = Some(time);
     }

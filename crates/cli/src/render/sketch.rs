@@ -22,15 +22,17 @@ pub struct PairArgs {
 }
 
 impl PairArgs {
-    /// Returns the link of the second run, if there is one, and prints its warnings.
-    pub fn second_link(&self, first: &str, opening: bool) -> Result<Option<Link>> {
+    /// Returns the link of the second run, if there is one, and reports its warnings. `typed` is
+    /// the first link before `--opening` has completed it.
+    pub fn second_link(&self, first: &str, typed: &str, opening: bool) -> Result<Option<Link>> {
         let Some(against) = &self.against else { return Ok(None) };
         let (_, warning) = split_titles(self.titles.as_deref().unwrap_or_default());
         warning.iter().for_each(open::print_warning);
         let link = figure::second_link(first, against);
         let link = opening.then(|| lessons::with_opening(&link)).flatten().unwrap_or(link);
-        let (mut figure, _) = open::link(&link)?;
-        open::complete(&mut figure);
+        let policy = open::Policy::of_second(typed, against);
+        let (mut figure, _) = policy.open(&link)?;
+        policy.complete(&mut figure, None)?;
         Ok(Some(figure.link(false)))
     }
 

@@ -53,6 +53,7 @@ struct MeasureJson {
 /// Computes and prints the curve of the slider `key`.
 pub fn run(
     figure: &mut Figure,
+    policy: &crate::open::Policy,
     key: &str,
     format: Format,
     out: &mut dyn Write,
@@ -82,7 +83,7 @@ pub fn run(
             serde_json::to_string(&points)? + "\n"
         }
     };
-    crate::open::check(figure, || interrupt.is_requested());
+    policy.check(figure, || interrupt.is_requested())?;
     out.write_all(output.as_bytes())?;
     Ok(if interrupt.is_requested() { ExitStatus::Unknown } else { ExitStatus::Holds })
 }

@@ -35,7 +35,7 @@ pub fn run_shard(plan: &Plan, shard: Shard, interrupt: &Interrupt) -> Result<Out
     if incomplete > 0 {
         let total = indices.len();
         print_stderr(&format!(
-            "note: {incomplete} of {total} runs reached a size limit and stopped early.\n"
+            "note: {incomplete} of {total} runs are incomplete, because they reached a size limit.\n"
         ));
     }
     Ok(outcomes)

@@ -60,19 +60,20 @@ fn an_impossible_comparison_has_status_3_and_prints_no_result() {
 
 #[test]
 fn an_unreadable_difference_does_not_pass_as_indistinguishable() {
-    for (arguments, status) in [
-        (" &ev=xB@1s", 3),
-        (" &ev=xB@1.5,ic9-0@1", 3),
-        (" &sede=1", 3),
-        (" &loss=much", 3),
-        ("&ev=xB@1s &ev=xB@1.5", 3),
+    for (first, second, status) in [
+        ("", "&ev=xB@1s", 3),
+        ("", "&ev=xB@1.5,ic9-0@1", 3),
+        ("", "&sede=1", 3),
+        ("", "&loss=much", 3),
+        ("&ev=xB@1s", "&ev=xB@1.5", 3),
         // Both links have the mistake, the value is readable, or the runs differ anyway.
-        ("&sede=1&ev=oops &ev=oops,xB@1.5", 0),
-        ("&loss=0 &loss=-1", 0),
-        (" &ev=xB@1.5）&ref=blog", 0),
-        (" &sede=1&ev=xA@1", 1),
+        ("&sede=1&ev=oops", "&sede=1&ev=oops,xB@1.5", 0),
+        ("&loss=0", "&loss=-1", 0),
+        ("", "&ev=xB@1.5）&ref=blog", 0),
+        ("", "&sede=1&ev=xA@1", 1),
     ] {
-        let output = bivalent(&format!("compare {DEAF}{arguments} --observer A"));
+        let arguments = format!("{DEAF}&v=1{first} {DEAF}&v=1{second}");
+        let output = bivalent(&format!("compare {arguments} --observer A"));
         assert_eq!(output.status, status, "{arguments}: {}", output.err);
         assert_eq!(output.err.contains("could not be read"), status == 3, "{arguments}");
     }
@@ -113,7 +114,7 @@ fn the_documented_keys_of_an_iframe_are_no_unreadable_difference() {
     for key in keys {
         // An iframe does not take the first three, and `opening` selects another run.
         let status = if ["src", "steps", "clock", "opening"].contains(&key) { 3 } else { 0 };
-        let output = bivalent(&format!("compare {DEAF}&{key} {DEAF}&ev=xB@1.5 --observer A"));
+        let output = bivalent(&format!("compare {DEAF}&v=1&{key} {DEAF}&ev=xB@1.5 --observer A"));
         assert_eq!(output.status, status, "{key}: {}", output.err);
     }
 }

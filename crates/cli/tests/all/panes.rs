@@ -128,7 +128,7 @@ fn render_draws_a_label_and_warns_of_unknown_ids_and_of_a_text_that_is_cut_short
         ("names=usual:Target".to_owned(), "no label \"usual\""),
         (format!("panes=summary&names=normal:{WIDE_LABEL}"), "label normal does not fit"),
     ] {
-        let Output { err, .. } = render(&format!("modes?{keys} --size 360"));
+        let Output { err, .. } = render(&format!("modes?v=1&{keys} --size 360"));
         assert!(err.contains(warning), "{err}");
     }
 }

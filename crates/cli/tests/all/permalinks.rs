@@ -32,6 +32,12 @@ fn every_command_that_replays_a_link_compares_its_fingerprint() {
 }
 
 #[test]
+fn a_link_without_a_version_is_refused_if_it_replays_differently() {
+    let output = bivalent(&format!("run {}", mismatched_permalink().replace("v=1&", "")));
+    assert!(output.status == 3 && output.err.contains(WARNING), "{}", output.err);
+}
+
+#[test]
 fn changing_a_setting_disables_the_fingerprint_warning() {
     let link = mismatched_permalink();
     for line in

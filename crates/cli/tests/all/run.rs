@@ -36,6 +36,7 @@ fn a_run_has_stable_fields() {
     assert_eq!(
         fields(&run),
         [
+            "complete",
             "events",
             "fingerprint",
             "hash",
@@ -51,7 +52,10 @@ fn a_run_has_stable_fields() {
     );
     assert_eq!(fields(&run["readout"][0]), ["id", "label", "note", "text", "unit", "value"]);
     let verdict = &run["verdicts"][0];
-    assert_eq!(fields(verdict), ["asked", "id", "label", "since", "verdict", "why", "witness"]);
+    assert_eq!(
+        fields(verdict),
+        ["asked", "id", "label", "since", "verdict", "waiting", "why", "witness"]
+    );
     assert_eq!(run["until"], 2_000_000);
     assert_eq!((&verdict["id"], &verdict["verdict"]), (&"linearizable".into(), &"violated".into()));
     assert!(verdict["witness"].as_str().expect("text").contains("had returned"), "{verdict}");
@@ -174,8 +178,8 @@ fn an_exported_history_gets_the_same_verdict_as_its_run() {
 }
 
 #[test]
-fn invalid_link_values_are_corrected_with_a_warning() {
-    let run = bivalent("run cap?n=400&mode=both&colour=red&ev=xZ9@1,h@0.5&seed=7");
+fn invalid_values_of_a_versioned_link_are_corrected_with_a_warning() {
+    let run = bivalent("run cap?v=1&n=400&mode=both&colour=red&ev=xZ9@1,h@0.5&seed=7");
     assert!(run.status < 3);
     expect![[r#"
         note: replicas: "400" is above the maximum; it was set to 101 replicas.

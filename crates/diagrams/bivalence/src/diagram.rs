@@ -181,7 +181,7 @@ impl Diagram for Bivalence {
         let message =
             tr!("Timeouts are switched off, because with a coin that is revealed early they \
                        produce too many states to search.");
-        warnings.push(Warning { key: "clocks".to_owned(), message: message.to_owned() });
+        warnings.push(Warning::adjustment("clocks", message));
         warnings
     }
 

@@ -144,7 +144,7 @@ impl Paintings {
                 codes = codes.collect::<Vec<_>>().join(", ")
             )
         };
-        Some(Warning { key: "paint".to_owned(), message })
+        Some(Warning::adjustment("paint", message))
     }
 
     /// Returns the present paint of a free cell.

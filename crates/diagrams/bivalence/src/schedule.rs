@@ -266,13 +266,13 @@ impl RunTrait for Schedule {
         if self.wall.is_some() {
             let given = [("order", self.order.len()), ("ev", self.choices.len())];
             let keys = given.into_iter().filter(|(_, count)| *count > 0);
-            let warning = |key: &str| Warning { key: key.to_owned(), message: fixed_runs().into() };
+            let warning = |key: &str| Warning::adjustment(key, fixed_runs());
             return keys.map(|(key, _)| warning(key)).collect();
         }
         let order = self.played.as_ref().and_then(|it| it.run.annotations.rejection.as_ref());
         let warnings = [("order", order), ("ev", self.rejection())].map(|(key, reason)| {
             let message = sentences(reason?, tr!("The run is shown up to that point."));
-            Some(Warning { key: key.to_owned(), message })
+            Some(Warning::adjustment(key, message))
         });
         warnings.into_iter().flatten().collect()
     }

@@ -86,8 +86,7 @@ impl Diagram for FourVoters {
         let order = (!std::mem::take(&mut texts.order).is_empty()).then(|| {
             ("order", tr!("The four voters take their late votes from the key ev, such as lAC@0."))
         });
-        let warning =
-            |(key, text): (&str, &str)| Warning { key: key.to_owned(), message: text.to_owned() };
+        let warning = |(key, text): (&str, &str)| Warning::adjustment(key, text);
         proof.into_iter().chain(order).map(warning).collect()
     }
 

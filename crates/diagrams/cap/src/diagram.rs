@@ -227,7 +227,7 @@ fn fit_small_cluster(params: &mut Params) -> Option<Warning> {
         (Size::Two, _) => Partition::Middle,
     };
     let message = tr!("The cluster has too few replicas for this partition.").to_owned();
-    (asked != defaults.faults.partition).then(|| Warning { key: "part".to_owned(), message })
+    (asked != defaults.faults.partition).then(|| Warning::adjustment("part", message))
 }
 
 /// Clamps the parameters that limit each other, and returns a warning for each change.
@@ -235,7 +235,7 @@ fn clamp_params(params: &mut Params) -> Vec<Warning> {
     let mut warnings = Vec::new();
     let mut clamp = |key: &str, value: &mut u64, max: u64, rule: fn(u64) -> String| {
         if *value > max {
-            warnings.push(Warning { key: key.to_owned(), message: rule(max) });
+            warnings.push(Warning::adjustment(key, rule(max)));
             *value = max;
         }
     };
@@ -262,7 +262,7 @@ fn clamp_params(params: &mut Params) -> Vec<Warning> {
             "The heartbeat is at most half the election timeout: {max} is shown.",
             max = number::duration(heartbeat_max.as_us())
         );
-        warnings.push(Warning { key: "hb".to_owned(), message });
+        warnings.push(Warning::adjustment("hb", message));
         params.heartbeat = heartbeat_max;
     }
     warnings

@@ -187,7 +187,7 @@ impl ProductSettings {
     /// names the setting that must return to its default.
     pub fn refusal(&self, sites: &Sites) -> Option<Warning> {
         let (key, reason) = (self.db.descriptor()?.refusal)(self, sites)?;
-        Some(Warning { key: key.to_owned(), message: reason.to_owned() })
+        Some(Warning::adjustment(key, reason))
     }
 }
 

@@ -136,7 +136,7 @@ impl Params {
             renewal = self.renewal,
         );
         self.renewal = longest;
-        vec![Warning { key: "renew".to_owned(), message }]
+        vec![Warning::adjustment("renew", message)]
     }
 }
 

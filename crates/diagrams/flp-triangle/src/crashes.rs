@@ -4,6 +4,8 @@
 
 use super::claim::Witness;
 use super::params::{Params, Victim};
+use i18n::tr;
+use params::Warning;
 
 /// The largest number of additional crashes.
 const EXTRA_MAX: u64 = 2;
@@ -60,10 +62,17 @@ pub fn keep_at_zero(before: &Params, after: &mut Params) {
     }
 }
 
-/// Adds the crashes that a link asks for, and then counts them all.
-pub fn normalize(params: &mut Params) {
-    if params.crashes > count(params) {
-        schedule(params, params.crashes);
+/// Adds the crashes that a link asks for, and then counts them all. Returns a warning if the run
+/// cannot have that many.
+pub fn normalize(params: &mut Params) -> Option<Warning> {
+    let asked = params.crashes;
+    if asked > count(params) {
+        schedule(params, asked);
     }
     params.crashes = count(params);
+    (params.crashes < asked).then(|| {
+        let max = params.crashes;
+        let message = tr!("With these settings, the number of crashes is at most {max}.");
+        Warning::adjustment("crashes", message)
+    })
 }

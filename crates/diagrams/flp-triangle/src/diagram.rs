@@ -94,11 +94,11 @@ impl Diagram for Triangle {
             let needed = competition::PROCESSES as u64;
             if std::mem::replace(&mut params.processes, needed) != needed {
                 let message = tr!("Competing proposers need three processes.").to_owned();
-                warnings.push(Warning { key: "n".to_owned(), message });
+                warnings.push(Warning::adjustment("n", message));
             }
         }
         params.given_up = GivenUp::of(params);
-        crashes::normalize(params);
+        warnings.extend(crashes::normalize(params));
         warnings
     }
 

@@ -32,7 +32,7 @@ pub fn normalize(params: &mut Params) -> Vec<Warning> {
         return Vec::new();
     }
     let message = tr!("Paxos with manual proposals needs three or five processes.").to_owned();
-    vec![Warning { key: "n".to_owned(), message }]
+    vec![Warning::adjustment("n", message)]
 }
 
 /// Ends a manual run when the reader selects another protocol, and lets the number of processes

@@ -61,9 +61,7 @@ impl ReportInput<'_> {
             }
         }
         if let Some(note) = self.outside_model() {
-            for verdict in
-                verdicts.iter_mut().filter(|verdict| verdict.status != VerdictStatus::Holds)
-            {
+            for verdict in verdicts.iter_mut().filter(|verdict| !verdict.holds_or_waits()) {
                 verdict.explanation = paragraph(&[&verdict.explanation, note]);
             }
         }
@@ -256,7 +254,7 @@ impl ReportInput<'_> {
     fn matches_claim(&self) -> bool {
         let verdicts = self.verdicts();
         verdicts.iter().zip(self.witness().claim().expected_to_hold).all(|(verdict, holds)| {
-            verdict.status == if holds { VerdictStatus::Holds } else { VerdictStatus::Violated }
+            if holds { verdict.holds_or_waits() } else { verdict.status == VerdictStatus::Violated }
         })
     }
 

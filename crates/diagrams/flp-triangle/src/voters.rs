@@ -27,7 +27,7 @@ pub fn rule(params: &Params) -> Option<Rule> {
 
 /// Fixes four processes. Paxos without a leader has its own number, and so excludes the voters.
 pub fn normalize(params: &mut Params) -> Option<Warning> {
-    let warning = |key: &str, text: &str| Warning { key: key.to_owned(), message: text.to_owned() };
+    let warning = |key: &str, text: &str| Warning::adjustment(key, text);
     if !params.voters {
         return None;
     } else if params.has_leaderless_paxos() {

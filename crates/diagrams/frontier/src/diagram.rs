@@ -90,7 +90,7 @@ impl ClusterDiagram for Frontier {
                 "The two axes must differ, so the vertical axis shows the {measure}.",
                 measure = other.label()
             );
-            warnings.push(Warning { key: "y".to_owned(), message });
+            warnings.push(Warning::adjustment("y", message));
             params.values.y = other;
         }
         warnings

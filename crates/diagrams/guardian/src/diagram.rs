@@ -400,5 +400,5 @@ fn fit_masking(params: &mut Params) -> Vec<Warning> {
         shown = REPLICAS_MIN,
     );
     params.replicas = REPLICAS_MIN;
-    vec![Warning { key: "n".to_owned(), message }]
+    vec![Warning::adjustment("n", message)]
 }

@@ -42,7 +42,7 @@ pub fn invariant_verdict(guard: Guard, report: &ClusterReport<'_>) -> Verdict {
         Guard::Fencing if verdict.waiting && !report.evidence().refused.is_empty() => {
             let explanation =
                 tr!("The storage has rejected a request with an old token.").to_owned();
-            return Verdict { waiting: false, explanation, ..verdict };
+            return Verdict { explanation, ..verdict.tested() };
         }
         _ => return verdict,
     };
@@ -76,7 +76,7 @@ impl<'a> Finding<'a> {
             && let Some(broken) = other().filter(|it| it.status == VerdictStatus::Violated)
             && let Some(own) = report.invariants().find(|it| it.id == broken.id)
         {
-            verdict = Verdict { waiting: false, ..own };
+            verdict = own.tested();
         }
         let has_failed = |it: &&ClientOperation| {
             it.ended_by(report.now).is_some() && !it.answered_by(report.now)
@@ -84,12 +84,12 @@ impl<'a> Finding<'a> {
         let mut failed = report.operations().iter().rev().filter(has_failed);
         let finding = match verdict.status {
             VerdictStatus::Violated => Self::Violated(verdict.since.unwrap_or(report.now)),
-            VerdictStatus::Holds if !verdict.waiting => Self::Holds(failed.next()),
-            VerdictStatus::Holds if verdict.id == "linearizable" => failed
+            VerdictStatus::Holds => Self::Holds(failed.next()),
+            VerdictStatus::Unknown if verdict.waiting && verdict.id == "linearizable" => failed
                 .chain(report.overdue_request().map(|index| &report.operations()[index]))
                 .find(|it| matches!(it.op, Op::Read(_)))
                 .map_or(Self::Untested, Self::Unanswered),
-            _ => Self::Untested,
+            VerdictStatus::Unknown => Self::Untested,
         };
         (finding, verdict)
     }

@@ -161,13 +161,13 @@ impl Run for PairedRun {
             |input: &&Input| dropped(input).is_some_and(|number| !self.sends_packet(number));
         let missing = self.drops.iter().filter(is_never_sent).map(|input| {
             let code = names.write(&input.intervention);
-            Warning { key: "ev".to_owned(), message: tr!("{code}: no such packet was sent.") }
+            Warning::remark("ev", tr!("{code}: no such packet was sent."))
         });
         let mut warnings: Vec<Warning> = missing.collect();
         let has_unfinished_flow = self.flows.as_ref().is_some_and(|it| it.done.contains(&None));
         if has_unfinished_flow || self.lanes.iter().any(|lane| lane.done().is_none()) {
             let message = tr!("The run stops at {end} s, before all data is delivered.", end = END);
-            warnings.push(Warning { key: "n".to_owned(), message });
+            warnings.push(Warning::remark("n", message));
         }
         warnings
     }

@@ -74,6 +74,10 @@ impl run::Run for Run {
         self.run().hit_limit()
     }
 
+    fn overflow(&self) -> run::Overflow {
+        self.run().overflow()
+    }
+
     fn seek(&mut self, to: Time) {
         self.run_mut().seek(to);
     }

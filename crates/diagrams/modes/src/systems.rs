@@ -79,6 +79,10 @@ impl Run for SystemRun {
         either!(self, run => Run::hit_limit(&**run))
     }
 
+    fn overflow(&self) -> figure::run::Overflow {
+        either!(self, run => Run::overflow(&**run))
+    }
+
     fn seek(&mut self, to: Time) {
         either!(self, run => Run::seek(&mut **run, to));
     }

@@ -82,7 +82,7 @@ pub fn follow(before: &Settings, after: &mut Settings) {
 
 /// Resets one setting that the product refuses, and returns the reason.
 pub fn reset_refused(settings: &mut Settings, sites: &Sites) -> Option<Warning> {
-    let Warning { key, message } = settings.product.refusal(sites)?;
+    let Warning { key, message, .. } = settings.product.refusal(sites)?;
     let index = params::find(Settings::SPECS, &key).ok()?;
     let spec = &Settings::SPECS[index];
     // A default quorum can itself be too large for the cluster.
@@ -92,5 +92,5 @@ pub fn reset_refused(settings: &mut Settings, sites: &Sites) -> Option<Warning> 
     }
     settings.set(index, allowed);
     let remedy = tr!("The figure uses {key}={value}.", value = spec.text(allowed));
-    Some(Warning { message: sentences(&message, &remedy), key })
+    Some(Warning::adjustment(&key, sentences(&message, &remedy)))
 }

@@ -452,7 +452,7 @@ fn place_clients(params: &mut Params) -> Option<Warning> {
     params.values.homes = ChoiceOrServers::Choice(Homes::Regions);
     let missing = NodeId(missing as u8);
     let message = tr!("There is no replica {missing}, so each region has one client.");
-    Some(Warning { key: "homes".to_owned(), message })
+    Some(Warning::adjustment("homes", message))
 }
 
 /// Limits the number of replicas to the available regions, with a warning.
@@ -462,7 +462,7 @@ fn limit_replicas(settings: &mut Settings, sites: &Sites) -> Option<Warning> {
         settings.replicas = max;
         let message =
             tr!("The number of replicas is at most the number of regions: {max} is shown.");
-        Warning { key: "n".to_owned(), message }
+        Warning::adjustment("n", message)
     })
 }
 

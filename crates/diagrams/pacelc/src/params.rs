@@ -290,9 +290,11 @@ impl Parameters for Coupled {
         let names_store =
             settings.store != Settings::default().store || link_has("store", settings.store.id());
         let linked = [("p", settings.partitioned.id()), ("e", settings.otherwise.id())];
-        let ignored = |key: &str| Warning {
-            key: key.to_owned(),
-            message: tr!("The figure runs the product that db names, and ignores {key}."),
+        let ignored = |key: &str| {
+            Warning::adjustment(
+                key,
+                tr!("The figure runs the product that db names, and ignores {key}."),
+            )
         };
         if settings.has_product() && settings.store != Setup::Log {
             warnings.push(ignored("store"));
@@ -318,7 +320,7 @@ impl Parameters for Coupled {
                     store = settings.store.id(),
                     class = class::name(settings.switches()),
                 );
-                warnings.push(Warning { key: key.to_owned(), message });
+                warnings.push(Warning::adjustment(key, message));
             }
         }
         (Self(settings), warnings)

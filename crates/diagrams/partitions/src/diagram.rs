@@ -107,7 +107,7 @@ impl Diagram for Partitions {
             tr!("The 99th percentile cannot be below the median, so p99 is taken to be p50.")
                 .to_owned();
         let is_below_median = params.p99 < params.p50;
-        is_below_median.then(|| Warning { key: "p99".to_owned(), message }).into_iter().collect()
+        is_below_median.then(|| Warning::adjustment("p99", message)).into_iter().collect()
     }
 
     /// Keeps the run if only display settings changed. All detectors run, whichever is selected.

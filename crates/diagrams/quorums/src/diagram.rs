@@ -181,7 +181,7 @@ impl ClusterDiagram for Register {
         let mut verdicts =
             vec![overlap_verdict(at.params), report.linearizability(), report.availability()];
         verdicts.extend(report.invariants().map(|mut verdict| {
-            let holds = verdict.status == VerdictStatus::Holds;
+            let holds = verdict.holds_or_waits();
             verdict.label = match (verdict.id, holds) {
                 ("nothing-forged", true) => tr!("no forged value accepted"),
                 ("nothing-forged", false) => tr!("a forged value was accepted"),

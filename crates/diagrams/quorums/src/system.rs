@@ -275,7 +275,7 @@ fn adjust_counts(settings: &mut Settings, custom: &CustomQuorums, warnings: &mut
                 tr!("{n} replicas are fewer than your quorums name, so the figure uses {to}.")
             }
         };
-        warnings.push(Warning { key: "n".to_owned(), message });
+        warnings.push(Warning::adjustment("n", message));
         settings.replicas = to;
     }
     let keys = [
@@ -286,7 +286,7 @@ fn adjust_counts(settings: &mut Settings, custom: &CustomQuorums, warnings: &mut
     for (key, value) in keys.into_iter().filter(|(_, value)| **value > to) {
         let message =
             tr!("{value} replicas are more than the cluster has, so the figure uses {to}.");
-        warnings.push(Warning { key: key.to_owned(), message });
+        warnings.push(Warning::adjustment(key, message));
         *value = to;
     }
 }

@@ -198,7 +198,7 @@ impl Entry {
         self.tabs().position(|view| view.id == id).map(Some).ok_or_else(|| {
             let ids = self.view_ids().collect::<Vec<_>>().join(", ");
             let message = tr!("The link names an unknown view. The views are: {ids}.");
-            Warning { key: "view".to_owned(), message }
+            Warning::adjustment("view", message)
         })
     }
 

@@ -76,13 +76,14 @@ impl Fingerprint {
 
     /// Returns a warning if a link carried another fingerprint than this one.
     pub(crate) fn compare(self, expected: ShortHash) -> Option<Warning> {
-        (ShortHash::of(self.0) != expected).then(|| Warning {
-            key: KEY.to_owned(),
-            message: tr!(
-                "This link replays differently. It was made with another version of Bivalent, \
+        (ShortHash::of(self.0) != expected).then(|| {
+            Warning::mismatch(
+                KEY,
+                tr!(
+                    "This link replays differently. It was made with another version of Bivalent, \
                  so the messages and results here differ from those that the sender saw."
+                ),
             )
-            .to_owned(),
         })
     }
 

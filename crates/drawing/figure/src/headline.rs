@@ -45,9 +45,9 @@ impl Headline {
     /// Creates a result that takes its tone from a verdict, and refers to that verdict.
     pub fn of(verdict: &Verdict, title: impl Into<String>, sentence: impl Into<String>) -> Self {
         let tone = match verdict.status {
-            VerdictStatus::Holds if !verdict.waiting => Tone::Holds,
+            VerdictStatus::Holds => Tone::Holds,
             VerdictStatus::Violated => Tone::Violated,
-            VerdictStatus::Holds | VerdictStatus::Unknown => Tone::Waiting,
+            VerdictStatus::Unknown => Tone::Waiting,
         };
         Self::new(tone, title, sentence).explained_by(verdict.id)
     }

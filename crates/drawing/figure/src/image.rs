@@ -36,9 +36,11 @@ pub fn run_for_view(figure: &mut Figure, view: Option<usize>) -> Option<Warning>
     let needs_auxiliary = !figure.entry().is_sketch(view);
     while figure.work(SLICE) || (needs_auxiliary && figure.work_auxiliary(SLICE)) {}
     let (computed, end, events) = (figure.computed_until(), figure.end(), figure.event_count());
-    (computed < end).then(|| Warning {
-        key: "len".to_owned(),
-        message: tr!("The run stops at {computed} s: more than {events} events are not made."),
+    (computed < end).then(|| {
+        Warning::remark(
+            "len",
+            tr!("The run stops at {computed} s: more than {events} events are not made."),
+        )
     })
 }
 

@@ -55,7 +55,7 @@ pub fn describe_time(clock: Clock, at: Time) -> String {
 
 /// Creates a warning about interventions.
 pub fn warning(message: String) -> Warning {
-    unmarked(Warning { key: INTERVENTIONS_KEY.to_owned(), message })
+    unmarked(Warning::adjustment(INTERVENTIONS_KEY, message))
 }
 
 /// Removes the marks of ids from a warning. The ids get no names, because a warning quotes a link.

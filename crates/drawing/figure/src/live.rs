@@ -15,6 +15,7 @@ mod comparison;
 mod experiment;
 mod fault_test;
 mod harmless_faults;
+mod incomplete;
 mod instance;
 mod notes;
 mod pair;
@@ -57,7 +58,7 @@ use crate::sketch::Sheet;
 use crate::work_items::WorkItems;
 use i18n::tr;
 use machine::Time;
-use params::{Detail, Link, ShortHash, Warning};
+use params::{Detail, Link, ShortHash, Warning, WarningKind};
 use scene::{Point, Target};
 use std::cell::{OnceCell, RefCell};
 
@@ -163,7 +164,7 @@ impl Figure {
 
     fn open(entry: &'static Entry, defaults: &Params, link: &Link, events: u64) -> Self {
         let (mut params, mut warnings) = defaults.read_pairs(&link.pairs);
-        warnings.extend(params.normalize());
+        warnings.extend(settings::normalize(&mut params, entry));
         warnings.extend(entry.view_index(link.view.as_deref()).err());
         let instance = params.start(&link.ev, events, &mut warnings);
         let names = Names::parse(&link.names, &mut warnings).with_aliases(entry.process);
@@ -174,7 +175,7 @@ impl Figure {
         let is_late = link.moment.is_some_and(|moment| link.since > Some(moment));
         if is_late {
             let message = tr!("since is later than t, so it was ignored.").to_owned();
-            warnings.push(Warning { key: "since".to_owned(), message });
+            warnings.push(Warning::adjustment("since", message));
         }
         let since = link.since.filter(|_| !is_late).map(Time::us);
         let warnings: Vec<Warning> = warnings.into_iter().map(unmarked).collect();
@@ -183,7 +184,7 @@ impl Figure {
             instance,
             events,
             params,
-            link_warning_count: warnings.len(),
+            link_warning_count: 0,
             warnings,
             taken_warnings: Vec::new(),
             logged_until: Time::ZERO,
@@ -220,6 +221,8 @@ impl Figure {
             beats: OnceCell::new(),
             earlier_outcomes: None,
         };
+        live.warnings.extend(live.missing_panes_warning());
+        live.link_warning_count = live.warnings.len();
         live.set_notes(notes);
         live.sliders.enlarged.clone_from(&link.curve);
         live.instance.sync_to_playhead();
@@ -240,18 +243,19 @@ impl Figure {
         {
             let end = describe_time(clock, end);
             let code = format!("{code}@{at}");
-            self.warnings.push(warning(tr!("{code} is after the end of the run at {end}.")));
+            let message = tr!("{code} is after the end of the run at {end}.");
+            self.warnings.push(unmarked(Warning::remark("ev", message)));
         }
         if let Some(at) = self.pending_seek.filter(|at| self.link_time.is_some() && *at > end) {
             let (at, end) = (describe_time(clock, at), describe_time(clock, end));
             let message = tr!("{at} is after the end of the run: {end} is shown.");
-            self.warnings.push(Warning { key: "t".to_owned(), message });
+            self.warnings.push(Warning::adjustment("t", message));
         }
         if self.since.is_some_and(|since| since >= end) {
             let end = describe_time(clock, end);
             let message =
                 tr!("since is not before the end of the run at {end}, so it was ignored.");
-            self.warnings.push(Warning { key: "since".to_owned(), message });
+            self.warnings.push(Warning::adjustment("since", message));
         }
         self.pending_seek = self.pending_seek.map(|at| at.min(end));
     }
@@ -356,7 +360,7 @@ impl Figure {
             pairs: self.params.to_pairs(),
             ev: self.instance.ev(),
             names: self.names.to_link_value(),
-            panes: self.pane_state.chosen.join(","),
+            panes: self.existing_choice().join(","),
             notes: crate::notes::to_link_value(self.notes()),
             metric: self.chosen_metric.clone(),
             detail: self.detail,
@@ -384,7 +388,7 @@ impl Figure {
 
     /// Returns the warning that the computed run differs from its link's fingerprint, if any.
     pub fn replay_warning(&self) -> Option<&Warning> {
-        self.warnings().iter().find(|warning| warning.key == crate::fingerprint::KEY)
+        self.warnings().iter().find(|warning| warning.kind == WarningKind::Mismatch)
     }
 
     /// Returns the warnings about the opened link, followed by those about the run.
@@ -408,6 +412,7 @@ impl Figure {
         if !running && !self.is_complete {
             self.is_complete = true;
             self.warnings.extend(self.instance.warnings().into_iter().map(unmarked));
+            self.warnings.extend(self.overflow_warnings());
             self.warnings.extend(self.note_warnings());
             let compare = |link_fingerprint| self.instance.fingerprint().compare(link_fingerprint);
             self.warnings.extend(self.link_fingerprint.and_then(compare));

@@ -71,7 +71,7 @@ impl Names {
                     "names: \"{item}\" was ignored. Give each id, such as A, c1, x or 2, one name \
                      of at most {limit} characters, as in A:Oslo."
                 );
-                warnings.push(Warning { key: "names".to_owned(), message });
+                warnings.push(Warning::adjustment("names", message));
             }
         }
         names
@@ -87,7 +87,7 @@ impl Names {
         }
         let (id, limit) = (prefix(id, LABEL_LENGTH_MAX), LABEL_LENGTH_MAX);
         let message = tr!("names: give the label {id} one text of at most {limit} characters.");
-        Err(Warning { key: "names".to_owned(), message })
+        Err(Warning::adjustment("names", message))
     }
 
     /// Removes the texts of the labels that a diagram does not have, and adds a warning for each.
@@ -104,7 +104,7 @@ impl Names {
             } else {
                 tr!("names: there is no label \"{id}\". The labels are: {ids}.")
             };
-            warnings.push(Warning { key: "names".to_owned(), message });
+            warnings.push(Warning::adjustment("names", message));
         }
         self
     }

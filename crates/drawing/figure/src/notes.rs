@@ -95,5 +95,5 @@ pub fn to_link_value(notes: &[LinkedNote]) -> String {
 }
 
 pub(crate) fn warning(message: String) -> Warning {
-    Warning { key: "notes".to_owned(), message }
+    Warning::adjustment("notes", message)
 }

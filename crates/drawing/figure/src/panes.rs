@@ -142,7 +142,7 @@ pub(crate) fn parse(
         } else {
             tr!("The link names an unknown pane. The panes are: {ids}.")
         };
-        warnings.push(Warning { key: "panes".to_owned(), message });
+        warnings.push(Warning::adjustment("panes", message));
     }
     known.filter(|id| named.iter().any(|it| it == id)).collect()
 }

@@ -38,6 +38,10 @@ pub trait Run {
     fn hit_limit(&self) -> bool {
         false
     }
+    /// Returns the times of the first losses to the simulator's queue limits.
+    fn overflow(&self) -> Overflow {
+        Overflow::default()
+    }
     /// Moves the playhead to `to`, but not past [`Run::computed_until`].
     fn seek(&mut self, to: Time);
     /// Moves the playhead forward or backward by one visible event.
@@ -64,6 +68,15 @@ pub trait Run {
     fn faults(&self) -> Option<&[(Time, FaultEvent)]> {
         None
     }
+}
+
+/// The first losses of a run to the simulator's queue limits, which are no faults of the model.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Overflow {
+    /// The time at which a busy client first dropped a request.
+    pub request: Option<Time>,
+    /// The time at which a message was first lost to a full queue.
+    pub message: Option<Time>,
 }
 
 /// An event that a failure slider can cause.
@@ -174,6 +187,7 @@ impl<M: Machine, R: Recorder<M>> SimRun<M, R> {
             ineffective: Vec::new(),
             faults: Vec::new(),
             messages: Fingerprint::default(),
+            overflow: Overflow::default(),
         };
         Self { timeline: Timeline::new(setup, end, trail, log), step_filter: None, end_rule: None }
     }
@@ -252,6 +266,10 @@ impl<M: Machine, R: Recorder<M>> Run for SimRun<M, R> {
         self.timeline.exhausted()
     }
 
+    fn overflow(&self) -> Overflow {
+        self.timeline.record().overflow
+    }
+
     fn seek(&mut self, to: Time) {
         self.timeline.seek(to);
     }
@@ -295,13 +313,13 @@ impl<M: Machine, R: Recorder<M>> Run for SimRun<M, R> {
     fn warnings(&self, names: &NodeNames) -> Vec<Warning> {
         let no_effect = |input: &Input| {
             let code = format!("{}@{}", Notation::write(names, input), input.at);
-            Warning { key: "ev".to_owned(), message: tr!("{code} did nothing then.") }
+            Warning::remark("ev", tr!("{code} did nothing then."))
         };
         let mut warnings: Vec<Warning> = self.ineffective_inputs().iter().map(no_effect).collect();
         if self.hit_limit() {
             let (at, events) = (self.computed_until(), self.timeline.events());
             let message = tr!("This run is too large: it stops at {at} s, after {events} events.");
-            warnings.push(Warning { key: "events".to_owned(), message });
+            warnings.push(Warning::remark("events", message));
         }
         warnings
     }
@@ -315,18 +333,22 @@ impl<M: Machine, R: Recorder<M>> Run for SimRun<M, R> {
     }
 }
 
-/// A diagram's record, the interventions that had no effect, the faults and the messages' fingerprint.
+/// A diagram's record, and the data that is kept for every simulated run.
 pub struct RunLog<R> {
     record: R,
     ineffective: Vec<Input>,
     faults: Vec<(Time, FaultEvent)>,
     messages: Fingerprint,
+    overflow: Overflow,
 }
 
 impl<M: Machine, R: Recorder<M>> Observer<M> for RunLog<R> {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, M>) {
         if let SimEvent::Ineffective(intervention) = event {
             self.ineffective.push(Input { at, intervention: Intervention::clone(intervention) });
+        }
+        if let SimEvent::Lost(_, LossReason::Full) = event {
+            self.overflow.message.get_or_insert(at);
         }
         let fault = match event {
             SimEvent::Lost(it, LossReason::Random) => Some(FaultEvent::RandomLoss(it.id.0)),
@@ -342,24 +364,34 @@ impl<M: Machine, R: Recorder<M>> Observer<M> for RunLog<R> {
     fn on_step(&mut self, world: &World<M>, node: machine::NodeId) {
         self.record.on_step(world, node);
     }
+
+    fn on_dropped_command(&mut self, at: Time) {
+        self.overflow.request.get_or_insert(at);
+    }
 }
 
 impl<M: Machine, R: Recorder<M>> Recorder<M> for RunLog<R> {
-    /// The record's position, the numbers of ineffective interventions and faults, and the fingerprint.
-    type Position = (R::Position, usize, usize, Fingerprint);
+    /// The record's position, the numbers of ineffective interventions and faults, and the other fields.
+    type Position = (R::Position, usize, usize, Fingerprint, Overflow);
 
     fn position(&self) -> Self::Position {
-        (self.record.position(), self.ineffective.len(), self.faults.len(), self.messages)
+        (
+            self.record.position(),
+            self.ineffective.len(),
+            self.faults.len(),
+            self.messages,
+            self.overflow,
+        )
     }
 
     fn rewind_to(
         &mut self,
-        (record_position, ineffective_count, fault_count, messages): &Self::Position,
+        (record_position, ineffective_count, fault_count, messages, overflow): &Self::Position,
     ) {
         self.record.rewind_to(record_position);
         self.ineffective.truncate(*ineffective_count);
         self.faults.truncate(*fault_count);
-        self.messages = *messages;
+        (self.messages, self.overflow) = (*messages, *overflow);
     }
 
     fn is_full(&self) -> bool {

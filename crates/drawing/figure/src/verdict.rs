@@ -12,7 +12,7 @@ pub enum VerdictStatus {
     Holds,
     /// The property was checked and is violated.
     Violated,
-    /// The property was not checked, or the check did not finish.
+    /// The run has not tested the property, or the check did not finish.
     Unknown,
 }
 
@@ -49,8 +49,8 @@ pub struct Verdict {
     /// True if the configuration promises the property. Otherwise a violation is expected.
     #[serde(rename = "asked")]
     pub is_promised: bool,
-    /// True if the run has not tested the property yet, so that it holds only vacuously. The page
-    /// then shows a waiting symbol instead of a tick. The status is unaffected.
+    /// True if the status is unknown because the run has not tested the property yet. The page
+    /// then shows a waiting symbol.
     pub waiting: bool,
 }
 
@@ -66,15 +66,29 @@ impl Verdict {
         Self { id, label, status, explanation, since: None, is_promised: true, waiting: false }
     }
 
-    /// Marks a verdict that holds as [waiting](Self::waiting) unless the run has `tested` the
-    /// property. The sentence `missing_event` then replaces the explanation.
+    /// Makes a verdict that holds unknown and [waiting](Self::waiting), unless the run has `tested`
+    /// the property. The sentence `missing_event` then replaces the explanation.
     #[must_use]
     pub fn waiting_unless(mut self, tested: bool, missing_event: &str) -> Self {
-        if !tested && self.status == VerdictStatus::Holds {
-            self.waiting = true;
+        if !tested && self.holds_or_waits() {
+            (self.status, self.waiting) = (VerdictStatus::Unknown, true);
             missing_event.clone_into(&mut self.explanation);
         }
         self
+    }
+
+    /// Lets a waiting verdict hold, because the caller knows of another event that has tested it.
+    #[must_use]
+    pub fn tested(self) -> Self {
+        let status = if self.waiting { VerdictStatus::Holds } else { self.status };
+        Self { status, waiting: false, ..self }
+    }
+
+    /// Returns true if the check has finished without a violation, whether or not the run has
+    /// tested the property.
+    #[must_use]
+    pub fn holds_or_waits(&self) -> bool {
+        self.waiting || self.status == VerdictStatus::Holds
     }
 
     /// Sets the time at which the status changed.

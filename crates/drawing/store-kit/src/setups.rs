@@ -86,13 +86,15 @@ impl InSync {
     /// Returns a warning if `sites` has fewer replicas than the minimum in-sync set.
     pub fn unreachable_minimum(&self, sites: &Sites) -> Option<Warning> {
         let replicas = sites.servers.len() as u64 - 1;
-        (replicas < self.minimum).then(|| Warning {
-            key: "min-isr".to_owned(),
-            message: tr!(
-                "No write can commit. The minimum in-sync set is {minimum}, but the number of \
+        (replicas < self.minimum).then(|| {
+            Warning::remark(
+                "min-isr",
+                tr!(
+                    "No write can commit. The minimum in-sync set is {minimum}, but the number of \
                  replicas is {replicas}, because one server is the controller.",
-                minimum = self.minimum
-            ),
+                    minimum = self.minimum
+                ),
+            )
         })
     }
 }

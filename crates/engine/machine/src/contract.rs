@@ -48,6 +48,11 @@ pub trait Machine: Clone {
     fn election_timer_of(&self, _state: &Self::State) -> Option<ElectionTimer<Self::Timer>> {
         None
     }
+
+    /// Returns true if a process would drop a command now, because its queue of commands is full.
+    fn drops_commands(&self, _state: &Self::State) -> bool {
+        false
+    }
 }
 
 /// The timer whose expiry makes a process start an election.

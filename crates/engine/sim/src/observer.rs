@@ -53,6 +53,8 @@ pub trait Observer<M: Machine> {
     fn on_boot(&mut self, _at: Time, _node: NodeId, _: &M::State, _: Option<ClockReading>) {}
     /// Receives the input of a step before the process does, with that step's clock reading.
     fn on_input(&mut self, _at: Time, _node: NodeId, _: &Event<M>, _: Option<ClockReading>) {}
+    /// Receives the time of a command that a process drops, because its queue is full.
+    fn on_dropped_command(&mut self, _at: Time) {}
 }
 
 /// An observer that ignores all events.

@@ -341,6 +341,9 @@ impl<M: Machine> World<M> {
         );
         let ProcessState::Up(state) = &mut self.nodes[me.index()].state else { return };
         observer.on_input(self.now, me, &event, M::READS_CLOCK.then(|| self.effects.clock()));
+        if matches!(event, Event::Command(_)) && setup.machine.drops_commands(state) {
+            observer.on_dropped_command(self.now);
+        }
         setup.machine.step(me, state, event, &mut self.effects);
         self.apply_effects(setup, me, observer);
         observer.on_step(self, me);

@@ -307,7 +307,6 @@ fn draw_heat_map(scene: &mut Scene, data: &PlotData<'_>, across: &VariedParam<'_
 mod tests {
     use super::*;
     use crate::sweep::{Column, Outcomes, ResultOptions, SweepRequest, WorstCriterion, run};
-    use figure::VerdictStatus;
     use scene::Hit;
 
     fn run_sweep(link: &str, vary: &[&str]) -> (Plan, Outcomes) {
@@ -417,7 +416,7 @@ mod tests {
                 let (figure, _) = open::link(&format!("{}?{query}", entry.id)).expect("a link");
                 let others = figure.report().verdicts.into_iter().filter(|verdict| {
                     let claimed = entry.claims.iter().any(|(id, _)| *id == verdict.id);
-                    !claimed && verdict.status != VerdictStatus::Holds
+                    !claimed && !verdict.holds_or_waits()
                 });
                 unlabelled.extend(others.map(|verdict| (entry.id, verdict.id, verdict.label)));
             }

@@ -12,7 +12,7 @@ pub struct Outcome {
     pub values: Vec<Option<Amount>>,
     /// The statuses in the order of the setting's verdicts.
     pub verdicts: Vec<VerdictStatus>,
-    /// True if the run reached its end. A run that exceeds a limit stops early.
+    /// False if a limit stopped the run early, or lost one of its requests or messages.
     pub complete: bool,
 }
 
@@ -34,7 +34,7 @@ pub fn run(plan: &Plan, index: usize) -> Result<Outcome, Error> {
     Ok(Outcome {
         values: setting.metrics.iter().map(|column| amount(&column.id)).collect(),
         verdicts: setting.verdicts.iter().map(|column| status(&report, &column.id)).collect(),
-        complete: figure.computed_until() >= figure.end(),
+        complete: !figure.is_incomplete_at(figure.now()),
     })
 }
 

@@ -251,7 +251,7 @@ impl Run for VotingRun {
     fn warnings(&self, _: &MoveNotation) -> Vec<Warning> {
         let warning = |it: &Move| {
             let message = tr!("{code} did nothing then.", code = it.code());
-            Warning { key: "ev".to_owned(), message }
+            Warning::remark("ev", message)
         };
         self.moves.iter().filter(|it| self.is_idle(it)).map(warning).collect()
     }

@@ -26,7 +26,7 @@ fn a_run_in_which_all_crash_says_so() {
         assert_eq!(result, (Tone::Measured, "All have crashed"), "{link}");
         let termination = report.verdicts.iter().find(|verdict| verdict.id == "termination");
         let state = termination.map(|verdict| (verdict.status, verdict.waiting));
-        assert_eq!(state, Some((VerdictStatus::Holds, true)), "{link}");
+        assert_eq!(state, Some((VerdictStatus::Unknown, true)), "{link}");
     }
 }
 

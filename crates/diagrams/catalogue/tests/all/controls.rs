@@ -66,7 +66,7 @@ fn report_problems(report: &Report) -> Vec<String> {
     let mut problems: Vec<String> = result_problem(headline).into_iter().collect();
     let cited = verdicts.iter().find(|verdict| Some(verdict.id) == headline.verdict);
     let agrees = cited.is_none_or(|verdict| match headline.tone {
-        Tone::Holds => verdict.status == VerdictStatus::Holds && !verdict.waiting,
+        Tone::Holds => verdict.status == VerdictStatus::Holds,
         Tone::Violated => verdict.status == VerdictStatus::Violated,
         Tone::Waiting | Tone::Measured => true,
     });

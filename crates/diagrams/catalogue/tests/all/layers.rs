@@ -156,7 +156,8 @@ fn a_check_waits_until_the_run_has_tested_it() {
         for (at, waiting) in [(page.0.end(), false), (Time::s(1), true)] {
             page.0.seek(at);
             let verdict = page.0.report().verdicts.into_iter().find(|it| it.id == id).expect(id);
-            assert_eq!((verdict.status, verdict.waiting), (Holds, waiting), "{query} at {at:?}");
+            let status = if waiting { Unknown } else { Holds };
+            assert_eq!((verdict.status, verdict.waiting), (status, waiting), "{query} at {at:?}");
         }
     }
 }

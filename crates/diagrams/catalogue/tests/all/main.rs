@@ -69,6 +69,7 @@ mod helpers;
 mod hol;
 mod hol_bbr;
 mod hol_causes;
+mod incomplete_runs;
 mod indistinguishable;
 mod instants;
 mod invitations;

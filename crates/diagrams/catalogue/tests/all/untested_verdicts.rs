@@ -40,14 +40,14 @@ fn verdict(figure: &Figure, id: &str) -> Verdict {
 }
 
 fn has_tick(verdict: &Verdict) -> bool {
-    verdict.status == VerdictStatus::Holds && !verdict.waiting
+    verdict.status == VerdictStatus::Holds
 }
 
-/// Asserts that the verdict `id` holds but is waiting, and returns its explanation.
+/// Asserts that the verdict `id` is unknown and waiting, and returns its explanation.
 #[track_caller]
 fn assert_waiting(figure: &Figure, id: &str) -> String {
     let found = verdict(figure, id);
-    assert!(found.waiting && found.status == VerdictStatus::Holds, "{found:?}");
+    assert!(found.waiting && found.status == VerdictStatus::Unknown, "{found:?}");
     found.explanation
 }
 

@@ -12,7 +12,7 @@ const ADVERSARY_PROCESSES_MAX: u64 = 13;
 
 /// Corrects incompatible parameters, and returns the warnings.
 pub fn normalize(params: &mut Params) -> Vec<Warning> {
-    let start = manual_start(params).map(|message| Warning { key: "start".to_owned(), message });
+    let start = manual_start(params).map(|message| Warning::adjustment("start", message));
     if params.show == Subject::Map {
         return Vec::from_iter(start);
     }
@@ -27,11 +27,11 @@ pub fn normalize(params: &mut Params) -> Vec<Warning> {
         ("byz", voter(&mut params.byzantine_voter, params.voters)),
         ("how", behaviour(params)),
         ("sched", scheduler(params)),
-        ("f", resilience(params)),
     ];
     warnings
         .into_iter()
-        .filter_map(|(key, message)| Some(Warning { key: key.to_owned(), message: message? }))
+        .filter_map(|(key, message)| Some(Warning::adjustment(key, message?)))
+        .chain(resilience(params).map(|message| Warning::remark("f", message)))
         .chain(start)
         .collect()
 }

@@ -147,12 +147,12 @@ impl Run for LoadRun {
         for Input { at, intervention } in self.ineffective_inputs() {
             let code = format!("{}@{at}", names.write(intervention));
             let message = tr!("{code} did nothing then.");
-            warnings.push(Warning { key: "ev".to_owned(), message });
+            warnings.push(Warning::remark("ev", message));
         }
         if self.hit_limit() {
             let (at, events) = (self.computed_until(), self.event_count());
             let message = tr!("This run is too large: it stops at {at} s, after {events} events.");
-            warnings.push(Warning { key: "events".to_owned(), message });
+            warnings.push(Warning::remark("events", message));
         }
         warnings
     }

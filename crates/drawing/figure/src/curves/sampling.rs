@@ -26,7 +26,8 @@ impl<'a, D: Diagram> CompletedRun<'a, D> {
         let (mut run, mut diagram) = (D::build_run(plan), D::new(params));
         while run.work(u32::MAX) {}
         while diagram.check_run(RunAt { params, run: &run, now: run.now() }, true) {}
-        (!run.hit_limit()).then_some(Self { params, run, diagram })
+        let is_complete = !run.hit_limit() && run.overflow() == crate::run::Overflow::default();
+        is_complete.then_some(Self { params, run, diagram })
     }
 
     /// Returns the run as of its end. The playhead stays where it is.

@@ -65,7 +65,8 @@ impl Figure {
                 let (params, ev) = self.reader_scenario();
                 Origin { ids, params: params.clone(), ev }
             });
-        let (mut params, warning) = Self::params_after(&origin.params, pairs);
+        let (mut params, warning) =
+            Self::params_after_further_change(&origin.params, self.reader_scenario().0, pairs);
         if source == ChangeSource::Control {
             params.follow_control(&*origin.params);
         }
@@ -161,7 +162,7 @@ impl Figure {
         let (Link { mut pairs, .. }, _warnings) = Link::parse(code);
         let Some(seed) = pairs.pop().and_then(|(_, seed)| seed.parse().ok()) else {
             let message = tr!("The sample has no such run.").to_owned();
-            return Err(Warning { key: "seed".to_owned(), message });
+            return Err(Warning::adjustment("seed", message));
         };
         let (params, ev) = self.reader_scenario();
         let (params, _) = Self::params_after(params, &pairs);

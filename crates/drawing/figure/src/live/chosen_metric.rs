@@ -29,7 +29,7 @@ impl Figure {
         if !ids.contains(&chosen.as_str()) {
             let ids = ids.join(", ");
             let message = tr!("This run does not have the link's metric. Its metrics are: {ids}.");
-            self.warnings.push(Warning { key: "metric".to_owned(), message });
+            self.warnings.push(Warning::adjustment("metric", message));
             self.chosen_metric = None;
         }
     }

@@ -8,7 +8,7 @@ use super::all_views;
 use super::any_params::{AnyParams, TypedParams};
 use crate::diagram::{Diagram, RunAt, RunPlan};
 use crate::link_inputs::valid_inputs;
-use crate::run::{FaultEvent, InputOf, Notation, Run};
+use crate::run::{FaultEvent, InputOf, Notation, Overflow, Run};
 use crate::{Account, Fingerprint, Frame, InterventionRecord, Objects, Outcome};
 use crate::{Mark, Milestone, WorkItems};
 use i18n::tr;
@@ -27,6 +27,7 @@ pub trait Instance: Any {
     fn event_count(&self) -> u64;
     fn faults(&self) -> Option<&[(Time, FaultEvent)]>;
     fn hit_limit(&self) -> bool;
+    fn overflow(&self) -> Overflow;
     fn warns_of_late_inputs(&self) -> bool;
     fn seek(&mut self, to: Time);
     fn step(&mut self, forward: bool);
@@ -115,6 +116,10 @@ impl<D: Diagram> Instance for TypedInstance<D> {
 
     fn hit_limit(&self) -> bool {
         self.run.hit_limit()
+    }
+
+    fn overflow(&self) -> Overflow {
+        self.run.overflow()
     }
 
     fn warns_of_late_inputs(&self) -> bool {

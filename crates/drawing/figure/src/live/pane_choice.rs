@@ -62,6 +62,25 @@ impl Figure {
         panes
     }
 
+    /// Returns the ids of the chosen panes that exist under the present settings.
+    pub(super) fn existing_choice(&self) -> Vec<&'static str> {
+        let ids = self.available_panes().into_iter().map(|pane| pane.id);
+        ids.filter(|id| self.pane_state.chosen.contains(id)).collect()
+    }
+
+    /// Returns a warning if a chosen pane does not exist under the present settings.
+    pub(super) fn missing_panes_warning(&self) -> Option<Warning> {
+        let mut missing = self.pane_state.chosen.clone();
+        let existing = self.existing_choice();
+        missing.retain(|id| !existing.contains(id));
+        (!missing.is_empty()).then(|| {
+            let ids = missing.join(", ");
+            let message = tr!("These panes were ignored, because the other settings select a \
+                               picture without them: {ids}.");
+            Warning::adjustment("panes", message)
+        })
+    }
+
     /// Returns true if the link has chosen the panes.
     pub fn has_chosen_panes(&self) -> bool {
         !self.pane_state.chosen.is_empty()

@@ -27,7 +27,7 @@ impl Figure {
     pub(super) fn marks(&self) -> Vec<Mark> {
         let whole = self.instance.computed_until();
         let mut marks = self.instance.account(whole).marks();
-        for verdict in self.instance.account(whole).verdicts() {
+        for verdict in self.supported_verdicts(self.instance.account(whole).verdicts(), whole) {
             if let Some(at) = verdict.since.filter(|_| verdict.status == VerdictStatus::Violated) {
                 marks.push(Mark { at, kind: MarkKind::Verdict, label: verdict.label });
             }
@@ -90,7 +90,9 @@ impl Figure {
         // A run that counts steps can always be continued by the reader.
         let is_over = self.clock() == Clock::Time && self.is_checked && self.now() >= self.end();
         let metrics = account.metrics();
-        let headline = self.with_chosen_metric(headline, &metrics);
+        let verdicts = self.supported_verdicts(account.verdicts(), self.now());
+        let headline =
+            self.supported_result(self.with_chosen_metric(headline, &metrics), &verdicts);
         self.names.in_report(Report {
             earlier_result: self.earlier_result(&headline),
             unchanged: self.unchanged_remark(),
@@ -108,7 +110,7 @@ impl Figure {
                 .and_then(Plan::earlier_outcome),
             scenario: self.scenario_status(),
             values: account.colored_values(),
-            verdicts: account.verdicts(),
+            verdicts,
             metrics,
             tasks: account.tasks(),
             marks: self.marks(),
@@ -235,6 +237,7 @@ impl Figure {
         let (mut verdicts, mut merged) = (account.verdicts(), account.merged_verdicts());
         merged.retain(|it| verdicts.iter().all(|listed| listed.id != it.id));
         verdicts.extend(merged);
+        let verdicts = self.supported_verdicts(verdicts, at);
         self.names.in_report(Report { verdicts, ..Report::default() }).verdicts
     }
 

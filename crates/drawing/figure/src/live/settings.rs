@@ -12,7 +12,7 @@ use crate::names::Names;
 use crate::{Action, Entry, FaultKind, FaultSetting};
 use i18n::tr;
 use machine::Time;
-use params::{Link, Spec, Warning};
+use params::{Link, Spec, Warning, WarningKind};
 
 /// Undoes the changes of mail and chat programs. `params` are any parameters of the link's diagram.
 pub fn repaired(link: &Link, entry: &Entry, params: &Params, events: u64) -> Link {
@@ -25,6 +25,18 @@ pub fn repaired(link: &Link, entry: &Entry, params: &Params, events: u64) -> Lin
         crate::notes::parse(&link.notes, &mut warnings);
         warnings.len()
     })
+}
+
+/// Normalizes the settings of a link. Correcting a setting that cannot affect the run is only a remark.
+pub fn normalize(params: &mut Params, entry: &Entry) -> Vec<Warning> {
+    let mut warnings = params.normalize();
+    let is_unused = |spec: &Spec| !spec.affects_run(|id| params.text(id));
+    for warning in &mut warnings {
+        if entry.specs.iter().any(|spec| spec.id == warning.key && is_unused(spec)) {
+            warning.kind = WarningKind::Remark;
+        }
+    }
+    warnings
 }
 
 /// Returns true if the query of a change replaces the interventions. An empty `ev=` removes them all,
@@ -92,6 +104,28 @@ impl Figure {
             self.instance.rebuild(None, self.events);
             self.request_seek(now);
         }
+    }
+
+    /// Like [`Self::params_after`], for a control whose earlier changes have led from `origin` to
+    /// `current`. A value that is refused keeps the current one, and not that of the origin.
+    pub(super) fn params_after_further_change(
+        origin: &Params,
+        current: &Params,
+        pairs: &[(String, String)],
+    ) -> (Params, Option<Warning>) {
+        let (mut pairs, mut refusal) = (pairs.to_vec(), None);
+        for (id, text) in &mut pairs {
+            let mut probe = current.clone();
+            if let Err(warning) = probe.set_text(id, text)
+                && *probe == **current
+                && let Some(kept) = current.text(id)
+            {
+                refusal.get_or_insert_with(|| unmarked(warning));
+                *text = kept;
+            }
+        }
+        let (params, warning) = Self::params_after(origin, &pairs);
+        (params, refusal.or(warning))
     }
 
     /// Returns the parameters after a change, and the first warning about that change.

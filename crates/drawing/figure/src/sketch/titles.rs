@@ -10,12 +10,14 @@ pub fn split_titles(text: &str) -> ([String; 2], Option<Warning>) {
     let bars = text.match_indices('|').map(|(offset, _)| offset);
     let mut separators = bars.filter(|offset| !text[..*offset].ends_with('\\'));
     let titles = separators.next().map_or([text, ""], |at| [&text[..at], &text[at + 1..]]);
-    let warning = separators.next().map(|_| Warning {
-        key: "titles".to_owned(),
-        message: tr!(
-            "The titles have more than two parts. Write {escape} for a bar within a title.",
-            escape = r"\|"
-        ),
+    let warning = separators.next().map(|_| {
+        Warning::remark(
+            "titles",
+            tr!(
+                "The titles have more than two parts. Write {escape} for a bar within a title.",
+                escape = r"\|"
+            ),
+        )
     });
     (titles.map(|title| title.trim().replace(r"\|", "|")), warning)
 }

@@ -6,7 +6,7 @@ use super::explanation::explain_failure;
 use super::report::ClusterReport;
 use super::store::ObservableStore;
 use super::text;
-use figure::{Explanation, Headline, Reason, Tone, VerdictStatus, sentences};
+use figure::{Explanation, Headline, Reason, Tone, sentences};
 use i18n::tr;
 use machine::Time;
 use params::Parameters;
@@ -66,7 +66,7 @@ impl StoreFinding {
         if let Some(request) = report.last_failure_at_live_replica() {
             return Self::NotAvailable(request);
         }
-        if report.linearizability().status != VerdictStatus::Holds {
+        if !report.linearizability().holds_or_waits() {
             return Self::Unchecked;
         }
         let answered = report.last_ended(&|it| matches!(it.outcome, Some(Outcome::Read(..))));
@@ -111,7 +111,7 @@ impl StoreFinding {
             }
             Self::NotAvailable(last) => {
                 // A history without an answer is linearizable, but says nothing about the store.
-                let is_tested = linearizable.status == VerdictStatus::Holds && answered > 0;
+                let is_tested = linearizable.holds_or_waits() && answered > 0;
                 let sentence = report.noting_open_requests(describe_failures(total, is_tested));
                 let is_cut = |at| connectivity_at(report.record, at).is_partitioned;
                 let is_past = !is_cut(report.now)

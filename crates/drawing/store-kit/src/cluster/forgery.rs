@@ -5,7 +5,7 @@
 //! higher one, and the forgery is then *outranked* for the rest of the run.
 
 use super::report::ClusterReport;
-use figure::{Cure, Explanation, Headline, Tone, VerdictStatus};
+use figure::{Cure, Explanation, Headline, Tone};
 use i18n::tr;
 use protocols::store::register::Forgery;
 use protocols::store::register::invariants::NOTHING_FORGED;
@@ -34,9 +34,9 @@ impl ClusterReport<'_> {
     /// Returns true if a write has outranked the forgery before any replica accepted it.
     fn has_outranked_forgery(&self) -> bool {
         self.last_forgery() == Some(Forgery::Outranked)
-            && self.invariants().all(|verdict| {
-                verdict.id != NOTHING_FORGED.id || verdict.status == VerdictStatus::Holds
-            })
+            && self
+                .invariants()
+                .all(|verdict| verdict.id != NOTHING_FORGED.id || verdict.holds_or_waits())
     }
 
     /// Replaces a result that holds only because the forgery is not tested.

@@ -43,7 +43,7 @@ pub fn normalize(
     let missing = NodeId(list.iter().find(|server| u64::from(*server) >= replicas)?);
     *homes = ChoiceOrServers::Choice(Homes::Ring);
     let message = tr!("There is no replica {missing}, so the clients are evenly spaced.");
-    Some(Warning { key: "homes".to_owned(), message })
+    Some(Warning::adjustment("homes", message))
 }
 
 /// Drops a list when the reader changes the number of clients, which the list would override.

@@ -122,8 +122,8 @@ impl Regions {
         client_placement: ClientPlacement,
     ) -> Vec<Warning> {
         let mut warnings = Vec::new();
-        let mut warn = |index: usize, message| {
-            warnings.push(Warning { key: Self::ALL[index].id.to_owned(), message });
+        let mut warn = |index: usize, message: String| {
+            warnings.push(Warning::adjustment(Self::ALL[index].id, message));
         };
         let matrix = self.matrix(spread).unwrap_or_else(|| {
             warn(

@@ -506,6 +506,10 @@ impl<S: Server> Machine for System<S> {
         Some(self.server.election_timer_of(server)?.map(Timer::Server))
     }
 
+    fn drops_commands(&self, state: &Self::State) -> bool {
+        matches!(state, Process::Client(it) if it.pending.is_some() && it.queue.len() >= QUEUE_MAX)
+    }
+
     fn crash(&self, state: Self::State) -> Self::Disk {
         match state {
             Process::Server(server) => ProcessDisk::Server(self.server.crash(server)),

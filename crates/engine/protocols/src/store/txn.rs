@@ -281,6 +281,10 @@ impl Machine for Transactions {
         self.progress(server, out);
     }
 
+    fn drops_commands(&self, state: &State) -> bool {
+        matches!(state, State::Client(client) if client.is_full())
+    }
+
     fn crash(&self, state: State) -> Disk {
         match state {
             State::Server(server) => {

@@ -105,6 +105,11 @@ struct SnapshotTime {
 }
 
 impl Client {
+    /// Returns true if the client can neither start nor queue another transaction.
+    pub(super) fn is_full(&self) -> bool {
+        self.pending.is_some() && self.queue.len() >= QUEUE_MAX
+    }
+
     /// Returns the transaction in progress.
     #[must_use]
     pub fn pending(&self) -> Option<&Transaction> {
