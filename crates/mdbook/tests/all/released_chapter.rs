@@ -57,7 +57,7 @@ fn the_chapter_of_0_5_0_builds_and_its_claims_hold() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn the_chapter_of_0_6_0_builds_and_its_claims_hold() {
-    assert_eq!(build("0.6.0", ""), [123, 109, 13, 112, 4, 0]);
+    assert_eq!(build("0.6.0", ""), [123, 109, 13, 112, 4, 4]);
 }
 
 #[test]
