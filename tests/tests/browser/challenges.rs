@@ -327,3 +327,30 @@ fn the_texts_of_a_challenge_keep_their_line_breaks() {
         assert_eq!(reader.run(script, &[css.into()]), text, "{css}");
     }
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn an_edit_outdates_the_answer_and_the_tabs_show_drafts_and_wins() {
+    let reader = open(Screen::DESKTOP, "#cap");
+    let tab_is = |title: &str, state: &str| {
+        reader.wait_for_text(&format!("#challenges [data-state=\"{state}\"]"), title);
+    };
+    tab_is("Beat CAP", "");
+    type_letter(&reader, ')');
+    tab_is("Beat CAP", "draft");
+    reader.press_named(SEARCH);
+    reader.wait_for("the error", "return document.querySelector('#headline[data-tone=violated]')");
+    type_letter(&reader, ' ');
+    reader.wait_for_text("#headline[data-tone=waiting]", "The script has changed");
+
+    reader.press_named("Use a clock");
+    choose_starter_script(&reader, "A solution");
+    reader.press_named(SEARCH);
+    reader.wait_for_text("#headline", "You win");
+    type_letter(&reader, ' ');
+    reader.wait_for_text("#headline[data-tone=waiting]", "The script has changed");
+    reader.reload();
+    tab_is("Use a clock", "won");
+    tab_is("Beat CAP", "draft");
+    reader.assert_no_errors("with marked tabs");
+}

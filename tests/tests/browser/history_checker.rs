@@ -9,6 +9,19 @@ use suite::site;
 /// A Jepsen history in which a register returns an old value.
 const STALE: &str = include_str!("../../histories/register-stale.edn");
 
+/// Linearizable only if the initial value is 0.
+const READS_ZERO: &str = "0 :invoke :read nil\n0 :ok :read 0\n0 :invoke :write 1\n0 :ok :write 1\n";
+
+/// A set that is eventually consistent, but not linearizable.
+const STALE_SET: &str = "0 :invoke :add 1\n0 :ok :add 1\n1 :invoke :read nil\n1 :ok :read []\n\
+                         1 :invoke :read nil\n1 :ok :read [1]\n";
+
+/// Write skew, which snapshot isolation allows.
+const SKEW: &str = "{:process 0, :type :invoke, :f :txn, :value [[:r :y nil] [:append :x 1]]}
+{:process 1, :type :invoke, :f :txn, :value [[:r :x nil] [:append :y 1]]}
+{:process 0, :type :ok, :f :txn, :value [[:r :y []] [:append :x 1]]}
+{:process 1, :type :ok, :f :txn, :value [[:r :x []] [:append :y 1]]}";
+
 const VALID: &str = "There is an order of all operations";
 
 impl Reader {
@@ -59,6 +72,29 @@ impl Reader {
         value.as_str().expect("a value").to_owned()
     }
 
+    fn paste(&self, text: &str) {
+        let script = "const clipboardData = new DataTransfer(); clipboardData.setData('text/plain', arguments[0]); \
+            document.getElementById('text').dispatchEvent(\
+              Object.assign(new Event('paste', { bubbles: true, cancelable: true }), { clipboardData }))";
+        self.run(script, &[json!(text)]);
+    }
+
+    /// Waits until the history from `source` has a verdict, such as `holds`.
+    fn wait_for_verdict_on(&self, source: &str, tone: &str) {
+        self.wait_for_text("#source", source);
+        self.wait_for(tone, &format!("return headline.dataset.tone === {tone:?}"));
+    }
+
+    /// Returns the fragment of the link to the history, without its `#`.
+    fn copy_history_link(&self) -> String {
+        let mock_clipboard = "Object.defineProperty(navigator, 'clipboard', \
+            { configurable: true, value: { writeText: async text => void (window.copied = text) } })";
+        self.run(mock_clipboard, &[]);
+        self.press_named("Copy a link");
+        self.wait_for_text("#status", "Link copied");
+        self.run("return copied.split('#')[1]", &[]).as_str().expect("a link").to_owned()
+    }
+
     /// Waits until the position slider describes its window with `expected`.
     fn wait_for_window(&self, expected: &str) {
         let script = format!(
@@ -99,7 +135,7 @@ fn a_violation_is_explained_and_drawn_in_the_colours_of_the_theme() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn an_example_selects_its_model_and_a_dropped_file_resets_it() {
+fn an_example_selects_its_model_and_a_dropped_file_resets_only_that() {
     let reader = Reader::open_checker();
     for (file, model, css, expected) in [
         ("register-raft.edn", "register", "#headline", VALID),
@@ -113,9 +149,10 @@ fn an_example_selects_its_model_and_a_dropped_file_resets_it() {
     reader.wait_for_text("#cycle", "read");
     reader.select_option("isolation", "snapshot-isolation");
     reader.wait_for("a tick", "return document.querySelector('#headline[data-tone=holds]')");
-    reader.drop_file("own.log", &writes(1..3));
-    reader.wait_for_text("#headline", VALID);
-    assert_eq!([reader.value_of("model"), reader.value_of("isolation")], ["auto", ""]);
+    reader.drop_file("skew.edn", SKEW);
+    reader.wait_for_verdict_on("skew.edn", "holds");
+    assert_eq!(reader.value_of("model"), "auto");
+    assert_eq!(reader.value_of("isolation"), "snapshot-isolation");
     assert_eq!(reader.console_errors(), [""; 0]);
 }
 
@@ -184,12 +221,9 @@ fn a_reader_moves_through_100_000_operations_and_jumps_to_the_violation() {
     let stale = "1 :invoke :read nil\n1 :ok :read 69998\n".to_owned();
     let (before, after) = (writes(1..70_000), writes(70_000..100_000));
     let history = [before, nemesis("start"), stale, nemesis("stop"), after].concat();
-    let paste = "const clipboardData = new DataTransfer(); clipboardData.setData('text/plain', arguments[0]); \
-        document.getElementById('text').dispatchEvent(\
-          Object.assign(new Event('paste', { bubbles: true, cancelable: true }), { clipboardData }))";
-    reader.run(paste, &[json!(history)]);
+    reader.paste(&history);
     reader.wait_for_text("#timeline", "read 69998");
-    assert_eq!(reader.value_of("text"), "pasted text: 4.2 MB");
+    assert_eq!(reader.count("#text[placeholder^='pasted text: 4.2 MB']:placeholder-shown"), 1);
 
     reader.press_named("Whole history");
     reader.press_named("Zoom to fit");
@@ -251,15 +285,9 @@ fn a_long_search_is_cancelled_or_ends_at_its_time_limit() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_short_history_is_a_link_and_links_to_the_former_dialog_still_open() {
     let reader = Reader::open_checker();
-    let mock_clipboard = "Object.defineProperty(navigator, 'clipboard', \
-                 { value: { writeText: async text => void (window.copied = text) } })";
-    reader.run(mock_clipboard, &[]);
     reader.check_history(&writes(1..3));
     reader.wait_for_text("#headline", VALID);
-    reader.press_named("Copy a link");
-    reader.wait_for_text("#status", "Link copied");
-    let keys = reader.run("return copied.split('#')[1]", &[]);
-    let keys = keys.as_str().expect("a link");
+    let keys = reader.copy_history_link();
     let legacy_keys = keys.replace("&isolation=", "");
     for address in [format!("check/#{keys}"), format!("cap/?mode=cp#judge?{legacy_keys}")] {
         reader.open("about:blank");
@@ -309,11 +337,125 @@ fn a_reload_keeps_the_readers_own_history() {
     reader.drop_file("long.log", &writes(1..30_000));
     reader.wait_for_text("#headline", VALID);
     reader.reload();
-    reader.wait_for_text("#placeholder", "(long.log) was too long to keep");
+    reader.wait_for_text("#placeholder", "no copy of the history (long.log)");
 
     reader.select_option("example", "unique-ids-duplicate.edn");
     reader.wait_for_text("#headline", "Not globally unique");
     reader.reload();
-    reader.wait_for_text("#source", "the example register-partition.edn");
+    reader.wait_for_text("#source", "the example unique-ids-duplicate.edn");
     assert_eq!(reader.console_errors(), [""; 0]);
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_options_that_the_reader_has_set_apply_to_the_next_file() {
+    for (id, value, history, tone) in
+        [("init", "0", READS_ZERO, "holds"), ("model", "set", STALE_SET, "violated")]
+    {
+        let reader = Reader::open_checker();
+        reader.select_option(id, value);
+        reader.reload();
+        reader.wait_for_text("#source", "the example");
+        reader.drop_file("own.log", history);
+        reader.wait_for_verdict_on("own.log", tone);
+        reader.reload();
+        reader.wait_for_verdict_on("own.log", tone);
+        assert_eq!(reader.value_of(id), value);
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_options_of_a_link_follow_the_fields_and_apply_only_to_its_history() {
+    let author = Reader::open_checker();
+    author.check_history(READS_ZERO);
+    author.select_option("init", "0");
+    author.wait_for_verdict_on("the text below", "holds");
+    let fragment = format!("#{}", author.copy_history_link());
+    author.type_into("#init", "7");
+    author.wait_for_text("#headline", "The options have changed");
+
+    let reader = Reader::open_checker_at(Screen::DESKTOP, Theme::Light, &fragment);
+    reader.wait_for_verdict_on("the history in the link", "holds");
+    reader.select_option("model", "cas-register");
+    reader.reload();
+    reader.wait_for_text("#coverage", "The model is cas-register.");
+    // An edit keeps the link's option, and still does not make it the reader's.
+    reader.type_into("#text", " ");
+    reader.reload();
+    reader.wait_for_verdict_on("the text below", "holds");
+    reader.drop_file("own.log", READS_ZERO);
+    reader.wait_for_text("#source", "own.log");
+    assert_eq!([reader.value_of("model"), reader.value_of("init")], ["cas-register", ""]);
+    reader.wait_for_text("#findings", "which no operation had written");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_refused_file_leaves_no_earlier_history_to_share() {
+    let reader = Reader::open_checker();
+    reader.drop_file("good.log", &writes(1..3));
+    reader.wait_for_verdict_on("good.log", "holds");
+    reader.drop_computed_file("archive.gz", "new Uint8Array([0x1f, 0x8b, 8, 0, 0xff, 0xfe])");
+    reader.wait_for_verdict_on("archive.gz", "failed");
+    assert!(!reader.value_of("text").contains(":write"));
+    reader.drop_file("good.log", &writes(1..3));
+    reader.wait_for_verdict_on("good.log", "holds");
+    reader.drop_computed_file("huge.edn", "new Uint8Array(201e6)");
+    reader.wait_for_verdict_on("huge.edn", "failed");
+    reader.press_named("Copy a link");
+    reader.wait_for_text("#status", "too long for a link");
+    reader.run("location.hash = 'history=xyz'", &[]);
+    reader.wait_for_text("#placeholder", "damaged");
+    reader.press_named("Copy a link");
+    reader.wait_for_text("#status", "There is no history to share.");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_typed_history_survives_a_link_an_example_a_file_and_its_tab() {
+    let reader = Reader::open_checker();
+    reader.check_history(&writes(1..3));
+    reader.wait_for_verdict_on("the text below", "holds");
+    let keys = reader.copy_history_link();
+    reader.check_history(READS_ZERO);
+    reader.select_option("init", "0");
+    let is_back = || {
+        reader.wait_for_verdict_on("the text below", "holds");
+        assert_eq!([reader.value_of("text"), reader.value_of("init")], [READS_ZERO, "0"]);
+    };
+    reader.run("location.hash = arguments[0]", &[json!(keys)]);
+    reader.wait_for_text("#source", "the history in the link");
+    reader.run("history.back()", &[]);
+    is_back();
+    reader.select_option("example", "register-raft.edn");
+    reader.wait_for_text("#source", "the example");
+    reader.reload();
+    reader.press_named("Restore your draft");
+    is_back();
+    reader.drop_file("stale.edn", STALE);
+    reader.wait_for_text("#source", "stale.edn");
+    reader.assert_no_errors("with drafts");
+    reader.run("sessionStorage.clear()", &[]);
+    reader.reload();
+    is_back();
+    reader.press_named("Restore the previous draft");
+    assert_eq!(reader.value_of("text"), writes(1..3));
+
+    reader.run("window.confirm = () => true", &[]);
+    reader.select_option("drafts", "Delete the earlier drafts…");
+    assert!(!reader.is_shown("#restore") && !reader.is_shown("#drafts"));
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_pasted_history_that_is_too_large_to_store_is_reported_and_stays_restorable() {
+    let reader = Reader::open_checker();
+    reader.paste(&writes(1..30_000));
+    reader.wait_for_text("#saved", "A history is not saved");
+    reader.check_history(&writes(1..3));
+    reader.wait_for_window("of 4");
+    reader.wait_for_text("#saved", "A history is not saved");
+    reader.press_named("Restore the previous draft");
+    reader.wait_for_window("of 59,998");
 }

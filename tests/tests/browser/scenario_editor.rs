@@ -299,3 +299,27 @@ fn a_link_shows_its_own_run_until_an_edit_and_exports_keep_the_text_inert() {
     assert!(reader.wait_for_download("cap.png").contains("IHDR"));
     reader.assert_no_errors("with the dialog open");
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn back_returns_from_a_link_to_the_draft_and_an_error_outdates_the_caption() {
+    let reader = open_text("cap?n=3\nDora writes 7 at A\n");
+    reader.run("location.hash = 'example=read-your-writes'", &[]);
+    wait_in_editor(&reader, ".cm-line", "Read your writes");
+    reader.run("history.back()", &[]);
+    wait_in_editor(&reader, ".cm-line", "Dora writes 7");
+    wait_until_drawn(&reader);
+    click_line(&reader, -1);
+    type_text(&reader, "B crahses");
+    reader.wait_for_text("#caption", "The picture shows an earlier text");
+    reader.click("#feedback button");
+    reader.wait_for("a current caption", "return !caption.textContent.includes('earlier text')");
+
+    // The caption of the embed code outlives its dialog.
+    reader.press_named("Share or embed");
+    reader.wait_for_text("dialog", "Embed in a page");
+    reader.type_into("dialog .choose input[type=text]", "My caption");
+    reader.press(key::ESCAPE);
+    reader.wait_for("the closed dialog", "return !document.querySelector('dialog')");
+    assert!(shared(&reader, "mdBook block").contains("My caption"));
+}

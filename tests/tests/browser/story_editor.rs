@@ -162,3 +162,52 @@ fn an_earlier_step_lists_its_objects_by_a_later_name() {
     teacher.wait_for_text(".cards .choices", "Paris, leader");
     teacher.assert_no_errors("in the editor");
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_deleted_or_replaced_draft_and_a_typed_caption_survive_a_reload() {
+    let teacher = Reader::on_desktop(&format!("{RUN}#editor"));
+    teacher.wait_for_text(".editor", "The story has no step yet.");
+    teacher.add_step("My step.");
+    teacher.click("[data-key=add-question]");
+    teacher.fill_editor_field(".cards", "Question", "My question?");
+    teacher.type_into(".capture textarea", "Not yet a step");
+    let wait_for_field = |text: &str| {
+        let fields =
+            "[...document.querySelectorAll(':is(.editor, .capture) :is(input, textarea)')]";
+        teacher.wait_for(text, &format!("return {fields}.some(it => it.value === {text:?})"));
+    };
+    for button in
+        ["Delete the question", "Delete the step", "Delete the draft", "Start from a copy"]
+    {
+        // Only a diagram's own example can be copied.
+        if button == "Start from a copy" {
+            teacher.open_page("cap/");
+            teacher.press_named("Share");
+            teacher.press_named("Make a story");
+        }
+        teacher.press_named(button);
+        teacher.reload();
+        wait_for_field("Not yet a step");
+        teacher.press_named("Restore the previous draft");
+        wait_for_field("My step.");
+        wait_for_field("My question?");
+    }
+    teacher.assert_no_errors("with earlier drafts");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_preview_and_its_share_dialog_follow_an_edit() {
+    let teacher = Reader::on_desktop(&format!("{RUN}#editor"));
+    teacher.wait_for_text(".editor", "The story has no step yet.");
+    teacher.add_step("Old");
+    teacher.press_named("Preview the story");
+    teacher.wait_for_text(".caption .serif", "Old");
+    teacher.type_into(".cards textarea", " and new");
+    teacher.wait_for_text(".caption .serif", "Old and new");
+    teacher.press_named("Share");
+    let link = teacher.exported_text("Link");
+    let student = Reader::on_desktop(link.strip_prefix(site::url()).expect("a page of the site"));
+    student.wait_for_text(".caption .serif", "Old and new");
+}

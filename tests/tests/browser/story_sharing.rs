@@ -179,7 +179,7 @@ fn every_kind_of_link_survives_a_chat_program() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn a_second_tab_never_overwrites_a_newer_draft() {
+fn a_second_tab_never_loses_a_newer_draft() {
     let author = Reader::on_desktop(&format!("{RUN}#editor"));
     author.wait_for_text(".editor", "The story has no step yet.");
     // In Firefox, a new tab would cover this one, which would then get no animation frames.
@@ -210,8 +210,8 @@ fn a_second_tab_never_overwrites_a_newer_draft() {
                  localStorage[key] = localStorage[key].replace('Shared', 'Newer')";
     author.run(newer, &[]);
     author.fill_editor_field(".editor", "Title", "Stale");
-    assert_eq!(author.run(title, &[]), "Newer");
-    for restored in ["Stale", "Newer"] {
+    assert_eq!(author.run(title, &[]), "Stale");
+    for restored in ["Newer", "Stale"] {
         author.press_named("Restore the previous draft");
         assert_eq!(author.run(title, &[]), restored);
     }

@@ -1,22 +1,20 @@
 // The page that checks a history. It takes a file, pasted text, an example or a link, and runs the check in a worker.
 
-import { currentAddress, replaceAddress, show, text, themeButton } from "../figure/shell.js";
+import { currentAddress, pushAddress, replaceAddress, show, text, themeButton } from "../figure/shell.js";
 import { Job } from "../workers/job.js";
 import { DROPPED, takeOver } from "./handover.js";
 import { linkTo, readLink } from "./history-link.js";
-import { count, part } from "./parts.js";
+import { HistoryPane, SHOWN_MAX } from "./history-pane.js";
+import { DEFAULTS, OPTION_IDS, options, optionsIn, presetIds, resetPresets, setOptions, watchOptions } from "./options.js";
+import { count, megabytes, part } from "./parts.js";
 import { clearFindings, showHeadline, showResult } from "./result.js";
-import { restore, save } from "./saved.js";
 import { Viewer } from "./viewer.js";
 import { tr } from "../i18n.js";
 
-/** @import { Options } from "./history-link.js" */
 /** @import { CheckJob } from "./viewer.js" */
 
 /** The size of the largest file, in bytes. */
 const FILE_MAX = 200e6;
-/** The size of the largest history that the text field shows, in bytes. */
-const SHOWN_MAX = 1e6;
 /** The time limit of the search, in milliseconds. */
 const BUDGET = 60_000;
 /** The time limit for minimising a counterexample, in milliseconds. */
@@ -26,24 +24,21 @@ const VERDICT_DELAY = 100;
 
 const root = new URL("../", location.href);
 const main = /** @type {HTMLElement} */ (document.querySelector("main"));
-/** @type {HTMLTextAreaElement} */
-const field = part("text");
+const pane = new HistoryPane(() => {
+  leaveLink();
+  check();
+});
+const { field } = pane;
 const viewer = new Viewer(failWith);
 
 /** @type {CheckJob | null} */
 let job = null;
-/** @type {File | null} the history, unless the reader has since edited the text field */
-let source = null;
+/** False while the reader changes a part of the text, and true if the change replaces all of it. */
+let isReplacing = true;
 /** The number of the latest request. An earlier request stops when it finds that this has changed. */
 let latest = 0;
 /** @type {(() => void) | null} ends the search early, and is set once its verdict is known */
 let finishEarly = null;
-
-/** @returns {Options} */
-const options = () => ({ model: part("model").value, init: part("init").value, isolation: part("isolation").value });
-
-/** @param {number} bytes */
-const megabytes = (bytes) => `${(bytes / 1e6).toFixed(1)} MB`;
 
 /**
  * Ends the current check and removes its result. Returns a function that tells if a later request has been made.
@@ -59,6 +54,7 @@ function reset(message = tr("Drop a history file anywhere on this page."), isErr
   text(part("status"), "");
   viewer.clear(message, isError);
   clearFindings();
+  showHeadline("waiting", tr("Checking the history"));
   return () => request !== latest;
 }
 
@@ -85,32 +81,27 @@ function showProgress(sentence, fraction) {
   else bar.value = fraction;
 }
 
-/**
- * Checks a file, or the text in the field if there is no file.
- * @param {File | null} file
- */
-async function check(file) {
+/** Checks the history on the page. */
+async function check() {
+  const { file, history } = pane;
+  const name = history.name ?? "";
   if (file && file.size > FILE_MAX) {
-    return fail(
-      tr("The file {name} has {size}. For more than {limit}, use the command bivalent judge.", {
-        name: file.name,
-        size: megabytes(file.size),
-        limit: megabytes(FILE_MAX),
-      }),
-    );
+    const [size, limit] = [file.size, FILE_MAX].map(megabytes);
+    return fail(tr("The file {name} has {size}. For more than {limit}, use the command bivalent judge.", { name, size, limit }));
   }
+  if (!file && history.text == null) return fail(tr("The page has no copy of the history ({name}). Please drop it again.", { name }));
   const isSuperseded = reset(tr("Checking the history…"));
-  source = file;
-  text(part("source"), file ? tr("Source: {name}", { name: file.name }) : tr("Source: the text below"));
   showProgress(tr("The page is reading the history."), 0);
   try {
-    const bytes = await (file ?? new Blob([field.value])).arrayBuffer().catch(() => {
-      throw new Error(tr("{name} could not be read as a file", { name: file?.name ?? "" }));
+    const bytes = await (file ?? new Blob([history.text ?? ""])).arrayBuffer().catch(() => {
+      throw new Error(tr("{name} could not be read as a file", { name }));
     });
     if (isSuperseded()) return;
     const own = (job = new Job(["HistoryCheck", "check"], new Uint8Array(bytes)));
-    if (file) field.value = file.size > SHOWN_MAX ? `${file.name}: ${megabytes(file.size)}` : await own.ask("text");
-    remember();
+    if (file && history.text == null && file.size <= SHOWN_MAX) {
+      pane.show({ ...history, text: await own.ask("text") }, file);
+      if (!pane.isLinked) pane.save();
+    }
     await search(own);
     const summary = await own.ask("finish");
     show(part("working"), false);
@@ -152,91 +143,121 @@ async function search(own) {
   }
 }
 
-/** Saves the reader's own history for a reload. An example or a link needs no saving. */
-function remember() {
-  const isOwn = !part("example").value && !currentAddress().hash.includes("history=") && field.value.trim();
-  const text = source && source.size > SHOWN_MAX ? null : field.value;
-  save(isOwn ? { name: source?.name ?? null, text, options: options() } : null);
-}
-
-/** @param {import("./saved.js").Saved} saved */
-function checkSaved({ name, text, options }) {
-  setOptions(options);
-  if (text == null)
-    return fail(
-      name
-        ? tr("The history ({name}) was too long to keep during a reload. Please drop or paste it again.", { name })
-        : tr("The history was too long to keep during a reload. Please drop or paste it again."),
-    );
-  field.value = text;
-  check(name == null ? null : new File([text], name));
-}
-
-/** @param {Options} chosen */
-function setOptions(chosen) {
-  for (const [id, value] of Object.entries(chosen)) {
-    // An unknown name from a link stays visible, and the checker reports it.
-    if (part(id).options && ![...part(id).options].some((option) => option.value === value)) part(id).add(new Option(value));
-    part(id).value = value;
-  }
-}
-
-/** Leaves the example or the link. The options of an example do not apply to the reader's own history. */
-function makeOwn() {
-  replaceAddress(location.pathname);
-  if (part("example").value) setOptions({ model: "auto", init: "", isolation: "" });
+/** Makes the address that of the reader's draft. */
+function leaveLink() {
+  replaceAddress(location.pathname + location.search);
   part("example").value = "";
 }
 
-/** @param {File} file */
-function checkOwn(file) {
-  makeOwn();
-  check(file);
+/**
+ * Replaces the history with one of the reader's own, and checks it.
+ * @param {import("./history-pane.js").History} history
+ * @param {File} [file]
+ */
+function checkOwn(history, file) {
+  leaveLink();
+  resetPresets();
+  pane.show(history, file);
+  pane.save(true);
+  check();
 }
 
-async function checkExample() {
-  const { value: name, dataset } = part("example").selectedOptions[0];
-  if (!name) return;
-  const isSuperseded = reset(tr("Loading the example…"));
+/** @param {File} file */
+const checkFile = (file) => checkOwn({ name: file.name, text: null, isFile: true }, file);
+
+/**
+ * Checks the history of an example or a link.
+ * @param {URLSearchParams} keys
+ * @param {unknown} state the state of the address, which lists the preset options if the reader has set others
+ */
+async function checkLinked(keys, state) {
+  const isExample = !keys.has("history");
+  const name = isExample ? (keys.get("example") ?? "") : "";
+  const isSuperseded = reset(isExample ? tr("Loading the example…") : undefined);
+  part("example").value = name;
+  const model = part("example").selectedOptions[0]?.dataset.model;
+  if (!model) part("example").value = "";
+  pane.openLinked();
+  setOptions(optionsIn(keys, { ...DEFAULTS, model: model ?? DEFAULTS.model }), Array.isArray(state) ? state : OPTION_IDS);
+  const file = await (isExample ? model && fetchExample(name) : readLink(keys).catch(() => null));
+  if (isSuperseded()) return;
+  if (!file) return fail(isExample ? tr("The example {name} could not be loaded.", { name }) : tr("The history in the link is damaged."));
+  pane.show({ name: file.name, text: null }, file);
+  check();
+}
+
+/** @param {string} name */
+async function fetchExample(name) {
   const response = await fetch(new URL(`histories/${name}`, root)).catch(() => null);
   const content = response?.ok ? await response.blob().catch(() => null) : null;
-  if (isSuperseded()) return;
-  if (!content) return fail(tr("The example {name} could not be loaded.", { name }));
-  setOptions({ model: dataset.model, init: "", isolation: "" });
-  check(new File([content], tr("the example {name}", { name })));
+  return content && new File([content], tr("the example {name}", { name }));
 }
 
-/** Checks the history that the address names, or else the saved history, or else the first example. */
-async function openAddress() {
-  const keys = new URLSearchParams(location.hash.slice(1));
-  const isSuperseded = reset();
-  part("example").selectedIndex = 0;
+function chooseExample() {
+  const keys = new URLSearchParams({ example: part("example").value });
+  // The list's heading stands for the reader's own history.
+  const address = keys.get("example") ? `#${keys}` : location.pathname + location.search;
+  // Back returns to the history that was shown before the examples.
+  (currentAddress().hash.includes("example=") ? replaceAddress : pushAddress)(address);
+  openAddress(null);
+}
+
+/**
+ * Checks the history that the address names, or else the reader's draft, or else the first example.
+ * @param {unknown} state
+ */
+async function openAddress(state) {
+  const keys = new URLSearchParams(currentAddress().hash.slice(1));
+  if (keys.has("history") || keys.has("example")) return checkLinked(keys, state);
+  part("example").value = "";
   if (keys.has(DROPPED)) {
+    const isSuperseded = reset();
+    pane.openLinked();
     const file = await takeOver();
     if (isSuperseded()) return;
-    return file ? checkOwn(file) : fail(tr("The dropped file did not reach this page. Please drop it again."));
+    return file ? checkFile(file) : fail(tr("The dropped file did not reach this page. Please drop it again."));
   }
-  if (keys.has("history")) {
-    const linked = await readLink(keys).catch(() => null);
-    if (isSuperseded()) return;
-    if (!linked) return fail(tr("The history in the link is damaged."));
-    setOptions(linked.options);
-    return check(linked.file);
-  }
-  const saved = restore();
-  if (saved) return checkSaved(saved);
-  part("example").selectedIndex = 1;
-  checkExample();
+  pane.openDraft();
+  if (pane.history.text == null || !pane.isEmpty) return check();
+  return checkLinked(new URLSearchParams({ example: part("example").options[1].value }), null);
 }
 
-/** Marks the result as belonging to an earlier text. */
-function edited() {
-  source = null;
-  makeOwn();
-  remember();
-  if (!part("working").hidden) reset();
+/**
+ * Marks the result as belonging to earlier input.
+ * @param {string} title
+ */
+function outdate(title) {
+  // Without a complete result, there is work or an error that belongs to the earlier input.
+  if (!viewer.shown) reset();
   main.classList.add("outdated");
-  showHeadline("waiting", tr("The text has changed"), tr("Check the history again."));
+  text(part("status"), "");
+  showHeadline("waiting", title, tr("Check the history again."));
+}
+
+function edited() {
+  leaveLink();
+  // An edited example or link keeps its options, but another history does not inherit them.
+  if (isReplacing) resetPresets();
+  pane.show({ name: null, text: field.value });
+  pane.save(isReplacing);
+  isReplacing = true;
+  outdate(tr("The text has changed"));
+}
+
+/**
+ * Records the options with the draft, or in the address of an example or a link.
+ * @param {boolean} isComplete
+ */
+function optionChanged(isComplete) {
+  const keys = new URLSearchParams(currentAddress().hash.slice(1));
+  if (part("example").value) keys.set("example", part("example").value);
+  for (const [id, value] of Object.entries(options())) keys.set(id, value);
+  if (pane.isLinked) replaceAddress(`#${keys}`, presetIds());
+  else pane.save();
+  // A history that is still loading will be checked with the new options.
+  if (pane.isEmpty) return;
+  if (isComplete) check();
+  else outdate(tr("The options have changed"));
 }
 
 /**
@@ -247,20 +268,28 @@ function pasted(event) {
   if (!event.clipboardData || event.target === part("init")) return;
   const content = event.clipboardData.getData("text");
   const isWhole = content.length > SHOWN_MAX || (content && event.target !== field);
-  const file = event.clipboardData.files[0] ?? (isWhole && new File([content], tr("pasted text")));
-  if (!file) return;
+  const [file] = event.clipboardData.files;
+  if (!file && !isWhole) return;
   event.preventDefault();
-  checkOwn(file);
+  if (file) checkFile(file);
+  else checkOwn({ name: tr("pasted text"), text: content });
 }
 
 async function copyLink() {
-  const link = source && source.size > SHOWN_MAX ? null : await linkTo(field.value, options());
-  if (!link) return text(part("status"), tr("The history is too long for a link. Share its file instead."));
+  const isLong = (pane.file?.size ?? pane.history.text?.length ?? 0) > SHOWN_MAX;
+  if (!isLong && !field.value.trim()) return showStatus(tr("There is no history to share."));
+  const link = isLong ? null : await linkTo(field.value, options());
+  if (!link) return showStatus(tr("The history is too long for a link. Share its file instead."));
   const isCopied = await navigator.clipboard?.writeText(link).then(
     () => true,
     () => false,
   );
-  text(part("status"), isCopied ? tr("Link copied. It contains the whole history.") : link);
+  showStatus(isCopied ? tr("Link copied. It contains the whole history.") : link);
+}
+
+/** @param {string} sentence */
+function showStatus(sentence) {
+  text(part("status"), sentence);
   part("status").scrollIntoView({ block: "nearest" });
 }
 
@@ -272,8 +301,10 @@ function acceptDrops() {
       main.classList.toggle("dragging", type === "dragover");
       if (type !== "drop") return;
       const { files } = event.dataTransfer;
-      if (files.length === 1) checkOwn(files[0]);
-      else fail(tr("The page checks one file at a time."));
+      if (files.length === 1) return checkFile(files[0]);
+      leaveLink();
+      pane.openLinked();
+      fail(tr("The page checks one file at a time."));
     });
   }
 }
@@ -281,18 +312,19 @@ function acceptDrops() {
 themeButton(part("theme"));
 acceptDrops();
 addEventListener("paste", pasted);
-addEventListener("hashchange", openAddress);
+addEventListener("hashchange", () => openAddress(history.state));
+field.addEventListener("beforeinput", () => (isReplacing = field.selectionEnd - field.selectionStart === field.value.length));
 field.addEventListener("input", edited);
 part("choose").onclick = () => part("file").click();
 // The same file may be chosen again after it has been corrected.
 part("file").onclick = () => void (part("file").value = "");
-part("file").onchange = () => part("file").files[0] && checkOwn(part("file").files[0]);
+part("file").onchange = () => part("file").files[0] && checkFile(part("file").files[0]);
 part("paste").onclick = () => {
   field.focus();
   field.select();
 };
 part("check").onclick = () => {
-  check(source);
+  check();
   main.scrollIntoView({ block: "start" });
 };
 part("cancel").onclick = () => {
@@ -302,6 +334,6 @@ part("cancel").onclick = () => {
   showHeadline("unknown", tr("The check was cancelled"), tr("Choose another file, or check the history again."));
 };
 part("copy-link").onclick = copyLink;
-part("example").onchange = checkExample;
-for (const id of ["model", "isolation", "init"]) part(id).onchange = () => (source || field.value.trim()) && check(source);
-openAddress();
+part("example").onchange = chooseExample;
+watchOptions(optionChanged);
+openAddress(history.state);

@@ -6,12 +6,10 @@ import { tr } from "../i18n.js";
 /** The largest number of characters in a link. Chat programs and mail clients cut longer links. */
 const LINK_MAX = 8000;
 
-/** @typedef {{ model: string, init: string, isolation: string }} Options */
-
 /**
  * Returns the link to a history, or null if the history is too long for a link.
  * @param {string} history
- * @param {Options} options
+ * @param {import("./options.js").Options} options
  */
 export async function linkTo(history, options) {
   const keys = new URLSearchParams({ ...options, history: await compressed(history, "deflate-raw", "\n") });
@@ -20,9 +18,8 @@ export async function linkTo(history, options) {
 }
 
 /**
- * Reads the history and the options in a fragment. Throws if the history is damaged.
+ * Reads the history in a fragment. Throws if it is damaged.
  * @param {URLSearchParams} keys
- * @returns {Promise<{ file: File, options: Options }>}
  */
 export async function readLink(keys) {
   const packed = keys.get("history") ?? "";
@@ -30,6 +27,5 @@ export async function readLink(keys) {
   const binary = atob(packed.replaceAll("-", "+").replaceAll("_", "/"));
   const bytes = Uint8Array.from(binary, (character) => character.charCodeAt(0));
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
-  const file = new File([await new Response(stream).arrayBuffer()], tr("the history in the link"));
-  return { file, options: { model: keys.get("model") || "auto", init: keys.get("init") ?? "", isolation: keys.get("isolation") ?? "" } };
+  return new File([await new Response(stream).arrayBuffer()], tr("the history in the link"));
 }

@@ -11,6 +11,9 @@ export const part = (id) => document.getElementById(id);
 /** @param {number} number */
 export const count = (number) => number.toLocaleString("en");
 
+/** @param {number} bytes */
+export const megabytes = (bytes) => `${(bytes / 1e6).toFixed(1)} MB`;
+
 /**
  * Builds a table.
  * @param {import("../../types/page.d.ts").TextAlternative} table

@@ -1,8 +1,7 @@
-// The story that the editor is working on. It is kept in the browser's storage, one for each diagram.
+// The story that the editor is working on. Each diagram has its own, which is stored as JSON.
 
 import { markdownOf, parseCaption } from "./markdown.js";
 import { parsed } from "./story-link.js";
-import { stored } from "../figure/shell.js";
 import { tr } from "../i18n.js";
 
 /** @import { Question, Step, Story } from "../../types/page.d.ts" */
@@ -19,48 +18,31 @@ import { tr } from "../i18n.js";
  */
 
 /**
- * If `markdown` is true, the captions are inline Markdown.
- * @typedef {Omit<Story, "steps"> & { names: Record<string, string>, markdown: boolean, steps: DraftStep[] }} Draft
+ * If `markdown` is true, the captions are inline Markdown. `nextCaption` is a typed caption that is not yet a step.
+ * @typedef {Omit<Story, "steps"> & { names: Record<string, string>, markdown: boolean, steps: DraftStep[], nextCaption?: string }} Draft
  */
 
 /** @returns {Draft} */
 export const emptyDraft = () => ({ title: "", names: {}, markdown: true, steps: [] });
 
-/** A diagram's draft in the browser's storage, which all tabs share. */
-export class DraftStore {
-  #key;
-  /** @type {string | null} the stored text when this tab last read or wrote it */
-  #known = null;
+/**
+ * Reads a stored draft. A missing or damaged one is empty.
+ * @param {string} json
+ * @returns {Draft}
+ */
+export function readDraft(json) {
+  const draft = parsed(json);
+  // The captions of a draft without the field `markdown` are plain text.
+  return { ...emptyDraft(), markdown: !draft?.steps?.length, ...draft };
+}
 
-  /** @param {string} diagram */
-  constructor(diagram) {
-    this.#key = `bivalent-story-${diagram}`;
-  }
-
-  /** True if another tab has saved a draft that this tab has not loaded. */
-  get hasNewer() {
-    const json = stored.get(this.#key);
-    return json != null && json !== this.#known;
-  }
-
-  /** @returns {Draft} */
-  load() {
-    this.#known = stored.get(this.#key);
-    const draft = parsed(this.#known ?? "");
-    // The captions of a draft without the field `markdown` are plain text.
-    return { ...emptyDraft(), markdown: !draft?.steps?.length, ...draft };
-  }
-
-  /**
-   * @param {Draft} draft
-   * @returns {boolean} false if the browser did not store the draft
-   */
-  save(draft) {
-    const json = JSON.stringify(draft);
-    stored.set(this.#key, json);
-    this.#known = stored.get(this.#key);
-    return this.#known === json;
-  }
+/**
+ * Returns true if a stored draft has anything that its author has entered.
+ * @param {string} json
+ */
+export function hasWork(json) {
+  const { steps, title, names, nextCaption } = readDraft(json);
+  return steps.length > 0 || [title, nextCaption, ...Object.values(names)].some((text) => text?.trim());
 }
 
 /**

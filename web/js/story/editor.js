@@ -1,7 +1,7 @@
 // "Make a story": a bar under the picture that adds the current moment as a step, and a panel under the
 // figure that edits the steps and exports the story.
 
-import { draftOf, DraftStore, emptyDraft, namesIn, problemIn, withNames, without } from "./draft.js";
+import { draftOf, emptyDraft, hasWork, namesIn, problemIn, readDraft, withNames, without } from "./draft.js";
 import { objectLabels } from "./object-labels.js";
 import { relabel, stepCard } from "./step-card.js";
 import { namedStory, storyFile } from "./story-export.js";
@@ -10,13 +10,16 @@ import { storyForm } from "./story-form.js";
 import { storyHtml } from "./story-html.js";
 import { storyAddress } from "./story-link.js";
 import { showStep, showStory } from "./story.js";
+import { connectDraftControls } from "../drafts/controls.js";
+import { DraftKeeper } from "../drafts/keeper.js";
+import { draftStore } from "../drafts/store.js";
 import { exportControls } from "../export/controls.js";
 import { showQrCode } from "../panels/qr-code.js";
 import { CopyField } from "../panels/share-links.js";
 import { styles } from "../panels/share.js";
 import { mark } from "../figure/panel-address.js";
 import { save } from "../figure/save.js";
-import { button, h, show, text } from "../figure/shell.js";
+import { button, h, onFirstClick, show, text } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
 import { byPointer, tr } from "../i18n.js";
 
@@ -33,7 +36,12 @@ const instructions = () =>
       "Play the run or drag the time slider. Tap a node or a client in the picture to crash it, partition it or send a request. Then type a caption under the picture, and add the moment as a step.",
     ),
   );
-const savedNote = () => tr("The draft is saved in this browser.");
+
+/** @type {import("../drafts/controls.js").DraftLabels} */
+const DRAFT_LABELS = {
+  unsaved: () => tr("This browser's storage is full or blocked. Download the story file to keep the story."),
+  entry: (json, time) => tr(["{time} (one step)", "{time} ({count} steps)"], { time, count: readDraft(json).steps.length }),
+};
 
 /**
  * Opens the editor, unless it is open.
@@ -55,10 +63,7 @@ function loadStyles() {
 }
 
 class Editor {
-  /** @type {Draft[]} the drafts before each deletion or replacement, the latest last */
-  history = [];
-  /** True if the draft has changes from this tab that `history` lacks. */
-  isEdited = false;
+  draft = emptyDraft();
   until = new AbortController();
 
   /**
@@ -68,10 +73,10 @@ class Editor {
   constructor(figure, { legend }) {
     this.figure = figure;
     this.legend = legend;
-    this.store = new DraftStore(figure.entry.id);
-    this.draft = this.store.load();
+    this.keeper = new DraftKeeper({ show: (json) => this.load(json), signal: this.until.signal });
     this.status = h("p", { role: "status" });
     this.caption = h("textarea", { rows: 2, "aria-label": tr("Caption of the new step"), placeholder: tr("Caption for this moment") });
+    this.caption.addEventListener("input", () => this.save());
     this.added = h("small", { role: "status" });
     this.bar = h(
       "div.caption.capture",
@@ -81,11 +86,16 @@ class Editor {
         "div.steps",
         {},
         this.added,
-        button(tr("Add this moment as a step"), () => this.add(), null, "button.go"),
+        button(
+          tr("Add this moment as a step"),
+          onFirstClick(() => this.add()),
+          null,
+          "button.go",
+        ),
       ),
     );
     this.resume = button(tr("Back to editing"), () => this.setPreview(false));
-    this.undo = button(tr("Restore the previous draft"), () => this.restore());
+    this.undo = h("button", { type: "button" });
     this.about = h("div.about-story");
     this.cards = h("ol.cards");
     this.fields = [new CopyField(tr("Story link"), this.status), new CopyField(tr("Embed code"), this.status)];
@@ -109,29 +119,35 @@ class Editor {
     );
     this.results = h("div", {}, this.translationNote, exports, ...this.fields.map(({ el }) => el));
     this.results.append(exportControls(figure, () => namedStory(this.draft)));
-    const parts = [h("p", {}, instructions()), this.makeTools(), this.about, this.cards, this.status, this.results];
+    const parts = [h("p", {}, instructions()), ...this.makeTools(), this.about, this.cards, this.status, this.results];
     this.el = h("section.editor", { "aria-label": tr("Make a story") }, h("h2", {}, tr("Make a story")), ...parts);
   }
 
-  /** Makes the buttons that act on the whole draft. */
+  /** Makes the controls that act on the whole draft, and the status of its storage. */
   makeTools() {
     const { figure } = this;
     const shown = figure.guide.example;
     const adopt = () =>
       shown && this.replace(draftOf({ ...figure.language?.choice, ...shown.story, title: shown.title, steps: shown.steps.slice(1) }));
-    return h(
+    const [status, list] = [h("small", { role: "status" }), h("select", { "aria-label": tr("Your drafts") })];
+    connectDraftControls(this.keeper, { status, list, restore: this.undo, fallback: this.caption }, DRAFT_LABELS);
+    const tools = h(
       "div.buttons",
       {},
       button(tr("Remove all interventions from the run"), () => figure.act({ kind: "set", code: "ev=" })),
       shown && shown.steps.length > 1 ? button(tr("Start from a copy of “{title}”", { title: shown.title }), adopt) : null,
       button(tr("Delete the draft"), () => this.replace(emptyDraft())),
       this.undo,
+      list,
       button(tr("Close the editor"), () => this.close()),
     );
+    return [tools, status];
   }
 
   open() {
-    const { figure, draft } = this;
+    const { figure } = this;
+    const draft = (this.draft = readDraft(this.keeper.open(draftStore(`bivalent-story-${figure.entry.id}`, { hasWork }))));
+    this.caption.value = draft.nextCaption ?? "";
     if (!draft.steps.length) draft.names = { ...namesIn(figure.plain), ...draft.names };
     figure.guide.el.after(this.bar);
     figure.guide.count.before(this.resume);
@@ -139,9 +155,7 @@ class Editor {
     mark("editor", true);
     this.setPreview(false);
     this.build();
-    this.export(draft.steps.length ? savedNote() : "");
-    // A page that returns from the browser's back/forward cache has missed the events of the storage.
-    for (const type of ["storage", "pageshow"]) addEventListener(type, () => this.store.hasNewer && this.loadNewer(), this.until);
+    this.export();
   }
 
   close() {
@@ -153,17 +167,23 @@ class Editor {
 
   /** @param {boolean} on true to show the story as a reader sees it */
   setPreview(on) {
-    const { figure } = this;
-    if (!on && this.bar.hidden) figure.guide.close();
-    show(this.bar, !on);
-    show(figure.guide.el, on);
-    if (on) {
-      showStory(figure, namedStory(this.draft), { isPreview: true });
-      figure.root.scrollIntoView({ block: "start" });
-    } else {
-      this.showNames();
-    }
+    this.showFigure(on, 1);
+    if (on) this.figure.root.scrollIntoView({ block: "start" });
     (on ? this.resume : this.caption).focus({ preventScroll: true });
+  }
+
+  /**
+   * Shows the draft as a story, or the run for capturing steps. The focus stays where it is.
+   * @param {boolean} isPreview
+   * @param {number} step the number of the story's step
+   */
+  showFigure(isPreview, step) {
+    const { figure } = this;
+    if (!isPreview && this.bar.hidden) figure.guide.close();
+    show(this.bar, !isPreview);
+    show(figure.guide.el, isPreview);
+    if (isPreview) showStory(figure, namedStory(this.draft), { isPreview, step });
+    else this.showNames();
   }
 
   /** Shows the current moment with the draft's names. */
@@ -208,31 +228,18 @@ class Editor {
 
   /** @param {Draft} draft the draft that takes the place of the current one, which Undo can restore */
   replace(draft) {
-    this.history.push(this.draft);
-    this.draft = draft;
-    this.showNames();
-    this.rebuild();
+    this.keeper.replace(this.toJson(draft));
     this.undo.focus();
   }
 
-  restore() {
-    const previous = this.history.pop() ?? this.draft;
-    // The current draft goes to the far end of the history, so that restoring loses nothing either.
-    if (this.draft.steps.length) this.history.unshift(this.draft);
-    this.draft = previous;
-    this.showNames();
-    this.rebuild();
-    this.cards.querySelector("textarea")?.focus();
-  }
-
-  /** Continues with the draft that another tab has saved. This tab's own version can be restored. */
-  loadNewer() {
-    if (this.isEdited) this.history.push(this.draft);
-    this.isEdited = false;
-    this.draft = this.store.load();
+  /** @param {string} json a draft that replaces the current one, and is already stored */
+  load(json) {
+    this.draft = readDraft(json);
+    this.caption.value = this.draft.nextCaption ?? "";
+    text(this.added, "");
     if (!this.bar.hidden) this.showNames();
     this.build();
-    this.export(tr("The draft was changed in another tab, and this tab now shows that version."));
+    this.showResults();
   }
 
   /** Builds all forms. */
@@ -240,7 +247,6 @@ class Editor {
     const actions = { changed: () => this.changed(), showNames: () => this.rename() };
     this.about.replaceChildren(...storyForm(this.figure, this.draft, actions));
     this.cards.replaceChildren(...this.draft.steps.map((step, at) => this.makeCard(step, at)));
-    show(this.undo, this.history.length > 0);
   }
 
   /** Shows changed names, in the picture and in the steps' lists of highlights. */
@@ -258,12 +264,13 @@ class Editor {
    * Builds all forms again after the steps have changed.
    * @param {number} [index] the step that gets the focus
    * @param {string} [key] the `data-key` of the element in that step
+   * @param {boolean} [isDeletion] true to keep the previous draft
    */
-  rebuild(index = -1, key = "") {
+  rebuild(index = -1, key = "", isDeletion = false) {
     this.build();
     const card = this.cards.children[index];
     (card?.querySelector(`[data-key=${key}]`) ?? card?.querySelector("button"))?.focus();
-    this.changed();
+    this.changed(isDeletion);
   }
 
   /**
@@ -301,27 +308,41 @@ class Editor {
         steps.splice(index + by, 0, ...steps.splice(index, 1));
         this.rebuild(index + by, by < 0 ? "up" : "down");
       },
-      remove: () => this.replace(structuredClone({ ...draft, steps: steps.filter((other) => other !== step) })),
+      remove: () => this.replace({ ...draft, steps: steps.filter((other) => other !== step) }),
       changed: () => this.changed(),
-      rebuild: (key) => this.rebuild(index, key),
+      rebuild: (key, isDeletion) => this.rebuild(index, key, isDeletion),
     });
   }
 
-  /** Saves the draft, unless another tab has saved a newer one. */
-  changed() {
-    this.isEdited = true;
-    if (this.store.hasNewer) this.loadNewer();
-    else this.export(this.store.save(this.draft) ? savedNote() : tr("This browser did not save the draft."));
+  /** @param {Draft} draft a draft, to which the typed caption is added */
+  toJson(draft) {
+    return JSON.stringify({ ...draft, nextCaption: this.caption.value || undefined });
   }
 
-  /**
-   * Updates the link and the embed code.
-   * @param {string} saved a sentence about the draft's storage
-   */
-  async export(saved) {
+  /** @param {boolean} [isDeletion] true to keep the previous draft */
+  save(isDeletion) {
+    this.keeper.save(this.toJson(this.draft), isDeletion);
+  }
+
+  /** @param {boolean} [isDeletion] true to keep the previous draft */
+  changed(isDeletion) {
+    this.save(isDeletion);
+    this.showResults();
+  }
+
+  /** Updates everything that was made from the draft. The page's own Share takes its story from the figure. */
+  showResults() {
+    const { guide } = this.figure;
+    if (this.bar.hidden) this.showFigure(!problemIn(this.draft), guide.storyStep);
+    else if (guide.story) guide.close();
+    this.export();
+  }
+
+  /** Updates the link and the embed code. */
+  async export() {
     const { draft, figure } = this;
     const problem = problemIn(draft);
-    text(this.status, `${problem} ${saved}`.trim());
+    text(this.status, problem);
     show(this.results, !problem);
     if (problem) return;
     for (const el of [this.translationNote, this.translationButton]) show(el, Boolean(draft.translation));
@@ -334,7 +355,6 @@ class Editor {
     if (address !== this.address) return;
     show(link.el, typeof result === "string");
     if (typeof result === "string") link.show(result);
-    else
-      text(this.status, `${tr("This story has no link: {reason}. Use the embed code or the file.", { reason: result.message })} ${saved}`);
+    else text(this.status, tr("This story has no link: {reason}. Use the embed code or the file.", { reason: result.message }));
   }
 }

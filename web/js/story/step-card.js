@@ -8,9 +8,9 @@ import { tr } from "../i18n.js";
 /**
  * The editor's side of a card. `show` shows the step in the figure, and `reveal` also scrolls to it.
  * `listObjects` finds the objects of a step that was copied and not captured. `changed` follows a change of a field, and `rebuild` follows a change that
- * needs other fields; it then gives the focus to the element with that `data-key`.
+ * needs other fields; it then gives the focus to the element with that `data-key`. `isDeletion` keeps the previous draft.
  * @typedef {{ time: string, show(): void, reveal(): void, listObjects(): void, recapture(): void, move(by: number): void, remove(): void,
- *   changed(): void, rebuild(key: string): void }} CardActions
+ *   changed(): void, rebuild(key: string, isDeletion?: boolean): void }} CardActions
  */
 
 /** The largest number of answers to a question. */
@@ -64,7 +64,7 @@ export function stepCard(step, index, count, actions) {
   /** @param {DraftQuestion | undefined} question */
   const setQuestion = (question) => {
     step.question = question;
-    actions.rebuild(question ? "question" : "add-question");
+    actions.rebuild(question ? "question" : "add-question", !question);
   };
   /** @param {string} caption */
   const setCaption = (caption) => {

@@ -1,27 +1,43 @@
 // Shows the texts of a challenge: its tab, its task, its rules, its hints and the calls that apply to it.
 
-import { button, h, list, show, text } from "../figure/shell.js";
+import { h, icon, list, show, text } from "../figure/shell.js";
 import { allEntries } from "./challenges.js";
 import { nodeName, part } from "./parts.js";
+import { draftsOf } from "./script-pane.js";
+import { wasWon } from "./wins.js";
 import { tr } from "../i18n.js";
 
 /** @import { ChallengeText } from "../../types/page.d.ts" */
 /** @import { Entry } from "./challenges.js" */
 
+const ICONS = { won: "M1 9l2-2 3 3 7-7 2 2-9 9z", draft: "M2 14v-3l7-7 3 3-7 7zM10 3l2-2 3 3-2 2z" };
+
 /**
- * @param {Entry} entry
+ * Shows a tab for each challenge, with a mark if the reader has won it or has a draft.
+ * @param {Entry} entry the open challenge
  * @param {(entry: Entry) => void} choose opens the challenge of another tab
  */
-export function showChallenge(entry, choose) {
-  const { goal, rules, hints } = entry.challenge;
+export function showTabs(entry, choose) {
   list(part("challenges"), allEntries(), {
     key: (/** @type {Entry} */ it) => it,
-    make: (/** @type {Entry} */ it) => button(it.challenge.title, () => choose(it)),
+    make: (/** @type {Entry} */ it) =>
+      h("button", { type: "button", onclick: () => choose(it) }, h("span", {}, it.challenge.title), h("i")),
     update(/** @type {HTMLElement} */ tab, /** @type {Entry} */ it) {
       tab.setAttribute("role", "tab");
       tab.setAttribute("aria-selected", String(it === entry));
+      const drafts = draftsOf(it);
+      const state = wasWon(it) ? "won" : drafts.isOwn(drafts.present) || drafts.earlier.length ? "draft" : "";
+      if (tab.dataset.state === state) return;
+      tab.dataset.state = state;
+      tab.title = { won: tr("You have won this challenge."), draft: tr("You have a draft for this challenge."), "": "" }[state];
+      tab.lastElementChild?.replaceChildren(state && icon(ICONS[state]));
     },
   });
+}
+
+/** @param {Entry} entry */
+export function showChallenge(entry) {
+  const { goal, rules, hints } = entry.challenge;
   text(part("goal"), goal);
   for (const id of ["rules", "rules-first"]) part(id).replaceChildren(...rules.map((rule) => h("li", {}, rule)));
   show(part("rules").parentElement, rules.length > 0);

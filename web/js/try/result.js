@@ -44,6 +44,13 @@ export function showResult(report, challenge, shown, choose) {
   if (proof && challenge.proof) part("proof").append(h("a", { href: `../read/#${challenge.proof}` }, tr("Read the proof in the chapter.")));
 }
 
+/** Marks the answer as belonging to an earlier script. */
+export function showOutdated() {
+  part("answer").classList.add("outdated");
+  part("warnings").replaceChildren();
+  showHeadline("waiting", tr("The script has changed"), tr("Start a search to test this version."));
+}
+
 /**
  * Shows the state of a run that the reader plays.
  * @param {ChallengeReport} report

@@ -2,14 +2,15 @@
 
 import { pageLanguage, show, text, themeButton } from "../figure/shell.js";
 import { Adversary } from "./adversary.js";
-import { showChallenge } from "./challenge-view.js";
+import { showChallenge, showTabs } from "./challenge-view.js";
 import { BUILT_IN, addLinked, setAddress, wasPlaying } from "./challenges.js";
 import { CostsView } from "./costs.js";
 import { Moves } from "./moves.js";
 import { keepingFocus, part, revealAnswer, showHeadline } from "./parts.js";
-import { clearResult, showPlayedResult, showResult } from "./result.js";
+import { clearResult, showOutdated, showPlayedResult, showResult } from "./result.js";
 import { RunView } from "./run-view.js";
 import { ScriptPane } from "./script-pane.js";
+import { recordOutcome } from "./wins.js";
 import { tr } from "../i18n.js";
 
 /** @import { ChallengeReport, RunReport } from "../../types/page.d.ts" */
@@ -124,10 +125,7 @@ function openChallenge(chosen, script) {
   pane.open(entry, script);
   reset();
   showControls();
-  showChallenge(entry, (other) => {
-    setAddress(other.home);
-    openChallenge(other);
-  });
+  showChallenge(entry);
   show(part("rules-first"), true);
   const button = searchLabel();
   const invitation = entry.challenge.rules.length
@@ -136,12 +134,18 @@ function openChallenge(chosen, script) {
   showHeadline("waiting", tr("The adversary is ready"), invitation);
 }
 
+function updateTabs() {
+  showTabs(entry, (other) => {
+    setAddress(other.home);
+    openChallenge(other);
+  });
+}
+
 function edited() {
-  if (adversary.isSearching) stop();
   abandon();
   showControls();
-  part("warnings").replaceChildren();
-  part("answer").classList.toggle("outdated", part("rules-first").hidden);
+  // The rules are shown until there is an answer.
+  if (part("rules-first").hidden) showOutdated();
   setAddress(entry.home);
 }
 
@@ -189,6 +193,8 @@ function play(steps) {
  */
 function showReport(report) {
   adversary.remember(entry.challenge, editor.text, report);
+  recordOutcome(entry, editor.text, report.status);
+  updateTabs();
   editor.warn(report.warnings.map(({ line }) => line));
   showRun(report, 0, true);
   if (report.error) editor.mark([report.error.line], "blamed");
@@ -204,7 +210,7 @@ function showRun(report, index, isCurrent) {
   run = isCurrent ? shown : null;
   showResult(report, entry.challenge, index, (other) => showRun(report, other, run != null));
   if (isPlaying) showPlayedResult(report);
-  part("answer").classList.toggle("outdated", !isCurrent);
+  if (!isCurrent) showOutdated();
   view.open(shown, (step, width, height) => adversary.job.ask("draw", index, step, width, height));
   showControls();
   if (run) setAddress(run.link, isPlaying);
@@ -263,6 +269,7 @@ part("take-over").onclick = () => play(stepsToContinue());
 part("undo").onclick = () => run && play(run.steps.slice(0, -1));
 part("restart").onclick = () => play([]);
 part("copy-link").onclick = copyLink;
+pane.keeper.addEventListener("change", updateTabs);
 addEventListener("hashchange", openAddress);
 themeButton(part("theme"));
 openAddress();

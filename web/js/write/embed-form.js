@@ -1,7 +1,7 @@
 // The part of a Share dialog that embeds a scenario: the author's caption and slider, and the code that has them.
 
 import { h } from "../figure/shell.js";
-import { bookHelp, CopyField, elementHelp, scriptTag } from "../panels/share-links.js";
+import { bookHelp, CopyField, elementHelp } from "../panels/share-links.js";
 import { site } from "../site/addresses.js";
 import { Job } from "../workers/job.js";
 import { bookBlock, elementCode } from "./embed-code.js";
@@ -34,8 +34,10 @@ export class EmbedForm {
    *   its further options, the form also has an mdBook block.
    * @param {HTMLElement} status announces a copy to a screen reader
    * @param {AbortSignal} closed ends the computations
+   * @param {string} [caption] the caption with which the form opens
    */
-  constructor(scenario, status, closed) {
+  constructor(scenario, status, closed, caption = "") {
+    this.#caption.value = caption;
     this.#scenario = scenario;
     this.#element = new CopyField(tr("HTML element"), status, true);
     this.#block = scenario.block && new CopyField(tr("mdBook block"), status);
@@ -57,9 +59,14 @@ export class EmbedForm {
     this.#offerSliders(closed);
   }
 
+  /** @returns {string} the caption that the author has typed */
+  get caption() {
+    return this.#caption.value;
+  }
+
   #update() {
     const choices = { language: this.#language, params: this.#slider.value, caption: this.#caption.value.trim() };
-    this.#element.show(this.#posters ? `${scriptTag(site)}\n${elementCode(this.#scenario, this.#posters, choices)}` : "");
+    this.#element.show(this.#posters ? elementCode(site, this.#scenario, this.#posters, choices) : "");
     this.#block?.show(bookBlock(this.#scenario.text, { ...this.#scenario.block, ...choices }));
   }
 

@@ -63,6 +63,7 @@ export class RunPlayer {
   #conclusion = "";
   /** @type {CompiledLine | undefined} */
   #line;
+  #isOutdated = false;
   #request = 0;
   #onMove;
 
@@ -136,6 +137,13 @@ export class RunPlayer {
     // A sketch forgets its past, so it rests where an embedded sketch would.
     const outcome = id === "sketch" ? (this.#run.shownTime ?? this.#run.player.cycle().pace.at(-1)?.[0]) : null;
     this.#showTime(outcome ?? this.#end);
+  }
+
+  /** @param {boolean} isOutdated true if the run belongs to an earlier text, which the caption then says */
+  setOutdated(isOutdated) {
+    this.#isOutdated = isOutdated;
+    part("picture").classList.toggle("outdated", isOutdated);
+    this.#showCaption();
   }
 
   /** @param {CompiledLine | undefined} line the line whose part of the picture is highlighted */
@@ -213,6 +221,8 @@ export class RunPlayer {
 
   /** Narrates the playhead. At the end of the run, it sums up the highlighted line, or else the whole run. */
   #showCaption() {
+    if (this.#isOutdated && this.#run)
+      return text(part("caption"), tr("The picture shows an earlier text, because this one has an error."));
     const [cues, line, time] = [this.#run?.cues ?? [], this.#line, this.moment];
     const summary = (line && line.startUs < line.endUs && sentenceFor(cues, line.startUs, line.endUs)) || this.#conclusion;
     text(part("caption"), time >= this.#end ? summary : (cues.findLast(({ at }) => at <= time)?.text ?? ""));

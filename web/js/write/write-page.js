@@ -46,7 +46,7 @@ const player = new RunPlayer((time) => choose(time == null ? 0 : lineAt(result.l
 const pane = new ScriptPane({
   language: scenarioLanguage({ diagrams, keywords }, { onCursor: choose, onHover: hover }),
   labels: {
-    list: (title) => (title ? tr("Example: {title}", { title }) : tr("Choose an example…")),
+    heading: (title) => (title ? tr("Example: {title}", { title }) : tr("Choose an example…")),
     linked: () => tr("This scenario is from a link."),
     unsaved: () => tr("This browser's storage is full or blocked. Copy a link to keep the scenario."),
   },
@@ -135,7 +135,7 @@ function showResult(next) {
   part("waiting")?.remove();
   const { error, lines, warnings = [], isSavedRun } = next;
   if (error) return void (errorTimer = setTimeout(reportError, editor.view.hasFocus ? ERROR_DELAY : 0, error));
-  part("picture").classList.remove("outdated");
+  player.setOutdated(false);
   markResults(editor.view, lines);
   editor.warn(warnings.map(({ line }) => line));
   if (isSavedRun) showSavedRunNote();
@@ -145,7 +145,7 @@ function showResult(next) {
 
 /** @param {ScenarioError} error */
 function reportError(error) {
-  part("picture").classList.add("outdated");
+  player.setOutdated(true);
   player.highlight(undefined);
   markResults(editor.view, []);
   editor.warn(error.warnings.map(({ line }) => line));
@@ -166,12 +166,15 @@ function lineReplacer() {
 /** Opens the scenario in the page's address. Without one, the page opens with the draft. */
 async function openAddress() {
   let [linked, problem] = [/** @type {Awaited<ReturnType<typeof scenarioIn>>} */ (null), ""];
+  const { hash } = location;
   try {
-    linked = await scenarioIn(location.hash, examples);
+    linked = await scenarioIn(hash, examples);
   } catch (error) {
     problem = error.message;
   }
-  if (linked || !revision) {
+  // The reader may have moved on while the link was read.
+  if (revision && hash !== location.hash) return;
+  if (linked || !revision || pane.keeper.source === "link") {
     pane.open({ challenge: { starts: examples }, key: DRAFT_KEY }, linked?.text);
     if (linked?.run) player.setView(keyOf(linked.run, "view"));
     chosen = 0;
