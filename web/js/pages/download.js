@@ -29,7 +29,11 @@ export function offerDownload(send) {
   const button = h("button", { type: "button", onclick });
   const bar = h("progress", { "aria-label": tr("Progress of the download") });
   const rest = h("span");
-  const expiry = h("span", {}, tr("Safari deletes saved pages and drafts after seven days without a visit to this site."));
+  const expiry = h(
+    "span",
+    {},
+    tr("Safari deletes saved pages and drafts after seven days of browsing without a click, a tap or a key press on this site."),
+  );
   const entry = h("p.offline", {}, button, bar, rest, outcome, expiry);
   let timer = 0;
   return ({ state, total, remaining }) => {
