@@ -94,10 +94,12 @@ fn typical_read_failed() -> String {
 fn no_reads(outcome: &PacelcOutcome<'_>) -> Headline {
     let (settings, report) = (&outcome.at.params.values, &outcome.at.report);
     let (answered, requests) = (report.total().answered, report.total().begun());
-    if report.now < settings.length {
+    let has_requests = settings.is_scenario() && requests > 0;
+    let only_writes = has_requests && !report.operations().iter().any(is_read);
+    if report.now < settings.length && !only_writes {
         let sentence = tr!("No read has returned outside a partition yet.");
         Headline::new(Tone::Waiting, tr!("Waiting for reads"), sentence)
-    } else if settings.is_scenario() && requests > 0 {
+    } else if has_requests {
         let sentence = tr!("The store answered {answered} of {count} request."
             | "The store answered {answered} of {count} requests." % requests);
         Headline::new(

@@ -54,6 +54,8 @@ fn a_blocked_write_has_its_outcome_in_the_narration_and_the_result() {
     let outcome = "Client 1's write of x = 2 is confirmed after 8.08 s.";
     let text = narration(&figure);
     assert!(text.ends_with(&format!("D records the in-sync set {{A B}}.\n{outcome}")), "{text}");
+    figure.seek(machine::Time::s(5));
+    assert!(figure.report().headline.sentence.ends_with("request is still waiting."));
     // A page rests at the confirmation, before the run's end.
     figure.seek(machine::Time::us(9_545_500));
     let headline = figure.report().headline;
