@@ -43,13 +43,13 @@ export class HistoryCheck {
      */
     constructor(bytes: Uint8Array);
     /**
-     * Parses the history. `init` and `isolation` may be empty. The page receives messages with the
+     * Parses the history. Every option but `model` may be empty. The page receives messages with the
      * `fraction` of the work that is done.
      *
      * # Errors
      * Fails if an option is invalid, or if the history is empty or malformed.
      */
-    start(model: string, init: string, isolation: string): void;
+    start(model: string, init: string, isolation: string, order: string, key: string, refusal: string): void;
     /**
      * Lists the operations and faults in a window.
      *

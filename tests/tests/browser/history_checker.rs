@@ -22,6 +22,9 @@ const SKEW: &str = "{:process 0, :type :invoke, :f :txn, :value [[:r :y nil] [:a
 {:process 0, :type :ok, :f :txn, :value [[:r :y []] [:append :x 1]]}
 {:process 1, :type :ok, :f :txn, :value [[:r :x []] [:append :y 1]]}";
 
+/// A read that returns the latest write.
+const FRESH: &str = "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read 1\n";
+
 const VALID: &str = "There is an order of all operations";
 
 impl Reader {
@@ -285,10 +288,10 @@ fn a_long_search_is_cancelled_or_ends_at_its_time_limit() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_short_history_is_a_link_and_links_to_the_former_dialog_still_open() {
     let reader = Reader::open_checker();
-    reader.check_history(&writes(1..3));
+    reader.check_history(FRESH);
     reader.wait_for_text("#headline", VALID);
     let keys = reader.copy_history_link();
-    let legacy_keys = keys.replace("&isolation=", "");
+    let legacy_keys = keys.replace("&isolation=&order=&key=&refusal=", "");
     for address in [format!("check/#{keys}"), format!("cap/?mode=cp#judge?{legacy_keys}")] {
         reader.open("about:blank");
         reader.open(&format!("{}{address}", site::url()));
@@ -334,7 +337,7 @@ fn a_reload_keeps_the_readers_own_history() {
     reader.wait_for_text("#source", "stale.edn");
     assert_eq!(reader.value_of("text"), STALE);
 
-    reader.drop_file("long.log", &writes(1..30_000));
+    reader.drop_file("long.log", &(writes(2..30_000) + FRESH));
     reader.wait_for_text("#headline", VALID);
     reader.reload();
     reader.wait_for_text("#placeholder", "no copy of the history (long.log)");
@@ -387,19 +390,19 @@ fn the_options_of_a_link_follow_the_fields_and_apply_only_to_its_history() {
     reader.drop_file("own.log", READS_ZERO);
     reader.wait_for_text("#source", "own.log");
     assert_eq!([reader.value_of("model"), reader.value_of("init")], ["cas-register", ""]);
-    reader.wait_for_text("#findings", "which no operation had written");
+    reader.wait_for_text("main", "which no operation had written");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_refused_file_leaves_no_earlier_history_to_share() {
     let reader = Reader::open_checker();
-    reader.drop_file("good.log", &writes(1..3));
+    reader.drop_file("good.log", FRESH);
     reader.wait_for_verdict_on("good.log", "holds");
     reader.drop_computed_file("archive.gz", "new Uint8Array([0x1f, 0x8b, 8, 0, 0xff, 0xfe])");
     reader.wait_for_verdict_on("archive.gz", "failed");
     assert!(!reader.value_of("text").contains(":write"));
-    reader.drop_file("good.log", &writes(1..3));
+    reader.drop_file("good.log", FRESH);
     reader.wait_for_verdict_on("good.log", "holds");
     reader.drop_computed_file("huge.edn", "new Uint8Array(201e6)");
     reader.wait_for_verdict_on("huge.edn", "failed");
@@ -415,7 +418,7 @@ fn a_refused_file_leaves_no_earlier_history_to_share() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_typed_history_survives_a_link_an_example_a_file_and_its_tab() {
     let reader = Reader::open_checker();
-    reader.check_history(&writes(1..3));
+    reader.check_history(FRESH);
     reader.wait_for_verdict_on("the text below", "holds");
     let keys = reader.copy_history_link();
     reader.check_history(READS_ZERO);
@@ -440,7 +443,7 @@ fn a_typed_history_survives_a_link_an_example_a_file_and_its_tab() {
     reader.reload();
     is_back();
     reader.press_named("Restore the previous draft");
-    assert_eq!(reader.value_of("text"), writes(1..3));
+    assert_eq!(reader.value_of("text"), FRESH);
 
     reader.run("window.confirm = () => true", &[]);
     reader.select_option("drafts", "Delete the earlier drafts…");
@@ -458,4 +461,27 @@ fn a_pasted_history_that_is_too_large_to_store_is_reported_and_stays_restorable(
     reader.wait_for_text("#saved", "A history is not saved");
     reader.press_named("Restore the previous draft");
     reader.wait_for_window("of 59,998");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn each_refusal_names_the_control_that_resolves_it() {
+    let reader = Reader::open_checker();
+    reader.drop_file(
+        "unclear.csv",
+        "time_us,process,type,f,register,value\n\
+         5,1,invoke,read,x,\n6,1,ok,read,x,1\n7,1,invoke,read,y,\n8,1,ok,read,y,\n\
+         1,0,invoke,write,x,1\n2,0,ok,write,x,1\n3,0,invoke,cas,x,[2 3]\n4,0,ok,cas,x,0\n",
+    );
+    for (advice, id, value) in [
+        ("“Order of events: times”", "order", "times"),
+        ("“Key field: register”", "key", "register"),
+        ("“Result of a refusal”", "refusal", "0"),
+    ] {
+        reader.wait_for_text("#headline", advice);
+        reader.select_option(id, value);
+    }
+    reader.wait_for_verdict_on("unclear.csv", "holds");
+    reader.reload();
+    reader.wait_for_verdict_on("unclear.csv", "holds");
 }

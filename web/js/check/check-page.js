@@ -120,8 +120,8 @@ async function search(own) {
   /** @type {Worker | null} */ (own.worker)?.addEventListener("message", ({ data }) => {
     if (own === job && "fraction" in data) showProgress(tr("The page is reading the history."), data.fraction);
   });
-  const { model, init, isolation } = options();
-  await own.ask("start", model, init, isolation);
+  const { model, init, isolation, order, key, refusal } = options();
+  await own.ask("start", model, init, isolation, order, key, refusal);
   let deadline = performance.now() + BUDGET;
   /** @type {import("../../types/page.d.ts").KnownVerdict | undefined} */
   let verdict;
@@ -265,7 +265,7 @@ function optionChanged(isComplete) {
  * @param {ClipboardEvent} event
  */
 function pasted(event) {
-  if (!event.clipboardData || event.target === part("init")) return;
+  if (!event.clipboardData || OPTION_IDS.some((id) => event.target === part(id))) return;
   const content = event.clipboardData.getData("text");
   const isWhole = content.length > SHOWN_MAX || (content && event.target !== field);
   const [file] = event.clipboardData.files;

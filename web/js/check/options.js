@@ -2,10 +2,10 @@
 
 import { part } from "./parts.js";
 
-/** @typedef {{ model: string, init: string, isolation: string }} Options */
+/** @typedef {{ model: string, init: string, isolation: string, order: string, key: string, refusal: string }} Options */
 
 /** @type {Options} */
-export const DEFAULTS = { model: "auto", init: "", isolation: "" };
+export const DEFAULTS = { model: "auto", init: "", isolation: "", order: "", key: "", refusal: "" };
 
 export const OPTION_IDS = Object.keys(DEFAULTS);
 

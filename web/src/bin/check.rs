@@ -72,20 +72,19 @@ impl HistoryCheck {
         model: &str,
         init: &str,
         isolation: &str,
-        order: Option<String>,
-        key: Option<String>,
-        refusal: Option<String>,
+        order: &str,
+        key: &str,
+        refusal: &str,
     ) -> Result<(), JsError> {
         let invalid = |error: String| JsError::new(&error);
-        let [order, key, refusal] = [order, key, refusal].map(Option::unwrap_or_default);
         let non_empty = |text| Some(str::trim(text)).filter(|text| !text.is_empty());
         let options = CheckOptions {
             model: model.parse().map_err(invalid)?,
             init: non_empty(init),
             isolation: non_empty(isolation).map(str::parse).transpose().map_err(invalid)?,
-            order: non_empty(&order).unwrap_or("auto").parse().map_err(invalid)?,
-            key: non_empty(&key),
-            refusal: non_empty(&refusal),
+            order: non_empty(order).unwrap_or("auto").parse().map_err(invalid)?,
+            key: non_empty(key),
+            refusal: non_empty(refusal),
             interface: Interface::Page,
             budget: Budget { steps: u64::MAX, bytes: BYTES_MAX },
         };
