@@ -72,6 +72,20 @@ fn every_design_of_the_billing_server_meets_the_late_bill() {
 }
 
 #[test]
+fn an_unreadable_value_keeps_the_last_one() {
+    let with_text = opened("cap?n=3; Alice writes 1 at A; Bob reads at B");
+    for (mut figure, id) in
+        [(live(block("fig-shop")[0]), "cache"), (live("cap"), "lat"), (with_text, "lat")]
+    {
+        assert_eq!(figure.adjust(id, "300ms").warning, None);
+        let link = figure.link(false);
+        let warning = figure.adjust(id, "3 sekk").warning.expect("a warning");
+        assert!(warning.message.contains("300"), "{}", warning.message);
+        assert_eq!(figure.link(false), link);
+    }
+}
+
+#[test]
 #[ignore = "slow: cargo xtask test --full"]
 fn the_shop_draws_a_read_that_is_too_stale_unless_the_total_is_small_enough() {
     let block = block("fig-shop");

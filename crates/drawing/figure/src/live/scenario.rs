@@ -38,7 +38,7 @@ impl Scenario {
         let origin = self.origin.take().filter(|(moved, _)| *moved == ids);
         let (ids, before) = origin.unwrap_or_else(|| (ids, self.wanted.clone()));
         let warning;
-        (self.wanted, warning) = Figure::params_after(&before, pairs);
+        (self.wanted, warning) = Figure::params_after_further_change(&before, &self.wanted, pairs);
         // The second run of a pair receives its unchanged settings along with each change.
         let is_own =
             |id: &&String| ids.len() == 1 || self.wanted.text(id) != self.opened.0.text(id);
