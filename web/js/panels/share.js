@@ -2,6 +2,7 @@
 
 import { Job } from "../workers/job.js";
 import { exportControls } from "../export/controls.js";
+import { annotated } from "../export/png.js";
 import { openDialog } from "../figure/menu.js";
 import { showQrCode } from "./qr-code.js";
 import { fold, linkSection } from "./share-links.js";
@@ -177,7 +178,7 @@ export class Files {
       const note = await job.ask("compose", this.legend.checked, this.link.checked, from);
       if (format === "svg") return [new Blob([await job.ask("svg", this.dark.checked)], { type: "image/svg+xml" }), note];
       const bitmap = await job.ask("bitmap", this.dark.checked, PNG_SCALE, this.figure.language?.textTag ?? "en");
-      return [described(await png(bitmap), this.address), note];
+      return [await annotated(await png(bitmap), { description: this.address, scale: PNG_SCALE }), note];
     });
   }
 
@@ -225,7 +226,7 @@ export class Files {
   }
 }
 
-/** PNG pixels per CSS pixel. A picture that is 12 cm wide then has about 400 dpi. */
+/** PNG pixels per CSS pixel. The picture then has 288 dpi. */
 const PNG_SCALE = 3;
 
 /** @param {ImageBitmap} bitmap */
@@ -233,21 +234,6 @@ function png(bitmap) {
   const canvas = new OffscreenCanvas(bitmap.width, bitmap.height);
   canvas.getContext("2d")?.drawImage(bitmap, 0, 0);
   return canvas.convertToBlob();
-}
-
-/** Returns the PNG with its description in an iTXt chunk. The chunk follows the signature and the header, which take 33 bytes. */
-function described(png, description) {
-  // The dots reserve four bytes for the chunk's length, and four for its CRC-32 checksum.
-  const chunk = new TextEncoder().encode(`....iTXtDescription\0\0\0\0\0${description}....`);
-  const numbers = new DataView(chunk.buffer);
-  let sum = -1;
-  for (const byte of chunk.subarray(4, -4)) {
-    sum ^= byte;
-    for (let bit = 0; bit < 8; bit++) sum = (sum >>> 1) ^ (sum & 1 ? 0xedb88320 : 0);
-  }
-  numbers.setUint32(0, chunk.length - 12);
-  numbers.setUint32(chunk.length - 4, ~sum);
-  return new Blob([png.slice(0, 33), chunk, png.slice(33)], { type: png.type });
 }
 
 const row = (label, hint, ...buttons) =>
