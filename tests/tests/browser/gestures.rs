@@ -171,3 +171,38 @@ fn a_drag_that_a_figure_handles_does_not_reach_the_host() {
         assert_eq!(browser.run("return told.find(it => it.type === 'error')", &[]), Value::Null);
     }
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_sideways_drag_prevents_scrolling_and_survives_a_cancelled_pointer() {
+    if !Capability::TouchScrolling.is_supported() {
+        return;
+    }
+    let reader = still_phone();
+    // Returns true if the element has prevented the last move of a swipe. Its pointer ends as iOS ends a straying one.
+    let is_claimed = |element: &str, direction| {
+        let points = path(&reader, element, 0.3, direction);
+        let record = format!(
+            "const el = {element}; window.claimed = false; \
+             el.addEventListener('touchmove', event => claimed = event.defaultPrevented); \
+             addEventListener('pointerup', ({{ pointerId }}) => el.dispatchEvent( \
+               new PointerEvent('pointercancel', {{ pointerId }})), {{ capture: true, once: true }})"
+        );
+        reader.run(&record, &[]);
+        reader.swipe(&points);
+        reader.run("return claimed", &[]) == true
+    };
+    let figure = "<bivalent-figure src=cap opening bare></bivalent-figure>";
+    show_in_column(&reader, &format!("{VIEWPORT}{figure}<p style='height:2000px'>Text</p>"));
+    wait_until_true(&reader, "!figure.figure.playback.awaitsCycle");
+    eval_on_figure(&reader, "figure.seek(0)");
+    assert!(is_claimed(&inside(".pin"), RIGHT));
+    reader.wait_for_frames();
+    wait_until_true(&reader, "seconds(figure) > 0");
+    assert!(!is_claimed(&inside(".pin"), UP));
+
+    reader.open(&format!("{}check/", site::url()));
+    reader.wait_for_text("#headline", "Not linearizable");
+    assert!(is_claimed("document.getElementById('timeline')", RIGHT));
+    assert!(!is_claimed("document.getElementById('timeline')", UP));
+}

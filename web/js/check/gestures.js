@@ -1,6 +1,6 @@
 // Mouse, touch and keyboard input on the timeline.
 
-import { isSideways } from "../figure/drags.js";
+import { isSideways, preventScrollWhile } from "../figure/drags.js";
 import { shortcutOf, wheeled } from "../figure/shell.js";
 
 /**
@@ -55,6 +55,7 @@ function followPointers(el, view) {
     const apart = (/** @type {PointerEvent} */ one) => Math.hypot(one.clientX - other.clientX, one.clientY - other.clientY) || 1;
     view.zoom(apart(before) / apart(event), other.clientX - el.getBoundingClientRect().x);
   });
+  preventScrollWhile(el, () => pointers.size > 0 && travelled > 0);
   el.addEventListener("pointercancel", (event) => pointers.delete(event.pointerId));
   el.addEventListener("pointerup", (event) => {
     const { x, y } = el.getBoundingClientRect();

@@ -3,7 +3,7 @@
 import { transportOf } from "./attributes.js";
 import { make } from "./markup.js";
 import { tr } from "../i18n.js";
-import { isSideways, keepDrag } from "../figure/drags.js";
+import { isSideways, keepDrag, preventScrollWhile } from "../figure/drags.js";
 import { drawsSketch } from "../figure/sketch-views.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -92,7 +92,7 @@ function dragPicture(figure) {
   const { stage, host } = figure;
   /** @type {HTMLElement} */
   const el = stage.pin;
-  /** @type {{ x: number, y: number, share?: number, moment?: number } | null} */
+  /** @type {{ x: number, y: number, share?: number } | null} */
   let start = null;
   el.addEventListener("pointerdown", (event) => {
     const { target, button, isPrimary, x, y } = event;
@@ -104,11 +104,10 @@ function dragPicture(figure) {
     if (start.share == null) {
       if (!isSideways(start, { x, y })) return;
       start.share = shareOf(figure);
-      start.moment = figure.moment;
       el.setPointerCapture(pointerId);
     }
     pauseAt(figure, start.share + (x - start.x) / el.getBoundingClientRect().width);
   });
-  el.addEventListener("pointercancel", () => start?.moment != null && figure.seek(start.moment));
+  preventScrollWhile(el, () => start?.share != null);
   for (const type of ["pointerup", "pointercancel", "pointerleave"]) el.addEventListener(type, () => (start = null));
 }

@@ -26,6 +26,16 @@ const REST_OF_GESTURE = [
 export const isSideways = (from, to) => Math.abs(to.x - from.x) >= Math.max(DRAG_DISTANCE, Math.abs(to.y - from.y));
 
 /**
+ * Keeps the browser from scrolling during a drag. `touch-action: pan-y` is not enough, because iOS cancels the pointer
+ * as soon as a sideways drag strays up or down. The listener must exist before the finger lands.
+ * @param {HTMLElement} el
+ * @param {() => boolean} isDragging
+ */
+export function preventScrollWhile(el, isDragging) {
+  el.addEventListener("touchmove", (event) => isDragging() && event.cancelable && event.preventDefault(), { passive: false });
+}
+
+/**
  * Stops all events of a gesture at the element that handles it.
  * @param {Event} press the event `pointerdown`, in a listener of that element
  */
