@@ -153,7 +153,7 @@ fn many_runs_enlarges_the_last_slider_and_a_dot_opens_its_run() {
     reader.wait_for_text(".runs-chart", "by message loss");
     reader.run("document.querySelector('.runs-chart button').focus()", &[]);
     reader.press(suite::browser::key::ENTER);
-    reader.wait_for("the curve's link", "return location.search.endsWith('view=runs&curve=loss')");
+    reader.wait_for("the curve's link", "return location.search.includes('view=runs&curve=loss')");
     reader.wait_for("final curves", ARE_FINAL);
     let dot = ".hits [aria-label^='Run 5, with message loss 4 %']";
     reader.wait_for("a dot", &format!("return document.querySelector({dot:?})"));

@@ -123,13 +123,41 @@ fn a_steps_control_keeps_the_reader_in_the_step_and_the_caption_gives_way() {
     assert!(
         (reader.number("return document.querySelector('.area').clientWidth") - width).abs() < 1.0
     );
-    // The changed run would open without the guide, so its address has the page's own panes.
-    wait_for_panes_of(&reader, &lessons::of("modes").first_example().link);
+
+    // The address and Share lead to the changed run in its step.
+    let (hash, caption) = (reader.run_hash(), reader.text(".caption .words"));
+    reader.wait_until("the changed run's address", || {
+        reader.address().contains("guide=") && native_hash(&reader.address()) == hash
+    });
+    for address in [reader.address(), reader.shared_link()] {
+        reader.open_anew(&address);
+        reader.wait_for_mark(index + 1);
+        reader.wait_for_text(".caption", &caption);
+        assert_eq!((reader.run_hash(), reader.count(".playback .row")), (hash.clone(), 1));
+    }
 
     reader.press_named("Reset the step");
     reader.wait_for_step(step);
     assert_eq!(reader.run_hash(), native_hash(&step.link));
     reader.assert_no_errors("after the reset");
+
+    reader.run("document.querySelector('.playback .row input').focus()", &[]);
+    reader.press(key::ESCAPE);
+    reader.wait_for_step(&lessons::of("modes").first_example().opening());
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_double_click_on_next_does_not_skip_a_question() {
+    let reader = Reader::without_motion("modes/");
+    let steps = start_guide(&reader, "modes");
+    assert!(steps[1].question.is_some());
+    let double_click = "for (const detail of [1, 2]) \
+        document.querySelector('.guide-me').dispatchEvent(new MouseEvent('click', { detail }))";
+    reader.run(double_click, &[]);
+    reader.wait_for_frames();
+    reader.wait_for_mark(2);
+    assert!(reader.is_shown(".caption .answers"));
 }
 
 #[test]

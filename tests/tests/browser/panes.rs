@@ -42,6 +42,32 @@ fn a_phone_offers_the_other_panes_as_tabs_and_keeps_the_open_one() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_tabs_of_panes_and_views_are_one_list_that_labels_the_picture() {
+    let reader = Reader::new(Screen::PHONE, Theme::Light, RUN);
+    reader.wait_for_text(OPEN_TAB, "Replicas");
+    assert_eq!(reader.count("[role=tablist]"), 1);
+    let tabs = shown(&reader, "[role=tab]");
+    assert_eq!(tabs, ["Replicas", "State machine", "Timeline"]);
+    reader.run("document.querySelector(arguments[0]).focus()", &[json!(OPEN_TAB)]);
+    for label in tabs.iter().cycle().skip(1).take(tabs.len()) {
+        reader.press(key::RIGHT);
+        let is_selected = format!(
+            "const tab = document.activeElement, panel = document.querySelector('.area[role=tabpanel]'); \
+             return tab.textContent === '{label}' && panel?.getAttribute('aria-labelledby') === tab.id \
+               && tab.getAttribute('aria-controls') === panel.id"
+        );
+        reader.wait_for(label, &is_selected);
+        assert_eq!(shown(&reader, "[role=tab][tabindex='0']"), [label.as_str()]);
+    }
+    let back = "return document.activeElement.dispatchEvent(new KeyboardEvent('keydown', \
+        { key: 'ArrowLeft', altKey: true, bubbles: true, cancelable: true }))";
+    assert_eq!(reader.run(back, &[]), true);
+    assert_eq!(reader.text(OPEN_TAB), "Replicas");
+    reader.assert_no_errors("with one list");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_highlight_opens_its_tab() {
     let body = format!(
         "<bivalent-figure src='{RUN}' style='width: 360px; --bivalent-height: 480px'><ol slot=steps><li data-t=1>One</li>\

@@ -48,7 +48,9 @@ export function makeFooter(figure, reset, toggleControls) {
     const storyFragment = figure.guide.steps?.storyFragment ?? "";
     // Without the key `v`, the link of a story in another language would show only that story.
     const storyLink = figure.entry.id + (figure.guide.story?.language ? "?v=1" : "");
-    const link = figure.stage.showsSequence ? withKey(figure.link(moment), "view", "sequence") : figure.link(moment);
+    const { showsSequence, panes } = figure.stage;
+    const [key, value] = showsSequence ? ["view", "sequence"] : panes.linkKey.slice(1).split("=");
+    const link = value ? withKey(figure.link(moment), key, value) : figure.link(moment);
     const href = figure.address(storyFragment ? storyLink : link) + storyFragment;
     if (page.href !== href) page.href = href;
   };

@@ -2,6 +2,7 @@
 
 import { dataIn, PAIR_MAX, panelIn, storyIn, storyKeys, withData } from "./fragment.js";
 import { later } from "./modules.js";
+import { placeKeys } from "./place.js";
 import { currentAddress, pushAddress, replaceAddress } from "../site/basics.js";
 
 /** @import { Figure } from "./figure.js" */
@@ -32,7 +33,7 @@ export function same(entry, ...queries) {
   for (const spec of entry.specs) usual[spec.id] = spec.default;
   const plain = (query) =>
     [...query]
-      .filter(([key, value]) => !["t", "view", "curve", "zoom", "fp", "scenario"].includes(key) && usual[key] !== value)
+      .filter(([key, value]) => !["t", "view", "tab", "curve", "zoom", "fp", "scenario"].includes(key) && usual[key] !== value)
       .sort()
       .join("&");
   return plain(queries[0]) === plain(queries[1]);
@@ -88,20 +89,20 @@ export class AddressBar {
     pushAddress(location.pathname + search(link));
   }
 
-  /** Makes the address name the run. It also names the moment of a paused figure, or the result of a replay. */
+  /** Makes the address name the run, the view and the reader's place. It also names the moment of a paused figure, or the result of a replay. */
   follow() {
     const { figure } = this;
     if (this.timer || figure.playback.awaitsLinkedMoment) return;
     this.timer = setTimeout(async () => {
       this.timer = 0;
+      if (!figure.player) return;
+      const keys = figure.stage.viewKeys() + placeKeys(figure);
       // An untouched page keeps its short address.
-      const isUntouched = (figure.playback.isPreview || !figure.examples.length) && !figure.touched && !figure.stage.viewKeys();
+      const isUntouched = (figure.playback.isPreview || !figure.examples.length) && !figure.touched && !keys;
       if (isUntouched && !currentAddress().search) return;
-      const shown = figure.link(!figure.playing || figure.replay.isPassing);
-      if (shown == null) return;
-      const run = figure.guide.frame?.address(shown) ?? shown;
-      const view = figure.stage.viewKeys();
-      const link = view && !run.includes("?") ? `${run}?v=1${view}` : run + view;
+      const run = figure.link(!figure.playing || figure.replay.isPassing);
+      if (run == null) return;
+      const link = keys && !run.includes("?") ? `${run}?v=1${keys}` : run + keys;
       if (link === this.#link) return;
       this.#link = link;
       const [query, data] = (await packed(search(link))).split("#z=");

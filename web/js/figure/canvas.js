@@ -9,6 +9,7 @@ import { keepDrag } from "./drags.js";
 import { Menus } from "./menus.js";
 import { Panes } from "./panes.js";
 import { drawsSketch } from "./sketch-views.js";
+import { selectByKey } from "./tab-list.js";
 import { FINGER, joinStops, spaceStops } from "./tab-stops.js";
 import { ALL_VIEWS, Tabs } from "./tabs.js";
 import { byPointer, tr } from "../i18n.js";
@@ -61,8 +62,8 @@ export class Stage {
     this.progress = h("div.computing", { hidden: true, role: "progressbar", "aria-label": tr("Computing the runs…") });
     const objects = this.makeObjectsButton();
     this.menus = new Menus(figure, this.hits, objects);
-    this.area = h("div.area", {}, this.canvas, this.overlay, this.hits, objects, this.progress, this.tip);
-    this.tabs = new Tabs(figure.entry, (view) => this.openTab(view));
+    this.area = h("div.area", { id: `${figure.uid}-panel` }, this.canvas, this.overlay, this.hits, objects, this.progress, this.tip);
+    this.tabs = new Tabs(figure.entry, `${figure.uid}-views`, (view) => this.openTab(view));
     this.panes = new Panes(figure);
     this.part = button(tr("Draw a partition"), () => this.setDrawing(!this.drawing));
     this.part.setAttribute("aria-pressed", "false");
@@ -77,7 +78,7 @@ export class Stage {
     /** The actions on the whole figure, and the tools for the picture. The side panel shows both. */
     this.deeds = h("div.deeds", {}, this.acts);
     this.tools = h("div.tools", {}, this.moreActs, this.part, this.makeZoom());
-    this.pin = h("div.pin", {}, this.tabs.el, this.panes.el, this.area);
+    this.pin = h("div.pin", { onkeydown: selectByKey }, this.tabs.el, this.panes.el, this.area);
     this.el = h("div.stage", {}, this.pin);
     this.listen();
   }
@@ -113,17 +114,19 @@ export class Stage {
     this.frame();
   }
 
-  /** @param {URLSearchParams} query a link's query, whose view and zoom are to be shown */
+  /** @param {URLSearchParams} query a link's query, whose view, tab and zoom are to be shown */
   restore(query) {
     this.zoom = query.get("zoom") === "all" ? Infinity : clamp(Number(query.get("zoom")) || 1, 1 / 64, 64);
     this.lookAt(query.get("view"));
+    this.panes.open(query.get("tab") ?? "");
   }
 
-  /** Returns the link keys for the current view and zoom, each with its `&`. */
+  /** Returns the link keys for the current view, tab and zoom, each with its `&`. */
   viewKeys() {
     const zoom = this.zoom === Infinity ? "all" : Number(this.zoom.toPrecision(4));
     const curve = this.showsManyRuns && this.figure.call("enlarged_curve");
-    return (this.view ? `&view=${this.tabs.idOf(this.view)}` : "") + (curve ? `&curve=${curve}` : "") + (zoom === 1 ? "" : `&zoom=${zoom}`);
+    const view = (this.view ? `&view=${this.tabs.idOf(this.view)}` : "") + this.panes.linkKey;
+    return view + (curve ? `&curve=${curve}` : "") + (zoom === 1 ? "" : `&zoom=${zoom}`);
   }
 
   /** True if the picture is the enlarged curve of a slider. */

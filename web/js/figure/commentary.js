@@ -4,7 +4,7 @@
 
 /**
  * The last thing that the reader has changed, which the caption should therefore be about.
- * @typedef {"run" | "view" | "playhead"} Subject
+ * @typedef {"run" | "view" | "moment"} Subject
  */
 
 export class Commentary {
@@ -21,12 +21,30 @@ export class Commentary {
   /** @param {Subject} subject */
   setSubject(subject) {
     this.#subject = subject;
-    if (subject !== "view") this.#hasLeftOpening = subject === "playhead";
+    if (subject !== "view") this.#hasLeftOpening = subject === "moment";
+  }
+
+  /** @param {Figure} figure a figure that has opened a link, whose key `caption` may name the subject */
+  restore({ playing, playback, query }) {
+    const linked = playback.linkedMoment == null ? null : query.get("caption");
+    this.setSubject(playing || linked === "moment" ? "moment" : "run");
+    if (!playing && linked === "view") this.setSubject("view");
+  }
+
+  /**
+   * Returns the subject with which a link shows the present caption.
+   * @param {boolean} isOpening true if the figure shows the run of an example's opening
+   * @returns {Subject}
+   */
+  linkedSubject(isOpening) {
+    if (this.#subject !== "view") return this.isNarrating ? "moment" : "run";
+    if (isOpening && this.#isMainView) return this.replacingOpening ? "moment" : "run";
+    return this.#description ? "view" : "run";
   }
 
   /** True if the caption follows the playhead. */
   get isNarrating() {
-    return this.#subject === "playhead" && !this.#isTimeless;
+    return this.#subject === "moment" && !this.#isTimeless;
   }
 
   /** The text that replaces the caption of an example's opening, or "" if that caption still fits the picture. */
@@ -69,7 +87,7 @@ export class Commentary {
   follow({ entry, stage, playing }, sentence) {
     const isNew = sentence !== this.#sentence;
     // During playback, a view's description gives way to the next sentence.
-    if (playing && isNew && this.#subject === "view") this.setSubject("playhead");
+    if (playing && isNew && this.#subject === "view") this.setSubject("moment");
     this.#sentence = sentence;
     this.#description = entry.views[stage.view]?.about ?? "";
     this.#isTimeless = stage.isTimeless;

@@ -92,6 +92,15 @@ export const onEscape = (close) => (/** @type {KeyboardEvent} */ event) => {
   close();
 };
 
+/** @param {MouseEvent} click true is returned for the second click of a double click, and for any further one */
+export const isRepeatedClick = (click) => click.detail > 1;
+
+/**
+ * Returns a listener for `click` that acts only once for a double click, even if its first half went to another button.
+ * @param {() => unknown} act
+ */
+export const onFirstClick = (act) => (/** @type {MouseEvent} */ click) => isRepeatedClick(click) || act();
+
 /** Names a button that shows a picture only. */
 export function name(el, label) {
   el.setAttribute("aria-label", label);

@@ -68,6 +68,7 @@ export class Figure extends EventTarget {
   #player = null;
   /** The link that was last opened. */
   #opened = "";
+  #query = new URLSearchParams();
   #plain = "";
   #openedPlain = "";
   #touched = false;
@@ -155,6 +156,11 @@ export class Figure extends EventTarget {
   /** The link to the current run, without a moment. */
   get plain() {
     return this.#plain;
+  }
+
+  /** The query of the link that was last opened. */
+  get query() {
+    return this.#query;
   }
 
   /** @returns {SecondRun | undefined} */
@@ -311,7 +317,7 @@ export class Figure extends EventTarget {
   /** Begins with a run that was just loaded. */
   #start(link) {
     this.#opened = link;
-    const query = new URLSearchParams(link.split("?")[1]);
+    const query = (this.#query = new URLSearchParams(link.split("?")[1]));
     this.stage.restore(query);
     this.narrator.release();
     openPlayback(this, query);

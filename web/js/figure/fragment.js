@@ -51,3 +51,9 @@ export const PAIR_MAX = 300;
  * @param {string} link a link as a figure writes it
  */
 export const withoutPanes = (link) => link.replace(/&panes=[^&]*/, "").replace(/\?v=1$/, "");
+
+/**
+ * Returns the link under which the site lists a run's precomputed results. Neither panes nor names change them.
+ * @param {string} link a link as a figure writes it
+ */
+export const resultsKey = (link) => withoutPanes(link.replace(/&names=[^&]*(?:&$)?/, ""));

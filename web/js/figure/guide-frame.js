@@ -75,14 +75,12 @@ export class GuideFrame {
   }
 
   /**
-   * Returns the link for the address bar. A changed run gets the page's own panes, because it opens without the guide.
-   * @param {string} link the link to the run on the screen
+   * Returns the id of the pane that a step adds to those of the step before it, if there is one.
+   * @param {number} index
    */
-  address(link) {
-    const { step } = this;
-    if (!step) return link;
-    if (!this.#guide.active) return withPanes(link, this.#steps.ownPanes);
-    return `${step.link}${step.link.includes("?") ? "" : "?v=1"}&t=${step.at / 1e6}`;
+  addedPane(index) {
+    const [earlier, own] = [index - 1, index].map((at) => panesOf(this.#guide.example?.steps[at]?.link ?? "").split(","));
+    return own.find((id) => id && !earlier.includes(id));
   }
 
   /** @param {number} index the step to show and to play */
@@ -96,11 +94,8 @@ export class GuideFrame {
     this.#steps.showMoment(step.link, step.at);
     figure.stage.look(view);
     // Where the panes have tabs, the step shows the pane that it adds.
-    const earlier = panesOf(this.#guide.example?.steps[index - 1]?.link ?? "").split(",");
-    const added = panesOf(step.link)
-      .split(",")
-      .find((id) => id && !earlier.includes(id));
-    if (added) figure.stage.panes.open(added);
+    const added = this.addedPane(index);
+    if (added || !this.#guide.isFramed) figure.stage.panes.open(added ?? "");
     this.#steps.enter(index);
     if (!figure.still) this.replay();
     this.#scrollIntoView();

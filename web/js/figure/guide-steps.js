@@ -3,14 +3,14 @@
 
 import { FORMULAS, withFormulas } from "./formulas.js";
 import { OPENING } from "./guide.js";
-import { button, content, h, show, storyKeys } from "./shell.js";
+import { button, content, h, linkedStep, onFirstClick, show, storyKeys } from "./shell.js";
 import { panesOf } from "./step-panes.js";
 import { tr } from "../i18n.js";
 
 /** The longest time that playback takes from one step to the next, in milliseconds. */
 const STEP_DURATION = 3500;
 
-/** @import { Question, Span, Step, Story } from "../../types/page.d.ts" */
+/** @import { Example, Question, Span, Step, Story } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
 /**
@@ -53,6 +53,7 @@ export class GuideSteps {
   /** Gives the picture the example's own panes in place of a step's, because the reader leaves the guide. */
   restorePanes() {
     const { figure, ownPanes } = this;
+    figure.stage.panes.open("");
     if (panesOf(figure.plain) === ownPanes) return;
     figure.call("set_panes", ownPanes);
     figure.known();
@@ -69,28 +70,59 @@ export class GuideSteps {
   }
 
   /**
-   * Shows the example that the figure's link belongs to, if there is one. The figure calls this
+   * Shows the task, the step or the example that the figure's link belongs to, if there is one. The figure calls this
    * method when it has opened a link, and when the examples have arrived.
    */
   recognize() {
-    const { examples, openings, plain, playback, touched, stage } = this.figure;
+    const { figure, guide } = this;
+    const { query, notes, examples } = figure;
+    guide.active = guide.isFramed = false;
+    guide.predictions = [];
+    notes?.tasks?.leave();
+    const isTask = notes?.tasks?.resume(query.get("task"));
+    const place = guide.frame && linkedStep(examples, query.get("guide"));
+    guide.commentary.restore(figure);
+    if (isTask) guide.render();
+    else if (place) this.#resumeStep(place);
+    else this.#recognizeExample();
+    // The link's tab takes precedence over that of a highlight.
+    if (query.has("tab")) figure.stage.panes.reveal([]);
+  }
+
+  /** @param {{ example: Example, index: number }} place a step of a page's guide, whose run the reader may have changed */
+  #resumeStep({ example, index }) {
+    const { figure, guide } = this;
+    const { link, at } = example.steps[index];
+    Object.assign(guide, { example, index, isFramed: true });
+    if (link === figure.plain && figure.playback.isDefaultMoment) this.goTo(index);
+    const origin = new figure.Player(link);
+    figure.controls.setOrigin(at, origin);
+    origin.free();
+    const tab = figure.query.get("tab") ?? guide.frame?.addedPane(index);
+    if (tab) figure.stage.panes.open(tab);
+    guide.frame?.follow();
+    this.changed = this.#changedControls();
+    guide.render();
+  }
+
+  /** Shows the opening or the step that has the figure's run and moment. */
+  #recognizeExample() {
+    const { examples, openings, plain, playback, touched, stage, query } = this.figure;
     const moment = playback.linkedMoment;
     /** @param {Step} step */
     const isAt = ({ link, at }) => link === plain && at === moment;
     /** A page's guide has no tabs, so a link to one of its steps also has the step's view. @param {Step} step */
     const isStep = (step) => isAt(step) && (!this.guide.frame || (stage.tabs.indexOf(step.view) ?? 0) === stage.view);
-    const isShown = (/** @type {Step} */ step, /** @type {number} */ index) => (index === OPENING ? isAt(step) : isStep(step));
+    // A link that names its caption was made outside the guide.
+    const guided = query.has("caption") ? [] : examples;
     // One example's opening may also be a step of another example's guide.
-    const exact = examples.find(({ steps }) => isAt(steps[OPENING])) ?? examples.find(({ steps }) => steps.some(isShown));
+    const exact = examples.find(({ steps }) => isAt(steps[OPENING])) ?? guided.find(({ steps }) => steps.some(isStep));
     this.guide.example = exact ?? examples.find(({ steps }) => steps[OPENING].link === plain) ?? null;
     // A step may differ from the opening only in its view.
-    this.guide.index = Math.max(exact?.steps.findIndex(isStep) ?? OPENING, OPENING);
+    this.guide.index = exact && guided.length ? Math.max(exact.steps.findIndex(isStep), OPENING) : OPENING;
     this.guide.isFramed = this.#isFramed(this.guide.index);
     this.guide.active = Boolean(exact);
-    this.guide.predictions = [];
     this.changed = this.#changedControls();
-    this.figure.notes?.tasks?.leave();
-    this.guide.commentary.setSubject(this.figure.playing ? "playhead" : "run");
     if (exact && this.guide.index === OPENING && !touched) playback.startPreview();
     if (plain in openings && playback.isDefaultMoment) {
       this.showMoment(plain, openings[plain]);
@@ -139,6 +171,7 @@ export class GuideSteps {
     const step = this.guide.example?.steps[index];
     if (!step) return;
     if (this.#isFramed(index)) return this.guide.frame?.play(index);
+    if (this.guide.isFramed) this.figure.stage.panes.open("");
     // Opening another run ends the current step.
     this.guide.active = this.guide.isFramed = false;
     this.showMoment(step.link, step.at);
@@ -300,7 +333,12 @@ export class GuideSteps {
     show(this.guide.back, !this.guide.isFramed && index > OPENING + Number(isStory));
     // A formula appears only in the first slot with its name, so hidden answers and outcomes must not stay.
     this.guide.answers.replaceChildren(
-      ...(asking?.answers ?? []).map((answer) => button(h("span", {}, answerOf(step, answer)), () => this.predict(answer))),
+      ...(asking?.answers ?? []).map((answer) =>
+        button(
+          h("span", {}, answerOf(step, answer)),
+          onFirstClick(() => this.predict(answer)),
+        ),
+      ),
     );
     if (asking) {
       this.guide.answers.setAttribute("aria-label", asking.text);

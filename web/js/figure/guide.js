@@ -1,7 +1,7 @@
 // The caption under the picture, and the state of the guide. guide-steps.js leads through the steps.
 
 import { Commentary } from "./commentary.js";
-import { assign, button, content, h, show, text } from "./dom.js";
+import { assign, button, content, h, isRepeatedClick, onFirstClick, show, text } from "./dom.js";
 import { tr } from "../i18n.js";
 import { sentences } from "../sentences.js";
 
@@ -53,9 +53,12 @@ export class Guide {
     this.count = h("small");
     this.back = button(tr("Back", {}, "step"), () => this.steps?.goTo(this.index - 1));
     this.forward = button(tr("Next", {}, "step"), () => this.steps?.next(), null, "button.go");
-    this.skip = button(tr("Show me"), () => this.steps?.predict(""));
+    this.skip = button(
+      tr("Show me"),
+      onFirstClick(() => this.steps?.predict("")),
+    );
     /** The button beside the playback bar that starts or resumes a diagram's guide, and continues it on a page. */
-    this.starter = button(this.startLabel, () => this.steps?.next(), null, "button.go.guide-me.reserved");
+    this.starter = button(this.startLabel, (event) => this.#continue(event), null, "button.go.guide-me.reserved");
     for (const el of [this.back, this.skip, this.forward]) el.hidden = true;
     this.el = h(
       "div.caption",
@@ -115,6 +118,11 @@ export class Guide {
     return this.guiding && !this.figure.playing && this.figure.moment >= (this.step?.at ?? 0);
   }
 
+  /** @param {MouseEvent} click a click on the main button. A double click must not skip the question that its first half has opened. */
+  #continue(click) {
+    if (!isRepeatedClick(click) || this.answers.hidden) this.steps?.next();
+  }
+
   /** @param {Guide["frame"]} frame */
   setFrame(frame) {
     this.frame = frame;
@@ -123,7 +131,7 @@ export class Guide {
   /** Shows the example that the figure's link belongs to, if there is one. */
   recognize() {
     if (this.steps) return this.steps.recognize();
-    this.commentary.setSubject(this.figure.playing ? "playhead" : "run");
+    this.commentary.restore(this.figure);
     this.render();
   }
 
@@ -146,7 +154,7 @@ export class Guide {
   /** Makes the caption narrate the playhead, because the reader has moved it. */
   startNarrating() {
     if (this.#proseHighlight.length) this.highlight([]);
-    this.commentary.setSubject("playhead");
+    this.commentary.setSubject("moment");
   }
 
   /** Keeps a narrating caption from shrinking, so that the controls below it stay in place. */

@@ -36,7 +36,7 @@ export function pressed(figure, event) {
     event.preventDefault();
     return figure.notes.edits.undo();
   }
-  if (target.closest("select,[type=radio]")) return;
+  if (key !== "Escape" && target.closest("select,[type=radio]")) return;
   if (key === " " && target.closest("button,summary,a,input")) return;
   if (/^(Arrow|Home|End)/.test(key) && target.closest("input,[role=tablist],.scroll")) return;
   const does = towards(target, key) ?? deed(figure, key, event.shiftKey);

@@ -146,7 +146,7 @@ export class Notes {
     const openings = figure.examples.map(({ steps }) => steps[0]);
     const step = openings.find(({ link }) => (new URLSearchParams(link.split("?")[1]).get(subject) ?? usual) === value);
     if (!step) return false;
-    const view = figure.stage.showsManyRuns ? figure.stage.viewKeys() : "";
+    const view = figure.stage.showsManyRuns ? figure.stage.viewKeys() : figure.stage.panes.linkKey;
     // A change of a control adds no entry to the browser's history.
     figure.markTouched();
     figure.open(`${step.link}${step.link.includes("?") ? "" : "?v=1"}&t=${step.at / 1e6}${view}`);

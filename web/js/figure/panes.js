@@ -2,14 +2,12 @@
 // stack them.
 
 import { attribute, h, list, show, text } from "./dom.js";
+import { labelPanel, setTabStop } from "./tab-list.js";
 import { ALL_VIEWS } from "./tabs.js";
 import { tr } from "../i18n.js";
 
 /** @import { PaneTab } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
-
-/** @type {Record<string, number | undefined>} the direction of each arrow key */
-const ARROWS = { ArrowRight: 1, ArrowLeft: -1 };
 
 /** The largest height to which a picture grows so that it needs no tabs, in CSS pixels. */
 const WHOLE_HEIGHT_MAX = 360;
@@ -28,14 +26,24 @@ export class Panes {
   #wholeHeight = 0;
   /** The state that the row shows. */
   #shown = "";
-  /** @type {HTMLElement} the row of tabs */
-  el = h("div.tabs.pane-tabs", { role: "tablist", "aria-label": tr("Parts of the picture"), hidden: true });
+  /** @type {HTMLElement} the tabs, which are a list of their own unless they join that of the views */
+  el = h("div.tabs.pane-tabs", { hidden: true });
 
   /** @param {Figure} figure */
   constructor(figure) {
     this.#figure = figure;
-    this.el.addEventListener("keydown", (event) => this.#moveFocus(event));
+    this.el.id = `${figure.uid}-panes`;
     figure.addEventListener("report", () => this.#update());
+  }
+
+  /** The key `tab` with its `&`, or "" if a link opens the same tab without it. */
+  get linkKey() {
+    const figure = this.#figure;
+    const tabs = (figure.stage.view <= 0 && figure.call("pane_tabs")) || [];
+    const open = tabs.find((tab) => tab.is_open);
+    // A guide's step may open on any tab.
+    if (!open || (open === tabs[0] && !figure.guide.isFramed)) return "";
+    return `&tab=${open.panes.includes(this.#open) ? this.#open : open.panes[0]}`;
   }
 
   get #isStacked() {
@@ -65,7 +73,7 @@ export class Panes {
     if (targets.length && !this.el.hidden) this.#figure.loop.reportSoon();
   }
 
-  /** @param {string} id a pane whose tab to open */
+  /** @param {string} id a pane whose tab to open, or "" for the first tab */
   open(id) {
     this.#show(id);
   }
@@ -157,8 +165,11 @@ export class Panes {
     const isMain = stage.view === 0 || stage.view === ALL_VIEWS;
     // In the row of the views, these tabs take the place of the main picture's tab, and need no height of their own.
     const sharesRow = tabs.length > 0 && stage.tabs.el.offsetHeight > 0;
-    if (sharesRow && this.el.parentNode !== stage.tabs.el) stage.tabs.el.prepend(this.el);
+    if (sharesRow && this.el.parentNode !== stage.tabs.list) stage.tabs.list.prepend(this.el);
     if (!sharesRow && this.el.nextSibling !== stage.area) stage.area.before(this.el);
+    attribute(this.el, "role", sharesRow ? "none" : "tablist");
+    if (sharesRow) this.el.removeAttribute("aria-label");
+    else attribute(this.el, "aria-label", tr("Parts of the picture"));
     stage.tabs.makeRoom(sharesRow ? tabs.length : 0);
     show(this.el, sharesRow || (tabs.length > 0 && isMain));
     list(this.el, tabs, {
@@ -167,19 +178,10 @@ export class Panes {
       update: (/** @type {HTMLElement} */ el, /** @type {PaneTab} */ { label, is_open }) => {
         text(el, label);
         attribute(el, "aria-selected", String(is_open && isMain));
-        el.tabIndex = is_open ? 0 : -1;
       },
     });
-  }
-
-  /** @param {KeyboardEvent} event */
-  #moveFocus(event) {
-    const step = ARROWS[event.key];
-    if (!step) return;
-    event.preventDefault();
-    const buttons = [...this.el.querySelectorAll("button")];
-    const next = buttons.at((buttons.findIndex((el) => el === event.target) + step) % buttons.length);
-    next?.focus();
-    next?.click();
+    const tabList = sharesRow || this.el.hidden ? stage.tabs.list : this.el;
+    setTabStop(tabList);
+    labelPanel(tabList, stage.area);
   }
 }

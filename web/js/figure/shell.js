@@ -9,6 +9,7 @@ export * from "./fragment.js";
 export { carriesText, later, module, pageLanguage } from "./modules.js";
 export { Pace } from "./pace.js";
 export { SIGNS, statusWords } from "./panel.js";
+export { linkedStep, placeKeys } from "./place.js";
 export { keepPoster } from "./poster.js";
 export { shortcutOf } from "./shortcut.js";
 export { dark, themeButton } from "./theme.js";

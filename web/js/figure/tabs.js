@@ -2,6 +2,7 @@
 
 import { h, show, text } from "./dom.js";
 import { Dropdown } from "./dropdown.js";
+import { moveFocus, setTabStop } from "./tab-list.js";
 import { tr } from "../i18n.js";
 
 /** The index that stands for all views side by side. */
@@ -37,9 +38,10 @@ export class Tabs {
 
   /**
    * @param {Pick<Schema, "views" | "offers" | "retired">} diagram
+   * @param {string} id the id of the list of tabs
    * @param {(view: number) => void} choose called with the index of the view that the reader selects
    */
-  constructor({ views, offers, retired }, choose) {
+  constructor({ views, offers, retired }, id, choose) {
     /** The ids of former views, with the ids of the views that they open. */
     this.retired = new Map(retired);
     this.views = views;
@@ -71,10 +73,11 @@ export class Tabs {
     this.#menu = inspect.el;
     this.#showItems();
     inspect.el.classList.add("inspect");
-    inspect.el.addEventListener("keydown", (event) => move(event, { ArrowDown: 1, ArrowUp: -1 }, [inspect.opener, ...this.items]));
-    /** @param {KeyboardEvent} event */
-    const onkeydown = (event) => move(event, { ArrowRight: 1, ArrowLeft: -1 }, this.tabs)?.click();
-    this.el = h("div.views", {}, h("div.tabs", { role: "tablist", "aria-label": tr("Views"), onkeydown }, ...this.tabs), inspect.el);
+    const shownItems = () => [inspect.opener, ...this.items].filter((el) => !el.hidden);
+    inspect.el.addEventListener("keydown", (event) => moveFocus(event, shownItems(), ["ArrowUp", "ArrowDown"]));
+    /** @type {HTMLElement} the list of tabs, which those of the panes may join */
+    this.list = h("div.tabs", { id, role: "tablist", "aria-label": tr("Views") }, ...this.tabs);
+    this.el = h("div.views", {}, this.list, inspect.el);
   }
 
   /**
@@ -118,6 +121,7 @@ export class Tabs {
   makeRoom(count) {
     if (count === this.#paneCount) return;
     this.#paneCount = count;
+    this.el.classList.toggle("with-panes", count > 0);
     this.#showSelection();
   }
 
@@ -149,30 +153,13 @@ export class Tabs {
     const [view, usable] = [this.#selected ?? 0, this.#usableItems];
     const item = usable.find((el) => el.view === view);
     const shown = this.tabs.filter((tab) => (tab.view ? usable.every((el) => el.view !== tab.view) : !this.#paneCount));
-    const tabStop = shown.find((tab) => tab.view === view) ?? shown[0];
     for (const tab of this.tabs) {
       show(tab, shown.includes(tab));
       tab.setAttribute("aria-selected", String(tab.view === view));
-      tab.tabIndex = tab === tabStop ? 0 : -1;
     }
+    setTabStop(this.list);
     for (const el of this.items) el.setAttribute("aria-current", String(el === item));
     text(this.#inspected, item ? this.#labelOf(view) : "");
     this.#showItems();
   }
-}
-
-/**
- * Moves the focus for an arrow key, and returns the button that has received it.
- * @param {KeyboardEvent} event
- * @param {Record<string, number>} steps the direction of each key
- * @param {HTMLButtonElement[]} buttons
- */
-function move(event, steps, buttons) {
-  const step = steps[event.key];
-  if (!step) return;
-  event.preventDefault();
-  const shown = buttons.filter((el) => !el.hidden);
-  const next = shown.at((shown.findIndex((el) => el === event.target) + step) % shown.length);
-  next?.focus();
-  return next;
 }

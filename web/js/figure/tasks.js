@@ -63,6 +63,11 @@ export class Tasks {
     return Boolean(this.#attempt);
   }
 
+  /** The id of the current task, if there is one. */
+  get currentId() {
+    return this.#attempt?.task.id;
+  }
+
   /** The first task that is not completed, looking after the current task first. */
   get #nextTask() {
     const { completed } = this.#progress;
@@ -78,22 +83,44 @@ export class Tasks {
   /** @param {Task} task */
   #start(task) {
     const figure = this.#figure;
-    figure.openLink(task.start || figure.examples[0].steps[0].link, figure.root.getBoundingClientRect().top < 0);
+    figure.openLink(this.#firstScene(task), figure.root.getBoundingClientRect().top < 0);
+    this.#begin(task);
+    this.#bar.el.focus({ preventScroll: true });
+  }
+
+  /**
+   * Continues a task with the run that the figure has opened. Returns false if there is no such task.
+   * @param {string | null} id
+   */
+  resume(id) {
+    const task = this.#tasks.find((it) => it.id === id);
+    if (!task) return false;
+    this.#figure.markTouched();
+    this.#begin(task);
+    return true;
+  }
+
+  /** @param {Task} task a task whose link is returned */
+  #firstScene(task) {
+    return task.start || this.#figure.examples[0].steps[0].link;
+  }
+
+  /** @param {Task} task */
+  #begin(task) {
+    const figure = this.#figure;
     figure.guide.close();
     if (task.controls.length) figure.controls.arrange(task.controls);
-    this.#attempt = {
-      task,
-      values: figure.call("values"),
-      interventions: figure.call("interventions"),
-      adjusted: new Set(),
-      from: Math.round(Number(new URLSearchParams(task.start.split("?")[1]).get("t")) * 1e6),
-      followed: figure.plain,
-      isCompleted: false,
-    };
+    const time = new URLSearchParams(task.start.split("?")[1]).get("t");
+    const from = Math.round(Number(time) * 1e6);
+    const first = new figure.Player(this.#firstScene(task));
+    const [values, interventions] = [first.values(), first.interventions()];
+    figure.controls.setOrigin(time == null ? null : from, first);
+    first.free();
+    this.#attempt = { task, values, interventions, adjusted: new Set(), from, followed: figure.plain, isCompleted: false };
     this.#bar.showGoal(task);
     this.#showProgress();
     figure.guide.onWords?.(this.#bar.el);
-    this.#bar.el.focus({ preventScroll: true });
+    figure.addressBar?.follow();
   }
 
   /** Ends the current task, and keeps its run on the screen. */
@@ -102,6 +129,7 @@ export class Tasks {
     this.#attempt = null;
     show(this.#bar.el, false);
     this.#figure.controls.arrange();
+    this.#figure.addressBar?.follow();
   }
 
   /** @param {string} id a parameter whose control the reader has used */
@@ -114,7 +142,9 @@ export class Tasks {
     const [figure, attempt] = [this.#figure, this.#attempt];
     if (!attempt || attempt.isCompleted || !report.tasks.some(([id, done]) => done && id === attempt.task.id)) return;
     attempt.isCompleted = true;
-    this.#progress.complete(attempt.task.id, search(permalink(figure, true)));
+    // The solution in a link may be another reader's.
+    const isLinked = figure.query.has("task") && !figure.isChanged && figure.playback.linkedMoment != null;
+    if (!isLinked) this.#progress.complete(attempt.task.id, search(permalink(figure, true)));
     const changes = this.#changes(attempt);
     figure.controls.free(() => {
       if (this.#attempt === attempt) this.#bar.showSuccess(attempt.task, changes);

@@ -17,7 +17,7 @@ const SENTENCE = /[，、；：．。～—！？（）【】「」『』《》�
 const MISTYPED = /^[，、；：．。～—]\s*[a-z0-9]/i;
 
 /** The link's own keys whose valid values never contain a `#` or a full-width mark. */
-const PLAIN_KEYS = ["v", "t", "play", "view", "panes", "curve", "metric", "detail", "since", "fp", "why", "zoom"];
+const PLAIN_KEYS = "v t play view panes curve metric detail since fp why zoom tab task guide caption".split(" ");
 
 /** A name or a note may end in any character, and compressed data in an underscore. */
 const FREE = /^(?:amp;)*(?:names|notes|story|z)(?:=|%3D)/i;

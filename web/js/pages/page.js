@@ -141,7 +141,8 @@ function cover(figure, story) {
   if (page && storyIn(location.hash)) return keepPoster([figure], { content: null, isExact: false, opened: story });
   const opening = new URLSearchParams(document.body.dataset.first);
   const linked = page && location.search ? new URLSearchParams(location.search) : opening;
-  const isOpening = same(figure.entry, linked, opening) && ["t", "view", "zoom"].every((key) => linked.get(key) === opening.get(key));
+  const isOpening =
+    same(figure.entry, linked, opening) && ["t", "view", "tab", "zoom"].every((key) => linked.get(key) === opening.get(key));
   // The poster of a draft may be only a title.
   if (isOpening && !("draft" in document.body.dataset)) keepPoster([figure], { content: poster, isExact: true });
 }

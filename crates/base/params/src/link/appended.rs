@@ -11,8 +11,10 @@ const TRACKING: &str = "fbclid gclid dclid gbraid wbraid msclkid twclid ttclid y
 const TRACKING_PREFIXES: [&str; 6] = ["utm_", "mtm_", "pk_", "gad_", "hsa_", "__hs"];
 
 /// The link's own keys whose valid values never contain a `#` or a full-width mark.
-const PLAIN_KEYS: [&str; 12] =
-    ["v", "t", "play", "view", "panes", "curve", "metric", "detail", "since", "fp", "why", "zoom"];
+const PLAIN_KEYS: [&str; 16] = [
+    "v", "t", "play", "view", "panes", "curve", "metric", "detail", "since", "fp", "why", "zoom",
+    "tab", "task", "guide", "caption",
+];
 
 /// The beginnings of the fragments that have keys of their own.
 const KEYED_FRAGMENTS: [&str; 2] = ["story=", "sweep?"];
