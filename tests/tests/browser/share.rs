@@ -46,25 +46,26 @@ fn the_dialog_offers_links_and_embed_code() {
         [
             format!("{base}cap/?v=1&mode=cp&seed=11&t=1.5&fp={fp}"),
             format!(
-                "<script type=\"module\" src=\"{base}bivalent.js\"></script>\n\
-                 <bivalent-figure live-caption src=\"cap?v=1&amp;mode=cp&amp;seed=11&amp;t=1.5&amp;fp={fp}\"></bivalent-figure>"
+                "<div>\n<script type=\"module\" src=\"{base}bivalent.js\"></script>\n\
+                 <bivalent-figure live-caption src=\"cap?v=1&amp;mode=cp&amp;seed=11&amp;t=1.5&amp;fp={fp}\"></bivalent-figure>\n</div>"
             ),
             format!("{base}cap/?v=1&mode=cp&seed=11&fp={fp}"),
             format!(
-                "<iframe src=\"{base}cap/?embed&amp;v=1&amp;mode=cp&amp;seed=11&amp;t=1.5&amp;fp={fp}\" sandbox=\"allow-scripts\" \
-                 width=\"700\" height=\"560\" title=\"CAP: what a partition forces\"></iframe>"
+                "<iframe src=\"{base}cap/?embed&amp;v=1&amp;mode=cp&amp;seed=11&amp;t=1.5&amp;fp={fp}\" \
+                 sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\" \
+                 width=\"100%\" height=\"560\" style=\"max-width:700px;border:0\" title=\"CAP: what a partition forces\"></iframe>"
             ),
             format!("```bivalent\ncap?v=1&mode=cp&seed=11&t=1.5&fp={fp}\nlive-caption\n```"),
             format!(
-                "<script type=\"module\" src=\"{base}bivalent.js\"></script>\n\
-                 <bivalent-figure bare repeat live-caption src=\"cap?v=1&amp;mode=cp&amp;seed=11\"></bivalent-figure>"
+                "<div>\n<script type=\"module\" src=\"{base}bivalent.js\"></script>\n\
+                 <bivalent-figure bare repeat live-caption src=\"cap?v=1&amp;mode=cp&amp;seed=11\"></bivalent-figure>\n</div>"
             ),
         ]
     );
     drop(reader.clipboard());
     reader.press_named("Copy: HTML element");
     reader.wait_for_text("dialog", "Copied");
-    assert!(reader.clipboard().starts_with("<script type=\"module\""));
+    assert!(reader.clipboard().starts_with("<div>\n<script type=\"module\""));
 
     // A second click does not open a second dialog.
     reader.run("document.getElementById('share').click()", &[]);

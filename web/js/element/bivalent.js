@@ -11,7 +11,7 @@ import { containKeys } from "./key-boundary.js";
 import { captionTag, choiceInMarkup, choiceOf, languageOf, translationJson } from "./language-source.js";
 import { openFigure, stateAfter, stateOf } from "./live-figure.js";
 import { isDiagramId, linksOf, load, NAME, script, shownLink } from "./loading.js";
-import { applyHostStyles, applyStyles, ENGLISH, make } from "./markup.js";
+import { applyHostStyles, applyStyles, ENGLISH, make, slotWrappedPosters } from "./markup.js";
 import { openAt } from "./moment.js";
 import { Placeholder } from "./placeholder.js";
 import { printImageUntilChanged } from "./print.js";
@@ -482,6 +482,7 @@ class BivalentFigure extends HTMLElement {
   }
 
   #applyLayout() {
+    slotWrappedPosters(this);
     applyLayoutClasses(this, this.#root);
     selectLanguage(this.#language);
     applyName(this, this.#root);

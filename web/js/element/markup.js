@@ -97,6 +97,7 @@ const BASE_STYLE = [
   ".root.held{position:relative;overflow-anchor:none}",
   ".coming{min-height:var(--zero,calc(var(--high) + var(--guide) + var(--foot)))}.coming .stand{flex:1;min-height:160px}",
   ".coming slot[name=poster]{display:block;position:absolute;inset:0}.coming img,.coming ::slotted(img){max-height:100%}",
+  ".coming ::slotted([data-bivalent-wrapper]){height:100%}",
   // The static images of two runs share the space of one.
   ".two .coming slot[name=poster]{display:flex}.two .coming ::slotted(img){min-width:0}",
   "@container (max-width:479.98px){.two .coming slot[name=poster]{display:block}.two .coming ::slotted(img){max-height:50%}}}",
@@ -153,6 +154,24 @@ export function applyStyles(shadow, figureStyle) {
   // An older browser shows only the static image, which needs the base styles.
   if (!shadow.adoptedStyleSheets) shadow.append(make("style", {}, BASE_STYLE));
   else if (defaultView) shadow.adoptedStyleSheets = [BASE_STYLE, figureStyle].filter(Boolean).map((text) => sheet(text, defaultView));
+}
+
+/** The size of a poster inside a wrapper, where `::slotted` does not reach it. */
+const WRAPPED_STYLE = "[data-bivalent-wrapper] [slot=poster]{display:block;width:100%;height:100%;max-height:inherit;object-fit:contain}";
+
+/**
+ * Puts each wrapper of a poster into the poster's slot, which takes only an element's children. A zoom plugin wraps
+ * every image of a page in a link.
+ * @param {Element} host
+ */
+export function slotWrappedPosters(host) {
+  for (const child of host.querySelectorAll(":scope>:not([slot])")) {
+    const slotted = [...child.querySelectorAll("[slot]")];
+    if (!slotted.length || slotted.some(({ slot }) => slot !== "poster")) continue;
+    child.slot = "poster";
+    child.setAttribute("data-bivalent-wrapper", "");
+  }
+  if (host.querySelector(":scope>[data-bivalent-wrapper]")) applyHostStyles(host, WRAPPED_STYLE);
 }
 
 /**

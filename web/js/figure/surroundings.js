@@ -1,9 +1,10 @@
 // What a figure follows without being asked: sight, theme, reduced motion, and printing.
 
 import { permalink } from "./address.js";
-
+import { h } from "./dom.js";
 import { onTheme } from "./theme.js";
 import { hasWholeSite } from "../site/addresses.js";
+import { tr } from "../i18n.js";
 
 /** @import { Figure } from "./figure.js" */
 
@@ -60,10 +61,24 @@ function plate(figure) {
   figure.call("set_print", true);
   figure.stage.panes.setPrinting(true);
   figure.stage.paint(false, false);
+  markUnfinished(figure, figure.loop.isRunPending || figure.loop.isProvisional);
+}
+
+/**
+ * Puts a notice in the place of a picture that could not be completed for print, or removes that notice.
+ * @param {Figure} figure
+ * @param {boolean} isUnfinished
+ */
+function markUnfinished({ stage }, isUnfinished) {
+  stage.area.querySelector(".unfinished")?.remove();
+  if (!isUnfinished) return;
+  const notice = tr("This picture was still being computed. Wait until it is complete on the screen, and print again.");
+  stage.canvas.before(h("p.unfinished", {}, notice));
 }
 
 /** @param {Figure} figure */
 function returnToScreen(figure) {
+  markUnfinished(figure, false);
   figure.status("");
   figure.call("set_print", false);
   figure.stage.panes.setPrinting(false);

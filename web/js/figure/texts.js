@@ -1,6 +1,6 @@
 // Loads a diagram's texts and the notes under its figure. The run does not wait for them.
 
-import { withoutPanes } from "./fragment.js";
+import { resultsKey } from "./fragment.js";
 import { later } from "./modules.js";
 import { asset } from "../site/addresses.js";
 
@@ -79,7 +79,7 @@ function addNotes(figure, { Notes }) {
  * @param {Figure} figure
  */
 export function requestPrecomputed(figure) {
-  if (!figure.precomputed[withoutPanes(figure.plain)]) return;
+  if (!figure.precomputed[resultsKey(figure.plain)]) return;
   // If the script cannot be loaded, the figure computes the results itself.
   const download = later("precomputed").then(
     ({ loadPrecomputed }) => loadPrecomputed(figure),

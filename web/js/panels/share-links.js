@@ -1,11 +1,11 @@
 // The links and embed code in the Share dialog.
 
 import { paneChoice } from "./share-panes.js";
-import { defaultsToSketch } from "../element/attributes.js";
+import { defaultsToSketch, withKey } from "../element/attributes.js";
 import { packed } from "../figure/compression.js";
-import { button, h, permalink, show, text } from "../figure/shell.js";
+import { button, h, permalink, placeKeys, show, text } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
-import { escaped, partAttributes, storyBlock, storyHtml } from "../story/story-html.js";
+import { escaped, pageCode, partAttributes, storyBlock, storyHtml } from "../story/story-html.js";
 import { storyAddress } from "../story/story-link.js";
 import { tr } from "../i18n.js";
 
@@ -20,7 +20,7 @@ const SLICE = 5000;
 /** The dialog waits this many milliseconds for the fingerprint before it opens without one. */
 const WAIT = 500;
 
-/** The width of an iframe, and the height of its parts other than the picture, in CSS pixels. */
+/** The largest width of an iframe, and the height of its parts other than the picture, in CSS pixels. */
 const [IFRAME_WIDTH, AROUND_PICTURE] = [700, 180];
 
 const tooLarge = () =>
@@ -71,7 +71,7 @@ const manualLink = (base, page, label) => h("a", { href: new URL(`docs/${page}`,
 export const fold = (title, ...content) => h("details", {}, h("summary", {}, title), ...content);
 
 /** The largest number of lines that a field shows. */
-const ROWS_MAX = 3;
+const ROWS_MAX = 4;
 
 /**
  * Builds the dialog's section of things to copy. `story` returns the story that they hold, and `address` the first link.
@@ -139,7 +139,7 @@ export async function linkSection(figure, closed) {
     const told = story();
     return told
       ? storyAddress(told, figure.address(figure.entry.id, base), storyStep)
-      : sendable(figure.address(permalink(figure, true), base));
+      : sendable(figure.address(permalink(figure, true) + placeKeys(figure), base));
   };
   return { el: h("div", {}, h("section", {}, ...parts), more), story, address };
 }
@@ -171,23 +171,26 @@ async function computeRun(figure, closed) {
  */
 async function runSnippets(figure, base) {
   const run = permalink(figure, true);
-  const [here, start] = [run, permalink(figure, false)].map((link) => figure.address(link, base));
+  const { isFramed, steps } = figure.guide;
+  // The start opens without the guide, so it has the page's own panes.
+  const start = isFramed && steps ? withKey(permalink(figure, false), "panes", steps.ownPanes || null) : permalink(figure, false);
   const problem = figure.call("fits_in_link") ? "" : tooLarge();
   // An embed without a story cannot carry an author's translation.
   const tag = figure.language?.folder.slice(0, -1);
   const needed = figure.stage.showsSequence ? figure.call("needed_height", figure.stage.view, IFRAME_WIDTH) : null;
   const values = [
-    await sendable(here),
-    await sendable(start),
-    `${scriptTag(base)}\n<bivalent-figure live-caption src="${escaped(run)}"${tag ? ` language="${tag}"` : ""}></bivalent-figure>`,
-    iframe(await packed(here.replace("?", "?embed&")), figure.entry.title, Math.max(560, (needed ?? 0) + AROUND_PICTURE)),
+    await sendable(figure.address(run + placeKeys(figure), base)),
+    await sendable(figure.address(start, base)),
+    pageCode(base, `<bivalent-figure live-caption src="${escaped(run)}"${tag ? ` language="${tag}"` : ""}></bivalent-figure>`),
+    iframe(
+      await packed(figure.address(run, base).replace("?", "?embed&")),
+      figure.entry.title,
+      Math.max(560, (needed ?? 0) + AROUND_PICTURE),
+    ),
     `\`\`\`bivalent\n${run}\nlive-caption\n${tag ? `language = "${tag}"\n` : ""}\`\`\``,
   ];
   return { values, problem };
 }
-
-/** @param {URL} base */
-export const scriptTag = (base) => `<script type="module" src="${new URL("bivalent.js", base)}"></script>`;
 
 /**
  * Returns the code that embeds the run as a repeating sketch or as a complete sequence, or "" if it has neither.
@@ -202,7 +205,7 @@ function sketchCode(figure, base) {
   const view = showsSequence ? "sequence" : defaultsToSketch(figure.plain) ? "" : "sketch";
   const values = Object.entries({ src: figure.plain, view, ...pair, language: figure.language?.folder.slice(0, -1) });
   const attributes = values.map(([name, value]) => (value ? ` ${name}="${escaped(value)}"` : ""));
-  return `${scriptTag(base)}\n<bivalent-figure bare${showsSequence ? "" : " repeat"} live-caption${attributes.join("")}></bivalent-figure>`;
+  return pageCode(base, `<bivalent-figure bare${showsSequence ? "" : " repeat"} live-caption${attributes.join("")}></bivalent-figure>`);
 }
 
 /**
@@ -239,12 +242,13 @@ async function storySnippets(figure, story, step, base) {
 }
 
 /**
+ * The frame fits its column even if the host removes its style. Its links open pages that are not sandboxed.
  * @param {string} address
  * @param {string} title
  * @param {number} height
  */
 const iframe = (address, title, height) =>
-  `<iframe src="${escaped(address)}" sandbox="allow-scripts" width="${IFRAME_WIDTH}" height="${height}" title="${escaped(title)}"></iframe>`;
+  `<iframe src="${escaped(address)}" sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox" width="100%" height="${height}" style="max-width:${IFRAME_WIDTH}px;border:0" title="${escaped(title)}"></iframe>`;
 
 /**
  * A checkbox that points the links at this release's unchanging copy. A site without such a copy has none.

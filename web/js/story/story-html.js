@@ -109,6 +109,14 @@ function partsOf(story, start) {
 }
 
 /**
+ * Returns the element's markup with its script. Markdown does not know the element, and would take it apart outside a `<div>`.
+ * @param {URL} base the site
+ * @param {...string} lines lines that are not blank
+ */
+export const pageCode = (base, ...lines) =>
+  ["<div>", `<script type="module" src="${new URL("bivalent.js", base)}"></script>`, ...lines, "</div>"].join("\n");
+
+/**
  * Returns the HTML that shows a story in another page.
  * @param {Story} story
  * @param {URL} base the site
@@ -116,15 +124,13 @@ function partsOf(story, start) {
  */
 export function storyHtml(story, base, start = 1) {
   const { src, options, list } = partsOf(story, start);
-  return [
-    "<div>",
-    `<script type="module" src="${new URL("bivalent.js", base)}"></script>`,
+  return pageCode(
+    base,
     `<bivalent-figure${attributes([["src", src], ...options])} compact="">`,
     `<span slot="caption">${literal(story.title)}</span>`,
     ...list,
     "</bivalent-figure>",
-    "</div>",
-  ].join("\n");
+  );
 }
 
 /**

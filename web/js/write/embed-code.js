@@ -1,6 +1,6 @@
 // The HTML and the mdBook block that embed a scenario.
 
-import { escaped, literal, quoted } from "../story/story-html.js";
+import { escaped, literal, pageCode, quoted } from "../story/story-html.js";
 
 /** @typedef {{ svg: string, width: number, height: number, alt: string }} Poster a static image of the run */
 /** @typedef {{ caption?: string, params?: string, language?: string }} Choices `language` is a tag, and is absent for English. */
@@ -50,23 +50,24 @@ function pictureCode([wide, narrow]) {
 }
 
 /**
- * Returns the element that shows a run, with the scenario's text in a comment.
+ * Returns the HTML that shows a run, with the scenario's text in a comment.
+ * @param {URL} base the site
  * @param {{ text: string, run: string }} scenario
  * @param {Poster[]} posters the usual image and the one for phones, or none
  * @param {Choices} choices
  */
-export function elementCode({ text, run }, posters, { caption, params, language }) {
+export function elementCode(base, { text, run }, posters, { caption, params, language }) {
   // XML forbids two hyphens in a comment. An `&` stays, so that the first line can be pasted back.
   const comment = text.trim().replace(/[<>]|-(?=-)/g, (char) => `&#${char.charCodeAt(0)};`);
   const lines = [
-    `<!--\n${comment}\n-->`,
-    posters.length && `<style>${BEFORE_SCRIPT}</style>`,
+    posters.length ? `<style>${BEFORE_SCRIPT}</style>` : "",
     `<bivalent-figure bare live-caption${attributes({ params, src: run, language })}>`,
-    posters.length && pictureCode(posters),
-    caption && `<div slot="caption">${literal(caption)}</div>`,
+    posters.length ? pictureCode(posters) : "",
+    caption ? `<div slot="caption">${literal(caption)}</div>` : "",
     "</bivalent-figure>",
   ];
-  return lines.filter(Boolean).join("\n");
+  // The text may have a blank line, which would end the `<div>` in Markdown.
+  return `<!--\n${comment}\n-->\n${pageCode(base, ...lines.filter(Boolean))}`;
 }
 
 /**
