@@ -2,7 +2,7 @@
 //! because every module would export a class of the library.
 
 use bivalent_web::to_js;
-use database_answers::{Catalogue, Doubt, Settings};
+use database_answers::{Catalogue, Settings};
 use wasm_bindgen::prelude::*;
 
 /// Answers the questions about database products.
@@ -29,10 +29,10 @@ impl Databases {
     }
 
     /// Runs a product's scenarios, and returns the answers or the reason why there are none.
-    /// `doubts` is the field of a pasted text's reading, as JSON.
+    /// `doubts` has the keys of a pasted text's doubts, as JSON.
     ///
     /// # Errors
-    /// Fails if `settings` is not a JSON object of strings, or `doubts` is not a list of doubts.
+    /// Fails if `settings` is not a JSON object of strings, or `doubts` is not a list of strings.
     #[wasm_bindgen(unchecked_return_type = "wire.DatabaseReport | wire.DatabaseError")]
     pub fn answer(
         &self,
@@ -41,13 +41,12 @@ impl Databases {
         doubts: Option<String>,
     ) -> Result<JsValue, JsError> {
         let settings = Vec::from_iter(serde_json::from_str::<Settings>(settings)?);
-        let doubts: Vec<Doubt> = doubts.map_or(Ok(Vec::new()), |it| serde_json::from_str(&it))?;
-        Ok(match database_answers::answer(&self.0, product, &settings) {
-            Ok(mut report) => {
-                report.add_doubts(&doubts);
-                to_js(&report)
-            }
-            Err(error) => to_js(&error),
-        })
+        let keys: Vec<String> = doubts.map_or(Ok(Vec::new()), |it| serde_json::from_str(&it))?;
+        let result =
+            database_answers::answer(&self.0, product, &settings).and_then(|mut report| {
+                report.add_doubts(&database_answers::restore_doubts(&self.0, &report, &keys)?);
+                Ok(report)
+            });
+        Ok(result.map_or_else(|error| to_js(&error), |report| to_js(&report)))
     }
 }

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { choiceIn, queryOf, unmodelledIn } from "../js/databases/choice.js";
+import { choiceIn, queryOf, remainingDoubts, unmodelledIn } from "../js/databases/choice.js";
 
 const named = (name, ...aliases) => ({ name, aliases });
 const acks = { ...named("acks"), values: [named("all", "-1"), named("1")], unmodelled: [] };
@@ -16,10 +16,17 @@ const [first, second] = [
 const read = (search, hash = "") => choiceIn({ search, hash }, { products: [first, second], opening: first, questions: ["lost", "stale"] });
 
 test("an address keeps the whole choice", () => {
-  const query = "?db=second&readLevel=QUORUM&question=stale&run=pause";
-  const choice = { product: second, settings: { acks: "all", readLevel: "QUORUM" }, question: "stale", run: "pause" };
+  const query = "?db=second&readLevel=QUORUM&doubt=acks%3A3&question=stale&run=pause";
+  const choice = { product: second, settings: { acks: "all", readLevel: "QUORUM" }, doubts: ["acks:3"], question: "stale", run: "pause" };
   assert.deepEqual(read(query), { choice, problems: [] });
   assert.equal(queryOf(choice), query);
+});
+
+test("a doubt ends only when the reader chooses a value of its own setting", () => {
+  const { choice } = read("?db=second&doubt=acks:3&doubt=fixed");
+  assert.deepEqual(remainingDoubts(choice, { acks: "all", readLevel: "QUORUM" }), ["acks:3", "fixed"]);
+  assert.deepEqual(remainingDoubts(choice, { acks: "1", readLevel: "ONE" }), ["fixed"]);
+  assert.deepEqual(read("?db=third&doubt=acks:3").choice.doubts, []);
 });
 
 test("aliases, another case and the additions of chat programs are accepted", () => {

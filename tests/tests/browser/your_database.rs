@@ -33,14 +33,14 @@ fn report(product: &str, settings: &[(&str, &str)]) -> Report {
 fn assert_shows(reader: &Reader, report: &Report) {
     wait_until_drawn(reader);
     let texts = |css: &str| {
-        let script =
-            "return [...document.querySelectorAll(arguments[0])].map(it => it.lastChild.data)";
+        let script = "return [...document.querySelectorAll(arguments[0])] \
+                      .map(it => it.matches('.label') ? it.textContent : it.lastChild.data)";
         strings(&reader.run(script, &[json!(css)]))
     };
     let (latency, others) = report.answers.split_last().expect("answers");
     let summaries = latency.deployments.iter().map(|it| it.summary.as_str());
     let labels: Vec<_> = others.iter().map(|it| it.label.as_str()).chain(summaries).collect();
-    assert_eq!(texts("#questions :is(b:not(.deployments), b span)"), labels, "{}", report.link);
+    assert_eq!(texts("#questions :is(.label, b span)"), labels, "{}", report.link);
     let evidence: Vec<_> = report.answers.iter().map(|it| it.evidence.label.as_str()).collect();
     assert_eq!(texts("#questions .observed"), evidence, "{}", report.link);
 }
@@ -196,9 +196,44 @@ fn a_limit_precedes_the_answers_and_a_doubt_is_beside_its_answer() {
     reader.run("document.querySelector('dialog textarea:focus').value = arguments[0]", &[text]);
     reader.press_named("Use these settings");
     reader.wait_for_text("[value=lost-write]", "line 2 could make it worse");
-    reader.wait_for_text("#basis", "Line 2 mentions acks");
+    reader.wait_for_text("#pasted", "Line 2 mentions acks");
+    reader.wait_for_text("#basis", "Line 2 of the pasted configuration may give acks");
     assert!(!reader.text("[value=stale-read]").contains("line 2") && !reader.is_shown("#scope"));
     reader.assert_no_errors("after a doubt");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_doubt_outlasts_a_reload_and_another_cure_without_its_text() {
+    const DOUBT: &str = "No; line 3 could make it worse";
+    let reader = open(Screen::DESKTOP, Theme::Light, "databases/?db=etcd");
+    reader.click("#paste");
+    let text = "create(\"mongodb://ann:hunter2@db1/\");\nbuilder\n.writeConcern(WriteConcern.W1)";
+    let paste = "document.querySelector('dialog textarea:focus').value = arguments[0]";
+    reader.run(paste, &[json!(text)]);
+    reader.press_named("Use these settings");
+    reader.wait_for_text("[value=lost-write]", DOUBT);
+    let page = "databases/?db=mongodb&doubt=w%3A3&question=lost-write";
+    assert!(reader.address().ends_with(page), "{}", reader.address());
+
+    visit(&reader, &page.replace("lost-write", "undone-read"));
+    reader.wait_for_text("[value=lost-write]", DOUBT);
+    reader.press_named("Try readConcern: majority");
+    reader.wait_for_text("[value=undone-read]", "was: Yes");
+    reader.wait_for_text("[value=lost-write]", DOUBT);
+    reader.click("[data-id=etcd]");
+    assert_shows(&reader, &report("etcd", &[]));
+    reader.assert_no_errors("after a doubt has ended");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn only_the_verdict_of_a_long_answer_is_bold() {
+    let reader = open(Screen::DESKTOP, Theme::Light, "databases/?db=postgres&synchronous_mode=on");
+    assert_shows(&reader, &report("postgres", &[("synchronous_mode", "on")]));
+    assert_eq!(reader.text("[value=lost-write] b"), "No");
+    let label = |side| edge(&reader, "[value=lost-write] .label", side);
+    assert!(label("bottom") - label("top") < 80.0, "the answer has more than four lines");
 }
 
 #[test]

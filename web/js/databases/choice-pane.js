@@ -11,13 +11,20 @@ import { tr } from "../i18n.js";
 /** @returns {HTMLButtonElement[]} */
 export const questionButtons = () => [...part("questions").querySelectorAll("button")];
 
+/** The number of characters above which an answer moves from beside its question to a row of its own. */
+const LABEL_BESIDE_MAX = 60;
+
 /**
  * Returns an answer in a few words. Red marks a shown or possible anomaly, which a "Yes" about a cut-off region is not.
+ * The limits and the doubts follow in plain type.
  * @param {DatabaseAnswer} answer
  */
-export function verdictOf({ answer, label, cutOff, deployments }) {
+export function verdictOf({ answer, label, shortLabel, cutOff, deployments }) {
   if (deployments.length) return h("b.deployments", {}, ...deployments.flatMap(({ summary }) => [h("span", {}, summary), " "]));
-  return h(["yes", "possible"].includes(answer) && !cutOff.length ? "b.anomaly" : "b", {}, label);
+  const verdict = h(["yes", "possible"].includes(answer) && !cutOff.length ? "b.anomaly" : "b", {}, shortLabel);
+  const start = label.indexOf(shortLabel);
+  const tag = label.length > LABEL_BESIDE_MAX ? "span.label.long" : "span.label";
+  return h(tag, {}, label.slice(0, start), verdict, label.slice(start + shortLabel.length));
 }
 
 /** The signs of the kinds of evidence: a full, a half and an empty circle. */
@@ -39,8 +46,8 @@ export const changeNote = (value, before) =>
  * @param {DatabaseAnswer} before
  */
 function answerChange(answer, before) {
-  const [details, earlier] = [answer, before].map(({ cutOff, deployments }) => JSON.stringify([cutOff, deployments]));
-  const [label, earlierLabel] = [answer, before].map((it) => it.deployments[0]?.summary ?? it.label);
+  const [details, earlier] = [answer, before].map(({ label, cutOff, deployments }) => JSON.stringify([label, cutOff, deployments]));
+  const [label, earlierLabel] = [answer, before].map((it) => it.deployments[0]?.summary ?? it.shortLabel);
   return changeNote(label, earlierLabel) ?? (details === earlier ? "" : h("small.change", {}, tr("details changed")));
 }
 
@@ -68,7 +75,7 @@ export class ChoicePane {
   constructor(products, onChange) {
     this.#onChange = onChange;
     /** @param {Product} product */
-    const open = (product) => onChange({ product, settings: defaultsOf(product), run: undefined });
+    const open = (product) => onChange({ product, settings: defaultsOf(product), doubts: [], run: undefined });
     products.forEach((product, index) => {
       /** @type {HTMLAnchorElement} */
       const link = part("products").children[index];

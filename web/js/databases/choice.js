@@ -1,4 +1,4 @@
-// The reader's choice, and its form in the page's address: `?db=PRODUCT&SETTING=VALUE&question=ID&run=ID`.
+// The reader's choice, and its form in the page's address: `?db=PRODUCT&SETTING=VALUE&doubt=KEY&question=ID&run=ID`.
 //
 // Settings have the vendor's names. Shared links store this form, so it must stay readable.
 
@@ -16,11 +16,12 @@ import { tr } from "../i18n.js";
  * @typedef {object} Choice
  * @property {Product} product
  * @property {Record<string, string>} settings the values of all of the product's settings, which may lack a model
+ * @property {string[]} doubts the keys of a pasted text's doubts. Each begins with a setting's name, and has no secret.
  * @property {string} question
  * @property {string} [run] the id of the scenario to show, if the answer has a run of it
  */
 
-const OWN_KEYS = ["db", "question", "run"];
+const OWN_KEYS = ["db", "doubt", "question", "run"];
 
 /** @param {Product} product */
 export const defaultsOf = (product) => Object.fromEntries(product.settings.map(({ name, values }) => [name, values[0].name]));
@@ -63,7 +64,8 @@ export function choiceIn({ search, hash }, { products, opening, questions }) {
   // Without scripts, the page links to each product by a fragment.
   const [named] = findAll(products, name ?? hash.slice(1));
   const product = named ?? opening;
-  const choice = { product, settings: defaultsOf(product), question: questions[0], run: query.get("run") ?? undefined };
+  const doubts = name && !named ? [] : query.getAll("doubt").filter(Boolean);
+  const choice = { product, settings: defaultsOf(product), doubts, question: questions[0], run: query.get("run") ?? undefined };
   const problems = [];
   if (name && !named) problems.push(tr("There is no model of “{name}”, so the page shows {product}.", { name, product: product.name }));
   else for (const [key, value] of query) if (!OWN_KEYS.includes(key)) problems.push(applySetting(choice, key, value));
@@ -105,12 +107,23 @@ export function unmodelledIn({ product, settings }) {
 }
 
 /**
+ * Returns the doubts that outlast a change of settings. A reader who chooses a value ends the doubts about that setting.
+ * @param {Choice} before
+ * @param {Choice["settings"]} settings
+ */
+export const remainingDoubts = (before, settings) =>
+  before.doubts.filter((key) => {
+    const [name] = key.split(":");
+    return settings[name] === before.settings[name];
+  });
+
+/**
  * Returns the query that opens a choice. It leaves out the settings that have their defaults.
  * @param {Pick<Choice, "product"> & Partial<Choice>} choice
  */
-export function queryOf({ product, settings = {}, question, run }) {
+export function queryOf({ product, settings = {}, doubts = [], question, run }) {
   const defaults = defaultsOf(product);
   const changed = Object.entries(settings).filter(([name, value]) => value !== defaults[name]);
   const shown = Object.entries({ question, run }).flatMap(([key, value]) => (value ? [[key, value]] : []));
-  return `?${new URLSearchParams([["db", product.id], ...changed, ...shown])}`;
+  return `?${new URLSearchParams([["db", product.id], ...changed, ...doubts.map((key) => ["doubt", key]), ...shown])}`;
 }

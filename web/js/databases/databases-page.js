@@ -9,7 +9,7 @@ import { computeRun, RunPlayer } from "../write/run-player.js";
 import { fragmentOf } from "../write/scenario-link.js";
 import { changeButton, hideProblem, showAnswer, showProblem } from "./answer-pane.js";
 import { ChoicePane, questionButtons } from "./choice-pane.js";
-import { choiceIn, defaultsOf, queryOf, unmodelledIn } from "./choice.js";
+import { choiceIn, defaultsOf, queryOf, remainingDoubts, unmodelledIn } from "./choice.js";
 import { showModel } from "./model-notes.js";
 import { openPasteDialog, showReading } from "./paste-dialog.js";
 import { Reports } from "./reports.js";
@@ -63,7 +63,8 @@ class DatabasesPage {
 
   /** @param {Partial<Choice>} change */
   async #choose(change) {
-    const choice = { ...this.#choice, ...change };
+    const doubts = remainingDoubts(this.#choice, change.settings ?? this.#choice.settings);
+    const choice = { ...this.#choice, doubts, ...change };
     if (queryOf(choice) !== currentAddress().search) pushAddress(queryOf(choice));
     await this.#open(choice, []);
     if (change.question && choice === this.#choice && isStacked()) {
@@ -76,8 +77,9 @@ class DatabasesPage {
   #use = (reading) => {
     const product = this.#options.products.find(({ id }) => id === reading.product) ?? this.#choice.product;
     const settings = { ...defaultsOf(product), ...reading.settings };
-    this.#pasted = { reading, query: queryOf({ product, settings }) };
-    this.#choose({ product, settings, run: undefined });
+    const doubts = reading.doubts.flatMap(({ key }) => key ?? []);
+    this.#pasted = { reading, query: queryOf({ product, settings, doubts }) };
+    this.#choose({ product, settings, doubts, run: undefined });
     part("pasted").focus();
   };
 
@@ -101,10 +103,9 @@ class DatabasesPage {
     document.title = `${choice.product.name} · ${TITLE}`;
     text(part("link-problem"), sentences(...problems));
     show(part("link-problem"), problems.length > 0);
-    const { product, settings } = choice;
-    const reading = this.#pasted?.query === queryOf({ product, settings }) ? this.#pasted.reading : undefined;
-    const request = { product, settings, doubts: reading?.doubts ?? [] };
-    showReading(reading);
+    const { product, settings, doubts } = choice;
+    const request = { product, settings, doubts };
+    showReading(this.#pasted?.query === queryOf(request) ? this.#pasted.reading : undefined);
     this.#player.pause();
     this.#pane.showChoice(choice);
     const unmodelled = unmodelledIn(choice);

@@ -3,12 +3,12 @@
 import { Job } from "../workers/job.js";
 import { queryOf } from "./choice.js";
 
-/** @import { DatabaseDoubt, DatabaseError, DatabaseReport } from "../../types/page.d.ts" */
+/** @import { DatabaseError, DatabaseReport } from "../../types/page.d.ts" */
 /** @import { Choice } from "./choice.js" */
-/** @typedef {Pick<Choice, "product" | "settings"> & { doubts: DatabaseDoubt[] }} Request `doubts` come from a pasted text. */
+/** @typedef {Pick<Choice, "product" | "settings" | "doubts">} Request */
 
 /** @param {Request} request */
-const keyOf = ({ product, settings, doubts }) => queryOf({ product, settings }) + JSON.stringify(doubts);
+const keyOf = ({ product, settings, doubts }) => queryOf({ product, settings, doubts });
 
 export class Reports {
   #catalogue;

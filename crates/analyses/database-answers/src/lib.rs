@@ -29,7 +29,7 @@ pub use configuration::{Configuration, assignments};
 pub use database_format::*;
 pub use error::{Error, ErrorKind};
 pub use measurement::cut_off_outcome;
-pub use pasted::{INPUT_MAX, read_arguments, read_text};
+pub use pasted::{INPUT_MAX, read_arguments, read_text, restore_doubts};
 pub use report::*;
 pub use wording::question_text;
 

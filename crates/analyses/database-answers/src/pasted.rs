@@ -13,6 +13,7 @@ mod dictionary;
 mod document;
 mod reader;
 mod summary;
+mod suspect;
 mod syntax;
 mod words;
 
@@ -22,6 +23,7 @@ use crate::report::Reading;
 use database_format::Catalogue;
 use document::Document;
 use reader::Reader;
+pub use suspect::restore_doubts;
 
 /// The largest size of a pasted text or a configuration file, in bytes.
 pub const INPUT_MAX: usize = 1_000_000;

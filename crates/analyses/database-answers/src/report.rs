@@ -1,7 +1,7 @@
 //! The answers about one configuration, as the page and the command receive them.
 
 use database_format::{Question, Region, Settings, Source};
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 /// The questions, in the order of a report.
 pub const QUESTIONS: [Question; 6] = [
@@ -62,6 +62,8 @@ pub struct Answer {
     pub answer: Verdict,
     /// The answer in a few words, such as "Yes", "No (within one session)" or "2 ms in one region".
     pub label: String,
+    /// The start of `label`, without the limits and the doubts. For `latency`, it is "Measured".
+    pub short_label: String,
     /// The link of the first of the `runs`.
     pub link: String,
     /// The observations of real servers with the same settings.
@@ -277,7 +279,7 @@ pub struct Reading {
 }
 
 /// A part of a user's text that may give a setting another value than the one that was used.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "DatabaseDoubt"))]
 pub struct Doubt {
     /// The setting's name.
@@ -288,4 +290,6 @@ pub struct Doubt {
     pub text: String,
     /// The questions whose answers could be worse with the other value.
     pub questions: Vec<Question>,
+    /// The form in a page's address, unless the doubt cannot change an answer under any settings.
+    pub key: Option<String>,
 }

@@ -2,25 +2,14 @@
 
 use super::comparison::{Choices, Comparison};
 use super::dictionary::Subject;
-use super::document::Line;
 use super::reader::{Candidate, Origin, Reader, Reason};
 use super::summary;
+use super::suspect::{self, Suspect};
 use crate::configuration::assignments;
 use crate::error::Error;
-use crate::report::{Doubt, Reading};
-use database_format::{Condition, Question, Settings};
+use crate::report::Reading;
+use database_format::{Condition, Settings};
 use i18n::tr;
-
-/// A line that was not used, but may be in effect.
-struct Suspect<'a> {
-    name: &'a str,
-    line: Line,
-    text: String,
-    /// The values that the line may give, or none if they have no model.
-    values: Option<Vec<&'a str>>,
-    /// True if the product ignores the line's place, so that only a further anomaly is worth a warning.
-    is_misplaced: bool,
-}
 
 impl<'a> Reader<'a> {
     /// Returns the settings, with the account of how they were chosen.
@@ -57,7 +46,7 @@ impl<'a> Reader<'a> {
                 settings.remove(name);
             }
         }
-        let doubts = self.doubts(&all, &mut comparison)?;
+        let doubts = suspect::doubts(&self.suspects(&all), &all, &mut comparison)?;
         let mut sentences =
             if self.has_text { summary::describe(&self, &settings, decisions) } else { Vec::new() };
         sentences.extend(remarks);
@@ -161,34 +150,6 @@ impl<'a> Reader<'a> {
             }
         });
         losers.chain(unused).collect()
-    }
-
-    fn doubts(&self, all: &Settings, comparison: &mut Comparison<'_>) -> Result<Vec<Doubt>, Error> {
-        let suspects = self.suspects(all);
-        let mut doubtful = Choices::new();
-        for Suspect { name, values, .. } in &suspects {
-            for value in values.iter().flatten() {
-                let known = doubtful.entry(name).or_insert_with(|| vec![&all[*name]]);
-                if !known.contains(value) {
-                    known.push(value);
-                }
-            }
-        }
-        let mut doubts = Vec::new();
-        for Suspect { name, line, text, values, is_misplaced } in &suspects {
-            let mut questions = match values {
-                Some(values) => comparison.worsened(all, (name, values), &doubtful)?,
-                None => comparison.not_at_their_worst(all)?,
-            };
-            questions.retain(|it| !is_misplaced || Question::ANOMALIES.contains(it));
-            doubts.push(Doubt {
-                setting: (*name).to_owned(),
-                line: *line,
-                text: text.clone(),
-                questions,
-            });
-        }
-        Ok(doubts)
     }
 }
 

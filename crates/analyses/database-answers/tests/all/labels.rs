@@ -43,6 +43,9 @@ fn a_label_names_the_limits_of_its_answer_and_each_is_explained() {
     ] {
         let answer = configured(arguments).answer(question).unwrap();
         assert_eq!(answer.label, label, "{arguments}");
+        if question != Latency {
+            assert_eq!(label.split(" (").next(), Some(answer.short_label.as_str()));
+        }
         let further_deployments = answer.deployments.iter().skip(1).count();
         let limits = label.split(';').count() - further_deployments;
         assert_eq!(answer.caveats.len(), limits, "{arguments}");

@@ -14,6 +14,7 @@ mod mongodb;
 mod mysql;
 mod pasted;
 mod pasted_doubts;
+mod pasted_keys;
 mod pasted_wrapping;
 mod pictures;
 mod random_run;
