@@ -92,10 +92,10 @@ export class Databases {
     [Symbol.dispose](): void;
     /**
      * Runs a product's scenarios, and returns the answers or the reason why there are none.
-     * `doubts` is the field of a pasted text's reading, as JSON.
+     * `doubts` has the keys of a pasted text's doubts, as JSON.
      *
      * # Errors
-     * Fails if `settings` is not a JSON object of strings, or `doubts` is not a list of doubts.
+     * Fails if `settings` is not a JSON object of strings, or `doubts` is not a list of strings.
      */
     answer(product: string, settings: string, doubts?: string | null): wire.DatabaseReport | wire.DatabaseError;
     /**
