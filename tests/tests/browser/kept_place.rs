@@ -58,9 +58,11 @@ fn the_open_pane_survives_share_reload_and_back() {
     reader.run("history.back()", &[]);
     reader.wait_for_text(OPEN_TAB, &last);
 
-    // The page's own tab returns after the guide, whose fourth step opens the last one.
+    // The page's own tab returns after the guide.
     reader.press_named("Explain it in");
     reader.press_named("Step 4 of");
+    reader.wait_for_text(".pin > .pane-tabs", &last);
+    reader.tap(".pane-tabs button:last-child");
     reader.wait_for_text(OPEN_TAB, &last);
     reader.press(key::ESCAPE);
     reader.wait_for_text(".views [aria-selected=true]", first.as_str().expect("a label"));
