@@ -320,7 +320,9 @@ class Panel extends Below {
           ? tr(["Cancelled after {done} of {count} run.", "Cancelled after {done} of {count} runs."], { done: run.done, count: run.runs })
           : tr(["{count} run completed.", "{count} runs completed."], { count: run.done }),
         short
-          ? tr(["{count} of them reached a size limit and is incomplete.", "{count} of them reached a size limit and are incomplete."], { count: short })
+          ? tr(["{count} of them reached a size limit and is incomplete.", "{count} of them reached a size limit and are incomplete."], {
+              count: short,
+            })
           : "",
       ].join(" "),
     );

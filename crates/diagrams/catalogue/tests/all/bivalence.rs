@@ -55,7 +55,7 @@ fn the_adversary_fairly_prevents_a_decision_for_thousands_of_deliveries() {
         assert_eq!(metric_text(&report, "bivalent"), "2000", "{inputs}");
         assert_eq!(status(&report, "fair"), VerdictStatus::Holds, "{inputs}");
         let mut figure = computed(&format!("bivalence?inputs={inputs}&len=2000"));
-        for step in (0..2_000).step_by(37) {
+        for step in (1..2_000).step_by(37) {
             figure.seek(Time::s(step));
             assert_eq!(
                 status(&figure.report(), "fair"),

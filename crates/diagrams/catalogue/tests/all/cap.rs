@@ -148,7 +148,8 @@ fn each_proof_example_violates_either_linearizability_or_availability() {
         (status(&report, "linearizable"), status(&report, "available"))
     });
     assert_eq!(verdicts[0], (VerdictStatus::Violated, VerdictStatus::Holds));
-    assert_eq!(verdicts[1], (VerdictStatus::Holds, VerdictStatus::Violated));
+    // The only read fails, so nothing tests linearizability.
+    assert_eq!(verdicts[1], (VerdictStatus::Unknown, VerdictStatus::Violated));
 }
 
 #[test]

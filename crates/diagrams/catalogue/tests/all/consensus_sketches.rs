@@ -120,8 +120,11 @@ fn one_more_voter_keeps_agreement() {
     for faults in ["3&dead=none", "3&dead=b", "4&byz=a", "4&byz=b", "4&byz=c", "4&byz=d"] {
         for (zeros, slow) in (0..4).flat_map(|zeros| [(zeros, 0), (zeros, 9)]) {
             let link = format!("layers?show=vote&voters={faults}&zeros={zeros}&slow={slow}");
+            // Two survivors with different votes never decide, which leaves both properties untested.
+            let is_tied = faults == "3&dead=b" && matches!(zeros, 1 | 2);
+            let expected = if is_tied { VerdictStatus::Unknown } else { VerdictStatus::Holds };
             for id in ["agreement", "validity"] {
-                assert_eq!(status(&link, id), VerdictStatus::Holds, "{link}");
+                assert_eq!(status(&link, id), expected, "{link}");
             }
         }
     }

@@ -44,7 +44,7 @@ fn query(kept: u32) -> String {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn all_thirty_two_sets_of_properties_have_the_expected_verdicts() {
-    use VerdictStatus::{Holds, Violated};
+    use VerdictStatus::{Holds, Unknown, Violated};
     for (kept, n, seed) in (0..32)
         .flat_map(|kept| (3..=7).flat_map(move |n| seeds(6).map(move |seed| (kept, n, seed))))
     {
@@ -52,7 +52,8 @@ fn all_thirty_two_sets_of_properties_have_the_expected_verdicts() {
         // The lowest bit is the first of the `PROPERTIES`.
         let endless = [0b11111, 0b01111, 0b00111].contains(&kept);
         let expected = match kept {
-            _ if endless => [Holds, Holds, Violated],
+            // Without a decision, nothing tests agreement or validity.
+            _ if endless => [Unknown, Unknown, Violated],
             0b10111 => [Violated, Holds, Holds],
             _ => [Holds; 3],
         };

@@ -118,12 +118,12 @@ fn checkers_find_each_counterexample() {
             found.explanation.starts_with(&format!("Violation of {}", axis.label())),
             "{id}: {found:?}"
         );
-        assert_eq!(verdict(&figure, "composed").status, VerdictStatus::Holds, "{id}");
+        assert!(verdict(&figure, "composed").holds_or_waits(), "{id}");
         let badge = format!("badge:{}", axis as u8);
         assert_eq!(figure.menu(&Target::parse(&badge))[0].action, Action::Example(id.to_owned()));
         figure.set_param("chain", repaired).expect("a chain");
         finish(&mut figure);
-        assert_eq!(verdict(&figure, "ceiling").status, VerdictStatus::Holds, "{repaired}");
+        assert!(verdict(&figure, "ceiling").holds_or_waits(), "{repaired}");
         assert_eq!(figure.menu(&Target::parse(&badge)), []);
     }
     for (chain, status) in [

@@ -3,7 +3,7 @@
 use super::faults::{Cluster, Model, RECOVERY, has_adversary};
 use super::{open, status};
 use figure::Figure;
-use figure::VerdictStatus::{Holds, Violated};
+use figure::VerdictStatus::Violated;
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::ben_or::{BenOr, Coin};
 use protocols::consensus::flood_set::FloodSet;
@@ -182,7 +182,8 @@ fn keeps_promise(figure: &mut Figure, promise: Promise) -> bool {
     let metric =
         |figure: &Figure, id| figure.report().metrics.into_iter().find(|it| it.id == id).expect(id);
     match promise {
-        Verdict(id) => status(figure, id) == Holds,
+        // The faults may leave nothing that tests the property.
+        Verdict(id) => figure.report().verdicts.iter().any(|it| it.id == id && it.holds_or_waits()),
         Unrefuted(id) => status(figure, id) != Violated,
         CausalOrder => metric(figure, "caused").note.starts_with("0 wrong,"),
         Progress(id) => {
