@@ -215,31 +215,30 @@ impl Protocol {
         prints: &mut Vec<String>,
     ) -> Result<(Value, Effects<Value>), ScriptError> {
         let number = |value: u8| Dynamic::from_int(value.into());
-        let mut call = |state: &Value, input: Input, arguments| {
-            let result = self.script.call((node, state), input.handler(), arguments);
-            prints.append(&mut self.script.take_prints());
-            result
-        };
-        let arguments = match input {
-            Input::Start => Vec::new(),
+        let arguments = |input| match input {
+            Input::Start | Input::Restart => Vec::new(),
             Input::Write { request, value } => vec![number(request), number(value)],
             Input::Read { request: argument } | Input::Propose(argument) => vec![number(argument)],
             Input::Message { from, message } => {
                 vec![number(from), self.value(message).to_dynamic()]
             }
             Input::Timer(name) => vec![self.value(name).to_dynamic()],
-            Input::Restart => {
-                let (mut fresh, mut effects) =
-                    call(self.value(Self::EMPTY), Input::Start, Vec::new())?;
-                if let Some(disk) = self.value(state).field(DISK_FIELD) {
-                    fresh.set_field(DISK_FIELD, disk.clone());
-                }
-                let (next, later_effects) = call(&fresh, input, Vec::new())?;
-                effects.extend(later_effects);
-                return Ok((next, effects));
-            }
         };
-        call(self.value(state), input, arguments)
+        let mut call = |state: &Value, input: Input| {
+            let result = self.script.call((node, state), input.handler(), || arguments(input));
+            prints.append(&mut self.script.take_prints());
+            result
+        };
+        if !matches!(input, Input::Restart) {
+            return call(self.value(state), input);
+        }
+        let (mut fresh, mut effects) = call(self.value(Self::EMPTY), Input::Start)?;
+        if let Some(disk) = self.value(state).field(DISK_FIELD) {
+            fresh.set_field(DISK_FIELD, disk.clone());
+        }
+        let (next, later_effects) = call(&fresh, input)?;
+        effects.extend(later_effects);
+        Ok((next, effects))
     }
 
     fn intern(&mut self, value: Value) -> ValueId {

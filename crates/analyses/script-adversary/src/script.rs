@@ -44,7 +44,7 @@ use rhai::packages::{
     MoreStringPackage, Package,
 };
 use rhai::{AST, CallFnOptions, Dynamic, Engine, EvalAltResult, Scope};
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
 /// The result of a function that a script calls.
@@ -73,6 +73,9 @@ fn parse(engine: &Engine, source: &str) -> Result<(String, AST), ScriptError> {
 pub struct Script {
     source: String,
     engine: Engine,
+    /// The interpreter for the few handlers whose memory `engine` cannot measure.
+    stepping_engine: OnceCell<Engine>,
+    model: SystemModel,
     ast: AST,
     /// The running handler's node and effects, shared with the functions that a script calls.
     context: Rc<RefCell<Context>>,
@@ -85,10 +88,20 @@ impl Script {
     pub fn compile(source: &str, model: SystemModel, meter: Meter) -> Result<Self, ScriptError> {
         let (context, meter) = (Rc::default(), Rc::new(meter));
         let mut engine = engine(&context, &meter, model);
-        let memory = Memory::watch(&mut engine, &meter);
+        let memory = Rc::new(Memory::new(&meter));
+        memory.watch_variables(&mut engine);
         let (source, ast) = parse(&engine, source)?;
         memory::check_source(&Outline::of(&source))?;
-        Ok(Self { source, engine, ast, context, meter, memory })
+        Ok(Self {
+            source,
+            engine,
+            stepping_engine: OnceCell::new(),
+            model,
+            ast,
+            context,
+            meter,
+            memory,
+        })
     }
 
     /// Checks the names and the parameters of the handlers.
@@ -123,24 +136,32 @@ impl Script {
         &self,
         (node, state): (u8, &Value),
         handler: &str,
-        arguments: Vec<Dynamic>,
+        arguments: impl Fn() -> Vec<Dynamic>,
     ) -> Result<(Value, Effects<Value>), ScriptError> {
         self.context.replace(Context { node, ..Context::default() });
         if !self.ast.iter_functions().any(|function| function.name == handler) {
             return Ok((state.clone(), Vec::new()));
         }
-        self.meter.start_handler();
-        self.memory.start_handler();
-        let mut this = state.to_dynamic();
-        let options = CallFnOptions::new().eval_ast(false).bind_this_ptr(&mut this);
-        let scope = &mut Scope::new();
-        let result: Dynamic = self
-            .engine
-            .call_fn_with_options(options, scope, &self.ast, handler, arguments)
-            .map_err(|error| {
-                messages::from_call_error(&error, self.line_of(handler), &self.source)
-                    .of(ErrorKind::of(&error, state.size()))
-            })?;
+        let run = |engine: &Engine, arguments: Vec<Dynamic>| {
+            self.meter.start_handler();
+            self.memory.start_handler();
+            let mut this = state.to_dynamic();
+            let options = CallFnOptions::new().eval_ast(false).bind_this_ptr(&mut this);
+            let scope = &mut Scope::new();
+            let result = engine.call_fn_with_options(options, scope, &self.ast, handler, arguments);
+            result.map(|result: Dynamic| (result, this))
+        };
+        let work_before = self.meter.total();
+        let mut outcome = run(&self.engine, arguments());
+        if outcome.is_err() && self.memory.is_out_of_sight() {
+            self.meter.rewind_to(work_before);
+            self.context.replace(Context { node, ..Context::default() });
+            outcome = run(self.stepping_engine(), arguments());
+        }
+        let (result, this) = outcome.map_err(|error| {
+            messages::from_call_error(&error, self.line_of(handler), &self.source)
+                .of(ErrorKind::of(&error, state.size()))
+        })?;
         // `start` may return the initial state instead of assigning it to `this`.
         let next = if handler == "start" && !result.is_unit() { result } else { this };
         let next = Value::of(&next, tr!(const "The node's state")).map_err(|message| {
@@ -149,6 +170,14 @@ impl Script {
             ScriptError::new(self.line_of(handler), message).of(kind)
         })?;
         Ok((next, std::mem::take(&mut self.context.borrow_mut().effects)))
+    }
+
+    fn stepping_engine(&self) -> &Engine {
+        self.stepping_engine.get_or_init(|| {
+            let mut engine = engine(&self.context, &self.meter, self.model);
+            self.memory.watch_steps(&mut engine);
+            engine
+        })
     }
 
     /// Returns the output of the latest call, even if that call has failed.
@@ -165,9 +194,6 @@ fn engine(context: &Rc<RefCell<Context>>, meter: &Rc<Meter>, model: SystemModel)
     BasicArrayPackage::new().register_into_engine(&mut engine);
     BasicMapPackage::new().register_into_engine(&mut engine);
     MoreStringPackage::new().register_into_engine(&mut engine);
-    // The interpreter calls this once per operation. Returning `None` lets the script continue.
-    let shared = Rc::clone(meter);
-    engine.on_progress(move |count| (!shared.record(count)).then_some(Dynamic::UNIT));
     calls::register(&mut engine, context, model);
     collections::register(&mut engine, meter);
     sizes::register(&mut engine);

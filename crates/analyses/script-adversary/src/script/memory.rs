@@ -5,8 +5,8 @@
 //! as the first arguments of a call. Rhai does not reveal them, so their number is limited in the
 //! script's text. Both limits count items and not bytes, so they are the same on every machine.
 //!
-//! Rhai reports no use of `this`. Code without any variable is therefore never measured, and its
-//! state is checked only when the handler returns.
+//! Rhai reports each use of a variable, but no use of `this`. A handler that works for long without
+//! a variable is therefore stopped, and repeated by a slower interpreter that reports every step.
 
 use super::Outcome;
 use super::errors::ScriptError;
@@ -16,8 +16,9 @@ use super::sizes::{self, Size};
 use super::tokens::Kind;
 use crate::limits;
 use i18n::tr;
-use rhai::{Engine, EvalContext};
-use std::cell::RefCell;
+use rhai::debugger::DebuggerCommand;
+use rhai::{Dynamic, Engine, EvalContext};
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 /// The operations of a handler before its variables are measured. Few operations cannot build many
@@ -41,27 +42,55 @@ pub struct Memory {
     meter: Rc<Meter>,
     /// The frames, by the depth of their calls.
     frames: RefCell<Vec<Frame>>,
+    /// The handler's operations at the interpreter's latest report.
+    reported_at: Cell<u64>,
 }
 
 impl Memory {
-    /// Makes an interpreter measure a frame when that frame defines or uses a variable.
+    pub fn new(meter: &Rc<Meter>) -> Self {
+        Self { meter: Rc::clone(meter), frames: RefCell::default(), reported_at: Cell::new(0) }
+    }
+
+    /// Makes an interpreter measure a frame when that frame defines or uses a variable. The interpreter
+    /// stops a handler that is [out of sight](Self::is_out_of_sight).
     #[expect(deprecated, reason = "Rhai marks these functions as unstable, not as obsolete")]
-    pub fn watch(engine: &mut Engine, meter: &Rc<Meter>) -> Rc<Self> {
-        let memory = Rc::new(Self { meter: Rc::clone(meter), frames: RefCell::default() });
-        let shared = Rc::clone(&memory);
+    pub fn watch_variables(self: &Rc<Self>, engine: &mut Engine) {
+        let shared = Rc::clone(self);
         engine.on_var(move |_, _, context| shared.measure(&context).map(|()| None));
-        let shared = Rc::clone(&memory);
+        let shared = Rc::clone(self);
         engine.on_def_var(move |_, _, context| shared.measure(&context).map(|()| true));
-        memory
+        let shared = Rc::clone(self);
+        engine.on_progress(move |count| {
+            (!shared.meter.record(count) || shared.is_out_of_sight()).then_some(Dynamic::UNIT)
+        });
+    }
+
+    /// Makes an interpreter measure a frame at its steps, which slows every handler.
+    #[expect(deprecated, reason = "Rhai marks this function as unstable, not as obsolete")]
+    pub fn watch_steps(self: &Rc<Self>, engine: &mut Engine) {
+        let shared = Rc::clone(self);
+        engine.register_debugger(
+            |_, debugger| debugger,
+            move |context, _, _, _, _| shared.measure(&context).map(|()| DebuggerCommand::StepInto),
+        );
+        let meter = Rc::clone(&self.meter);
+        engine.on_progress(move |count| (!meter.record(count)).then_some(Dynamic::UNIT));
     }
 
     pub fn start_handler(&self) {
         self.frames.borrow_mut().clear();
+        self.reported_at.set(0);
+    }
+
+    /// Returns true if the running handler has worked for too long without a measurement.
+    pub fn is_out_of_sight(&self) -> bool {
+        self.meter.in_handler() > self.reported_at.get() + UNMEASURED_OPERATIONS
     }
 
     /// Measures the running frame if that is due. Fails if a value or the total is too large.
     fn measure(&self, context: &EvalContext<'_, '_, '_, '_, '_, '_>) -> Outcome<()> {
         let now = self.meter.in_handler();
+        self.reported_at.set(now);
         if now <= UNMEASURED_OPERATIONS {
             return Ok(());
         }

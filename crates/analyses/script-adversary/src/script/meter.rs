@@ -51,6 +51,12 @@ impl Meter {
         self.in_callbacks.set(0);
     }
 
+    /// Takes back the operations since an earlier [`total`](Self::total), so that a handler that is
+    /// repeated counts once.
+    pub fn rewind_to(&self, total: u64) {
+        self.total.set(total);
+    }
+
     /// Records an operation, given Rhai's count. Returns false if the handler must stop.
     pub fn record(&self, count: u64) -> bool {
         self.count.set(count);

@@ -249,6 +249,16 @@ fn the_variables_of_all_running_functions_share_one_limit() {
 }
 
 #[test]
+fn a_handler_without_variables_is_measured_too() {
+    let copies: String = (0..400).map(|index| format!("this[\"k{index}\"] = this.a; ")).collect();
+    let growing = format!("this = #{{ a: [] }}; this.a.pad(900, 0); {copies} throw \"unmeasured\"");
+    assert_errors([growing.as_str()], 1, "limit of 1000 items");
+    // The second attempt at a handler starts from the same state.
+    let long = "this = #{ n: 0 }; while this.n < 300 { this.n += 1; } throw this.n";
+    assert_errors([long], 2, "300.");
+}
+
+#[test]
 fn an_expression_holds_a_limited_number_of_values() {
     let arguments = |count| vec!["this"; count].join(", ");
     let eight = arguments(8);
