@@ -4,7 +4,7 @@ import { Commentary } from "../js/figure/commentary.js";
 import { resultsKey } from "../js/figure/fragment.js";
 import { linkedStep, placeKeys } from "../js/figure/place.js";
 
-const RUN = "modes?v=1&n=3";
+const RUN = "diagram?v=1&n=3";
 
 /** @type {any[]} */
 const EXAMPLES = [{ id: "silence", steps: [1, 2, 3].map((at) => ({ link: RUN, at })) }];

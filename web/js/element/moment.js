@@ -21,10 +21,10 @@ const PAUSE_AFTER = 8;
 export function exampleMoment(figure) {
   const link = ["names", "notes", "detail", "scenario"].reduce((rest, key) => withKey(rest, key, null), figure.plain).replace(/\?v=1$/, "");
   const openings = figure.examples.map(({ steps }) => steps[0]);
-  const exact = openings.find((step) => step.link === link)?.at ?? figure.openings[link];
+  const exact = openings.find((step) => step.link === link)?.at ?? figure.lesson.openings[link];
   // The panes change no run, but an example with the same panes comes first.
   const run = withoutPanes(link);
-  return exact ?? openings.find((step) => withoutPanes(step.link) === run)?.at ?? figure.openings[run];
+  return exact ?? openings.find((step) => withoutPanes(step.link) === run)?.at ?? figure.lesson.openings[run];
 }
 
 /**

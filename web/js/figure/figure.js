@@ -68,7 +68,6 @@ export class Figure extends EventTarget {
   #player = null;
   /** The link that was last opened. */
   #opened = "";
-  #query = new URLSearchParams();
   #plain = "";
   #openedPlain = "";
   #touched = false;
@@ -160,7 +159,7 @@ export class Figure extends EventTarget {
 
   /** The query of the link that was last opened. */
   get query() {
-    return this.#query;
+    return new URLSearchParams(this.#opened.split("?")[1]);
   }
 
   /** @returns {SecondRun | undefined} */
@@ -194,14 +193,9 @@ export class Figure extends EventTarget {
     return this.#lesson.examples;
   }
 
-  /** The opening moments of the examples that only earlier releases had, by link. */
-  get openings() {
-    return this.#lesson.openings;
-  }
-
-  /** The name of the file with the precomputed results of a link, by link. */
-  get precomputed() {
-    return this.#lesson.precomputed;
+  /** The examples, and by link the opening moments of earlier releases' examples and the files of precomputed results. */
+  get lesson() {
+    return this.#lesson;
   }
 
   get shortcutsEnabled() {
@@ -317,7 +311,7 @@ export class Figure extends EventTarget {
   /** Begins with a run that was just loaded. */
   #start(link) {
     this.#opened = link;
-    const query = (this.#query = new URLSearchParams(link.split("?")[1]));
+    const { query } = this;
     this.stage.restore(query);
     this.narrator.release();
     openPlayback(this, query);

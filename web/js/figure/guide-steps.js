@@ -107,7 +107,7 @@ export class GuideSteps {
 
   /** Shows the opening or the step that has the figure's run and moment. */
   #recognizeExample() {
-    const { examples, openings, plain, playback, touched, stage, query } = this.figure;
+    const { examples, lesson, plain, playback, touched, stage, query } = this.figure;
     const moment = playback.linkedMoment;
     /** @param {Step} step */
     const isAt = ({ link, at }) => link === plain && at === moment;
@@ -124,8 +124,8 @@ export class GuideSteps {
     this.guide.active = Boolean(exact);
     this.changed = this.#changedControls();
     if (exact && this.guide.index === OPENING && !touched) playback.startPreview();
-    if (plain in openings && playback.isDefaultMoment) {
-      this.showMoment(plain, openings[plain]);
+    if (plain in lesson.openings && playback.isDefaultMoment) {
+      this.showMoment(plain, lesson.openings[plain]);
       playback.startPreview();
     }
     if (this.guide.example && !exact && playback.isDefaultMoment) this.goTo(OPENING, true);

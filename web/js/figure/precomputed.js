@@ -11,7 +11,7 @@ import { asset, resultsKey } from "./shell.js";
  */
 export async function loadPrecomputed(figure) {
   const [link, { entry }] = [resultsKey(figure.plain), figure];
-  const name = figure.precomputed[link];
+  const name = figure.lesson.precomputed[link];
   if (!name) return;
   const response = await fetch(asset(`${entry.id}/${name}`)).catch(() => null);
   const bytes = response?.ok ? await response.arrayBuffer().catch(() => null) : null;

@@ -79,7 +79,7 @@ function addNotes(figure, { Notes }) {
  * @param {Figure} figure
  */
 export function requestPrecomputed(figure) {
-  if (!figure.precomputed[resultsKey(figure.plain)]) return;
+  if (!figure.lesson.precomputed[resultsKey(figure.plain)]) return;
   // If the script cannot be loaded, the figure computes the results itself.
   const download = later("precomputed").then(
     ({ loadPrecomputed }) => loadPrecomputed(figure),
