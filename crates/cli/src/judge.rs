@@ -39,10 +39,10 @@ pub struct Args {
     /// model is inferred from the operations
     #[arg(long, verbatim_doc_comment, default_value = "auto", hide_possible_values = true, value_parser = str::parse::<ModelName>)]
     model: ModelName,
-    /// The initial state: one value for all keys or a map from keys to values,
-    /// free or held for mutex, or the total or a map from accounts to
-    /// balances for bank. The default is nil, the empty string, free or 0,
-    /// depending on the model; a bank's total is inferred
+    /// The initial state: one value for all keys or a map from keys to
+    /// values, free or held for mutex, or the total or a map from accounts
+    /// to balances for bank. The default is nil, the empty string, free or
+    /// 0, depending on the model; a bank's total is inferred
     #[arg(long, value_name = "VALUE", verbatim_doc_comment, allow_negative_numbers = true)]
     init: Option<String>,
     /// The field or column that holds the key, if its name is not key. With
@@ -50,12 +50,14 @@ pub struct Args {
     /// names the lock
     #[arg(long, value_name = "FIELD", verbatim_doc_comment)]
     key: Option<String>,
-    /// The source of the order of events: lines, times or index. With auto,
-    /// the lines decide, unless the times or indices put the verdict in doubt
+    /// The source of the order of events: lines, times or index. With
+    /// auto, the lines decide, unless the times or indices put the verdict
+    /// in doubt
     #[arg(long, verbatim_doc_comment, default_value = "auto", hide_possible_values = true, value_parser = parsers::one_of(&EventOrder::ALL))]
     order: EventOrder,
     /// The result by which a cas, an acquire or a release that ends in ok
-    /// reports a refusal, such as 0. Other numbers and maps then mean success
+    /// reports a refusal, such as 0. Other numbers and maps then mean
+    /// success
     #[arg(long, value_name = "VALUE", verbatim_doc_comment, allow_negative_numbers = true)]
     refusal: Option<String>,
     /// The isolation level that determines the verdict and the exit status

@@ -57,6 +57,8 @@ fn the_open_pane_survives_share_reload_and_back() {
     reader.click(".examples button:last-child");
     reader.run("history.back()", &[]);
     reader.wait_for_text(OPEN_TAB, &last);
+    // Back has restored the position at the examples, where the picture covers the guide's button.
+    reader.run("scrollTo(0, 0)", &[]);
 
     // The page's own tab returns after the guide.
     reader.press_named("Explain it in");

@@ -57,7 +57,7 @@ fn the_tabs_of_panes_and_views_are_one_list_that_labels_the_picture() {
                && tab.getAttribute('aria-controls') === panel.id"
         );
         reader.wait_for(label, &is_selected);
-        assert_eq!(shown(&reader, "[role=tab][tabindex='0']"), [label.as_str()]);
+        assert_eq!(shown(&reader, "[role=tab][tabindex=\"0\"]"), [label.as_str()]);
     }
     let back = "return document.activeElement.dispatchEvent(new KeyboardEvent('keydown', \
         { key: 'ArrowLeft', altKey: true, bubbles: true, cancelable: true }))";
