@@ -78,7 +78,7 @@ const CERTIFICATES: [RealSystem; 3] = [
     },
     RealSystem {
         id: "Let's Encrypt",
-        name: tr!(const "Let's Encrypt, 2026"),
+        name: tr!(const "Let's Encrypt in 2026"),
         lifetime: 90.0 * DAY,
         description: tr!(
             const "Let's Encrypt: certificate of 90 days, the default in 2026; 64 days from 10 \
@@ -87,7 +87,7 @@ const CERTIFICATES: [RealSystem; 3] = [
     },
     RealSystem {
         id: "TLS, at most",
-        name: tr!(const "Maximum, 2026"),
+        name: tr!(const "Maximum in 2026"),
         lifetime: 200.0 * DAY,
         description: tr!(
             const "TLS, at most: certificate of 200 days, from 15 March 2026; 100 days from 15 \
