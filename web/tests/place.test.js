@@ -52,6 +52,6 @@ test("a reader who is at a step's moment outside the guide does not link to the 
 });
 
 test("names and panes do not hide a run's precomputed results", () => {
-  assert.equal(resultsKey("frontier?v=1&y=lost&names=A:Oslo&panes=summary"), "frontier?v=1&y=lost");
-  assert.equal(resultsKey("frontier?v=1&names=A:Oslo!&"), "frontier");
+  assert.equal(resultsKey("diagram?v=1&y=lost&names=A:Oslo&panes=summary"), "diagram?v=1&y=lost");
+  assert.equal(resultsKey("diagram?v=1&names=A:Oslo!&"), "diagram");
 });

@@ -19,9 +19,9 @@ test("a PNG has one density, of 96 dpi times its scale, and keeps its pixels", a
   const png = new Blob([Uint8Array.from(atob(PIXEL), (letter) => letter.charCodeAt(0))]);
   const [header, , ...rest] = await chunksOf(png);
   // 288 dpi are 11,339 pixels per metre, or 2c4b.
-  assert.deepEqual(await chunksOf(await annotated(png, { description: "cap", scale: 3 })), [
+  assert.deepEqual(await chunksOf(await annotated(png, { description: "run", scale: 3 })), [
     header,
-    ["iTXt", "4465736372697074696f6e0000000000636170a23c4ee3"],
+    ["iTXt", "4465736372697074696f6e000000000072756e6b796d92"],
     ["pHYs", "00002c4b00002c4b01a53d96a9"],
     ...rest,
   ]);

@@ -30,8 +30,9 @@ pub struct Args {
     /// quoracle's choose(2, [a, b, c]) and majority([a, b, c]) also work
     #[arg(verbatim_doc_comment, value_name = "EXPR")]
     reads_from: String,
-    /// The write quorums. By default they are the read quorums if these intersect each
-    /// other, as majorities do, and otherwise the minimal sets that intersect them all
+    /// The write quorums. By default they are the read quorums if these
+    /// intersect each other, and otherwise the minimal sets that intersect
+    /// every read quorum
     #[arg(long, value_name = "EXPR", verbatim_doc_comment)]
     writes: Option<String>,
     /// A table of round-trip times, with a region named after each node: a matrix,
