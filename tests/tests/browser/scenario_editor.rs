@@ -315,11 +315,13 @@ fn back_returns_from_a_link_to_the_draft_and_an_error_outdates_the_caption() {
     reader.click("#feedback button");
     reader.wait_for("a current caption", "return !caption.textContent.includes('earlier text')");
 
-    // The caption of the embed code outlives its dialog.
+    // The caption of the embed code outlives its dialog and a reload.
     reader.press_named("Share or embed");
     reader.wait_for_text("dialog", "Embed in a page");
     reader.type_into("dialog .choose input[type=text]", "My caption");
     reader.press(key::ESCAPE);
     reader.wait_for("the closed dialog", "return !document.querySelector('dialog')");
+    reader.reload();
+    wait_until_drawn(&reader);
     assert!(shared(&reader, "mdBook block").contains("My caption"));
 }

@@ -1,5 +1,7 @@
 // Keeps the content of one editor as a draft, follows other tabs, and restores earlier drafts. It has no elements.
 
+import { inSession } from "./session.js";
+
 /** @import { DraftStore, EarlierDraft } from "./store.js" */
 
 /**
@@ -136,19 +138,6 @@ export class DraftKeeper extends EventTarget {
       askToPersist();
     }
     this.dispatchEvent(new Event("change"));
-  }
-}
-
-/**
- * Uses the tab's session storage, which may be full or blocked.
- * @template T
- * @param {(session: Storage) => T} use
- */
-function inSession(use) {
-  try {
-    return use(sessionStorage);
-  } catch {
-    return undefined;
   }
 }
 

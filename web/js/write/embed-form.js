@@ -1,5 +1,6 @@
 // The part of a Share dialog that embeds a scenario: the author's caption and slider, and the code that has them.
 
+import { inSession } from "../drafts/session.js";
 import { h } from "../figure/shell.js";
 import { bookHelp, CopyField, elementHelp } from "../panels/share-links.js";
 import { site } from "../site/addresses.js";
@@ -16,8 +17,11 @@ const POSTER_WIDTHS = [640, 350];
 /** The entities of an SVG image. */
 const ENTITIES = { amp: "&", lt: "<", gt: ">", quot: '"' };
 
+/** The key of the typed caption, which outlives the dialog and a reload. */
+const CAPTION_KEY = `bivalent-caption:${location.pathname}`;
+
 export class EmbedForm {
-  #caption = h("input", { type: "text", autocomplete: "off", oninput: () => this.#update() });
+  #caption = h("input", { type: "text", autocomplete: "off", oninput: () => this.#keepCaption() });
   #slider = h("select", { "aria-busy": "true", onchange: () => this.#drawPosters() }, h("option", { value: "" }, tr("No slider")));
   #note = h("p.about", { role: "status" });
   #language = currentLanguage?.folder.slice(0, -1);
@@ -34,10 +38,9 @@ export class EmbedForm {
    *   its further options, the form also has an mdBook block.
    * @param {HTMLElement} status announces a copy to a screen reader
    * @param {AbortSignal} closed ends the computations
-   * @param {string} [caption] the caption with which the form opens
    */
-  constructor(scenario, status, closed, caption = "") {
-    this.#caption.value = caption;
+  constructor(scenario, status, closed) {
+    this.#caption.value = inSession((session) => session.getItem(CAPTION_KEY)) ?? "";
     this.#scenario = scenario;
     this.#element = new CopyField(tr("HTML element"), status, true);
     this.#block = scenario.block && new CopyField(tr("mdBook block"), status);
@@ -59,9 +62,9 @@ export class EmbedForm {
     this.#offerSliders(closed);
   }
 
-  /** @returns {string} the caption that the author has typed */
-  get caption() {
-    return this.#caption.value;
+  #keepCaption() {
+    inSession((session) => session.setItem(CAPTION_KEY, this.#caption.value));
+    this.#update();
   }
 
   #update() {

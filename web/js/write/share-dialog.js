@@ -13,9 +13,6 @@ import { EmbedForm } from "./embed-form.js";
 import { fragmentOf } from "./scenario-link.js";
 import { currentLanguage, tr } from "../i18n.js";
 
-/** The caption of the embed code, which outlives the dialog. */
-let caption = "";
-
 /**
  * @param {import("./scenario-link.js").LinkedScenario} scenario
  * @param {import("./run-player.js").RunPlayer} player the player that shows the scenario's run, if it has one
@@ -41,7 +38,7 @@ export async function openShareDialog({ text, run }, player, hasUnmet) {
   const address = (rest) => new URL(`${language?.folder ?? ""}${entry.id}/${rest}`, site).href;
   const isDefaultView = view === "sequence" && keyOf(run, "view") === view;
   const closed = new AbortController();
-  const embed = new EmbedForm({ text, run: performed, block: { view: isDefaultView ? undefined : view } }, status, closed.signal, caption);
+  const embed = new EmbedForm({ text, run: performed, block: { view: isDefaultView ? undefined : view } }, status, closed.signal);
   embed.el.append(
     hasUnmet ? h("p.failed", {}, tr("An expectation is false, so this block would fail a book's build.")) : "",
     h("p", {}, h("a", { href: address(query), target: "_blank" }, tr("Open this run on the diagram's page"))),
@@ -51,7 +48,6 @@ export async function openShareDialog({ text, run }, player, hasUnmet) {
   files.link.checked = false;
   copy.after(embed.el, files.el);
   dialog.addEventListener("close", () => {
-    caption = embed.caption;
     closed.abort();
     files.cancel();
   });
