@@ -21,15 +21,19 @@ struct Tool {
     /// The name of the package, and of its program.
     package: &'static str,
     version: &'static str,
-    /// True to build with default features. Without them Trunk cannot download tools, which it
-    /// never needs to do.
-    default_features: bool,
+    /// Further arguments of `cargo install`.
+    options: &'static [&'static str],
 }
 
 const CARGO_TOOLS: [Tool; 3] = [
-    Tool { package: "trunk", version: "0.22.1", default_features: false },
-    Tool { package: "cargo-deny", version: "0.22.3", default_features: true },
-    Tool { package: "geckodriver", version: "0.37.1", default_features: true },
+    // Trunk's default features would check for updates. It does not compile without a TLS library.
+    Tool {
+        package: "trunk",
+        version: "0.22.1",
+        options: &["--no-default-features", "--features=rustls"],
+    },
+    Tool { package: "cargo-deny", version: "0.22.3", options: &[] },
+    Tool { package: "geckodriver", version: "0.37.1", options: &[] },
 ];
 
 /// The version of the wasm-bindgen library in Cargo.lock. The command must have the same version.
@@ -221,7 +225,7 @@ fn install_cargo_tool(package: &str) -> Result<()> {
     announce(&format!("{package} {version}"), || {
         let mut cargo = command("cargo");
         cargo.args(["install", "--locked", "--force", package, "--version", version, "--root"]);
-        cargo.arg(&install_root).args((!tool.default_features).then_some("--no-default-features"));
+        cargo.arg(&install_root).args(tool.options);
         // Without a shared target folder, parallel installations do not wait for each other's lock.
         run(cargo.env_remove("CARGO_TARGET_DIR").envs(FAST_BUILD_PROFILE))
     })
