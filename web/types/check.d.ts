@@ -41,7 +41,7 @@ export class HistoryCheck {
      * # Errors
      * Fails if the file is not text.
      */
-    constructor(bytes: Uint8Array);
+    constructor(bytes: Uint8Array | number[]);
     /**
      * Parses the history. Every option but `model` may be empty. The page receives messages with the
      * `fraction` of the work that is done.

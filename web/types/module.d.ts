@@ -175,7 +175,7 @@ export class Player {
     /**
      * Stores the values of a sampled run, with NaN for a missing value.
      */
-    add_sampled_run(link: string, seed: number, values: Float64Array): void;
+    add_sampled_run(link: string, seed: number, values: Float64Array | number[]): void;
     /**
      * Sets a parameter as a reader's control does. See [`Figure::adjust`].
      */
@@ -224,7 +224,7 @@ export class Player {
     /**
      * Returns the action for a pointer trail, given as alternating x and y coordinates.
      */
-    drawn(trail: Float32Array): wire.Action | undefined;
+    drawn(trail: Float32Array | number[]): wire.Action | undefined;
     /**
      * Returns the end time of the run.
      */
@@ -432,7 +432,7 @@ export class Player {
      * Runs work items in a worker. Pass the results to [`Player::share`] on the page's player for
      * the same link.
      */
-    run_units(units: Uint32Array): Float32Array;
+    run_units(units: Uint32Array | number[]): Float32Array;
     /**
      * Draws a sample of the legend symbol at `index`.
      */
@@ -440,7 +440,7 @@ export class Player {
     /**
      * Computes sampled runs of this diagram, usually in a worker. Each link has one seed.
      */
-    sample_runs(links: string[], seeds: Uint32Array): wire.SampledRun[];
+    sample_runs(links: string[], seeds: Uint32Array | number[]): wire.SampledRun[];
     /**
      * Returns the event log lines since the previous call, oldest first. After a forward step, the
      * lines also cover routine events.
@@ -486,7 +486,7 @@ export class Player {
     /**
      * Stores the results of work items from workers, and returns up to `count` pending items.
      */
-    share(results: Float32Array, count: number): Uint32Array;
+    share(results: Float32Array | number[], count: number): Uint32Array;
     /**
      * Returns the indices of the legend symbols that appear in the last drawn picture.
      */
@@ -670,7 +670,7 @@ export class Sweep {
      * # Errors
      * Fails if there is no plan, or if the outcomes do not fit the plan.
      */
-    take(runs: Float64Array): void;
+    take(runs: Float64Array | number[]): void;
 }
 
 /**

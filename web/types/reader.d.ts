@@ -9,7 +9,7 @@ import type * as wire from "./wire";
  * # Errors
  * The file is not text.
  */
-export function decode(bytes: Uint8Array): { text: string; note: string | null };
+export function decode(bytes: Uint8Array | number[]): { text: string; note: string | null };
 
 /**
  * Reads the records of a catalogue, and returns its number, which is at least 1.
@@ -23,7 +23,7 @@ export function load_catalogue(records: string): number;
  * # Errors
  * `kind` does not name a [`figure::PasteBox`].
  */
-export function preview(kind: string, text: string, chosen?: Uint32Array | null, unit?: string | null): import('./page').Preview;
+export function preview(kind: string, text: string, chosen?: Uint32Array | number[] | null, unit?: string | null): import('./page').Preview;
 
 /**
  * Translates all later texts with the catalogue of this number. The number 0 selects English.
