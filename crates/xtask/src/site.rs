@@ -225,7 +225,9 @@ fn trunk(lab_profile: &str, output: &Path) -> Result<()> {
     // The tools are installed, so the pre-build hook in Trunk.toml has nothing to do.
     trunk.env("BIVALENT_STARTED_BY_XTASK", "1");
     // Trunk refuses NO_COLOR=1, because it accepts only true and false.
-    tools::run(trunk.args(["--cargo-profile", lab_profile]).env_remove("NO_COLOR"))
+    tools::run(trunk.args(["--cargo-profile", lab_profile]).env_remove("NO_COLOR"))?;
+    // Trunk leaves its lock behind, which would be published with the site.
+    fs::remove_file(output.join(".trunk-lock")).context("cannot delete Trunk's lock")
 }
 
 /// Completes the site in Trunk's staging folder, which holds the module `lab`.
