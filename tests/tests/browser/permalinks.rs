@@ -73,7 +73,7 @@ fn a_link_opens_in_the_senders_view() {
     let sender = Reader::new(Screen::PHONE, Theme::Light, "cap/?t=2&zoom=2");
     sender.press_named("Messages");
     let link = sender.share_link();
-    assert!(link.ends_with("&view=lanes&zoom=2"), "{link}");
+    assert!(link.ends_with("&view=lanes&zoom=2&caption=view"), "{link}");
     for screen in [Screen::PHONE, Screen::DESKTOP] {
         let receiver = Reader::new(screen, Theme::Light, &link);
         receiver.wait_for_view("Messages");
