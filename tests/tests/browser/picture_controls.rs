@@ -21,7 +21,7 @@ fn open(reader: &Reader, id: &str, control: &str) -> String {
     let button = format!(".hits [data-see='control:{control}']:not([aria-pressed=true])");
     let tab = CONTROL_TABS.iter().find(|it| it.0 == id).map(|it| it.1);
     wait_for_element(reader, ".hits button");
-    if let Some(tab) = tab.filter(|_| reader.is_shown(".pane-tabs")) {
+    if let Some(tab) = tab.filter(|_| reader.count(".pane-tabs:not([hidden])") > 0) {
         reader.press_named(tab);
     }
     wait_for_element(reader, &button);
