@@ -15,4 +15,5 @@ export { shortcutOf } from "./shortcut.js";
 export { dark, themeButton } from "./theme.js";
 export { asset, currentAddress, pushAddress, replaceAddress } from "../site/basics.js";
 export { isSupportedBrowser } from "../site/support.js";
+export { Link } from "../link.js";
 export { selectLanguage } from "../i18n.js";

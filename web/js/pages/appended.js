@@ -2,13 +2,10 @@
 // crates/base/params/src/link/appended.rs applies the same rules, and tests/links.json has the cases that both must pass.
 // The module repairs the values of parameters, because only the diagram can tell whether they are damaged.
 
-import { decoded, keyIn } from "../element/overrides.js";
+import { decoded, ENDING, keyIn, Link } from "../link.js";
 
 const TRACKING =
   /[?&](?:amp;)*(?:(?:utm_|mtm_|pk_|gad_|hsa_|__hs)[^=&]*|(?:fb|g|d|tw|tt|y)clid|[gw]braid|msclkid|igshid|igsh|srsltid|mc_[ce]id|mkt_tok|_ga|_gl|_hsenc|_hsmi|_kx|ck_subscriber_id|li_fat_id|ref|ref_src|ref_url|source|spm|trk)=[^&]*/g;
-
-/** The punctuation and spaces that may follow a link, also as a browser encodes them. */
-const ENDING = /(?:[.,;:!*_~'">`…”’。]|%(?:20|22|27|3E|60|0A|C2%A0|E2%80%(?:A6|9D|99)|E3%80%82))$/;
 
 /** A full-width mark, with the rest of its sentence. */
 const SENTENCE = /[，、；：．。～—！？（）【】「」『』《》〈〉“”‘’…].*/s;
@@ -48,7 +45,7 @@ export function unwrapped(text, depth = 4) {
   const [, query = "", fragment] = /^https?:\/\/[^?#]*\?([^#]*)(.*)/s.exec(text) ?? [];
   const pairs = query.split("&");
   const inner = pairs.map((pair) => decoded(/^(?:url|q|u)=(.*)/s.exec(pair)?.[1] ?? "")).find((value) => /^https?:\/\//.test(value));
-  if (!inner || !depth || pairs.includes("v=1")) return text;
+  if (!inner || !depth || Link.of("", query).has("v")) return text;
   return unwrapped(inner.includes("#") ? inner : inner + fragment, depth - 1);
 }
 
