@@ -87,12 +87,17 @@ export class Link {
     return this.has("v") ? Number(this.get("v")) : null;
   }
 
+  /** The `key=value` pairs as they were written. */
+  get pairs() {
+    return this.#query.split("&").filter(Boolean);
+  }
+
   /**
    * The keys and their decoded values, in order.
    * @returns {[string, string][]}
    */
   get entries() {
-    return this.#pairs.map((pair) => [keyIn(pair), valueIn(pair)]);
+    return this.pairs.map((pair) => [keyIn(pair), valueIn(pair)]);
   }
 
   /** @param {string} key */
@@ -157,14 +162,10 @@ export class Link {
     return this.#path + (this.#query && `?${this.#query}`) + this.#fragment;
   }
 
-  get #pairs() {
-    return this.#query.split("&").filter(Boolean);
-  }
-
   /** @param {string[]} keys */
   #pairsWithout(keys) {
     const removed = keys.map(keyIn);
-    return this.#pairs.filter((pair) => !removed.includes(keyIn(pair)));
+    return this.pairs.filter((pair) => !removed.includes(keyIn(pair)));
   }
 
   /** @param {string} query */

@@ -20,7 +20,7 @@ test("the data in a fragment ends where other text begins", () => {
   for (const tail of TAILS) {
     assert.deepEqual(storyIn(`#story=a-_b${tail}`), { data: "a-_b", step: 1 }, tail);
     assert.deepEqual(storyIn(`#story%3Dab%26step%3D12${tail}`), { data: "ab", step: 12 }, tail);
-    assert.equal(withData("id?z", `#z%3Dab${tail}`), "id?z&z=ab", tail);
+    assert.equal(withData("id?z", `#z%3Dab${tail}`), "id?z=ab", tail);
   }
   assert.equal(storyIn("#history=ab"), null);
 });

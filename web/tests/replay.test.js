@@ -114,7 +114,7 @@ test("a link names the result while a replay plays, and the playhead once the re
   const link = () => replay.linkToResult(`example?v=1&t=${figure.moment / 1e6}&fp=abc`);
   replay.playToResult();
   frame();
-  assert.deepEqual([figure.moment, link()], [CAUSE, "example?v=1&t=8&fp=abc"]);
+  assert.deepEqual([figure.moment, link()], [CAUSE, "example?v=1&fp=abc&t=8"]);
   assert.equal(replay.linkToResult("example?v=1&lat=5ms"), "example?v=1&lat=5ms");
   figure.toggle();
   assert.equal(link(), "example?v=1&t=2&fp=abc");

@@ -1,5 +1,8 @@
 // What the page's scripts make of the declarations in wire.d.ts and module.d.ts.
 
+import type { CycleOptions } from "../js/figure/cycle.js";
+import type { SecondRun } from "../js/figure/figure.js";
+import type { Language } from "../js/language/language.js";
 import type { Attempt } from "./challenge";
 import type { HistoryCheck } from "./check";
 import type * as module from "./module";
@@ -27,6 +30,33 @@ export type Translation = { language: string; plurals: string; formula?: string;
 
 /** A language's tag, and an author's own messages, which take precedence over the site's. */
 export type LanguageChoice = { language: string; translation?: Translation };
+
+/** The options with which a figure opens. */
+export type FigureOptions = {
+  /** The class of the figure's module. It must be in the figure's language. */
+  Player: new (link: string, second?: SecondRun) => module.Player;
+  /** The name of that module. The default is the diagram's id. */
+  module?: string;
+  language?: Language;
+  second?: SecondRun;
+  /** The address of the site. */
+  base: URL;
+  /** True if the figure also owns the address bar and the keyboard. */
+  page?: boolean;
+  /** The element that receives the figure's events. */
+  host?: HTMLElement;
+  /** The element on which the theme is chosen. The default is the page. */
+  themed?: HTMLElement;
+  /** The first caption, if it is known before the other texts. */
+  caption?: string;
+  /** True to load the texts only when the reader first uses the figure. */
+  deferTexts?: boolean;
+  hasChart?: boolean;
+  /** True if no control or phrase may stretch the script, perform the scenario or open another subject's example. */
+  keepsTimes?: boolean;
+  allowsReplay?: () => boolean;
+  cycle?: CycleOptions;
+};
 
 /** A wasm module of the site; that of the workers has the classes that a job is of. */
 export type Module = typeof module;

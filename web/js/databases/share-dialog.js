@@ -1,6 +1,5 @@
 // The dialog "Share or embed" of the page `databases/`.
 
-import { search } from "../figure/address.js";
 import { openDialog } from "../figure/menu.js";
 import { currentAddress, h } from "../figure/shell.js";
 import { CopyField } from "../panels/share-links.js";
@@ -8,14 +7,16 @@ import { site } from "../site/addresses.js";
 import { loadModule } from "../write/compiler-module.js";
 import { EmbedForm } from "../write/embed-form.js";
 import { currentLanguage, tr } from "../i18n.js";
+import { Link } from "../link.js";
 
 /** @param {import("../../types/page.d.ts").DatabaseRun} run */
 export async function openShareDialog({ link, scenario }) {
+  const { diagram, search } = new Link(link);
   // A text that would make the link too long is left out.
-  const run = (await loadModule(link.split("?")[0])).with_scenario_text(link, scenario) || link;
+  const run = (await loadModule(diagram)).with_scenario_text(link, scenario) || link;
   if (document.querySelector("dialog")) return;
   const [folder, status] = [currentLanguage?.folder ?? "", h("p.hide", { role: "status" })];
-  const { href } = new URL(`${folder}${link.split("?")[0]}/${search(link)}`, site);
+  const { href } = new URL(`${folder}${diagram}/${search}`, site);
   const fields = [
     [tr("Link to this answer"), currentAddress().href.split("#")[0]],
     [tr("Link to the run"), href],

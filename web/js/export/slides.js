@@ -6,6 +6,7 @@ import { loadLanguage } from "../language/language.js";
 import { newContext } from "../story/pictures.js";
 import { Job } from "../workers/job.js";
 import { selectLanguage, tr } from "../i18n.js";
+import { Link } from "../link.js";
 
 /** @import { Story } from "../../types/page.d.ts" */
 /** @import { Figure } from "../figure/figure.js" */
@@ -41,7 +42,7 @@ export async function withSlides(figure, { story, frameDuration }, progress, use
   const job = new Job("Animation", frameDuration);
   figure.useLanguage();
   try {
-    const link = figure.plain + (figure.plain.includes("?") ? "" : "?v=1") + figure.stage.viewKeys();
+    const link = String(new Link(figure.plain).with(figure.stage.viewKeys()));
     const planned = story ? job.ask("story", JSON.stringify(animated)) : job.ask("run", link, exampleMoment(figure));
     const durations = await reporting(planned, () => progress(tr("Computing the run…")));
     const [context, isDark] = [newContext(WIDTH, HEIGHT), dark(figure.themed)];

@@ -4,11 +4,15 @@ import { dataIn, PAIR_MAX, panelIn, storyIn, storyKeys, withData } from "./fragm
 import { later } from "./modules.js";
 import { placeKeys } from "./place.js";
 import { currentAddress, pushAddress, replaceAddress } from "../site/basics.js";
+import { Link } from "../link.js";
 
 /** @import { Figure } from "./figure.js" */
 
-/** The query of a link, with its question mark and with every bare `%` encoded. */
-export const search = (link) => (link.includes("?") ? link.slice(link.indexOf("?")).replace(/%(?![0-9a-f]{2})/gi, "%25") : "");
+/**
+ * Returns the link that the page's address stands for.
+ * @param {string} diagram
+ */
+export const addressedLink = (diagram) => withData(Link.of(diagram, location.search), location.hash);
 
 /**
  * The link to share. It has the run's fingerprint once the run is computed. With `here`, it also has
@@ -19,35 +23,18 @@ export const search = (link) => (link.includes("?") ? link.slice(link.indexOf("?
  */
 export function permalink(figure, here) {
   const link = figure.replay.linkToResult(figure.call("permalink", here));
-  if (!here) return link;
-  return link + figure.stage.viewKeys() + (figure.asked?.question ? `&why=${figure.asked.question}` : "");
-}
-
-/**
- * Whether two queries mean the same run of a diagram.
- * @param {Figure["entry"]} entry
- * @param {...URLSearchParams} queries
- */
-export function same(entry, ...queries) {
-  const usual = { v: "1", play: "" };
-  for (const spec of entry.specs) usual[spec.id] = spec.default;
-  const plain = (query) =>
-    [...query]
-      .filter(([key, value]) => !["t", "view", "tab", "curve", "zoom", "fp", "scenario"].includes(key) && usual[key] !== value)
-      .sort()
-      .join("&");
-  return plain(queries[0]) === plain(queries[1]);
+  return link && here ? String(new Link(link).with({ ...figure.stage.viewKeys(), why: figure.asked?.question || null })) : link;
 }
 
 /**
  * Compresses the long settings of a link or an address into its fragment. The script for that loads only if the link
  * is long. If it cannot be loaded, the link stays as it is.
- * @param {string} link
+ * @param {string | Link} link
  * @returns {Promise<string>}
  */
 export async function packed(link) {
-  const script = link.length > PAIR_MAX && (await later("compression").catch(() => null));
-  return script ? script.packed(link) : link;
+  const script = String(link).length > PAIR_MAX && (await later("compression").catch(() => null));
+  return script ? script.packed(link) : String(link);
 }
 
 /** The part of the page's fragment that names a panel, without the `#`. */
@@ -72,10 +59,7 @@ export class AddressBar {
   constructor(figure, link) {
     this.figure = figure;
     this.#link = link;
-    /** The link that the page opens with if its address has no query. */
-    const opening = `${figure.entry.id}?${document.body.dataset.first}`;
-    const linked = () => (location.search ? withData(figure.entry.id + location.search, location.hash) : opening);
-    addEventListener("popstate", () => figure.open((this.#link = linked())));
+    addEventListener("popstate", () => figure.open((this.#link = addressedLink(figure.entry.id))));
   }
 
   /** The link that the address stands for. */
@@ -86,7 +70,7 @@ export class AddressBar {
   /** Makes a link a new entry of the browser's history. */
   push(link) {
     this.#link = link;
-    pushAddress(location.pathname + search(link));
+    pushAddress(location.pathname + new Link(link).search);
   }
 
   /** Makes the address name the run, the view and the reader's place. It also names the moment of a paused figure, or the result of a replay. */
@@ -96,18 +80,19 @@ export class AddressBar {
     this.timer = setTimeout(async () => {
       this.timer = 0;
       if (!figure.player) return;
-      const keys = figure.stage.viewKeys() + placeKeys(figure);
-      // An untouched page keeps its short address.
-      const isUntouched = (figure.playback.isPreview || !figure.examples.length) && !figure.touched && !keys;
+      const keys = { ...figure.stage.viewKeys(), ...placeKeys(figure) };
+      // An untouched page keeps its bare address, which also stands for the view of its start.
+      const isUsual = Object.entries(keys).every(([key, value]) => value === figure.opened.get(key));
+      const isUntouched = (figure.playback.isPreview || !figure.examples.length) && !figure.touched && isUsual;
       if (isUntouched && !currentAddress().search) return;
       const run = figure.link(!figure.playing || figure.replay.isPassing);
       if (run == null) return;
-      const link = keys && !run.includes("?") ? `${run}?v=1${keys}` : run + keys;
+      const link = String(new Link(run).with(keys));
       if (link === this.#link) return;
       this.#link = link;
-      const [query, data] = (await packed(search(link))).split("#z=");
+      const address = new Link(await packed(link));
       // The reader may have opened another run while the link was compressed.
-      if (this.#link === link) replaceAddress(location.pathname + query + fragment(currentPanel(), data ?? ""));
+      if (this.#link === link) replaceAddress(location.pathname + address.search + fragment(currentPanel(), dataIn(address.fragment)));
     }, 400);
   }
 }

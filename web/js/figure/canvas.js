@@ -114,19 +114,19 @@ export class Stage {
     this.frame();
   }
 
-  /** @param {URLSearchParams} query a link's query, whose view, tab and zoom are to be shown */
-  restore(query) {
-    this.zoom = query.get("zoom") === "all" ? Infinity : clamp(Number(query.get("zoom")) || 1, 1 / 64, 64);
-    this.lookAt(query.get("view"));
-    this.panes.open(query.get("tab") ?? "");
+  /** @param {import("../link.js").Link} link a link whose view, tab and zoom are to be shown */
+  restore(link) {
+    this.zoom = link.get("zoom") === "all" ? Infinity : clamp(Number(link.get("zoom")) || 1, 1 / 64, 64);
+    this.lookAt(link.get("view"));
+    this.panes.open(link.get("tab") ?? "");
   }
 
-  /** Returns the link keys for the current view, tab and zoom, each with its `&`. */
+  /** Returns the link keys for the current view, tab and zoom. A key that the link does not need is null. */
   viewKeys() {
     const zoom = this.zoom === Infinity ? "all" : Number(this.zoom.toPrecision(4));
     const curve = this.showsManyRuns && this.figure.call("enlarged_curve");
-    const view = (this.view ? `&view=${this.tabs.idOf(this.view)}` : "") + this.panes.linkKey;
-    return view + (curve ? `&curve=${curve}` : "") + (zoom === 1 ? "" : `&zoom=${zoom}`);
+    const view = this.view ? this.tabs.idOf(this.view) : null;
+    return { view, tab: this.panes.linkedTab, curve: curve || null, zoom: zoom === 1 ? null : zoom };
   }
 
   /** True if the picture is the enlarged curve of a slider. */

@@ -1,8 +1,10 @@
 // The reader's changes to a run. The module decides the playhead and the playback that follow each change, in
 // `Figure::react`, and this script carries out its reaction.
 
+import { openSubject } from "./subjects.js";
 import { isStandalone } from "../site/addresses.js";
 import { tr } from "../i18n.js";
+import { Link } from "../link.js";
 
 /** @import { Choice, Issue, PlaybackState, Reaction } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
@@ -33,7 +35,7 @@ export function setParameter(figure, id, value) {
  * @returns {Issue | undefined} the problem with the value, if there is one
  */
 export function adjustParameter(figure, id, value, gesture) {
-  const { entry, guide, notes, replay } = figure;
+  const { guide, notes, replay } = figure;
   const continues = gestures.get(figure) === gesture;
   gestures.set(figure, gesture);
   // A cure may set a choice and then a number.
@@ -41,13 +43,11 @@ export function adjustParameter(figure, id, value, gesture) {
   replay.skip();
   const before = { link: figure.plain, moment: figure.moment, gesture };
   notes?.tasks?.recordSetting(id);
-  // A task is about the times of its own run, and so is the prose around a bare figure.
-  const keepsTimes = notes?.tasks?.isActive || figure.cycle?.isBare;
-  const keepsExample = keepsTimes || guide.isScripted || guide.isFramed || figure.cycle;
-  const isSubject = id === entry.subject && !keepsExample && notes?.openSubject(value);
+  const isSubject = openSubject(figure, new Link("").with({ [id]: value }).query);
   let issue;
-  if (keepsTimes) issue = setParameter(figure, id, value);
-  else if (isSubject) replayExample(figure);
+  if (isSubject) replayExample(figure);
+  // A task is about the times of its own run.
+  else if (notes?.tasks?.isActive) issue = setParameter(figure, id, value);
   else {
     const reaction = figure.call("react_to_control", id, value, playbackState(figure, continues));
     issue = showReaction(figure, reaction);
@@ -66,20 +66,21 @@ export function adjustParameter(figure, id, value, gesture) {
  * @param {Figure} figure
  */
 function replayExample({ replay, stage, still, playback }) {
-  if (!replay.isAllowed || stage.isTimeless) return;
-  playback.seek(playback.linkedMoment ?? playback.moment);
+  if (!replay.isAllowed || stage.isTimeless || playback.linkedMoment == null) return;
+  playback.seek(playback.linkedMoment);
   if (still) replay.offer();
   else replay.playToResult();
 }
 
 /**
- * Changes settings for a phrase in an author's prose, as if they were keys of the link.
+ * Changes settings for a phrase in an author's prose, as the figure's controls would.
  * @param {Figure} figure
  * @param {string} query
  * @returns {Issue | undefined} the problem with a value, if there is one
  */
 export function setPhrase(figure, query) {
   figure.replay.skipAutomatic();
+  if (openSubject(figure, query)) return figure.call("issues")?.[0];
   return showReaction(figure, figure.call("react_to_phrase", query, playbackState(figure)));
 }
 

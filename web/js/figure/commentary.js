@@ -25,8 +25,8 @@ export class Commentary {
   }
 
   /** @param {Figure} figure a figure that has opened a link, whose key `caption` may name the subject */
-  restore({ playing, playback, query }) {
-    const linked = playback.linkedMoment == null ? null : query.get("caption");
+  restore({ playing, playback, opened }) {
+    const linked = playback.linkedMoment == null ? null : opened.get("caption");
     this.setSubject(playing || linked === "moment" ? "moment" : "run");
     if (!playing && linked === "view") this.setSubject("view");
   }

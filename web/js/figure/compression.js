@@ -1,18 +1,18 @@
 // Compresses long settings, stories, scenarios and histories for the fragment of an address.
 
 import { PAIR_MAX } from "./shell.js";
+import { keyIn, Link } from "../link.js";
 
 /**
  * Compresses the long settings of a link or an address into its fragment.
- * @param {string} link
+ * @param {string | Link} text
  * @returns {Promise<string>}
  */
-export async function packed(link) {
-  const [first, ...pairs] = link.split("&");
-  const long = pairs.filter((pair) => pair.length > PAIR_MAX);
-  if (!long.length) return link;
-  const short = pairs.filter((pair) => pair.length <= PAIR_MAX);
-  return `${[first, ...short, "z"].join("&")}#z=${await compressed(long.join("&"), "deflate", "&")}`;
+export async function packed(text) {
+  const link = new Link(text);
+  const long = link.pairs.filter((pair) => pair.length > PAIR_MAX);
+  if (!long.length) return String(link);
+  return `${link.without(...long.map(keyIn)).with({ z: true })}#z=${await compressed(long.join("&"), "deflate", "&")}`;
 }
 
 /**

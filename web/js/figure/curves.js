@@ -4,7 +4,7 @@ import { Sampler } from "../workers/sampler.js";
 import { asset } from "../site/addresses.js";
 import { Chart } from "./chart.js";
 import { lateStyles } from "./late-styles.js";
-import { withoutPanes } from "./shell.js";
+import { Link } from "../link.js";
 
 /** @import { SampledRun } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
@@ -150,8 +150,9 @@ export class Curves {
   async #supplyPrecomputed() {
     const figure = this.#figure;
     await figure.texts?.catch(() => null);
-    const opening = withoutPanes(figure.examples[0]?.steps[0].link ?? "");
-    if (![figure.plain, this.#firstSettings].map(withoutPanes).includes(opening) || this.#supplied === figure.player) return;
+    const start = new Link(figure.examples[0]?.steps[0].link ?? "").without("panes");
+    const isStart = (/** @type {string} */ link) => start.equals(new Link(link).without("panes"));
+    if (![figure.plain, this.#firstSettings].some(isStart) || this.#supplied === figure.player) return;
     // If the download fails, the workers compute the same runs.
     this.#precomputed ??= fetch(asset(`${figure.entry.id}/curves.json`))
       .then((response) => (response.ok ? response.json() : []))

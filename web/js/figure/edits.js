@@ -2,6 +2,7 @@
 
 import { button, h, show, text } from "./shell.js";
 import { tr } from "../i18n.js";
+import { Link } from "../link.js";
 
 /** @import { SecondRun } from "./figure.js" */
 
@@ -79,7 +80,7 @@ export class Edits {
     figure.replay.skip();
     const { link, second, gesture, isSubject, moment = figure.moment } = edit;
     this.after = link;
-    if (isSubject) figure.open(`${link}${link.includes("?") ? "" : "?v=1"}&t=${moment / 1e6}${figure.stage.viewKeys()}`);
+    if (isSubject) figure.open(new Link(link).with({ t: moment / 1e6, ...figure.stage.viewKeys() }), true);
     else if (figure.load(link, second)) {
       figure.call("check_scenario");
       figure.stage.frame();

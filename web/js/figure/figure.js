@@ -1,7 +1,7 @@
 // One live figure: a run in the wasm module, and the parts of the page that show and drive it.
 // Nothing is shared between two figures on one page but the module itself.
 
-import { AddressBar, search } from "./address.js";
+import { AddressBar } from "./address.js";
 import { Stage } from "./canvas.js";
 import { perform, setParameter } from "./changes.js";
 import { Controls } from "./controls.js";
@@ -14,6 +14,7 @@ import { Loop } from "./loop.js";
 import { forgetLoop } from "./loop-switch.js";
 import { Narrator } from "./narrator.js";
 import { Notice } from "./notice.js";
+import { Opening } from "./opening.js";
 import { openPlayback } from "./opening-playback.js";
 import { arrangeForPage } from "./page-layout.js";
 import { Panel } from "./panel.js";
@@ -28,11 +29,11 @@ import { failureAlert, momentText, stepName } from "./wording.js";
 import { Transport } from "./transport.js";
 import { Voice } from "./voice.js";
 import { selectLanguage, tr } from "../i18n.js";
+import { Link } from "../link.js";
 
 let figures = 0;
 
 /** @import { Answer, Args, Example, Methods, Player, Schema, Texts } from "../../types/page.d.ts" */
-/** @import { Language } from "../language/language.js" */
 
 /** @typedef {{ link: string, overrides: string }} SecondRun a pair's second run, and the settings that it keeps after a change */
 
@@ -62,14 +63,12 @@ export class Figure extends EventTarget {
   narrator = new Narrator(this);
   loop = new Loop(this);
   notice = new Notice();
+  opening = new Opening();
   results = new Results(this);
   highlights = new Highlights(this);
   /** @type {Player | null} */
   #player = null;
-  /** The link that was last opened. */
-  #opened = "";
   #plain = "";
-  #openedPlain = "";
   #touched = false;
   /** @type {{ question: string, close: () => void } | null} `question` is empty if links do not record the answer */
   #asked = null;
@@ -81,15 +80,11 @@ export class Figure extends EventTarget {
   #shortcutsEnabled = true;
 
   /**
-   * Opens `link` in `root` with the `Player` of its `module`; with `page`, address bar and keyboard are the figure's as well.
-   * What happens to it is told to `host`; the theme is chosen on `themed`, or else for the page. The first caption may be
-   * known before the others: `caption`. With `deferTexts`, the texts load when the reader first uses the figure.
-   * With a `language`, `Player` must be in that language too.
    * @param {HTMLElement} root
    * @param {string} link
-   * @param {{ Player: new (link: string, second?: SecondRun) => Player, second?: SecondRun, module?: string, base: URL, page?: boolean, host?: HTMLElement, themed?: HTMLElement, caption?: string, deferTexts?: boolean, hasChart?: boolean, allowsReplay?: () => boolean, language?: Language, cycle?: import("./cycle.js").CycleOptions }} options
+   * @param {import("../../types/page.d.ts").FigureOptions} options
    */
-  constructor(root, link, { Player, module = link.split("?")[0], base, page = false, host = root, themed, ...options }) {
+  constructor(root, link, { Player, module = new Link(link).diagram, base, page = false, host = root, themed, ...options }) {
     const { caption = "", deferTexts = false, hasChart = true, language, cycle, second } = options;
     selectLanguage(language);
     super();
@@ -103,6 +98,7 @@ export class Figure extends EventTarget {
     this.host = host;
     this.themed = themed;
     this.caption = caption;
+    this.keepsTimes = Boolean(options.keepsTimes);
     this.cycle = cycle && new Cycle(this, cycle);
     this.replay = new Replay(this, options.allowsReplay);
     this.uid = `f${++figures}`;
@@ -144,7 +140,7 @@ export class Figure extends EventTarget {
 
   /** True if the reader has changed the run since its link was opened. */
   get isChanged() {
-    return this.#plain !== this.#openedPlain;
+    return this.#plain !== this.opening.plain;
   }
 
   /** The run in the module, or null after the figure has failed or was closed. */
@@ -152,14 +148,14 @@ export class Figure extends EventTarget {
     return this.#player;
   }
 
-  /** The link to the current run, without a moment. */
+  /** The full link to the current run, which names no example and no moment. It identifies the run. */
   get plain() {
     return this.#plain;
   }
 
-  /** The query of the link that was last opened. */
-  get query() {
-    return new URLSearchParams(this.#opened.split("?")[1]);
+  /** The link that was last opened, as the module has resolved it. */
+  get opened() {
+    return this.opening.link;
   }
 
   /** @returns {SecondRun | undefined} */
@@ -266,6 +262,7 @@ export class Figure extends EventTarget {
     let player;
     try {
       player = new this.Player(link, second);
+      if (this.keepsTimes) player.keep_times();
       this.entry ??= player.schema();
     } catch (error) {
       this.fail(error, link);
@@ -277,9 +274,12 @@ export class Figure extends EventTarget {
     return true;
   }
 
-  /** @param {string} link a link to this diagram, which is shown with its moment and its view */
-  open(link) {
-    if (this.load(link)) this.#start(link);
+  /**
+   * @param {string | Link} link a link to this diagram, which is shown with its moment and its view
+   * @param {boolean} [isChange] true if the link is the reader's change of the run
+   */
+  open(link, isChange) {
+    if (this.load(String(link))) this.#start(link, isChange);
   }
 
   /** Ends it for good. */
@@ -309,16 +309,15 @@ export class Figure extends EventTarget {
   }
 
   /** Begins with a run that was just loaded. */
-  #start(link) {
-    this.#opened = link;
-    const { query } = this;
-    this.stage.restore(query);
+  #start(link, isChange = false) {
+    if (this.#player) this.opening.record(this.#player, new Link(link), isChange);
+    const { opened } = this;
+    this.stage.restore(opened);
     this.narrator.release();
-    openPlayback(this, query);
+    openPlayback(this);
     this.known();
-    this.#openedPlain = this.#plain;
     this.asked?.close();
-    if (query.has("why")) this.later("why", query.get("why"));
+    if (opened.has("why")) this.later("why", opened.get("why"));
     this.voice.hush();
     this.controls.setOrigin(this.playback.linkedMoment);
     this.notes?.showDeeds(this.call("interventions"));
@@ -336,7 +335,7 @@ export class Figure extends EventTarget {
     this.#plain = this.call("link", false);
     const other = this.plain !== before;
     if (other) this.replay.cancel();
-    if (other && before) this.emit("change", { link: this.plain });
+    if (other && before) this.emit("change", { link: this.call("short_link", false) });
     if (other) requestPrecomputed(this);
     return other;
   }
@@ -361,7 +360,7 @@ export class Figure extends EventTarget {
     return /** @type {any} */ (null);
   }
 
-  fail(error, link = this.addressBar?.link ?? this.#opened) {
+  fail(error, link = this.addressBar?.link ?? this.opened) {
     console.error(error);
     this.#player = null;
     this.playback.pause();
@@ -386,15 +385,16 @@ export class Figure extends EventTarget {
     this.voice.say(words);
   }
 
-  /** The link to this run; with the moment, also to the question that is answered. */
+  /** The link to this run that people keep. With the moment, it also names the question that is answered. */
   link(moment) {
-    const link = this.replay.linkToResult(this.call("link", moment));
-    return link && moment && this.asked?.question ? `${link}&why=${this.asked.question}` : link;
+    const link = this.replay.linkToResult(this.call("short_link", moment));
+    return link && moment && this.asked?.question ? String(new Link(link).with({ why: this.asked.question })) : link;
   }
 
   /** The absolute address of a link, in the figure's language if the site has pages in it. */
   address(link, base = this.base) {
-    return new URL(`${this.language?.folder ?? ""}${link.split("?")[0]}/${search(link)}`, base).href;
+    const { diagram, search, fragment } = new Link(link);
+    return new URL(`${this.language?.folder ?? ""}${diagram}/${search}${fragment}`, base).href;
   }
 
   /** A moment in words, as this figure counts. */
@@ -489,9 +489,9 @@ export class Figure extends EventTarget {
     return deeds;
   }
 
-  /** @param {string} link a link that the reader follows @param {boolean} [scroll] false to leave the page where it is */
+  /** @param {string | Link} link a link that the reader follows @param {boolean} [scroll] false to leave the page where it is */
   openLink(link, scroll = true) {
-    this.addressBar?.push(link);
+    this.addressBar?.push(String(link));
     this.markTouched();
     this.open(link);
     if (scroll) this.root.scrollIntoView({ block: "start", behavior: this.still ? "auto" : "smooth" });

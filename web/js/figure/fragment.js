@@ -2,6 +2,8 @@
 // both compressed: `#lanes`, `#story=eJyr…&step=2`, `#z=eJwr…` or `#sweep?seeds=40&z=eJwr…`.
 // crates/base/params/src/link/compression.rs reads the settings.
 
+import { Link } from "../link.js";
+
 // Chat programs append text to a link, and some encode its `=` and `&`.
 const DATA = /(?:^#|&)z(?:=|%3D)([\w-]*)[^&]*/i;
 const STORY = /(?:^#|&)story(?:=|%3D)([\w-]*)(?:(?:&|&amp;|%26)step(?:=|%3D)(\d+))?[^&]*/i;
@@ -35,25 +37,19 @@ export const panelIn = (hash) => hash.replace(DATA, "").replace(STORY, "").slice
 
 /**
  * Moves a fragment's compressed settings into the query, because links have no fragment inside the page.
- * @param {string} link
+ * @param {string | Link} link
  * @param {string} hash
  */
 export function withData(link, hash) {
   const data = dataIn(hash);
-  return data ? `${link}${link.includes("?") ? "&" : "?"}z=${data}` : link;
+  return String(data ? new Link(link).with({ z: data }) : link);
 }
 
 /** A longer `key=value` pair moves from the query to the fragment, because servers limit the length of a query. */
 export const PAIR_MAX = 300;
 
 /**
- * Returns a link without its choice of panes, which changes no run.
- * @param {string} link a link as a figure writes it
- */
-export const withoutPanes = (link) => link.replace(/&panes=[^&]*/, "").replace(/\?v=1$/, "");
-
-/**
  * Returns the link under which the site lists a run's precomputed results. Neither panes nor names change them.
  * @param {string} link a link as a figure writes it
  */
-export const resultsKey = (link) => withoutPanes(link.replace(/&names=[^&]*(?:&$)?/, ""));
+export const resultsKey = (link) => String(new Link(link).without("names", "panes"));

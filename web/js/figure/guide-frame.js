@@ -4,9 +4,9 @@
 import { crossfade } from "./crossfade.js";
 import { OPENING } from "./guide.js";
 import { button, h, show } from "./shell.js";
-import { panesOf, withPanes } from "./step-panes.js";
 import { StepRow } from "./step-row.js";
 import { tr } from "../i18n.js";
+import { Link } from "../link.js";
 
 /** The longest time for which a step plays, in milliseconds. */
 const STEP_DURATION = 6000;
@@ -79,8 +79,9 @@ export class GuideFrame {
    * @param {number} index
    */
   addedPane(index) {
-    const [earlier, own] = [index - 1, index].map((at) => panesOf(this.#guide.example?.steps[at]?.link ?? "").split(","));
-    return own.find((id) => id && !earlier.includes(id));
+    const links = [index - 1, index].map((at) => new Link(this.#guide.example?.steps[at]?.link ?? ""));
+    const [earlier, own] = links.map((link) => link.get("panes")?.split(",") ?? []);
+    return own.find((id) => !earlier.includes(id));
   }
 
   /** @param {number} index the step to show and to play */
@@ -89,7 +90,7 @@ export class GuideFrame {
     const step = this.#guide.example?.steps[index];
     if (!step) return;
     const view = figure.stage.tabs.indexOf(step.view) ?? 0;
-    if (panesOf(step.link) !== panesOf(figure.plain) || view !== figure.stage.view) crossfade(figure);
+    if (new Link(step.link).get("panes") !== new Link(figure.plain).get("panes") || view !== figure.stage.view) crossfade(figure);
     this.#guide.active = false;
     this.#steps.showMoment(step.link, step.at);
     figure.stage.look(view);
@@ -155,7 +156,7 @@ export class GuideFrame {
     const [wasOpen, { el, starter, example }] = [Boolean(this.#arranged), this.#guide];
     this.#arranged = step;
     root.classList.toggle("explaining", Boolean(step));
-    root.classList.toggle("paned", Boolean(step && example?.steps.some(({ link }) => panesOf(link))));
+    root.classList.toggle("paned", Boolean(step && example?.steps.some(({ link }) => new Link(link).has("panes"))));
     if (step || !notes?.tasks?.isActive) controls.arrange(step && this.#controlsOf(step));
     if (!step) {
       for (const part of [this.#row.el, this.#result]) part.remove();
@@ -185,7 +186,7 @@ export class GuideFrame {
     if (this.#start?.step === step) return this.#start.time;
     const { example, index } = this.#guide;
     const before = index > OPENING + 1 ? example?.steps[index - 1] : undefined;
-    const continues = before && withPanes(before.link, "") === withPanes(step.link, "");
+    const continues = before && new Link(before.link).without("panes").equals(new Link(step.link).without("panes"));
     const starts = [continues ? before.at : Infinity, this.#figure.call("episode_start") ?? 0];
     const time = Math.min(step.from ?? starts.find((start) => start < step.at) ?? 0, step.at);
     this.#start = { step, time };

@@ -4,8 +4,8 @@
 import { FORMULAS, withFormulas } from "./formulas.js";
 import { OPENING } from "./guide.js";
 import { button, content, h, linkedStep, onFirstClick, show, storyKeys } from "./shell.js";
-import { panesOf } from "./step-panes.js";
 import { tr } from "../i18n.js";
+import { Link } from "../link.js";
 
 /** The longest time that playback takes from one step to the next, in milliseconds. */
 const STEP_DURATION = 3500;
@@ -47,14 +47,14 @@ export class GuideSteps {
 
   /** The panes of the open example's opening, in link syntax. */
   get ownPanes() {
-    return panesOf(this.guide.example?.steps[OPENING].link ?? "");
+    return new Link(this.guide.example?.steps[OPENING].link ?? "").get("panes") ?? "";
   }
 
   /** Gives the picture the example's own panes in place of a step's, because the reader leaves the guide. */
   restorePanes() {
     const { figure, ownPanes } = this;
     figure.stage.panes.open("");
-    if (panesOf(figure.plain) === ownPanes) return;
+    if ((new Link(figure.plain).get("panes") ?? "") === ownPanes) return;
     figure.call("set_panes", ownPanes);
     figure.known();
     figure.stage.frame();
@@ -75,18 +75,18 @@ export class GuideSteps {
    */
   recognize() {
     const { figure, guide } = this;
-    const { query, notes, examples } = figure;
+    const { opened, notes, examples } = figure;
     guide.active = guide.isFramed = false;
     guide.predictions = [];
     notes?.tasks?.leave();
-    const isTask = notes?.tasks?.resume(query.get("task"));
-    const place = guide.frame && linkedStep(examples, query.get("guide"));
+    const isTask = notes?.tasks?.resume(opened.get("task"));
+    const place = guide.frame && linkedStep(examples, opened.get("guide"));
     guide.commentary.restore(figure);
     if (isTask) guide.render();
     else if (place) this.#resumeStep(place);
     else this.#recognizeExample();
     // The link's tab takes precedence over that of a highlight.
-    if (query.has("tab")) figure.stage.panes.reveal([]);
+    if (opened.has("tab")) figure.stage.panes.reveal([]);
   }
 
   /** @param {{ example: Example, index: number }} place a step of a page's guide, whose run the reader may have changed */
@@ -94,11 +94,11 @@ export class GuideSteps {
     const { figure, guide } = this;
     const { link, at } = example.steps[index];
     Object.assign(guide, { example, index, isFramed: true });
-    if (link === figure.plain && figure.playback.isDefaultMoment) this.goTo(index);
+    if (link === figure.plain && (figure.playback.isDefaultMoment || figure.opening.inheritsMoment)) this.goTo(index);
     const origin = new figure.Player(link);
     figure.controls.setOrigin(at, origin);
     origin.free();
-    const tab = figure.query.get("tab") ?? guide.frame?.addedPane(index);
+    const tab = figure.opened.get("tab") ?? guide.frame?.addedPane(index);
     if (tab) figure.stage.panes.open(tab);
     guide.frame?.follow();
     this.changed = this.#changedControls();
@@ -107,17 +107,23 @@ export class GuideSteps {
 
   /** Shows the opening or the step that has the figure's run and moment. */
   #recognizeExample() {
-    const { examples, lesson, plain, playback, touched, stage, query } = this.figure;
+    const { examples, lesson, plain, playback, touched, stage, opened, opening } = this.figure;
     const moment = playback.linkedMoment;
     /** @param {Step} step */
     const isAt = ({ link, at }) => link === plain && at === moment;
     /** A page's guide has no tabs, so a link to one of its steps also has the step's view. @param {Step} step */
     const isStep = (step) => isAt(step) && (!this.guide.frame || (stage.tabs.indexOf(step.view) ?? 0) === stage.view);
-    // A link that names its caption was made outside the guide.
-    const guided = query.has("caption") ? [] : examples;
+    // A link that names its caption was made outside the guide, and one without its own moment means an opening.
+    const guided = opened.has("caption") || opening.inheritsMoment ? [] : examples;
+    const run = new Link(plain).without("panes");
+    /** Other panes change no run. @param {Example} example */
+    const isOpening = ({ steps: [{ link, at }] }) => at === moment && run.equals(new Link(link).without("panes"));
     // One example's opening may also be a step of another example's guide.
-    const exact = examples.find(({ steps }) => isAt(steps[OPENING])) ?? guided.find(({ steps }) => steps.some(isStep));
-    this.guide.example = exact ?? examples.find(({ steps }) => steps[OPENING].link === plain) ?? null;
+    const exact =
+      examples.find(({ steps }) => isAt(steps[OPENING])) ?? guided.find(({ steps }) => steps.some(isStep)) ?? examples.find(isOpening);
+    const own = exact ?? examples.find(({ steps }) => steps[OPENING].link === plain);
+    // A reader who changes an example's settings keeps its guide, and so does a link that changes them.
+    this.guide.example = own ?? examples.find(({ id }) => id === this.figure.call("example")) ?? null;
     // A step may differ from the opening only in its view.
     this.guide.index = exact && guided.length ? Math.max(exact.steps.findIndex(isStep), OPENING) : OPENING;
     this.guide.isFramed = this.#isFramed(this.guide.index);
@@ -128,7 +134,7 @@ export class GuideSteps {
       this.showMoment(plain, lesson.openings[plain]);
       playback.startPreview();
     }
-    if (this.guide.example && !exact && playback.isDefaultMoment) this.goTo(OPENING, true);
+    if (own && !exact && playback.isDefaultMoment) this.goTo(OPENING, true);
     else this.guide.render();
   }
 

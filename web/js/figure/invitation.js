@@ -3,6 +3,7 @@
 import { choicesFor } from "./choices.js";
 import { attribute, button, show, text } from "./shell.js";
 import { byPointer } from "../i18n.js";
+import { Link } from "../link.js";
 
 /** @import { Hit, Invitation } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
@@ -95,8 +96,8 @@ export class InvitationButton {
 function intervene(figure, interventions) {
   const { plain, moment } = figure;
   const times = interventions.split(",").map((item) => Math.round(1e6 * Number(item.split("@")[1])));
-  const all = [plain.match(/[?&]ev=([^&]+)/)?.[1], interventions].filter(Boolean);
-  figure.act({ kind: "set", code: `ev=${all.join(",")}` });
+  const all = [new Link(plain).get("ev"), interventions].filter(Boolean);
+  figure.act({ kind: "set", code: new Link("").with({ ev: all.join(",") }).query });
   figure.pause();
   figure.seek(Math.min(...times));
   figure.narrator.playTo(() => Math.max(moment, figure.call("consequence", Math.max(...times))));

@@ -13,6 +13,7 @@ import { attribute, button, h, list, show } from "./shell.js";
 import { Tasks } from "./tasks.js";
 import { ValueColors } from "./value-colors.js";
 import { tr } from "../i18n.js";
+import { Link } from "../link.js";
 
 /** @import { Example, FeedLine, Intervened, TextAlternative, Texts } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
@@ -122,35 +123,15 @@ export class Notes {
    * @param {number} [index] the number of the step to show, or 0 for the opening moment
    */
   openExample(id, index = 0) {
-    const { examples, guide } = this.figure;
+    const { entry, examples, guide } = this.figure;
     const example = examples.find((it) => it.id === id);
     if (!example) return;
     const { link, at, view } = example.steps[index];
-    this.figure.openLink(`${link}${link.includes("?") ? "" : "?v=1"}&t=${at / 1e6}${view ? `&view=${view}` : ""}`);
+    this.figure.openLink(index ? new Link(link).with({ t: at / 1e6, view: view || null }) : new Link(entry.id).with({ example: id }));
     if (!index) return;
     // A step can share its link and its moment with an opening or with another example's step.
     guide.example = example;
     guide.steps?.goTo(index);
-  }
-
-  /**
-   * Opens the first example of a subject. Returns false if the subject has no example.
-   * @param {string} value the entry of the diagram's subject menu
-   */
-  openSubject(value) {
-    const { figure } = this;
-    // These settings ask for the same scenario with every subject, and an example would replace it.
-    if (["same", "voters"].some((key) => figure.call("value", key) === "on")) return false;
-    const { subject = "", specs } = figure.entry;
-    const usual = specs.find(({ id }) => id === subject)?.default;
-    const openings = figure.examples.map(({ steps }) => steps[0]);
-    const step = openings.find(({ link }) => (new URLSearchParams(link.split("?")[1]).get(subject) ?? usual) === value);
-    if (!step) return false;
-    const view = figure.stage.showsManyRuns ? figure.stage.viewKeys() : figure.stage.panes.linkKey;
-    // A change of a control adds no entry to the browser's history.
-    figure.markTouched();
-    figure.open(`${step.link}${step.link.includes("?") ? "" : "?v=1"}&t=${step.at / 1e6}${view}`);
-    return true;
   }
 
   makeExamples() {
@@ -195,8 +176,9 @@ export class Notes {
   showDeeds(deeds) {
     this.edits.show();
     show(this.mine, deeds.length > 0);
-    const link = this.figure.call("link", false) ?? "";
-    const runs = { a: link.replace(/&(ev|scenario)=[^&]*/g, ""), b: link };
+    const link = new Link(this.figure.link(false) ?? "");
+    // Only an empty `ev` removes the interventions of an example.
+    const runs = { a: String(link.with({ ev: link.has("example") ? "" : null, scenario: null })), b: String(link) };
     this.beside.href = new URL(`compare/?${new URLSearchParams(runs)}`, this.figure.base).href;
     const numbered = deeds.map(({ at, label }, index) => ({ at, label, index }));
     list(this.deeds, numbered, {

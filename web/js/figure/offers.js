@@ -3,6 +3,7 @@
 import { followPanel } from "./panel-address.js";
 import { button } from "./shell.js";
 import { tr } from "../i18n.js";
+import { Link } from "../link.js";
 
 /** Offers the panels that stand below a figure. */
 export function offerPanels(figure) {
@@ -20,7 +21,7 @@ function offers(figure, label, name) {
   figure.notes.tools.append(open);
   // A link may lead to a panel, and say what it is to do.
   followPanel((named) => {
-    if (named.split("?")[0] !== name) return;
+    if (new Link(named).diagram !== name) return;
     open.closest("details").open = true;
     open.panel?.followAddress();
     // The button would close an open panel.

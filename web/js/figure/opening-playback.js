@@ -4,18 +4,18 @@ import { addLoop } from "./loop-switch.js";
 
 /**
  * @param {import("./figure.js").Figure} figure a figure that has just loaded a link
- * @param {URLSearchParams} query the link's query
  */
-export function openPlayback(figure, query) {
+export function openPlayback(figure) {
+  const { opened } = figure;
   const hasCycle = Boolean(figure.cycle);
   // A sequence rests on its complete picture, unless the link asks for playback.
-  const previews = figure.stage.showsSequence && !(query.has("play") && figure.call("plays"));
+  const previews = figure.stage.showsSequence && !(opened.has("play") && figure.call("plays"));
   figure.playback.open({
     autoplay: figure.call("plays") && !previews,
     previews,
     reducedMotion: figure.still || figure.stage.isTimeless,
-    linkedTime: !hasCycle && figure.call("has_moment") ? Math.round(Number(query.get("t")) * 1e6) : null,
-    explicit: hasCycle || previews || query.has("play") || query.has("why"),
+    linkedTime: !hasCycle && figure.call("has_moment") ? Math.round(Number(opened.get("t")) * 1e6) : null,
+    explicit: hasCycle || previews || opened.has("play") || opened.has("why"),
   });
   if (figure.playing && !figure.touched) figure.voice.mute();
   if (hasCycle) figure.playback.awaitCycle("opening");

@@ -1,6 +1,7 @@
 // Records the open panel in the page's address, so that a link leads to it.
 
 import { currentAddress, currentPanel, fragment, replaceAddress } from "./shell.js";
+import { Link } from "../link.js";
 
 /**
  * Names a panel in the page's address, or none for "".
@@ -19,6 +20,6 @@ export function followPanel(open) {
 
 /** Has the address name what was opened last, so that a link leads to it; or no longer. */
 export function mark(name, open) {
-  const named = currentPanel().split("?")[0] === name;
+  const named = new Link(currentPanel()).diagram === name;
   if (named !== open) setPanel(open ? name : "");
 }

@@ -36,14 +36,14 @@ export class Panes {
     figure.addEventListener("report", () => this.#update());
   }
 
-  /** The key `tab` with its `&`, or "" if a link opens the same tab without it. */
-  get linkKey() {
+  /** The value of the key `tab`, or null if a link opens the same tab without it. */
+  get linkedTab() {
     const figure = this.#figure;
     const tabs = (figure.stage.view <= 0 && figure.call("pane_tabs")) || [];
     const open = tabs.find((tab) => tab.is_open);
     // A guide's step may open on any tab.
-    if (!open || (open === tabs[0] && !figure.guide.isFramed)) return "";
-    return `&tab=${open.panes.includes(this.#open) ? this.#open : open.panes[0]}`;
+    if (!open || (open === tabs[0] && !figure.guide.isFramed)) return null;
+    return open.panes.includes(this.#open) ? this.#open : open.panes[0];
   }
 
   get #isStacked() {

@@ -1,6 +1,7 @@
 // Makes the controls that a picture draws act like their copies in the side panel, on a diagram's own page.
 
 import { choicesFor } from "./choices.js";
+import { Link } from "../link.js";
 
 /** @import { Choice } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
@@ -21,7 +22,7 @@ export class PictureControls {
    * @param {Choice["action"] | undefined} action
    */
   #settingOf(action) {
-    const pairs = action?.kind === "set" ? [...new URLSearchParams(action.code)] : [];
+    const pairs = action?.kind === "set" ? Link.of("", action.code).entries : [];
     if (pairs.length !== 1 || !this.ids.includes(pairs[0][0])) return null;
     const [[id, value]] = pairs;
     const row = this.#figure.controls.rows.find(({ spec }) => spec.id === id);

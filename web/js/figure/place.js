@@ -5,18 +5,17 @@
 /** @import { Figure } from "./figure.js" */
 
 /**
- * Returns the link keys of the reader's place, each with its `&`.
+ * Returns the link keys of the reader's place. A key that the link does not need is null.
  * @param {Figure} figure
+ * @returns {Record<string, string | null>}
  */
 export function placeKeys(figure) {
-  const { guide, notes, page, query } = figure;
-  if (!page || guide.story) return "";
+  const { guide, notes, page, opened } = figure;
+  if (!page || guide.story) return {};
   const step = guide.isFramed ? `${guide.example?.id}.${guide.index}` : "";
   // The link's own place applies until the texts with the tasks and the steps have arrived.
-  const place = notes?.tasks ? { task: notes.tasks.currentId, guide: step } : { task: query.get("task"), guide: query.get("guide") };
-  return Object.entries({ ...place, caption: captionKey(figure) })
-    .map(([key, value]) => (value ? `&${key}=${encodeURIComponent(value)}` : ""))
-    .join("");
+  const place = notes?.tasks ? { task: notes.tasks.currentId, guide: step } : { task: opened.get("task"), guide: opened.get("guide") };
+  return { task: place.task || null, guide: place.guide || null, caption: captionKey(figure) || null };
 }
 
 /**

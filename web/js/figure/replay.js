@@ -1,6 +1,8 @@
 // The replay of a changed run, which shows the cause of its new result. The module decides whether a change replays
 // (`Figure::react`) and from which time (`Figure::replay_start`). This script keeps the replay's state.
 
+import { Link } from "../link.js";
+
 /** @import { Figure } from "./figure.js" */
 
 /** The longest playing time of a choice's replay, in milliseconds. With the computation, it stays below eight seconds. */
@@ -66,7 +68,9 @@ export class Replay {
    * @param {string} link
    */
   linkToResult(link) {
-    return link && this.isPassing ? link.replace(/&t=[\d.]+/, `&t=${this.#result / 1e6}`) : link;
+    if (!link || !this.isPassing) return link;
+    const passing = new Link(link);
+    return passing.has("t") ? String(passing.with({ t: this.#result / 1e6 })) : link;
   }
 
   /** Takes the present moment as the result, to which Play replays the run. */

@@ -1,12 +1,12 @@
 // The link key `scenario`, which holds the text of a scenario. Only a module with the compiler can perform that text.
 
-const KEY = /(?:^|[?&]|&amp;)scenario=/i;
+import { Link } from "../link.js";
 
 /**
- * Returns true if a link shows the key. The links that a module writes always do.
+ * Returns true if a link or a query shows the key. The links that a module writes always do.
  * @param {string} link
  */
-export const showsText = (link) => KEY.test(link);
+export const showsText = (link) => [new Link(link), Link.of("", link)].some((it) => it.has("scenario"));
 
 /**
  * Returns the name of the module that has a diagram and the compiler.

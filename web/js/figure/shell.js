@@ -1,7 +1,7 @@
 // All that a live figure needs, one file of the site: the build puts into it what it names. What is
 // loaded beside it or later takes from here what it shares with the figure, so that there is one of each.
 
-export { currentPanel, fragment, packed, permalink, same } from "./address.js";
+export { addressedLink, currentPanel, fragment, packed, permalink } from "./address.js";
 export { setPhrase } from "./changes.js";
 export * from "./dom.js";
 export { Figure } from "./figure.js";

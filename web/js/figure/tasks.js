@@ -1,11 +1,12 @@
 // The tasks of a diagram's page. Only the task that the reader has started can be completed, so
 // following the guide or opening an example completes none.
 
-import { permalink, search } from "./address.js";
+import { permalink } from "./address.js";
 import { button, show, text } from "./dom.js";
 import { TaskBar } from "./task-bar.js";
 import { TaskProgress } from "./task-progress.js";
 import { tr } from "../i18n.js";
+import { Link } from "../link.js";
 
 /** @import { Intervened, Report, Task, Value } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
@@ -110,9 +111,9 @@ export class Tasks {
     const figure = this.#figure;
     figure.guide.close();
     if (task.controls.length) figure.controls.arrange(task.controls);
-    const time = new URLSearchParams(task.start.split("?")[1]).get("t");
-    const from = Math.round(Number(time) * 1e6);
     const first = new figure.Player(this.#firstScene(task));
+    const time = new Link(first.opened()).get("t");
+    const from = Math.round(Number(time) * 1e6);
     const [values, interventions] = [first.values(), first.interventions()];
     figure.controls.setOrigin(time == null ? null : from, first);
     first.free();
@@ -143,8 +144,8 @@ export class Tasks {
     if (!attempt || attempt.isCompleted || !report.tasks.some(([id, done]) => done && id === attempt.task.id)) return;
     attempt.isCompleted = true;
     // The solution in a link may be another reader's.
-    const isLinked = figure.query.has("task") && !figure.isChanged && figure.playback.linkedMoment != null;
-    if (!isLinked) this.#progress.complete(attempt.task.id, search(permalink(figure, true)));
+    const isLinked = figure.opened.has("task") && !figure.isChanged && figure.playback.linkedMoment != null;
+    if (!isLinked) this.#progress.complete(attempt.task.id, new Link(permalink(figure, true)).search);
     const changes = this.#changes(attempt);
     figure.controls.free(() => {
       if (this.#attempt === attempt) this.#bar.showSuccess(attempt.task, changes);
@@ -202,7 +203,7 @@ export class Tasks {
     const { completed } = this.#progress;
     const current = this.#attempt?.task;
     const query = current && this.#progress.solution(current.id);
-    this.#bar.showProgress(completed, current, query ? figure.address(figure.entry.id + search(query)) : "");
+    this.#bar.showProgress(completed, current, query ? figure.address(Link.stored(Link.of(figure.entry.id, query))) : "");
     const [done, all] = [this.#tasks.filter(({ id }) => completed.has(id)).length, this.#tasks.length];
     const label = done
       ? tr(["{done} of {count} task done", "{done} of {count} tasks done"], { done, count: all })

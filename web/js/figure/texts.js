@@ -40,7 +40,7 @@ export async function loadTexts(figure, opening) {
   /** @type {Texts} */
   const texts = await answer.json();
   if (!figure.player) return texts;
-  figure.setLesson({ ...texts, examples: fitted(texts.examples, figure.plain) });
+  figure.setLesson(texts);
   if (opening || figure.working) requestPrecomputed(figure);
   addNotes(figure, script);
   figure.notes?.showLesson(texts);
@@ -48,20 +48,6 @@ export async function loadTexts(figure, opening) {
   if (!figure.guide.isScripted) figure.guide.recognize();
   figure.anew();
   return texts;
-}
-
-/**
- * Openings and released links have a fixed election timeout. They keep their examples' guides.
- * @param {Texts["examples"]} examples
- * @param {string} run the figure's link
- */
-function fitted(examples, run) {
-  const fixed = (/** @type {string} */ link) => link.replace("&et=auto", "");
-  return examples.map((example) =>
-    example.steps.some(({ link }) => link !== run && fixed(link) === run)
-      ? { ...example, steps: example.steps.map((step) => ({ ...step, link: fixed(step.link) })) }
-      : example,
-  );
 }
 
 /**

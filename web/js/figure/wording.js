@@ -25,10 +25,12 @@ export function stepName({ entry, controls }) {
 
 /**
  * Returns the alert that replaces a figure which has stopped.
- * @param {string} reason
+ * @param {string} message
  * @param {() => string} address returns the address that opens the run again
  */
-export function failureAlert(reason, address) {
+export function failureAlert(message, address) {
+  // The module's own messages are whole sentences.
+  const reason = message.replace(/[.。]$/, "");
   const reload = () => h("a", { href: address() }, tr("reload with this link", {}, "link in: You can {link}."));
   const parts = hasWholeSite
     ? tr("This figure stopped: {reason}. You can {link}.", { reason, link: reload() })

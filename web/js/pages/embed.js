@@ -2,13 +2,14 @@
 // height, and obeys four messages from the parent page. It needs only sandbox="allow-scripts".
 
 import "../element/bivalent.js";
+import { Link } from "../link.js";
 
 const THEMES = ["auto", "light", "dark"];
 
 /** The keys that select parts of the figure, as the element's attributes do. */
 const PARTS = ["verdicts", "params", "transport", "actions"];
 
-const asked = new URLSearchParams(location.search);
+const asked = new Link(location.search);
 
 // `view` is also a key of links. On its own, it only chooses the view in which the whole figure opens.
 const selectsView = [...PARTS, "against", "bare"].some((key) => asked.has(key));
@@ -26,6 +27,7 @@ const options = [
   "no-chart",
   "observer",
   "opening",
+  "perform",
   "ranges",
   "repeat",
   "reveal",
@@ -34,12 +36,10 @@ const options = [
   ...(selectsView ? ["view"] : []),
 ];
 
-/** @param {string} pair */
-const belongsToLink = (pair) => pair && !["embed", "theme", ...options].includes(pair.split("=")[0]);
-const query = location.search.slice(1).split("&").filter(belongsToLink).join("&");
+const link = Link.of(document.body.dataset.page ?? "", asked.query).without("embed", "theme", ...options);
 
 const figure = document.createElement("bivalent-figure");
-const openRun = () => figure.setAttribute("src", document.body.dataset.page + (query && `?${query}`) + location.hash);
+const openRun = () => figure.setAttribute("src", `${link}${location.hash}`);
 openRun();
 addEventListener("hashchange", openRun);
 const { language } = document.documentElement.dataset;

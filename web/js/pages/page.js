@@ -1,6 +1,7 @@
 // A page of the atlas: the gallery, or one figure. What is the same on all pages starts here.
 
 import {
+  addressedLink,
   carriesText,
   Figure,
   h,
@@ -10,19 +11,21 @@ import {
   module,
   pageLanguage,
   replaceAddress,
-  same,
   shortcutOf,
   stored,
   storyIn,
   themeButton,
   trusted,
-  withData,
 } from "../figure/shell.js";
 import { restored } from "./appended.js";
 import { site } from "../site/addresses.js";
 import { tr } from "../i18n.js";
+import { Link } from "../link.js";
 
-const { page, live: id } = document.body.dataset;
+/** The keys that choose no run. */
+const DISPLAY_KEYS = ["v", "t", "play", "view", "panes", "tab", "curve", "zoom", "fp"];
+
+const { page, live: id = "" } = document.body.dataset;
 /** @param {string} id @returns {any} what every page has */
 const part = (id) => document.getElementById(id);
 /** @type {any} */
@@ -37,7 +40,7 @@ if (page) {
   addEventListener("popstate", repairAddress);
 }
 
-if (page && new URLSearchParams(location.search).has("embed")) later("embed").catch(reportError);
+if (page && new Link(location.search).has("embed")) later("embed").catch(reportError);
 else {
   const language = pageLanguage();
   if (language) language.then(() => themeButton(part("theme")));
@@ -66,21 +69,14 @@ async function opened(ownLanguage) {
   // The compiler has messages of its own.
   if (language && name !== id) language = await (await later("language")).loadLanguage(language.choice, name);
   const { Player } = language?.translate(exports) ?? exports;
-  // Without a link of its own, a page opens on its first example.
-  const { first, told } = document.body.dataset;
-  // No list of tracking keys is complete. The figure still reports the unknown keys, which may be typing mistakes.
-  const query = page ? location.search.slice(1) : "";
-  const unknown = query && !exports.has_known_key(id ?? "", query) ? `&${query}` : "";
-  if (unknown) replaceAddress(location.pathname + location.hash);
-  const linked = page && withData(location.search, location.hash);
-  const run = (linked || (first ? `?${first}` : "")) + unknown;
-  const figure = new Figure(live, id + run, {
+  const link = page ? addressedLink(id) : id;
+  const figure = new Figure(live, link, {
     Player,
     module: name,
     language,
     base: site,
     page: Boolean(page),
-    caption: linked ? "" : told,
+    caption: link === id ? document.body.dataset.told : "",
   });
   return { figure, script };
 }
@@ -94,7 +90,7 @@ async function pageModule() {
   const needsCompiler = compiler && (await carriesText([location.search + location.hash]));
   // Without the compiler, as for a reader who is offline, the figure still shows the link's run.
   const exports = needsCompiler && (await module(compiler).catch(() => null));
-  return exports ? [compiler, exports] : [id ?? "", await module(id ?? "")];
+  return exports ? [compiler, exports] : [id, await module(id)];
 }
 
 /** Puts round the figure what its page has besides. */
@@ -103,7 +99,7 @@ function start({ figure, script }) {
   /** @type {any[]} */
   const [visit] = performance.getEntriesByType("navigation");
   const chosen = page && visit?.type === "navigate";
-  if (chosen && !same(figure.entry, new URLSearchParams(location.search), new URLSearchParams())) figure.markTouched();
+  if (chosen && choosesRun(figure)) figure.markTouched();
   controls(figure);
   const story = page ? followStories(figure, script) : undefined;
   if (!page && figure.player) script.showAsFront(figure);
@@ -117,6 +113,16 @@ function start({ figure, script }) {
     await mark(main);
     figure.guide.onWords = (el) => mark(el);
   }, 60);
+}
+
+/**
+ * Returns true if the page's address asks for more than the start. A key that the figure has refused does not count,
+ * because no list of tracking keys is complete.
+ * @param {Figure} figure
+ */
+function choosesRun(figure) {
+  const refused = figure.call("issues")?.map(({ key }) => key) ?? [];
+  return new Link(location.search).without(...DISPLAY_KEYS, ...refused).pairs.length > 0;
 }
 
 /**
@@ -139,12 +145,9 @@ function followStories(figure, script) {
  */
 function cover(figure, story) {
   if (page && storyIn(location.hash)) return keepPoster([figure], { content: null, isExact: false, opened: story });
-  const opening = new URLSearchParams(document.body.dataset.first);
-  const linked = page && location.search ? new URLSearchParams(location.search) : opening;
-  const isOpening =
-    same(figure.entry, linked, opening) && ["t", "view", "tab", "zoom"].every((key) => linked.get(key) === opening.get(key));
+  const isStart = !page || !location.search;
   // The poster of a draft may be only a title.
-  if (isOpening && !("draft" in document.body.dataset)) keepPoster([figure], { content: poster, isExact: true });
+  if (isStart && !("draft" in document.body.dataset)) keepPoster([figure], { content: poster, isExact: true });
 }
 
 /**

@@ -5,6 +5,7 @@ import { button, h, stored } from "../figure/dom.js";
 import { later } from "../site/basics.js";
 import { askToReload } from "../site/release.js";
 import { tr } from "../i18n.js";
+import { Link } from "../link.js";
 
 const STORAGE_KEY = "bivalent-predictions";
 /** The longest time that a run takes to play, in milliseconds. */
@@ -76,7 +77,7 @@ class TourStep {
 
   async run() {
     const { link, view, verdict = "none" } = this.el.dataset;
-    const src = link.replace(/&t=[^&]*/, "");
+    const src = String(new Link(link).without("t"));
     await later("bivalent").catch(askToReload);
     const live = h("bivalent-figure", { src, verdicts: verdict, actions: "none", transport: "play" });
     if (view) live.setAttribute("view", view);

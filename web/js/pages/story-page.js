@@ -5,6 +5,7 @@ import { currentPanel, h, later } from "../figure/shell.js";
 import { matchingTag } from "../language/tags.js";
 import { byline } from "../story/byline.js";
 import { partAttributes } from "../story/story-html.js";
+import { Link } from "../link.js";
 
 /** @import { Story } from "../../types/page.d.ts" */
 /** @import { Figure } from "../figure/figure.js" */
@@ -14,7 +15,7 @@ import { partAttributes } from "../story/story-html.js";
  * @param {Story} story
  */
 export function needsOwnPage({ language }) {
-  if (!language || new URLSearchParams(location.search).has("v") || currentPanel()) return false;
+  if (!language || new Link(location.search).has("v") || currentPanel()) return false;
   return !matchingTag(language, [document.documentElement.lang]);
 }
 
@@ -26,8 +27,8 @@ export function needsOwnPage({ language }) {
 export async function showOwnPage(story, onOpen) {
   const [heading, place] = [h("h1.serif", {}, "\u00a0"), document.getElementById("figure")];
   // The figure opens on the first step's run, which has the story's verdicts.
-  const query = /\?[^#]*/.exec(story.steps[0]?.link ?? "")?.[0] ?? "";
-  const element = h("bivalent-figure", { src: document.body.dataset.page + query + location.hash, compact: "", "data-story-page": "" });
+  const link = Link.of(document.body.dataset.page ?? "", new Link(story.steps[0]?.link ?? "").query);
+  const element = h("bivalent-figure", { src: `${link}${location.hash}`, compact: "", "data-story-page": "" });
   for (const [name, value] of partAttributes(story)) if (value) element.setAttribute(name, value);
   document.documentElement.lang = story.language ?? "";
   // eslint-disable-next-line messages/no-bare-text -- This is a name.

@@ -4,6 +4,7 @@
 import { mark } from "../figure/panel-address.js";
 import { button, h, show, text, trusted } from "../figure/shell.js";
 import { tr } from "../i18n.js";
+import { Link } from "../link.js";
 
 /** Opens the panel `Panel` of a figure below the button that asked for it, or closes it. */
 export function toggle(figure, opener, Panel) {
@@ -45,10 +46,10 @@ export class Below {
 
   /** Opens a link to another run of this diagram in the figure. */
   follow(event) {
-    const [diagram, query] = event.target.closest("[data-link]")?.dataset.link.split("?") ?? [];
-    if (diagram !== this.figure.entry.id || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    const link = new Link(event.target.closest("[data-link]")?.dataset.link ?? "");
+    if (link.diagram !== this.figure.entry.id || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    this.figure.openLink(`${diagram}?${query ?? ""}`);
+    this.figure.openLink(link);
     this.figure.root.scrollIntoView();
     this.figure.status(tr("The run is open."));
   }

@@ -4,6 +4,7 @@ import { button, h, show, text } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
 import { jobModule } from "../workers/job-module.js";
 import { tr } from "../i18n.js";
+import { Link } from "../link.js";
 
 /** @import { Figure } from "../figure/figure.js" */
 /** @import * as Reader from "../../types/reader.d.ts" */
@@ -206,7 +207,7 @@ export class Preview {
   apply() {
     const { figure } = this;
     const [before, second, now] = [figure.plain, figure.secondRun, figure.moment];
-    const issue = figure.call("act", "set", this.keys.map(([key, value]) => `${key}=${encodeURIComponent(value)}`).join("&"));
+    const issue = figure.call("act", "set", new Link("").with(Object.fromEntries(this.keys)).query);
     figure.rerun(now);
     figure.notes?.edits.made(before, false, second);
     this.outcome.className = issue ? "error" : "";

@@ -1,13 +1,14 @@
 // The links and embed code in the Share dialog.
 
 import { paneChoice } from "./share-panes.js";
-import { defaultsToSketch, withKey } from "../element/attributes.js";
+import { defaultsToSketch } from "../element/attributes.js";
 import { packed } from "../figure/compression.js";
 import { button, h, permalink, placeKeys, show, text } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
 import { escaped, pageCode, partAttributes, storyBlock, storyHtml } from "../story/story-html.js";
 import { storyAddress } from "../story/story-link.js";
 import { tr } from "../i18n.js";
+import { Link } from "../link.js";
 
 /** @import { Figure } from "../figure/figure.js" */
 /** @import { Catalogue, Story } from "../../types/page.d.ts" */
@@ -139,7 +140,7 @@ export async function linkSection(figure, closed) {
     const told = story();
     return told
       ? storyAddress(told, figure.address(figure.entry.id, base), storyStep)
-      : sendable(figure.address(permalink(figure, true) + placeKeys(figure), base));
+      : sendable(figure.address(new Link(permalink(figure, true)).with(placeKeys(figure)), base));
   };
   return { el: h("div", {}, h("section", {}, ...parts), more), story, address };
 }
@@ -170,20 +171,21 @@ async function computeRun(figure, closed) {
  * @returns {Promise<Snippets>}
  */
 async function runSnippets(figure, base) {
-  const run = permalink(figure, true);
+  const run = new Link(permalink(figure, true));
   const { isFramed, steps } = figure.guide;
-  // The start opens without the guide, so it has the page's own panes.
-  const start = isFramed && steps ? withKey(permalink(figure, false), "panes", steps.ownPanes || null) : permalink(figure, false);
+  let start = new Link(permalink(figure, false));
+  // The start opens without the guide, so it has the page's own panes. Only an empty value removes those of an example.
+  if (isFramed && steps) start = start.with({ panes: steps.ownPanes || (start.has("example") ? "" : null) });
   const problem = figure.call("fits_in_link") ? "" : tooLarge();
   // An embed without a story cannot carry an author's translation.
   const tag = figure.language?.folder.slice(0, -1);
   const needed = figure.stage.showsSequence ? figure.call("needed_height", figure.stage.view, IFRAME_WIDTH) : null;
   const values = [
-    await sendable(figure.address(run + placeKeys(figure), base)),
+    await sendable(figure.address(run.with(placeKeys(figure)), base)),
     await sendable(figure.address(start, base)),
-    pageCode(base, `<bivalent-figure live-caption src="${escaped(run)}"${tag ? ` language="${tag}"` : ""}></bivalent-figure>`),
+    pageCode(base, `<bivalent-figure live-caption src="${escaped(String(run))}"${tag ? ` language="${tag}"` : ""}></bivalent-figure>`),
     iframe(
-      await packed(figure.address(run, base).replace("?", "?embed&")),
+      await packed(figure.address(Link.of(run.diagram, "embed").overridden(run.query), base)),
       figure.entry.title,
       Math.max(560, (needed ?? 0) + AROUND_PICTURE),
     ),
@@ -203,7 +205,7 @@ function sketchCode(figure, base) {
   const pair = against ? { against, observer: figure.host.getAttribute("observer"), titles: figure.host.getAttribute("titles") } : {};
   const { showsSequence } = figure.stage;
   const view = showsSequence ? "sequence" : defaultsToSketch(figure.plain) ? "" : "sketch";
-  const values = Object.entries({ src: figure.plain, view, ...pair, language: figure.language?.folder.slice(0, -1) });
+  const values = Object.entries({ src: figure.link(false), view, ...pair, language: figure.language?.folder.slice(0, -1) });
   const attributes = values.map(([name, value]) => (value ? ` ${name}="${escaped(value)}"` : ""));
   return pageCode(base, `<bivalent-figure bare${showsSequence ? "" : " repeat"} live-caption${attributes.join("")}></bivalent-figure>`);
 }
@@ -220,7 +222,7 @@ async function storySnippets(figure, story, step, base) {
   const embedded = story.language ? story : { ...story, ...figure.language?.choice };
   const [html, block] = [storyHtml(embedded, base, step), storyBlock(embedded, step)];
   // An author has translated only the parts that the element shows.
-  const parts = story.translation ? partAttributes(story).map(([key, ids]) => (ids ? `&${key}=${encodeURIComponent(ids)}` : "")) : [];
+  const parts = story.translation ? Object.fromEntries(partAttributes(story).filter(([, ids]) => ids)) : {};
   try {
     const [here, start] = [await storyAddress(story, page, step), await storyAddress(story, page)];
     return {
@@ -228,7 +230,7 @@ async function storySnippets(figure, story, step, base) {
         here,
         start,
         html,
-        iframe(here.replace("#", `?embed&compact${parts.join("")}#`), story.title || figure.entry.title, 700),
+        iframe(String(new Link(here).with({ embed: true, compact: true, ...parts })), story.title || figure.entry.title, 700),
         block,
       ],
       problem: "",

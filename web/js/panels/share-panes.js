@@ -2,6 +2,7 @@
 
 import { h } from "../figure/shell.js";
 import { tr } from "../i18n.js";
+import { Link } from "../link.js";
 
 /** @import { Figure } from "../figure/figure.js" */
 
@@ -19,7 +20,7 @@ export function paneChoice(figure, onChange) {
   const boxes = panes.map(({ id, is_chosen }) => h("input", { type: "checkbox", value: id, checked: is_chosen }));
   const checked = () => boxes.filter((box) => box.checked);
   const ids = () => String(checked().map(({ value }) => value));
-  const [firstIds, firstKey] = [ids(), new URLSearchParams(figure.plain.split("?")[1]).get("panes") ?? ""];
+  const [firstIds, firstKey] = [ids(), new Link(figure.plain).get("panes") ?? ""];
   const keepLastPane = () => boxes.forEach((box) => (box.disabled = box.checked && checked().length === 1));
   const onchange = () => {
     keepLastPane();

@@ -6,6 +6,7 @@ import { setPanel } from "../figure/panel-address.js";
 import { save } from "../figure/save.js";
 import { button, clamp, currentPanel, dark, h, s, show, statusWords, text, trusted } from "../figure/shell.js";
 import { tr } from "../i18n.js";
+import { Link } from "../link.js";
 
 /** Workers at most, and how long a slice of theirs is to take, in milliseconds. */
 const WORKERS = 4;
@@ -136,7 +137,7 @@ class Panel extends Below {
 
   /** Fills the fields as the address says: `#sweep?seeds=40&loss=1%25,4%25`. */
   recall() {
-    const asked = new URLSearchParams(currentPanel().split("?")[1]);
+    const asked = new URLSearchParams(new Link(currentPanel()).query);
     this.seeds.input.value = asked.get("seeds") ?? this.seeds.input.value;
     asked.delete("seeds");
     const known = [...asked].filter(([id]) => this.parameters.some((one) => one.id === id));

@@ -13,7 +13,7 @@ const NOTHING = new Float32Array();
 /** Has workers run what is left of a figure's units. Resolves to false if no worker could start. */
 export async function units(figure) {
   const workers = clamp(navigator.hardwareConcurrency ?? 1, 1, WORKERS);
-  const link = figure.link(false);
+  const link = figure.plain;
   const jobs = Array.from({ length: workers }, () => new Job(["Player", figure.module], link));
   const ended = await Promise.allSettled(jobs.map((job) => help(figure, job, link)));
   for (const job of jobs) job.end();
@@ -26,11 +26,11 @@ async function help(figure, job, link) {
   for (let count = 1; ;) {
     const units = figure.call("share", results, count);
     if (!units?.length) return;
-    if (figure.link(false) !== link) job.open((link = figure.link(false)));
+    if (figure.plain !== link) job.open((link = figure.plain));
     const began = performance.now();
     results = await job.ask("run_units", units);
     // The reader may have changed the figure meanwhile: those units have their turn again.
-    if (figure.link(false) !== link) results = NOTHING;
+    if (figure.plain !== link) results = NOTHING;
     count = clamp(Math.round((count * BATCH) / (performance.now() - began || 1)), 1, 2 * count);
   }
 }
