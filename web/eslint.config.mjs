@@ -12,6 +12,19 @@ const FOREIGN_ASSIGNMENT = {
   message: "Call a method instead of assigning a field of a figure, its playback or its loop.",
 };
 
+const LINK_AS_TEXT = {
+  selector: [
+    'CallExpression[callee.property.name=/^(split|includes|indexOf|replace)$/][arguments.0.value="?"]',
+    "Literal[regex.pattern=/\\[\\?&\\]/]",
+    "Literal[value=/[?&]v=/]",
+    "TemplateElement[value.raw=/[?&]v=/]",
+  ].join(", "),
+  message: "Use the class Link of js/link.js instead of splitting or patching a link as text.",
+};
+
+// Pages of others may have put something into every object.
+const RESTRICTED_SYNTAX = ["ForInStatement", FOREIGN_ASSIGNMENT];
+
 const ADDRESS_CHANGES = ["pushState", "replaceState"].map((property) => ({
   property,
   message: "Use js/site/history.js, which keeps within the browsers' rate limits.",
@@ -40,8 +53,7 @@ export default [
       "no-loss-of-precision": "error",
       "no-promise-executor-return": "error",
       "no-restricted-properties": ["error", ...ADDRESS_CHANGES],
-      // Pages of others may have put something into every object.
-      "no-restricted-syntax": ["error", "ForInStatement", FOREIGN_ASSIGNMENT],
+      "no-restricted-syntax": ["error", ...RESTRICTED_SYNTAX],
       "no-self-assign": "error",
       "no-self-compare": "error",
       "no-shadow-restricted-names": "error",
@@ -68,5 +80,11 @@ export default [
     ignores: ["**/js/workers/sw*.js"],
     plugins: { messages },
     rules: { "messages/no-bare-text": "error", "messages/valid-call": "error" },
+  },
+  {
+    // appended.js and completion.js read a text that is not yet a link, and sketch-sizes.js is a generated table.
+    files: ["**/js/**/*.js"],
+    ignores: ["**/js/pages/appended.js", "**/js/write/completion.js", "**/js/element/sketch-sizes.js"],
+    rules: { "no-restricted-syntax": ["error", ...RESTRICTED_SYNTAX, LINK_AS_TEXT] },
   },
 ];
