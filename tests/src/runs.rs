@@ -1,7 +1,6 @@
 //! The diagrams that the tests visit, and the runs that the determinism tests compare.
 
 use catalogue::ENTRIES;
-use content::lessons;
 use figure::Figure;
 use params::Link;
 
@@ -13,14 +12,12 @@ pub fn selected() -> Vec<&'static figure::Entry> {
     entries
 }
 
-/// Returns links to every selected diagram with its defaults, with three seeds, and with each of its
-/// examples.
+/// Returns links to every selected diagram: its defaults with four seeds, and each of its examples.
 pub fn links() -> Vec<String> {
     let of_entry = |entry: &'static figure::Entry| {
-        let seeds = (1..=3).map(|seed| format!("seed={seed}"));
-        let examples =
-            lessons::of(entry.id).examples.iter().map(|example| example.query().to_owned());
-        let queries = [String::new()].into_iter().chain(seeds).chain(examples);
+        let seeds = (1..=3).map(|seed| format!("v=2&seed={seed}"));
+        let examples = entry.examples.iter().map(|example| format!("example={}", example.id));
+        let queries = ["v=2".to_owned()].into_iter().chain(seeds).chain(examples);
         queries.map(|query| format!("{}?{query}", entry.id))
     };
     selected().into_iter().flat_map(of_entry).collect()

@@ -139,7 +139,7 @@ fn no_panel_or_dialog_traps_the_keyboard() {
 fn the_keyboard_drops_a_message_in_flight_in_each_view() {
     let reader = Reader::still(Screen::DESKTOP);
     for view in ["cluster", "lanes"] {
-        reader.open_page(&format!("cap/?mode=cp&t=0.21&view={view}"));
+        reader.open_run(&format!("cap/?mode=cp&t=0.21&view={view}"));
         reader.wait_for_alt_text("The cluster at 0.21 s");
         reader.wait_until("the list's button", || reader.count(".objects:not([hidden])") == 1);
         if view == "cluster" {

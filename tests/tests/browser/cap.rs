@@ -1,7 +1,6 @@
 //! The `cap` diagram: partitioning the network, and watching the store's reaction.
 
 use crate::reader::Reader;
-use content::lessons;
 use sampling::cases;
 use suite::browser::{Screen, Theme};
 
@@ -157,7 +156,8 @@ fn playback_moves_nothing_below_the_figure() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_caption_repeats_the_colours_of_the_values() {
-    let reader = Reader::on_desktop(&format!("cap/?{}", lessons::opening_link("cap").query()));
+    let reader = Reader::on_desktop("cap/");
+    reader.open_page("cap/");
     for (role, value) in [("newest", "x = 2"), ("stale", "x = 1")] {
         let chip = format!("document.querySelector('.caption [data-value={role}]')");
         let is_round = format!("parseFloat(getComputedStyle({chip}).borderRadius) > 4");

@@ -51,7 +51,7 @@ fn the_advanced_controls_depend_on_the_selected_store() {
 fn more_settings_follow_the_run_and_keep_the_result_in_view() {
     let row = |id: &str| format!("[data-see=\"control:{id}\"]");
     let reader = Reader::without_motion("cap/");
-    reader.open_page("cap/?part=none&for=2s&ev=pDE@1");
+    reader.open_run("cap/?part=none&for=2s&ev=pDE@1");
     reader.expand_sections();
     assert!(!reader.is_shown(&row("at")), "no partition is scheduled");
     reader.wait_for_text(&format!(".advanced {}", row("for")), "no effect");

@@ -90,7 +90,7 @@ fn curves_are_computed_without_workers_too() {
     if !Capability::EarlyScripts.is_supported() {
         return;
     }
-    let reader = open_with_curves(Some("window.Worker = undefined"), "cap/?len=1s&t=1");
+    let reader = open_with_curves(Some("window.Worker = undefined"), "cap/?v=1&len=1s&t=1");
     show_chart(&reader);
     wait_for_native_texts(&reader, "cap?len=1s", "lat");
 }
@@ -131,9 +131,8 @@ fn a_curve_looks_out_of_date_until_its_runs_arrive() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_slider_that_breaks_the_example_names_the_cause_and_offers_a_fix() {
-    // Unlike the page's own start, the opening has a fixed election timeout.
-    let page = format!("cap/?{}", lessons::opening_link("cap").query());
-    let reader = open_with_curves(None, &page);
+    // The start's own election timeout follows the latency.
+    let reader = open_with_curves(None, "cap/?et=150ms");
     reader.press_named("consistent (CP)");
     reader.type_param("latency", "200ms");
     reader.wait_for_text(".caption", "A vote takes 400 ms to come back");

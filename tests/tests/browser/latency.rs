@@ -51,7 +51,7 @@ fn regions_are_picked_on_the_map_and_the_copied_link_has_them() {
     sender.wait_for_text("dialog", "Copied");
     let link = sender.clipboard();
     let path = link.strip_prefix(site::url()).expect("a link to this site");
-    assert!(path.starts_with("latency/?v=1&level=abd&in=dub.sin.tyo&t=3&fp="), "{path}");
+    assert!(path.starts_with("latency/?v=2&level=abd&in=dub.sin.tyo&t=3&fp="), "{path}");
     let receiver = Reader::new(Screen::PHONE, Theme::Dark, path);
     assert_eq!(receiver.run_hash(), sender.run_hash());
     receiver.assert_no_errors("on a phone");

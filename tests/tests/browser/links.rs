@@ -25,7 +25,8 @@ fn a_copied_link_opens_an_identical_run() {
     sender.wait_for_text("dialog", "Copied");
     let link = sender.clipboard();
     sender.press_named("Close");
-    assert!(link.contains("cap/?v=1&part=none&seed=11&ev=xD@0.8%2CpDE@1.2&t=1.2&fp="), "{link}");
+    assert!(link.contains("&ev=xD@0.8%2CpDE@1.2&t=1.2&fp="), "{link}");
+    assert!(link.contains("cap/?v=2&") && link.contains("&seed=11&"), "{link}");
 
     // The receiver has a different screen and theme.
     let path = link.strip_prefix(site::url()).expect("a link to this site");
@@ -44,14 +45,14 @@ fn a_copied_link_opens_an_identical_run() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_link_is_selected_for_manual_copying_if_clipboard_access_is_denied() {
-    let reader = Reader::on_desktop("cap/?t=1");
+    let reader = Reader::on_desktop("cap/?v=2&t=1");
     reader.run("navigator.clipboard.writeText = () => Promise.reject(new Error())", &[]);
     reader.press_named("Share");
     reader.wait_for_text("dialog", "Link");
     reader.press_named("Copy: Link");
     reader.wait_for_text("dialog", "Selected");
     let field = reader.run("return getSelection().toString()", &[]);
-    assert_eq!(field, format!("{}cap/?v=1&t=1&fp={}", site::url(), fp("cap")));
+    assert_eq!(field, format!("{}cap/?v=2&t=1&fp={}", site::url(), fp("cap?v=2")));
     reader.assert_no_errors("with the link to copy");
 }
 
@@ -60,7 +61,7 @@ fn the_link_is_selected_for_manual_copying_if_clipboard_access_is_denied() {
 fn a_bad_link_opens_the_nearest_valid_run_and_lists_the_adjustments() {
     let reader = Reader::without_motion("cap/");
     let cases = [
-        ("v=9", vec!["v"]),
+        ("v=x", vec!["v"]),
         ("colour=red&n=banana", vec!["colour", "n"]),
         ("n=1&loss=900%25", vec!["n", "loss"]),
         ("n=99999999999999999999&len=1e99", vec!["n", "len"]),

@@ -96,6 +96,7 @@ mod tasks;
 mod tours;
 mod translated_embeds;
 mod translated_stories;
+mod typed_links;
 mod upgrades;
 mod why;
 mod workers_and_keys;

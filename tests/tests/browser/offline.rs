@@ -323,12 +323,12 @@ fn a_printed_figure_has_its_result_and_link_but_no_controls() {
         return;
     }
     let browser = Browser::start(Screen::DESKTOP, Theme::Dark);
-    browser.open(&format!("{}cap/?t=3", suite::site::url()));
+    browser.open(&format!("{}cap/?v=2&t=3", suite::site::url()));
     let violated = "return document.querySelector('.headline')?.dataset.tone === 'violated'";
     browser.wait_for("the result", violated);
     browser.emulate_print();
     let shown = browser.run("return document.body.innerText", &[]).to_string();
-    assert!(shown.contains("/cap/?v=1&t=3"), "no link: {shown}");
+    assert!(shown.contains("/cap/?v=2&t=3"), "no link: {shown}");
     let result = "return ['.headline b', '.headline p span'].map(css => document.querySelector(css))\
                   .every(el => el.checkVisibility() && el.innerText !== '')";
     assert_eq!(browser.run(result, &[]), true, "no result: {shown}");

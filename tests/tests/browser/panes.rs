@@ -6,7 +6,7 @@ use crate::reader::{Reader, strings};
 use serde_json::json;
 use suite::browser::{Screen, Theme, key};
 
-const RUN: &str = "modes/?panes=stage,summary&t=1";
+const RUN: &str = "modes/?v=1&panes=stage,summary&t=1";
 
 const OPEN_TAB: &str = ".pane-tabs [aria-selected=true]";
 
@@ -29,9 +29,7 @@ fn a_phone_offers_the_other_panes_as_tabs_and_keeps_the_open_one() {
     let slider = "const slider = document.querySelector('.controls [id$=-lat]'); slider.stepUp(9); \
         for (const type of ['input', 'change']) slider.dispatchEvent(new Event(type, { bubbles: true }))";
     reader.run(slider, &[]);
-    reader.wait_until("the changed run", || {
-        !reader.address().contains("?v=1&panes=") && reader.address().contains("v=1")
-    });
+    reader.wait_until("the changed run", || reader.address().contains("&lat="));
     assert!(reader.address().contains("panes=stage,summary"), "{}", reader.address());
     assert_eq!(reader.text(OPEN_TAB), "State machine");
     reader.run("document.querySelector(arguments[0]).focus()", &[json!(OPEN_TAB)]);

@@ -57,7 +57,7 @@ fn a_link_from_each_page_opens_the_same_run_in_a_new_context() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_different_replay_is_reported_and_an_edit_is_not() {
-    let other = format!("cap/?v=1&n=7&t=1&fp={}0000", &fp("cap?n=7")[..4]);
+    let other = format!("cap/?v=2&n=7&t=1&fp={}0000", &fp("cap?v=2&n=7")[..4]);
     let reader = Reader::on_desktop(&other);
     reader.wait_for_text(".notice", WARNING);
     reader.assert_no_errors("with the warning");
@@ -139,7 +139,10 @@ fn pasted_regions_survive_undo_reload_back_exports_and_sharing() {
     let embedded =
         open_host_page(&format!("<bivalent-figure src='{}{link}'></bivalent-figure>", site::url()));
     wait_for_live_figures(&embedded, 1);
-    assert_eq!(eval_on_figure(&embedded, "figure.link()"), json!(native.link(false).to_string()));
+    assert_eq!(
+        eval_on_figure(&embedded, "figure.link()"),
+        json!(native.short_link(false).to_string())
+    );
     reader.open_page(link.split('#').next().expect("a query"));
     reader.wait_for_text(".notice", "Check that the whole link was copied.");
 }

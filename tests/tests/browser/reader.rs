@@ -1,5 +1,6 @@
 //! A simulated reader, with helpers to inspect and operate a figure.
 
+use params::Link;
 use serde_json::{Value, json};
 use std::ops::Deref;
 use suite::browser::{Browser, BrowserConfig, Screen, Theme, key};
@@ -45,11 +46,19 @@ impl Reader {
         Self(Browser::start_with(config))
     }
 
-    /// Opens a link of the site and waits for its figure. A link without a query opens the
-    /// diagram's default run. To get the page's first example instead, use [`Reader::open_page`].
+    /// Opens a link to a specific run, and waits for its figure. A link without a version gets
+    /// `v=1`, so that its run depends on no example. To open a link as a person types it, use
+    /// [`Reader::open_page`].
     pub fn open_run(&self, link: &str) {
-        let default_query = if link.ends_with('/') { "?v=1" } else { "" };
-        self.open_page(&format!("{link}{default_query}"));
+        let is_typed = !Link::is_versioned(link) && Link::parse(link).0.example.is_none();
+        let address = link.split('#').next().unwrap_or_default();
+        self.open_page(&if link.ends_with('/') {
+            format!("{link}?v=1")
+        } else if is_typed && address.contains('?') {
+            link.replacen('?', "?v=1&", 1)
+        } else {
+            link.to_owned()
+        });
     }
 
     /// Opens a path of the site exactly as written, and waits for its figure.
@@ -203,20 +212,23 @@ impl Reader {
         (point[0].as_f64().expect("x"), point[1].as_f64().expect("y"))
     }
 
-    /// Returns the hash of the displayed run. The script obtains the page's player by
-    /// intercepting its next call of `now`.
+    /// Returns the hash of the displayed run.
     pub fn run_hash(&self) -> String {
+        self.ask_player("player.hash()").as_str().expect("a hash").to_owned()
+    }
+
+    /// Evaluates an expression in which `player` is the page's player. The script obtains it by
+    /// intercepting its next call of `now`.
+    pub fn ask_player(&self, expression: &str) -> Value {
         let script = "const { Player } = await imported(arguments[0], `${document.body.dataset.live}.js`); \
                       const { now } = Player.prototype; \
-                      const player = new Promise(found => { \
+                      const called = new Promise(found => { \
                         Player.prototype.now = function () { found(this); return now.call(this); }; \
                       }); \
                       document.dispatchEvent(new Event('visibilitychange')); \
-                      const hash = (await player).hash(); \
-                      Player.prototype.now = now; \
-                      return hash";
-        let hash = self.run_async(script, &[json!(site::url())]);
-        hash.as_str().expect("a hash").to_owned()
+                      const player = await called; \
+                      Player.prototype.now = now";
+        self.run_async(&format!("{script}; return {expression}"), &[json!(site::url())])
     }
 
     /// Returns a hash of the picture's pixels.

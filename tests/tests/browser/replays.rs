@@ -143,7 +143,7 @@ fn the_front_page_replays_a_choice_and_undoes_it() {
 
 fn element(attributes: &str) -> String {
     format!(
-        "<bivalent-figure src=cap opening params=mode {attributes}></bivalent-figure><ol><li data-t=1.42>One</ol>"
+        "<bivalent-figure src=cap params=mode {attributes}></bivalent-figure><ol><li data-t=1.42>One</ol>"
     )
 }
 

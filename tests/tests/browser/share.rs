@@ -32,7 +32,7 @@ impl Reader {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_dialog_offers_links_and_embed_code() {
-    let reader = Reader::on_desktop("cap/?mode=cp&seed=11&t=1.5");
+    let reader = Reader::on_desktop("cap/?v=2&mode=cp&seed=11&t=1.5");
     reader.open_share_dialog();
     reader.assert_no_errors("with the dialog open");
     assert_eq!(shown(&reader, "dialog .copy > span"), ["Link", "HTML element"]);
@@ -40,25 +40,25 @@ fn the_dialog_offers_links_and_embed_code() {
     assert!(reader.is_shown("dialog a[href$='/docs/embedding/']"));
     assert_eq!(reader.count("dialog details a[href$='/docs/books/#mdbook']"), 1);
     let fields = "return [...document.querySelectorAll('.copy')].map(row => row.querySelector('input,textarea').value)";
-    let (base, fp) = (site::url(), suite::runs::fp("cap?mode=cp&seed=11"));
+    let (base, fp) = (site::url(), suite::runs::fp("cap?v=2&mode=cp&seed=11"));
     assert_eq!(
         strings(&reader.run(fields, &[])),
         [
-            format!("{base}cap/?v=1&mode=cp&seed=11&t=1.5&fp={fp}"),
+            format!("{base}cap/?v=2&mode=cp&seed=11&t=1.5&fp={fp}"),
             format!(
                 "<div>\n<script type=\"module\" src=\"{base}bivalent.js\"></script>\n\
-                 <bivalent-figure live-caption src=\"cap?v=1&amp;mode=cp&amp;seed=11&amp;t=1.5&amp;fp={fp}\"></bivalent-figure>\n</div>"
+                 <bivalent-figure live-caption src=\"cap?v=2&amp;mode=cp&amp;seed=11&amp;t=1.5&amp;fp={fp}\"></bivalent-figure>\n</div>"
             ),
-            format!("{base}cap/?v=1&mode=cp&seed=11&fp={fp}"),
+            format!("{base}cap/?v=2&mode=cp&seed=11&fp={fp}"),
             format!(
-                "<iframe src=\"{base}cap/?embed&amp;v=1&amp;mode=cp&amp;seed=11&amp;t=1.5&amp;fp={fp}\" \
+                "<iframe src=\"{base}cap/?embed&amp;v=2&amp;mode=cp&amp;seed=11&amp;t=1.5&amp;fp={fp}\" \
                  sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\" \
                  width=\"100%\" height=\"560\" style=\"max-width:700px;border:0\" title=\"CAP: what a partition forces\"></iframe>"
             ),
-            format!("```bivalent\ncap?v=1&mode=cp&seed=11&t=1.5&fp={fp}\nlive-caption\n```"),
+            format!("```bivalent\ncap?v=2&mode=cp&seed=11&t=1.5&fp={fp}\nlive-caption\n```"),
             format!(
                 "<div>\n<script type=\"module\" src=\"{base}bivalent.js\"></script>\n\
-                 <bivalent-figure bare repeat live-caption src=\"cap?v=1&amp;mode=cp&amp;seed=11\"></bivalent-figure>\n</div>"
+                 <bivalent-figure bare repeat live-caption src=\"cap?v=2&amp;mode=cp&amp;seed=11\"></bivalent-figure>\n</div>"
             ),
         ]
     );
@@ -111,13 +111,13 @@ fn a_picture_has_the_chosen_span_legend_and_link() {
     reader.press_named("SVG");
     let svg = reader.wait_for_download("cap.svg");
     assert!(svg.contains(">1.1 s<") && svg.contains(">lost message<"), "{svg}");
-    assert!(!svg.contains("?v=1"), "{svg}");
+    assert!(!svg.contains("?v=2"), "{svg}");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_run_exports_pictures_a_history_and_a_trace() {
-    let reader = Reader::on_desktop("cap/?mode=ap&seed=7&len=4s&t=1.5");
+    let reader = Reader::on_desktop("cap/?v=2&mode=ap&seed=7&len=4s&t=1.5");
     reader.run(CAPTURE_DOWNLOADS, &[]);
     reader.open_share_dialog();
     reader.press_named("ShiViz log");
@@ -144,7 +144,7 @@ fn a_run_exports_pictures_a_history_and_a_trace() {
     // The file shows the main picture: the replicas above the history of their clients.
     assert!(svg.starts_with("<svg xmlns") && svg.contains("Majority: 3 of 5"), "{svg}");
     assert!(svg.contains("stale read: x = 26"), "{svg}");
-    let address = format!("{}cap/?v=1&t=1.5&fp={}", site::url(), suite::runs::fp("cap"));
+    let address = format!("{}cap/?v=2&t=1.5&fp={}", site::url(), suite::runs::fp("cap?v=2"));
     let escaped = address.replace('&', "&amp;");
     assert!(svg.contains(&format!("<a href=\"{escaped}\">")), "{svg}");
     assert!(svg.contains(&format!(">{escaped}</text>")), "{svg}");

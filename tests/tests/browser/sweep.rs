@@ -102,7 +102,7 @@ fn a_sweep_over_one_parameter_shows_a_plot_a_table_and_links() {
     reader.wait_for_text(".sweep table", "p50");
     let link = sweep["rows"][1]["worst"]["link"].as_str().expect("a link");
     reader.run("document.querySelectorAll('.sweep td a')[1].click()", &[]);
-    let query = link.split_once('?').expect("a query").1.replace("v=1&", "");
+    let query = link.split_once('?').expect("a query").1.replace("v=2&", "");
     reader.wait_for(
         "the worst run's address",
         &format!("return decodeURIComponent(location.search).includes({})", json!(query)),
