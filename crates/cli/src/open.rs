@@ -1,16 +1,14 @@
 //! Opens links, and decides whether a warning about a link is printed or refuses it.
 
-use crate::{terminal, text};
-use anyhow::{Result, anyhow, ensure};
-use catalogue::ENTRIES;
+use crate::terminal;
+use anyhow::{Result, ensure};
 use figure::{Figure, image};
-use lab::UnknownDiagram;
 use params::{Link, Spec, Warning, WarningKind};
 
 /// The rule for the warnings about one link.
 ///
-/// A typed link is refused if its run would differ from its text. A link with `v=1` may have been
-/// shared or stored, so it always runs.
+/// A typed link is refused if its run would differ from its text. A link with `v=1` or `v=2`
+/// may have been shared or stored, so it always runs.
 #[derive(Default)]
 pub struct Policy {
     is_versioned: bool,
@@ -47,8 +45,7 @@ impl Policy {
         let reasons: String = refusals.map(|it| format!("  {}\n", it.message)).collect();
         ensure!(
             reasons.is_empty(),
-            "the link was not run, because it would need these changes:\n\
-             {reasons}Correct the link. To accept the changes, give the whole link with v=1."
+            "the link was not run, because it cannot run as written:\n{reasons}Correct the link."
         );
         warnings.iter().for_each(print_warning);
         Ok(())
@@ -59,8 +56,7 @@ impl Policy {
     /// # Errors
     /// The link names no known diagram, or is refused.
     pub fn open(&self, link: &str) -> Result<(Figure, Vec<Warning>)> {
-        let (figure, mut warnings) =
-            lab::open::link(link).map_err(|error| with_suggestion(&error, Some(&error)))?;
+        let (figure, mut warnings) = lab::open::link(link)?;
         let mut unused = unused_keys(&figure, &Link::parse(link).0);
         unused.retain(|it| self.refuses(it) && warnings.iter().all(|known| known.key != it.key));
         warnings.extend(unused);
@@ -109,20 +105,6 @@ fn unused_keys(figure: &Figure, link: &Link) -> Vec<Warning> {
     let curve = link.curve.as_ref().and_then(|id| params::find(specs, id).err());
     let curve = curve.map(|it| Warning::adjustment("curve", format!("curve: {}", it.message)));
     link.pairs.iter().filter_map(replaced).chain(curve).collect()
-}
-
-/// Converts an error, and adds a suggestion if its cause is an unknown diagram id.
-pub fn with_suggestion(
-    error: &dyn std::error::Error,
-    unknown: Option<&UnknownDiagram>,
-) -> anyhow::Error {
-    let suggestion = match unknown {
-        Some(UnknownDiagram::Unknown(id)) => {
-            text::suggestion(id, ENTRIES.iter().map(|entry| entry.id))
-        }
-        _ => String::new(),
-    };
-    anyhow!("{error}{suggestion}")
 }
 
 /// Prints a warning on standard error.

@@ -20,23 +20,13 @@ pub fn size(bytes: u64) -> String {
     format!("{} {unit}", count(bytes >> shift))
 }
 
-/// The number of characters of an unknown name that are compared, which bounds the time.
-const COMPARED_CHARS_MAX: usize = 64;
-
-/// The largest edit distance at which a name is suggested.
-const TYPO_DISTANCE_MAX: usize = 2;
-
 /// The end of an "unknown name" message: `: did you mean "cap"?` if a name is similar, or else the
 /// list of all names.
 pub fn suggestion<'a>(input: &str, names: impl Iterator<Item = &'a str>) -> String {
     let names: Vec<_> = names.collect();
-    let prefix: String = input.chars().take(COMPARED_CHARS_MAX).collect();
-    let nearest = names.iter().map(|name| (strsim::levenshtein(&prefix, name), *name)).min();
-    match nearest {
-        Some((distance, name)) if distance <= TYPO_DISTANCE_MAX && distance < name.len() => {
-            format!(": did you mean {name:?}?")
-        }
-        _ => format!("; expected one of {}", names.join(", ")),
+    match params::nearest(input, names.iter().copied()) {
+        Some(name) => format!(": did you mean {name:?}?"),
+        None => format!("; expected one of {}", names.join(", ")),
     }
 }
 

@@ -5,7 +5,7 @@ use figure::{Entry, Figure};
 use i18n::tr;
 use params::{Link, Warning};
 
-/// The error for a link that names no known diagram.
+/// The error for a link that names no known diagram, or that a later release has written.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum UnknownDiagram {
     /// The link has no diagram id. The field is a valid id, for the message's example.
@@ -15,16 +15,20 @@ pub enum UnknownDiagram {
     ))]
     Empty(&'static str),
     /// No diagram has this id.
-    #[error("{}", tr!("unknown diagram {id}", id = format!("{:?}", .0)))]
+    #[error("{}", figure::unknown_diagram(ENTRIES, .0))]
     Unknown(String),
+    /// The link's version is newer than this release. The field is the message.
+    #[error("{0}")]
+    NewerVersion(String),
 }
 
 /// Opens a link. Also returns the warnings about invalid link values.
 ///
 /// # Errors
-/// Fails if the link names no known diagram.
+/// Fails if the link names no known diagram, or has a newer version.
 pub fn link(text: &str) -> Result<(Figure, Vec<Warning>), UnknownDiagram> {
     let (link, mut warnings) = Link::parse(text);
+    link.check_version().map_err(UnknownDiagram::NewerVersion)?;
     let mut figure = entry(&link.diagram)?.open(&link);
     warnings.extend(figure.take_warnings());
     Ok((figure, warnings))

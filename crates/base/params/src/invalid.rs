@@ -1,7 +1,7 @@
 //! The messages about a text that is not an allowed value of a parameter.
 
 use crate::text::quote;
-use crate::{InvalidValue, Kind, Opt, Spec};
+use crate::{InvalidValue, Kind, Opt, Spec, nearest};
 use i18n::{tr, translate};
 
 impl Spec {
@@ -31,14 +31,14 @@ impl Spec {
         }
     }
 
-    /// Describes the error in `text`, and the `value` that is used instead.
+    /// Describes the error in `typed`, and the `value` that is used instead or the nearest option.
     pub(crate) fn describe_correction(
         &self,
-        text: &str,
+        typed: &str,
         error: InvalidValue,
         value: u64,
     ) -> String {
-        let (label, text, value) = (translate(self.label), quote(text), self.display(value));
+        let (label, text, value) = (translate(self.label), quote(typed), self.display(value));
         match error {
             InvalidValue::TooSmall(_) => {
                 tr!("{label}: {text} is below the minimum; it was set to {value}.")
@@ -71,10 +71,16 @@ impl Spec {
                      it stays {value}.",
                     ids = ids(options)
                 ),
-                Kind::Choice(options) => tr!(
-                    "{label}: {text} is not one of {ids}; it stays {value}.",
-                    ids = ids(options)
-                ),
+                Kind::Choice(options) => match nearest(typed, options.iter().map(|it| it.id)) {
+                    Some(id) => tr!(
+                        "{label}: {text} is not one of {ids}; did you mean {id}?",
+                        ids = ids(options)
+                    ),
+                    None => tr!(
+                        "{label}: {text} is not one of {ids}; it stays {value}.",
+                        ids = ids(options)
+                    ),
+                },
             },
         }
     }

@@ -1,13 +1,7 @@
 //! Conversion between the key-value pairs of a link and parameter values, for any list of specs.
 
-use crate::text::{normalize, quote};
-use crate::{Spec, Warning};
-use i18n::tr;
-
-/// The number of characters of an unknown key that its warning keeps.
-const REPORTED_KEY_MAX: usize = 40;
-/// The length in bytes above which a key is not taken for a misspelled id.
-const MISSPELLED_KEY_MAX: usize = 20;
+use crate::text::normalize;
+use crate::{Spec, Warning, nearest};
 
 /// Parses `pairs` into one value for each spec, and returns warnings for invalid pairs. A missing
 /// key gets its default. If a key is repeated, its last value is used.
@@ -55,58 +49,25 @@ pub fn to_pairs(specs: &[Spec], value: &dyn Fn(usize) -> u64) -> Vec<(String, St
 /// Fails if there is no such parameter. The warning suggests a similar id if there is one.
 pub fn find(specs: &[Spec], key: &str) -> Result<usize, Warning> {
     let normalized = normalize(key);
-    specs.iter().position(|spec| spec.id == normalized).ok_or_else(|| {
-        let name = quote(key);
-        let message = match suggest_id(specs, &normalized) {
-            Some(id) => tr!("There is no parameter {name}, so it was ignored; did you mean {id}?"),
-            None => tr!("There is no parameter {name}, so it was ignored."),
-        };
-        Warning::adjustment(&key.trim().chars().take(REPORTED_KEY_MAX).collect::<String>(), message)
-    })
+    let index = specs.iter().position(|spec| spec.id == normalized);
+    index.ok_or_else(|| Warning::unknown_key(key, nearest_key(specs, [], key)))
 }
 
-/// Suggests an id for an unknown key: the id of the parameter with that label, or else the nearest
-/// id within two edits (one for a short key). The edits must leave at least one letter unchanged.
-fn suggest_id(specs: &[Spec], key: &str) -> Option<&'static str> {
-    if let Some(spec) = specs.iter().find(|spec| normalize(spec.label) == key) {
-        return Some(spec.id);
-    }
-    if key.len() > MISSPELLED_KEY_MAX {
-        return None;
-    }
-    let near = specs.iter().map(|spec| (edits(spec.id, key), spec.id));
-    let edits_max = if key.len() > 4 { 2 } else { 1 };
-    let near = near.filter(|&(edits, id)| edits <= edits_max && edits < id.len().max(key.len()));
-    near.min_by_key(|&(edits, _)| edits).map(|(_, id)| id)
+/// Suggests a key for an unknown one: the id of the parameter with that label, or else the
+/// [`nearest`] among the parameters' ids and `others`.
+pub fn nearest_key(
+    specs: &[Spec],
+    others: impl IntoIterator<Item = &'static str>,
+    key: &str,
+) -> Option<&'static str> {
+    let normalized = normalize(key).replace(['-', '_'], "");
+    let has_label = |spec: &&Spec| normalize(spec.label).replace('-', "") == normalized;
+    let labelled = specs.iter().find(has_label).map(|spec| spec.id);
+    labelled.or_else(|| nearest(key, specs.iter().map(|spec| spec.id).chain(others)))
 }
 
-/// Returns the Levenshtein distance in bytes, counting insertions, deletions and replacements.
-fn edits(left: &str, right: &str) -> usize {
-    // `row[j]` is the distance from the part of `left` read so far to `right[..j]`.
-    let mut row: Vec<usize> = (0..=right.len()).collect();
-    for (i, left_byte) in left.bytes().enumerate() {
-        let mut diagonal = i;
-        row[0] = i + 1;
-        for (j, right_byte) in right.bytes().enumerate() {
-            let replaced = diagonal + usize::from(left_byte != right_byte);
-            let deleted = row[j + 1] + 1;
-            let inserted = row[j] + 1;
-            diagonal = row[j + 1];
-            row[j + 1] = replaced.min(deleted).min(inserted);
-        }
-    }
-    row[right.len()]
-}
-
-#[cfg(test)]
-mod tests {
-    use super::edits;
-
-    #[test]
-    fn edits_are_counted() {
-        assert_eq!(edits("kitten", "sitting"), 3);
-        assert_eq!(edits("", "abc"), 3);
-        assert_eq!(edits("loss", "los"), 1);
-        assert_eq!(edits("n", "n"), 0);
-    }
+/// Returns the keys that the links of all diagrams can have, as far as they are worth suggesting.
+pub fn common_keys() -> impl Iterator<Item = &'static str> {
+    // A key of one or two letters is near almost every other short key.
+    crate::link::RESERVED.into_iter().filter(|key| key.len() > 2)
 }

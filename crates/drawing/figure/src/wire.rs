@@ -67,10 +67,9 @@ pub struct Schema {
     controls: &'static [&'static str],
     /// The number of leading `controls` that an embedded figure shows by default.
     choices: usize,
-    /// The id of the menu whose entries open their own examples.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "types", ts(optional))]
-    subject: Option<&'static str>,
+    /// The keys that each slider name, such as `latency`, stands for in `params` and `ranges`.
+    #[cfg_attr(feature = "types", ts(type = "Record<string, string[]>"))]
+    slider_names: BTreeMap<&'static str, Vec<&'static str>>,
     specs: Vec<Parameter>,
     /// The name of one playhead step. It is absent if the playhead counts virtual time.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -127,7 +126,7 @@ impl Schema {
             title: translate(entry.title),
             controls: entry.controls,
             choices: entry.choices,
-            subject: entry.subject,
+            slider_names: entry.slider_names(),
             specs: entry.specs.iter().map(Parameter::of).collect(),
             clock,
             timed_when: entry.timed_when,
@@ -272,7 +271,7 @@ pub struct Value {
     display: String,
     /// The default in link syntax, which can depend on other parameters.
     default: String,
-    /// True if the other settings leave this one without an effect on the run.
+    /// True if the other settings leave this one without an effect on the run, or if it is unlisted.
     idle: bool,
     /// A remark on the setting's part in this run, or an empty string.
     note: &'static str,
@@ -285,7 +284,7 @@ pub fn values(figure: &Figure) -> Vec<Value> {
         let text = figure.param_value(spec.id).unwrap_or_else(|| spec.text(spec.default));
         let (raw, _) = spec.parse(&text, spec.default);
         let (display, default) = (spec.display(raw), spec.text(spec.default));
-        let idle = spec.is_idle(|id| figure.param_value(id));
+        let idle = spec.unlisted || spec.is_idle(|id| figure.param_value(id));
         Value { raw, text, display, default, idle, note: figure.setting_note(spec).unwrap_or("") }
     };
     figure.current_specs().iter().map(value).collect()

@@ -121,11 +121,11 @@ fn an_unknown_key_gets_a_suggestion() {
     assert_eq!(
         actual,
         [
-            r#"There is no parameter "nn", so it was ignored; did you mean n?"#,
-            r#"There is no parameter "Latency", so it was ignored; did you mean lat?"#,
-            r#"There is no parameter "los", so it was ignored; did you mean loss?"#,
-            r#"There is no parameter "x", so it was ignored."#,
-            r#"There is no parameter "", so it was ignored."#,
+            r#"There is no parameter "nn"; did you mean n?"#,
+            r#"There is no parameter "Latency"; did you mean lat?"#,
+            r#"There is no parameter "los"; did you mean loss?"#,
+            r#"There is no parameter "x"."#,
+            r#"There is no parameter ""."#,
         ]
     );
     let (_, warnings) = Store::from_pairs(&[("x".repeat(10_000), String::new())]);

@@ -1,0 +1,42 @@
+//! The names by which an author chooses a slider, whatever its key is in the diagram.
+//!
+//! The slider "Latency" has the key `lat`, `scale`, `d` or `p50`. The options `params` and `ranges`
+//! of an embedded figure call each of them `latency`.
+
+use crate::Entry;
+use params::Spec;
+use std::collections::BTreeMap;
+
+/// Each name, with the English label of the parameters that it stands for.
+const NAMES: [(&str, &str); 4] = [
+    ("latency", "latency"),
+    ("loss", "message loss"),
+    ("crashes", "node crashes"),
+    // The key of this parameter is `loss`, which the name above hides.
+    ("link-loss", "loss on faulty links"),
+];
+
+impl Entry {
+    /// Returns the slider names of this diagram, each with the keys that it stands for. A name has
+    /// several keys if the slider's key depends on another setting.
+    #[must_use]
+    pub fn slider_names(&self) -> BTreeMap<&'static str, Vec<&'static str>> {
+        let keys = |name| self.named_sliders(name).map(|spec| spec.id).collect::<Vec<_>>();
+        let all = NAMES.into_iter().map(|(name, _)| (name, keys(name)));
+        all.filter(|(_, keys)| !keys.is_empty()).collect()
+    }
+
+    /// Returns the parameters that a word of the option `params` or `ranges` stands for: those with
+    /// that slider name, or else the one with that key. An unknown word has none.
+    #[must_use]
+    pub fn controls_named(&self, word: &str) -> Vec<&'static Spec> {
+        let named: Vec<_> = self.named_sliders(word).collect();
+        let with_key = || self.specs.iter().filter(|spec| spec.id == word).collect();
+        if named.is_empty() { with_key() } else { named }
+    }
+
+    fn named_sliders(&self, name: &str) -> impl Iterator<Item = &'static Spec> + use<> {
+        let label = NAMES.iter().find(|(known, _)| *known == name).map(|(_, label)| *label);
+        self.specs.iter().filter(move |spec| Some(spec.label) == label)
+    }
+}
