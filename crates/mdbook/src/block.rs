@@ -9,10 +9,11 @@
 //! steps is then that scenario's text.
 
 use crate::error::BlockError;
+use crate::mistakes;
 use crate::steps::{self, BlockStep};
 use catalogue::ENTRIES;
-use content::lessons;
 use figure::sketch::{VIEW as SKETCH, pair_view, split_titles};
+use figure::{Entry, Figure};
 use params::Link;
 
 /// The parsed contents of a `bivalent` code block.
@@ -61,6 +62,9 @@ const SWITCHES: [&str; 6] = ["autoplay", "controls", "compact", "opening", "bare
 
 /// The switches that book.toml can also turn on, for all blocks.
 pub const BOOK_SWITCHES: [&str; 3] = ["perform", "live-caption", "no-chart"];
+
+/// The entry among a book's switches that turns `perform` off in every block that does not set it.
+pub const KEEP_TIMES: &str = "perform = false";
 
 /// The keys that release 0.6.0 lacked. One of its statements may start with such a word, as a name.
 const LATER_KEYS: [&str; 5] = ["perform", "live-caption", "no-chart", "goal", "legend"];
@@ -128,6 +132,7 @@ impl Block {
             }
             let names_story_file = text.split('=').next().map(str::trim) == Some("story");
             if is_first && !names_story_file {
+                mistakes::check_first_line(text).map_err(at_line)?;
                 block.link = link_from_address(text).map_err(at_line)?;
                 scenario[index] = text;
             } else if is_option(text) || (!has_statements && is_mistyped_option(text)) {
@@ -194,15 +199,36 @@ impl Block {
     /// Turns on each of these switches that affects this block, unless the block has set it.
     pub fn inherit(&mut self, switches: &[&'static str]) {
         for &key in switches {
-            let has_effect = match key {
-                "perform" => self.scenario.is_some(),
-                "live-caption" => self.has_caption(),
-                _ => self.switch("bare").is_none(),
-            };
-            if has_effect && self.option(key).is_none() {
-                self.options.push(BlockOption { line: self.line, key, value: String::new() });
+            match key {
+                KEEP_TIMES => self.set_default("perform", "false"),
+                "perform" if self.scenario.is_some() => self.set_default(key, ""),
+                "live-caption" if self.has_caption() => self.set_default(key, ""),
+                "no-chart" if self.switch("bare").is_none() => self.set_default(key, ""),
+                _ => {}
             }
         }
+    }
+
+    /// Adds an option, unless the block has it.
+    pub fn set_default(&mut self, key: &'static str, value: &str) {
+        if self.option(key).is_none() {
+            self.options.push(BlockOption { line: self.line, key, value: value.to_owned() });
+        }
+    }
+
+    /// Returns true if a change of settings keeps the times of the run that `link` opens. The two
+    /// runs of a block stretch no script, but they perform their scenarios.
+    pub fn keeps_times(&self, link: &Link) -> bool {
+        if link.scenario.is_some() {
+            return self.value("perform").is_some();
+        }
+        self.switch("perform").is_none() || self.option("against").is_some()
+    }
+
+    /// Returns the keys of the parameters in the option `params`, which may also have slider names.
+    pub fn param_keys(&self, entry: &Entry) -> Option<Vec<&'static str>> {
+        let specs = self.option("params")?.ids().flat_map(|word| entry.controls_named(word));
+        Some(specs.map(|spec| spec.id).collect())
     }
 
     /// Checks that the options for two runs in one sketch fit together.
@@ -226,14 +252,6 @@ impl Block {
         }
     }
 
-    /// Returns the link to the run that the element shows for `link`, which is the block's own link
-    /// or that of `against`. They differ if the block has the switch `opening`.
-    pub fn shown_link(&self, link: &str) -> String {
-        self.switch("opening")
-            .and_then(|_| lessons::with_opening(link))
-            .unwrap_or_else(|| link.to_owned())
-    }
-
     /// Returns the author's names for nodes, clients and keys, from the option or from the link.
     pub fn names(&self) -> String {
         self.value("names").map_or_else(|| Link::parse(&self.link).0.names, str::to_owned)
@@ -241,27 +259,31 @@ impl Block {
 
     /// Returns the id of the selected view: the option `view` if the diagram has such a view, or
     /// else the link's view. The sketch is the default of a pair, and of most bare figures
-    /// whose links choose no panes.
-    pub fn view(&self) -> Option<String> {
-        let link = Link::parse(&self.shown_link(&self.link)).0;
-        let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram)?;
+    /// whose links choose no panes. `figure` has the block's first run.
+    pub fn view(&self, figure: &Figure) -> Option<String> {
+        let (entry, link) = (figure.entry(), figure.opened());
         let sketch = entry.sketch_view().map(|_| SKETCH.id.to_owned());
         if self.option("observer").is_some() {
             let requested = self.value("view").or(link.view.as_deref());
             return sketch.map(|_| pair_view(requested).to_owned());
         }
         let sketch = sketch.filter(|_| entry.bare_shows_sketch && link.panes.is_empty());
-        let default = link.view.or(self.switch("bare").and(sketch));
+        let default = link.view.clone().or(self.switch("bare").and(sketch));
         let chosen = self.option("view").and_then(|option| option.ids().next());
         chosen.filter(|id| entry.view_index(Some(id)).is_ok()).map(str::to_owned).or(default)
     }
 
     /// Returns the options that become attributes of the element.
     pub fn attributes(&self) -> impl Iterator<Item = &BlockOption> {
-        let is_off = |option: &BlockOption| is_switch(option.key) && option.value == "false";
-        self.options
-            .iter()
-            .filter(move |option| !PREPROCESSOR_OPTIONS.contains(&option.key) && !is_off(option))
+        self.options.iter().filter(|option| {
+            let is_off = is_switch(option.key) && option.value == "false";
+            // Of all switches, only `perform` is on in an element that lacks it.
+            if is_off {
+                option.key == "perform"
+            } else {
+                !PREPROCESSOR_OPTIONS.contains(&option.key)
+            }
+        })
     }
 
     /// Returns a value without its quotes, and adds a warning if a part of it is lost.
@@ -269,7 +291,7 @@ impl Block {
         let value = unquoted(text, PROSE_OPTIONS.contains(&key))?;
         if value != unquoted(text, true)? {
             let message =
-                format!(r"{key}: a backslash was ignored; remove it, or write \\ to keep it");
+                format!(r"{key}: a single backslash has no meaning; remove it, or write \\");
             self.warnings.push(BlockError::new(line, message));
         }
         if key == "titles"
@@ -289,10 +311,7 @@ impl Block {
         };
         let known_keys = known_keys();
         let Some(&key) = known_keys.iter().find(|known| **known == key) else {
-            return Err(format!(
-                "unknown option {key:?}; expected one of {}",
-                known_keys.join(", ")
-            ));
+            return Err(mistakes::unknown_option(text, &known_keys, &self.link));
         };
         let is_repeatable = key == "expect";
         if !is_repeatable && self.option(key).is_some() {
@@ -329,10 +348,12 @@ fn is_option(line: &str) -> bool {
     }
 }
 
-/// Returns true for a line such as `bar` or `caption: Raft`, whose error should list the options.
+/// Returns true for a line such as `bar` or `caption: Raft`, whose error should be about options.
 fn is_mistyped_option(line: &str) -> bool {
     let is_key = |word| known_keys().contains(&word) && !LATER_KEYS.contains(&word);
-    let resembles_option = line.split_once([' ', ':']).is_none_or(|(word, _)| is_key(word));
+    let is_label = |word: &str| line[word.len()..].starts_with(':');
+    let resembles_option =
+        line.split_once([' ', ':']).is_none_or(|(word, _)| is_key(word) || is_label(word));
     resembles_option && scenario::parse(&format!("cap\n{line}"), ENTRIES).is_err()
 }
 

@@ -17,20 +17,24 @@ pub fn hidden(block: &Block, figure: &Figure, second: Option<&Figure>) -> Vec<Bl
         let mut all = [figure].into_iter().chain(second);
         all.any(|run| spec.applies(|id| run.param_value(id)))
     };
-    let specs = figure.entry().specs.iter().filter(|spec| option.ids().any(|id| id == spec.id));
-    let warning = |spec: &Spec| {
-        let conditions = spec.when.iter().chain(spec.or_when).chain(&spec.unless);
+    let entry = figure.entry();
+    let shown = block.param_keys(entry).unwrap_or_default();
+    let warning = |word: &str| {
+        // A slider name can stand for several settings, of which one is enough.
+        let specs = entry.controls_named(word);
+        let conditions =
+            specs.iter().flat_map(|spec| spec.when.iter().chain(spec.or_when).chain(&spec.unless));
         let keys: BTreeSet<_> = conditions.map(|(key, _)| *key).collect();
-        if applies(spec) || option.ids().any(|id| keys.contains(id)) {
+        let can_apply = shown.iter().any(|id| keys.contains(id));
+        if specs.is_empty() || can_apply || specs.iter().copied().any(applies) {
             return None;
         }
         let setting = |key: &str| Some(format!("{key}={}", figure.param_value(key)?));
         let settings = keys.into_iter().filter_map(setting).collect::<Vec<_>>().join("&");
         let message = format!(
-            "params: {} has no control, because it does not apply to a run with {settings}",
-            spec.id
+            "params: {word} has no control, because it does not apply to a run with {settings}"
         );
         Some(BlockError::new(option.line, message))
     };
-    specs.filter_map(warning).collect()
+    option.ids().filter_map(warning).collect()
 }

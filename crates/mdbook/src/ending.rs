@@ -63,9 +63,9 @@ fn claimed_moments(block: &Block, Runs { first, second }: &mut Runs) -> Vec<(Tim
 /// plays to the end of its run.
 fn resting_moment(block: &Block, run: &Run) -> Result<Time, String> {
     if block.switch("bare").or(block.switch("repeat")).or(block.option("observer")).is_some() {
-        return Ok(run.figure.cycle(run.view(block)?).time_after(u32::MAX));
+        return Ok(run.figure.cycle(run.view_index()?).time_after(u32::MAX));
     }
-    Ok(run.link.moment.map_or(Time::MAX, Time::us).min(run.figure.end()))
+    Ok(run.figure.opened().moment.map_or(Time::MAX, Time::us).min(run.figure.end()))
 }
 
 #[cfg(test)]

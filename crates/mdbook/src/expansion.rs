@@ -11,7 +11,7 @@ use crate::output::OutputTarget;
 use crate::pictures::Pictures;
 use crate::reference::ReferenceWriter;
 use crate::words::Words;
-use crate::{former_openings, language, links, markup, statements, story};
+use crate::{language, links, markup, statements, story};
 use content::story::Story;
 use content::story::locale::{Locale, localized};
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
@@ -126,7 +126,7 @@ impl Writer<'_> {
         block.inherit(self.book.switches);
         // With fixed times, a changed setting could reorder the requests, or lose other messages.
         if block.has_controls() || self.words.change_settings_of(&block, &self.figures) {
-            block.inherit(&["perform"]);
+            block.set_default("perform", "");
         }
         let compiled = statements::compile(&mut block, line);
         compiled.and(self.book.warn(block.warnings.drain(..)))?;
@@ -162,7 +162,7 @@ impl Writer<'_> {
         line: usize,
     ) -> Result<String, BlockError> {
         let translation = locale.and_then(|locale| locale.own.as_ref());
-        let pictures = draw(block, story, self.book)?;
+        let pictures = Pictures::of(block, story, self.book)?;
         if let Some(count) = self.book.figure_count.filter(|_| block.has_caption()) {
             count.update(|count| count + 1);
             block.number = Some(count.get());
@@ -193,32 +193,6 @@ impl Writer<'_> {
             Embedding::Standalone { script: &script },
         ))
     }
-}
-
-/// Checks and draws a block. If the block fits only the opening of an earlier release, it gets that
-/// run and a warning.
-fn draw(
-    block: &mut Block,
-    story: Option<&Story>,
-    book: OutputTarget<'_>,
-) -> Result<Pictures, BlockError> {
-    let restart = book.checkpoint();
-    Pictures::of(block, story, book).or_else(|error| {
-        let give_up = book.checkpoint();
-        for (release, former) in former_openings::of(block) {
-            restart();
-            let Ok(pictures) = Pictures::of(&former, story, book) else { continue };
-            let message = format!(
-                "{}\n  The block fits the opening of release {release}, so the figure shows that \
-                 run. Remove opening, and write its link: {}",
-                error.message, former.link
-            );
-            *block = former;
-            return book.warn([BlockError::new(error.line, message)]).map(|()| pictures);
-        }
-        give_up();
-        Err(error)
-    })
 }
 
 /// Returns the replacement of each block.

@@ -23,11 +23,11 @@ mod controls;
 mod ending;
 mod error;
 mod expansion;
-mod former_openings;
 mod language;
 mod links;
 mod markdown;
 mod markup;
+mod mistakes;
 mod output;
 mod pictures;
 #[cfg(feature = "command")]
@@ -44,7 +44,7 @@ mod story;
 mod word_address;
 mod words;
 
-pub use block::BOOK_SWITCHES;
+pub use block::{BOOK_SWITCHES, KEEP_TIMES};
 pub use ending::unclaimed_endings;
 pub use error::BlockError;
 pub use expansion::{expand, expand_in};

@@ -23,6 +23,7 @@ pub struct OutputTarget<'a> {
     /// True if a relative link that leaves the book's source folder leads to the site.
     pub site_links: bool,
     /// The [switches](crate::BOOK_SWITCHES) that are on in every block that does not set them.
+    /// The list may also have [`KEEP_TIMES`](crate::KEEP_TIMES).
     pub switches: &'a [&'static str],
     /// The number of figures in the book so far, or `None` if figures are not numbered.
     pub figure_count: Option<&'a Cell<usize>>,

@@ -49,14 +49,14 @@ pub struct Picture {
     /// The image for a narrow screen. Only HTML has one: for a sketch, a sequence, or the panes of
     /// a bare figure.
     pub narrow: Option<Image>,
-    /// The link to the image's run, with the run's fingerprint.
+    /// The permalink to the image's run.
     pub link: Link,
     /// A description of the image, for a reader who cannot see it.
     pub description: String,
 }
 
 impl Picture {
-    /// Draws a figure at its playhead.
+    /// Draws a figure at its playhead. `link` is the figure's resolved link.
     fn of(
         figure: &mut Figure,
         options: &PrintOptions,
@@ -104,7 +104,10 @@ impl Picture {
         Self {
             image,
             narrow,
-            link: Link { fingerprint: figure.permalink(false).fingerprint, ..link },
+            link: Link {
+                fingerprint: figure.permalink(false).fingerprint,
+                ..figure.shortened(link)
+            },
             description: print::unmarked(&figure::alt_text(figure, options.view, true)),
         }
     }
@@ -116,12 +119,12 @@ impl Picture {
         style: &PrintOptions,
         book: OutputTarget<'_>,
     ) -> Result<Self, String> {
-        let (entry, view) = (run.figure.entry(), run.view(block)?);
+        let (entry, view) = (run.figure.entry(), run.view_index()?);
         run.seek_opening(block, view)?;
-        let mut link = run.link.clone();
+        let mut link = run.figure.opened().clone();
         // The link would otherwise open the main picture, which does not resemble these views.
         if entry.is_many_runs(view) || entry.is_sketch(view) {
-            link.view = block.view().or(link.view);
+            link.view.clone_from(&run.view);
         }
         let has_title = style.has_title && block.switch("bare").is_none();
         let options = PrintOptions { view, has_title, ..style.clone() };
@@ -131,12 +134,12 @@ impl Picture {
 
 /// Returns the ids of the parameters that have a control in a block's live figure.
 /// `controlsOf` in `web/js/element/attributes.js` follows the same rule.
-fn shown_controls<'a>(block: &'a Block, entry: &figure::Entry) -> Vec<&'a str> {
+fn shown_controls(block: &Block, entry: &figure::Entry) -> Vec<&'static str> {
     let parts = ["view", "verdicts", "transport", "actions"];
     let is_small =
         block.switch("bare").is_some() || parts.iter().any(|key| block.option(key).is_some());
-    match block.option("params") {
-        Some(params) => params.ids().collect(),
+    match block.param_keys(entry) {
+        Some(keys) => keys,
         None if is_small => Vec::new(),
         None => entry.controls.to_vec(),
     }
@@ -197,7 +200,7 @@ impl Pictures {
                 block,
                 book,
                 |ReachedStep { number, step, figure, view, .. }| {
-                    let mut link = story.named_link(step);
+                    let mut link = figure.opened().clone();
                     (link.moment, link.view) = (Some(step.at.as_us()), step.view.clone());
                     let options = PrintOptions { view, has_title: false, ..style.clone() };
                     let mut picture = Picture::of(figure, &options, link, book, block);

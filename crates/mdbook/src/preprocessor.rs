@@ -3,7 +3,7 @@
 //! This module reads and writes the book. The rest of the library expands its chapters.
 
 use crate::site_copy::{Demand, SiteCopy};
-use crate::{BOOK_SWITCHES, BlockError, OutputTarget, Site, SourceMap, expand_in};
+use crate::{BOOK_SWITCHES, BlockError, KEEP_TIMES, OutputTarget, Site, SourceMap, expand_in};
 use anyhow::{Context, Result, bail};
 use clap::Subcommand;
 use content::languages;
@@ -96,6 +96,7 @@ impl Settings {
         for key in BOOK_SWITCHES {
             switches.extend(is_on(key)?.then_some(key));
         }
+        switches.extend((switch("perform")? == Some(false)).then_some(KEEP_TIMES));
         let strict_all = is_on("strict-all")?;
         let strict = switch("strict")?.unwrap_or(true) || strict_all;
         let strict_highlights = is_on("strict-highlights")? || strict_all;

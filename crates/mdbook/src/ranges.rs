@@ -30,7 +30,7 @@ fn check_range(item: &str, figure: &Figure) -> Result<&'static str, String> {
     let (key, rest) = item.split_once(':').ok_or(syntax)?;
     let (min, rest) = rest.split_once("..").ok_or(syntax)?;
     let (max, step) = rest.split_once('/').map_or((rest, None), |(max, step)| (max, Some(step)));
-    let spec = slider(key.trim(), figure.entry().specs)?;
+    let spec = slider(key.trim(), figure)?;
     let (min, max) = (amount(spec, min)?, amount(spec, max)?);
     let step = step.map(|step| amount(spec, step)).transpose()?;
     if min >= max {
@@ -50,11 +50,17 @@ fn check_range(item: &str, figure: &Figure) -> Result<&'static str, String> {
     Ok(spec.id)
 }
 
-fn slider<'a>(key: &str, specs: &'a [Spec]) -> Result<&'a Spec, String> {
-    let sliders = || specs.iter().filter(|spec| is_slider(spec));
-    sliders().find(|spec| spec.id == key).ok_or_else(|| {
-        let ids = sliders().map(|spec| spec.id).collect::<Vec<_>>().join(", ");
-        format!("there is no slider {key:?}; the sliders are {ids}")
+/// Returns the slider with this key or slider name. Among several, it is the one that the run has.
+fn slider(word: &str, figure: &Figure) -> Result<&'static Spec, String> {
+    let entry = figure.entry();
+    let named = entry.controls_named(word).into_iter().filter(|spec| is_slider(spec));
+    named.min_by_key(|spec| !spec.applies(|id| figure.param_value(id))).ok_or_else(|| {
+        let sliders = entry.specs.iter().filter(|spec| is_slider(spec));
+        let ids: Vec<_> = sliders.map(|spec| spec.id).collect();
+        let words = ids.iter().copied().chain(entry.slider_names().into_keys());
+        let nearest = params::nearest(word, words).filter(|nearest| *nearest != word);
+        let hint = nearest.map_or_default(|nearest| format!("; did you mean {nearest:?}?"));
+        format!("there is no slider {word:?}; the sliders are {}{hint}", ids.join(", "))
     })
 }
 

@@ -4,12 +4,13 @@ use crate::block::{Block, BlockOption, link_from_address};
 use crate::claim::Claim;
 use crate::controls;
 use crate::error::BlockError;
+use crate::mistakes::{require_one_of, unknown_setting};
 use crate::output::OutputTarget;
 use crate::ranges;
 use crate::word_address::setting_keys;
 use catalogue::ENTRIES;
 use content::lessons::{self, Unmet};
-use figure::{Action, Figure, image, second_link};
+use figure::{Figure, image, second_link};
 use machine::Time;
 use params::{Link, Warning};
 use std::collections::btree_map::{BTreeMap, Entry};
@@ -25,19 +26,19 @@ pub struct Runs {
 impl Runs {
     /// Computes the runs of a block.
     pub fn of(block: &Block) -> Result<Self, BlockError> {
-        let first = Run::new(&block.shown_link(&block.link), &block.names())
+        let first = Run::new(&block.link, &block.names(), block)
             .map_err(|message| BlockError::new(block.line, message))?;
         let second = block.option("against").map(|against| {
-            link_from_address(&second_link(&block.shown_link(&block.link), &against.value))
-                .and_then(|link| first.comparison_run(&block.shown_link(&link)))
+            link_from_address(&second_link(&first.figure.opened().to_string(), &against.value))
+                .and_then(|link| first.comparison_run(&link, block))
                 .map_err(|message| BlockError::new(against.line, format!("against: {message}")))
         });
         Ok(Self { second: second.transpose()?, first })
     }
 
-    /// Computes both runs with some link keys replaced, as in `loss=20%&n=3`.
-    pub fn variant(&self, overrides: &str) -> Result<Self, String> {
-        let vary = |run: &Run| run.variant(overrides);
+    /// Computes both runs after a reader has made the changes `overrides`, as in `loss=20%&n=3`.
+    pub fn variant(&self, overrides: &str, block: &Block) -> Result<Self, String> {
+        let vary = |run: &Run| run.variant(overrides, block);
         Ok(Self { first: vary(&self.first)?, second: self.second.as_ref().map(vary).transpose()? })
     }
 
@@ -137,12 +138,14 @@ impl Runs {
         let runs = match variants.entry(claim.overrides.to_owned()) {
             Entry::Occupied(cached) => cached.into_mut(),
             Entry::Vacant(slot) => {
-                slot.insert(Self { first: self.first.variant(claim.overrides)?, second: None })
+                let first = self.first.variant(claim.overrides, block)?;
+                slot.insert(Self { first, second: None })
             }
         };
         // The keys of a claim about the first run need not fit the second.
         if claim.needs_second_run() && runs.second.is_none() {
-            runs.second = self.second.as_ref().map(|it| it.variant(claim.overrides)).transpose()?;
+            let second = self.second.as_ref().map(|it| it.variant(claim.overrides, block));
+            runs.second = second.transpose()?;
         }
         check(runs).map_err(with_keys)
     }
@@ -152,8 +155,10 @@ impl Runs {
 pub struct Run {
     /// The figure that holds the run.
     pub figure: Figure,
-    /// The author's link, with the block's names for nodes, clients and keys.
-    pub link: Link,
+    /// The id of the view in which the block shows the run, unless that is the main picture.
+    pub view: Option<String>,
+    /// The link from which the figure was opened, with the block's names for nodes, clients and keys.
+    link: Link,
     /// The warnings that only the computed run reveals, such as an intervention without effect.
     warnings: Vec<Warning>,
 }
@@ -161,58 +166,74 @@ pub struct Run {
 impl Run {
     /// Computes the run of a link. `names`, unless empty, replaces the link's own names. An
     /// invalid link, a run that exceeds a limit and a wrong fingerprint are errors.
-    fn new(link_text: &str, names: &str) -> Result<Self, String> {
+    fn new(link_text: &str, names: &str, block: &Block) -> Result<Self, String> {
         let (mut link, mut warnings) = Link::parse(link_text);
+        link.check_version().map_err(|message| format!("{link_text}: v: {message}"))?;
         if !names.is_empty() {
             names.clone_into(&mut link.names);
         }
-        let Some(entry) = ENTRIES.iter().find(|entry| entry.id == link.diagram) else {
-            let ids = ENTRIES.iter().map(|entry| entry.id).collect::<Vec<_>>().join(", ");
-            return Err(format!("unknown diagram {:?}; expected one of {ids}", link.diagram));
-        };
-        let mut figure = entry.open(&link);
-        figure.follow_scenario(&link, scenario::performer);
+        let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram);
+        let entry = entry.ok_or_else(|| figure::unknown_diagram(ENTRIES, &link.diagram))?;
+        if block.switch("opening").is_some() {
+            link = entry.on_start(link);
+        }
+        let mut figure = open(entry, &link);
         warnings.extend(figure.take_warnings());
         warnings.extend(image::run_to_end(&mut figure));
         warnings.extend(figure.replay_warning().cloned());
         if let Some(warning) = warnings.first() {
             return Err(format!("{link_text}: {}: {}", warning.key, warning.message));
         }
-        Ok(Self { warnings: figure.take_warnings(), figure, link })
+        Ok(Self { warnings: figure.take_warnings(), view: block.view(&figure), figure, link })
     }
 
-    fn variant(&self, overrides: &str) -> Result<Self, String> {
-        // The moment belongs to the original run. The variant may be shorter.
-        let link = Link { moment: None, ..self.link.clone() };
-        let link = self.performed(&link, overrides).unwrap_or(link).to_string();
-        Self::new(&second_link(&link, &format!("&{overrides}")), "")
-    }
-
-    /// Returns the link that a reader gets by changing the settings in `overrides`, if the figure
-    /// then performs the scenario of `link` again.
-    fn performed(&self, link: &Link, overrides: &str) -> Option<Link> {
-        let changes = Link::parse(&format!("{}?{overrides}", link.diagram)).0.pairs;
-        let replaces_statements = Link::keys_in(overrides).any(|key| key == "ev");
-        if link.scenario.is_none() || changes.is_empty() || replaces_statements {
-            return None;
+    /// Computes the run that a reader gets from a phrase with the keys `overrides`.
+    fn variant(&self, overrides: &str, block: &Block) -> Result<Self, String> {
+        let is_display =
+            |pair: &&str| Link::keys_in(pair).any(|key| key != "ev" && Link::is_common_key(&key));
+        let (display, changes): (Vec<_>, Vec<_>) = overrides.split('&').partition(is_display);
+        if let Some(key) = setting_keys(overrides).find(|key| ["v", "example"].contains(&&**key)) {
+            return Err(format!("{key}: a reader cannot change this key; write it in the link"));
         }
-        let mut figure = self.figure.entry().open(link);
-        figure.follow_scenario(link, scenario::performer);
-        // The caller reports an invalid setting, when it applies the overrides to the result.
-        _ = figure.apply_action(&Action::Set(Link { pairs: changes, ..Link::default() }.query()));
-        let Link { pairs, ev, since, .. } = figure.link(false);
-        Some(Link { pairs, ev, since, ..link.clone() })
+        let changed = self.changed_link(&changes.join("&"), block)?;
+        // The moment belongs to the original run. The variant may be shorter.
+        let link = Link { moment: None, names: self.link.names.clone(), ..changed }.to_string();
+        let run = Self::new(&second_link(&link, &format!("&{}", display.join("&"))), "", block)?;
+        Ok(Self { view: self.view.clone(), ..run })
     }
 
-    /// Computes another run of the same diagram, with the same names.
-    fn comparison_run(&self, link: &str) -> Result<Self, String> {
-        let other = Self::new(link, &self.link.names)?;
+    /// Returns the link to the run after the figure's controls have made these changes.
+    fn changed_link(&self, changes: &str, block: &Block) -> Result<Link, String> {
+        if changes.is_empty() {
+            return Ok(self.figure.opened().clone());
+        }
+        let shows_example = self.figure.example().is_some() && block.option("against").is_none();
+        if let Some(link) = self.figure.subject_link(changes).filter(|_| shows_example) {
+            return Ok(link);
+        }
+        let entry = self.figure.entry();
+        let mut figure = open(entry, &self.link);
+        if block.keeps_times(&self.link) {
+            figure.keep_times();
+        }
+        // A reader changes a figure whose run is computed.
+        while figure.work(image::SLICE) {}
+        figure.apply_phrase(changes).map_err(|warning| {
+            let Warning { key, message, .. } = entry.explain_unknown_key(warning);
+            format!("with {changes}: {key}: {message}")
+        })?;
+        Ok(figure.link(false))
+    }
+
+    /// Computes another run of the same diagram, with the same names and in the same view.
+    fn comparison_run(&self, link: &str, block: &Block) -> Result<Self, String> {
+        let other = Self::new(link, &self.link.names, block)?;
         let (first, second) = (&self.link.diagram, &other.link.diagram);
         if first != second {
             let rule = "both runs must use the same diagram";
             return Err(format!("{first} and {second} are different diagrams; {rule}"));
         }
-        Ok(other)
+        Ok(Self { view: self.view.clone().or_else(|| other.figure.opened().view.clone()), ..other })
     }
 
     /// Checks that the run has each id that an option names.
@@ -222,7 +243,10 @@ impl Run {
         let known: Vec<_> = match option.key {
             "view" if option.ids().all(|id| entry.view_index(Some(id)).is_ok()) => return Ok(()),
             "view" => entry.view_ids().collect(),
-            "params" => entry.specs.iter().map(|spec| spec.id).collect(),
+            "params" => {
+                let unknown = option.ids().find(|word| entry.controls_named(word).is_empty());
+                return unknown.map_or(Ok(()), |word| Err(unknown_setting("params", word, entry)));
+            }
             "transport" => vec!["full", "play", "none"],
             "verdicts" => self.figure.report().verdicts.iter().map(|it| it.id).collect(),
             // The values of the other options are not checked against the run.
@@ -235,11 +259,11 @@ impl Run {
     /// slider. Fails if the link's `curve` names a slider that the figure does not show.
     pub fn choose_curve(&mut self, block: &Block) -> Result<(), String> {
         let entry = self.figure.entry();
-        if !entry.view_index(block.view().as_deref()).is_ok_and(|it| entry.is_many_runs(it)) {
+        if !entry.view_index(self.view.as_deref()).is_ok_and(|it| entry.is_many_runs(it)) {
             return Ok(());
         }
-        let params = block.option("params").into_iter().flat_map(BlockOption::ids);
-        self.figure.choose_curves(params.map(str::to_owned).collect());
+        let params = block.param_keys(entry).unwrap_or_default();
+        self.figure.choose_curves(params.into_iter().map(str::to_owned).collect());
         if self.figure.enlarged_curve().is_none() {
             // The option `params` gave no curve, so use the diagram's default controls.
             self.figure.choose_curves(entry.controls.iter().map(|id| (*id).to_owned()).collect());
@@ -253,9 +277,9 @@ impl Run {
     }
 
     /// Returns the index of the view in which a block shows this run.
-    pub fn view(&self, block: &Block) -> Result<Option<usize>, String> {
-        let (entry, id) = (self.figure.entry(), block.view().or_else(|| self.link.view.clone()));
-        let view = entry.view_index(id.as_deref()).map_err(|it| it.message)?;
+    pub fn view_index(&self) -> Result<Option<usize>, String> {
+        let entry = self.figure.entry();
+        let view = entry.view_index(self.view.as_deref()).map_err(|it| it.message)?;
         if entry.is_sketch(view) {
             self.figure.sheet()?;
         }
@@ -274,7 +298,7 @@ impl Run {
             return Ok(());
         }
         let outcome = || self.figure.cycle(view).time_after(u32::MAX);
-        let moment = match self.link.moment {
+        let moment = match self.figure.opened().moment {
             _ if block.switch("repeat").is_some() => outcome(),
             Some(moment) => Time::us(moment),
             None if self.figure.entry().is_sketch(view) => outcome(),
@@ -286,10 +310,12 @@ impl Run {
     }
 }
 
-/// Fails with a list of the known ids, unless `id` is one of them.
-pub fn require_one_of(key: &str, id: &str, known: &[&str]) -> Result<(), String> {
-    if known.contains(&id) {
-        return Ok(());
-    }
-    Err(format!("invalid value {id:?} for {key}; expected one of {}", known.join(", ")))
+/// Opens a link as the element does.
+fn open(entry: &figure::Entry, link: &Link) -> Figure {
+    let mut figure = entry.open(link);
+    figure.follow_scenario(link, scenario::performer);
+    figure
 }
+
+#[cfg(test)]
+mod tests;

@@ -13,14 +13,10 @@ use params::Link;
 ///
 /// # Errors
 /// Fails if the scenario is invalid, if one of its expectations is false, or if the block has
-/// `perform` but no text that its link can carry.
+/// `perform` and a text that is too long for its link.
 pub fn compile(block: &mut Block, first_line: usize) -> Result<(), BlockError> {
     let perform = block.switch("perform").map(|option| option.line);
-    let Some(text) = &block.scenario else {
-        let lacks_text = |_: &usize| Link::parse(&block.link).0.scenario.is_none();
-        let message = "perform needs a scenario; add statements after the link, or remove perform";
-        return perform.filter(lacks_text).map_or(Ok(()), |it| Err(BlockError::new(it, message)));
-    };
+    let Some(text) = &block.scenario else { return Ok(()) };
     if let Some(option) = block.switch("opening").or(block.option("story")) {
         let message =
             format!("{} cannot be combined with a scenario, which has its own run", option.key);

@@ -7,6 +7,7 @@ use crate::output::OutputTarget;
 use crate::steps::BlockStep;
 use catalogue::ENTRIES;
 use content::story::{self, Problem, ProblemKind, ReachedStep, Story};
+use params::Link;
 use serde_json::json;
 use std::fs;
 use std::io::{self, Write as _};
@@ -31,8 +32,11 @@ pub fn load(block: &mut Block, folder: Option<&Path>) -> Result<Option<Story>, B
     };
     story.names = block.names();
     // As in the live figure, a step without a view has the block's view.
+    let (link, _) = Link::parse(&block.link);
+    let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram);
+    let view = entry.and_then(|entry| block.view(&entry.open(&link)));
     for step in story.steps.iter_mut().filter(|step| step.view.is_none()) {
-        step.view = block.view();
+        step.view.clone_from(&view);
     }
     Ok(Some(story))
 }
@@ -95,7 +99,10 @@ fn read(name: &str, folder: Option<&Path>) -> Result<Story, String> {
     let ids = stories.iter().map(|story| story.id.as_str()).collect::<Vec<_>>().join(", ");
     stories.retain(|story| id.is_empty() || story.id == id);
     match <[Story; 1]>::try_from(stories) {
-        Ok([story]) => Ok(story),
+        Ok([mut story]) => {
+            story.resolve(ENTRIES);
+            Ok(story)
+        }
         Err(_) => Err(format!("name one story of {file} as \"{file}#ID\"; the ids are {ids}")),
     }
 }
@@ -146,7 +153,8 @@ fn from_steps(block: &Block) -> Result<Story, BlockError> {
             "{{ at = '{at}s', link = {link}, caption = {caption}, highlight = {highlight}{view} }},\n"
         )
     };
-    let header = format!("[[examples]]\ntitle = ''\nlink = {}\nsteps = [\n", json!(block.link));
+    let header =
+        format!("version = 2\n[[examples]]\ntitle = ''\nlink = {}\nsteps = [\n", json!(block.link));
     let file = format!("{header}{}]", block.steps.iter().map(table).collect::<String>());
     let first_step_line = header.lines().count() + 1;
     story::parse(&file).map(|mut stories| stories.remove(0)).map_err(

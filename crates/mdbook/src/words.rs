@@ -6,8 +6,9 @@
 use crate::block::Block;
 use crate::error::BlockError;
 use crate::markdown::{self, Edit, line_at};
+use crate::mistakes::{require_one_of, unknown_setting};
 use crate::output::OutputTarget;
-use crate::run::{Run, Runs, require_one_of};
+use crate::run::{Run, Runs};
 use crate::statements::NUMBERS_WARNING;
 use crate::steps::attribute;
 use crate::word_address::{WordAddress, setting_keys};
@@ -266,16 +267,18 @@ fn mistakes(
 ) -> Result<Vec<BlockError>, BlockError> {
     let runs = Runs::of(block)?;
     let entry = runs.first.figure.entry();
-    let view = runs.first.view(block).map_err(|message| BlockError::new(block.line, message))?;
+    let view = runs.first.view_index().map_err(|message| BlockError::new(block.line, message))?;
     let keys: Vec<_> = entry.specs.iter().map(|spec| spec.id).chain(["ev", "panes"]).collect();
     let vary = |settings: &str| {
-        setting_keys(settings).try_for_each(|key| require_one_of("a setting", &key, &keys))?;
-        let variant = runs.variant(settings)?;
+        if let Some(key) = setting_keys(settings).find(|key| !keys.contains(&key.as_str())) {
+            return Err(unknown_setting("a setting", &key, entry));
+        }
+        let variant = runs.variant(settings, block)?;
         variant.check_ranges(block)?;
         let mut warnings = variant.warnings_about(settings);
         warnings.extend(block.uses_message_numbers.then(|| NUMBERS_WARNING.to_owned()));
         let shown = variant.into_shown(block).map_err(|it| it.message)?;
-        shown[0].view(block).map(|_| (shown, warnings))
+        shown[0].view_index().map(|_| (shown, warnings))
     };
     let (mut errors, mut variants) = (Vec::new(), Vec::new());
     for word in words.iter().filter(|word| !word.address.settings.is_empty()) {

@@ -5,7 +5,6 @@ use super::tests::{HTML, PAPER, error};
 use crate::output::{HostPage, OutputTarget, Site};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use content::lessons;
 use std::cell::{Cell, RefCell};
 use std::fs;
 
@@ -352,15 +351,7 @@ fn a_chapter_of_release_0_2_0_builds_after_a_rewording_unless_a_fact_is_false() 
 }
 
 #[test]
-fn the_switch_opening_draws_and_checks_the_run_that_the_page_opens_with() {
-    let block = |body: &str| format!("```bivalent\n{body}\n```\n");
-    let paper = |body: &str| expand(&block(body), PAPER).expect("a valid block");
-    let [own, against] = ["cap", "cap?mode=cp"].map(|it| lessons::with_opening(it).expect(it));
-    assert_eq!(
-        paper("cap\nopening\nagainst = cap?mode=cp\nexpect = \"metric stale: 1\""),
-        paper(&format!("{own}\nagainst = {against}"))
-    );
-    assert_eq!(paper("cap\nopening = false"), paper("cap"));
+fn the_switch_opening_is_an_attribute_and_excludes_a_story() {
     let html = expand(&block("cap\nopening"), HTML).expect("a valid block");
     assert!(html.contains("<bivalent-figure src=\"cap\" opening=\"\">"), "{html}");
     let (line, message) = error(&block("cap\nopening\n<ol slot=\"steps\"><li>One.</li></ol>"));

@@ -1,5 +1,6 @@
 //! The preprocessor's library, through its public interface.
 
+mod guesses;
 mod notes;
 mod panes;
 mod ranges;
@@ -8,6 +9,7 @@ mod scenarios;
 mod site_copy;
 mod sketches;
 mod source_map;
+mod starts;
 mod steps;
 mod stories;
 mod words;

@@ -54,15 +54,3 @@ fn in_a_definition_list_only_a_false_claim_fails() {
         assert!(fails(&(block("colour = red") + &chapter(""))));
     }
 }
-
-#[test]
-fn a_block_for_the_opening_of_an_earlier_release_keeps_that_run() {
-    let chapter = |link, claim| format!("```bivalent\n{link}\nopening\nexpect = {claim}\n```");
-    for link in ["evidence", "evidence?seed=2"] {
-        let (html, note) = noted(&chapter(link, "linearizable: violated"));
-        assert!(note.starts_with("4: expect: ") && note.contains("release 0.4.0"), "{note}");
-        assert!([&html, &note].iter().all(|text| text.contains("ic3-0@3.9")), "{note}");
-        assert_eq!(note.contains("seed=2"), link.contains("seed=2"));
-    }
-    assert!(fails(&chapter("evidence", "metric late: > 5")));
-}

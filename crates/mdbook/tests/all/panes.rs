@@ -5,7 +5,7 @@ use mdbook_bivalent::{OutputTarget, expand};
 use std::cell::RefCell;
 
 fn block(link: &str, options: &str) -> String {
-    format!("```bivalent\n{link}\nopening\nbare\n{options}\n```\n")
+    format!("```bivalent\n{link}\nbare\n{options}\n```\n")
 }
 
 /// Returns the heights of a figure's images: for a phone, and then for other screens.

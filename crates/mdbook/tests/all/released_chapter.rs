@@ -1,7 +1,8 @@
-//! A released chapter still builds, with its sketches, pairs, linked words and claims.
+//! A released chapter still builds after the upgrade steps, with its sketches, pairs, linked words and claims.
 
 use mdbook_preprocessor::PreprocessorContext;
 use mdbook_preprocessor::book::{Book, Chapter};
+use params::Link;
 use std::fs;
 use std::path::Path;
 use std::process::{Command, Stdio};
@@ -20,13 +21,31 @@ number-figures = true
 site-links = true
 strict = false";
 
+/// Applies the upgrade steps to a chapter: each link gets `v=1`, and each block without statements
+/// keeps its times.
+pub fn upgraded(chapter: &str) -> String {
+    let upgrade = |rest: &str| {
+        let (body, after) = rest.split_once("```").expect("a closing fence");
+        let (link, options) = body.split_once('\n').expect("a line");
+        if link.contains(' ') || link == "quiz" {
+            return rest.to_owned();
+        }
+        let has_statements = options.lines().any(scenario::is_statement);
+        let switch = if has_statements { "" } else { "perform = false\n" };
+        format!("{}\n{switch}{options}```{after}", Link::stored_text(link))
+    };
+    let mut parts = chapter.split("```bivalent\n");
+    let start = parts.next().unwrap_or_default().to_owned();
+    parts.fold(start, |text, rest| text + "```bivalent\n" + &upgrade(rest))
+}
+
 fn recorded_book(folder: &str) -> Book {
     let mut book = Book::new();
     for file in fs::read_dir(folder).expect(folder) {
         let name = file.expect("a file").file_name().display().to_string();
         if name.ends_with(".md") {
             let text = fs::read_to_string(Path::new(folder).join(&name)).expect(&name);
-            book.push_item(Chapter::new(&name, text, &name, Vec::new()));
+            book.push_item(Chapter::new(&name, upgraded(&text), &name, Vec::new()));
         }
     }
     book

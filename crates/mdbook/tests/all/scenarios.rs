@@ -183,8 +183,7 @@ fn perform_needs_a_usable_text() {
     let pasted = link_with_text(STATEMENTS);
     let other_diagram = format!("hol?{}", pasted.rsplit('&').next().expect("a text"));
     for (lines, line, part) in [
-        (&[LINK, "bare", "perform"][..], 6, "perform needs a scenario"),
-        (&[LINK, STATEMENTS, "perform = yes"], 10, "expected true, false or no value"),
+        (&[LINK, STATEMENTS, "perform = yes"][..], 10, "expected true, false or no value"),
         (&[&pasted[..pasted.len() - 9]], 4, "damaged"),
         (&[&other_diagram], 4, "damaged"),
     ] {

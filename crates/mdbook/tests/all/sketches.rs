@@ -37,7 +37,7 @@ fn error(chapter: &str) -> String {
     expand(chapter, HTML).err().map_or_default(|it| format!("{}: {}", it[0].line, it[0].message))
 }
 
-fn images(text: &str) -> Vec<String> {
+pub fn images(text: &str) -> Vec<String> {
     let decode = |rest: &str| {
         let data = rest.split([')', '"']).next().unwrap_or_default();
         String::from_utf8(STANDARD.decode(data).expect("base64")).expect("UTF-8")
