@@ -1,6 +1,7 @@
 //! Reads the chapter's figures from the elements that its page has.
 
 use super::reader::{Control, Start, entry};
+use figure::Entry;
 use mdbook_bivalent::{HostPage, OutputTarget, Site};
 use params::{LARGEST, Link, Spec};
 use std::collections::BTreeMap;
@@ -83,16 +84,21 @@ fn start(name: String, attributes: &BTreeMap<&str, String>) -> Start {
         None if has("controls") => entry.controls.to_vec(),
         None => entry.controls[..entry.choices].to_vec(),
     };
-    let specs = ids.iter().filter_map(|id| entry.specs.iter().find(|spec| spec.id == *id));
+    let specs = ids.iter().flat_map(|word| entry.controls_named(word));
     let controls: Vec<_> =
-        specs.map(|spec| narrowed(spec, value("ranges").unwrap_or_default())).collect();
+        specs.map(|spec| narrowed(entry, spec, value("ranges").unwrap_or_default())).collect();
     let pair = value("against").map(|against| {
         let is_followed = has("observer") || controls.is_empty();
         assert!(is_followed, "{name}: this test cannot yet move two figures in one element");
         [against, value("observer").unwrap_or_default(), value("titles").unwrap_or_default()]
     });
-    let is_sketch = pair.is_some() || (has("bare") && entry.bare_shows_sketch);
-    let view = match value("view").or(link.view.as_deref()) {
+    if has("opening") {
+        link = entry.on_start(link);
+    }
+    let opened = entry.open(&link).opened().clone();
+    let prefers_sketch = has("bare") && entry.bare_shows_sketch && opened.panes.is_empty();
+    let is_sketch = pair.is_some() || prefers_sketch;
+    let view = match value("view").or(opened.view.as_deref()) {
         None if is_sketch => entry.sketch_view().or(Some(0)),
         named => entry.view_index(named).expect(&name),
     };
@@ -102,7 +108,8 @@ fn start(name: String, attributes: &BTreeMap<&str, String>) -> Start {
         choice: None,
         controls,
         view,
-        is_bare: has("bare"),
+        is_page: false,
+        keeps_times: value("perform") == Some("false"),
         has_live_caption: has("live-caption"),
         has_cycle: has("bare") || has("repeat") || pair.is_some(),
         pair: pair.map(|texts| texts.map(str::to_owned)),
@@ -110,9 +117,10 @@ fn start(name: String, attributes: &BTreeMap<&str, String>) -> Start {
 }
 
 /// Returns a control with its values, within its range if `ranges` has one.
-fn narrowed(spec: &Spec, ranges: &str) -> Control {
+fn narrowed(entry: &Entry, spec: &Spec, ranges: &str) -> Control {
     let mut items = ranges.split(',').filter_map(|item| item.trim().split_once(':'));
-    let Some((_, range)) = items.find(|(id, _)| *id == spec.id) else { return spec.into() };
+    let own = items.find(|(word, _)| entry.controls_named(word).contains(&spec));
+    let Some((_, range)) = own else { return spec.into() };
     let unlimited = Spec { min: 0, link_max: LARGEST, ..*spec };
     let amounts = range.split("..").flat_map(|part| part.split('/'));
     let amounts: Vec<_> = amounts.map(|it| unlimited.parse_strict(it).expect(range)).collect();

@@ -3,7 +3,6 @@
 use super::auxiliary;
 use super::messages::{self, Message};
 use super::rules::Evidence;
-use content::lessons;
 use figure::curves::grid;
 use figure::image::SLICE;
 use figure::{Change, Clock, Director, Entry, Figure, Frame, PlaybackState, Reaction, Tone};
@@ -59,7 +58,10 @@ pub struct Start {
     /// The controls that are visible whenever they apply.
     pub controls: Vec<Control>,
     pub view: Option<usize>,
-    pub is_bare: bool,
+    /// True for a diagram's page, whose controls open the example of another subject.
+    pub is_page: bool,
+    /// True if the figure has `perform="false"`.
+    pub keeps_times: bool,
     /// True if the figure's own sentence replaces an author's caption after a change.
     pub has_live_caption: bool,
     /// True if the figure rests at the end of its [cycle](Figure::cycle).
@@ -120,10 +122,6 @@ pub fn entry(id: &str) -> &'static Entry {
     catalogue::ENTRIES.iter().find(|entry| entry.id == id).expect(id)
 }
 
-fn link_of(example: &lessons::Example) -> Link {
-    Link { moment: Some(example.at.as_us()), ..Link::parse(&example.link).0 }
-}
-
 /// Returns a page's opening, and the page after each other *main choice*. That is a value of the
 /// first menu, of the subject menu or of a menu that an embedded figure shows, or a value that
 /// reveals another control.
@@ -131,11 +129,12 @@ pub fn page_starts(entry: &'static Entry) -> Vec<Start> {
     let spec = |id: &&str| entry.specs.iter().find(|spec| spec.id == *id).expect(id);
     let page = Start {
         name: "page".to_owned(),
-        link: link_of(lessons::of(entry.id).first_example()),
+        link: Link::parse(entry.id).0,
         choice: None,
         controls: entry.controls.iter().map(|id| spec(id).into()).collect(),
         view: Some(0),
-        is_bare: false,
+        is_page: true,
+        keeps_times: false,
         has_live_caption: false,
         has_cycle: false,
         pair: None,
@@ -146,7 +145,7 @@ pub fn page_starts(entry: &'static Entry) -> Vec<Start> {
     let menus = visible.iter().filter(|it| !grid::is_slider(&it.spec));
     for (index, Control { spec, stops }) in menus.enumerate() {
         let is_main = index == 0
-            || entry.subject == Some(spec.id)
+            || entry.subjects.contains(&spec.id)
             || entry.controls[..entry.choices].contains(&spec.id);
         let values = stops.iter().map(|value| spec.text(*value));
         for value in values.filter(|it| opened.param_value(spec.id).as_ref() != Some(it)) {
@@ -220,17 +219,21 @@ impl Start {
         let open = |link: &Link| {
             let mut figure = entry(&link.diagram).open(link);
             figure.follow_scenario(link, scenario::performer);
+            if self.keeps_times {
+                figure.keep_times();
+            }
             figure
         };
         let mut figure = open(link);
         if let Some([against, observer, titles]) = &self.pair {
-            let (second, _) = Link::parse(&figure::second_link(&link.to_string(), against));
+            let first = figure.opened().to_string();
+            let (second, _) = Link::parse(&figure::second_link(&first, against));
             figure.pair_with(open(&Link { names: link.names.clone(), ..second }), observer, titles);
         }
         while figure.work(SLICE) {}
         if self.has_cycle {
             self.end_cycle(&mut figure);
-        } else if link.moment.is_none() {
+        } else if figure.opened().moment.is_none() {
             figure.seek(figure.representative_time());
         }
         figure
@@ -246,24 +249,20 @@ impl Start {
     /// Sets a control and waits until the figure rests. Returns the warning beside the control.
     fn set(&self, figure: &mut Figure, id: &str, value: &str) -> Option<String> {
         let entry = figure.entry();
-        let keeps_scenario = self.has_cycle || figure.param_value("same").as_deref() == Some("on");
-        if entry.subject == Some(id) && !keeps_scenario {
-            let has_value = |it: &Link| entry.open(it).param_value(id).as_deref() == Some(value);
-            if let Some(link) = lessons::of(entry.id).examples.iter().map(link_of).find(has_value) {
-                *figure = self.open_link(&link);
-                return None;
-            }
+        let opens_examples = self.is_page || figure.example().is_some();
+        if let Some(link) = figure.subject_link(&format!("{id}={value}")).filter(|_| opens_examples)
+        {
+            *figure = self.open_link(&link);
+            return None;
         }
         let (now, was_at_end) = (figure.now(), figure.now() >= figure.end());
-        let change =
-            if self.is_bare { Change::Setting(id, value) } else { Change::Control(id, value) };
         let paused = PlaybackState {
             moment: now,
             intended_moment: now,
             director: Director::Author,
             ..PlaybackState::default()
         };
-        let Reaction { warning, moment, .. } = figure.react(change, paused);
+        let Reaction { warning, moment, .. } = figure.react(Change::Control(id, value), paused);
         while figure.work(SLICE) {}
         figure.seek(moment.min(figure.end()));
         if self.has_cycle {
