@@ -6,13 +6,14 @@ import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { defaultsToSketch, hasOnlyKeys, linkIn } from "../web/js/element/attributes.js";
-import { overridden } from "../web/js/element/overrides.js";
+import { nearest } from "../web/js/element/nearest.js";
+import { Link } from "../web/js/link.js";
 import { formulaTextAfter, gapAfterScript } from "../web/js/story/formula-text.js";
 import { linkedWords } from "./myst-words.mjs";
 
 /** The attributes of <bivalent-figure> that take text, and those that are on or off. */
 const TEXTS = ["against", "observer", "titles", "theme", "reveal", "view", "verdicts", "params", "ranges", "goal", "transport", "actions", "clock", "steps", "names", "moment", "language"];
-const SWITCHES = ["autoplay", "controls", "compact", "opening", "bare", "repeat", "live-caption", "no-chart"];
+const SWITCHES = ["autoplay", "controls", "compact", "opening", "bare", "repeat", "live-caption", "no-chart", "perform"];
 
 /** The folder for generated files, in the project's folder. */
 const OUTPUT = resolve("_build", "bivalent");
@@ -177,7 +178,7 @@ function questionOf(questions, answers) {
 }
 
 /** The number of lines before the first step in the result of `storyFile`. */
-const HEAD_LINES = 8;
+const HEAD_LINES = 9;
 
 /**
  * Writes steps as a story file, one step on each line.
@@ -190,7 +191,7 @@ function storyFile({ link, verdicts, controls, language, messages }, steps) {
     const given = Object.entries({ at: time, caption, view, highlight, link }).filter(([, value]) => value != null);
     return `{ ${given.map(([key, value]) => `${key} = ${JSON.stringify(value)}`).join(", ")} },`;
   };
-  const head = ["[[examples]]", 'title = "Story"', `link = ${JSON.stringify(link)}`, ids("verdicts", verdicts), ids("controls", controls)];
+  const head = ["version = 2", "[[examples]]", 'title = "Story"', `link = ${JSON.stringify(link)}`, ids("verdicts", verdicts), ids("controls", controls)];
   const locale = Object.entries({ language, messages }).map(([key, value]) => (value ? `${key} = ${JSON.stringify(value)}` : ""));
   return [...head, ...locale, "steps = [", ...steps.map(line), "]\n"].join("\n");
 }
@@ -260,6 +261,19 @@ function labelsOf(link, locale) {
 const hasSketch = (address) => spawnSync("bivalent", ["render", "--view=sketch", "--", address]).status === 0;
 
 /**
+ * Returns the link to a run in which some keys replace those of the resolved first run, so that it keeps that run's times.
+ * Returns null if the command is not installed.
+ * @param {string} address the first run
+ * @param {string[]} options the options with which it is drawn
+ * @param {string} query
+ */
+function changedRun(address, options, query) {
+  // The picture links to the permalink of its run and its moment.
+  const svg = command(["render", "--link", ...options, "--", address]);
+  return svg && String(new Link(attributesOf(/<a (href=[^>]*)>/.exec(svg)[1]).href).overridden(query));
+}
+
+/**
  * Checks a figure and draws its steps, or else its runs.
  * @param {{ src: string, against?: string, observer?: string, titles?: string, bare?: boolean, repeat?: boolean, view?: string, names?: string, opening?: boolean, language?: string }} model
  * @param {{ steps: Step[], verdicts?: string, controls?: string, language?: string, messages?: string }} story
@@ -267,14 +281,13 @@ const hasSketch = (address) => spawnSync("bivalent", ["render", "--view=sketch",
  * @returns {{ file: string, alt?: string }[] | null} the images with their descriptions, or null if the command is not installed
  */
 function draw({ src, against, observer, titles, bare, repeat, view: views, names, opening, language }, { steps, ...choices }, warn) {
-  const view = idsOf(views ?? "")[0] ?? (bare && !/[?&]view=/.test(src) && defaultsToSketch(linkIn(src)) && hasSketch(src) ? "sketch" : undefined);
-  const value = names ? encodeURIComponent(names) : /[?&]names=([^&#]*)/.exec(src)?.[1];
-  const add = (page) => `${page.replace(/([?&])names=[^&]*/, "$1")}${page.includes("?") ? "&" : "?"}names=${value}`;
-  const named = (link) => (value ? link.replace(/^[^#]*/, add) : link);
+  const view = idsOf(views ?? "")[0] ?? (bare && !new Link(src).has("view") && defaultsToSketch(linkIn(src)) && hasSketch(src) ? "sketch" : undefined);
+  const value = names || new Link(src).get("names");
+  const named = (link) => (value ? String(new Link(link).with({ names: value })) : link);
   const folder = folderFor([src, against, observer, titles, repeat, view, names, opening, steps, choices]);
   if (steps.length) {
     // As in the element, a step without a view has the figure's view.
-    const ownView = view ?? /[?&]view=([^&#]+)/.exec(src)?.[1];
+    const ownView = view ?? (new Link(src).get("view") || undefined);
     const viewed = steps.map((step) => ({ ...step, view: step.view ?? ownView, link: step.link && named(step.link) }));
     const input = storyFile({ link: named(src), ...choices }, viewed);
     const files = command(["story", "render", "-", "--png", "--no-animation", "-o", folder], input, warn);
@@ -283,10 +296,10 @@ function draw({ src, against, observer, titles, bare, repeat, view: views, names
     return files?.trim().split(/\r?\n/).map(image) ?? null;
   }
   const pair = observer ? [`--against=${against}`, `--observer=${observer}`, `--titles=${titles ?? ""}`] : [];
-  const second = hasOnlyKeys(against ?? "") ? src.replace(/^[^#]*/, (page) => overridden(page, against.trim())) : against;
-  const files = [src, !observer && second].filter(Boolean).map((link, index) => {
+  const chosen = [opening && "--opening", repeat && "--outcome", view && `--view=${view}`, language && `--lang=${language}`].filter(Boolean);
+  const second = !observer && against && (hasOnlyKeys(against) ? changedRun(src, chosen, against.trim()) : against);
+  const files = [src, second].filter(Boolean).map((link, index) => {
     const file = join(folder, `run-${index + 1}.png`);
-    const chosen = [opening && "--opening", repeat && "--outcome", view && `--view=${view}`, language && `--lang=${language}`].filter(Boolean);
     const options = ["--no-link", ...chosen, ...pair, "--", named(link)];
     if (command(["render", "-o", file, "--scale", "2", ...options], undefined, warn) === null) return null;
     command(["render", "-o", `${file}.svg`, ...options]);
@@ -406,6 +419,15 @@ function printedSteps(steps, images, labels) {
   return printOnly([...steps.flatMap(item), ...steps.flatMap(answer)]);
 }
 
+/** @param {string} site @param {Link} link */
+const addressAt = (site, { diagram, query, fragment }) => `${Link.of(`${site}${diagram}/`, query)}${fragment}`;
+
+/** Returns the address of a figure's run. Only an embedded figure puts a script on top of the start. @param {{ src: string, opening?: boolean }} model */
+function addressOf({ src, opening }) {
+  const address = new Link(src);
+  return opening && address.has("ev") && !address.has("v") ? String(address.with({ opening, embed: true })) : src;
+}
+
 /** Returns the nodes that replace a directive. */
 function figure({ arg, options: { label, enumerated, alt, story: storyName, ...attributes } = {}, body = "", node }, file, context) {
   const [, site] = /^(https?:\/\/[^?#]+\/)[a-z0-9-]+\/?(?:[?#]|$)/.exec(arg) ?? [];
@@ -419,7 +441,7 @@ function figure({ arg, options: { label, enumerated, alt, story: storyName, ...a
   if (attributes.observer && !attributes.against) throw new Error("observer needs the option against");
   if (attributes.titles && !attributes.observer) throw new Error("titles needs the option observer");
   const story = storyName ? readStory(storyName, folder) : null;
-  const src = story ? site + story.src.replace(/^(?:[^?#]*\/)?([a-z0-9-]+)\/?(?=[?#]|$)/, "$1/") : arg;
+  const src = story ? addressAt(site, new Link(story.src)) : arg;
   const model = { src, ...story?.attributes, story: story?.list ?? ownList, ...attributes, ...(alt && { alt }) };
   const steps = model.story ? readSteps(model.story, (entity) => plainText(context.parseMyst(entity))) : [];
   const { verdicts, params: controls } = story?.attributes ?? {};
@@ -448,11 +470,21 @@ function figure({ arg, options: { label, enumerated, alt, story: storyName, ...a
     ...anchor,
     children: [
       { type: "block", children: [webOnly([widget]), printOnly(asTypstCode(steps.length ? images.slice(0, 1) : images))] },
-      { type: "caption", children: [paragraph(...lead, text(" "), ...link(src, literal(labels["Open the run"] ?? "Open this run")))] },
+      { type: "caption", children: [paragraph(...lead, text(" "), ...link(addressOf(model), literal(labels["Open the run"] ?? "Open this run")))] },
       ...(parsed.length ? [{ type: "legend", children: parsed }] : []),
     ],
   };
   return steps.length ? [container, printedSteps(steps, images, labels)] : [container];
+}
+
+/** Returns a message about each option that the directive does not have. MyST passes on only the known ones. */
+function unknownOptions(node) {
+  const known = Object.entries(bivalent.options).flatMap(([name, { alias = [] }]) => [name, ...alias]);
+  const unknown = Object.keys(node?.options ?? {}).filter((name) => !known.includes(name));
+  return unknown.map((name) => {
+    const match = nearest(name, known);
+    return match ? `unknown option "${name}": did you mean "${match}"?` : `unknown option "${name}"; expected one of ${known.join(", ")}`;
+  });
 }
 
 const attribute = (type) => (name) => [name, { type, doc: `The attribute ${name} of <bivalent-figure>.` }];
@@ -470,6 +502,7 @@ const bivalent = {
   },
   body: { type: String, doc: 'The caption, optionally followed by <ol slot="steps">.' },
   run(data, file, context) {
+    for (const message of unknownOptions(data.node)) file.message(`bivalent: ${message}`, data.node);
     try {
       return figure(data, file, context);
     } catch (error) {

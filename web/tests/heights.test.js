@@ -1,25 +1,42 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { viewOf } from "../js/element/attributes.js";
 import { heightAt } from "../js/element/heights.js";
-import { SKETCHES, STACKS } from "../js/element/sketch-sizes.js";
+import { EXAMPLES, SKETCHES, STACKS } from "../js/element/sketch-sizes.js";
 
 const table = readFileSync(new URL("../../tests/sketch-heights.tsv", import.meta.url), "utf8").trim();
 const [[, ...widths], ...cases] = table.split("\n").map((line) => line.split("\t"));
 
-/** Returns the heights that a bare element with these attributes reserves. */
-function reserved(attributes) {
+/** Returns a bare element with these attributes. */
+function element(attributes) {
   const all = { bare: "", view: "sketch", ...attributes };
-  const el = { hasAttribute: (name) => name in all, getAttribute: (name) => all[name] ?? null, querySelector: () => null };
-  return widths.map((width) => heightAt(el, Number(width)));
+  return { hasAttribute: (name) => name in all, getAttribute: (name) => all[name] ?? null, querySelector: () => null };
 }
+
+const reserved = (attributes) => widths.map((width) => heightAt(element(attributes), Number(width)));
 
 test("a bare figure reserves the height of its sketch", () => {
   for (const [src, ...heights] of cases) assert.deepEqual(reserved({ src }), heights.map(Number), src);
 });
 
-test("the attribute opening reserves the height of the opening's sketch", () => {
-  for (const [src, { opening }] of Object.entries(SKETCHES)) assert.deepEqual(reserved({ src, opening: "" }), reserved({ src: opening }));
+test("a link with its own script has the sizes of the start only with the attribute opening", () => {
+  for (const id of Object.keys(SKETCHES)) {
+    assert.deepEqual(reserved({ src: `${id}?ev=xA@1`, opening: "" }), reserved({ src: id }), id);
+    assert.deepEqual(reserved({ src: `${id}?ev=xA@1` }), reserved({ src: `${id}?v=2` }), id);
+  }
+});
+
+test("the panes of a start do not replace the sketch of a bare figure, but those of its author do", () => {
+  const hasBoth = ([id, { keepsMainPicture }]) => !keepsMainPicture && EXAMPLES[id][""].actors && EXAMPLES[id][""].stack;
+  const [id] = Object.entries(SKETCHES).find(hasBoth);
+  assert.equal(viewOf(element({ src: id, view: null })), "sketch");
+  assert.equal(viewOf(element({ src: `${id}?panes=summary`, view: null })), undefined);
+});
+
+test("a bare figure reserves the height of its start's panes", () => {
+  const [id, { "": start }] = Object.entries(EXAMPLES).find(([id, it]) => SKETCHES[id]?.keepsMainPicture && it[""].stack?.[0] > 400);
+  assert.equal(reserved({ src: id, view: null })[0], start.stack[0]);
 });
 
 test("a diagram without a sketch reserves the height of its main picture", () => {
@@ -35,8 +52,10 @@ test("a sequence reserves the height of its poster, if time runs in the same dir
 });
 
 test("a bare figure without a view reserves the height of its default view", () => {
-  for (const [src, { keepsMainPicture }] of Object.entries(SKETCHES).filter(([id, it]) => !(it.keepsMainPicture && STACKS[id])))
+  for (const [id, { keepsMainPicture }] of Object.entries(SKETCHES).filter(([id, it]) => !(it.keepsMainPicture && STACKS[id]))) {
+    const src = `${id}?v=2`;
     assert.deepEqual(reserved({ src, view: null }), reserved({ src, view: keepsMainPicture ? "main" : "sketch" }), src);
+  }
 });
 
 test("a bare figure reserves the height of its default panes, or else that of one pane", () => {
@@ -44,6 +63,6 @@ test("a bare figure reserves the height of its default panes, or else that of on
   const [id, { heights, when }] = Object.entries(STACKS).find(([, it]) => it.when && it.when[1] === it.when[2] && it.heights[0] > 500);
   const [narrow, , wide] = heights;
   const plain = reserved({ src: "other", view: null });
-  assert.deepEqual(reserved({ src: id, view: null }), [narrow, Math.max(wide, plain[1])]);
-  for (const src of [`${id}?panes=summary`, `${id}?${when[0]}=other`]) assert.deepEqual(reserved({ src, view: null }), plain, src);
+  assert.deepEqual(reserved({ src: `${id}?v=2`, view: null }), [narrow, Math.max(wide, plain[1])]);
+  for (const src of [`${id}?panes=summary`, `${id}?v=2&${when[0]}=other`]) assert.deepEqual(reserved({ src, view: null }), plain, src);
 });

@@ -4,9 +4,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { register } from "node:module";
 import { test } from "node:test";
-import { withOpening } from "../js/element/opening.js";
-import { overridden, queryOf } from "../js/element/overrides.js";
 import { storyIn } from "../js/figure/fragment.js";
+import { Link } from "../js/link.js";
 import { restored, unwrapped } from "../js/pages/appended.js";
 
 // The scripts for stories import fragment.js through shell.js, whose other exports need a browser.
@@ -34,17 +33,14 @@ test("the link inside a redirect is found", () => {
   for (const [received, sent] of cases.redirects) assert.equal(unwrapped(received), sent);
 });
 
-test("keys override a link or an opening", () => {
-  for (const [link, overrides, query] of cases.overrides) assert.equal(queryOf(overridden(link, overrides)), query);
-  const opening = "example?v=1&seed=3";
-  for (const link of cases.completeRuns) assert.equal(withOpening(link, opening, false), link);
-  for (const link of cases.partialRuns) assert.ok(withOpening(link, opening, false).startsWith(opening), link);
+test("keys override a link", () => {
+  for (const [link, overrides, query] of cases.overrides) assert.equal(new Link(link).overridden(overrides).query, query);
 });
 
 test("the command's link to a story is read and written again", async () => {
   for (const { fragment, story } of cases.stories) {
     for (const data of [await encodeStory(story), ...["", ...endings].map((ending) => storyIn(fragment + ending).data)])
-      assert.deepEqual(JSON.parse(JSON.stringify({ v: 1, ...(await decodeStory(data)) })), story);
+      assert.deepEqual(JSON.parse(JSON.stringify({ v: 2, ...(await decodeStory(data)) })), story);
   }
 });
 

@@ -15,7 +15,7 @@ const SPECS = [
 ];
 
 /** @param {string} text */
-const read = (text) => readRanges(text, SPECS, SPECS);
+const read = (text) => readRanges(text, { specs: SPECS, slider_names: { latency: ["lat"] } }, SPECS);
 
 /** @param {any} range a range whose slider's values are returned */
 function stops(range) {
@@ -48,4 +48,13 @@ test("a linear slider has round values between its exact ends", () => {
   const values = stops({ min: 1e4, max: 60.2e6, step: 1e3, scale: "linear" });
   assert.deepEqual([...values.slice(0, 3), ...values.slice(-2)], [1e4, 1e6, 2e6, 60e6, 60.2e6]);
   assert.deepEqual(stops({ min: 3, max: 9, step: 2, scale: "linear" }), [3, 5, 7, 9]);
+});
+
+test("a slider name selects the slider that the run has", () => {
+  const slider = { ...SPECS[3], when: ["mode", "fast"] };
+  const specs = [{ ...SPECS[0], text: "slow" }, slider, { ...slider, id: "delay", when: ["mode", "slow"] }];
+  const schema = { specs, slider_names: { latency: ["lat", "delay"] } };
+  assert.deepEqual([...readRanges("latency:1..100", schema, specs).ranges.keys()], ["delay"]);
+  assert.match(read("latency:1..100,lat:1..50").mistakes.join(), /lat has two ranges/);
+  assert.match(read("latncy:1..100").mistakes.join(), /did you mean "latency"\?$/);
 });

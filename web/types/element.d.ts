@@ -7,7 +7,7 @@ export interface BivalentEvents {
   ready: CustomEvent<null>;
   /** A verdict has changed at the current time. */
   verdict: CustomEvent<Verdict>;
-  /** The reader has changed the run. */
+  /** The reader has changed the run. `link` is its permalink. */
   change: CustomEvent<{ link: string }>;
   /** The reader has answered the question of a step. Steps count from 1. */
   answer: CustomEvent<{ step: number; question: string; answer: string; correct: boolean }>;
@@ -41,15 +41,17 @@ export interface BivalentProperties {
   steps: string | null;
   /** Figures with the same clock show the same time. */
   clock: string | null;
-  /** With "poster", a link without a time opens at the moment that `bivalent render` draws. */
+  /** A link without a time opens at the moment that `bivalent render` draws, or at the start of its run. */
   moment: "poster" | "start" | null;
-  /** Shows the run, the moment and the view of the diagram's fixed opening example. Keys in `src` replace those of the example. */
+  /** Puts a link with its own script, the key `ev`, on top of the diagram's start. Any other link without `v` starts from there anyway. */
   opening: boolean;
+  /** A control or a phrase stretches the script, or performs the scenario again. It is true by default, and false keeps the times. */
+  perform: boolean;
   /** The id of the only view to show, or "all". */
   view: string | null;
   /** The ids of the verdicts to show, separated by commas, or "none". */
   verdicts: string | null;
-  /** The ids of the parameters whose controls are shown, separated by commas, or "none". */
+  /** The keys of the parameters whose controls are shown, separated by commas, or "none". "latency", "loss" and "crashes" name those sliders in any diagram. */
   params: string | null;
   /** Narrower ranges for sliders, each with an optional step, such as "for:0s..8s/500ms,r:1..5". */
   ranges: string | null;
@@ -79,7 +81,7 @@ export interface BivalentMethods {
   seek(seconds: number): Promise<void>;
   /** Moves one event forward or back. */
   step(forward?: boolean): Promise<void>;
-  /** Returns the link to the current run, with the current time if `moment` is true. */
+  /** Returns the permalink of the current run, with the current time if `moment` is true. */
   link(moment?: boolean): string;
 }
 

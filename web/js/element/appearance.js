@@ -1,6 +1,6 @@
 // Sets the classes and the attributes inside the element by which its style sheets select, and its accessible name.
 
-import { hasTwoFigures, isBare, isObserved, isOn, isSmall, keyOf, sourceOf, transportOf, viewOf, wordsOf } from "./attributes.js";
+import { hasTwoFigures, isBare, isObserved, isOn, isSmall, performs, transportOf, viewOf, wordsOf, writtenKey } from "./attributes.js";
 import { controlRows, heightAt, isSized, isTall, sequencePoster, WIDTHS } from "./heights.js";
 import { STEP_PICTURE } from "./markup.js";
 import { hasStory, stepElements } from "./story-source.js";
@@ -20,7 +20,7 @@ export function applyLayoutClasses(element, { classList, dataset, style }) {
   classList.toggle("time-strip", hasOwnControls && transportOf(element) === "quiet");
   classList.toggle("spaced", hasOwnControls && isSketchView(viewOf(element)));
   const replacesCaption = isOn(element, "live-caption") && element.querySelector(":scope>[slot=caption]");
-  const hasSentence = Boolean(replacesCaption || keyOf(sourceOf(element), "scenario"));
+  const hasSentence = Boolean(replacesCaption || (performs(element) && writtenKey(element, "scenario")));
   const isAdjustable = !isBare(element) || ["params", "actions"].some((name) => wordsOf(element, name)?.length);
   classList.toggle("live-caption", hasSentence && isAdjustable);
   const hasOnlyLegend = replacesCaption && element.querySelector(":scope>[slot=caption] [data-outcome]:empty");

@@ -1,17 +1,31 @@
 // The attributes of <bivalent-figure>: their names and their values.
 
-import { keyIn } from "./overrides.js";
+import { exampleSizes, inheritedKeys } from "./example-sizes.js";
 import { SKETCHES } from "./sketch-sizes.js";
 import { withData } from "../figure/fragment.js";
 import { isSketchView } from "../figure/sketch-views.js";
+import { Link } from "../link.js";
 
 /** The attributes that select parts of a figure. Any one of them makes the figure small. */
 export const PARTS = ["view", "verdicts", "params", "transport", "actions"];
 
 /** The attributes that an element with `against` passes on to its two figures. */
-export const SHARED = [...PARTS, "ranges", "names", "theme", "autoplay", "controls", "compact", "clock", "bare", "repeat", "no-chart"];
+export const SHARED = [
+  ...PARTS,
+  "ranges",
+  "names",
+  "theme",
+  "autoplay",
+  "controls",
+  "compact",
+  "clock",
+  "bare",
+  "repeat",
+  "no-chart",
+  "perform",
+];
 
-/** The attributes that are either on or off. */
+/** The attributes that are off unless they are present. */
 export const SWITCHES = ["autoplay", "controls", "compact", "opening", "bare", "repeat", "live-caption", "no-chart"];
 
 export const ATTRIBUTES = [
@@ -29,6 +43,7 @@ export const ATTRIBUTES = [
   "moment",
   "alt",
   "language",
+  "perform",
   ...PARTS,
   ...SWITCHES,
 ];
@@ -40,11 +55,17 @@ export const ATTRIBUTES = [
  */
 export const isOn = (el, name) => el.hasAttribute(name) && el.getAttribute(name) !== "false";
 
+/**
+ * Returns false if the controls keep the times of the run's interventions. Unlike a switch, `perform` is on by default.
+ * @param {Element} el
+ */
+export const performs = (el) => el.getAttribute("perform") !== "false";
+
 /** @param {Element} el */
 export const isSmall = (el) => isOn(el, "bare") || PARTS.some((name) => el.hasAttribute(name));
 
 /**
- * Returns the ids of the parameters that have a control, or null for the diagram's usual ones.
+ * Returns the words that name the controls, or null for the diagram's usual ones.
  * @param {Element} el
  */
 export const controlsOf = (el) => wordsOf(el, "params") ?? (isSmall(el) ? [] : null);
@@ -77,44 +98,77 @@ export const wordsOf = (el, name) => wordsIn(el.getAttribute(name));
  * Returns the fragment of `src`, with its `#`, or "".
  * @param {Element} el
  */
-export const fragmentOf = (el) => /#.*/s.exec(el.getAttribute("src") ?? "")?.[0] ?? "";
+export const fragmentOf = (el) => new Link(el.getAttribute("src") ?? "").fragment;
 
 /**
  * Reduces a link or a full address to its link.
  * @param {string} source
  */
 export function linkIn(source) {
-  const [address, fragment = ""] = source.split(/(#.*)/s);
-  return withData(address.replace(/^(?:[^?]*\/)?([^/?]+)\/?(?=\?|$)/, "$1"), fragment);
+  const { diagram, query, fragment } = new Link(source);
+  return new Link(withData(String(Link.of(diagram, query)), fragment));
 }
 
 /**
- * Returns the link that `src` and `names` specify. `src` may be a link or a full address.
+ * @typedef {object} Source
+ * @property {string} attributes the values from which the other fields were read
+ * @property {Link} link
+ * @property {Map<string, string>} keys the link's own keys
+ * @property {Map<string, string>} inherited the keys of the link's example that affect a height
+ * @property {ReturnType<typeof exampleSizes>} example
+ */
+
+/** @type {WeakMap<Element, Source>} A layout reads the link hundreds of times, and a page may have a hundred figures. */
+const sources = new WeakMap();
+
+/**
+ * Reads the link that `src` and `names` specify. `src` may be a link or a full address.
  * @param {Element} el
  */
-export function sourceOf(el) {
-  const link = linkIn(el.getAttribute("src") ?? "");
-  const names = el.getAttribute("names");
-  return link && names ? withKey(link, "names", names) : link;
+export function readSource(el) {
+  const [src, names, isOnStart] = [el.getAttribute("src") ?? "", el.getAttribute("names"), isOn(el, "opening")];
+  const attributes = JSON.stringify([src, names, isOnStart]);
+  const known = sources.get(el);
+  if (known?.attributes === attributes) return known;
+  const link = src && names ? linkIn(src).with({ names }) : linkIn(src);
+  const example = exampleSizes(link, isOnStart);
+  const source = { attributes, link, keys: new Map(link.entries), inherited: inheritedKeys(link, example), example };
+  sources.set(el, source);
+  return source;
 }
 
-/** @param {string} link */
-export const diagramOf = (link) => link.split("?")[0];
+/** @param {Element} el */
+export const sourceOf = (el) => readSource(el).link;
 
 /**
- * Returns the value of a key in a link, or null.
- * @param {string} link
+ * Returns the value that the author has written for a key of the element's link.
+ * @param {Element} el
  * @param {string} key
  */
-export const keyOf = (link, key) => new URLSearchParams(link.split("?")[1]).get(key);
+export const writtenKey = (el, key) => readSource(el).keys.get(key);
 
 /**
- * Returns true if a bare figure that names no view shows the sketch of a link. Only the main picture has panes.
- * @param {string} link
+ * Returns the value of a key that affects the figure's height. It may be that of the link's example.
+ * @param {Element} el
+ * @param {string} key
  */
-export function defaultsToSketch(link) {
-  const known = SKETCHES[diagramOf(link)];
-  return Boolean(known && !known.keepsMainPicture && !keyOf(link, "panes"));
+export const layoutKey = (el, key) => writtenKey(el, key) ?? readSource(el).inherited.get(key);
+
+/**
+ * Returns true if a bare figure that names no view shows the sketch of a link. Only the main picture has panes, so
+ * the author's own choice of panes selects it, but not that of an example.
+ * @param {string | Link} text
+ */
+export function defaultsToSketch(text) {
+  const link = new Link(text);
+  const example = exampleSizes(link);
+  return !link.get("panes") && hasDefaultSketch(link.diagram, example) && !inheritedKeys(link, example).has("view");
+}
+
+/** @param {string} diagram @param {Source["example"]} example */
+function hasDefaultSketch(diagram, example) {
+  const known = SKETCHES[diagram];
+  return Boolean(known && !known.keepsMainPicture && (!example || example.actors));
 }
 
 /**
@@ -123,9 +177,10 @@ export function defaultsToSketch(link) {
  * @param {Element} el
  */
 export function viewOf(el) {
-  const named = wordsOf(el, "view")?.[0] ?? keyOf(sourceOf(el), "view");
+  const named = wordsOf(el, "view")?.[0] ?? layoutKey(el, "view");
   if (isObserved(el)) return named === "sequence" ? named : "sketch";
-  return named ?? (isOn(el, "bare") && defaultsToSketch(sourceOf(el)) ? "sketch" : undefined);
+  const { link, example } = readSource(el);
+  return named ?? (isOn(el, "bare") && !writtenKey(el, "panes") && hasDefaultSketch(link.diagram, example) ? "sketch" : undefined);
 }
 
 /**
@@ -135,21 +190,6 @@ export function viewOf(el) {
 export function transportOf(el) {
   const ofBare = isSketchView(viewOf(el)) ? "quiet" : "none";
   return el.getAttribute("transport") ?? (isBare(el) ? ofBare : isOn(el, "compact") ? "play" : "full");
-}
-
-/**
- * Returns a link in which a key has a new value. The value null removes the key. Other interventions are no longer those
- * of the link's scenario, so they also remove its text and its notes.
- * @param {string} link
- * @param {string} key
- * @param {string | null} value
- */
-export function withKey(link, key, value) {
-  const [id, query = ""] = link.split(/\?(.*)/s);
-  const removed = keyIn(key) === "ev" ? ["ev", "scenario", "notes"] : [keyIn(key)];
-  const pairs = query.split("&").filter((pair) => pair && !removed.includes(keyIn(pair)));
-  if (value != null) pairs.push(`${key}=${encodeURIComponent(value).replace(/%3A|%2C/g, decodeURIComponent)}`);
-  return pairs.length ? `${id}?${pairs.join("&")}` : id;
 }
 
 /**

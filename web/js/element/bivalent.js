@@ -2,7 +2,7 @@
 // It shows a static image at once, and loads the simulation when the figure comes near the window.
 
 import { applyLayoutClasses, applyName, applyTheme } from "./appearance.js";
-import { ATTRIBUTES, diagramOf, hasTwoFigures, isBare, isOn, isSmall, keyOf, PARTS, SHARED, sourceOf, viewOf } from "./attributes.js";
+import { ATTRIBUTES, hasTwoFigures, isBare, isOn, isSmall, PARTS, SHARED, sourceOf, viewOf } from "./attributes.js";
 import { setClock, takeLead } from "./clock.js";
 import { containDrags } from "./drag-boundary.js";
 import { makeFooter } from "./footer.js";
@@ -10,7 +10,7 @@ import { holdHeight } from "./height-hold.js";
 import { containKeys } from "./key-boundary.js";
 import { captionTag, choiceInMarkup, choiceOf, languageOf, translationJson } from "./language-source.js";
 import { openFigure, stateAfter, stateOf } from "./live-figure.js";
-import { isDiagramId, linksOf, load, NAME, script, shownLink } from "./loading.js";
+import { isDiagramId, load, NAME, script, unknownDiagram } from "./loading.js";
 import { applyHostStyles, applyStyles, ENGLISH, make, slotWrappedPosters } from "./markup.js";
 import { openAt } from "./moment.js";
 import { Placeholder } from "./placeholder.js";
@@ -18,10 +18,12 @@ import { printImageUntilChanged } from "./print.js";
 import { reflectAttributes, upgradeProperties } from "./properties.js";
 import { Reset } from "./reset.js";
 import { Selection } from "./selection.js";
+import { linksToOpen } from "./sources.js";
 import { answerKey, hasStory, hasStrayStep, stepSources } from "./story-source.js";
 import { unwatchSurroundings, watchSurroundings } from "./surroundings.js";
 import { offerToWords, watchWords } from "./words.js";
 import { guardSliders } from "../figure/drags.js";
+import { Link } from "../link.js";
 import { offerDarkImages } from "../site/images.js";
 import { selectLanguage, tr } from "../i18n.js";
 
@@ -135,7 +137,7 @@ class BivalentFigure extends HTMLElement {
     if (name === "controls") this.#showControls(isOn(this, name));
     if (before === now) return;
     if (["src", "against", "opening"].includes(name)) return this.#restart(null);
-    if (["names", "observer", "titles", "bare", "repeat", "no-chart", "live-caption", "goal"].includes(name))
+    if (["names", "observer", "titles", "bare", "repeat", "no-chart", "live-caption", "goal", "perform"].includes(name))
       return this.#restart(stateAfter(this, name, this.#state() ?? this.#saved));
     if (name === "language") return this.#changeLanguage();
     this.#applyLayout();
@@ -197,11 +199,11 @@ class BivalentFigure extends HTMLElement {
   }
 
   /**
-   * Returns the link to the current run, optionally with the time of the playhead.
+   * Returns the permalink of the current run, optionally with the time of the playhead.
    * @returns {string}
    */
   link(moment = false) {
-    return this.#figure?.link(moment) ?? this.#pair?.elements[0].link(moment) ?? sourceOf(this);
+    return this.#figure?.link(moment) ?? this.#pair?.elements[0].link(moment) ?? String(sourceOf(this));
   }
 
   /** Starts the figure, and makes it the leader of its clock. */
@@ -216,12 +218,12 @@ class BivalentFigure extends HTMLElement {
 
   /** Shows the placeholder until the figure comes near the window, or until the reader starts it. */
   #wait() {
-    const id = diagramOf(sourceOf(this));
-    if (!id) return;
+    const id = sourceOf(this).diagram;
+    if (!this.getAttribute("src")) return;
     this.#useLanguage();
     if (!isDiagramId(id)) {
       this.#placeholder.hideImage();
-      return this.#fail(new Error(tr('there is no diagram "{id}"', { id })));
+      return this.#fail(unknownDiagram(id));
     }
     const onRequest = this.getAttribute("reveal") === "interaction" && !this.#saved;
     this.#showLive(false);
@@ -277,9 +279,9 @@ class BivalentFigure extends HTMLElement {
     this.#useLanguage();
     this.#placeholder.showLoading(true);
     try {
-      loaded = await load(diagramOf(saved ?? sourceOf(this)), linksOf(this), (module) => this.#loadLanguage(module));
-      sources = await Promise.all([sourceOf(this), this.getAttribute("against") ?? ""].map((source) => shownLink(this, source)));
-      if (hasTwoFigures(this)) [comparison, sources[1]] = [await script("pair"), loaded.secondLink(sources[0], sources[1])];
+      loaded = await load(this, (module) => this.#loadLanguage(module));
+      if (hasTwoFigures(this)) comparison = await script("pair");
+      if (generation === this.#generation) sources = linksToOpen(this, loaded);
     } catch (error) {
       if (generation === this.#generation) this.#fail(error);
       return null;
@@ -368,7 +370,7 @@ class BivalentFigure extends HTMLElement {
   /** @param {string} link the link that was opened, whose own time takes precedence */
   async #openAtMoment(link) {
     const moment = this.getAttribute("moment");
-    if (moment == null || keyOf(link, "t") != null || hasStory(this)) return;
+    if (moment == null || new Link(link).has("t") || hasStory(this)) return;
     // The second run follows the first.
     const [figure] = this.#pair ? await Promise.all(this.#pair.elements.map((el) => el.start())) : [this.#figure];
     if (figure?.player && !figure.guide.isScripted) await openAt(figure, moment);
@@ -403,7 +405,7 @@ class BivalentFigure extends HTMLElement {
     if (this.#narration?.hasStory && !hasStory(this)) this.#restart(this.#state());
     else if ((this.#figure || this.#pair) && this.#translationJson !== translationJson(this)) this.#changeLanguage();
     else if (this.#figure || this.#pair) this.#narrate();
-    else if (isDiagramId(diagramOf(sourceOf(this)))) this.#updatePlaceholder();
+    else if (isDiagramId(sourceOf(this).diagram)) this.#updatePlaceholder();
   }
 
   #state() {
@@ -418,7 +420,7 @@ class BivalentFigure extends HTMLElement {
     this.#setLanguage(undefined);
     if (!this.#connected) return;
     this.#wait();
-    if (started && isDiagramId(diagramOf(sourceOf(this)))) this.start();
+    if (started && isDiagramId(sourceOf(this).diagram)) this.start();
   }
 
   #stop() {

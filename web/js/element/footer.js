@@ -1,7 +1,7 @@
 // The additions to a figure that is embedded: its CSS parts, and the row of buttons under its caption.
 
-import { withKey } from "./attributes.js";
 import { lineIcon, make } from "./markup.js";
+import { Link } from "../link.js";
 import { hasWholeSite } from "../site/addresses.js";
 import { tr } from "../i18n.js";
 
@@ -47,11 +47,12 @@ export function makeFooter(figure, reset, toggleControls) {
   const update = (moment) => {
     const storyFragment = figure.guide.steps?.storyFragment ?? "";
     // Without the key `v`, the link of a story in another language would show only that story.
-    const storyLink = figure.entry.id + (figure.guide.story?.language ? "?v=1" : "");
-    const { showsSequence, panes } = figure.stage;
-    const [key, value] = showsSequence ? ["view", "sequence"] : panes.linkKey.slice(1).split("=");
-    const link = value ? withKey(figure.link(moment), key, value) : figure.link(moment);
-    const href = figure.address(storyFragment ? storyLink : link) + storyFragment;
+    const storyLink = new Link(figure.entry.id).with({ v: figure.guide.story?.language ? 2 : null });
+    const { showsSequence, panes, tabs, view } = figure.stage;
+    // A permalink inherits no view from its example.
+    const keepsView = showsSequence || tabs.idOf(view) === figure.opened.get("view");
+    const link = new Link(figure.link(moment)).with(keepsView ? { view: tabs.idOf(view) } : { tab: panes.linkedTab });
+    const href = figure.address(String(storyFragment ? storyLink : link)) + storyFragment;
     if (page.href !== href) page.href = href;
   };
   update(false);

@@ -1,8 +1,19 @@
 // The height of a figure for its attributes and its width. The placeholder reserves it, and the live figure stretches its
 // picture to fill it. The numbers are CSS pixels, measured in the layouts of css/embed.css.
 
-import { diagramOf, hasTwoFigures, isBare, isObserved, isOn, isSmall, keyOf, sourceOf, viewOf, wordsOf } from "./attributes.js";
-import { withOpening } from "./opening.js";
+import {
+  hasTwoFigures,
+  isBare,
+  isObserved,
+  isOn,
+  isSmall,
+  layoutKey,
+  readSource,
+  sourceOf,
+  viewOf,
+  wordsOf,
+  writtenKey,
+} from "./attributes.js";
 import { SKETCHES, STACKS } from "./sketch-sizes.js";
 import { isSketchView, LEVEL } from "../figure/sketch-views.js";
 
@@ -46,24 +57,24 @@ const at = (width, heights) => heights[LAYOUTS.filter((least) => least <= width)
  * @param {Element} el
  */
 function actorsOf(el) {
-  const known = SKETCHES[diagramOf(sourceOf(el))];
-  const link = isOn(el, "opening") ? withOpening(sourceOf(el), known?.opening, false) : sourceOf(el);
-  const defaults = known?.sizes?.find(([setting]) => !setting || link.split(/[?&]/).includes(setting));
-  if (!defaults) return null;
-  /** @param {string[]} keys */
-  const count = (...keys) => keys.map((key) => Number(keyOf(link, key))).find((value) => value > 0);
-  const [, nodes, clients] = defaults;
-  const homes = keyOf(link, "homes")?.match(/\b[A-Z]\b/g)?.length;
+  const { link, keys, example } = readSource(el);
+  const written = [...keys].map((pair) => pair.join("="));
+  const [, ...defaults] = SKETCHES[link.diagram]?.sizes.find(([setting]) => !setting || written.includes(setting)) ?? [];
+  const [nodes, clients] = (example ? example.actors : defaults) ?? [];
+  if (nodes == null) return null;
+  /** @param {string[]} names */
+  const count = (...names) => names.map((key) => Number(keys.get(key))).find((value) => value > 0);
+  const homes = keys.get("homes")?.match(/\b[A-Z]\b/g)?.length;
   return { nodes: count("nodes", "voters", "generals", "n") ?? nodes, clients: homes ?? count("clients") ?? clients };
 }
 
 /**
- * Returns true if a link asks for the boxes of Raft's logs. Other protocols also take `detail=all`.
- * @param {string} link
+ * Returns true if an element's link asks for the boxes of Raft's logs. Other protocols also take `detail=all`.
+ * @param {Element} el
  */
-function hasLogs(link) {
-  const detail = keyOf(link, "detail");
-  return detail === "logs" || (detail === "all" && keyOf(link, "mode") === "cp");
+function hasLogs(el) {
+  const detail = layoutKey(el, "detail");
+  return detail === "logs" || (detail === "all" && layoutKey(el, "mode") === "cp");
 }
 
 /**
@@ -76,7 +87,7 @@ function sketchHeight(el, width) {
   if (!actors || actors.nodes > NODES_MAX || actors.clients > CLIENTS_MAX) return NOTICE;
   const { nodes, clients } = actors;
   const isNarrow = width < LARGE || (isObserved(el) && width >= BESIDE && width < LARGE_BESIDE);
-  const log = hasLogs(sourceOf(el)) ? LOG : 0;
+  const log = hasLogs(el) ? LOG : 0;
   const row = [122, 110, 102][Number(isNarrow) + Number(nodes > 4)] + log;
   // A triangle without clients is flatter.
   const overlap = nodes === 3 && !clients ? 36 : 0;
@@ -94,7 +105,7 @@ function sequenceHeight(el, width) {
   const actors = actorsOf(el);
   if (!actors || actors.nodes > NODES_MAX || actors.clients > CLIENTS_MAX) return NOTICE;
   const [runs, title] = isObserved(el) ? [2, 24] : [1, 0];
-  const codes = keyOf(sourceOf(el), "ev")?.split(",") ?? [];
+  const codes = layoutKey(el, "ev")?.split(",") ?? [];
   const scripted = codes.reduce((sum, code) => sum + (LENGTHS[code[0]] ?? 0), 0);
   const length = scripted && scripted <= 3 * ROW_LENGTH ? scripted : ROW_LENGTH / runs;
   if (width < LEVEL) return runs * (title + 30 + length);
@@ -137,14 +148,15 @@ export const isSized = (el) => isBare(el) && isSketchView(viewOf(el)) && posterS
  * @param {number} width
  */
 function stackHeight(el, width) {
-  const link = sourceOf(el);
-  const known = STACKS[diagramOf(link)];
-  if (!known || (known.unless && keyOf(link, known.unless))) return 0;
+  const { link, example } = readSource(el);
+  const known = STACKS[link.diagram];
+  if (!known || (known.unless && writtenKey(el, known.unless))) return 0;
   // A main picture has a poster for phones if it stacks its panes.
   if (el.querySelector(":scope>[slot=poster] source[height]")) return posterSize(el, width < LEVEL).height;
   const [key, value, byDefault] = known.when ?? [];
-  if (viewOf(el) || keyOf(link, "panes") || (key && (keyOf(link, key) ?? byDefault) !== value)) return 0;
-  const [narrow, medium, wide] = known.heights;
+  const hasPanes = !key || (writtenKey(el, key) ?? (example ? value : byDefault)) === value;
+  if (viewOf(el) || writtenKey(el, "panes") || !hasPanes) return 0;
+  const [narrow, medium, wide] = example ? (example.stack ?? [0, 0, 0]) : known.heights;
   return at(width, [narrow, medium, wide, wide, wide]);
 }
 
@@ -154,7 +166,7 @@ function stackHeight(el, width) {
  * @param {number} width
  */
 function bareHeight(el, width) {
-  if (!isSketchView(viewOf(el)) || !SKETCHES[diagramOf(sourceOf(el))]) return Math.max(BARE_PICTURE, stackHeight(el, width));
+  if (!isSketchView(viewOf(el)) || !SKETCHES[sourceOf(el).diagram]) return Math.max(BARE_PICTURE, stackHeight(el, width));
   if (viewOf(el) === "sequence") return sequencePoster(el, width)?.height ?? sequenceHeight(el, width);
   const poster = posterSize(el, width < LARGE);
   return sketchHeight(el, width) + (poster.height ? poster.height - sketchHeight(el, poster.width || Infinity) : 0);
@@ -166,7 +178,7 @@ function bareHeight(el, width) {
  * @param {Element} el
  */
 export function controlRows(el) {
-  if (isSketchView(viewOf(el) ?? (keyOf(sourceOf(el), "panes") ? undefined : "sketch"))) return 1;
+  if (isSketchView(viewOf(el) ?? (layoutKey(el, "panes") ? undefined : "sketch"))) return 1;
   return Math.max(1, (wordsOf(el, "params")?.length ?? 0) + (wordsOf(el, "transport")?.length ? 1 : 0));
 }
 
@@ -197,7 +209,7 @@ function framedHeight(el, width) {
   // On a phone, the chart, the actions and the playback controls each take rows that are high enough for a finger.
   const stacked = count && actions && !isOpen && !isOn(el, "no-chart") ? at(width, [115, 0, 0, 0, 0]) : 0;
   // A tall picture has less room to spare.
-  const forPanes = keyOf(sourceOf(el), "panes") ? PANES_EXCESS : 0;
+  const forPanes = layoutKey(el, "panes") ? PANES_EXCESS : 0;
   const taller = isTall(el) && !isOpen ? 20 + forPanes + (actions ? 55 : 0) + (count > 1 ? 40 : 0) : 0;
   if (count < 2) return plain + stacked + taller;
   const buttons = Math.min(34 * actions, at(width, [60, 75, 75, 35, 35]));

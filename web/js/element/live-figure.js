@@ -1,12 +1,13 @@
 // Opens the live figure of an element, and saves its state, so that it can continue after an attribute has changed.
 
-import { isBare, isObserved, isOn, isSmall, keyOf, sourceOf, viewOf, withKey, wordsOf } from "./attributes.js";
+import { isBare, isObserved, isOn, isSmall, performs, viewOf, wordsOf, writtenKey } from "./attributes.js";
 import { makeBare } from "./bare.js";
 import { anchorControls } from "./control-anchor.js";
 import { exposeParts } from "./footer.js";
 import { NAME } from "./loading.js";
 import { followSketch, pairedPlayer, playerWithControls } from "./sketch.js";
 import { hasStory } from "./story-source.js";
+import { Link } from "../link.js";
 import { site } from "../site/addresses.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -39,18 +40,42 @@ export function stateOf(figure, before) {
  * @param {State | null} state
  */
 export function stateAfter(host, name, state) {
-  if (state && name === "names") return { ...state, link: withKey(state.link, "names", keyOf(sourceOf(host), "names")) };
+  if (state && name === "names") return { ...state, link: String(new Link(state.link).with({ names: writtenKey(host, "names") })) };
   return state && name === "repeat" ? { ...state, playing: isOn(host, name) } : state;
 }
+
+/** @param {HTMLElement} host */
+const isHalfOfPair = (host) => /** @type {ShadowRoot} */ (host.getRootNode()).host?.localName === NAME;
+
+/**
+ * Returns true if the controls and the phrases leave the times of the interventions alone. The two runs of a pair stay
+ * comparable only with equal times, unless both perform a scenario again. The compressed key `z` may hide one.
+ * @param {HTMLElement} host
+ */
+const keepsTimes = (host) => !performs(host) || (isHalfOfPair(host) && ["scenario", "z"].every((key) => writtenKey(host, key) == null));
 
 /**
  * Returns true if the author or another figure directs the playhead, so that a control must not replay the run.
  * @param {HTMLElement} host
  */
 function isDirected(host) {
-  const isHalfOfPair = /** @type {ShadowRoot} */ (host.getRootNode()).host?.localName === NAME;
   const lacksPlayback = wordsOf(host, "transport")?.length === 0;
-  return isHalfOfPair || lacksPlayback || hasStory(host) || ["steps", "clock", "against"].some((name) => host.hasAttribute(name));
+  return isHalfOfPair(host) || lacksPlayback || hasStory(host) || ["steps", "clock", "against"].some((name) => host.hasAttribute(name));
+}
+
+/**
+ * Returns the time that a link has or inherits from its example, if any.
+ * @param {Figure["Player"]} Player
+ * @param {string} source
+ */
+function outcomeOf(Player, source) {
+  const link = new Link(source);
+  // A permalink inherits no time, so it need not be opened twice.
+  if (link.has("t") || link.has("v")) return link.get("t");
+  const player = new Player(String(link.without("play")));
+  const opened = new Link(player.opened());
+  player.free();
+  return opened.get("t");
 }
 
 /**
@@ -62,19 +87,18 @@ function isDirected(host) {
 export function openFigure(host, { Figure, Player, module, language }, { box, root, sources, saved }) {
   const repeats = isOn(host, "repeat");
   const cycle = repeats || isBare(host) || isObserved(host) ? { repeats, isBare: isBare(host) } : undefined;
-  let link = saved?.link ?? sources[0];
-  const linkPlays = /[?&]play\b/i.test(link);
-  const plays = linkPlays || (saved?.playing ?? (repeats || isOn(host, "autoplay")));
-  // A small figure shows none of the diagram's texts. It needs them only to find an example's opening moment.
-  const deferTexts = isSmall(host) && (Boolean(cycle) || keyOf(link, "t") != null || hasStory(host));
-  // The time in the link of a cycle is its outcome, and not the playhead.
-  if (cycle && saved) link = withKey(link, "t", saved.isChanged ? null : keyOf(sources[0], "t"));
+  let link = new Link(saved?.link ?? sources[0]);
+  const plays = link.has("play") || (saved?.playing ?? (repeats || isOn(host, "autoplay")));
+  // A small figure shows none of the diagram's texts. It needs them only to recognise an example.
+  const deferTexts = isSmall(host) && (Boolean(cycle) || link.has("t") || hasStory(host));
+  // The time in the link of a cycle is its outcome, and not the playhead. With `play`, a link would inherit none.
+  if (cycle && (saved || plays)) link = link.with({ t: saved?.isChanged ? null : outcomeOf(Player, sources[0]) });
   // A sequence opens at its own moment, so the figure must know its view from the start.
-  if (viewOf(host) === "sequence") link = withKey(link, "view", "sequence");
-  if (plays && !linkPlays) link += `${link.includes("?") ? "&" : "?"}play`;
+  if (viewOf(host) === "sequence") link = link.with({ view: "sequence" });
+  if (plays && !link.has("play")) link = link.with({ play: true });
   const paired = pairedPlayer(host, playerWithControls(host, Player), sources[1]);
   const second = saved?.second;
-  const figure = new Figure(box, link, {
+  const figure = new Figure(box, String(link), {
     Player: paired,
     module,
     language,
@@ -84,13 +108,14 @@ export function openFigure(host, { Figure, Player, module, language }, { box, ro
     deferTexts,
     cycle,
     second,
+    keepsTimes: keepsTimes(host),
     allowsReplay: () => !isDirected(host),
     hasChart: !isBare(host) && !isOn(host, "no-chart"),
   });
   if (!figure.player) return figure;
   if (saved?.isChanged) figure.call("check_scenario");
   if (!plays) figure.pause();
-  const playhead = cycle && saved && keyOf(saved.link, "t");
+  const playhead = cycle && saved && new Link(saved.link).get("t");
   if (playhead) figure.playback.seek(Math.round(Number(playhead) * 1e6));
   exposeParts(figure);
   if (wordsOf(host, "view")?.length || viewOf(host) === "sketch") figure.stage.lookAt(viewOf(host));

@@ -1,8 +1,8 @@
 // The effects of linked words on a live figure, and the check for their mistakes. No word stops the playback.
 
-import { withKey } from "./attributes.js";
 import { settingsOf, targetsOf, wordMistakes } from "./word-markup.js";
 import { setPhrase } from "../figure/shell.js";
+import { Link } from "../link.js";
 import { report, TrialRun } from "../story/mistakes.js";
 import { tr } from "../i18n.js";
 
@@ -50,7 +50,7 @@ export function describeWord(figures, word) {
 }
 
 /**
- * Changes settings as if they were keys of the link. A new script of interventions plays from its start.
+ * Changes settings as the figure's controls do. A new script of interventions plays from its start.
  * @param {Figure[]} figures
  * @param {WordData} phrase
  */
@@ -149,7 +149,7 @@ export function connectWords(host, figures, elements) {
 }
 
 /** @param {string} link @param {WordData} word */
-const withSettings = (link, word) => [...settingsOf(word)].reduce((changed, [key, value]) => withKey(changed, key, value), link);
+const withSettings = (link, word) => String(new Link(link).overridden(word.set ?? ""));
 
 /** @param {Figure} figure @param {Word} word */
 function mistakesOf(figure, word) {
@@ -178,10 +178,11 @@ async function checkTargets(figures, words, observers, isWanted) {
     resolvedTargets(figure, word).filter((item) => !drawn.has(item) && !elsewhere.includes(item));
   const isNeeded = () => isWanted() && words.some((word) => missing(word).length);
   const links = figures.map(({ plain }) => plain);
-  for (const phrase of [{}, ...words.filter(({ set }) => set)]) {
+  for (const phrase of [{ set: "" }, ...words.filter(({ set }) => set)]) {
     for (const link of links) {
       if (!isNeeded()) return;
-      const run = new TrialRun(figure, withSettings(link, phrase), isNeeded);
+      const subject = partner ? undefined : figure.call("subject_link", phrase.set ?? "");
+      const run = new TrialRun(figure, subject ?? withSettings(link, phrase), isNeeded);
       if (partner) run.player.pair_with(withSettings(partner, phrase), observers, "");
       await run.collectTargets(figure.stage.view, drawn).finally(() => run.player.free());
     }

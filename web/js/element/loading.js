@@ -1,8 +1,9 @@
 // Fetches static images, scripts, styles and WebAssembly modules from the site, once for all figures of a page.
 
-import { hasOnlyKeys, diagramOf, fragmentOf, isOn, linkIn, sourceOf } from "./attributes.js";
-import { withOpening } from "./opening.js";
-import { hasStory } from "./story-source.js";
+import { fragmentOf, performs, sourceOf } from "./attributes.js";
+import { nearest } from "./nearest.js";
+import { EXAMPLES } from "./sketch-sizes.js";
+import { findStill } from "./stills.js";
 import { compilerModule, showsText } from "../figure/scenario-text.js";
 import { asset, build, importAsset, isInlined, isPartial, site } from "../site/addresses.js";
 import { askToReload, checkRelease, isUnreachable, offlineReason, updatedReason } from "../site/release.js";
@@ -10,6 +11,7 @@ import { isSupportedBrowser, supportedBrowsers } from "../site/support.js";
 import { tr } from "../i18n.js";
 
 /** @import { Language } from "../language/language.js" */
+/** @import { Link } from "../link.js" */
 
 /** The element's name. */
 export const NAME = "bivalent-figure";
@@ -62,23 +64,34 @@ async function file(name) {
 export const isDiagramId = (id) => /^[a-z0-9-]+$/.test(id);
 
 /**
+ * Returns the error for an id that no diagram has. It suggests the nearest id, or else lists all ids.
+ * @param {string} id
+ */
+export function unknownDiagram(id) {
+  const ids = Object.keys(EXAMPLES);
+  const match = nearest(id, ids);
+  if (match) return new Error(tr('there is no diagram "{id}"; the nearest match is "{match}"', { id, match }));
+  return new Error(tr('there is no diagram "{id}"; the diagrams are {ids}', { id, ids: ids.join(", ") }));
+}
+
+/**
  * Returns the links and the fragment from which an element may take a run.
  * @param {Element} el
  */
-export const linksOf = (el) => [
-  sourceOf(el) + fragmentOf(el),
+const linksOf = (el) => [
+  String(sourceOf(el)) + fragmentOf(el),
   el.getAttribute("against") ?? "",
   ...[...el.querySelectorAll("[data-src]")].map((step) => step.getAttribute("data-src") ?? ""),
 ];
 
 /**
- * Loads everything that a live figure of a diagram needs.
- * @param {string} id
- * @param {string[]} links the links that the figure may open
+ * Loads everything that an element's live figure needs.
+ * @param {Element} el
  * @param {(module: string) => Promise<Language | undefined>} loadLanguage loads the figure's language for a module
  */
-export async function load(id, links, loadLanguage) {
-  if (!isDiagramId(id)) throw new Error(tr('there is no diagram "{id}"', { id }));
+export async function load(el, loadLanguage) {
+  const [id, links, mayPerform] = [sourceOf(el).diagram, linksOf(el), performs(el)];
+  if (!isDiagramId(id)) throw unknownDiagram(id);
   if (!isSupportedBrowser())
     throw new Error(tr("this browser is too old, and the figure needs {browsers}", { browsers: supportedBrowsers() }));
   if (typeof WebAssembly !== "object") throw new Error(tr("WebAssembly is unsupported or disabled in this browser"));
@@ -87,51 +100,42 @@ export async function load(id, links, loadLanguage) {
   const [[shell, style], { figures, weights }] = await Promise.all([common(), listed()]).catch(askToReload).catch(explainFailure);
   /** @type {typeof import("../figure/shell.js")} */
   const { carriesText, Figure, keepPoster, module, selectLanguage } = shell;
-  const ids = figures.map((one) => one.id);
-  if (!ids.includes(id)) throw new Error(tr('there is no diagram "{id}"; the diagrams are {ids}', { id, ids: ids.join(", ") }));
+  if (!figures.some((one) => one.id === id)) throw unknownDiagram(id);
   const start = (/** @type {string} */ name) => Promise.all([name, module(name)]);
-  const own = ownModule(id, await carriesText(links), weights);
+  const hasText = await carriesText(links);
+  const own = ownModule(id, hasText && mayPerform, weights);
   // A reader who is offline may have stored any of these. Without the compiler, the figure still shows the link's run.
-  const [first, ...others] = new Set([chosen(own, weights), own, ...(ALL in weights ? [ALL] : []), id]);
+  const [first, ...others] = new Set([chosen(own, weights), own, ...(ALL in weights ? [ALL] : []), id, ownModule(id, hasText, weights)]);
   const started = others.reduce((attempt, other) => attempt.catch(() => start(other)), start(first)).catch(askToReload);
   const [[name, exports], languageOfFirst] = await Promise.all([started, loadLanguage(first)]).catch(explainFailure);
   const language = name === first ? languageOfFirst : await loadLanguage(name);
   const { Player } = language?.translate(exports) ?? exports;
-  return { Figure, Player, secondLink: exports.second_link, keepPoster, selectLanguage, language, module: name, style };
+  return {
+    Figure,
+    Player,
+    secondLink: exports.second_link,
+    withOpening: exports.with_opening,
+    keepPoster,
+    selectLanguage,
+    language,
+    module: name,
+    style,
+  };
 }
 
 /**
- * Returns the link that an element shows for `src` or `against`, which the attribute `opening` may complete.
- * @param {Element} el
- * @param {string} source a link or a full address
- */
-export async function shownLink(el, source) {
-  // A story has its own run, and a list of differing keys is no link.
-  if (!isOn(el, "opening") || hasStory(el) || hasOnlyKeys(source)) return source;
-  const link = linkIn(source);
-  return withOpening(link, (await listed()).openings[diagramOf(link)], isOn(el, "autoplay"));
-}
-
-/** Returns a canonical form of a link's run, without its moment and view. */
-function run(link) {
-  const [id, query] = link.split("?");
-  const pairs = [...new URLSearchParams(query)].filter(([key]) => !/^(v|t|play|view|zoom|fp|scenario)$/i.test(key));
-  return [id, ...pairs.map(String).sort()].join("&");
-}
-
-/**
- * Returns the address of a static image of the link's run. If the site has none, the image shows the diagram's title.
- * @param {string} link
+ * Returns the address of a static image of the link's run, and the link that the image shows. If the site has none, the
+ * image shows the diagram's title.
+ * @param {Link} link
  * @param {string} folder the folder of a language's pages with its slash, or ""
  */
 export async function picture(link, folder) {
-  const [id] = link.split("?");
   const stills = await listed().then(
-    (catalogue) => Object.entries(catalogue.stills),
-    () => [],
+    (catalogue) => catalogue.stills,
+    () => ({}),
   );
-  const path = isPartial ? undefined : stills.find(([known]) => run(known) === run(link))?.[1];
-  return { src: new URL(`${folder}${path ?? `${id}/cover.svg`}?build=${build}`, site).href, showsRun: Boolean(path) };
+  const still = isPartial ? undefined : findStill(stills, link);
+  return { src: new URL(`${folder}${still?.path ?? `${link.diagram}/cover.svg`}?build=${build}`, site).href, shown: still?.link };
 }
 
 /** The module with every diagram. */
@@ -141,7 +145,7 @@ const loaded = new Set();
 /**
  * Returns the smallest module that runs a figure. Only some diagrams have a module with the compiler.
  * @param {string} id
- * @param {boolean} hasText true if the figure has a scenario's text
+ * @param {boolean} hasText true if the figure performs a scenario's text
  * @param {Record<string, number | undefined>} weights the sizes of the modules, which a draft does not list
  */
 const ownModule = (id, hasText, weights) => (hasText && (compilerModule(id) in weights || !(id in weights)) ? compilerModule(id) : id);
@@ -154,7 +158,7 @@ const ownModule = (id, hasText, weights) => (hasText && (compilerModule(id) in w
 function chosen(id, weights) {
   const all = [...document.querySelectorAll(NAME)];
   const others = all.filter((figure) => figure.getAttribute("reveal") !== "interaction");
-  const modules = others.map((figure) => ownModule(diagramOf(sourceOf(figure)), linksOf(figure).some(showsText), weights));
+  const modules = others.map((figure) => ownModule(sourceOf(figure).diagram, performs(figure) && linksOf(figure).some(showsText), weights));
   const needed = [...new Set([id, ...modules])].filter((one) => !loaded.has(one));
   const sum = needed.reduce((sum, one) => sum + (weights[one] ?? 0), 0);
   const name = loaded.size > 0 && !loaded.has(id) && (loaded.has(ALL) || sum > weights[ALL]) ? ALL : id;

@@ -1,8 +1,7 @@
 // The attribute `moment`, which opens a figure at the moment that `bivalent render` draws.
 
-import { withKey } from "./attributes.js";
 import { takeLead } from "./clock.js";
-import { withoutPanes } from "../figure/fragment.js";
+import { Link } from "../link.js";
 import { tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -13,13 +12,16 @@ const MOMENTS = ["poster", "start"];
 const SLICE = 250;
 const PAUSE_AFTER = 8;
 
+/** @param {string} link */
+const withoutPanes = (link) => String(new Link(link).without("panes"));
+
 /**
  * Returns the opening moment of the current or released example that has the figure's run, if there is one.
  * @param {Figure} figure
  * @returns {number | undefined}
  */
 export function exampleMoment(figure) {
-  const link = ["names", "notes", "detail", "scenario"].reduce((rest, key) => withKey(rest, key, null), figure.plain).replace(/\?v=1$/, "");
+  const link = String(new Link(figure.plain).without("names", "notes", "detail", "scenario"));
   const openings = figure.examples.map(({ steps }) => steps[0]);
   const exact = openings.find((step) => step.link === link)?.at ?? figure.lesson.openings[link];
   // The panes change no run, but an example with the same panes comes first.
@@ -29,7 +31,7 @@ export function exampleMoment(figure) {
 
 /**
  * Shows the moment that the attribute names, unless the playhead has been moved.
- * @param {Figure} figure a figure whose link has no time
+ * @param {Figure} figure a figure whose author has written no time in its link
  * @param {string} moment
  */
 export async function openAt(figure, moment) {
@@ -41,6 +43,8 @@ export async function openAt(figure, moment) {
   if (figure.cycle) return void (moment === "start" && !figure.cycle.repeats && !figure.touched && figure.seek(0));
   // A sequence opens on its complete picture.
   if (figure.stage.showsSequence) return void (moment === "start" && !figure.playing && !figure.touched && figure.seek(0));
+  // A link that starts from an example inherits its moment, which is also the poster's.
+  if (figure.call("has_moment")) return void (moment === "start" && !figure.playing && !figure.touched && figure.seek(0));
   const isUnmoved = () => figure.player && !figure.playing && !figure.touched && (figure.playback.isDefaultMoment || !figure.moment);
   if (moment !== "poster" || !isUnmoved()) return;
   await figure.texts?.catch(() => {});

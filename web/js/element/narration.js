@@ -8,6 +8,7 @@ import { attributeMistakes, invalidTime, markupMistakes, readProseTime, readStep
 import { checkProse, openLinkedStory, showStep, showStory } from "../story/story.js";
 import { FormulaCopies } from "./formula-copies.js";
 import { STEP_PICTURE } from "./markup.js";
+import { keysNamed } from "./parameter-names.js";
 import { ScrollSteps } from "./scroll-steps.js";
 import { WORD } from "./word-markup.js";
 import { FORMULAS } from "../figure/formulas.js";
@@ -112,6 +113,8 @@ export class Narration {
     if (this.#until.signal.aborted || !this.#figures.every((figure) => figure.player)) return;
     this.#figures[0].useLanguage();
     const sources = this.#sources();
+    const { parts } = sources;
+    if (parts.controls) parts.controls = keysNamed(this.#figures[0].entry, parts.controls.split(/[\s,]+/)).join();
     const results = await Promise.allSettled([this.#updateStory(sources), this.#updateProse(sources)]);
     this.#figures[0].useLanguage();
     const stray = sources.hasStrayStep

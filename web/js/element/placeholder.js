@@ -1,14 +1,15 @@
 // The static image that a reader sees until the figure is live, and the button that starts the figure.
 
-import { diagramOf, hasOnlyKeys, isBare, isObserved, linkIn, sourceOf, viewOf, withKey } from "./attributes.js";
-import { picture, shownLink } from "./loading.js";
+import { hasOnlyKeys, hasTwoFigures, isBare, isObserved, isOn, linkIn, sourceOf, viewOf } from "./attributes.js";
+import { picture } from "./loading.js";
 import { ENGLISH, make } from "./markup.js";
-import { overridden } from "./overrides.js";
+import { hasMoment } from "./stills.js";
 import { hasStory, stepElements, storyFragment } from "./story-source.js";
 import { hasWholeSite, isInlined, site } from "../site/addresses.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
+/** @import { Link } from "../link.js" */
 /** @import { Language } from "../language/language.js" */
 
 export class Placeholder {
@@ -24,8 +25,8 @@ export class Placeholder {
   #language;
   /** Counts the updates, so that a slow one does not overwrite a later one. */
   #updates = 0;
-  /** True if our image shows the host's run. */
-  #showsRun = false;
+  /** @type {Link | undefined} the link that our image shows, if it has the host's run and moment */
+  #shown;
   el = make("div", { className: "stand", ...ENGLISH }, make("slot", { name: "poster" }, this.#image, this.#blank), this.#addresses);
 
   /**
@@ -59,13 +60,14 @@ export class Placeholder {
   }
 
   /**
-   * Returns true if the image shows the run and the view of the live picture.
-   * @param {boolean} isMainView true if the live picture is the diagram's main picture, as our own images are
+   * Returns true if the image shows the run, the moment and the view of the live picture.
+   * @param {Figure} figure
    */
-  isExact(isMainView) {
+  isExact({ stage }) {
     const host = this.#host;
     if (this.isSupplied) return true;
-    return !this.#image.hidden && (hasStory(host) || (this.#showsRun && isMainView && !host.hasAttribute("against")));
+    const isSame = this.#shown != null && (stage.tabs.indexOf(this.#shown.get("view")) ?? 0) === stage.view;
+    return !this.#image.hidden && (hasStory(host) || (isSame && !host.hasAttribute("against")));
   }
 
   /** @param {boolean} on true to show the button */
@@ -92,18 +94,26 @@ export class Placeholder {
       this.hideImage();
       if (first) this.#show(first.src, first.alt);
       else this.#blank.hidden = false;
-      return this.#showAddresses([sourceOf(host)]);
+      return this.#showAddresses();
     }
     const [update, link] = [++this.#updates, sourceOf(host)];
     selectLanguage(this.#language);
-    const alt = (this.#image.alt = host.getAttribute("alt") || tr("A static image of the diagram {id}.", { id: diagramOf(link) }));
-    const sources = [link, linkIn(host.getAttribute("against") ?? "")].filter(Boolean);
-    const links = await Promise.all(sources.map((source) => shownLink(host, source).catch(() => source)));
-    const { src, showsRun } = await picture(links[0], this.#language?.folder ?? "");
+    const alt = (this.#image.alt = host.getAttribute("alt") || tr("A static image of the diagram {id}.", { id: link.diagram }));
+    // The site has no image of an author's script on top of the start.
+    const listed = this.#isOnStart(link) ? link.with({ opening: true }) : link;
+    const { src, shown } = await picture(listed, this.#language?.folder ?? "");
     if (update !== this.#updates || this.el.hidden) return;
-    this.#showsRun = showsRun;
+    this.#shown = shown && hasMoment(shown, link) ? shown : undefined;
     this.#show(src, alt);
-    this.#showAddresses(links.map((one) => (hasOnlyKeys(one) ? overridden(links[0], one) : one)));
+    this.#showAddresses();
+  }
+
+  /**
+   * Returns true if the attribute `opening` changes the meaning of a link.
+   * @param {Link} link
+   */
+  #isOnStart(link) {
+    return isOn(this.#host, "opening") && !hasStory(this.#host) && link.has("ev") && !link.has("v");
   }
 
   /**
@@ -115,20 +125,22 @@ export class Placeholder {
     // An example's link without a time opens at the example's moment, which is among the diagram's texts.
     const awaitsTexts = figures.filter((figure) => !figure.playing && figure.playback.isDefaultMoment);
     const opened = Promise.allSettled([narrated, ...awaitsTexts.map(({ texts }) => texts)]);
-    const isExact = this.isExact(figures[0].stage.view === 0);
+    const isExact = this.isExact(figures[0]);
     this.offerStart(false);
     this.el.hidden = false;
     return { content: this.el, isExact, opened };
   }
 
-  /** @param {string[]} links */
-  #showAddresses(links) {
+  #showAddresses() {
     if (!hasWholeSite) return;
     const host = this.#host;
+    const [first, against] = [sourceOf(host), hasTwoFigures(host) ? (host.getAttribute("against") ?? "") : ""];
+    // Only an embedded figure can apply `opening`, or change some keys of the first run and keep its times.
+    const links = hasOnlyKeys(against) ? [first.with({ against })] : [first, ...(against ? [linkIn(against)] : [])];
     const addresses = links.map((link) => {
-      // Without a query, a diagram's page would show its opening instead of the default run.
-      const [id, query = "v=1"] = withKey(link, "view", viewOf(host) ?? null).split("?");
-      return `${site}${this.#language?.folder ?? ""}${id}/?${query.replace(/%(?![\da-f]{2})/gi, "%25")}${storyFragment(host)}`;
+      const opening = this.#isOnStart(link);
+      const { search } = link.with({ view: viewOf(host) ?? link.get("view"), opening, embed: opening || link.has("against") });
+      return `${site}${this.#language?.folder ?? ""}${link.diagram}/${search}${storyFragment(host)}`;
     });
     this.#addresses.replaceChildren(...addresses.map((href) => make("a", { href }, href)));
   }

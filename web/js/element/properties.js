@@ -1,6 +1,6 @@
 // The properties of <bivalent-figure> that reflect its attributes.
 
-import { ATTRIBUTES, isOn, SWITCHES } from "./attributes.js";
+import { ATTRIBUTES, isOn, performs, SWITCHES } from "./attributes.js";
 
 /**
  * Defines a property for each attribute.
@@ -13,9 +13,11 @@ export function reflectAttributes(prototype) {
       configurable: true,
       enumerable: true,
       get() {
+        if (name === "perform") return performs(this);
         return isSwitch ? isOn(this, name) : this.getAttribute(name);
       },
       set(value) {
+        if (name === "perform" && String(value) !== "false") return void this.removeAttribute(name);
         // Frameworks pass an attribute without a value as the empty string, which therefore means "on".
         const absent = isSwitch ? value !== "" && (!value || value === "false") : value == null;
         if (absent) this.removeAttribute(name);

@@ -1,9 +1,11 @@
 // Reads the attribute `ranges`, which narrows sliders, as in `for:0s..8s/500ms,r:1..5`.
 // crates/mdbook/src/ranges.rs follows the same rules, and tests/ranges.json has the cases that both must pass.
 
+import { nearest } from "./nearest.js";
+import { applicable, keysNamed } from "./parameter-names.js";
 import { tr } from "../i18n.js";
 
-/** @import { Parameter, Value } from "../../types/page.d.ts" */
+/** @import { Parameter, Schema, Value } from "../../types/page.d.ts" */
 /** @import { Range } from "../figure/slider-scale.js" */
 
 /** @type {Record<string, Record<string, number>>} the raw value of each unit, for each kind of parameter that has a slider */
@@ -20,16 +22,16 @@ const FACTOR_UNITS = { ...UNITS.rate, x: 1e5, "×": 1e5 };
 /**
  * Returns the valid ranges by their parameters' ids, and a message about each invalid one.
  * @param {string} text
- * @param {Parameter[]} specs
+ * @param {Pick<Schema, "specs" | "slider_names">} schema
  * @param {Value[]} values the values of the author's run
  */
-export function readRanges(text, specs, values) {
+export function readRanges(text, schema, values) {
   /** @type {Map<string, Range>} */
   const ranges = new Map();
   const mistakes = [];
   for (const item of text.split(",").flatMap((part) => part.trim() || [])) {
     try {
-      const range = readRange(item, specs, values);
+      const range = readRange(item, schema, values);
       if (ranges.has(range.id)) throw new Error(tr("{key} has two ranges", { key: range.id }));
       ranges.set(range.id, range);
     } catch (error) {
@@ -39,20 +41,33 @@ export function readRanges(text, specs, values) {
   return { ranges, mistakes };
 }
 
-/** @param {string} item @param {Parameter[]} specs @param {Value[]} values */
-function readRange(item, specs, values) {
+/**
+ * Returns the slider with a key or a slider name. Among several, it is the one that the author's run has.
+ * @param {string} key @param {Pick<Schema, "specs" | "slider_names">} schema @param {Value[]} values
+ */
+function sliderNamed(key, schema, values) {
+  const sliders = schema.specs.filter(({ kind }) => kind in UNITS);
+  const named = sliders.filter(({ id }) => keysNamed(schema, [key]).includes(id));
+  const spec = named.find((one) => applicable(schema, values).includes(one)) ?? named[0];
+  if (spec) return spec;
+  const all = sliders.map(({ id }) => id);
+  const [ids, match] = [all.join(", "), nearest(key, [...all, ...Object.keys(schema.slider_names)])];
+  if (match) throw new Error(tr('there is no slider "{key}"; the sliders are {ids}; did you mean "{match}"?', { key, ids, match }));
+  throw new Error(tr('there is no slider "{key}"; the sliders are {ids}', { key, ids }));
+}
+
+/** @param {string} item @param {Pick<Schema, "specs" | "slider_names">} schema @param {Value[]} values */
+function readRange(item, schema, values) {
   const [, key, from, to, by] = /^(.*?)\s*:(.*?)\.\.(.*?)(?:\/(.*))?$/s.exec(item) ?? [];
   if (key == null) throw new Error(tr("expected KEY:MIN..MAX or KEY:MIN..MAX/STEP"));
-  const sliders = specs.filter(({ kind }) => kind in UNITS);
-  const spec = sliders.find(({ id }) => id === key);
-  if (!spec) throw new Error(tr('there is no slider "{key}"; the sliders are {ids}', { key, ids: sliders.map(({ id }) => id).join(", ") }));
+  const spec = sliderNamed(key, schema, values);
   const [min, max, step] = [readAmount(spec, from), readAmount(spec, to), by == null ? null : readAmount(spec, by)];
   if (min >= max) throw new Error(tr("the minimum must be below the maximum"));
   const limit = spec.range_max ?? spec.max;
   if (min < spec.min || max > limit)
     throw new Error(tr("the range must lie within {min}..{max}", { min: writeAmount(spec, spec.min), max: writeAmount(spec, limit) }));
   if (step != null && (max - min) % step !== 0) throw new Error(tr("the step must divide the range into equal parts"));
-  const { raw, text: value } = values[specs.indexOf(spec)];
+  const { raw, text: value } = values[schema.specs.indexOf(spec)];
   if (raw < min || raw > max) throw new Error(tr("the run's value {value} is outside the range", { value }));
   return step ? { ...spec, min, max, step, scale: "linear", hasExactStep: true } : { ...spec, min, max };
 }

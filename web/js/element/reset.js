@@ -2,11 +2,10 @@
 // The *author's run* is that of the current step, or else that of the element's link.
 
 import { Announcement } from "./announcement.js";
-import { keyOf } from "./attributes.js";
 import { accountOf, ofRuns, outcomeOf, OUTDATED, updateCaption } from "./live-caption.js";
 import { NAME } from "./loading.js";
 import { lineIcon, make } from "./markup.js";
-import { withoutPanes } from "../figure/fragment.js";
+import { Link } from "../link.js";
 import { tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -76,7 +75,7 @@ export class Reset {
   get #isChanged() {
     const { guide, plain } = this.#figure;
     // The caption stays true if only the panes have changed.
-    const differsFrom = (link = "") => withoutPanes(plain) !== withoutPanes(link);
+    const differsFrom = (link = "") => String(new Link(plain).without("panes")) !== String(new Link(link).without("panes"));
     if (guide.story) return differsFrom(guide.example?.steps[guide.index].link);
     return differsFrom(this.#author.plain) || this.#figure.call("partner_link") !== this.#author.second;
   }
@@ -160,9 +159,9 @@ export class Reset {
   #reopen() {
     const [figure, { link }, { moment, view }] = [this.#figure, this.#author, this.#place];
     const { cycle, guide, stage } = figure;
-    const linkedTime = guide.isScripted ? NaN : Math.round(Number(keyOf(link, "t") ?? NaN) * 1e6);
     if (!cycle) figure.pause();
     if (!figure.load(link)) return;
+    const linkedTime = guide.isScripted ? NaN : Math.round(Number(new Link(figure.call("opened")).get("t") ?? NaN) * 1e6);
     if (stage.view !== view) stage.look(view);
     stage.frame();
     figure.rerun(linkedTime >= 0 ? linkedTime : moment);

@@ -3,10 +3,20 @@
 import { ACTION_IDS, DRAW, isActionAlias, namedActions } from "./actions.js";
 import { controlsOf, isBare, isOn, isSmall, wordsIn, wordsOf } from "./attributes.js";
 import { goalMistakes } from "./goal.js";
+import { nearest } from "./nearest.js";
+import { keysNamed, unknownParameter } from "./parameter-names.js";
 import { readRanges } from "./ranges.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
+
+/** @param {string} value @param {string[]} valid */
+function unknownValue(value, valid) {
+  const [match, values] = [nearest(value, valid), valid.join(", ")];
+  return match
+    ? tr('unknown value "{value}"; the nearest match is "{match}", and the valid values are {values}', { value, match, values })
+    : tr('unknown value "{value}"; the valid values are {values}', { value, values });
+}
 
 export class Selection {
   #figure;
@@ -28,12 +38,13 @@ export class Selection {
     const figure = this.#figure;
     const small = isSmall(this.#host);
     const verdicts = wordsOf(this.#host, "verdicts") ?? wordsIn(figure.guide.story?.verdicts);
-    const controls = wordsOf(this.#host, "params") ?? wordsIn(figure.guide.story?.controls);
+    const named = (/** @type {string[] | null} */ words) => words && keysNamed(figure.entry, words);
+    const controls = named(wordsOf(this.#host, "params") ?? wordsIn(figure.guide.story?.controls));
     const ranges = this.#host.getAttribute("ranges");
     const goal = this.#host.getAttribute("goal");
     if (!small && !verdicts && !controls && !ranges && !goal && !this.#undo.length) return;
     for (const undo of this.#undo.splice(0).reverse()) undo();
-    figure.call("set_controls", controlsOf(this.#host));
+    figure.call("set_controls", named(controlsOf(this.#host)));
     const issues = ranges ? this.#narrowSliders(ranges) : [];
     if (small) {
       // The check updates the results, which would show the default actions if they were still selected.
@@ -105,7 +116,7 @@ export class Selection {
     const values = original.values();
     original.free();
     selectLanguage(language);
-    const { ranges, mistakes } = readRanges(text, entry.specs, values);
+    const { ranges, mistakes } = readRanges(text, entry, values);
     for (const [index, row] of /** @type {any[]} */ (controls.rows).entries()) {
       if (!ranges.has(row.spec.id)) continue;
       row.setRange(ranges.get(row.spec.id));
@@ -121,7 +132,7 @@ export class Selection {
     figure.results.update(0);
     const valid = {
       view: figure.stage.tabs.ids,
-      params: figure.entry.specs.map(({ id }) => id),
+      params: [...Object.keys(figure.entry.slider_names), ...figure.entry.specs.map(({ id }) => id)],
       transport: ["full", "play", "none"],
       verdicts: figure.report.verdicts.map(({ id }) => id),
       actions: ACTION_IDS,
@@ -133,7 +144,7 @@ export class Selection {
         .filter((word) => !all.includes(word) && !isAlias(key, word))
         .map((word) => ({
           key,
-          message: tr('unknown value "{value}"; the valid values are {values}', { value: word, values: all.join(", ") }),
+          message: key === "params" ? unknownParameter(figure.entry, figure.call("values"), word) : unknownValue(word, all),
         })),
     );
   }

@@ -81,3 +81,5 @@ export const STACKS = {
   "layers": { heights: [482, 482, 248], when: ["show", "map", "map"] },
   "frontier": { heights: [510, 510, 360] },
 };
+
+export const EXAMPLES = {};

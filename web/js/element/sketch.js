@@ -1,8 +1,10 @@
 // A sketch or a sequence in an element: its second run, its height and its errors.
 
-import { controlsOf, hasOnlyKeys, isObserved, keyOf, linkIn, withKey } from "./attributes.js";
+import { controlsOf, hasOnlyKeys, isObserved, linkIn } from "./attributes.js";
 import { isSized, sequencePoster } from "./heights.js";
+import { keysNamed } from "./parameter-names.js";
 import { drawsSketch, followHeight } from "../figure/sketch-views.js";
+import { Link } from "../link.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -24,7 +26,7 @@ export function pairedPlayer(host, Player, against) {
     constructor(link, saved) {
       super(link);
       const second = saved?.link ?? against;
-      const named = hasOnlyKeys(second) ? second : withKey(linkIn(second), "names", keyOf(link, "names"));
+      const named = hasOnlyKeys(second) ? second : String(linkIn(second).with({ names: new Link(link).get("names") }));
       this.pair_with(named, host.getAttribute("observer") ?? "", host.getAttribute("titles") ?? "");
       if (saved) this.set_partner_overrides(saved.overrides);
     }
@@ -38,11 +40,14 @@ export function pairedPlayer(host, Player, against) {
  * @returns {Figure["Player"]}
  */
 export function playerWithControls(host, Player) {
+  /** @type {Figure["entry"] | undefined} */
+  let schema;
   return class extends Player {
     /** @param {ConstructorParameters<Figure["Player"]>} args */
     constructor(...args) {
       super(...args);
-      this.set_controls(controlsOf(host));
+      const words = controlsOf(host);
+      this.set_controls(words?.length ? keysNamed((schema ??= this.schema()), words) : words);
     }
   };
 }

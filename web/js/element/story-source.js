@@ -1,6 +1,6 @@
 // Finds an element's story, which is either in its slot `steps` or in the fragment of its `src`.
 
-import { fragmentOf, isOn, keyOf, sourceOf, viewOf } from "./attributes.js";
+import { fragmentOf, isOn, viewOf, writtenKey } from "./attributes.js";
 import { storyIn } from "../figure/fragment.js";
 import { textOf } from "../story/step-text.js";
 import { tr } from "../i18n.js";
@@ -54,5 +54,5 @@ export const stepSources = (host, link) => ({
   start: Number(/[#&]step=(\d+)/.exec(fragmentOf(host))?.[1] ?? 1),
   parts: { verdicts: host.getAttribute("verdicts") ?? undefined, controls: host.getAttribute("params") ?? undefined },
   selector: host.getAttribute("steps"),
-  hasOwnStart: isOn(host, "autoplay") || ["t", "play"].some((key) => keyOf(sourceOf(host), key) != null),
+  hasOwnStart: isOn(host, "autoplay") || ["t", "play"].some((key) => writtenKey(host, key) != null),
 });

@@ -1,11 +1,12 @@
 // A figure as an anywidget module, for Jupyter, marimo and MyST. Hosts copy this file before they load it,
 // so its bundle has no static imports. The model's `src` is the full address of a run, which also locates the site.
 
+import { Link } from "../link.js";
 import { tr } from "../i18n.js";
 
 /** The same list as in attributes.js. */
 const ATTRIBUTES =
-  "src against observer titles names ranges goal theme reveal steps clock moment alt language view verdicts params transport actions autoplay controls compact opening bare repeat live-caption no-chart".split(
+  "src against observer titles names ranges goal theme reveal steps clock moment alt language view verdicts params transport actions autoplay controls compact opening bare repeat live-caption no-chart perform".split(
     " ",
   );
 
@@ -32,7 +33,8 @@ function render({ model, el }) {
         if (sent && value === figure.getAttribute(name)) figure.removeAttribute(name);
         sent = "";
       }
-      if (value) figure.setAttribute(name, value);
+      // Only `perform` is on by default.
+      if (value || (name === "perform" && value === false)) figure.setAttribute(name, value);
       else figure.removeAttribute(name);
     };
     update();
@@ -46,7 +48,8 @@ function render({ model, el }) {
   figure.addEventListener("change", ({ detail }) => {
     const address = model.get("src");
     const story = /#story=[^&]*/.exec(address)?.[0] ?? "";
-    sent = siteOf(address) + detail.link.replace(/\?|$/, "/$&") + story;
+    const { diagram, query } = new Link(detail.link);
+    sent = `${siteOf(address)}${Link.of(`${diagram}/`, query)}${story}`;
     save(model, sent);
   });
   el.append(figure);

@@ -1,0 +1,30 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { nearest } from "../js/element/nearest.js";
+import { keysNamed, unknownParameter } from "../js/element/parameter-names.js";
+
+/** @type {any[]} some parameters, each with its value */
+const SPECS = [
+  { id: "mode", label: "Choice", text: "slow" },
+  { id: "lat", label: "Latency", text: "20ms", when: ["mode", "fast"] },
+  { id: "d", label: "Latency", text: "20ms", when: ["mode", "slow"] },
+  { id: "seed", label: "Seed", text: "1" },
+];
+const SCHEMA = { specs: SPECS, controls: ["mode", "lat", "d"], slider_names: { latency: ["lat", "d"] } };
+
+test("a slider name stands for its keys, and any other word for itself", () => {
+  assert.deepEqual(keysNamed(SCHEMA, ["mode", "latency", "constructor"]), ["mode", "lat", "d", "constructor"]);
+});
+
+test("an unknown word gets the nearest match and the visible controls", () => {
+  const controls = "The page's controls, with their keys, are: Choice (mode), Latency (d).";
+  assert.equal(unknownParameter(SCHEMA, SPECS, "latncy"), `There is no parameter "latncy". Did you mean "latency"? ${controls}`);
+  assert.equal(unknownParameter(SCHEMA, SPECS, "choice"), `There is no parameter "choice". Did you mean "mode"? ${controls}`);
+  assert.equal(unknownParameter(SCHEMA, SPECS, "failure-rate"), `There is no parameter "failure-rate". ${controls}`);
+});
+
+test("abbreviations and misspellings have a nearest name", () => {
+  const names = ["map", "flip", "fli-square", "proof-cost", "proof", "n"];
+  const cases = { MAP: "map", mop: "map", square: "fli-square", pro: "proof", x: undefined, "": undefined, paxos: undefined };
+  for (const [text, expected] of Object.entries(cases)) assert.equal(nearest(text, names), expected, text);
+});
