@@ -8,7 +8,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The methods of `Spec` that a declaration of parameters calls through a macro, by their bare names.
-const CALLED_BY_MACRO: [&str; 4] = ["advanced", "auto", "or_when", "unless"];
+const CALLED_BY_MACRO: [&str; 7] =
+    ["advanced", "auto", "fixed_by", "link_from", "or_when", "unless", "unlisted"];
 
 #[test]
 fn every_public_function_has_a_caller() {

@@ -25,7 +25,7 @@ impl Configuration<'_> {
             scope: product.scope.clone(),
             remarks,
             input: None,
-            link: self.link(),
+            link: self.link().replacen('?', "?v=2&", 1),
             regions: self.locations(),
             reads: reads.map_or_default(|it| it.text.clone()),
             assumptions: wording::assumptions(self.deployment.clocks, product.clock_bound_ms),

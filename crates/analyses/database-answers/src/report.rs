@@ -33,7 +33,7 @@ pub struct Report {
     pub remarks: Vec<String>,
     /// The account of the command's connection string or configuration file, if it had one.
     pub input: Option<Reading>,
-    /// The link of the model, without a scenario.
+    /// The permalink of the model, without a scenario.
     pub link: String,
     /// The locations of the replicas A, B and C.
     pub regions: Vec<String>,

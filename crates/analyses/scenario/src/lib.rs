@@ -79,6 +79,13 @@ pub fn with_text(link: &str, text: &str) -> Option<String> {
     Some(format!("{}&{pair}", link.trim_end_matches('&'))).filter(|it| it.len() <= params::LENGTH)
 }
 
+/// Returns a text that an earlier release has stored, with `v=1` in its first line unless that line
+/// has a version. The text then runs as it did in that release.
+#[must_use]
+pub fn stored_text(text: &str) -> String {
+    params::ScenarioText::stored(text)
+}
+
 /// Performs a text in the reading that fares best, and returns that reading too.
 fn read_and_perform(
     text: &str,
@@ -93,8 +100,6 @@ fn read_and_perform(
         Ok((scenario, Some(error))) => Settings::check(scenario, entries).and(Err(error.clone())),
         Err(error) => Err(error.clone()),
     };
-    let scenario = parsed.as_ref().ok().map(|(scenario, _)| scenario);
-    let replication = scenario.and_then(|it| settings::replication_warning(it, entries));
     let grade = |outcome: &Result<(_, Performance), _>| {
         outcome.as_ref().ok().map(|(_, it)| it.compiled.unmet().next().is_none())
     };
@@ -108,7 +113,6 @@ fn read_and_perform(
         }
     }
     let mut warnings = warning::warnings(ambiguities, reading);
-    warnings.extend(replication);
     machine::sort_by_key(&mut warnings, |warning| warning.line);
     match &mut outcome {
         Ok((_, performance)) => {

@@ -136,6 +136,8 @@ impl Repetition {
         // A link omits a diagram's default, for which the compiler would substitute its own.
         let manual = MANUAL.into_iter().filter(|it| it.0 == self.entry.id).map(|it| it.1);
         let explicit = DEFAULTS.map(|(key, _)| key).into_iter().chain(DERIVED).chain(manual);
+        // Writing `sloppy=on` would change the default of `copies`.
+        let explicit = explicit.chain(["copies"]);
         let mut pairs = wanted.pairs.clone();
         for key in explicit {
             pairs.retain(|(id, _)| id != key);
@@ -145,7 +147,9 @@ impl Repetition {
         }
         // The figure chooses its own view, and this one has no limit on the number of servers.
         let view = Some(self.entry.views[0].id.to_owned());
-        let link = Link { pairs, view, moment: None, ..scenario.link.clone() };
+        // The pairs have the defaults of their own link's version, which need not be the text's.
+        let (version, example) = (wanted.version, None);
+        let link = Link { version, example, pairs, view, moment: None, ..scenario.link.clone() };
         Scenario { link, ..scenario.clone() }
     }
 

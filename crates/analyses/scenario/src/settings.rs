@@ -8,10 +8,9 @@ use crate::protocol::{self, COMMIT_LINK, PAXOS_LINK, RAFT_LINK};
 use crate::roles::Role;
 use crate::statement::{Event, Line, Scenario, Statement};
 use crate::stores::{self, DIAGRAMS, Entries};
-use crate::warning::ScenarioWarning;
 use figure::sketch::{NODES_MAX, SEQUENCE_VIEW};
 use figure::stepper::{Layout, Protocol, Stepper};
-use figure::{Entry, Figure};
+use figure::{Entry, Figure, NO_EXAMPLE};
 use i18n::tr;
 use machine::{NodeId, Time};
 use params::{Detail, InvalidValue, Link, Spec};
@@ -35,6 +34,10 @@ pub const MANUAL: [(&str, &str, &str); 2] =
 
 /// The link key of the time from which the network loses messages at random.
 pub const LOSS_START: &str = "loss-from";
+
+/// The settings of an example that describe its script, which the statements replace.
+const SCRIPT_KEYS: [&str; 8] =
+    ["pace", "part", "values", "clients", "keys", "homes", "len", LOSS_START];
 
 /// The shortest election timeout in latencies. With less, a slow network keeps deposing its leaders.
 const ELECTION_LATENCIES: u64 = 5;
@@ -61,8 +64,9 @@ impl Settings {
         entries: Entries<'_>,
         role_homes: &mut RoleHomes,
     ) -> Result<(Self, Cast, Box<dyn Stepper>), ScenarioError> {
-        let (link, line) = (scenario.link.clone(), scenario.link_line);
-        let mut settings = Self { entry: entry(scenario, entries)?, link, line };
+        let entry = entry(scenario, entries)?;
+        let link = without_example(scenario.link.clone(), entry);
+        let mut settings = Self { entry, link, line: scenario.link_line };
         // Only the main picture has panes.
         let has_panes = !settings.link.panes.is_empty();
         let view = if has_panes { settings.entry.views[0].id } else { SEQUENCE_VIEW.id };
@@ -269,6 +273,23 @@ impl Settings {
     }
 }
 
+/// Returns a first line as a permalink that names no example. It has the settings of the example that
+/// the line names, except for the [`SCRIPT_KEYS`]. An unknown example stays, and gives a warning later.
+pub fn without_example(link: Link, entry: &Entry) -> Link {
+    let mut link = link.literal();
+    let Some(id) = &link.example else { return link };
+    if let Some(example) = entry.example(id) {
+        let is_inherited = |(key, _): &(String, String)| {
+            !SCRIPT_KEYS.contains(&key.as_str()) && params::value_in(&link.pairs, key).is_none()
+        };
+        let inherited: Vec<_> = example.run().pairs.into_iter().filter(is_inherited).collect();
+        link.pairs.splice(..0, inherited);
+    } else if !id.trim().eq_ignore_ascii_case(NO_EXAMPLE) {
+        return link;
+    }
+    Link { example: None, ..link }
+}
+
 /// Returns a link whose consensus protocol waits for the statements, unless the link says otherwise.
 pub fn with_manual_start(link: Link, entry: &'static Entry) -> Link {
     let mut settings = Settings { link, entry, line: 0 };
@@ -363,35 +384,7 @@ fn link_error(scenario: &Scenario, message: String, corrected: Option<Link>) -> 
 /// Returns a scenario's first line with another link.
 fn first_line(scenario: &Scenario, mut link: Link) -> String {
     link.pairs.extend(scenario.zoom.clone().map(|zoom| ("zoom".to_owned(), zoom)));
-    link.to_string().replacen("?v=1&", "?", 1)
-}
-
-/// Returns a warning if the first line asks for more servers than store each key, without `copies`.
-/// An author who writes `n=5` usually means the N of R + W > N, which is the key `copies`.
-pub fn replication_warning(scenario: &Scenario, entries: Entries<'_>) -> Option<ScenarioWarning> {
-    let entry = stores::entry(&scenario.link, entries)?;
-    let mut settings = Settings { link: scenario.link.clone(), entry, line: scenario.link_line };
-    settings.spec("copies").filter(|_| settings.is_set("n") && !settings.is_set("copies"))?;
-    // This is one of the `DEFAULTS`.
-    settings.add("sloppy", "off");
-    let figure = entry.open(&settings.link);
-    let value = |key| {
-        settings.spec(key).filter(|it| it.applies(|id| figure.param_value(id)))?;
-        figure.param_value(key)
-    };
-    let count = |key| value(key)?.parse::<u8>().ok();
-    let servers = count("n")?;
-    let copies = count("copies").filter(|copies| *copies < servers)?;
-    let problem = tr!(
-        "Only {copies} of the {servers} servers store each key. To change the replication factor \
-         N, set “copies”, and not only “n”."
-    );
-    // A sloppy quorum needs the other servers as its fallback replicas.
-    let meant = if value("sloppy").is_some_and(|it| it == "on") { copies } else { servers };
-    let mut link = scenario.link.clone();
-    link.pairs.push(("copies".to_owned(), meant.to_string()));
-    let suggestion = Some(first_line(scenario, link));
-    Some(ScenarioWarning { line: scenario.link_line, message: problem, suggestion })
+    link.to_string()
 }
 
 /// Returns the value of the key `homes`. A client's home is the first server that it names.

@@ -105,5 +105,6 @@ fn first_line(diagram: &'static str) -> &'static str {
 
 fn layout(link: &Link, entries: Entries<'_>) -> Option<Layout> {
     let entry = stores::entry(link, entries)?;
-    Some(entry.open(&settings::with_manual_start(link.clone(), entry)).stepper()?.layout())
+    let link = settings::without_example(link.clone(), entry);
+    Some(entry.open(&settings::with_manual_start(link, entry)).stepper()?.layout())
 }

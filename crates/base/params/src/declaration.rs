@@ -1,5 +1,5 @@
-//! The macros that declare parameters, and the trait that they implement. The macros generate only
-//! glue code. The logic is in ordinary functions over `&[Spec]`.
+//! The macros that declare parameters. They generate only glue code. The logic is in ordinary
+//! functions over `&[Spec]`.
 //!
 //! A *line* of a declaration is one field: a single parameter, or a group of them. A parameter's
 //! *index* is its place in `SPECS`, which omits hidden parameters. Its *position* counts them too.
@@ -45,10 +45,14 @@
 /// ```
 ///
 /// Each line has an id, a field, a kind and a default, followed by options in any order. Each
-/// option is a method of [`Spec`](crate::Spec): `in RANGE`, `link MAX`, `step STEP`, `log`,
-/// `label TEXT`, `when (ID, VALUE)`, `or_when LIST`, `unless (ID, VALUE)`, `idle LIST`, `advanced`,
+/// option is a method of [`Spec`](crate::Spec): `in RANGE`, `link MAX`, `link_from MIN`,
+/// `interval MIN`, `step STEP`, `log`, `label TEXT`, `when (ID, VALUE)`, `or_when LIST`,
+/// `unless (ID, VALUE)`, `idle LIST`, `advanced`, `unlisted`, `fixed_by (ID, VALUE, DEFAULT)`,
 /// `group TEXT`, `fault`, `factor`, `auto`. [`check`](crate::check) rejects an invalid declaration
 /// at compile time.
+///
+/// If a default depends on other parameters, the line `defaults = FUNCTION;` follows the struct. It
+/// names the implementation of [`Parameters::derived_default`](crate::Parameters::derived_default).
 ///
 /// The kinds are the variants of [`Kind`](crate::Kind). A `Switch` field is a `bool`, and a
 /// `Choice` field is the given enum. `Duration` and `Share` fields use the types `Time` and `Ratio`
@@ -250,6 +254,7 @@ macro_rules! params {
                 $(= $default:expr)? $(, $option:ident $($value:expr)?)*;
             )*
         }
+        $(defaults = $derived:path;)?
     ) => {
         $(#[$meta])*
         #[derive(Clone, Debug, PartialEq, Eq)]
@@ -321,6 +326,10 @@ macro_rules! params {
             fn write(&mut self, mut position: usize, value: u64) {
                 $( $crate::params!(@write self position value $field $kind $($of)?); )*
             }
+
+            $(fn derived_default(&self, id: &str) -> Option<u64> {
+                $derived(self, id)
+            })?
         }
     };
 }
@@ -376,97 +385,4 @@ macro_rules! choice {
             }
         }
     };
-}
-
-/// A set of parameters, usually a struct declared with [`params!`](crate::params!).
-pub trait Parameters: Clone + Default + PartialEq {
-    /// The specs of the parameters, in declaration order.
-    const SPECS: &'static [crate::Spec];
-    /// The position of each parameter among all declared parameters, including hidden ones.
-    #[doc(hidden)]
-    const POSITIONS: &'static [usize];
-    /// The text parameters. See [`WithTexts`](crate::WithTexts).
-    const TEXTS: &'static [crate::TextSpec] = &[];
-
-    /// Returns the value at `position`, or 0 if the position is out of range.
-    #[doc(hidden)]
-    fn read(&self, position: usize) -> u64;
-    /// Stores `value` at `position`. The caller must ensure that the value is allowed.
-    #[doc(hidden)]
-    fn write(&mut self, position: usize, value: u64);
-
-    /// Sets the parameter at `index` without clamping, because an embedding struct may allow a
-    /// different range.
-    #[doc(hidden)]
-    fn set_unclamped(&mut self, index: usize, value: u64) {
-        if let Some(&position) = Self::POSITIONS.get(index) {
-            self.write(position, value);
-        }
-    }
-
-    /// Returns the value of the parameter at `index`, or 0 if `index` is out of range.
-    fn get(&self, index: usize) -> u64 {
-        Self::POSITIONS.get(index).map_or(0, |&position| self.read(position))
-    }
-
-    /// Sets the parameter at `index` to the allowed value nearest to `value`.
-    fn set(&mut self, index: usize, value: u64) {
-        if let Some(spec) = Self::SPECS.get(index) {
-            self.set_unclamped(index, spec.clamp(value));
-        }
-    }
-
-    /// Applies the pairs of a link to the defaults, and returns warnings for invalid pairs.
-    #[must_use]
-    fn from_pairs(pairs: &[(String, String)]) -> (Self, Vec<crate::Warning>) {
-        let (values, warnings) = crate::from_pairs(Self::SPECS, pairs);
-        let mut this = Self::default();
-        for (index, value) in values.into_iter().enumerate() {
-            this.set(index, value);
-        }
-        (this, warnings)
-    }
-
-    /// Returns the link pairs of the values that differ from their defaults, in declaration order.
-    #[must_use]
-    fn to_pairs(&self) -> Vec<(String, String)> {
-        crate::to_pairs(Self::SPECS, &|index| self.get(index))
-    }
-
-    /// Returns [`Self::SPECS`] with the defaults that apply under the current values.
-    #[must_use]
-    fn current_specs(&self) -> Vec<crate::Spec> {
-        Self::SPECS.to_vec()
-    }
-
-    /// Returns a query string with the values of `self` that differ from `before`.
-    #[must_use]
-    fn diff_query(&self, before: &Self) -> String {
-        let changed = (0..Self::SPECS.len()).filter(|index| self.get(*index) != before.get(*index));
-        let pair = |index: usize| {
-            let spec = &Self::SPECS[index];
-            (spec.id.to_owned(), spec.text(self.get(index)))
-        };
-        crate::Link { pairs: changed.map(pair).collect(), ..crate::Link::default() }.query()
-    }
-
-    /// Parses `text` and sets the parameter `id` to the nearest allowed value.
-    ///
-    /// # Errors
-    /// Returns a warning if the value was adjusted, or if `id` or `text` is invalid and nothing was
-    /// changed.
-    fn set_text(&mut self, id: &str, text: &str) -> Result<(), crate::Warning> {
-        let index = crate::find(Self::SPECS, id)?;
-        let (value, warning) = Self::SPECS[index].parse(text, self.get(index));
-        self.set(index, value);
-        warning.map_or(Ok(()), Err)
-    }
-
-    /// Returns the value of the parameter `id` in link form, or `None` if it has no value or does
-    /// not exist.
-    #[must_use]
-    fn text(&self, id: &str) -> Option<String> {
-        let index = crate::find(Self::SPECS, id).ok()?;
-        Some(Self::SPECS[index].text(self.get(index)))
-    }
 }

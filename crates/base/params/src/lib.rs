@@ -12,9 +12,12 @@
 //! written without `tr!`. [`Spec::translated`] and [`Spec::display`] translate them.
 
 mod declaration;
+mod derived;
 mod group;
 mod invalid;
 mod link;
+mod parameters;
+mod nearest;
 #[cfg(not(target_arch = "wasm32"))]
 mod reference;
 mod server_list;
@@ -24,12 +27,14 @@ mod text_params;
 mod values;
 mod warning;
 
-pub use declaration::Parameters;
+pub use derived::{fixed_default, is_key_of, value_in};
 #[doc(hidden)]
 pub use group::{index_of, visible_count, visible_positions, visible_specs, with_heading};
 #[doc(hidden)]
 pub use i18n::translate;
-pub use link::{Detail, LENGTH, Link, PAIRS, ScenarioText, ShortHash};
+pub use link::{Detail, LENGTH, Link, PAIRS, ScenarioText, ShortHash, Version};
+pub use nearest::nearest;
+pub use parameters::Parameters;
 #[cfg(not(target_arch = "wasm32"))]
 pub use reference::reference;
 pub use server_list::{ChoiceOrServers, ServerList};
@@ -38,7 +43,7 @@ pub use spec::{
 };
 pub use text::{AUTO_TEXT, InvalidValue, parse_duration_us};
 pub use text_params::{TextParams, TextSpec, WithTexts};
-pub use values::{find, from_pairs, to_pairs};
+pub use values::{common_keys, find, from_pairs, nearest_key, to_pairs};
 pub use warning::{Warning, WarningKind};
 
 /// True if help texts are compiled in. The WebAssembly modules of live figures omit them.

@@ -29,9 +29,17 @@ fn range(spec: &Spec) -> String {
             ids.join(", ") + if spec.takes_servers { ", or a list such as `A.B.A`" } else { "" }
         }
         _ => {
-            let mut range = format!("{} to {}", spec.text(spec.min), spec.text(spec.max));
-            if spec.link_max > spec.max {
-                range.push_str(&format!(", by link to {}", spec.text(spec.link_max)));
+            let [min, max, link_min, link_max, interval_min] =
+                [spec.min, spec.max, spec.link_min, spec.link_max, spec.interval_min]
+                    .map(|value| spec.text(value));
+            let mut range = match spec.interval_min {
+                0 => format!("{min} to {max}"),
+                _ => format!("{min}, or {interval_min} to {max}"),
+            };
+            match (spec.link_min < spec.min, spec.link_max > spec.max) {
+                (true, _) => range.push_str(&format!(", by link {link_min} to {link_max}")),
+                (false, true) => range.push_str(&format!(", by link to {link_max}")),
+                (false, false) => {}
             }
             range + if spec.takes_auto { ", or `auto`" } else { "" }
         }
@@ -51,6 +59,9 @@ fn help(spec: &Spec) -> String {
     if !spec.idle.is_empty() {
         let conditions: Vec<_> = spec.idle.iter().map(condition).collect();
         help.push_str(&format!(" No effect on the run with {}.", conditions.join(", and ")));
+    }
+    if spec.unlisted {
+        help.push_str(" The page has no control for it, unless a link changes it.");
     }
     help
 }

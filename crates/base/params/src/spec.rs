@@ -1,9 +1,13 @@
-//! The description of a parameter, and the compile-time checks of declarations.
+//! The description of a parameter.
 //!
 //! A parameter is set by its *control*, such as a slider, or by a *link*, such as `cap?n=5`. A link
-//! may allow larger values than the control does.
+//! may allow more values than the control does.
 
+mod checks;
 mod nouns;
+
+pub(crate) use checks::str_eq;
+pub use checks::{check, check_options};
 
 use crate::ServerList;
 use i18n::translate;
@@ -36,8 +40,12 @@ pub struct Spec {
     pub unit_key: &'static str,
     /// The default value.
     pub default: u64,
-    /// The smallest value.
+    /// The smallest value that the control offers.
     pub min: u64,
+    /// The smallest value that a link or typed text may set. It is at most `min`.
+    pub link_min: u64,
+    /// The smallest value other than 0 of an interval that 0 turns off. It is 0 for other parameters.
+    pub interval_min: u64,
     /// The largest value that the control offers.
     pub max: u64,
     /// The largest value that a link or typed text may set. It is at least `max`.
@@ -59,6 +67,11 @@ pub struct Spec {
     pub idle: &'static [(&'static str, &'static str)],
     /// True if a page lists the parameter under "Advanced settings".
     pub advanced: bool,
+    /// True if a page shows no control, unless its link has changed the value.
+    pub unlisted: bool,
+    /// A parameter, its value, and a default. If a link writes that value, this default replaces the
+    /// [derived](crate::Parameters::derived_default) one.
+    pub fixed_by: Option<(&'static str, &'static str, u64)>,
     /// The heading that the control appears under. Empty for the diagram's own parameters.
     pub group: &'static str,
     /// True if the struct that embeds the group hides this parameter. A hidden parameter has no
@@ -158,6 +171,8 @@ impl Spec {
             },
             default,
             min: 0,
+            link_min: 0,
+            interval_min: 0,
             max,
             link_max: max,
             step,
@@ -167,6 +182,8 @@ impl Spec {
             unless: None,
             idle: &[],
             advanced: false,
+            unlisted: false,
+            fixed_by: None,
             group: "",
             hidden: false,
             fault: false,
@@ -184,6 +201,9 @@ impl Spec {
         if self.link_max == self.max {
             self.link_max = *range.end();
         }
+        if self.link_min == self.min {
+            self.link_min = *range.start();
+        }
         self.min = *range.start();
         self.max = *range.end();
         self
@@ -193,6 +213,21 @@ impl Spec {
     #[must_use]
     pub const fn link(mut self, max: u64) -> Self {
         self.link_max = max;
+        self
+    }
+
+    /// Sets the smallest value that a link may set (`link_from 1`). It must follow the range.
+    #[must_use]
+    pub const fn link_from(mut self, min: u64) -> Self {
+        self.link_min = min;
+        self
+    }
+
+    /// Sets the minimum of an interval that 0 turns off (`interval ms(10)`). The work of a run grows
+    /// without bound as an interval approaches 0.
+    #[must_use]
+    pub const fn interval(mut self, min: u64) -> Self {
+        self.interval_min = min;
         self
     }
 
@@ -276,6 +311,22 @@ impl Spec {
         self
     }
 
+    /// Marks a parameter whose other values only select a worse model (`unlisted`). It stays in links
+    /// and in the reference.
+    #[must_use]
+    pub const fn unlisted(mut self) -> Self {
+        (self.unlisted, self.advanced) = (true, true);
+        self
+    }
+
+    /// Sets the default for a link that writes a value of another parameter
+    /// (`fixed_by ("sloppy", "on", 3)`).
+    #[must_use]
+    pub const fn fixed_by(mut self, rule: (&'static str, &'static str, u64)) -> Self {
+        self.fixed_by = Some(rule);
+        self
+    }
+
     /// Sets the heading that the control appears under (`group "Network"`).
     #[must_use]
     pub const fn group(mut self, group: &'static str) -> Self {
@@ -336,7 +387,8 @@ impl Spec {
     #[must_use]
     pub fn clamp(&self, value: u64) -> u64 {
         let is_named = self.servers(value).is_some() || self.is_auto(value);
-        if is_named { value } else { value.max(self.min).min(self.link_max) }
+        let min = if value == 0 { self.link_min } else { self.link_min.max(self.interval_min) };
+        if is_named { value } else { value.max(min).min(self.link_max) }
     }
 
     /// Returns true if `value` stands for `auto`.
@@ -385,179 +437,4 @@ pub const fn percent(count: u64) -> u64 {
 #[must_use]
 pub const fn rate(count: u64) -> u64 {
     count.saturating_mul(1_000)
-}
-
-/// Validates a declaration. [`crate::params!`] calls this function at compile time.
-///
-/// # Panics
-/// Panics if the declaration is invalid. The compiler shows the reason at the declaration.
-pub const fn check(specs: &[Spec]) {
-    let mut index = 0;
-    while index < specs.len() {
-        let spec = &specs[index];
-        assert!(is_id(spec.id), "an id is written with a-z, 0-9 and -");
-        assert!(
-            !is_one_of(spec.id, &crate::link::RESERVED),
-            "the id is one of the link's reserved keys"
-        );
-        // A build without help texts has none, and any other build needs one.
-        let has_help = !spec.help.is_empty();
-        assert!(
-            !spec.label.is_empty() && has_help == crate::HELP,
-            "label and doc comment are needed"
-        );
-        assert!(spec.link_max <= LARGEST, "counts, durations and rates need a range, to 2^53 - 1");
-        assert!(
-            spec.min <= spec.default && spec.default <= spec.max,
-            "the default is out of range"
-        );
-        assert!(spec.max <= spec.link_max, "a link may ask for at least what the control offers");
-        assert!(spec.min > AUTO || !spec.takes_auto, "auto needs a range that starts above 0");
-        assert!(spec.step > 0, "a step is above 0");
-        assert!(spec.min > 0 || matches!(spec.scale, Scale::Linear), "a log scale starts above 0");
-        if let Some((id, value)) = spec.when {
-            assert!(
-                accepts_all(specs, id, value),
-                "when names a switch or a choice, and a value of it"
-            );
-        }
-        if let Some((id, value)) = spec.unless {
-            assert!(accepts_all(specs, id, value), "unless has the same form as when");
-        }
-        let mut alternatives = spec.or_when;
-        while let [(id, value), rest @ ..] = alternatives {
-            assert!(accepts_all(specs, id, value), "or_when has the same form as when");
-            alternatives = rest;
-        }
-        let mut conditions = spec.idle;
-        while let [(id, value), rest @ ..] = conditions {
-            assert!(
-                accepts_all(specs, id, value) || is_zero_of(specs, id, value),
-                "idle has the same form as when, or names a number's 0 in link form"
-            );
-            conditions = rest;
-        }
-        let mut earlier = 0;
-        while earlier < index {
-            assert!(!str_eq(specs[earlier].id, spec.id), "two parameters have the same id");
-            earlier += 1;
-        }
-        index += 1;
-    }
-}
-
-/// Validates the options of a choice. [`crate::choice!`] calls this function at compile time.
-///
-/// # Panics
-/// Panics if an id is malformed or repeated. The compiler shows the reason at the declaration.
-pub const fn check_options(options: &[Opt]) {
-    let mut index = 0;
-    while index < options.len() {
-        assert!(is_id(options[index].id), "an option's id is written with a-z, 0-9 and -");
-        let mut earlier = 0;
-        while earlier < index {
-            assert!(
-                !str_eq(options[earlier].id, options[index].id),
-                "two options have the same id"
-            );
-            earlier += 1;
-        }
-        index += 1;
-    }
-}
-
-/// Returns true if the parameter `id` accepts each of the `|`-separated values.
-const fn accepts_all(specs: &[Spec], id: &str, values: &str) -> bool {
-    let mut index = 0;
-    while index < values.len() {
-        if values.as_bytes()[index] == b'|' {
-            let (first, from_bar) = values.split_at(index);
-            let (_bar, rest) = from_bar.split_at(1);
-            return accepts(specs, id, first) && accepts_all(specs, id, rest);
-        }
-        index += 1;
-    }
-    accepts(specs, id, values)
-}
-
-const fn accepts(specs: &[Spec], id: &str, value: &str) -> bool {
-    let mut index = 0;
-    while index < specs.len() {
-        if str_eq(specs[index].id, id) {
-            return match specs[index].kind {
-                Kind::Switch => is_one_of(value, &["on", "off"]),
-                Kind::Choice(options) => has_option(options, value),
-                _ => false,
-            };
-        }
-        index += 1;
-    }
-    false
-}
-
-/// Returns true if the parameter `id` is a number that can be 0, and `text` is that 0 in link form.
-const fn is_zero_of(specs: &[Spec], id: &str, text: &str) -> bool {
-    let mut index = 0;
-    while index < specs.len() {
-        if str_eq(specs[index].id, id) && specs[index].min == 0 {
-            return match specs[index].kind {
-                Kind::Count { .. } | Kind::Rate { .. } => str_eq(text, "0"),
-                Kind::Duration => str_eq(text, "0ms"),
-                Kind::Share => str_eq(text, "0%"),
-                _ => false,
-            };
-        }
-        index += 1;
-    }
-    false
-}
-
-const fn has_option(options: &[Opt], id: &str) -> bool {
-    let mut index = 0;
-    while index < options.len() {
-        if str_eq(options[index].id, id) {
-            return true;
-        }
-        index += 1;
-    }
-    false
-}
-
-const fn is_one_of(text: &str, list: &[&str]) -> bool {
-    let mut index = 0;
-    while index < list.len() {
-        if str_eq(list[index], text) {
-            return true;
-        }
-        index += 1;
-    }
-    false
-}
-
-const fn is_id(text: &str) -> bool {
-    let bytes = text.as_bytes();
-    let mut index = 0;
-    while index < bytes.len() {
-        if !matches!(bytes[index], b'a'..=b'z' | b'0'..=b'9' | b'-') {
-            return false;
-        }
-        index += 1;
-    }
-    !bytes.is_empty()
-}
-
-/// Compares two strings, because `==` on strings is not yet available at compile time.
-pub(crate) const fn str_eq(left: &str, right: &str) -> bool {
-    let (left, right) = (left.as_bytes(), right.as_bytes());
-    if left.len() != right.len() {
-        return false;
-    }
-    let mut index = 0;
-    while index < left.len() {
-        if left[index] != right[index] {
-            return false;
-        }
-        index += 1;
-    }
-    true
 }

@@ -69,8 +69,8 @@ impl Spec {
             return Ok(AUTO);
         }
         let number = self.parse_unclamped(&text).ok_or(InvalidValue::Malformed)?;
-        let value = self.clamp(number.value.max(self.min));
-        if number.negative || number.value < self.min {
+        let value = self.clamp(number.value.max(self.link_min));
+        if number.negative || number.value < value {
             Err(InvalidValue::TooSmall(value))
         } else if number.value > self.link_max {
             Err(InvalidValue::TooLarge(value))

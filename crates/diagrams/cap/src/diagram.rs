@@ -3,7 +3,7 @@
 
 use super::compare::{self, OtherRun};
 use super::finding::CapOutcome;
-use super::params::{Conflict, Mode, Params, Size};
+use super::params::{Conflict, Mode, Params, SLOPPY_COPIES, Size};
 use super::replication::{self, ReplicationOutcome};
 use super::target::CapTarget;
 use super::{ENTRY, ViewId, far_side, instants, panes, vectors};
@@ -13,7 +13,7 @@ use figure::sketch::{Detail, Sketch};
 use figure::{Action, Entry, Frame, MenuItem, Metric, Outcome};
 use i18n::tr;
 use machine::{NodeId, Time};
-use params::Warning;
+use params::{Parameters as _, Warning};
 use protocols::store::dynamo::{self, Dynamo};
 use protocols::store::raft::{ADMINISTERED_MAX, Raft};
 use scene::{Color, Scene, Style, Target, number};
@@ -163,13 +163,8 @@ impl ClusterDiagram for Cap {
         if after.replicas != before.replicas && after.size == before.size {
             after.size = Size::Many;
         }
-        // A replica that joins a small cluster gets a copy too.
-        if before.size != Size::Many
-            && [before.replication, after.replication] == [before.servers(); 2]
-        {
-            after.replication = Params::default().replication.min(after.servers());
-        }
-        if after.size == Size::One && after.faults.partition == before.faults.partition {
+        after.follow_defaults(before);
+        if after.servers() == 1 && after.faults.partition == before.faults.partition {
             after.faults.partition = Partition::None;
         }
         // Lowering a limit also lowers the values that depend on it, without a warning.
@@ -181,10 +176,6 @@ impl ClusterDiagram for Cap {
             after.read_quorum = after.read_quorum.min(after.replication);
             after.write_quorum = after.write_quorum.min(after.replication);
         }
-    }
-
-    fn follow_control(before: &Params, after: &mut Params) {
-        far_side::keep_copies(before, after);
     }
 
     fn follow_script(opened: &Params, present: &Params, ev: &str) -> String {
@@ -210,7 +201,7 @@ impl ClusterDiagram for Cap {
 fn fit_small_cluster(params: &mut Params) -> Option<Warning> {
     let (defaults, servers) = (Params::default(), params.servers());
     for (value, default) in [
-        (&mut params.replication, defaults.replication),
+        (&mut params.replication, SLOPPY_COPIES),
         (&mut params.read_quorum, defaults.read_quorum),
         (&mut params.write_quorum, defaults.write_quorum),
     ] {
@@ -219,12 +210,12 @@ fn fit_small_cluster(params: &mut Params) -> Option<Warning> {
         }
     }
     let asked = params.faults.partition;
-    params.faults.partition = match (params.size, asked) {
-        (Size::Many, _)
-        | (_, Partition::None)
-        | (Size::Two, Partition::Middle | Partition::Leader) => return None,
-        (Size::One, _) => Partition::None,
-        (Size::Two, _) => Partition::Middle,
+    params.faults.partition = match (servers, asked) {
+        (3.., _) | (_, Partition::None) | (2, Partition::Middle | Partition::Leader) => {
+            return None;
+        }
+        (2, _) => Partition::Middle,
+        _ => Partition::None,
     };
     let message = tr!("The cluster has too few replicas for this partition.").to_owned();
     (asked != defaults.faults.partition).then(|| Warning::adjustment("part", message))

@@ -32,13 +32,3 @@ pub fn move_partition(opened: &Params, present: &Params, ev: &str) -> String {
         ev.to_owned()
     }
 }
-
-/// Gives added replicas a copy if all others have one. The far side would otherwise lack the value.
-pub fn keep_copies(before: &Params, after: &mut Params) {
-    if has_far_client(after)
-        && before.replication == before.servers()
-        && after.servers() > before.servers()
-    {
-        after.replication = after.servers();
-    }
-}

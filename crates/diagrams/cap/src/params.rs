@@ -32,7 +32,7 @@ choice! {
     /// The size of the cluster.
     pub enum Size {
         /// The parameter `n` gives the number of replicas.
-        Many "n" => "three or more replicas",
+        Many "n" => "any number of replicas",
         /// A single server, which no partition can split.
         One "1" => "one replica",
         /// Two replicas. A partition leaves neither of them with a majority.
@@ -40,15 +40,18 @@ choice! {
     }
 }
 
+/// The replication factor of a link that asks for sloppy quorums. [DeCandia 2007, sec. 6]
+pub const SLOPPY_COPIES: u64 = 3;
+
 params! {
     /// The CAP diagram.
     pub struct Params {
         /// The property that the store keeps during a partition. A consistent store refuses requests on a side without a majority. An available store answers them, and may return stale values. [Gilbert & Lynch 2002, Theorem 1]
         "mode" mode: Choice(Mode) = Mode::Ap, label "during a partition";
         /// Number of replicas, named A, B, C and so on.
-        "n" replicas: Count("replicas") = 5, in 3..=9, link 101, label "replicas", when ("nodes", "n");
-        /// Number of replicas that store each key. They follow the key's position on the hash ring. [DeCandia 2007, sec. 4.3]
-        "copies" replication: Count("copies") = 3, in 1..=9, link 101, label "replication factor N", when ("mode", "ap");
+        "n" replicas: Count("replicas") = 5, in 3..=9, link_from 1, link 101, label "replicas", when ("nodes", "n");
+        /// Number of replicas that store each key. They follow the key's position on the hash ring. By default, every replica stores every key. If a link writes `sloppy=on`, the default is 3, which leaves the other replicas as substitutes. [DeCandia 2007, sec. 4.3]
+        "copies" replication: Count("copies") = 5, in 1..=9, link 101, label "replication factor N", when ("mode", "ap"), fixed_by ("sloppy", "on", SLOPPY_COPIES);
         /// Number of replicas that must answer a read. If R + W > N, hinted handoff is off and no replica loses its disk, every read quorum overlaps the quorum of every completed write. Even then the store is not linearizable. [DeCandia 2007, sec. 4.5]
         "r" read_quorum: Count("copies") = 2, in 1..=9, link 101, label "read quorum R", when ("mode", "ap");
         /// Number of replicas that must acknowledge a write.
@@ -76,14 +79,14 @@ params! {
         /// If a replica is unreachable, another one stores its writes and hands them over later. Without hinted handoff, a request that cannot reach its quorum fails. [DeCandia 2007, sec. 4.6]
         "sloppy" sloppy: Switch = true, label "hinted handoff", when ("mode", "ap"), advanced;
         /// Time between two comparisons of Merkle trees with another replica; 0 turns anti-entropy off. [DeCandia 2007, sec. 4.7]
-        "sync" anti_entropy: Duration = ms(200), in 0..=secs(10), link secs(60), label "anti-entropy interval (0 for off)", when ("mode", "ap");
+        "sync" anti_entropy: Duration = ms(200), in 0..=secs(10), link secs(60), interval ms(10), step ms(10), label "anti-entropy interval (0 for off)", when ("mode", "ap");
         /// The length of the run.
         "len" length: Duration = secs(4), in secs(1)..=secs(60), link secs(3600), log, label "run length", group "Run";
         /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run";
         /// The rule that chooses the replica to which each client sends its requests. A list such as `A.B.A` names each client's replica, and sets the number of clients.
         "homes" homes: ChoiceOrServers(Homes) = Homes::Ring, label "replica of each client", group "Run", advanced;
-        /// A cluster of one or two replicas, in place of the three or more that `n` allows.
+        /// A cluster of one or two replicas, whatever `n` is. The slider of `n` starts at three.
         "nodes" size: Choice(Size) = Size::Many, label "cluster size", group "Run", advanced;
         /// The first client writes the value 1 as soon as the clients start, and a sketch begins after that write. Later writes have the values 2, 3 and so on. It is an ordinary write, so let it finish before your own requests and faults.
         "stored" is_stored: Switch = false, label "initial write of the value 1", group "Run", advanced;
@@ -96,9 +99,14 @@ params! {
         /// The sketch and the sequence show the version vector of x on each replica and each update. It counts the writes that A, B, C and so on have coordinated. [DeCandia 2007, sec. 4.4]
         "vectors" shows_vectors: Switch = false, label "labels with version vectors", when ("merge", "siblings"), group "Run", advanced;
     }
+    defaults = Params::derive_default;
 }
 
 impl Params {
+    fn derive_default(&self, id: &str) -> Option<u64> {
+        (id == "copies").then(|| self.servers())
+    }
+
     /// Returns the shortest election timeout of the run.
     pub fn election_timeout(&self) -> Time {
         self.network.election_timeout(self.election)

@@ -49,7 +49,7 @@ params! {
             when ("check", "holder|storage");
         /// The longest time for which the holder buffers a write after checking its lease. A pause
         /// in this interval makes the write late. [Kleppmann 2016]
-        "buffer" buffer: Duration = 0, in 0..=ms(500), link secs(60), label "write buffer delay",
+        "buffer" buffer: Duration = 0, in 0..=ms(500), link secs(60), interval ms(1), label "write buffer delay",
             when ("check", "holder|storage");
         /// The holder sends a buffered write again after each write buffer delay, until the storage
         /// answers it.

@@ -123,6 +123,7 @@ impl Diagram for Triangle {
             GivenUp::Liveness.apply(after);
             after.processes = competition::PROCESSES as u64;
         }
+        after.follow_adversary(before);
         after.given_up = GivenUp::of(after);
         crashes::follow_change(before, after);
     }

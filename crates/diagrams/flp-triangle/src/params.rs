@@ -142,8 +142,8 @@ params! {
         "crashes" crashes: Count("") = 0, in 0..=2, link 3, label "node crashes", when ("protocol", "auto"), group "Faults";
         /// Runs Paxos without a leader, so that the proposers A and C compete. This gives up liveness, and needs three processes.
         "paxos" competition: Choice(Competition) = Competition::Off, label "competing Paxos proposers", when ("protocol", "auto"), group "Protocol";
-        /// Giving up a property keeps the adversary, and adds no crash. Without asynchrony, the processes keep their rules of voting, and wait for a timeout that exceeds every delay.
-        "same" keeps_adversary: Switch = false, label "same adversary whichever property is given up", when ("protocol", "auto"), group "Protocol", advanced;
+        /// Giving up a property keeps the adversary, and adds no crash. Without asynchrony, the processes keep their rules of voting, and wait for a timeout that exceeds every delay. It is off by default for the four voters, for Paxos without a leader, and if `time`, `gst`, `spread` or `states` is changed.
+        "same" keeps_adversary: Switch = true, label "same adversary whichever property is given up", when ("protocol", "auto"), group "Protocol", unlisted;
         /// If delays are bounded only eventually, the main picture shows the states of the network before and after its stabilization time.
         "states" shows_stabilization: Switch = false, label "states of stabilization", when ("async", "off"), group "Network", advanced, idle WITH_VOTERS;
         /// Disables one rule of Paxos, so that some schedules choose two values. [Lamport 2001]
@@ -153,9 +153,33 @@ params! {
         /// Four voters start with the votes 0, 0, 1 and 1, against an adversary. Giving up safety or asynchrony edits their rule. Giving up determinism, crash tolerance or validity runs another protocol with four processes. No choice crashes a process by itself. [Charron-Bost & Schiper 2009, OneThirdRule]
         "voters" voters: Switch = false, label "four voters", when ("protocol", "auto"), group "Protocol";
     }
+    defaults = Params::derive_default;
 }
 
 impl Params {
+    fn derive_default(&self, id: &str) -> Option<u64> {
+        (id == "same").then(|| (!self.has_own_schedule() && !self.has_own_timing()).into())
+    }
+
+    /// Returns true if the run has its own adversary, or needs none.
+    fn has_own_schedule(&self) -> bool {
+        self.voters || self.has_leaderless_paxos()
+    }
+
+    /// Returns true if a setting is changed that only the protocols without the adversary use.
+    fn has_own_timing(&self) -> bool {
+        let timing = |it: &Self| (it.timing, it.gst, it.spread, it.shows_stabilization);
+        timing(self) != timing(&Self::default())
+    }
+
+    /// Lets `same` follow its default after a change. A timing that only returns to its default keeps
+    /// the protocol.
+    pub fn follow_adversary(&mut self, before: &Self) {
+        if self.keeps_adversary || before.has_own_schedule() {
+            params::Parameters::follow_defaults(self, before);
+        }
+    }
+
     /// Returns true if the settings ask for competing proposers or for manual proposals.
     pub fn has_leaderless_paxos(&self) -> bool {
         self.competition != Competition::Off || self.selection == Selection::Paxos

@@ -269,7 +269,7 @@ static CHAINS: &[Chain] = &[
         threat: tr!(const "A Byzantine replica reports a forged value."),
         invariant: tr!(const "No read returns a value that no client wrote."),
         mechanism: tr!(const "Quorums overlap enough to outvote Byzantine replicas."),
-        stress_query: "n=5&len=1s",
+        stress_query: "n=5&len=1s&adaptive=off",
         nemesis: NO_FAULTS,
         // A read has to query the Byzantine replica.
         min_size: RunSize { faults: 0, requests: 1 },
@@ -304,7 +304,7 @@ static CHAINS: &[Chain] = &[
         threat: tr!(const "One message overtakes another."),
         invariant: tr!(const "No client sees an effect without its cause."),
         mechanism: tr!(const "An update waits for every update that its writer had seen."),
-        stress_query: "keys=2&jitter=0%&reads=0%&rate=20&len=1s",
+        stress_query: "keys=2&jitter=0%&reads=0%&rate=20&len=1s&joint=off",
         nemesis: Nemesis {
             trigger: Trigger::Request,
             one_in: 4,
@@ -327,7 +327,7 @@ static CHAINS: &[Chain] = &[
         threat: tr!(const "Clocks are wrong, here by up to 40 ms."),
         invariant: tr!(const "Of two successive writes, the later one wins."),
         mechanism: tr!(const "A write waits until its timestamp is certainly in the past."),
-        stress_query: "lat=40ms&rate=30&reads=0%&len=1s",
+        stress_query: "lat=40ms&rate=30&reads=0%&len=1s&joint=off",
         nemesis: NO_FAULTS,
         // An earlier write and a later one.
         min_size: RunSize { faults: 0, requests: 2 },
@@ -345,7 +345,7 @@ static CHAINS: &[Chain] = &[
         threat: tr!(const "A replica is partitioned while a value is deleted."),
         invariant: tr!(const "A deleted value stays deleted."),
         mechanism: tr!(const "A tombstone records the deletion and its timestamp."),
-        stress_query: "jitter=0%&rate=2",
+        stress_query: "jitter=0%&rate=2&joint=off",
         nemesis: Nemesis {
             trigger: Trigger::Request,
             one_in: 2,

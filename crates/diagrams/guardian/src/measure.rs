@@ -83,7 +83,7 @@ pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
         (stress.replicas, stress.byzantine_count, stress.quorum) =
             (params.replicas, params.byzantine_count, params.quorum);
     }
-    stress.adaptive_forgery = params.adaptive_forgery && params.guard == Guard::Masking;
+    stress.adaptive_forgery = params.adaptive_forgery;
     stress.joint_merge = params.joint_merge;
     stress.length = stress.length * slowdown * LENGTH_FACTOR;
     *params = stress;

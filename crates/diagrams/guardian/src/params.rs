@@ -95,10 +95,10 @@ params! {
         "seed" seed: Seed = 7, label "seed", group "Run", advanced;
         /// A Byzantine replica keeps its forged version above every write that it has seen. When
         /// off, the forged version is fixed, and one write can outrank it for the rest of the run.
-        "adaptive" adaptive_forgery: Switch = false, label "adaptive forgery (outranks every write)", when ("guard", "masking"), group "Faults", advanced;
+        "adaptive" adaptive_forgery: Switch = true, label "adaptive forgery (outranks every write)", when ("guard", "masking"), group "Faults", unlisted;
         /// A replica applies updates that depend on each other together. When off, a replica that
         /// has missed two such updates keeps rejecting each for lack of the other.
-        "joint" joint_merge: Switch = false, label "apply dependent updates together", when ("guard", "causes|commit-wait|tombstones"), group "Run", advanced;
+        "joint" joint_merge: Switch = true, label "apply dependent updates together", when ("guard", "causes|commit-wait|tombstones"), group "Run", unlisted;
         /// The rule that chooses the replica to which each client sends its requests. A list such as `A.B.A` names each client's replica, and sets the number of clients.
         "homes" homes: ChoiceOrServers(Homes) = Homes::Ring, label "replica of each client", group "Run", advanced;
         /// With manual elections, a Raft replica's election timer expires only when you fire it.

@@ -57,8 +57,8 @@ params! {
             when ("system", "replicas");
         /// A replica stays in recovery mode until it has caught up with the replicas that it hears
         /// from. Without this setting, recovery ends after the hysteresis time alone.
-        "catch-up" catches_up: Switch = false, label "catch-up in recovery mode",
-            when ("system", "replicas");
+        "catch-up" catches_up: Switch = true, label "catch-up in recovery mode",
+            when ("system", "replicas"), unlisted;
         /// The number of replicas.
         "n" replicas: Count("replicas") = 5, in 3..=9, link 20, label "replicas",
             when ("system", "replicas");
@@ -105,8 +105,8 @@ params! {
         "stored" is_stored: Switch = false, label "initial write of the value 1", group "Run",
             when ("system", "replicas"), advanced;
         /// Every replica of the AP store keeps every key, and answers without waiting for another replica (R = W = 1). Without this setting, each key has three replicas, and a request needs two replies.
-        "local" answers_locally: Switch = false, label "AP replicas answer from their own copy", group "Run",
-            when ("system", "replicas"), advanced, idle &[("mode", "cp")];
+        "local" answers_locally: Switch = true, label "AP replicas answer from their own copy", group "Run",
+            when ("system", "replicas"), unlisted, idle &[("mode", "cp")];
     }
 }
 

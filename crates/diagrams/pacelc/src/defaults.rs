@@ -1,4 +1,4 @@
-//! The defaults that depend on the selected product.
+//! The defaults that depend on the selected product, or on `short`.
 //!
 //! A product has its own regions and timers. Its default run cuts off the leader until the product
 //! has adapted, and continues until it has recovered. A link omits the values that equal these
@@ -27,7 +27,7 @@ pub fn adaptation_time(profile: &Profile) -> Time {
 
 /// Returns the defaults of all parameters under the product of `settings`.
 fn of(settings: &Settings) -> Settings {
-    let mut defaults = Settings::default();
+    let mut defaults = Settings { prefers_fork: settings.prefers_short, ..Settings::default() };
     let Some(product) = settings.product.db.descriptor() else { return defaults };
     if let Some(in_sync) = &product.in_sync {
         defaults.in_sync = in_sync.clone();

@@ -190,8 +190,10 @@ impl ClusterDiagram for Pacelc {
         // A reader who changes the steady traffic wants to see it.
         let traffic =
             |it: &Settings| (it.clients.pace, it.clients.rate, it.clients.reads, it.clients.keys);
-        new.prefers_short &= !old.is_short() || traffic(old) == traffic(new);
+        let keeps_short = !old.is_short() || traffic(old) == traffic(new);
+        // `fork` then stays on, so that the replicas keep their regions.
         defaults::follow(old, new);
+        new.prefers_short &= keeps_short;
         new.select(store);
         // The number of replicas and the list of their regions yield to whichever has changed.
         let has_same_count = after.values.replicas == before.values.replicas;

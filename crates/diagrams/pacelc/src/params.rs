@@ -52,7 +52,7 @@ params! {
             "for" = secs(4), idle &[("part", "none"), ("short", "off")];
         };
         /// Every store faces the same random crashes, and a higher rate only adds to them.
-        "fixed-crashes" has_fixed_crashes: Switch = false, label "same crashes for every store", advanced, idle &[("crash", "0")];
+        "fixed-crashes" has_fixed_crashes: Switch = true, label "same crashes for every store", unlisted, idle &[("crash", "0")];
         /// The clients, one in each region with a replica.
         clients: Group(Clients) {
             "clients", hide;
@@ -95,8 +95,8 @@ params! {
         "elections" elections: Choice(Elections) = Elections::Automatic, label "start of elections", when ("db", conditions::WITH_MANUAL_ELECTIONS), group "Run", advanced;
         /// One write and one distant read, before the partition and again during it, replace the steady traffic. A database and a manual workload ignore this setting.
         "short" prefers_short: Switch = false, label "only two writes and two reads", group "Run", advanced;
-        /// With `short`, each branch of the tree has its own run, which starts from the stored value 1 and writes 2. The main run has the partition, if there is one. The replicas are in Dublin, Frankfurt and Virginia, unless you choose other regions or a database.
-        "fork" prefers_fork: Switch = false, label "the same write on both branches", group "Run", advanced;
+        /// With `short`, each branch of the tree has its own run, which starts from the stored value 1 and writes 2. The main run has the partition, if there is one. The replicas are in Dublin, Frankfurt and Virginia, unless you choose other regions or a database. By default, it is on whenever `short` is.
+        "fork" prefers_fork: Switch = false, label "the same write on both branches", group "Run", unlisted;
     }
 }
 

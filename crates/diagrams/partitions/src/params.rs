@@ -102,7 +102,7 @@ choice! {
     /// The size of the cluster.
     pub enum Size {
         /// The parameter `n` gives the number of nodes.
-        Many "n" => "three or more nodes",
+        Many "n" => "any number of nodes",
         /// Only A and B. With a custom fault, the main picture omits the five kinds of fault.
         Two "2" => "two nodes",
     }
@@ -162,7 +162,7 @@ params! {
         /// The chart in the Detectors view.
         "show" panel: Choice(DetectorPanel) = DetectorPanel::Levels, label "chart in the view Detectors", advanced;
         /// The number of nodes. They are named A, B, C and so on.
-        "n" many_nodes: Count("nodes") = 5, in 3..=9,
+        "n" many_nodes: Count("nodes") = 5, in 3..=9, link_from 2,
             label "nodes", when ("nodes", "n"), group "Run";
         /// Time from the start of one faulty phase to the start of the next.
         "per" period: Duration = secs(2), in ms(50)..=secs(20), log,
@@ -240,7 +240,7 @@ params! {
         /// Random crashes per minute, across all nodes. A crashed node restarts after 3 s.
         "crashes" crashes: Rate("/min") = 0, in 0..=rate(60),
             label "node crashes", group "Faults", fault;
-        /// A cluster of two nodes, in place of the three or more that `n` allows.
+        /// A cluster of two nodes, whatever `n` is. The slider of `n` starts at three.
         "nodes" size: Choice(Size) = Size::Many, label "cluster size", group "Run", advanced;
         /// The nodes to which a node of a ring reports its suspicions. SWIM ignores this setting.
         "share" sharing: Choice(Sharing) = Sharing::Next,

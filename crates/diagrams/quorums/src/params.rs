@@ -124,7 +124,7 @@ params! {
         "seed" seed: Seed = 7, label "seed", group "Run";
         /// A Byzantine replica keeps its forged version above every write that it has seen. When
         /// off, the forged version is fixed, and one write can outrank it for the rest of the run.
-        "adaptive" adaptive_forgery: Switch = false, label "adaptive forgery (outranks every write)", group "Faults", advanced, idle &[("liars", "0")];
+        "adaptive" adaptive_forgery: Switch = true, label "adaptive forgery (outranks every write)", group "Faults", unlisted, idle &[("liars", "0")];
         /// A request goes only to the quorum next to its client, and to all replicas on a retry. The
         /// clients then connect from one end of the row to the other, where quorums overlap least.
         "thrifty" thrifty: Switch = false, label "contact only one quorum", when ("net", "even"), advanced;
@@ -133,7 +133,7 @@ params! {
         /// The rule that chooses the replica to which each client sends its requests. A list such as `A.B.A` names each client's replica, and sets the number of clients.
         "homes" homes: ChoiceOrServers(Homes) = Homes::Ring, label "replica of each client", when ("net", "even"), group "Run", advanced;
         /// The initial write goes to every replica, although later requests contact only one quorum.
-        "filled" is_filled: Switch = false, label "initial write to all replicas", when ("stored", "on"), group "Run", advanced, idle &[("thrifty", "off")];
+        "filled" is_filled: Switch = true, label "initial write to all replicas", when ("stored", "on"), group "Run", unlisted, idle &[("thrifty", "off")];
     }
 }
 

@@ -2,7 +2,7 @@
 //!
 //! The text never decides the run. A figure performs it again when a reader changes a setting.
 
-use super::{compression, warning};
+use super::{Link, compression, warning};
 use crate::Warning;
 use i18n::tr;
 
@@ -23,6 +23,24 @@ impl ScenarioText {
     #[must_use]
     pub fn new(text: String) -> Self {
         Self { packed: compression::pack(&text), text }
+    }
+
+    /// Adds `v=1` to the first line of a text that an earlier release has stored, unless that line
+    /// has a version. The rest stays as written, and so does a text without a link.
+    #[must_use]
+    pub fn stored(text: &str) -> String {
+        let mut start = 0;
+        for line in text.split_inclusive('\n') {
+            // Bullets and invisible characters may precede the link, or the sign of a comment.
+            let link = line.trim_start_matches(|it: char| !it.is_alphabetic() && !is_hash(it));
+            if !link.is_empty() && !link.starts_with(is_hash) {
+                let Some((at, version)) = missing_version(link) else { break };
+                let (before, after) = text.split_at(start + line.len() - link.len() + at);
+                return format!("{before}{version}{after}");
+            }
+            start += line.len();
+        }
+        text.to_owned()
     }
 
     /// Reads the key's value. A copy of a printed link has a space at each line break.
@@ -53,4 +71,22 @@ impl ScenarioText {
     pub(super) fn packed(&self) -> &str {
         &self.packed
     }
+}
+
+fn is_hash(character: char) -> bool {
+    matches!(character, '#' | '＃')
+}
+
+/// Returns the position and the text that add `v=1` to a first line, unless it has a version. The
+/// line can have full-width separators, a comment and a full stop.
+fn missing_version(line: &str) -> Option<(usize, &'static str)> {
+    let address = line.split(is_hash).next().unwrap_or(line).trim_end();
+    let address = address.trim_end_matches(['.', '。']);
+    let Some((_, query)) = address.split_once(['?', '？']) else {
+        return Some((address.len(), "?v=1"));
+    };
+    let is_versioned =
+        Link::keys_in(&query.replace('＆', "&").replace('＝', "=")).any(|it| it == "v");
+    let version = if query.is_empty() { "v=1" } else { "v=1&" };
+    (!is_versioned).then_some((address.len() - query.len(), version))
 }

@@ -79,7 +79,7 @@ params! {
         "retries" retries: Count("retries") = 1, in 0..=5, link 100, label "retries";
         /// The delay before the first retry. It doubles with each further retry, up to 32 times
         /// this value.
-        "backoff" backoff: Duration = 0, in 0..=secs(5), link secs(60), step ms(100),
+        "backoff" backoff: Duration = 0, in 0..=secs(5), link secs(60), interval ms(1), step ms(100),
             label "retry backoff";
         /// The share of each backoff delay that is random. With 100 %, the delay is uniform between
         /// zero and its full length.

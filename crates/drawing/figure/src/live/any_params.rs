@@ -22,6 +22,7 @@ pub trait AnyParams: Any {
     fn equals(&self, other: &dyn AnyParams) -> bool;
     fn get(&self, index: usize) -> u64;
     fn set(&mut self, index: usize, value: u64);
+    fn set_unclamped(&mut self, index: usize, value: u64);
     fn text(&self, id: &str) -> Option<String>;
     fn set_text(&mut self, id: &str, text: &str) -> Result<(), Warning>;
     fn current_specs(&self) -> Vec<params::Spec>;
@@ -30,6 +31,9 @@ pub trait AnyParams: Any {
     fn read_pairs(&self, pairs: &[(String, String)]) -> (Params, Vec<Warning>);
     fn normalize(&mut self) -> Vec<Warning>;
     fn propagate_change(&mut self, before: &dyn AnyParams);
+    /// Applies [`Spec::fixed_by`](params::Spec::fixed_by) to the values that a change with these
+    /// pairs has derived.
+    fn fix_derived(&mut self, before: &dyn AnyParams, pairs: &[(String, String)]);
     fn follow_control(&mut self, before: &dyn AnyParams);
     fn follow_script(&self, opened: &dyn AnyParams, ev: &str) -> String;
     fn preserved_since(&self, before: &dyn AnyParams) -> Preserved;
@@ -102,6 +106,10 @@ impl<D: Diagram> AnyParams for TypedParams<D> {
         self.0.set(index, value);
     }
 
+    fn set_unclamped(&mut self, index: usize, value: u64) {
+        self.0.set_unclamped(index, value);
+    }
+
     fn text(&self, id: &str) -> Option<String> {
         self.0.text(id)
     }
@@ -111,7 +119,12 @@ impl<D: Diagram> AnyParams for TypedParams<D> {
     }
 
     fn current_specs(&self) -> Vec<params::Spec> {
-        self.0.current_specs()
+        let mut specs = self.0.current_specs();
+        // A control shows the interval of a `v=1` link even below today's minimum.
+        for (index, spec) in specs.iter_mut().enumerate() {
+            spec.interval_min = spec.interval_min.min(self.0.get(index));
+        }
+        specs
     }
 
     fn to_pairs(&self) -> Vec<(String, String)> {
@@ -129,6 +142,17 @@ impl<D: Diagram> AnyParams for TypedParams<D> {
 
     fn propagate_change(&mut self, before: &dyn AnyParams) {
         D::propagate_change(Self::of(before), &mut self.0);
+    }
+
+    fn fix_derived(&mut self, before: &dyn AnyParams, pairs: &[(String, String)]) {
+        for (index, spec) in D::Params::SPECS.iter().enumerate() {
+            if let Some(default) = params::fixed_default(D::Params::SPECS, spec, pairs)
+                && params::value_in(pairs, spec.id).is_none()
+                && self.get(index) != before.get(index)
+            {
+                self.set(index, default);
+            }
+        }
     }
 
     fn follow_control(&mut self, before: &dyn AnyParams) {

@@ -6,13 +6,13 @@
 use super::any_params::Params;
 use super::experiment::resting_time;
 use super::pending_seek::EAGER_SLICES;
-use super::{Figure, SLICE};
+use super::{Figure, SLICE, migration};
 use crate::names::node;
 use crate::performer::{Compiler, Performed, Performer};
-use crate::{RunTarget, ScenarioStatus, sentences};
+use crate::{Entry, RunTarget, ScenarioStatus, sentences};
 use i18n::tr;
 use machine::Time;
-use params::{Link, ScenarioText, Warning};
+use params::{Link, ScenarioText, Version, Warning};
 use scene::Target;
 
 /// The scenario of a figure, until the reader intervenes in its run.
@@ -52,8 +52,9 @@ impl Scenario {
         ScenarioStatus { deviation, fails_as_written: self.performer.fails_as_written() }
     }
 
-    fn perform(&self) -> Option<Performed> {
-        let wanted = Link { pairs: self.wanted.to_pairs(), ..self.opened.1.clone() };
+    fn perform(&self, entry: &Entry) -> Option<Performed> {
+        let Link { version, pairs, .. } = migration::write(entry, &self.wanted);
+        let wanted = Link { version, pairs, ..self.opened.1.clone() };
         self.performer.perform(&wanted, &self.own)
     }
 }
@@ -62,7 +63,11 @@ impl Figure {
     /// Makes the reader's changes perform the scenario that the figure's `link` carries, if any.
     /// Call it directly after opening that link.
     pub fn follow_scenario(&mut self, link: &Link, compiler: Compiler) {
-        let Some(text) = link.scenario.clone() else { return };
+        let Some(mut text) = link.scenario.clone() else { return };
+        // The figure writes its links as `v=2`, so the text must name its own version.
+        if link.version == Version::First {
+            text = ScenarioText::new(ScenarioText::stored(text.as_str()));
+        }
         let opened = Link { moment: link.moment, scenario: Some(text.clone()), ..self.link(false) };
         let Some(performer) = compiler(self.entry, &opened) else {
             self.warnings.insert(self.link_warning_count, ScenarioText::damage_warning());
@@ -88,14 +93,14 @@ impl Figure {
     ) -> Result<Option<Warning>, Warning> {
         let warning = scenario.change(pairs);
         let Performed { link, deviation } =
-            scenario.perform().ok_or_else(ScenarioText::damage_warning)?;
+            scenario.perform(self.entry).ok_or_else(ScenarioText::damage_warning)?;
         // The opened run returns exactly, even if another release or an attribute has timed it.
         let is_as_opened = *scenario.wanted == *scenario.opened.0;
         let shown = if is_as_opened { &scenario.opened.1 } else { &link };
         // A note is withdrawn together with the caption, because it may no longer be true.
         let notes = if is_as_opened || deviation.is_none() { &*shown.notes } else { "" };
         scenario.status = (shown.ev == link.ev).then(|| scenario.status_with(deviation));
-        let (mut params, _) = self.params.read_pairs(&shown.pairs);
+        let (mut params, _) = migration::read(self.entry, &self.params, shown);
         params.normalize();
         // A warning about a setting is void if the scenario has derived that setting again.
         let warning = warning.filter(|it| params.text(&it.key) == scenario.wanted.text(&it.key));
@@ -116,7 +121,8 @@ impl Figure {
     /// than its scenario.
     pub fn check_scenario(&mut self) {
         if let Some(scenario) = self.timing.scenario_mut().filter(|it| it.status.is_none()) {
-            let performed = scenario.perform().filter(|it| it.link.ev == self.instance.ev());
+            let performed =
+                scenario.perform(self.entry).filter(|it| it.link.ev == self.instance.ev());
             scenario.status = performed.map(|it| scenario.status_with(it.deviation));
         }
         if let Some(pair) = self.timing.pair_mut() {

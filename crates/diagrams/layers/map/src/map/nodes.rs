@@ -151,7 +151,7 @@ pub static NODES: &[MapNode] = &[
             it is monotonic: more input never retracts an output."),
         source: tr!(const "Hellerstein & Alvaro 2020"),
         needs: ALWAYS,
-        run: "cap?mode=ap&merge=siblings",
+        run: "cap?v=2&copies=3",
         ..THEOREM
     },
     MapNode {
@@ -171,7 +171,7 @@ pub static NODES: &[MapNode] = &[
             silent for a whole round is faulty."),
         source: tr!(const "Lynch 1996, section 6.2"),
         needs: &[&[(Asynchrony, false), RELIABLE]],
-        run: "flp-triangle?async=off&time=always",
+        run: "flp-triangle?v=2&async=off&time=always",
         ..PATTERN
     },
     MapNode {
@@ -181,7 +181,7 @@ pub static NODES: &[MapNode] = &[
             schedule."),
         source: tr!(const "Ben-Or 1983"),
         needs: &[&[(Determinism, false), MAJORITY]],
-        run: "flp-triangle?det=off",
+        run: "flp-triangle?v=2&det=off&same=off",
         ..PATTERN
     },
     MapNode {
@@ -191,7 +191,7 @@ pub static NODES: &[MapNode] = &[
             To mask unsigned data, they must share f + 1 honest processes (n > 4f)."),
         source: tr!(const "Malkhi & Reiter 1998"),
         needs: &[&[(Byzantine, true), TWO_THIRDS]],
-        run: "guardian?guard=masking&adaptive=on",
+        run: "guardian?v=2&guard=masking",
         ..PATTERN
     },
     MapNode {
@@ -201,7 +201,7 @@ pub static NODES: &[MapNode] = &[
             The protocol terminates once messages arrive on time."),
         source: tr!(const "Chandra & Toueg 1996"),
         needs: &[&[(Asynchrony, false), MAJORITY]],
-        run: "partitions?raft=on",
+        run: "partitions?v=2&raft=on",
         ..PATTERN
     },
     MapNode {
@@ -241,7 +241,7 @@ pub static NODES: &[MapNode] = &[
             later."),
         source: tr!(const "DeCandia et al. 2007"),
         needs: ALWAYS,
-        run: "modes?mode=ap",
+        run: "modes?v=2&mode=ap&catch-up=off&local=off",
         ..PATTERN
     },
     MapNode {
@@ -250,7 +250,7 @@ pub static NODES: &[MapNode] = &[
         statement: tr!(const "Replicas with the same updates converge, in any order of arrival."),
         source: tr!(const "Shapiro et al. 2011"),
         needs: ALWAYS,
-        run: "cap?mode=ap&part=middle",
+        run: "cap?v=2&copies=3&part=middle",
         ..PATTERN
     },
     MapNode {
@@ -290,7 +290,7 @@ pub static NODES: &[MapNode] = &[
             others."),
         source: tr!(const "Lynch 1996, section 6.2"),
         needs: &[&[(Asynchrony, false), (Byzantine, false), RELIABLE]],
-        run: "flp-triangle?async=off&time=always&n=4",
+        run: "flp-triangle?v=2&async=off&time=always&n=4",
         ..PROTOCOL
     },
     MapNode {
@@ -310,7 +310,7 @@ pub static NODES: &[MapNode] = &[
             protocol terminates with probability 1."),
         source: tr!(const "Ben-Or 1983"),
         needs: &[&[(Determinism, false), MAJORITY, (Byzantine, false), RELIABLE]],
-        run: "bivalence?player=chance",
+        run: "bivalence?v=2&player=chance",
         ..PROTOCOL
     },
     MapNode {
@@ -360,7 +360,7 @@ pub static NODES: &[MapNode] = &[
             a value that f + 1 replicas report."),
         source: tr!(const "Malkhi & Reiter 1998"),
         needs: &[&[(Byzantine, true), (FaultyBelow(4), true)]],
-        run: "quorums?system=masking&liars=1&adaptive=on",
+        run: "quorums?v=2&system=masking&liars=1",
         ..PROTOCOL
     },
     MapNode {
@@ -390,7 +390,7 @@ pub static NODES: &[MapNode] = &[
             entry."),
         source: tr!(const "Ongaro 2014"),
         needs: &[&[(Asynchrony, false), MAJORITY, (Byzantine, false)]],
-        run: "cap?mode=cp",
+        run: "cap?v=2&mode=cp",
         ..PROTOCOL
     },
     MapNode {
@@ -400,7 +400,7 @@ pub static NODES: &[MapNode] = &[
             chosen."),
         source: tr!(const "Lamport 1998"),
         needs: &[&[(Asynchrony, false), MAJORITY, (Byzantine, false)]],
-        run: "flp-triangle?async=off",
+        run: "flp-triangle?v=2&async=off&same=off",
         ..PROTOCOL
     },
     MapNode {
@@ -410,7 +410,7 @@ pub static NODES: &[MapNode] = &[
             long."),
         source: tr!(const "Burrows 2006"),
         needs: &[&[(Clocks, true), (Byzantine, false)]],
-        run: "evidence?check=storage",
+        run: "evidence?v=2&check=storage",
         ..PROTOCOL
     },
     MapNode {
@@ -420,7 +420,7 @@ pub static NODES: &[MapNode] = &[
             read writes its value back to a majority."),
         source: tr!(const "Attiya, Bar-Noy & Dolev 1995"),
         needs: &[&[MAJORITY, (Byzantine, false)]],
-        run: "guardian?guard=write-back&on=on&n=3",
+        run: "guardian?v=2&guard=write-back&on=on&n=3",
         ..PROTOCOL
     },
     MapNode {
@@ -432,7 +432,7 @@ pub static NODES: &[MapNode] = &[
             later."),
         source: tr!(const "Nygard 2007"),
         needs: &[&[(Byzantine, false)]],
-        run: "modes?callers=1",
+        run: "modes?v=2&callers=1&catch-up=off&local=off",
     },
     MapNode {
         id: "dynamo",
@@ -441,7 +441,7 @@ pub static NODES: &[MapNode] = &[
             make the replicas converge."),
         source: tr!(const "DeCandia et al. 2007"),
         needs: &[&[(Byzantine, false)]],
-        run: "cap?mode=ap",
+        run: "cap?v=2&copies=3",
         ..PROTOCOL
     },
     MapNode {

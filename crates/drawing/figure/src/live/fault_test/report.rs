@@ -180,13 +180,11 @@ impl FaultTest {
 
     fn link(&self, variant: &Variant, run: &RunResult) -> String {
         let link = Link {
-            diagram: self.entry.id.to_owned(),
-            pairs: variant.params.to_pairs(),
             ev: variant.ev.clone(),
             names: self.names.to_link_value(),
             panes: self.panes.clone(),
             moment: Some(run.at.as_us()),
-            ..Link::default()
+            ..crate::live::migration::write(self.entry, &variant.params)
         };
         link.to_string()
     }
