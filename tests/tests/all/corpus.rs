@@ -55,10 +55,11 @@ fn link_of(line: &str) -> &str {
     line.split('\t').next().unwrap_or_default()
 }
 
-/// Returns the line that the current code gives in place of a recorded line.
-fn replayed(recorded: &str) -> String {
+/// Returns the line that the current code gives in place of a recorded line, if it opens `opened`.
+/// Also returns the link that Share then writes.
+fn replayed(recorded: &str, opened: &Link) -> (String, String) {
     let link = link_of(recorded);
-    let (mut figure, _) = lab::open::link(link).expect(link);
+    let mut figure = lab::open::entry(&opened.diagram).expect(link).open(opened);
     // Only the verdicts of these two diagrams depend on auxiliary runs, which are slow.
     if ["frontier", "pacelc"].contains(&figure.entry().id) {
         image::run_to_end(&mut figure);
@@ -74,12 +75,13 @@ fn replayed(recorded: &str) -> String {
     });
     let fingerprint = figure.fingerprint().expect("a complete run");
     let line = format!("{link}\t{fingerprint}\t{}", verdicts.collect::<Vec<_>>().join(" "));
+    let shared = figure.permalink(false).to_string();
     // The fingerprint does not cover a puzzle's painting, so a puzzle's line also has the metrics.
     if recorded.split('\t').count() < 4 {
-        return line;
+        return (line, shared);
     }
     let metrics = report.metrics.iter().map(|it| format!("{}={}", it.id, json!(it.amount)));
-    format!("{line}\t{}", metrics.collect::<Vec<_>>().join(" "))
+    (format!("{line}\t{}", metrics.collect::<Vec<_>>().join(" ")), shared)
 }
 
 /// A line matches if it has the recorded fingerprint, verdicts and metrics. It may have more of them.
@@ -102,11 +104,16 @@ fn replay(wanted: impl Fn(&str) -> bool) {
             |line: &&&str| sampling::includes_diagram(&Link::parse(link_of(line)).0.diagram);
         for recorded in lines.iter().filter(is_selected) {
             scope.spawn(|_| {
-                let now = replayed(recorded);
-                if !matches(recorded, &now) {
-                    let report = format!("recorded: {}\nnow:      {now}", *recorded);
-                    changed.lock().expect("no thread panicked").push(report);
-                }
+                let (now, shared) = replayed(recorded, &Link::parse_stored(link_of(recorded)).0);
+                let (again, _) = replayed(recorded, &Link::parse(&shared).0);
+                let report = if !matches(recorded, &now) {
+                    format!("recorded: {}\nnow:      {now}", *recorded)
+                } else if again != now {
+                    format!("recorded: {}\nshared:   {shared}\nits run:  {again}", *recorded)
+                } else {
+                    return;
+                };
+                changed.lock().expect("no thread panicked").push(report);
             });
         }
     });

@@ -20,7 +20,7 @@ pub fn configured(arguments: &str) -> Configuration<'static> {
 
 /// Opens a link of `pacelc`, without computing its run.
 pub fn open(link: &str) -> Figure {
-    catalogue::pacelc::ENTRY.open(&Link::parse(link).0)
+    catalogue::pacelc::ENTRY.open(&Link::parse(link).0.literal())
 }
 
 /// Returns the built-in data with a change to one product.

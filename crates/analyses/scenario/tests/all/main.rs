@@ -26,6 +26,7 @@ mod sliders;
 mod statements;
 mod states;
 mod stored;
+mod versions;
 mod violations;
 
 use figure::Figure;
