@@ -226,6 +226,7 @@ impl StoryFile {
             }
             stories.retain(|story| story.id == *id);
         }
+        stories.iter_mut().for_each(|story| story.resolve(ENTRIES));
         Ok(stories)
     }
 
@@ -237,6 +238,13 @@ impl StoryFile {
         }
         // Parsing rejects a file without a story.
         Ok(stories.remove(0))
+    }
+
+    /// Returns the only story with permalinks, for an output that people keep.
+    fn published_story(&self) -> Result<Story> {
+        let mut story = self.only_story()?;
+        story.pin_links(ENTRIES);
+        Ok(story)
     }
 
     /// Returns the first part of the names of a story's pictures.

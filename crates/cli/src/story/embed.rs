@@ -41,7 +41,7 @@ enum Host {
 
 /// Prints the markup.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
-    let story = args.source.only_story()?;
+    let story = args.source.published_story()?;
     let mut alt_texts = Vec::new();
     let status = args.source.play(&story, |step| alt_texts.push(step.alt_text()))?.status();
     let embed = Embed { args, stem: args.source.stem(&story), story, alt_texts };

@@ -31,7 +31,7 @@ pub struct Args {
 
 /// Writes the file, and prints its name. An invalid story writes nothing.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
-    let story = args.source.only_story()?;
+    let story = args.source.published_story()?;
     let site = args.site.clone().or_else(find_site).with_context(|| {
         format!(
             "the site's files were not found; unpack {RELEASE}.tar.gz here, or name the site's \

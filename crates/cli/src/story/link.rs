@@ -23,7 +23,7 @@ pub fn run(Args { source, base, step }: &Args, out: &mut dyn Write) -> Result<Ex
         bail!("--base {base:?} must be the address of the site's folder, without ? or #");
     }
     let base = base.trim().replace(' ', "%20");
-    let mut story = source.only_story()?;
+    let mut story = source.published_story()?;
     let status = source.play(&story, |_| {})?.status();
     let mut address = story.address(&base, *step);
     if address.is_err() && story.own_translation().is_some() {

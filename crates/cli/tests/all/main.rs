@@ -46,6 +46,7 @@ mod story_embed;
 mod story_files;
 mod story_html;
 mod story_language;
+mod story_versions;
 mod sweep;
 mod sweep_curve;
 mod tours;

@@ -4,7 +4,8 @@
 //! caption are its opening moment, which precedes its steps. A link such as `cap?n=5` identifies a
 //! run. "The element" is `<bivalent-figure>`, which plays a story in a web page.
 //!
-//! A file is deserialized twice: for its contents, and for the line numbers that messages cite.
+//! A file is deserialized three times: for its version, for its contents, and for the line numbers
+//! that messages cite.
 
 pub mod html;
 mod incident;
@@ -13,7 +14,9 @@ pub mod locale;
 mod markdown;
 mod playback;
 pub mod print;
+mod resolution;
 mod syntax;
+mod version;
 pub(crate) mod warnings;
 
 pub use incident::{Account, Date, Kind, Source};
@@ -29,6 +32,7 @@ use serde::de::{DeserializeOwned, IgnoredAny};
 use std::collections::BTreeMap;
 use std::fmt;
 use toml::Spanned;
+use version::Version;
 
 const BYTE_ORDER_MARK: char = '\u{feff}';
 
@@ -62,6 +66,9 @@ pub struct Story {
     pub steps: Vec<Step>,
     /// The line of the file on which each step starts.
     lines: Vec<usize>,
+    /// For each step, true if it has no `at`. The list is empty if [`Story::resolve`] has nothing to
+    /// do, because it has been called or because the file's steps inherit nothing.
+    inherits_moment: Vec<bool>,
     /// The lines of the story's optional keys, and the line of each name by its id.
     key_lines: BTreeMap<String, usize>,
     /// The warnings that parsing found in this story's lines.
@@ -112,6 +119,8 @@ impl fmt::Display for Problem {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct StoryFile {
+    #[serde(rename = "version")]
+    _version: Option<IgnoredAny>,
     incident: Option<Account>,
     examples: Vec<Example>,
 }
@@ -127,6 +136,7 @@ struct Outline {
 
 #[derive(Deserialize)]
 struct ExampleOutline {
+    at: Option<IgnoredAny>,
     verdicts: Option<Spanned<IgnoredAny>>,
     controls: Option<Spanned<IgnoredAny>>,
     language: Option<Spanned<IgnoredAny>>,
@@ -134,10 +144,21 @@ struct ExampleOutline {
     #[serde(default)]
     names: BTreeMap<String, Spanned<IgnoredAny>>,
     #[serde(default)]
-    steps: Vec<Spanned<IgnoredAny>>,
+    steps: Vec<Spanned<StepOutline>>,
+}
+
+#[derive(Deserialize)]
+struct StepOutline {
+    at: Option<IgnoredAny>,
 }
 
 impl ExampleOutline {
+    /// Returns true for each of the opening moment and the steps that has no `at`.
+    fn missing_moments(&self) -> Vec<bool> {
+        let steps = self.steps.iter().map(|step| &step.get_ref().at);
+        [&self.at].into_iter().chain(steps).map(Option::is_none).collect()
+    }
+
     /// Returns the lines of the optional keys, and the line of each name by its id.
     fn key_lines(&self, text: &str) -> BTreeMap<String, usize> {
         let lists = [
@@ -163,25 +184,37 @@ pub fn parse(text: &str) -> Result<Vec<Story>, Problem> {
 /// Reads the stories in a file, and its table `[incident]` if it has one.
 pub(crate) fn parse_with_account(text: &str) -> Result<(Vec<Story>, Option<Account>), Problem> {
     let text = text.trim_start_matches(BYTE_ORDER_MARK);
+    let version = Version::of(text)?;
     let outline: Outline = deserialize(text)?;
     if outline.examples.is_empty() {
         let message = "the file has no story; a story starts with the line [[examples]]";
         return Err(Problem::new(1, message));
     }
     let is_lesson_file = outline.prompt.is_some();
-    let StoryFile { incident, examples } = if is_lesson_file {
-        StoryFile { incident: None, examples: deserialize::<Lesson>(text)?.examples }
+    let (incident, mut examples) = if is_lesson_file {
+        (None, deserialize::<Lesson>(text)?.examples)
     } else {
-        deserialize(text)?
+        deserialize(text).map(|file: StoryFile| (file.incident, file.examples))?
     };
+    if version == Version::First {
+        examples.iter_mut().for_each(Example::migrate_links);
+    }
+    // A lesson defines the moments and the views that links inherit.
+    let inherits = version == Version::Second && !is_lesson_file;
     let to_story = |(example, outline): (&Example, &Spanned<ExampleOutline>)| {
         let steps = outline.get_ref().steps.iter().map(Spanned::span);
         let spans = [outline.span()].into_iter().chain(steps);
         let lines = spans.map(|span| line_at(text, span.start)).collect();
-        Story::from_example(example, lines, outline.get_ref().key_lines(text))
+        let mut story = Story::from_example(example, lines, outline.get_ref().key_lines(text))?;
+        if inherits {
+            // The opening moment may have been dropped.
+            let mut missing = outline.get_ref().missing_moments();
+            story.inherits_moment = missing.split_off(missing.len() - story.steps.len());
+        }
+        Ok(story)
     };
     let mut stories: Vec<Story> =
-        examples.iter().zip(&outline.examples).map(to_story).collect::<Result<_, _>>()?;
+        examples.iter().zip(&outline.examples).map(to_story).collect::<Result<_, Problem>>()?;
     let start_lines: Vec<_> =
         outline.examples.iter().map(|it| line_at(text, it.span().start)).collect();
     for warning in warnings::control_characters(text) {
@@ -255,6 +288,7 @@ impl Story {
             locale: None,
             steps,
             lines,
+            inherits_moment: Vec::new(),
             key_lines,
             warnings: Vec::new(),
         })
@@ -342,7 +376,9 @@ fn names_link_value(example: &Example) -> Result<String, String> {
 }
 
 fn validate_step(step: &Step, diagram: &str) -> Result<(), String> {
-    let step_diagram = Link::parse(&step.link).0.diagram;
+    let (link, _) = Link::parse(&step.link);
+    link.check_version().map_err(|message| format!("link: {message}"))?;
+    let step_diagram = link.diagram;
     if step_diagram != diagram {
         return Err(format!(
             "this step opens {step_diagram:?}, but the story is about {diagram:?}"

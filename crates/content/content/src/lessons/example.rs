@@ -5,6 +5,7 @@
 
 use crate::lessons::{Expectations, Invitation};
 use machine::Time;
+use params::Link;
 use serde::ser::SerializeStruct;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::collections::BTreeMap;
@@ -58,6 +59,14 @@ impl Example {
     #[must_use]
     pub fn query(&self) -> &str {
         self.link.split_once('?').map_or("", |(_, query)| query)
+    }
+
+    /// Adds `v=1` to each link without `v`, because the example comes from a file of version 1.
+    pub(crate) fn migrate_links(&mut self) {
+        let steps = self.steps.iter_mut().map(|step| &mut step.link);
+        for link in steps.chain([&mut self.link]).filter(|link| !link.is_empty()) {
+            *link = Link::stored_text(link);
+        }
     }
 
     /// Returns the opening moment as a step.

@@ -8,7 +8,8 @@ use miniz_oxide::deflate::compress_to_vec_zlib;
 use po_files::Translation;
 use serde::Serialize;
 
-const VERSION: u32 = 1;
+/// In version 1, a link without `v` is read as `v=1`.
+const VERSION: u32 = 2;
 const COMPRESSION_LEVEL: u8 = 9;
 
 /// The largest size of a linked story's JSON.

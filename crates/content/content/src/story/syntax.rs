@@ -49,6 +49,9 @@ fn misspelled_header(line: &str) -> Option<String> {
 /// Explains a value of the wrong type, or a story's key in a step. `found` is the text that the
 /// error is about, and `before` is the text of the file before it.
 fn wrong_type(message: &str, before: &str, found: &str) -> Option<String> {
+    if message.starts_with("unknown field") && found == "version" {
+        return Some("version belongs to the whole file; move it to the first line".to_owned());
+    }
     // The message lists the valid fields, and only a step has the field `highlight`.
     if message.starts_with("unknown field") && message.contains("`highlight`") {
         let belongs_to_story =

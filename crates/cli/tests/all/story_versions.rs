@@ -1,0 +1,103 @@
+//! The key `version` of a story file decides what the file's links mean.
+
+use crate::call::{Output, call};
+use catalogue::ENTRIES;
+use content::story::{self, Story};
+use figure::Figure;
+use machine::Time;
+use params::Link;
+
+const STORY: &str = r#"[[examples]]
+title = "A consistent store"
+link = "cap?mode=cp"
+caption = "The opening moment."
+steps = [
+  { at = "0s", caption = "The start." },
+  { link = "cap?view=lanes&t=1", caption = "Another run." },
+  { at = "0.5s", view = "cluster", caption = "Its own moment and view." },
+]
+"#;
+
+fn with_version(version: &str) -> String {
+    format!("version = {version}\n{STORY}")
+}
+
+fn resolved(file: &str) -> Story {
+    let mut story = story::parse(file).expect("a story").remove(0);
+    story.resolve(ENTRIES);
+    story
+}
+
+fn open(link: &str) -> Figure {
+    lab::open::link(link).expect(link).0
+}
+
+/// Returns the run, the moment and the view of each step.
+fn steps(file: &str) -> Vec<(Link, Time, Option<String>)> {
+    let steps = resolved(file).steps.into_iter();
+    steps.map(|step| (open(&step.link).link(false), step.at, step.view)).collect()
+}
+
+fn step(link: &str, at: Time, view: Option<&str>) -> (Link, Time, Option<String>) {
+    (open(link).link(false), at, view.map(str::to_owned))
+}
+
+#[test]
+fn a_file_without_a_version_has_the_links_of_version_1_and_inherits_nothing() {
+    let expected = [
+        step("cap?v=1&mode=cp", Time::ZERO, None),
+        step("cap?v=1&mode=cp", Time::ZERO, None),
+        step("cap?v=1", Time::ZERO, None),
+        step("cap?v=1", Time::ms(500), Some("cluster")),
+    ];
+    assert_eq!(steps(STORY), expected);
+    assert_eq!(steps(&with_version("1")), expected);
+}
+
+#[test]
+fn in_version_2_a_link_changes_the_start_and_gives_its_moment_and_its_view() {
+    let moment = open("cap?mode=cp").opened().moment.map(Time::us).expect("the start's moment");
+    assert!(moment > Time::ZERO);
+    let expected = [
+        step("cap?mode=cp", moment, None),
+        step("cap?mode=cp", Time::ZERO, None),
+        step("cap", Time::s(1), Some("lanes")),
+        step("cap", Time::ms(500), Some("cluster")),
+    ];
+    assert_eq!(steps(&with_version("2")), expected);
+    assert_ne!(expected[0].0, steps(STORY)[0].0);
+    let without_opening = with_version("2").replace("caption = \"The opening moment.\"\n", "");
+    assert_eq!(steps(&without_opening), expected[1..]);
+}
+
+#[test]
+fn embed_code_has_permalinks_of_the_same_runs() {
+    for (file, runs) in [
+        (STORY.to_owned(), ["cap?v=1&mode=cp", "cap?v=1"]),
+        (with_version("2"), ["cap?mode=cp", "cap"]),
+    ] {
+        let Output { status, out, err } = call(&["story", "embed", "-"], file.as_bytes());
+        assert_eq!((status, &*err), (0, ""));
+        let links = out.split("src=\"cap").skip(1).filter_map(|rest| rest.split('"').next());
+        let links: Vec<_> = links.map(|it| format!("cap{}", it.replace("&amp;", "&"))).collect();
+        assert!(links.iter().all(|link| Link::is_versioned(link)), "{links:?}");
+        let found: Vec<_> = links.iter().map(|link| open(link).link(false)).collect();
+        assert_eq!(found, runs.map(|link| open(link).link(false)));
+    }
+}
+
+#[test]
+fn a_version_that_cannot_be_read_is_refused_with_its_line() {
+    for (file, message) in [
+        (with_version("3\nfuture = true"), "1: this file has version 3, and needs a newer release"),
+        (with_version("\"2\""), "1: version takes the number 1 or 2"),
+        (with_version("0"), "1: version takes the number 1 or 2"),
+        (STORY.replace("title", "version = 2\ntitle"), "2: version belongs to the whole file"),
+        (with_version("2").replace("mode=cp", "v=3"), "2: link: The link has version 3"),
+        (with_version("2").replace("mode=cp", "mdoe=cp"), "2: link: "),
+    ] {
+        let Output { status, out, err } = call(&["story", "embed", "-"], file.as_bytes());
+        assert!(status == 3 && out.is_empty(), "{file}: {err}");
+        assert!(err.contains(&format!("standard input:{message}")), "{err}");
+    }
+}
