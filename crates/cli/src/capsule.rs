@@ -126,8 +126,7 @@ mod tests {
             .iter()
             .find(|example| example.id == "chain")
             .expect("chain");
-        let link = format!("modes?{}", example.query());
-        let mut figure: Figure = entry.open(&params::Link::parse(&link).0);
+        let mut figure: Figure = entry.open(&params::Link::parse(&example.link).0);
         while figure.work(10_000) {}
         figure.seek(figure.end());
         let mut scene = Scene::default();

@@ -27,7 +27,7 @@ explicit ones. It simulates and checks every candidate. If it is interrupted, it
 counterexample so far and exits with status 2.
 
 Examples:
-  bivalent shrink 'cap?mode=ap&loss=5%&crash=20&len=20s'
+  bivalent shrink 'cap?example=none&mode=ap&loss=5%&crash=20&len=20s'
   bivalent run \"$(bivalent shrink 'cap?mode=ap' --verdict linearizable)\"";
 
 /// Shrinks the run and prints the link of the result.

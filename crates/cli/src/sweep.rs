@@ -11,7 +11,7 @@ use crate::parsers::{self, RunLength};
 use crate::{ExitStatus, open, run, text};
 use anyhow::{Result, anyhow, bail, ensure};
 use lab::sweep::{self, Error, Plan, Shard};
-use params::WarningKind;
+use params::{Link, WarningKind};
 use std::io::Write;
 use std::ops::Range;
 
@@ -46,6 +46,8 @@ pub struct Args {
 
 const NOTES: &str = "\
 A setting is one combination of the --vary values. Each setting runs once per seed, on all cores.
+Unlike in other commands, a link has no example unless it names one with example=ID, and its keys
+stretch no script. A bare id therefore measures the diagram's defaults, with steady traffic.
 
 For each setting and metric, the output gives the mean, the half-width of its 95 % confidence
 interval, and the exact 50th and 99th percentiles (nearest rank). Runs without a value for a metric
@@ -73,7 +75,9 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         );
     }
     let policy = open::Policy::of(&args.link);
-    let (mut figure, _) = policy.open(&args.link)?;
+    let (link, warnings) = sweep::literal_link(&args.link);
+    policy.report(&warnings)?;
+    let (mut figure, _) = policy.open(&link)?;
     if let Some(until) = args.until {
         // Every run is measured at its end, so another length would give other results.
         if let (_, Some(warning)) = run::set_length(&mut figure, until)? {
@@ -88,7 +92,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let seeds = args.seeds.clone().unwrap_or_default();
     let vary = args.vary.clone();
     let request = sweep::SweepRequest { seeds, vary, runs_max: sweep::SweepRequest::RUNS_MAX };
-    let plan = Plan::new(&figure, request).map_err(option_error)?;
+    let plan = Plan::of_link(&figure, &Link::parse(&link).0, request).map_err(option_error)?;
     policy.report(&plan.warnings)?;
     args.output.check(&plan)?;
     let interrupt = Interrupt::install()?;

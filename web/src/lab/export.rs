@@ -80,14 +80,14 @@ impl Whole {
         from: Option<f64>,
     ) -> Result<Option<String>, JsError> {
         let figure = &mut self.figure;
-        let (parsed, _) = params::Link::parse(&self.original_link);
+        let opened = figure.opened().clone();
         let main_view = Some(0);
-        let view = figure.entry().view_index(parsed.view.as_deref()).unwrap_or(main_view);
+        let view = figure.entry().view_index(opened.view.as_deref()).unwrap_or(main_view);
         image::run_for_view(figure, view);
         let is_sequence = figure.entry().is_sequence(view);
         let default_time =
             if is_sequence { figure.cycle(view).time_after(u32::MAX) } else { self.opened_at };
-        figure.seek(parsed.moment.map_or(default_time, Time::us));
+        figure.seek(opened.moment.map_or(default_time, Time::us));
         self.print_options =
             PrintOptions { legend, ..PrintOptions::for_view(view, &self.original_link) };
         let mut note = None;
@@ -119,7 +119,7 @@ impl Whole {
     pub fn poster(&mut self, width: f32, control: &str) -> String {
         let figure = &mut self.figure;
         figure.set_controls(&[control]);
-        let (link, _) = params::Link::parse(&self.original_link);
+        let link = figure.opened().clone();
         let view = figure.entry().view_index(link.view.as_deref()).unwrap_or(Some(0));
         let outcome = figure.cycle(view).time_after(u32::MAX);
         figure.seek(link.moment.map_or(outcome, Time::us));

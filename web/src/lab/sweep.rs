@@ -47,7 +47,7 @@ impl Sweep {
     /// Fails if the link names no known diagram.
     #[wasm_bindgen(unchecked_return_type = "wire.Offer[]")]
     pub fn parameters(&self, link: &str) -> Result<JsValue, JsError> {
-        let (figure, warnings) = lab::open::link(link)?;
+        let (figure, warnings) = lab::open::link(&sweep::literal_link(link).0)?;
         // A value that causes a new warning conflicts with the run's other settings.
         let is_compatible = |id: &str, value: &String| {
             let mut link = figure.link(false);
@@ -93,7 +93,7 @@ impl Sweep {
     #[expect(clippy::needless_pass_by_value, reason = "wasm-bindgen cannot borrow a string array")]
     #[wasm_bindgen(unchecked_return_type = "wire.Planned")]
     pub fn plan(&mut self, link: &str, seeds: &str, vary: Vec<String>) -> Result<JsValue, JsValue> {
-        let (figure, _) = lab::open::link(link).map_err(JsError::from)?;
+        let (figure, _) = lab::open::link(&sweep::literal_link(link).0).map_err(JsError::from)?;
         let count: Option<u64> = seeds.trim().parse().ok();
         let Some(count) = count.filter(|count| (1..=params::LARGEST).contains(count)) else {
             let text = format!("{seeds:?}");

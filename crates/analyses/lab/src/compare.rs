@@ -293,7 +293,8 @@ mod tests {
 
     #[test]
     fn runs_diverge_at_an_intervention() {
-        let (divergence, rows) = compared("cap?part=none&len=1s", "cap?part=none&len=1s&ev=xA@0.5");
+        let (divergence, rows) =
+            compared("cap?v=2&part=none&len=1s", "cap?part=none&len=1s&ev=xA@0.5");
         let divergence = divergence.expect("A crashes in one of them");
         assert_eq!((divergence.at, divergence.events[1].as_str()), (500_000, "0.5 s: crash A"));
         assert_eq!(rows[0], ["interventions", "none", "crash A"]);
@@ -302,7 +303,7 @@ mod tests {
     #[test]
     fn the_divergence_matches_a_line_by_line_comparison() {
         let lines = |link: &str| {
-            let (mut run, _) = open::link(link).expect("a run");
+            let (mut run, _) = open::link(&params::Link::stored_text(link)).expect("a run");
             image::run_to_end(&mut run);
             let mut lines = Vec::new();
             run.trace(&mut |event| lines.push(format!("{} s: {}", event.at, describe(event))));

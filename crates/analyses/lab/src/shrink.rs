@@ -150,9 +150,14 @@ impl Shrinker {
         true
     }
 
-    /// Returns the link to the smallest counterexample so far.
+    /// Returns the permalink of the smallest counterexample so far.
     #[must_use]
     pub fn link(&self) -> Link {
+        self.best.figure.short_link(false)
+    }
+
+    /// Returns the same link with all its settings and interventions, so that they can be edited.
+    fn full_link(&self) -> Link {
         self.best.figure.link(false)
     }
 
@@ -198,7 +203,7 @@ impl Shrinker {
             return;
         };
         let seed_spec = self.best.figure.entry().seed();
-        let mut link = self.link();
+        let mut link = self.full_link();
         set_param(&mut link, spec, spec.min);
         // The first attempt keeps the run's own seed.
         if let Some((seed_spec, seed)) = seed_spec.zip(attempt.checked_sub(1)) {
@@ -237,7 +242,7 @@ impl Shrinker {
             }
             _ => {}
         });
-        let mut link = self.link();
+        let mut link = self.full_link();
         set_param(&mut link, spec, NEGLIGIBLE_LOSS);
         let drops = drops.iter().map(|(id, at)| format!("d{id}@{at}"));
         let codes: Vec<String> = drops.chain(Some(link.ev).filter(|ev| !ev.is_empty())).collect();
@@ -278,7 +283,7 @@ impl Shrinker {
             };
             return;
         }
-        let mut figure = self.open(&self.link());
+        let mut figure = self.open(&self.full_link());
         (from..total.min(from + count)).rev().for_each(|index| figure.remove_intervention(index));
         let accepted = self.try_candidate(figure);
         // After a removal, the next group has moved up to `from`.
@@ -318,7 +323,7 @@ impl Shrinker {
         if end >= self.best.figure.end().as_us() {
             return;
         }
-        let mut link = self.link();
+        let mut link = self.full_link();
         set_param(&mut link, spec, end);
         self.runs_tried += 1;
         if let Some(run) = ViolatingRun::of(self.open(&link), self.verdict) {

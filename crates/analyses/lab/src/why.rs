@@ -326,7 +326,7 @@ mod tests {
                          &ev=ic1-1@0.45,pCD@0.8,ic1-1@1,ic2-0@1.6,h@2.6";
 
     fn past_of(link: &str, query: &str) -> Result<CausalPast, Error> {
-        causal_past(&mut open::link(link).expect("a run").0, query)
+        causal_past(&mut open::link(&params::Link::stored_text(link)).expect("a run").0, query)
     }
 
     #[test]
@@ -382,7 +382,7 @@ mod tests {
             "bivalence",
             "hol?n=30",
         ] {
-            let (mut figure, _) = open::link(link).expect("a run");
+            let (mut figure, _) = open::link(&params::Link::stored_text(link)).expect("a run");
             image::run_to_end(&mut figure);
             let log = crate::collect_lines(|line| {
                 trace::write(&figure, trace::TraceFormat::Shiviz, line);

@@ -314,7 +314,7 @@ mod tests {
     }
 
     fn run_sweep_with_seeds(seeds: u64, link: &str, vary: &[&str]) -> (Plan, Outcomes) {
-        let (figure, _) = open::link(link).expect("a link");
+        let (figure, _) = open::link(&crate::sweep::literal_link(link).0).expect("a link");
         let vary =
             vary.iter().map(|text| SweepRequest::parse_vary(text).expect("values")).collect();
         let request = SweepRequest { seeds: 0..seeds, vary, runs_max: SweepRequest::RUNS_MAX };
@@ -475,7 +475,8 @@ mod tests {
                     assert_eq!(spec.parse(value, spec.default).1, None, "{} {value}", chart.id);
                 }
                 let metrics = |link: &str| {
-                    let (figure, _) = open::link(link).expect("a link");
+                    let (figure, _) =
+                        open::link(&crate::sweep::literal_link(link).0).expect("a link");
                     let report = figure.report();
                     assert!(report.verdicts.iter().all(|verdict| verdict.id != chart.id));
                     report.metrics.into_iter().map(|metric| metric.id).collect::<Vec<_>>()

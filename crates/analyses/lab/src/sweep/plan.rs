@@ -7,9 +7,9 @@
 use super::{Error, Shard};
 use crate::open;
 use figure::Figure;
-use figure::{Chart, Verdict};
+use figure::{Chart, FIRST_VERSION, Former, Verdict};
 use i18n::{tr, translate};
-use params::{Kind, Link, Spec, Warning};
+use params::{Kind, Link, Spec, Version, Warning};
 use serde::Serialize;
 use std::ops::Range;
 
@@ -119,6 +119,15 @@ impl Plan {
     /// Fails if a parameter or value is invalid, the diagram has no seed or no metrics, or the
     /// number of runs is out of range.
     pub fn new(figure: &Figure, request: SweepRequest) -> Result<Self, Error> {
+        Self::of_link(figure, &figure.link(false), request)
+    }
+
+    /// Like [`Plan::new`], for a figure that was opened with the link `written`. The values that
+    /// this link sets stay fixed, even if their defaults follow a varied parameter.
+    ///
+    /// # Errors
+    /// Fails as [`Plan::new`] does.
+    pub fn of_link(figure: &Figure, written: &Link, request: SweepRequest) -> Result<Self, Error> {
         let mut vary: Vec<(String, Vec<String>)> = Vec::new();
         for (key, values) in &request.vary {
             let (spec, values) = parse_values(figure, key, values)?;
@@ -138,6 +147,11 @@ impl Plan {
             warnings: Vec::new(),
         };
         plan.check(request.runs_max)?;
+        for spec in figure.entry().specs.iter().filter(|spec| is_set_by(written, spec)) {
+            if spec.id != seed_spec.id && link.pairs.iter().all(|(key, _)| key != spec.id) {
+                link.pairs.extend(figure.param_value(spec.id).map(|it| (spec.id.to_owned(), it)));
+            }
+        }
         for values in plan.grid() {
             let setting = plan.setting(&link, values)?;
             plan.settings.push(setting);
@@ -299,6 +313,15 @@ impl Setting {
     }
 }
 
+/// Returns true if a link writes a parameter, or gives it the former default of its version.
+fn is_set_by(link: &Link, spec: &Spec) -> bool {
+    let is_former_default = |&(diagram, id, former): &(&str, &str, Former)| {
+        diagram == link.diagram && id == spec.id && matches!(former, Former::Default(_))
+    };
+    link.pairs.iter().any(|(key, _)| params::is_key_of(key, spec.id))
+        || (link.version == Version::First && FIRST_VERSION.iter().any(is_former_default))
+}
+
 fn distinct_by_id<'a>(all: impl Iterator<Item = &'a Column>) -> Vec<&'a Column> {
     let mut seen: Vec<&Column> = Vec::new();
     for column in all {
@@ -347,7 +370,7 @@ mod tests {
 
     #[test]
     fn the_error_for_an_invalid_value_mentions_no_substitute() {
-        let (figure, _) = open::link("cap").expect("a link");
+        let (figure, _) = open::link("cap?v=2").expect("a link");
         for (value, problem) in [
             ("400", "is above the maximum"),
             ("0", "is below the minimum"),

@@ -11,6 +11,7 @@ use super::{Column, Error, Outcome, Outcomes, Plan, STATUSES, Setting, SweepRequ
 use crate::json;
 use figure::VerdictStatus;
 use figure::metric::Amount;
+use params::Link;
 use serde::Serialize;
 use serde_json::Value;
 
@@ -363,7 +364,7 @@ fn read(name: &str, text: &str) -> Result<(Value, Writer), MergeError> {
 
 fn parse_plan(sweep: &Value) -> Result<Plan, ShardError> {
     let mut plan = Plan {
-        link: text(&sweep["link"])?,
+        link: link(&sweep["link"])?,
         seeds: number(&sweep["seeds"][0])?..number(&sweep["seeds"][1])?,
         vary: Vec::new(),
         settings: Vec::new(),
@@ -377,7 +378,7 @@ fn parse_plan(sweep: &Value) -> Result<Plan, ShardError> {
     for (values, setting) in plan.grid().into_iter().zip(array(&sweep["settings"])?) {
         plan.settings.push(Setting {
             values,
-            link: text(&setting["link"])?,
+            link: link(&setting["link"])?,
             metrics: columns(&setting["readout"])?,
             verdicts: columns(&setting["verdicts"])?,
         });
@@ -438,6 +439,11 @@ fn array(value: &Value) -> Result<&Vec<Value>, ShardError> {
 fn text(value: &Value) -> Result<String, ShardError> {
     let text = value.as_str().filter(|text| !text.contains(char::is_control));
     text.map(str::to_owned).ok_or(ShardError::Corrupt)
+}
+
+/// Reads a link. Releases up to 0.9.0 wrote a bare id if a run had only their defaults.
+fn link(value: &Value) -> Result<String, ShardError> {
+    text(value).map(|link| Link::stored_text(&link))
 }
 
 fn texts(value: &Value) -> Result<Vec<String>, ShardError> {

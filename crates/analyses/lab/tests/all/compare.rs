@@ -6,7 +6,8 @@ use lab::compare::Comparison;
 const THREE_REGIONS: &str = "Oslo,Rome,41,Delhi,140,120";
 
 fn opened(left: &str, right: &str) -> Comparison {
-    let (comparison, warnings) = Comparison::new([left, right]).expect("two runs");
+    let [left, right] = [left, right].map(params::Link::stored_text);
+    let (comparison, warnings) = Comparison::new([&left, &right]).expect("two runs");
     assert_eq!(warnings, [], "{left} {right}");
     comparison
 }

@@ -33,7 +33,7 @@ fn window(events: usize) -> TimelineWindow {
 }
 
 fn completed_run(link: &str) -> Figure {
-    let (mut figure, warnings) = open::link(link).expect("a link");
+    let (mut figure, warnings) = open::link(&params::Link::stored_text(link)).expect("a link");
     assert_eq!(warnings, []);
     image::run_to_end(&mut figure);
     figure.seek(figure.end());

@@ -30,6 +30,7 @@ fn every_remaining_intervention_is_necessary() {
     let (link, [before, after]) = (shrinker.link(), shrinker.sizes());
     assert!(is_violated(&link, "linearizable"), "{link}");
     assert!(after.interventions < before.interventions && after.length < before.length, "{link}");
+    let link = open::link(&link.to_string()).expect("a link").0.link(false);
     let codes: Vec<&str> = link.ev.split(',').collect();
     for removed in 0..codes.len() {
         let mut codes = codes.clone();
@@ -41,7 +42,7 @@ fn every_remaining_intervention_is_necessary() {
 
 #[test]
 fn random_faults_shrink_to_a_partition_and_one_crash() {
-    let shrinker = shrunk("cap?mode=ap&loss=5%&dup=5%&crash=20&len=20s", "available");
+    let shrinker = shrunk("cap?v=1&mode=ap&loss=5%&dup=5%&crash=20&len=20s", "available");
     let (link, [before, after]) = (shrinker.link(), shrinker.sizes());
     assert!(is_violated(&link, "available"), "{link}");
     assert_eq!((before.faults, after.faults), (4, 1), "{link}");
@@ -52,7 +53,7 @@ fn random_faults_shrink_to_a_partition_and_one_crash() {
 #[test]
 fn shrinking_fails_without_a_violation() {
     let error = |link, verdict| Shrinker::new(link, verdict).err();
-    assert_eq!(error("cap?part=none", None), Some(Error::NoViolation));
+    assert_eq!(error("cap?v=1&part=none", None), Some(Error::NoViolation));
     assert!(matches!(error(PROOF, Some("kept")), Some(Error::NotViolated(..))));
     assert!(matches!(error("nowhere", None), Some(Error::NoDiagram(_))));
 }
@@ -77,7 +78,7 @@ fn traces_distinguish_random_losses_from_other_losses() {
 
 #[test]
 fn random_losses_become_a_few_explicit_drops() {
-    let link = "quorums?wb=never&loss=20%&seed=4&len=10s";
+    let link = "quorums?v=1&wb=never&loss=20%&seed=4&len=10s";
     let shrinker = shrunk(link, "answers-are-stored");
     let (link, [before, after]) = (shrinker.link(), shrinker.sizes());
     assert!(is_violated(&link, "answers-are-stored"), "{link}");

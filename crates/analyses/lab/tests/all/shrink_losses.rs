@@ -5,7 +5,7 @@ use params::Link;
 
 /// Shrinks a run to the end, and checks that no fault type remains.
 fn shrunk(link: &str, verdict: Option<&str>) -> Link {
-    let (mut shrinker, _) = Shrinker::new(link, verdict).expect(link);
+    let (mut shrinker, _) = Shrinker::new(&Link::stored_text(link), verdict).expect(link);
     while shrinker.work() {}
     let ([_, size], link) = (shrinker.sizes(), shrinker.link());
     assert_eq!(size.faults, 0, "{link}");

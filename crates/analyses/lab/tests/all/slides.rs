@@ -84,7 +84,7 @@ fn a_step_plays_from_the_previous_step_or_else_from_the_start_of_its_run() {
     };
     assert!(plays_from(step(LINK, 1_200), "0.90 s"));
     assert!(plays_from(step(LINK, 600), "0.00 s"));
-    assert!(plays_from(step("cap?len=2s", 1_200), "0.00 s"));
+    assert!(plays_from(step("cap?v=1&len=2s", 1_200), "0.00 s"));
     let repeated = json!({ "title": "", "steps": [step(LINK, 900), step(LINK, 900)] });
     assert_eq!(slides_of(&repeated).durations_ms(), [1_600, 3_600]);
 }
