@@ -34,6 +34,13 @@ pub fn with_scenario_text(link: &str, text: &str) -> Option<String> {
     scenario::with_text(link, text)
 }
 
+/// Returns a text that an earlier release has stored, with `v=1` in its first line.
+#[must_use]
+#[wasm_bindgen]
+pub fn stored_scenario_text(text: &str) -> String {
+    scenario::stored_text(text)
+}
+
 /// Returns the id of the diagram that a scenario needs, which another module may have.
 #[must_use]
 #[wasm_bindgen]

@@ -167,3 +167,31 @@ test("only Safari is asked for persistent storage, once, and only for the reader
     assert.equal(persist.mock.callCount(), expected, vendor);
   }
 });
+
+/** Stores drafts under a former key, and returns a store that has adopted them. */
+async function adopting(present, quota = Infinity) {
+  localStorage.set("former", present).set("earlier-former", JSON.stringify([{ script: "older", time: 5 }]));
+  localStorage.quota = quota;
+  const store = new DraftStore(KEY, { hasWork: (draft) => draft !== EXAMPLE });
+  await store.adopt("former", async (draft) => `converted ${draft}`);
+  return store;
+}
+
+test("the drafts under a former key are converted once, and keep their times", async () => {
+  const store = await adopting("old");
+  await store.adopt("former", () => assert.fail("converted again"));
+  assert.deepEqual([store.present, store.earlier], ["converted old", [{ script: "converted older", time: 5 }]]);
+  assert.deepEqual([...localStorage.keys()].sort(), [KEY, `earlier-${KEY}`]);
+});
+
+test("an adopted draft does not replace a newer one, and an example is not converted", async () => {
+  assert.equal((await adopting(EXAMPLE)).present, EXAMPLE);
+  localStorage.set(KEY, "new");
+  const store = await adopting("old");
+  assert.deepEqual([store.present, store.earlier.map(({ script }) => script)], ["new", ["converted old", "converted older"]]);
+});
+
+test("drafts stay under their former key if the storage has no room for their copies", async () => {
+  const store = await adopting("old", 40);
+  assert.deepEqual([store.present, localStorage.get("former"), localStorage.has("earlier-former")], ["converted old", "old", true]);
+});

@@ -75,9 +75,10 @@ export class DraftStore {
   /**
    * Adds a draft to the earlier drafts, and tries again to store those that the browser has refused.
    * @param {string | null} draft
+   * @param {number} [time] the time of its replacement
    */
-  keep(draft) {
-    if (this.isOwn(draft)) this.#unsavedEarlier = distinct([{ script: draft, time: Date.now() }, ...this.#unsavedEarlier]);
+  keep(draft, time = Date.now()) {
+    if (this.isOwn(draft)) this.#unsavedEarlier = distinct([{ script: draft, time }, ...this.#unsavedEarlier]);
     // Each is stored by itself, so that one that is too large does not hold back the others.
     /** @param {EarlierDraft} it */
     const add = (it) =>
@@ -96,6 +97,23 @@ export class DraftStore {
     for (const old of [this.has(saved) ? null : saved, present]) this.keep(old === origin || old === draft ? null : old);
     const isCopyMissing = saved !== draft && this.#unsavedEarlier.some((it) => it.script === saved);
     this.#unsaved = !isCopyMissing && this.#write(this.key, draft) ? null : draft;
+  }
+
+  /**
+   * Moves the drafts under another key into this store. They stay under that key until the browser has stored all their copies.
+   * @param {string} key
+   * @param {(draft: string) => Promise<string>} convert
+   */
+  async adopt(key, convert) {
+    const old = new DraftStore(key, { hasWork: this.#hasWork });
+    const { present, earlier } = old;
+    for (const { script, time } of earlier) this.keep(await convert(script), time);
+    const draft = old.isOwn(present) ? await convert(present) : present;
+    if (draft != null && this.present == null) this.save(draft, null);
+    else if (!this.has(draft)) this.keep(draft);
+    // Another tab may have saved a draft during the conversion.
+    if (this.hasUnsaved || old.present !== present) return;
+    for (const it of [key, old.#earlierKey]) stored.set(it, null);
   }
 
   /** Deletes the earlier drafts, which may make room for the present one. */

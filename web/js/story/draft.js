@@ -1,7 +1,8 @@
 // The story that the editor is working on. Each diagram has its own, which is stored as JSON.
 
 import { markdownOf, parseCaption } from "./markdown.js";
-import { parsed } from "./story-link.js";
+import { parsed, storedStep } from "./story-link.js";
+import { Link } from "../link.js";
 import { tr } from "../i18n.js";
 
 /** @import { Question, Step, Story } from "../../types/page.d.ts" */
@@ -22,6 +23,8 @@ import { tr } from "../i18n.js";
  * @typedef {Omit<Story, "steps"> & { names: Record<string, string>, markdown: boolean, steps: DraftStep[], nextCaption?: string }} Draft
  */
 
+/** @typedef {(link: string) => string} Shorten returns the shortest permalink of a link's run */
+
 /** @returns {Draft} */
 export const emptyDraft = () => ({ title: "", names: {}, markdown: true, steps: [] });
 
@@ -32,8 +35,10 @@ export const emptyDraft = () => ({ title: "", names: {}, markdown: true, steps: 
  */
 export function readDraft(json) {
   const draft = parsed(json);
+  // A figure now writes `v` in every link, so a link without it comes from an earlier release.
+  const steps = Array.isArray(draft?.steps) ? draft.steps.filter(Boolean).map(storedStep) : [];
   // The captions of a draft without the field `markdown` are plain text.
-  return { ...emptyDraft(), markdown: !draft?.steps?.length, ...draft };
+  return { ...emptyDraft(), markdown: !steps.length, ...draft, steps };
 }
 
 /**
@@ -45,26 +50,18 @@ export function hasWork(json) {
   return steps.length > 0 || [title, nextCaption, ...Object.values(names)].some((text) => text?.trim());
 }
 
-/**
- * Returns the value of a key in a link, or "".
- * @param {string} link
- * @param {string} name
- */
-const valueIn = (link, name) => new URLSearchParams(link.split("?")[1]).get(name) ?? "";
-
-/**
- * Returns a link without a key. The link is as a figure writes it, so the key is not the first.
- * @param {string} link
- * @param {string} name
- */
-export const without = (link, name) => link.replace(new RegExp(`&${name}=[^&]*`), "");
+/** @param {string} link */
+export const withoutNames = (link) => String(new Link(link).without("names"));
 
 /**
  * Returns the names in a link, by id.
  * @param {string} link
  * @returns {Record<string, string>}
  */
-export const namesIn = (link) => Object.fromEntries([...valueIn(link, "names").matchAll(/([^,:]+):([^,]*)/g)].map((item) => item.slice(1)));
+export function namesIn(link) {
+  const items = (new Link(link).get("names") ?? "").matchAll(/([^,:]+):([^,]*)/g);
+  return Object.fromEntries([...items].map((item) => item.slice(1)));
+}
 
 /**
  * Returns the ids that have a name, each with its name, in alphabetical order.
@@ -90,8 +87,7 @@ const namesValue = (draft) =>
  * @param {string} link
  * @param {Draft} draft
  */
-export const withNames = (link, draft) =>
-  `${without(link, "names")}${link.includes("?") ? "" : "?v=1"}&names=${encodeURIComponent(namesValue(draft))}`;
+export const withNames = (link, draft) => String(new Link(link).with({ names: namesValue(draft) }));
 
 /**
  * Converts a story into a draft.
@@ -103,7 +99,7 @@ export function draftOf({ title, verdicts, controls, language, translation, step
   const convert = ({ question, spans, ...step }) => ({
     ...step,
     caption: markdownOf({ caption: step.caption, spans }),
-    link: without(step.link, "names"),
+    link: withoutNames(step.link),
     objects: [],
     question: question && { ...question, correct: question.answers.indexOf(question.correct) },
   });
@@ -151,9 +147,10 @@ function questionOf({ text, answers, correct, feedback = [] }) {
 /**
  * Converts a complete draft into a story whose links have no names.
  * @param {Draft} draft
+ * @param {Shorten} [shorten]
  * @returns {Story}
  */
-export function storyOf(draft) {
+export function storyOf(draft, shorten = (link) => link) {
   /** @type {Step[]} */
   const steps = draft.steps.map(({ link, at, view, highlight, caption, alt, question }) => ({
     link,
@@ -169,6 +166,7 @@ export function storyOf(draft) {
     const [step, next] = [steps[index], steps[index + 1]];
     if (pastOf(step.link, step.at) === pastOf(next.link, step.at)) step.link = next.link;
   }
+  for (const step of steps) step.link = shorten(step.link);
   const { verdicts, controls, language, translation } = draft;
   return { title: oneLine(draft.title) || tr("Untitled story"), verdicts, controls, language, translation, steps };
 }
@@ -179,8 +177,7 @@ export function storyOf(draft) {
  * @param {number} at microseconds
  */
 function pastOf(link, at) {
-  const past = valueIn(link, "ev")
-    .split(",")
-    .filter((item) => item && Math.round(Number(item.split("@")[1]) * 1e6) <= at);
-  return `${["ev", "scenario", "notes"].reduce((rest, key) => without(rest, key), link).replace(/\?v=1$/, "")} ${past}`;
+  const run = new Link(link);
+  const past = (run.get("ev") ?? "").split(",").filter((item) => item && Math.round(Number(item.split("@")[1]) * 1e6) <= at);
+  return `${run.without("ev", "scenario", "notes")} ${past}`;
 }

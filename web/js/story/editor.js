@@ -1,7 +1,7 @@
 // "Make a story": a bar under the picture that adds the current moment as a step, and a panel under the
 // figure that edits the steps and exports the story.
 
-import { draftOf, emptyDraft, hasWork, namesIn, problemIn, readDraft, withNames, without } from "./draft.js";
+import { draftOf, emptyDraft, hasWork, namesIn, problemIn, readDraft, withNames, withoutNames } from "./draft.js";
 import { objectLabels } from "./object-labels.js";
 import { relabel, stepCard } from "./step-card.js";
 import { namedStory, storyFile } from "./story-export.js";
@@ -65,6 +65,19 @@ function loadStyles() {
 class Editor {
   draft = emptyDraft();
   until = new AbortController();
+  /** @type {Map<string, string>} the results of `shorten`, because every keystroke exports the story again */
+  #shortLinks = new Map();
+
+  /** @type {import("./draft.js").Shorten} */
+  shorten = (link) => {
+    const known = this.#shortLinks.get(link);
+    if (known) return known;
+    const player = new this.figure.Player(link);
+    const short = player.short_link(false);
+    player.free();
+    this.#shortLinks.set(link, short);
+    return short;
+  };
 
   /**
    * @param {Figure} figure
@@ -100,7 +113,7 @@ class Editor {
     this.cards = h("ol.cards");
     this.fields = [new CopyField(tr("Story link"), this.status), new CopyField(tr("Embed code"), this.status)];
     const [tomlName, poName] = ["toml", "po"].map((extension) => `${figure.entry.id}-story.${extension}`);
-    const download = () => save(tomlName, new Blob([storyFile(this.draft, poName)], { type: "application/toml" }));
+    const download = () => save(tomlName, new Blob([storyFile(this.draft, poName, this.shorten)], { type: "application/toml" }));
     const downloadPo = () =>
       this.draft.translation && save(poName, new Blob([poFile(this.draft.translation)], { type: "text/x-gettext-translation" }));
     this.translationNote = h(
@@ -209,7 +222,7 @@ class Editor {
     const { headline, verdicts } = figure.report;
     const verdict = verdicts.find(({ id, waiting }) => id === headline.verdict && !waiting && !figure.working);
     return {
-      link: without(figure.plain, "names"),
+      link: withoutNames(figure.plain),
       at: Math.round(figure.moment),
       view: stage.view ? stage.tabs.idOf(stage.view) : undefined,
       objects: [...hits.filter(([target]) => !/\s/.test(target)), ...symbols, ["result", tr("The result")]],
@@ -347,7 +360,7 @@ class Editor {
     if (problem) return;
     for (const el of [this.translationNote, this.translationButton]) show(el, Boolean(draft.translation));
     const [link, code] = this.fields;
-    const story = namedStory(draft);
+    const story = namedStory(draft, this.shorten);
     code.show(storyHtml(story, figure.base));
     const address = (this.address = storyAddress(story, figure.address(figure.entry.id)));
     const result = await address.catch((error) => error);

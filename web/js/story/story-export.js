@@ -5,15 +5,16 @@ import { markdownOf } from "./markdown.js";
 import { moment } from "./story-html.js";
 
 /** @import { Question, Story } from "../../types/page.d.ts" */
-/** @import { Draft } from "./draft.js" */
+/** @import { Draft, Shorten } from "./draft.js" */
 
 /**
  * Returns the story with the names in every link.
  * @param {Draft} draft
+ * @param {Shorten} [shorten]
  * @returns {Story}
  */
-export function namedStory(draft) {
-  const story = storyOf(draft);
+export function namedStory(draft, shorten) {
+  const story = storyOf(draft, shorten);
   return { ...story, steps: story.steps.map((step) => ({ ...step, link: withNames(step.link, draft) })) };
 }
 
@@ -37,11 +38,12 @@ function questionLines({ feedback = [], ...question }) {
  * Returns the story file.
  * @param {Draft} draft
  * @param {string} messages the name of the PO file, which applies if the draft has a translation
+ * @param {Shorten} shorten
  */
-export function storyFile(draft, messages) {
-  const { title, steps, verdicts, controls, language, translation } = storyOf(draft);
+export function storyFile(draft, messages, shorten) {
+  const { title, steps, verdicts, controls, language, translation } = storyOf(draft, shorten);
   const names = namedIds(draft).map(([id, name]) => `names.${id} = ${toml(name)}`);
-  const lines = ["[[examples]]", `title = ${toml(title)}`, `link = ${toml(steps[0].link)}`, ...names];
+  const lines = ["version = 2", "", "[[examples]]", `title = ${toml(title)}`, `link = ${toml(steps[0].link)}`, ...names];
   for (const [key, ids] of Object.entries({ verdicts, controls }))
     if (ids != null) lines.push(`${key} = ${toml(ids.split(/[\s,]+/).filter((id) => id && id !== "none"))}`);
   if (language) lines.push(`language = ${toml(language)}`);

@@ -1,5 +1,7 @@
 // Writes a story as HTML and as an mdBook block. The HTML matches that of `bivalent story embed`.
 
+import { Link } from "../link.js";
+
 /** @import { Question, Span, Step, Story } from "../../types/page.d.ts" */
 
 /** @type {Record<string, string>} */
@@ -41,7 +43,7 @@ export const moment = ({ at }) => `${(at / 1e6).toFixed(6).replace(/\.?0+$/, "")
  * Returns the value of the key `names` in a link, or "".
  * @param {string} link
  */
-const namesOf = (link) => new URLSearchParams(link.split("?")[1]).get("names") ?? "";
+const namesOf = (link) => new Link(link).get("names") ?? "";
 
 /**
  * Returns true if an address leads to a web page or an email. A story from a link may hold any address.
@@ -90,7 +92,7 @@ function partsOf(story, start) {
   const { steps, language, translation } = story;
   // Names that all steps share become one attribute.
   const names = steps.every(({ link }) => namesOf(link) === namesOf(steps[0].link)) ? namesOf(steps[0].link) : null;
-  const links = steps.map(({ link }) => (names == null ? link : link.replace(/&names=[^&]*/, "").replace(/\?v=1$/, "")));
+  const links = steps.map(({ link }) => (names == null ? link : String(new Link(link).without("names"))));
   const items = steps.map((step, index) => {
     const data = attributes([
       ["data-t", moment(step)],

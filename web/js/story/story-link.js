@@ -4,11 +4,13 @@
 import { compressed, decompressed } from "../figure/compression.js";
 import { storyKeys } from "../figure/shell.js";
 import { isTag, isTranslation } from "../language/translation.js";
+import { Link } from "../link.js";
 import { tr } from "../i18n.js";
 
 /** @import { Question, Span, Step, Story } from "../../types/page.d.ts" */
 
-const VERSION = 1;
+/** In version 1, a step's link without `v` is read as `v=1`. */
+const VERSION = 2;
 
 /** The limits of a story in a link. The size is that of its JSON. docs/limits.md repeats them. */
 const BYTES_MAX = 32 * 1024;
@@ -55,13 +57,22 @@ export async function decodeStory(data) {
   if (json == null) throw new Error(tooLarge());
   const { v, title, verdicts, controls, language, translation, steps } = parsed(json) ?? {};
   if (v > VERSION) throw new Error(tr("it was made with a newer version of Bivalent"));
-  if (v !== VERSION || !isText(title) || !Array.isArray(steps) || !steps.every(isStep)) throw new Error(damaged());
+  if (![1, VERSION].includes(v) || !isText(title) || !Array.isArray(steps) || !steps.every(isStep)) throw new Error(damaged());
   if (![verdicts, controls].every(isOptionalText)) throw new Error(damaged());
   if ((language != null && !isTag(language)) || (translation != null && !isTranslation(translation))) throw new Error(damaged());
   if (steps.length > STEPS_MAX) throw new Error(tooLarge());
   const choice = { language: language ?? translation?.language, translation: translation ?? undefined };
-  return { title, verdicts: verdicts ?? undefined, controls: controls ?? undefined, ...choice, steps };
+  const migrated = v === 1 ? steps.map(storedStep) : steps;
+  return { title, verdicts: verdicts ?? undefined, controls: controls ?? undefined, ...choice, steps: migrated };
 }
+
+/**
+ * Returns a step that an earlier release has stored, in which a link without `v` has version 1.
+ * @template {{ link: string }} T
+ * @param {T} step
+ * @returns {T}
+ */
+export const storedStep = (step) => ({ ...step, link: String(Link.stored(step.link)) });
 
 /**
  * @param {string} json

@@ -6,6 +6,7 @@ import { guideSteps } from "../figure/guide-steps.js";
 import { storyIn, withData } from "../figure/shell.js";
 import { checkSteps, report, stepFinding } from "./mistakes.js";
 import { Selection } from "../element/selection.js";
+import { Link } from "../link.js";
 import { tr } from "../i18n.js";
 
 /** @import { Issue, LanguageChoice, Span, Step } from "../../types/page.d.ts" */
@@ -156,16 +157,15 @@ function resolveSpan({ href, ...span }, warn) {
  * @returns {Step}
  */
 function resolve(figure, step, warn) {
-  const [address, hash = ""] = step.link.split(/(?=#)/);
-  const [path, ...queries] = withData(address, hash).split("?");
+  const written = new Link(step.link);
   const { id } = figure.entry;
-  const diagram = path.split("/").findLast((part) => part && part !== "index.html") ?? id;
+  const diagram = written.diagram || id;
   if (diagram !== id)
     throw new Error(tr('a step opens the diagram "{other}", but the figure shows "{id}"', { other: diagram.slice(0, 40), id }));
-  if (!linkedNames.has(figure)) linkedNames.set(figure, new URLSearchParams(figure.plain.split("?")[1]).get("names"));
-  const query = queries.join("?");
-  const names = new URLSearchParams(query).has("names") ? null : linkedNames.get(figure);
-  const player = new figure.Player(`${id}?${query}${names ? `&names=${encodeURIComponent(names)}` : ""}`);
+  if (!linkedNames.has(figure)) linkedNames.set(figure, new Link(figure.plain).get("names"));
+  const run = new Link(withData(String(Link.of(id, written.query)), written.fragment));
+  const names = run.has("names") ? null : linkedNames.get(figure);
+  const player = new figure.Player(String(names ? run.with({ names }) : run));
   const link = player.link(false);
   for (const { message } of player.issues()) warn(message);
   player.free();

@@ -2,6 +2,7 @@
 
 import { compilerModule } from "../figure/scenario-text.js";
 import { jobModule } from "../workers/job-module.js";
+import { Link } from "../link.js";
 import { currentLanguage } from "../i18n.js";
 
 /** @param {string} diagram the id of a diagram that takes scenarios */
@@ -17,8 +18,8 @@ let latest;
  */
 export async function moduleFor(text, diagrams) {
   // Only a compiler can read a text, so the first module is a guess.
-  const firstLine = /^[^\S\n]*[^#\s].*/m.exec(text)?.[0].split("?")[0].toLowerCase() ?? "";
-  const known = latest ?? diagrams.find((id) => firstLine.includes(id)) ?? diagrams[0];
+  const guess = new Link(/^[^\S\n]*[^#\s].*/m.exec(text)?.[0] ?? "").diagram.toLowerCase();
+  const known = latest ?? diagrams.find((id) => guess.includes(id)) ?? diagrams[0];
   const diagram = (await loadModule(known)).scenario_diagram(text) ?? known;
   const exports = await loadModule(diagram);
   latest = diagram;

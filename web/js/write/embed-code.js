@@ -78,5 +78,5 @@ export function elementCode(base, { text, run }, posters, { caption, params, lan
 export function bookBlock(text, options) {
   const fence = (text.match(/`{3,}/g) ?? []).reduce((longest, run) => (run.length < longest.length ? longest : `${run}\``), "```");
   const lines = Object.entries(options).flatMap(([key, value]) => (value ? [`${key} = ${quoted(value)}`] : []));
-  return [`${fence}bivalent`, text.trim(), "bare", "perform", "live-caption", ...lines, fence].join("\n");
+  return [`${fence}bivalent`, text.trim(), "bare", "live-caption", ...lines, fence].join("\n");
 }

@@ -1,6 +1,6 @@
 // Plays the run of a compiled scenario, with its two views, its caption and its time controls.
 
-import { keyOf, withKey } from "../element/attributes.js";
+import { Link } from "../link.js";
 import { Playback } from "../figure/playback.js";
 import { clamp, seconds, slide, text } from "../figure/shell.js";
 import { onTheme } from "../figure/theme.js";
@@ -21,7 +21,8 @@ const SLICE = 5000;
  * @returns {Promise<Run>}
  */
 export async function computeRun(link) {
-  const player = new (await loadModule(/^[a-z-]*/.exec(link)?.[0] ?? "")).Player(withKey(link, "t", null));
+  const run = new Link(link);
+  const player = new (await loadModule(run.diagram)).Player(String(run.without("t")));
   for (let until = performance.now() + 30; player.work_on_run(SLICE);) {
     if (performance.now() < until) continue;
     await new Promise((resolve) => {
@@ -34,7 +35,7 @@ export async function computeRun(link) {
     player.free();
     throw new Error(problem);
   }
-  const shownTime = Math.round(Number(keyOf(link, "t")) * 1e6) || null;
+  const shownTime = Math.round(Number(run.get("t")) * 1e6) || null;
   return { player, entry: player.schema(), cues: player.narration()?.cues ?? [], shownTime };
 }
 

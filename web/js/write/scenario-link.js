@@ -5,11 +5,13 @@
 
 import { compressed, decompressed } from "../figure/compression.js";
 import { parsed } from "../story/story-link.js";
+import { Link } from "../link.js";
 import { tr } from "../i18n.js";
 
 /** @typedef {{ text: string, run?: string }} LinkedScenario `run` is the compiled link, which an invalid text lacks. */
 
-const VERSION = 1;
+/** In version 1, a link without `v` is read as `v=1`, both in `run` and in the first line of `text`. */
+const VERSION = 2;
 
 /** The largest size of the JSON. It holds the longest valid text, even if JSON escapes every character, and its run. */
 const BYTES_MAX = 512 * 1024;
@@ -27,10 +29,11 @@ export async function fragmentOf({ text, run }) {
  * Reads the scenario that a fragment holds or names.
  * @param {string} hash
  * @param {{ id: string, script: string }[]} examples
+ * @param {(text: string) => Promise<string>} migrate converts a text that an earlier release has stored
  * @returns {Promise<LinkedScenario | null>} null if the fragment is not about a scenario
  * @throws {Error} if the link is damaged
  */
-export async function scenarioIn(hash, examples) {
+export async function scenarioIn(hash, examples, migrate) {
   // Chat programs append text to a link, and some encode its `=`.
   const [, key, data] = /^#(scenario|example)(?:=|%3[Dd])([\w-]*)/.exec(hash) ?? [];
   if (!key) return null;
@@ -41,6 +44,7 @@ export async function scenarioIn(hash, examples) {
   }
   const { v, text, run } = parsed((await decompressed(data, BYTES_MAX).catch(() => null)) ?? "") ?? {};
   if (v > VERSION) throw new Error(tr("The link was made with a newer version of Bivalent."));
-  if (v !== VERSION || typeof text !== "string") throw new Error(tr("The link is incomplete or damaged. Ask for it again."));
-  return { text, run: typeof run === "string" ? run : undefined };
+  if (![1, VERSION].includes(v) || typeof text !== "string") throw new Error(tr("The link is incomplete or damaged. Ask for it again."));
+  const link = typeof run === "string" ? run : undefined;
+  return v === 1 ? { text: await migrate(text), run: link && String(Link.stored(link)) } : { text, run: link };
 }

@@ -1,10 +1,9 @@
 // The dialog "Share or embed" of the page `write/`.
 
-import { keyOf, withKey } from "../element/attributes.js";
-import { search } from "../figure/address.js";
 import { packed } from "../figure/compression.js";
 import { openDialog } from "../figure/menu.js";
 import { h } from "../figure/shell.js";
+import { Link } from "../link.js";
 import { Files } from "../panels/share.js";
 import { CopyField } from "../panels/share-links.js";
 import { site } from "../site/addresses.js";
@@ -21,11 +20,11 @@ import { currentLanguage, tr } from "../i18n.js";
 export async function openShareDialog({ text, run }, player, hasUnmet) {
   const { view, entry, moment } = player;
   const [language, status] = [currentLanguage, h("p.hide", { role: "status" })];
-  const shown = run && withKey(run, "view", view);
+  const shown = run && String(new Link(run).with({ view }));
   const fragment = await fragmentOf({ text, run: shown });
   // A text that would make the link too long is left out.
   const performed = (shown && entry && (await loadModule(entry.id)).with_scenario_text(shown, text)) || shown || "";
-  const query = await packed(search(performed));
+  const query = await packed(new Link(performed).search);
   if (document.querySelector("dialog")) return;
   const link = new CopyField(tr("Link"), status);
   link.show(new URL(fragment, location.href).href);
@@ -36,14 +35,14 @@ export async function openShareDialog({ text, run }, player, hasUnmet) {
   if (!run || !shown || !entry) return copy.append(h("p.failed", {}, tr("Correct the error in the text to get embed code and pictures.")));
   /** @param {string} rest the query and the fragment */
   const address = (rest) => new URL(`${language?.folder ?? ""}${entry.id}/${rest}`, site).href;
-  const isDefaultView = view === "sequence" && keyOf(run, "view") === view;
+  const isDefaultView = view === "sequence" && new Link(run).get("view") === view;
   const closed = new AbortController();
   const embed = new EmbedForm({ text, run: performed, block: { view: isDefaultView ? undefined : view } }, status, closed.signal);
   embed.el.append(
     hasUnmet ? h("p.failed", {}, tr("An expectation is false, so this block would fail a book's build.")) : "",
     h("p", {}, h("a", { href: address(query), target: "_blank" }, tr("Open this run on the diagram's page"))),
   );
-  const files = new Files({ entry, language }, address(search(withKey(shown, "t", (moment / 1e6).toFixed(6)))), false);
+  const files = new Files({ entry, language }, address(new Link(shown).with({ t: (moment / 1e6).toFixed(6) }).search), false);
   // A compiled link would take several lines under the picture.
   files.link.checked = false;
   copy.after(embed.el, files.el);

@@ -1,8 +1,8 @@
 // Finds the sliders that are worth offering to the readers of a scenario, by moving each to its ends in a worker.
 
-import { diagramOf, keyOf } from "../element/attributes.js";
 import { hasSlider, isShown, writeRaw } from "../figure/parameters.js";
 import { compilerModule } from "../figure/scenario-text.js";
+import { Link } from "../link.js";
 import { Job } from "../workers/job.js";
 import { loadModule } from "./compiler-module.js";
 
@@ -22,7 +22,7 @@ const SLICE = 5000;
  * @param {string} run
  */
 async function readSettings(run) {
-  const player = new (await loadModule(diagramOf(run))).Player(run);
+  const player = new (await loadModule(new Link(run).diagram)).Player(run);
   const [{ specs, views }, values] = [player.schema(), player.values()];
   player.free();
   const texts = Object.fromEntries(specs.map(({ id }, at) => [id, values[at].text]));
@@ -41,10 +41,11 @@ async function readSettings(run) {
  * @returns {AsyncGenerator<Parameter>}
  */
 export async function* effectiveSliders(run, closed) {
-  if (!keyOf(run, "scenario")) return;
+  const link = new Link(run);
+  if (!link.get("scenario")) return;
   const { sliders, view } = await readSettings(run);
   if (closed.aborted) return;
-  const job = new Job(["Player", compilerModule(diagramOf(run))], run);
+  const job = new Job(["Player", compilerModule(link.diagram)], run);
   closed.addEventListener("abort", () => job.end());
   /** @param {Parameter} spec @param {number} raw */
   const eventsAt = async (spec, raw) => {

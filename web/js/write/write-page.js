@@ -1,13 +1,14 @@
 // The page `write/`: an author types a scenario, a worker compiles it, and the picture shows its run.
 
-import { keyOf, withKey } from "../element/attributes.js";
 import { pageLanguage, replaceAddress, show, text, themeButton } from "../figure/shell.js";
+import { Link } from "../link.js";
 import { part } from "../try/parts.js";
-import { ScriptPane } from "../try/script-pane.js";
+import { draftsOf, ScriptPane } from "../try/script-pane.js";
 import { Job } from "../workers/job.js";
 import { moduleFor } from "./compiler-module.js";
 import { showError, showResults, showSavedRunNote } from "./feedback.js";
 import { lineAt, lineOf } from "./lines.js";
+import { isSameRun, migratedText, migrateDrafts } from "./migration.js";
 import { computeRun, RunPlayer } from "./run-player.js";
 import { markResults, scenarioLanguage } from "./scenario-language.js";
 import { scenarioIn } from "./scenario-link.js";
@@ -18,7 +19,7 @@ import { tr } from "../i18n.js";
 /** @typedef {{ link?: string, lines: CompiledLine[], warnings?: ScenarioWarning[], error?: ScenarioError, isSavedRun?: boolean }} Result */
 
 /** The key of the draft in the browser's storage. */
-const DRAFT_KEY = "bivalent-scenario";
+const DRAFT_KEY = "bivalent-scenario-2";
 
 /** Most lines are invalid while they are typed, so an error waits for a pause of this many milliseconds. */
 const ERROR_DELAY = 600;
@@ -26,6 +27,12 @@ const ERROR_DELAY = 600;
 await pageLanguage();
 
 const { diagrams, examples, keywords } = JSON.parse(part("desk").dataset.content);
+const subject = { challenge: { starts: examples }, key: DRAFT_KEY };
+/** @param {string} stored */
+const migrate = (stored) => migratedText(stored, diagrams);
+// If the compiler cannot be loaded, the old drafts stay in the storage until the next visit.
+await migrateDrafts(draftsOf(subject), migrate).catch(() => {});
+
 /** @type {Job<"Compiler"> | undefined} */
 let compiler;
 /** @type {Result} the result for the editor's text. It is empty while that text is compiled. */
@@ -110,20 +117,20 @@ function failure(error) {
 /** @param {() => boolean} isCurrent @returns {Promise<Result>} */
 async function compileAndDraw(isCurrent) {
   const source = editor.text;
-  const { name } = await moduleFor(source, diagrams);
+  const { name, exports } = await moduleFor(source, diagrams);
   if (compiler?.from !== name) compiler?.end();
   if (!compiler || compiler.ended) compiler = new Job(["Compiler", name]);
   const compiled = await compiler.ask("compile", source);
   /** @type {Result} */
   let next = "link" in compiled ? compiled : { lines: [], error: compiled };
   // Another release may have timed the statements differently. The compiled lines then do not describe the saved run.
-  if (savedRun && withKey(savedRun, "view", null) !== withKey(next.link ?? "", "view", null))
-    next = { link: savedRun, lines: [], isSavedRun: true };
+  const saved = savedRun;
+  if (saved && !(next.link && isSameRun(exports.Player, saved, next.link))) next = { link: saved, lines: [], isSavedRun: true };
   if (!next.link || next.link === pictured || !isCurrent()) return next;
   player.open(await computeRun(next.link));
-  const view = keyOf(next.link, "view");
+  const view = new Link(next.link).get("view");
   // The author's choice of a view stays, unless the first line now names another.
-  if (!savedRun && view !== (keyOf(pictured, "view") ?? "sequence")) player.setView(view);
+  if (!savedRun && view !== (new Link(pictured).get("view") ?? "sequence")) player.setView(view);
   pictured = next.link;
   return next;
 }
@@ -168,15 +175,15 @@ async function openAddress() {
   let [linked, problem] = [/** @type {Awaited<ReturnType<typeof scenarioIn>>} */ (null), ""];
   const { hash } = location;
   try {
-    linked = await scenarioIn(hash, examples);
+    linked = await scenarioIn(hash, examples, migrate);
   } catch (error) {
     problem = error.message;
   }
   // The reader may have moved on while the link was read.
   if (revision && hash !== location.hash) return;
   if (linked || !revision || pane.keeper.source === "link") {
-    pane.open({ challenge: { starts: examples }, key: DRAFT_KEY }, linked?.text);
-    if (linked?.run) player.setView(keyOf(linked.run, "view"));
+    pane.open(subject, linked?.text);
+    if (linked?.run) player.setView(new Link(linked.run).get("view"));
     chosen = 0;
     update(linked?.run);
   }
