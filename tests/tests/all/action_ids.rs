@@ -23,7 +23,7 @@ fn every_recorded_id_names_the_same_action() {
         else {
             panic!("{line}")
         };
-        let mut figure = open(link);
+        let mut figure = open(&params::Link::stored_text(link));
         let moment = params::Link::parse(link).0.moment.map(machine::Time::us);
         // Only the search for a counterexample needs the auxiliary runs.
         if id == "open-counterexample" {

@@ -1,6 +1,7 @@
 //! The columns of `bivalent sweep --csv` keep their positions.
 
 use lab::sweep::{Column, Plan, ResultOptions, SweepRequest, released_column_rank};
+use params::Link;
 use suite::runs::open;
 
 /// Each line has a link, the varied parameter or the key of a curve, and the header.
@@ -27,7 +28,7 @@ fn recorded(flag: &str) -> impl Iterator<Item = (&'static str, &'static str, &'s
 fn plan(link: &str, vary: &str) -> Plan {
     let vary = SweepRequest::parse_vary(vary).into_iter().collect();
     let request = SweepRequest { seeds: 0..1, vary, runs_max: SweepRequest::RUNS_MAX };
-    Plan::new(&open(link), request).expect(link)
+    Plan::new(&open(&Link::stored_text(link)), request).expect(link)
 }
 
 /// Returns the CSV of a plan before any of its runs is computed.
@@ -82,7 +83,7 @@ fn the_columns_of_a_new_metric_and_a_new_verdict_come_last() {
 fn the_quantities_of_a_curve_keep_their_order() {
     assert!(recorded("--curve").count() > 0);
     for (link, key, recorded) in recorded("--curve") {
-        let mut figure = open(link);
+        let mut figure = open(&Link::stored_text(link));
         figure.choose_curves(vec![key.to_owned()]);
         let series = &figure.curves().expect(link).plan().measure.series;
         let ids: Vec<_> = series.iter().map(|series| series.id).collect();

@@ -1,6 +1,7 @@
-//! The link keys of every release keep their defaults and their values, and its ids remain.
+//! The link keys of every release keep their defaults and their values with `v=1`, and its ids remain.
 
 use suite::interface::recorded_entries;
+use suite::runs::open;
 
 #[test]
 fn link_keys_keep_their_defaults_and_values() {
@@ -12,12 +13,23 @@ fn link_keys_keep_their_defaults_and_values() {
             let spec = entry.specs.iter().find(|spec| spec.id == key);
             let spec = spec.unwrap_or_else(|| panic!("{id} has lost the key {key}"));
             let (value, warning) = spec.parse(text, spec.default);
-            assert_eq!(warning, None, "{id}?{pair}");
-            (value, spec.default)
+            // Only a link with `v=1` may have an interval below its present minimum.
+            if warning.is_some() {
+                let figure = open(&format!("{id}?v=1&{pair}"));
+                assert!(figure.warnings().iter().all(|it| it.key != key), "{id}?v=1&{pair}");
+            }
+            (spec, value)
         };
+        let bare = open(&format!("{id}?v=1"));
         for pair in items("defaults") {
-            let (recorded, default) = parse(pair);
-            assert_eq!(default, recorded, "{id} has another default than {pair}");
+            let (spec, recorded) = parse(pair);
+            // Other settings may replace a default, in which case they replace the written value too.
+            let written = || open(&format!("{id}?v=1&{pair}")).param_value(spec.id);
+            let default = bare.param_value(spec.id);
+            assert!(
+                default == Some(spec.text(recorded)) || default == written(),
+                "{id}?v=1 has another default than {pair}"
+            );
         }
         items("values").for_each(|pair| _ = parse(pair));
         for key in items("texts") {

@@ -1,4 +1,4 @@
-//! The link of every released example keeps its opening moment, and every opening keeps its link.
+//! The link of every released example keeps its opening moment, and so does that of every opening.
 
 use catalogue::ENTRIES;
 use content::lessons::{self, Texts, released};
@@ -10,7 +10,7 @@ use suite::interface::recorded_entries;
 use suite::runs::open;
 
 /// The first example of version 0.2.0. Version 0.3.0 added a key to its link.
-const STALE_READ: &str = "cap?mode=ap&copies=5&pace=manual&clients=2&part=none&sync=0&lat=40ms&len=3s\
+const STALE_READ: &str = "cap?v=1&mode=ap&copies=5&pace=manual&clients=2&part=none&sync=0&lat=40ms&len=3s\
                           &ev=ic1-1@0.6,pCD@0.85,ic1-1@0.95,ic2-0@1.25,h@2.2";
 
 #[test]
@@ -42,7 +42,7 @@ fn every_released_example_keeps_its_opening_moment() {
             let Some(at) = example.at else { continue };
             // Opening a link can be slow, and is not needed if the example is unchanged.
             let current = lessons::of(entry.id).examples.iter().find(|it| it.link == example.link);
-            let opening = || lessons::opening_time(&open(example.link));
+            let opening = || lessons::opening_time(&open(&Link::stored_text(example.link)));
             assert_eq!(
                 current.map_or_else(opening, |current| current.at),
                 at,
@@ -61,17 +61,19 @@ fn a_page_gets_the_opening_moment_of_a_retired_example() {
     assert_eq!(texts["openings"][figure.link(false).to_string()], 1_420_000);
 }
 
-/// Pages and books with the switch `opening` describe that run, and make claims about it.
+/// The upgrade step for a figure with the switch `opening` is to give it the recorded link.
 #[test]
-fn every_opening_keeps_its_link() {
+fn every_released_opening_opens_at_its_moment() {
     let openings = recorded_entries("openings");
     assert!(openings.len() >= 15, "an opening was removed from the record");
     for (id, link) in &openings {
-        let (released, _) = Link::parse(link.as_str().expect("a link"));
+        let link = link.as_str().expect("a link");
+        let (figure, (released, _)) = (open(link), Link::parse(link));
+        assert_eq!((figure.entry().id, figure.warnings()), (id.as_str(), &[][..]), "{link}");
+        assert!(figure.example().is_none(), "{link}");
         assert_eq!(
-            lessons::with_opening(id),
-            Some(released.to_string()),
-            "name the released example of {id} in the key `opening` of its lesson"
+            (figure.opened().moment, &figure.opened().view),
+            (released.moment, &released.view)
         );
     }
 }

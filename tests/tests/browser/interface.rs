@@ -48,6 +48,10 @@ fn the_npm_package_keeps_its_entry_points() {
     run(node.arg(record)).expect("every entry point resolves");
 }
 
+/// Releases up to 0.9.0 stored a bare id for a run that had only their defaults.
+const BARE_DRAFT: &str =
+    r#"{"steps":[{"link":"cap","at":1000000,"objects":[],"highlight":[],"caption":"Bare."}]}"#;
+
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_story_link_and_a_draft_of_release_0_2_0_open() {
@@ -72,6 +76,12 @@ fn a_story_link_and_a_draft_of_release_0_2_0_open() {
     {
         reader.wait_for(text, &format!("return {fields}.some(it => it.value === {})", json!(text)));
     }
+    reader.run("localStorage['bivalent-story-cap'] = arguments[0]", &[json!(BARE_DRAFT)]);
+    reader.reload();
+    reader.wait_for_text(".cards", "Step 1, at 1.000 s");
+    let code = reader.exported_text("Embed code");
+    let released = suite::runs::open("cap?v=1").short_link(false).to_string();
+    assert!(code.contains(&format!("src=\"{}\"", released.replace('&', "&amp;"))), "{code}");
 }
 
 #[test]
@@ -92,7 +102,7 @@ fn the_place_in_the_chapter_that_release_0_7_0_stored_is_offered() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_element_keeps_its_methods_events_parts_and_styles() {
     let browser = open_host_page(
-        "<bivalent-figure src='cap?seed=3' reveal=interaction><b slot=caption>Caption</b></bivalent-figure>\
+        "<bivalent-figure src='cap?v=2&seed=3' reveal=interaction><b slot=caption>Caption</b></bivalent-figure>\
          <bivalent-figure src=nowhere reveal=interaction><i slot=poster>Poster</i></bivalent-figure>",
     );
     wait_until_true(&browser, "shown('[part~=start]').length && shown('[part~=poster]').length");
@@ -107,7 +117,7 @@ fn the_element_keeps_its_methods_events_parts_and_styles() {
     }
     wait_until_true(
         &browser,
-        "figure.link(true) === 'cap?v=1&seed=3&t=2' && figure.link() === 'cap?v=1&seed=3'",
+        "figure.link(true) === 'cap?v=2&seed=3&t=2' && figure.link() === 'cap?v=2&seed=3'",
     );
     wait_until_true(
         &browser,
@@ -156,8 +166,8 @@ fn the_element_keeps_its_attributes() {
     ];
     for (attributes, expression) in cases {
         let browser = open_host_page(&format!(
-            "<bivalent-figure src='cap?seed=3' {attributes}></bivalent-figure><p data-t=1.5>A step</p>\
-             <bivalent-figure id=other src='cap?seed=4' clock=one reveal=interaction></bivalent-figure>"
+            "<bivalent-figure src='cap?v=2&seed=3' {attributes}></bivalent-figure><p data-t=1.5>A step</p>\
+             <bivalent-figure id=other src='cap?v=2&seed=4' clock=one reveal=interaction></bivalent-figure>"
         ));
         wait_for_live_figures(&browser, 1);
         wait_until_true(&browser, expression);
@@ -167,7 +177,7 @@ fn the_element_keeps_its_attributes() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_frame_keeps_its_messages() {
-    let frame = format!("{}cap/?embed&theme=dark&seed=3&t=1", site::url());
+    let frame = format!("{}cap/?embed&v=1&theme=dark&seed=3&t=1", site::url());
     let browser =
         open_host_page(&format!("<iframe src='{frame}' title=CAP width=700 height=800></iframe>"));
     browser.wait_for(

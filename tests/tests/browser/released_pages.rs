@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use suite::browser::{Browser, Screen, Theme};
 
 /// The first example of version 0.2.0. Version 0.3.0 added a key to its link.
-const STALE_READ: &str = "cap?mode=ap&copies=5&pace=manual&clients=2&part=none&sync=0&lat=40ms&len=3s\
+const STALE_READ: &str = "cap?v=1&mode=ap&copies=5&pace=manual&clients=2&part=none&sync=0&lat=40ms&len=3s\
                           &ev=ic1-1@0.6,pCD@0.85,ic1-1@0.95,ic2-0@1.25,h@2.2";
 
 /// Steps with two highlights that version 0.2.0 drew, and one control that is not shown.
@@ -51,9 +51,9 @@ fn embedded_figures_keep_their_moment_their_image_and_their_buttons() {
     let figures = [
         figure("example", &format!("src='{STALE_READ}'"), ""),
         figure("poster", &format!("src='{STALE_READ}&names=A:Oslo' moment=poster"), ""),
-        figure("buttons", "src='cap?mode=cp' verdicts=linearizable", one_step),
-        figure("alias", "src='cap?part=none&t=1' actions=part,hide,leave", ""),
-        figure("redrawn", "src='cap?mode=ap'", REDRAWN_STEPS),
+        figure("buttons", "src='cap?v=1&mode=cp' verdicts=linearizable", one_step),
+        figure("alias", "src='cap?v=1&part=none&t=1' actions=part,hide,leave", ""),
+        figure("redrawn", "src='cap?v=1&mode=ap'", REDRAWN_STEPS),
         figure("linked", &format!("src='{}'", recorded_link("story link")), ""),
         figure("every", &format!("src='{}'", recorded_link("story link with every item")), ""),
     ];
@@ -120,7 +120,7 @@ fn only_the_editor_shows_a_highlight_that_is_not_drawn() {
     reader.wait_until("the example's opening moment", || (reader.playhead() - 1.42).abs() < 1e-3);
 
     reader.run(RECORD_WARNINGS, &[]);
-    let open_story = "const step = { link: 'cap', at: 1e6, highlight: ['n:Z'], caption: 'Linked.' }; \
+    let open_story = "const step = { link: 'cap?v=1', at: 1e6, highlight: ['n:Z'], caption: 'Linked.' }; \
         const { encodeStory } = await imported(arguments[0], 'story-link.js'); \
         location.hash = 'story=' + await encodeStory({ title: 'Mine', steps: [step] })";
     reader.run_async(open_story, &[suite::site::url().into()]);

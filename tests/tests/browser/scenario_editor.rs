@@ -72,8 +72,15 @@ fn shared(reader: &Reader, label: &str) -> String {
 fn a_released_link_and_draft_open_and_the_picture_follows_the_typing() {
     let reader = open(Screen::DESKTOP, Theme::Light, &recorded_text("link"));
     wait_in_editor(&reader, ".cm-line", "小明 reads at B");
-    let run = recorded_text("run").replace('&', "&amp;");
-    assert!(shared(&reader, "HTML element").contains(&format!("src=\"{run}&amp;scenario=")));
+    wait_in_editor(&reader, ".cm-line", "cap?v=1");
+    // Only a compiled text marks its expectations, so the text still gives the link's run.
+    wait_in_editor(&reader, ".met", "expect 小明 reads 1");
+    let code = shared(&reader, "HTML element");
+    let src = code.split("live-caption src=\"").nth(1).and_then(|it| it.split('"').next());
+    let [embedded, released] = [src.expect(&code).replace("&amp;", "&"), recorded_text("run")]
+        .map(|link| suite::runs::open(&link).link(false));
+    assert!(embedded.scenario.is_some(), "{code}");
+    assert_eq!(params::Link { scenario: None, ..embedded }, released);
     reader.run("Object.assign(localStorage, arguments[0])", &[recorded("storage")]);
 
     let before = reader.picture_hash();
@@ -100,6 +107,7 @@ fn a_released_link_and_draft_open_and_the_picture_follows_the_typing() {
     assert_eq!(reader.count("#starts optgroup option"), 2, "both stored drafts remain");
     reader.press_named("Restore the previous draft");
     wait_in_editor(&reader, ".met", "expect Dora reads 7");
+    wait_in_editor(&reader, ".cm-line", "cap?v=1&n=3");
 }
 
 #[test]
@@ -218,11 +226,11 @@ fn a_warning_names_its_character_beside_a_result_or_an_error() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_warning_offers_a_line_in_which_all_servers_store_the_key() {
-    let reader = open_text("cap?n=5&r=3&w=3\nC crashes\nAlice writes 1 at A\n");
+    let reader = open_text("cap?v=1&n=5&r=3&w=3\nC crashes\nAlice writes 1 at A\n");
     reader.wait_for_text("#feedback .warning", "Line 1: Only 3 of the 5 servers");
     let before = reader.picture_hash();
     reader.click("#feedback .warning button");
-    wait_in_editor(&reader, ".cm-line", "cap?n=5&r=3&w=3&copies=5");
+    wait_in_editor(&reader, ".cm-line", "cap?v=1&n=5&r=3&w=3&copies=5");
     reader.wait_for_picture_change(&before);
     wait_until_drawn(&reader);
     assert_eq!(reader.count("#feedback .warning"), 0);
@@ -282,7 +290,7 @@ fn a_link_shows_its_own_run_until_an_edit_and_exports_keep_the_text_inert() {
     assert!(comment.matches("--").count() == 2 && !element.contains("<b>"), "{comment}");
     assert_eq!(
         shared(&reader, "mdBook block"),
-        format!("````bivalent\n{text}bare\nperform\nlive-caption\n````")
+        format!("````bivalent\n{text}bare\nlive-caption\n````")
     );
     let link = shared(&reader, "Link");
     reader.run("localStorage.clear()", &[]);

@@ -9,7 +9,8 @@ use serde_json::{Value, json};
 use std::io::Write;
 use suite::site;
 
-pub(crate) const RUN: &str = "cap/?mode=cp&n=3&clients=2&pace=manual&part=none&len=3s&t=0.5";
+pub(crate) const RUN: &str =
+    "cap/?example=none&mode=cp&n=3&clients=2&pace=manual&part=none&len=3s&t=0.5";
 
 /// A link from version 0.2.0, which must open in every later version.
 const LINK_FROM_0_2_0: &str = "cap/#story=eJx1jrFqwzAQhl_F3FAaECWmtIOoErJkKmSot5BBuEcsokjp3cUOGL17pDQdTFuBlu_--\
@@ -83,8 +84,9 @@ fn a_teacher_makes_a_story_by_clicking() {
     teacher.press_named("Restore the previous draft");
     teacher.run(CAPTURE_DOWNLOADS, &[]);
     teacher.press_named("Download the story file");
-    let stories =
-        content::story::parse(&teacher.wait_for_download("cap-story.toml")).expect("a story");
+    let file = teacher.wait_for_download("cap-story.toml");
+    assert!(file.starts_with("version = 2\n") && file.contains("link = \"cap?v=2&"), "{file}");
+    let stories = content::story::parse(&file).expect("a story");
     let story = &stories[0];
     assert_eq!(story.play(catalogue::ENTRIES, |_| {}), Ok(Vec::new()));
     assert_eq!((&*story.names, &*story.steps[1].highlight), ("B:Paris", &["result".into()][..]));

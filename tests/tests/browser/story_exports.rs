@@ -281,9 +281,9 @@ fn the_gif_of_a_story_has_the_frames_of_the_command() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_animation_of_a_run_is_narrated_and_can_be_cancelled() {
-    let reader = Reader::on_desktop("cap/?mode=cp&t=1");
+    let reader = Reader::on_desktop("cap/?v=1&mode=cp&t=1");
     reader.open_exports();
-    let (mut figure, _) = lab::open::link("cap?mode=cp").expect("a known diagram");
+    let (mut figure, _) = lab::open::link("cap?v=1&mode=cp").expect("a known diagram");
     run_to_end(&mut figure);
     let (from, to, poster) = (Time::ZERO, figure.end(), lessons::opening_time(&figure));
     let excerpt = Excerpt { view: Some(0), zoom: 1.0, from, to, poster };

@@ -39,12 +39,12 @@ fn the_element_reads_the_shared_fixtures() {
     let fixtures: Value = serde_json::from_str(include_str!("../../steps.json")).expect("JSON");
     let browser = open_host_page("");
     let show = "const figure = document.createElement('bivalent-figure'); \
-        figure.setAttribute('src', 'cap?n=3'); \
+        figure.setAttribute('src', 'cap?v=2&n=3'); \
         figure.innerHTML = arguments[0]; \
         document.querySelector('main').replaceChildren(figure); \
         told.length = 0; \
         const steps = (await figure.start()).guide.story?.steps ?? []; \
-        const isGiven = (value) => value !== 'cap?v=1&n=3' && value?.length !== 0; \
+        const isGiven = (value) => value !== 'cap?v=2&n=3' && value?.length !== 0; \
         return JSON.stringify(steps, (key, value) => key && !isGiven(value) && isNaN(key) ? undefined : value)";
     for case in fixtures["cases"].as_array().expect("cases") {
         let read = browser.run_async(show, &[case["html"].clone()]);
@@ -53,8 +53,10 @@ fn the_element_reads_the_shared_fixtures() {
             assert!(message.contains(cause), "{}: {message}", case["name"]);
             continue;
         }
-        // The figure writes a link in its shortest form.
-        let expected = case["steps"].to_string().replace("cap?mode=ap&seed=7", "cap");
+        // The figure resolves a typed link, and writes it in full.
+        let typed = "cap?mode=ap&seed=7";
+        let resolved = suite::runs::open(typed).link(false).to_string();
+        let expected = case["steps"].to_string().replace(typed, &resolved);
         let parse = |json: &str| serde_json::from_str::<Value>(json).expect("JSON");
         assert_eq!(parse(read.as_str().expect("steps")), parse(&expected), "{}", case["name"]);
     }
@@ -167,7 +169,7 @@ fn a_compact_story_has_no_buttons_and_no_task_is_reported() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn mistakes_are_reported_and_the_story_still_plays() {
     let browser = open_host_page(
-        "<bivalent-figure src='cap?len=3s&names=B:Paris'><ol slot=steps>\
+        "<bivalent-figure src='cap?v=1&len=3s&names=B:Paris'><ol slot=steps>\
          <li data-t=700>One.</li><li data-at=0.9s>Two.</li>\
          <li data-t=1.7s data-highlight='n:Paris n:A sign:cut result control:mode'>Three.</li>\
          <li data-view=nowhere data-src='cap?n=many'>Four.</li><li data-v-1a2b>Five.</li>\
@@ -230,20 +232,21 @@ fn the_attribute_moment_opens_the_moment_that_the_command_draws() {
     let moment = |properties: Value| browser.run_async(open, &[properties]).as_u64();
     let example = format!("{}&names=A:Oslo", lessons::of("cap").first_example().link);
     let defaults = catalogue::ENTRIES.iter().map(|entry| entry.id);
-    for src in cases(defaults, 0).into_iter().chain(["cap?mode=cp&seed=7", &example]) {
+    for src in cases(defaults, 0).into_iter().chain(["cap?v=1&mode=cp&seed=7", &example]) {
         let link = Link::parse(src).0;
         let entry = catalogue::ENTRIES.iter().find(|entry| entry.id == link.diagram).expect(src);
         let mut figure = entry.open(&link);
         figure::image::run_to_end(&mut figure);
-        let expected = lessons::opening_time(&figure).as_us();
+        let expected =
+            figure.opened().moment.unwrap_or_else(|| lessons::opening_time(&figure).as_us());
         assert_eq!(moment(json!({ "src": src, "moment": "poster" })), Some(expected), "{src}");
     }
-    assert_eq!(moment(json!({ "src": "cap?mode=cp&seed=7" })), Some(0));
+    assert_eq!(moment(json!({ "src": "cap?v=1&mode=cp&seed=7" })), Some(0));
 
     let browser =
         open_host_page("<bivalent-figure src='cap?t=0.5' moment=poster></bivalent-figure>");
     wait_until_true(&browser, "event('ready') && seconds(figure) === 0.5");
-    browser.open(&format!("{}cap/?embed&mode=cp&seed=7&moment=poster", site::url()));
+    browser.open(&format!("{}cap/?embed&v=1&mode=cp&seed=7&moment=poster", site::url()));
     wait_until_true(&browser, "figure?.figure && seconds(figure) > 1 && !shown('.notice').length");
 }
 

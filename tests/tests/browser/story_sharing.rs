@@ -104,7 +104,7 @@ fn share_carries_a_linked_story_with_its_title_and_step() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_embedded_story_is_in_its_links_before_any_click() {
     let browser = open_host_page(
-        "<bivalent-figure src='cap?mode=cp&len=3s' names=B:Paris><span slot=caption>Mine</span>\
+        "<bivalent-figure src='cap?v=1&mode=cp&len=3s' names=B:Paris><span slot=caption>Mine</span>\
          <ol slot=steps><li data-t=1>First.</li><li data-t=2>Second.</li></ol></bivalent-figure>",
     );
     wait_until_true(&browser, "shown('.foot a')[0]?.href.includes('/cap/#story=')");
@@ -286,7 +286,7 @@ fn the_captions_of_an_old_draft_stay_plain_text() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn share_moves_neither_the_side_panel_nor_its_own_buttons() {
-    let reader = Reader::on_desktop("cap/?mode=cp&len=60s&t=1");
+    let reader = Reader::on_desktop("cap/?v=1&mode=cp&len=60s&t=1");
     let boxes = |css: &str| {
         let script = "return [...document.querySelectorAll(arguments[0])] \
                         .map(el => [el.offsetTop, el.offsetWidth, el.offsetHeight])";

@@ -23,7 +23,7 @@ fn table(reader: &Reader) -> Vec<String> {
 
 /// Returns the output of `bivalent sweep LINK --seeds 0..SEEDS --vary ... --worst ... --json`.
 fn native_result(link: &str, seeds: u64, vary: &[&str], worst: &str) -> Value {
-    let (figure, _) = lab::open::link(link).expect("a link");
+    let (figure, _) = lab::open::link(&lab::sweep::literal_link(link).0).expect("a link");
     let vary = vary.iter().map(|typed| SweepRequest::parse_vary(typed).expect("values")).collect();
     let request = SweepRequest { seeds: 0..seeds, vary, runs_max: SweepRequest::RUNS_MAX };
     let plan = Plan::new(&figure, request).expect("a plan");
@@ -58,7 +58,7 @@ fn workers_match_the_native_sweep() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_sweep_over_one_parameter_shows_a_plot_a_table_and_links() {
-    let reader = Reader::without_motion("cap/?len=2s");
+    let reader = Reader::without_motion("cap/?example=none&len=2s");
     open_panel(&reader);
     reader.set_field("Vary", "n");
     reader.set_field("Values", "3, 5");
@@ -112,7 +112,7 @@ fn a_sweep_over_one_parameter_shows_a_plot_a_table_and_links() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn verdicts_use_the_labels_of_the_figure_and_the_plot_shows_percentiles() {
-    let reader = Reader::without_motion("hol/?n=10");
+    let reader = Reader::without_motion("hol/?example=none&n=10");
     open_panel(&reader);
     let options =
         "return [...document.querySelectorAll('.sweep select option')].map(el => el.text)";
@@ -141,7 +141,7 @@ fn verdicts_use_the_labels_of_the_figure_and_the_plot_shows_percentiles() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_sweep_over_two_parameters_shows_a_heat_map_that_suits_a_phone() {
-    let reader = Reader::new(Screen::PHONE, Theme::Dark, "cap/?len=1s&t=0");
+    let reader = Reader::new(Screen::PHONE, Theme::Dark, "cap/?example=none&len=1s&t=0");
     open_panel(&reader);
     reader.set_field("Vary", "mode");
     reader.set_field("Also vary", "lat");
@@ -222,7 +222,9 @@ fn invalid_input_is_reported_beside_its_field() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_address_stores_the_sweep_settings() {
-    let reader = Reader::without_motion("cap/?len=1s#sweep?seeds=3&colour=red&loss=1%25%2C4%25");
+    let reader = Reader::without_motion(
+        "cap/?example=none&len=1s#sweep?seeds=3&colour=red&loss=1%25%2C4%25",
+    );
     reader.wait_for_text(".sweep", "The link also varies colour, which this figure does not have.");
     reader.wait_for_text(".sweep", "6 runs: 2 settings, 3 seeds each.");
     reader.set_field("Seeds per setting", "5");

@@ -11,10 +11,10 @@ fn a_closed_pipe_keeps_the_exit_status_and_prints_no_error() {
     fs::write(&capsule, minority).expect("a file");
     let capsule = capsule.to_str().expect("a UTF-8 path");
     for (line, status) in [
-        ("run cap?mode=ap&len=20s --trace", 1),
-        ("run cap?mode=ap", 1),
-        ("run cap?part=none --trace", 0),
-        ("run cap?part=none --verdict converged", 2),
+        ("run cap?example=none&mode=ap&len=20s --trace", 1),
+        ("run cap?example=none&mode=ap", 1),
+        ("run cap?example=none&part=none --trace", 0),
+        ("run cap?example=none&part=none --verdict converged", 2),
         ("judge tests/histories/register-stale.edn", 1),
         ("explore ben-or --json", 1),
         ("compare cap?len=1s&mode=cp cap?len=1s&mode=ap", 1),

@@ -6,9 +6,9 @@ use crate::call::bivalent;
 #[test]
 fn a_different_text_parameter_is_listed_with_status_1() {
     for (link, key, values) in [
-        ("quorums?pace=manual&system=own", "reads-of", ["A*B;C*D", "A*C;B*D"]),
-        ("guarantees?len=1s", "chain", ["gateway,store", "gateway:rekey,store"]),
-        ("latency?len=2s", "in", ["iad.dub.syd", "iad.dub.tyo"]),
+        ("quorums?example=none&pace=manual&system=own", "reads-of", ["A*B;C*D", "A*C;B*D"]),
+        ("guarantees?example=none&len=1s", "chain", ["gateway,store", "gateway:rekey,store"]),
+        ("latency?example=none&len=2s", "in", ["iad.dub.syd", "iad.dub.tyo"]),
     ] {
         let [first, second] = values.map(|value| format!("{link}&{key}={value}"));
         let output = bivalent(&format!("compare {first} {second}"));
@@ -20,7 +20,7 @@ fn a_different_text_parameter_is_listed_with_status_1() {
 }
 
 /// No message reaches A from 1 s to 3 s.
-const DEAF: &str = "partitions?nodes=2&at=1s&for=2s&len=2s";
+const DEAF: &str = "partitions?example=none&nodes=2&at=1s&for=2s&len=2s";
 
 #[test]
 fn the_status_reports_what_the_observers_can_know() {
@@ -88,8 +88,9 @@ fn a_longer_order_may_deliver_the_same_input_later() {
         ("AB &order=CA,AC", 1),
         ("AB &order=CA,AB --until 1", 1),
     ] {
-        let output =
-            bivalent(&format!("compare bivalence?player=hand&order={orders} --observer B"));
+        let output = bivalent(&format!(
+            "compare bivalence?example=none&player=hand&order={orders} --observer B"
+        ));
         assert_eq!(output.status, status, "{orders}: {}", output.out);
     }
 }

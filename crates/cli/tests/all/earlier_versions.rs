@@ -21,7 +21,7 @@ fn bare_numbers_are_seconds() {
         assert!(bare.status < 2, "{line}: {}", bare.err);
         assert!(bare.out == unit.out, "{line}");
     }
-    assert_eq!(bivalent("run bivalence --json --until 12").json()["events"], 12);
+    assert_eq!(bivalent("run bivalence?v=1 --json --until 12").json()["events"], 12);
 }
 
 #[test]
@@ -73,9 +73,43 @@ fn shards_in_the_second_format_merge_to_the_recorded_csv() {
         let merged =
             bivalent(&format!("merge {} {} --csv", shard_path(version, 0), shard_path(version, 1)));
         let before = read(&format!("tests/compatibility/sweeps/merged-{version}.csv"));
-        let [now, before] = [merged.out, before].map(|csv| csv.replace("%25", "%"));
+        let [now, before] = [merged.out, before].map(|csv| with_full_links(&csv));
         assert_eq!((merged.status, now), (0, before), "{version}");
     }
+}
+
+/// Returns the cells of a CSV text. Each link is written in full, so equal runs have equal cells.
+fn with_full_links(csv: &str) -> Vec<String> {
+    let full = |cell: &str| {
+        let link = cell.contains("?v=").then(|| lab::open::link(cell).expect(cell).0.link(false));
+        link.map_or_else(|| cell.to_owned(), |link| link.to_string())
+    };
+    // Every second part is a quoted cell, which may contain commas.
+    let parts = csv.split('"').enumerate();
+    let cells = parts.flat_map(|(index, part)| match index % 2 {
+        0 => part.split([',', '\n']).collect(),
+        _ => vec![part],
+    });
+    cells.map(full).collect()
+}
+
+#[test]
+fn a_bare_id_in_a_shard_keeps_the_defaults_of_its_release() {
+    let recorded = read(&shard_path("5b3ff4b", 0));
+    let mut shard: serde_json::Value = serde_json::from_str(&recorded).expect("JSON");
+    // The first format has no checksum, so its plan can be replaced.
+    shard["sweep"]["link"] = "cap".into();
+    shard["sweep"]["settings"][0]["link"] = "cap".into();
+    shard["sweep"]["seeds"] = serde_json::json!([0, 1]);
+    shard["runs"].as_array_mut().expect("runs").truncate(1);
+    let file = folder("bare-shard").join("part.json");
+    fs::write(&file, shard.to_string()).expect("a file");
+    let merged = call(&["merge", &file.display().to_string(), "--json"], b"").json();
+    assert_eq!([&merged["link"], &merged["rows"][0]["link"]], ["cap?v=1"; 2]);
+    let worst = merged["rows"][0]["worst"]["link"].as_str().expect("a link");
+    let [worst, released, current] =
+        [worst, "cap?v=1&seed=0", "cap?v=2&seed=0"].map(with_full_links);
+    assert!(worst == released && worst != current, "{worst:?}");
 }
 
 #[test]
@@ -151,7 +185,7 @@ fn judge_names_the_flag_that_restores_the_answer_of_0_1_0() {
 
 #[test]
 fn only_the_text_of_an_estimate_is_rounded() {
-    let run = bivalent("run evidence-cost --json").json();
+    let run = bivalent("run evidence-cost?v=1 --json").json();
     for id in ["cost", "best", "dead"] {
         let metrics = run["readout"].as_array().expect("metrics");
         let metric = metrics.iter().find(|metric| metric["id"] == id).expect(id);

@@ -4,8 +4,11 @@
 mod record;
 
 use crate::call::{bivalent, call};
+use params::Link;
 use record::{missing_fields, recorded_entries, recorded_items, strings};
 use std::collections::BTreeMap;
+
+const COMMANDS_WITH_LINKS: [&str; 5] = ["run", "sweep", "shrink", "compare", "render"];
 
 /// Returns the help of each option of a command, by each of the option's flags.
 fn options(command: &str) -> BTreeMap<String, String> {
@@ -39,14 +42,20 @@ fn every_command_keeps_its_flags_and_their_defaults() {
     }
 }
 
+/// Applies the documented upgrade step to a call, which adds `v=1` to each of its links.
+fn upgraded(args: &[&str]) -> Vec<String> {
+    let takes_links = args.first().is_some_and(|command| COMMANDS_WITH_LINKS.contains(command));
+    let is_link = |arg: &str| takes_links && lab::open::entry(&Link::parse(arg).0.diagram).is_ok();
+    args.iter()
+        .map(|&arg| if is_link(arg) { Link::stored_text(arg) } else { arg.to_owned() })
+        .collect()
+}
+
 #[test]
 fn every_call_keeps_its_status_fields_and_columns() {
     for recorded in &recorded_items("calls") {
-        let mut args = strings(&recorded["args"]);
-        // A link with an unknown key runs only with `v=1`, which is the documented upgrade step.
-        args.iter_mut()
-            .filter(|it| **it == "cap?nothing=1")
-            .for_each(|it| *it = "cap?v=1&nothing=1");
+        let args = upgraded(&strings(&recorded["args"]));
+        let args: Vec<_> = args.iter().map(String::as_str).collect();
         let output = call(&args, recorded["stdin"].as_str().unwrap_or_default().as_bytes());
         assert_eq!(output.status, recorded["status"], "{args:?}: {}", output.err);
         if recorded["json"].is_array() {

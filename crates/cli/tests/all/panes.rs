@@ -19,9 +19,9 @@ fn entries_with_panes() -> Vec<&'static Entry> {
     entries.into_iter().copied().collect()
 }
 
-/// Computes a diagram's opening with further keys, up to its moment.
+/// Computes a diagram's start with further keys, up to its moment.
 fn opening(entry: &Entry, keys: &str) -> Figure {
-    let link = lessons::with_opening(&format!("{}?{keys}", entry.id)).expect(keys);
+    let link = format!("{}?{keys}", entry.id);
     let mut figure = entry.open(&Link::parse(&link).0);
     image::run_to_end(&mut figure);
     figure
@@ -32,7 +32,7 @@ fn pane_ids(figure: &Figure) -> Vec<&'static str> {
 }
 
 fn render(arguments: &str) -> Output {
-    let output = bivalent(&format!("render --opening --no-link {arguments}"));
+    let output = bivalent(&format!("render --no-link {arguments}"));
     assert_eq!(output.status, 0, "{}", output.err);
     output
 }
@@ -50,7 +50,8 @@ fn the_key_stays_in_the_link_and_changes_neither_the_run_nor_its_moment() {
         assert_eq!(lessons::opening_time(&part), lessons::opening_time(&whole));
         let link = Link::parse(&part.permalink(true).to_string()).0;
         assert_eq!(pane_ids(&entry.open(&link)), [SUMMARY]);
-        assert_eq!(Link { panes: String::new(), ..link }, whole.permalink(true));
+        let panes = whole.link(true).panes;
+        assert_eq!(Link { panes, ..part.link(true) }, whole.link(true));
     }
 }
 

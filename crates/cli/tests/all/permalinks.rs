@@ -7,7 +7,10 @@ use crate::call::bivalent;
 const WARNING: &str = "This link replays differently.";
 
 fn permalink() -> String {
-    bivalent("run cap?loss=2% --json").json()["permalink"].as_str().expect("a link").to_owned()
+    bivalent("run cap?example=none&loss=2% --json").json()["permalink"]
+        .as_str()
+        .expect("a link")
+        .to_owned()
 }
 
 /// Returns the permalink with a wrong fingerprint, as if another release had made a different run.
@@ -33,7 +36,8 @@ fn every_command_that_replays_a_link_compares_its_fingerprint() {
 
 #[test]
 fn a_link_without_a_version_is_refused_if_it_replays_differently() {
-    let output = bivalent(&format!("run {}", mismatched_permalink().replace("v=1&", "")));
+    let output =
+        bivalent(&format!("run {}", mismatched_permalink().replace("v=2&", "example=none&")));
     assert!(output.status == 3 && output.err.contains(WARNING), "{}", output.err);
 }
 
@@ -49,8 +53,8 @@ fn changing_a_setting_disables_the_fingerprint_warning() {
 
 #[test]
 fn a_picture_shows_the_links_view_and_prints_its_fingerprint() {
-    let picture = bivalent("render cap?loss=2%&view=lanes").out;
-    assert!(picture == bivalent("render cap?loss=2% --view lanes").out);
+    let picture = bivalent("render cap?example=none&loss=2%&view=lanes").out;
+    assert!(picture == bivalent("render cap?example=none&loss=2% --view lanes").out);
     assert!(picture.contains(permalink().rsplit('&').next().expect("fp")));
     assert!(bivalent("render cap?view=nothing").err.contains("The views are: cluster, lanes"));
 }

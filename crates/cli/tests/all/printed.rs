@@ -14,7 +14,7 @@ fn printed_lines(link: &str, width: u32) -> Vec<String> {
     let svg = call(&["render", link, "--size", &width.to_string()], b"").out;
     let text = |element: &str| Some(element.split_once('>')?.1.split_once("</")?.0.to_owned());
     let texts = svg.split("<text").skip(1).filter_map(text).map(|it| it.replace("&amp;", "&"));
-    texts.skip_while(|it| !it.contains("?v=1&")).collect()
+    texts.skip_while(|it| !it.contains("?v=2&")).collect()
 }
 
 /// Returns the lines of any link at the width of a phone. A page prints a scenario's text too.

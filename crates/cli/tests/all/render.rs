@@ -23,7 +23,7 @@ fn an_svg_shows_the_requested_time_and_theme() {
     assert_eq!(dark, cluster("cap?t=2.2 --theme dark"));
     assert_ne!(dark, cluster("cap --at 0.5s --theme dark"));
     // The link's time is drawn even if many events precede it.
-    let long_run = "partitions?n=9&hb=10ms&len=9s";
+    let long_run = "partitions?example=none&n=9&hb=10ms&len=9s";
     assert_eq!(cluster(&format!("{long_run}&t=8")), cluster(&format!("{long_run} --at 8s")));
 
     let file = folder("render").join("x.svg");
@@ -36,16 +36,16 @@ fn an_svg_shows_the_requested_time_and_theme() {
 #[test]
 fn a_picture_contains_the_link_that_replays_it() {
     let draw = |link: &str| bivalent(&format!("render {link} --view cluster")).out;
-    let permalink = bivalent("run cap --json").json()["permalink"].clone();
-    let fp = permalink.as_str().and_then(|link| link.strip_prefix("cap?v=1&fp=")).expect("fp");
-    let relative = draw("cap?n=5&t=1");
+    let permalink = bivalent("run cap?example=none --json").json()["permalink"].clone();
+    let fp = permalink.as_str().and_then(|link| link.strip_prefix("cap?v=2&fp=")).expect("fp");
+    let relative = draw("cap?example=none&n=5&t=1");
     assert!(
-        relative.contains(&format!(">cap?v=1&amp;t=1&amp;fp={fp}</text>"))
+        relative.contains(&format!(">cap?v=2&amp;t=1&amp;fp={fp}</text>"))
             && !relative.contains("<a "),
         "{relative}"
     );
-    let site = draw("https://example.org/atlas/cap/index.html?t=1#part");
-    let address = format!("https://example.org/atlas/cap/?v=1&amp;t=1&amp;fp={fp}");
+    let site = draw("https://example.org/atlas/cap/index.html?example=none&t=1#part");
+    let address = format!("https://example.org/atlas/cap/?v=2&amp;t=1&amp;fp={fp}");
     for markup in [format!("<a href=\"{address}\">"), format!(">{address}</text>")] {
         assert!(site.contains(&markup), "{markup} is not in {site}");
     }
@@ -60,34 +60,33 @@ fn a_picture_contains_the_link_that_replays_it() {
     );
 
     let file = folder("signed").join("x.png");
-    assert_eq!(bivalent(&format!("render cap?t=1 -o {}", file.display())).status, 0);
-    let text = "Description\0\0\0\0\0cap?v=1&t=1";
+    assert_eq!(bivalent(&format!("render cap?example=none&t=1 -o {}", file.display())).status, 0);
+    let text = "Description\0\0\0\0\0cap?v=2&t=1";
     let png = fs::read(file).expect("a picture");
     assert!(png.windows(text.len()).any(|part| part == text.as_bytes()), "the PNG lacks the link");
 }
 
 #[test]
-fn the_opening_is_its_example_with_the_settings_of_the_link() {
-    let link = lessons::of("cap").opening_example().link.replace("&et=auto", "");
+fn a_bare_id_is_the_start_and_the_option_opening_puts_a_script_on_it() {
+    let start = lessons::of("cap").first_example();
     let draw = |args: &str| {
         let output = bivalent(&format!("render {args}"));
         assert_eq!(output.status, 0, "{args}: {}", output.err);
         output.out
     };
-    assert_eq!(draw("cap --opening"), draw(&link));
-    assert_eq!(draw("cap --opening --at 1s"), draw(&format!("{link}&t=1")));
-    let changed = link.replace("mode=ap", "mode=cp");
-    assert_eq!(draw("cap?mode=cp&t=1 --opening"), draw(&format!("{changed}&t=1")));
-    let complete = bivalent("render cap?v=1&mode=cp --opening");
-    assert!(
-        complete.err.contains("--opening has no effect") && complete.out == draw("cap?mode=cp")
-    );
+    assert!(draw("cap") == draw(&format!("{}&t={}", start.link, start.at)));
+    assert!(draw("cap --opening") == draw("cap"));
+    let script = "ev=ic1-1@0.5&t=1";
+    let on_start = draw(&format!("cap?{script} --opening"));
+    assert!(on_start == draw(&format!("cap?example={}&{script}", start.id)));
+    assert!(on_start != draw(&format!("cap?{script}")));
+    assert!(draw("cap?v=1&mode=cp --opening") == draw("cap?v=1&mode=cp"));
     let unknown = bivalent("render cpa --opening");
     assert!(unknown.status == 3 && unknown.err.contains("unknown diagram"), "{}", unknown.err);
 }
 
 #[test]
-fn a_bare_id_is_never_drawn_at_an_empty_moment() {
+fn a_run_without_an_example_is_never_drawn_at_an_empty_moment() {
     for entry in catalogue::ENTRIES {
         let mut figure = entry.open(&params::Link::default());
         while figure.work(image::SLICE) {}
@@ -143,12 +142,13 @@ fn an_early_violation_is_drawn_unless_a_later_moment_shows_one() {
         ("guarantees?rate=50", 2_200),
         ("guardian?guard=commit-wait&rate=50", 1_650),
     ] {
-        let (mut figure, _) = lab::open::link(link).expect("a known diagram");
+        let stored = params::Link::stored_text(link);
+        let (mut figure, _) = lab::open::link(&stored).expect("a known diagram");
         image::run_to_end(&mut figure);
         let time = lessons::opening_time(&figure);
         assert!(time.as_us().abs_diff(ms * 1_000) < 1_000, "{link} is drawn at {time} s");
     }
-    assert!(bivalent("render hol").out.contains("packet 4 is lost"));
+    assert!(bivalent("render hol?v=1").out.contains("packet 4 is lost"));
 }
 
 #[test]

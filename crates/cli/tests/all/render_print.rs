@@ -98,12 +98,12 @@ fn the_default_svg_is_light_for_a_renderer_without_custom_properties() {
 
 #[test]
 fn the_span_reaches_the_start_of_the_run_and_is_kept_in_the_link() {
-    let drawn = bivalent("render cap?mode=cp&len=3s --at 3s --from 0");
+    let drawn = bivalent("render cap?example=none&mode=cp&len=3s --at 3s --from 0");
     assert_eq!(drawn.err, "");
     let (_, keys) = drawn.out.split_once("&amp;zoom=").expect("a zoom");
     let zoom = keys.split('<').next().expect("a number");
-    let replayed = bivalent(&format!("render cap?mode=cp&len=3s&t=3&zoom={zoom}")).out;
-    let usual = bivalent("render cap?mode=cp&len=3s&t=3").out;
+    let replayed = bivalent(&format!("render cap?example=none&mode=cp&len=3s&t=3&zoom={zoom}")).out;
+    let usual = bivalent("render cap?example=none&mode=cp&len=3s&t=3").out;
     let has_early_tick = |svg: &str| svg.contains(">1 s<") || svg.contains(">1.0 s<");
     assert!(has_early_tick(&drawn.out) && has_early_tick(&replayed) && !has_early_tick(&usual));
 }
@@ -116,7 +116,7 @@ fn a_span_that_cannot_be_drawn_is_reported() {
     let late = bivalent("render cap --at 1s --from 2s");
     assert!(late.status == 3 && late.err.contains("must start before"), "{}", late.err);
     // The run keeps only its recent messages.
-    let long = bivalent("render cap?len=20s --at 19s --from 0 --view lanes");
+    let long = bivalent("render cap?example=none&len=20s --at 19s --from 0 --view lanes");
     assert!(long.status == 0 && long.err.contains("cannot start at 0 s"), "{}", long.err);
 }
 
@@ -128,7 +128,7 @@ fn the_legend_and_the_link_are_optional() {
     };
     let (plain, with_legend) =
         (bivalent("render cap").out, bivalent("render cap --legend --no-link").out);
-    assert!(plain.contains("cap?v=1") && !with_legend.contains("cap?v=1"));
+    assert!(plain.contains("cap?v=2") && !with_legend.contains("cap?v=2"));
     // The legend omits this symbol, because the main picture does not colour the partition's sides.
     assert!(!with_legend.contains("blue if CP"));
     assert!(

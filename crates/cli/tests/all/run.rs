@@ -8,7 +8,7 @@ use serde_json::Value;
 /// read on the other side.
 const PROOF_AP: &str = "cap?mode=ap&pace=manual&clients=2&part=none&sync=0&len=2s\
                         &ev=ic1-1@0.05,pCD@0.4,ic1-1@0.6,ic2-0@1,h@1.6";
-const NO_PARTITION: &str = "cap?part=none";
+const NO_PARTITION: &str = "cap?example=none&part=none";
 
 #[test]
 fn equivalent_links_give_the_same_run() {
@@ -71,7 +71,11 @@ fn the_exit_status_follows_the_verdicts() {
     assert_eq!(bivalent(&format!("run {PROOF_AP} --verdict available")).status, 0);
     assert_eq!(bivalent(&format!("run {PROOF_AP} --verdict linearizable")).status, 1);
     assert_eq!(bivalent(&format!("run {NO_PARTITION} --verdict converged")).status, 2);
-    assert_eq!(bivalent("run flp-triangle?safe=off").status, 0, "a waived property is ignored");
+    assert_eq!(
+        bivalent("run flp-triangle?example=none&safe=off").status,
+        0,
+        "a waived property is ignored"
+    );
 }
 
 #[test]
@@ -108,11 +112,11 @@ fn a_metric_without_a_value_has_no_unit() {
 
 #[test]
 fn until_is_the_length_of_the_run() {
-    let long = bivalent("run cap?mode=cp --until 6.5s --json").json();
+    let long = bivalent("run cap?example=none&mode=cp --until 6.5s --json").json();
     assert_eq!(long["until"], 6_500_000);
-    assert_eq!(long["link"], "cap?v=1&mode=cp&len=6.5s");
+    assert_eq!(long["link"], "cap?v=2&mode=cp&len=6.5s");
 
-    let short = bivalent("run cap --until 200ms --json");
+    let short = bivalent("run cap?example=none --until 200ms --json");
     assert_eq!(short.json()["until"], 200_000);
     assert_eq!(short.json()["issues"][0]["key"], "len");
     expect![[r#"
@@ -123,7 +127,7 @@ fn until_is_the_length_of_the_run() {
 
 #[test]
 fn until_counts_steps_in_a_diagram_without_time() {
-    let run = bivalent("run bivalence?player=chance --until 24");
+    let run = bivalent("run bivalence?example=none&player=chance --until 24");
     assert_eq!(run.status, 0, "{}{}", run.out, run.err);
     assert!(run.out.contains("decided "), "{}", run.out);
 }
@@ -158,7 +162,9 @@ fn a_trace_is_available_as_json_and_for_shiviz() {
 
 #[test]
 fn an_exported_history_gets_the_same_verdict_as_its_run() {
-    for (link, status) in [("cap?mode=ap&len=6s", 1), ("cap?mode=cp&len=6s", 0)] {
+    for (link, status) in
+        [("cap?example=none&mode=ap&len=6s", 1), ("cap?example=none&mode=cp&len=6s", 0)]
+    {
         let run = ["run", link, "--verdict", "linearizable"];
         assert_eq!(call(&run, b"").status, status, "{link}");
         for format in ["edn", "json", "csv"] {

@@ -22,10 +22,10 @@ fn carried_text(link: &str) -> Option<String> {
 
 #[test]
 fn a_warning_offers_its_corrected_line_and_keeps_the_status() {
-    let output = compile("cap?n=5&r=3&w=3\nAlice writes 2 at A\n");
+    let output = compile("cap?v=1&n=5&r=3&w=3\nAlice writes 2 at A\n");
     assert_eq!(output.status, 0);
     assert!(output.err.contains("warning: standard input:1: Only 3 of the 5 servers"));
-    assert!(output.err.contains("Try: cap?n=5&r=3&w=3&copies=5\n"), "{}", output.err);
+    assert!(output.err.contains("Try: cap?v=1&n=5&r=3&w=3&copies=5\n"), "{}", output.err);
 }
 
 #[test]

@@ -64,7 +64,7 @@ fn check_prints_the_chosen_verdicts_instead_of_the_result() {
 fn a_link_holds_the_whole_story() {
     let story = decode_link(STORY);
     let header = ["v", "title", "verdicts", "controls"].map(|key| story[key].clone());
-    assert_eq!(header, [json!(1), json!("A deposit"), json!("no-lost-write"), json!("mode,lat")]);
+    assert_eq!(header, [json!(2), json!("A deposit"), json!("no-lost-write"), json!("mode,lat")]);
     let (first, second) = (&story["steps"][0], &story["steps"][1]);
     assert_eq!(first["caption"], "1. Alice will pay <b>in</b> cash to x.");
     let spans = json!([

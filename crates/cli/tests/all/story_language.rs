@@ -227,7 +227,7 @@ fn a_link_leaves_out_the_optional_translations_only_if_they_do_not_fit() {
 fn the_extension_of_a_translation_may_be_in_capitals() {
     let project = Project::new("capitals", &STORY.replace("preis.de.po", "DE.JSON"), "");
     project.write("DE.PO", PO);
-    let output = project.call("render cap --opening --lang DE.PO -o cap.svg");
+    let output = project.call("render cap --lang DE.PO -o cap.svg");
     assert_eq!((output.status, &*output.err), (0, ""));
     assert_has(&project.read("cap.svg"), &["veraltet gelesen"]);
 
@@ -289,7 +289,7 @@ fn the_plural_formula_and_the_tag_of_a_gettext_file_reach_every_output() {
 #[test]
 fn a_regional_tag_finds_its_built_in_language_and_the_picture_is_searchable() {
     let project = Project::new("regions", STORY, PO);
-    let picture = |tag: &str| project.call(&format!("render cap --opening --lang {tag}")).out;
+    let picture = |tag: &str| project.call(&format!("render cap --lang {tag}")).out;
     assert_eq!(picture("en-US"), picture("en"));
     let chinese = picture("zh_CN");
     assert_has(&chinese, &["xml:lang=\"zh-CN\"", "客户端"]);

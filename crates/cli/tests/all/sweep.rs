@@ -43,7 +43,8 @@ fn the_statistics_match_the_individual_runs() {
     let mut reads: Vec<f64> = Vec::new();
     let mut violated = 0;
     for seed in 0..6 {
-        let out = bivalent(&format!("run cap?len=2s&mode=ap&n=5&seed={seed} --json")).out;
+        let out =
+            bivalent(&format!("run cap?example=none&len=2s&mode=ap&n=5&seed={seed} --json")).out;
         let run: Value = serde_json::from_str(&out).expect("JSON");
         let metrics = run["readout"].as_array().expect("metrics");
         let value = metrics.iter().find(|metric| metric["id"] == "reads").expect("reads");
@@ -82,6 +83,30 @@ fn the_worst_run_has_a_link_that_replays_it() {
     for worst in [&by_verdict, &largest, &smallest] {
         let link = worst["link"].as_str().expect("a link");
         assert!(link.ends_with(&format!("seed={}", worst["seed"])), "{link}");
+    }
+}
+
+#[test]
+fn a_sweep_has_no_example_unless_its_link_names_one_and_stretches_nothing() {
+    let link =
+        |link: &str| bivalent(&format!("sweep {link} --seeds 0..1 --json")).json()["link"].take();
+    assert_eq!(link("cap?len=1s"), "cap?v=2&len=1s");
+    let start = &content::lessons::of("cap").first_example().id;
+    let slowed = link(&format!("cap?example={start}&lat=300ms"));
+    let script = |link: &str| lab::open::link(link).expect(link).0.link(false).ev;
+    assert_eq!(script(slowed.as_str().expect("a link")), script("cap"));
+    assert_ne!(script("cap?lat=300ms"), script("cap"));
+    let mistyped = bivalent("sweep cap?t=soon --seeds 0..1");
+    assert!(mistyped.status == 3 && mistyped.err.contains("soon"), "{}", mistyped.err);
+}
+
+#[test]
+fn copies_follows_a_varied_cluster_size_unless_the_link_sets_it() {
+    for (link, copies) in [("cap?n=3", "7"), ("cap?n=3&copies=3", "3"), ("cap?v=1&n=3", "3")] {
+        let sweep = bivalent(&format!("sweep {link}&len=1s --seeds 0..1 --vary n=7 --json")).json();
+        let (figure, _) =
+            lab::open::link(sweep["rows"][0]["link"].as_str().expect(link)).expect(link);
+        assert_eq!(figure.param_value("copies").as_deref(), Some(copies), "{link}");
     }
 }
 
@@ -179,7 +204,7 @@ fn a_run_without_a_metric_value_still_counts_towards_the_verdicts() {
     let sweep = "sweep cap?mode=cp&part=none --seeds 0..3 --until 1s --readout leaderless --csv";
     expect![[r#"
         n,leaderless.n,leaderless.mean,leaderless.ci95,leaderless.p50,leaderless.p99,linearizable.holds,linearizable.violated,linearizable.unknown,available.holds,available.violated,available.unknown,election-safety.holds,election-safety.violated,election-safety.unknown,log-safety.holds,log-safety.violated,log-safety.unknown,no-lost-write.holds,no-lost-write.violated,no-lost-write.unknown,converged.holds,converged.violated,converged.unknown,worst
-        3,0,,,,,3,0,0,3,0,0,3,0,0,3,0,0,3,0,0,0,0,3,cap?v=1&mode=cp&part=none&len=1s&seed=0
+        3,0,,,,,3,0,0,3,0,0,3,0,0,3,0,0,3,0,0,0,0,3,cap?v=2&mode=cp&part=none&len=1s&seed=0
     "#]]
     .assert_eq(&stdout_of(sweep));
 }

@@ -6,7 +6,7 @@ use crate::call::bivalent;
 fn a_curve_is_an_array_of_points_that_the_page_also_has() {
     let printed = bivalent("sweep cap?mode=cp&len=2s --curve loss --json");
     assert_eq!((printed.status, printed.err.as_str()), (0, ""));
-    let (mut figure, _) = lab::open::link("cap?mode=cp&len=2s").expect("a link");
+    let (mut figure, _) = lab::open::link("cap?v=2&mode=cp&len=2s").expect("a link");
     let entry = figure.entry();
     figure.choose_curves(vec!["loss".to_owned()]);
     let curves = figure.curves().expect("curves");

@@ -5,7 +5,7 @@ use crate::call::bivalent;
 #[test]
 fn a_warning_about_the_run_is_printed_once_and_keeps_the_exit_status() {
     let link = "cap?part=none&len=2s&ev=d9999@1";
-    let other = "cap?part=none&len=2s";
+    let other = "cap?example=none&part=none&len=2s";
     for command in [
         "run LINK",
         "run LINK --until 3s",
@@ -32,7 +32,7 @@ fn an_impossible_order_is_an_issue_in_json() {
     assert!(output.err.contains("CB"), "{}", output.err);
 }
 
-const SHORT: &str = "cap?part=none&len=1s";
+const SHORT: &str = "cap?example=none&part=none&len=1s";
 
 #[test]
 fn every_command_refuses_a_mistyped_link_unless_it_has_a_version() {
@@ -69,7 +69,7 @@ fn a_link_that_would_be_ignored_in_part_clamped_or_cut_is_refused() {
         (keys("t=9"), "after the end"),
         (keys("metric=speed"), "metric"),
         (keys("curve=lag"), "curve: "),
-        (keys("v=2"), "version"),
+        (keys("v=3"), "version"),
         (keys("homes=A.B&clients=3"), "replace clients=3 with clients=2"),
         (keys(&"seed=1&".repeat(300)), "256 parameters"),
         (keys(&format!("ev={}", "h@0.5,".repeat(1_001))), "after the first 1000"),
@@ -79,7 +79,7 @@ fn a_link_that_would_be_ignored_in_part_clamped_or_cut_is_refused() {
         ("layers?show=pbft&panes=summary".into(), "summary"),
         ("modes?system=server&panes=summary".into(), "summary"),
         ("partitions?topic=classes&panes=summary".into(), "summary"),
-        ("flp-triangle?voters=on&crashes=3".into(), "at most 2"),
+        ("flp-triangle?example=none&voters=on&crashes=3".into(), "at most 2"),
     ] {
         let output = bivalent(&format!("run {link}"));
         assert!(output.status == 3 && output.err.contains(cause), "{cause}: {}", output.err);
@@ -117,7 +117,7 @@ fn damage_from_mail_and_settings_without_effect_are_not_refused() {
 
 #[test]
 fn an_untested_property_is_unknown_in_every_output() {
-    let link = "cap?mode=cp&pace=manual&part=none";
+    let link = "cap?example=none&mode=cp&pace=manual&part=none";
     assert_eq!(bivalent(&format!("run {link}")).status, 2);
     let run = bivalent(&format!("run {link} --verdict linearizable --json"));
     let verdict = run.json()["verdicts"][0].take();

@@ -4,7 +4,6 @@
 use crate::call::{call, root};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use content::lessons;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::decompress_to_vec_zlib;
 use params::Link;
@@ -131,15 +130,9 @@ fn a_valid_value_stays_and_a_mistyped_value_is_reported() {
 }
 
 #[test]
-fn keys_override_a_link_or_an_opening() {
+fn keys_override_a_link() {
     for [link, overrides, query] in cases::<Vec<[String; 3]>>("overrides") {
         assert_eq!(Link::parse(&link).0.query_with(&overrides), query);
-    }
-    for link in texts("completeRuns") {
-        assert_eq!(lessons::with_opening(&link), None);
-    }
-    for link in texts("partialRuns") {
-        assert_eq!(Link::parse(&lessons::with_opening(&link).expect(&link)).1, []);
     }
 }
 
