@@ -67,9 +67,7 @@ params! {
         /// The settings of CockroachDB and Spanner.
         timestamped: Group(Timestamped), when ("db", "cockroachdb|spanner");
         /// The settings of MySQL Group Replication.
-        mysql: Group(MySql) {
-            "mysql-read-only", when ("mysql-model", "detailed");
-        }, when ("db", "mysql");
+        mysql: Group(MySql), when ("db", "mysql");
         /// The settings of PostgreSQL and Patroni.
         postgres: Group(Postgres), when ("db", "postgres");
         /// The settings of Redis.

@@ -52,7 +52,7 @@ params! {
         /// The detail of the model of MySQL Group Replication.
         "mysql-model" model: Choice(MySqlModel) = MySqlModel::Detailed, label "model", unlisted;
         /// A member that cannot join the group stays read-only. This is MySQL's `super_read_only` in the option file.
-        "mysql-read-only" starts_read_only: Switch = false, label "read-only at startup", when ("mysql-model", "detailed");
+        "mysql-read-only" starts_read_only: Switch = false, label "read-only at startup", idle &[("mysql-model", "simple")];
     }
 }
 

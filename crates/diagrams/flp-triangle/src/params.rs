@@ -142,7 +142,7 @@ params! {
         "crashes" crashes: Count("") = 0, in 0..=2, link 3, label "node crashes", when ("protocol", "auto"), group "Faults";
         /// Runs Paxos without a leader, so that the proposers A and C compete. This gives up liveness, and needs three processes.
         "paxos" competition: Choice(Competition) = Competition::Off, label "competing Paxos proposers", when ("protocol", "auto"), group "Protocol";
-        /// Giving up a property keeps the adversary, and adds no crash. Without asynchrony, the processes keep their rules of voting, and wait for a timeout that exceeds every delay. It is off by default for the four voters, for Paxos without a leader, and if `time`, `gst`, `spread` or `states` is changed.
+        /// Giving up a property keeps the adversary, and adds no crash. Without asynchrony, the processes keep their rules of voting, and wait for a timeout that exceeds every delay. It is off by default for the four voters, for Paxos without a leader, and if `time`, `gst`, `spread`, `states` or `who` is changed.
         "same" keeps_adversary: Switch = true, label "same adversary whichever property is given up", when ("protocol", "auto"), group "Protocol", unlisted;
         /// If delays are bounded only eventually, the main picture shows the states of the network before and after its stabilization time.
         "states" shows_stabilization: Switch = false, label "states of stabilization", when ("async", "off"), group "Network", advanced, idle WITH_VOTERS;
@@ -158,7 +158,7 @@ params! {
 
 impl Params {
     fn derive_default(&self, id: &str) -> Option<u64> {
-        (id == "same").then(|| (!self.has_own_schedule() && !self.has_own_timing()).into())
+        (id == "same").then(|| (!self.has_own_schedule() && !self.has_own_details()).into())
     }
 
     /// Returns true if the run has its own adversary, or needs none.
@@ -167,12 +167,12 @@ impl Params {
     }
 
     /// Returns true if a setting is changed that only the protocols without the adversary use.
-    fn has_own_timing(&self) -> bool {
-        let timing = |it: &Self| (it.timing, it.gst, it.spread, it.shows_stabilization);
-        timing(self) != timing(&Self::default())
+    fn has_own_details(&self) -> bool {
+        let details = |it: &Self| (it.timing, it.gst, it.spread, it.shows_stabilization, it.victim);
+        details(self) != details(&Self::default())
     }
 
-    /// Lets `same` follow its default after a change. A timing that only returns to its default keeps
+    /// Lets `same` follow its default after a change. A setting that only returns to its default keeps
     /// the protocol.
     pub fn follow_adversary(&mut self, before: &Self) {
         if self.keeps_adversary || before.has_own_schedule() {
