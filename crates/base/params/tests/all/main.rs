@@ -1,6 +1,7 @@
 //! The integration tests of `params`: examples, property tests and a large set of malformed links.
 
 mod declared;
+mod derived;
 mod flood;
 mod group;
 mod link;
