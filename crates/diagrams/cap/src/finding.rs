@@ -7,6 +7,7 @@ use i18n::tr;
 use machine::Time;
 use protocols::store::client::Op;
 use protocols::store::reason::Obstacle;
+use store_kit::cluster::param_groups::Pace;
 use store_kit::cluster::{Circumstance, ClientOperation, ClusterAt, StoreFinding};
 
 /// The finding of a run, with the context that puts it into words.
@@ -84,7 +85,11 @@ impl Outcome for CapOutcome<'_> {
     }
 
     fn moment(&self) -> Option<Time> {
-        self.finding.moment(&self.at.report)
+        let ClusterAt { params, run, report } = &self.at;
+        if params.clients.pace == Pace::Manual {
+            return self.finding.moment(report);
+        }
+        self.finding.moment_in_partition(*params, run, report)
     }
 
     fn reason(&self) -> Option<Reason> {

@@ -284,8 +284,12 @@ impl ClusterDiagram for Latency {
                     has_faults: traced.has_faults,
                 };
                 let newest = newest_value(report.operations(), now);
-                let (track, mut scale) =
-                    (Track { params, run, monitor, map: &self.map, race, newest }, None);
+                let race_end = race.map_or(now, |it| it.by_arrival()[1].read.ended.min(now));
+                let is_outdated =
+                    !is_scripted(params) && newest != newest_value(report.operations(), race_end);
+                let track =
+                    Track { params, run, monitor, map: &self.map, race, newest, is_outdated };
+                let mut scale = None;
                 scene.draw_panes(&mut |pane, scene| match pane.id {
                     figure::panes::SUMMARY => super::summary::draw(&curve, scene),
                     super::curve::LEVELS => scale = Some(curve.draw(pane.area, scene)),

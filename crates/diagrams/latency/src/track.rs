@@ -67,6 +67,8 @@ pub struct Track<'a> {
     pub race: Option<&'a Race>,
     /// The newest value at the playhead.
     pub newest: Option<Value>,
+    /// True if steady traffic has written newer values since the race ended.
+    pub is_outdated: bool,
 }
 
 impl Track<'_> {
@@ -132,9 +134,10 @@ impl Track<'_> {
                 return (tr!("newest: {value}"), Badge::Newest);
             }
             // A read that is not stale can still miss a write that has not finished.
-            Some(value) => return (value, Badge::Plain),
-            // The read really ran at another time than its rival, so its value is left out.
-            None => (tr!("answered"), Badge::Plain),
+            Some(value) if !self.is_outdated => return (value, Badge::Plain),
+            // The value is left out if the read really ran at another time than its rival, or if
+            // the replicas' later values would make it look stale.
+            _ => (tr!("answered"), Badge::Plain),
         };
         (text.to_owned(), look)
     }

@@ -139,6 +139,7 @@ fn examples<'a>(
             !is_split && gap > delay / 2,
             // Such a read could be stale even without the partition.
             is_split && read.stale.is_some() && gap < delay,
+            write.is_some_and(|write| looks_newer(read, write)),
         ];
         (flaws, rivals, gap)
     };
@@ -159,6 +160,15 @@ fn examples<'a>(
         .into_iter()
         .chain(read)
         .collect()
+}
+
+/// Returns true if a stale read has returned a larger number than a write's. Each client counts its
+/// own values, so an older value can be larger, but a reader would take it for the newer one.
+fn looks_newer(read: &ClientOperation, write: &ClientOperation) -> bool {
+    let (Some(Outcome::Read(old, _)), Op::Write(_, new)) = (read.outcome, write.op) else {
+        return false;
+    };
+    read.stale.is_some() && old > new
 }
 
 /// Returns the name of a request from `region`.

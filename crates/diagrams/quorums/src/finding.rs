@@ -12,10 +12,14 @@ use figure::{
 };
 use i18n::tr;
 use machine::Time;
-use protocols::store::client::Op;
+use protocols::store::client::{self, Op};
 use protocols::store::register::invariants::NOTHING_FORGED;
 use scene::number;
+use store_kit::cluster::param_groups::Pace;
 use store_kit::cluster::{ClientOperation, ClusterAt, StoreFinding};
+
+/// The number of the latest requests among which the picture's read is chosen.
+const RECENT_REQUESTS: usize = 48;
 
 /// The result of a run up to some time.
 #[derive(Clone, Copy)]
@@ -104,6 +108,31 @@ impl<'a> QuorumOutcome<'a> {
         (count > 0).then(|| Cause::new(used.fact, text).rests_on(written).rests_on(answered))
     }
 
+    /// Returns the end of a recent read that no write has overlapped. The replicas and both quorums
+    /// in the picture are then about one value, although the traffic is steady.
+    fn last_undisturbed_read(&self) -> Option<Time> {
+        let report = &self.at.report;
+        let operations = report.operations();
+        let begun = &operations[..operations.partition_point(|it| it.invoked <= report.now)];
+        let recent = &begun[begun.len().saturating_sub(RECENT_REQUESTS)..];
+        let undisturbed_end = |read: &ClientOperation| {
+            let (Op::Read(key), Some(client::Outcome::Read(value, _))) =
+                (read.op, read.ended_by(report.now))
+            else {
+                return None;
+            };
+            let ended = read.ended?;
+            let is_write = |it: &&ClientOperation| matches!(it.op, Op::Write(..));
+            let mut writes = begun.iter().rev().filter(is_write).filter(|it| it.invoked <= ended);
+            let latest = writes.next()?;
+            let is_alone = latest.op == Op::Write(key, value)
+                && latest.answered_by(read.invoked)
+                && writes.all(|it| it.ended_by(read.invoked).is_some());
+            is_alone.then_some(ended)
+        };
+        recent.iter().filter_map(undisturbed_end).max()
+    }
+
     /// Names the faults that a correct read has survived.
     fn survived_faults(&self, read: &ClientOperation) -> Option<String> {
         let ClusterAt { params, report, .. } = &self.at;
@@ -154,11 +183,16 @@ impl Outcome for QuorumOutcome<'_> {
     }
 
     fn moment(&self) -> Option<Time> {
-        let stored = self.store.moment(&self.at.report);
-        match self.finding {
+        let ClusterAt { params, run, report } = &self.at;
+        let stored = self.store.moment(report);
+        match (self.finding, self.store) {
             // The client gets a forged value a little after its replica has accepted it.
-            Finding::Forged(at) => stored.max(Some(self.at.report.settled_after(at))),
-            _ => stored,
+            (Finding::Forged(at), _) => stored.max(Some(report.settled_after(at))),
+            _ if params.values.clients.pace == Pace::Manual => stored,
+            // A moment later, the missed write has usually reached the replicas that were read.
+            (Finding::Missed(_), StoreFinding::NotLinearizable { at, .. }) => Some(at),
+            (Finding::Fresh(..), _) => self.last_undisturbed_read().or(stored),
+            _ => self.store.moment_in_partition(*params, run, report),
         }
     }
 

@@ -1,6 +1,7 @@
 //! The texts and the measurements that a figure reports about its run.
 
 use super::Figure;
+use super::experiment::resting_time;
 use super::script::{Plan, without_faults};
 #[cfg(feature = "stepping")]
 use crate::TraceEvent;
@@ -9,9 +10,6 @@ use crate::{Explanation, Reason, Report, TextAlternative, VerdictStatus};
 use i18n::tr;
 use machine::Time;
 use std::ops::Range;
-
-/// The longest time at the start of a run in which its system counts as starting up.
-const START_UP_MAX: Time = Time::s(1);
 
 /// The longest playing time of a run with random faults, in milliseconds. Any other run has only the
 /// events that its author or its reader has chosen, so it takes the time that they need.
@@ -37,26 +35,12 @@ impl Figure {
         marks
     }
 
-    /// Returns a good time for a static image of the computed run. That is shortly after the first
-    /// violation, or else past the middle, when a fault has usually occurred and is not yet over.
-    ///
-    /// The picture may still be almost empty at the start of the run. A violation there yields to a
-    /// later time that shows a violation too, unless a fault or an intervention precedes it.
+    /// Returns the time for a static image of the computed run. That is the moment of the whole
+    /// run's finding, on which a page also rests after a change. It is the end if the run has no
+    /// finding, or if the finding precedes the start of the picture.
     pub fn representative_time(&self) -> Time {
-        let (end, marks) = (self.end(), self.marks());
-        let one_percent = Time::us(end.as_us() / 100);
-        let is_cause =
-            |mark: &&Mark| matches!(mark.kind, MarkKind::Cut | MarkKind::Crash | MarkKind::Act);
-        let start_up = (one_percent * 20).min(START_UP_MAX);
-        let earliest = marks.iter().find(is_cause).map_or(start_up, |mark| mark.at.min(start_up));
-        let mut violations = marks.iter().filter(|mark| mark.kind == MarkKind::Verdict);
-        let first = violations.clone().next().filter(|_| !self.entry().keeps_violations);
-        let violation = violations.find(|mark| mark.at >= earliest).or(first);
-        let time = violation.map_or(one_percent * 55, |mark| mark.at + one_percent * 2);
-        // Between two steps, a picture is in motion.
-        let nearest_step = Time::s((time + Time::ms(500)).as_us() / Time::s(1).as_us());
-        end.min(if matches!(self.clock(), Clock::Steps(_)) { nearest_step } else { time })
-            .max(self.picture_start())
+        let finding = resting_time(&*self.instance, self.end());
+        finding.filter(|at| *at >= self.picture_start()).unwrap_or(self.end())
     }
 
     /// Returns the caption and the explanation of the report. `outcome` is the one at the playhead.
@@ -120,7 +104,7 @@ impl Figure {
     /// Returns the caption of the finding up to the time `at`, or else of the whole run's finding.
     /// It does not depend on the playhead.
     pub fn conclusion(&self, at: Time) -> String {
-        let time = super::experiment::resting_time(&*self.instance, at).unwrap_or(self.end());
+        let time = resting_time(&*self.instance, at).unwrap_or(self.end());
         self.names.applied(self.instance.outcome(time).caption())
     }
 

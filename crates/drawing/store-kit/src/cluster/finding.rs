@@ -180,6 +180,31 @@ impl StoreFinding {
         Some(report.settled_after(decided))
     }
 
+    /// Like [`Self::moment`], but prefers a picture with the partition. Steady traffic also fails
+    /// during the recovery from a partition, and those failures are not the point of the run, unless
+    /// a setting has caused them.
+    pub fn moment_in_partition<S: ObservableStore>(
+        self,
+        params: &impl Parameters,
+        run: &Run<S>,
+        report: &ClusterReport<'_>,
+    ) -> Option<Time> {
+        let is_cut = |at| connectivity_at(report.record, at).is_partitioned;
+        let moment = self.moment(report)?;
+        if !matches!(self, Self::NotAvailable(_)) || is_cut(moment) {
+            return Some(moment);
+        }
+        let mut failures = report.failures_at_live_replicas();
+        failures.retain(|it| it.ended.is_some_and(is_cut));
+        machine::sort_by_key(&mut failures, |it| it.ended);
+        let mut latest = failures.iter().rev().take(CANDIDATES_MAX);
+        let is_explained =
+            || self.most_surprising(params, run, report).explanation(params, run, report).is_some();
+        let stopped = latest.find(|it| report.is_stopped_by_partition(it));
+        let ended = stopped.filter(|_| !is_explained()).and_then(|it| it.ended);
+        Some(ended.map_or(moment, |at| report.settled_after(at)))
+    }
+
     /// Returns the caption at the finding's moment: the response to its request, and the cause.
     pub fn caption(self, report: &ClusterReport<'_>) -> String {
         let response = self.request().and_then(|it| report.caption(&report.operations()[it]));
