@@ -1,11 +1,10 @@
 //! Draws a diagram's main picture after each move of a control, and prints the texts beside it.
 //!
 //! `contact_sheet FOLDER START [KEY=VALUE...]` writes one SVG file for a wide page and one for a
-//! phone. `START` is a diagram's id, for its opening, or a link with a time. Without settings, each
+//! phone. `START` is a link, such as a diagram's bare id for its start. Without settings, each
 //! visible control moves to its ends and its middle. With `-` as the folder, it only prints the
 //! results of the main runs.
 
-use content::lessons;
 use figure::curves::grid;
 use figure::image::{SLICE, append_scene, run_to_end};
 use figure::{Figure, Frame};
@@ -31,7 +30,7 @@ fn default_moves(figure: &Figure) -> Vec<String> {
     for spec in entry.specs {
         let is_visible =
             entry.controls.contains(&spec.id) && spec.applies(|id| figure.param_value(id));
-        if !is_visible || entry.subject == Some(spec.id) {
+        if !is_visible || entry.subjects.contains(&spec.id) {
             continue;
         }
         let values = if grid::is_slider(spec) {
@@ -68,11 +67,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     let [folder, start, moves @ ..] = &args[..] else {
         return Err("usage: contact_sheet FOLDER START [KEY=VALUE...]".into());
     };
-    let (mut link, _) = Link::parse(start);
-    if !start.contains('?') {
-        let example = lessons::of(start).first_example();
-        link = Link { moment: Some(example.at.as_us()), ..Link::parse(&example.link).0 };
-    }
+    let link = open(&Link::parse(start).0).opened().clone();
     let moves = if moves.is_empty() { default_moves(&open(&link)) } else { moves.to_vec() };
     let mut sheets = SHEETS.map(|(_, width, height, columns)| {
         let (mut sheet, rows) = (Scene::default(), moves.len().div_ceil(columns));

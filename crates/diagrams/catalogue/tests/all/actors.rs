@@ -14,7 +14,8 @@ fn starts(entry: &Entry) -> Vec<(String, Figure)> {
     for spec in visible_controls(&page).into_iter().filter(|spec| !grid::is_slider(spec)) {
         let values = (spec.min..=spec.max).map(|value| spec.text(value));
         for value in values.filter(|it| page.param_value(spec.id).as_ref() != Some(it)) {
-            let example = subject_example(entry, &value).filter(|_| entry.subject == Some(spec.id));
+            let example =
+                entry.subjects.contains(&spec.id).then(|| subject_example(entry, spec.id, &value));
             let figure = example.unwrap_or_else(|| {
                 let mut figure = opening(entry.id);
                 figure.adjust(spec.id, &value);

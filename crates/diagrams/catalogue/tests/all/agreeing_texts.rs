@@ -169,7 +169,7 @@ fn modes_states_each_number_once() {
 
 #[test]
 fn partitions_draws_the_other_nodes_that_its_result_counts() {
-    let mut figure = crate::helpers::released_opening("partitions");
+    let mut figure = crate::helpers::former_start("partitions");
     assert!(figure.report().headline.sentence.contains("also suspects 3 other"));
     assert!(picture(&mut figure, "faults").contains("A also suspects C, D and E"));
 }
@@ -194,7 +194,7 @@ fn a_caption_names_its_subject() {
 
 #[test]
 fn a_violation_that_the_replicas_do_not_show_points_to_the_logs() {
-    let mut figure = crate::helpers::released_opening("guardian");
+    let mut figure = crate::helpers::former_start("guardian");
     crate::controls::apply(&mut figure, &("loss", "50%".to_owned()));
     let cause = figure.report().caption.expect("a caption");
     assert!(cause.contains("lacked a committed entry. The picture shows only x"), "{cause}");
@@ -245,7 +245,7 @@ fn a_replica_that_stays_empty_is_not_said_to_have_caught_up() {
 
 #[test]
 fn a_power_failure_names_all_crashes_and_the_replica_that_answered() {
-    let guardian = subject_example(opening("guardian").entry(), "flush").expect("an example");
+    let guardian = subject_example(opening("guardian").entry(), "guard", "flush");
     let reason = guardian.reason().expect("a reason");
     assert!(reason.text.contains("C forwarded the read"), "{}", reason.text);
     let is_highlighted = |name| reason.targets.contains(&figure::RunTarget::Process(name).into());
@@ -257,7 +257,7 @@ fn a_power_failure_names_all_crashes_and_the_replica_that_answered() {
 
 #[test]
 fn a_heal_plays_until_the_selected_run_has_recovered() {
-    let mut guardian = crate::helpers::released_opening("guardian");
+    let mut guardian = crate::helpers::former_start("guardian");
     picture(&mut guardian, "comparison");
     let heal = guardian.now();
     assert_eq!(guardian.apply_action(&Action::Intervene("h".to_owned())), Ok(()));
@@ -279,7 +279,7 @@ fn an_available_store_is_not_likened_to_etcd_and_names_no_key() {
 
 #[test]
 fn no_tag_covers_the_client_of_a_refusal() {
-    let mut cap = crate::helpers::released_opening("cap");
+    let mut cap = crate::helpers::former_start("cap");
     cap.adjust("mode", "cp");
     while cap.work(10_000) {}
     let moment = cap.adjust("lat", "500ms").moment.expect("a moment");

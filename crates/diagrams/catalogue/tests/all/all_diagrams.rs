@@ -1,8 +1,8 @@
 //! Properties that every diagram must have.
 
 use crate::helpers::selected;
+use crate::lessons;
 use catalogue::ENTRIES;
-use content::lessons;
 use figure::VerdictStatus::Holds;
 use figure::{Action, Clock, Frame};
 use figure::{Entry, Figure, MenuLevel};
@@ -13,7 +13,7 @@ use scene::{Scene, Target};
 const FRAME: Frame = Frame { width: 915.0, height: 480.0, view: None, zoom: 1.0 };
 
 fn finished(entry: &Entry, query: &str) -> Figure {
-    let (link, warnings) = Link::parse(&format!("{}?{query}", entry.id));
+    let (link, warnings) = Link::parse_stored(&format!("{}?{query}", entry.id));
     assert_eq!(warnings, [], "{query}");
     let mut figure = entry.open(&link);
     while figure.work(10_000) {}
@@ -280,7 +280,7 @@ fn a_link_reproduces_its_run() {
         for query in queries(entry) {
             let mut figure = finished(entry, &query);
             let link = figure.link(true).to_string();
-            let (parsed, _) = Link::parse(&link);
+            let (parsed, _) = Link::parse_stored(&link);
             let mut reopened = entry.open(&parsed);
             assert_eq!(reopened.hash(), figure.hash(), "{link}");
             assert_eq!(reopened.link(true).to_string(), link);
@@ -338,7 +338,7 @@ fn combinations(entry: &Entry) -> Vec<String> {
 fn every_combination_of_choices_opens_and_runs() {
     for entry in selected() {
         for query in combinations(entry) {
-            let link = Link::parse(&format!("{}?len=1ms{query}", entry.id)).0;
+            let link = Link::parse_stored(&format!("{}?len=1ms{query}", entry.id)).0;
             let mut figure = entry.open_with_limit(20_000, &link);
             while figure.work(10_000) {}
             figure.seek(figure.end());
@@ -353,7 +353,7 @@ fn every_combination_of_choices_opens_and_runs() {
 #[test]
 fn a_bivalence_game_that_is_too_large_disables_timeouts_with_a_warning() {
     let entry = ENTRIES.iter().find(|entry| entry.id == "bivalence").expect("the diagram");
-    let mut figure = entry.open(&Link::parse("bivalence?coin=early&clocks=on").0);
+    let mut figure = entry.open(&Link::parse_stored("bivalence?coin=early&clocks=on").0);
     while figure.work(10_000) {}
     assert!(warning_texts(&figure).iter().any(|text| text.contains("Timeouts are switched off")));
     assert_eq!(figure.param_value("clocks").as_deref(), Some("off"));
@@ -371,7 +371,7 @@ fn every_place_of_the_map_opens_a_run() {
 
 #[test]
 fn dragging_the_point_in_evidence_cost_sets_the_lifetime() {
-    let link = Link::parse("evidence-cost?life=1s").0;
+    let link = Link::parse_stored("evidence-cost?life=1s").0;
     let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram");
     let mut figure = entry.open(&link);
     while figure.work(100_000) || figure.work_auxiliary(100_000) {}

@@ -2,7 +2,7 @@
 
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{intervene, metric_text, status};
-use content::lessons;
+use crate::lessons;
 use figure::Figure;
 use figure::{Action, Entry, Frame, Report, VerdictStatus};
 use machine::Time;
@@ -20,7 +20,7 @@ fn entry() -> &'static Entry {
 }
 
 fn computed(link: &str) -> Figure {
-    let mut figure = entry().open(&Link::parse(link).0);
+    let mut figure = entry().open(&Link::parse_stored(link).0);
     while figure.work(10_000) || figure.work_auxiliary(10_000) {}
     figure
 }

@@ -195,7 +195,7 @@ fn the_adversary_is_named_as_the_cause_only_after_it_has_avoided_a_threat() {
 
 #[test]
 fn the_opening_offers_a_message_that_would_settle_the_outcome() {
-    let mut figure = crate::helpers::released_opening("bivalence");
+    let mut figure = crate::helpers::former_start("bivalence");
     let caption = figure.report().caption.expect("the opening rests on its finding");
     assert!(caption.contains("“p1 to p2” would leave only 0"), "{caption}");
     figure.apply_action(&intervene("21")).expect("a pending message");

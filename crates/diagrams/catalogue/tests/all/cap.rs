@@ -1,8 +1,8 @@
 //! The verdicts and metrics of the CAP diagram for known links.
 
 use crate::helpers::{intervene, metric_text, status};
+use crate::lessons;
 use catalogue::ENTRIES;
-use content::lessons;
 use figure::Entry;
 use figure::{Action, Figure, Frame, MarkKind, Report, VerdictStatus};
 use machine::Time;
@@ -17,7 +17,7 @@ fn entry() -> &'static Entry {
 
 /// Opens a link, and computes and checks its whole run.
 fn computed(link: &str) -> Figure {
-    let mut figure = entry().open(&Link::parse(link).0);
+    let mut figure = entry().open(&Link::parse_stored(link).0);
     finish(&mut figure);
     figure
 }
@@ -431,7 +431,7 @@ fn a_long_run_logs_only_its_last_events() {
 #[test]
 fn a_far_moment_of_a_large_run_does_not_hang_the_page() {
     let link = "cap?mode=cp&n=101&clients=20&rate=10000&len=3600s&t=3600";
-    let mut cap = entry().open(&Link::parse(link).0);
+    let mut cap = entry().open(&Link::parse_stored(link).0);
     assert!(cap.now() < Time::s(3_600), "the moment is not computed at once");
     assert!(cap.work(100));
 }

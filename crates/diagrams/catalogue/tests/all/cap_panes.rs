@@ -4,7 +4,7 @@ use crate::agreeing_texts::after_change;
 use crate::first_screen::draw;
 use crate::helpers::{finish, intervene, opening, run, violated};
 use crate::helpers::{texts, word_count};
-use content::lessons;
+use crate::lessons;
 use figure::Figure;
 use machine::Time;
 use scene::{Item, Rect, Scene};

@@ -1,7 +1,7 @@
 //! The main picture of the CAP diagram, and its comparison of the two stores.
 
 use crate::helpers::{finish, open};
-use content::lessons;
+use crate::lessons;
 use figure::{Action, Figure, Frame};
 use machine::Time;
 use scene::{Color, Item, Point, Rect, Scene, Style};
@@ -280,7 +280,7 @@ fn only_a_read_after_the_write_has_no_instant() {
 
 #[test]
 fn the_older_value_fades_when_the_first_replica_stores_the_new_one() {
-    let link = &lessons::of("cap").opening_example().link;
+    let link = crate::helpers::former_start_link("cap");
     let solid = |ms| hits(&draw(&mut open_at(link, Time::ms(ms)), "cluster", PAGE), "newest").len();
     // The second write leaves its client at 950 ms, and reaches A at 954 ms.
     assert_eq!([940, 952, 956].map(solid), [5, 5, 1]);

@@ -2,7 +2,7 @@
 
 use crate::agreeing_texts::picture;
 use crate::helpers::{amount, metric_text, run, status, violated};
-use content::lessons;
+use crate::lessons;
 use figure::{Figure, TraceKind, VerdictStatus};
 use machine::Time;
 

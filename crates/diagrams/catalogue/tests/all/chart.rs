@@ -50,8 +50,8 @@ fn with_measure() -> Vec<&'static Entry> {
 /// Opens a diagram, and sets its first control as the page does.
 fn with_choice(entry: &Entry, control: &Spec, value: u64) -> Figure {
     let value = control.text(value);
-    if entry.subject == Some(control.id) {
-        return subject_example(entry, &value).expect("each subject has an example");
+    if entry.subjects.contains(&control.id) {
+        return subject_example(entry, control.id, &value);
     }
     let mut figure = opening(entry.id);
     figure.adjust(control.id, &value);

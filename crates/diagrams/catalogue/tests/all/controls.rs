@@ -36,8 +36,8 @@ pub fn moves(figure: &Figure) -> Vec<Move> {
 /// Moves a control as the page does, and returns the warning that the reader sees.
 pub fn apply(figure: &mut Figure, (id, value): &Move) -> Option<String> {
     let entry = figure.entry();
-    if entry.subject == Some(id) {
-        *figure = subject_example(entry, value).expect("each subject has an example");
+    if entry.subjects.contains(id) {
+        *figure = subject_example(entry, id, value);
         return None;
     }
     let warning = figure.adjust(id, value).warning.map(|warning| warning.message);
@@ -53,7 +53,7 @@ fn walks(entry: &Entry) -> Vec<Vec<Move>> {
         let (first_move, mut figure) = (pick(&single_moves), opening(entry.id));
         apply(&mut figure, &first_move);
         let mut others = moves(&figure);
-        others.retain(|(id, _)| *id != first_move.0 && entry.subject != Some(*id));
+        others.retain(|(id, _)| *id != first_move.0 && !entry.subjects.contains(id));
         if others.is_empty() { vec![first_move] } else { vec![first_move, pick(&others)] }
     };
     let pairs: Vec<_> = (0..scaled::<u32>(PAIRS)).map(pair).collect();

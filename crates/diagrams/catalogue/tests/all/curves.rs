@@ -112,7 +112,7 @@ fn runs_that_are_too_long_are_not_sampled() {
 #[test]
 fn slow_votes_are_explained_and_a_longer_election_timeout_fixes_them() {
     let changes = [("et", "150ms"), ("mode", "cp"), ("lat", "200ms")];
-    let mut figure = changed(crate::helpers::released_opening("cap"), &changes);
+    let mut figure = changed(crate::helpers::former_start("cap"), &changes);
     let explanation = figure.report().explanation.expect("a cause");
     assert!(explanation.cause.starts_with("A vote takes 400 ms to come back"), "{explanation:?}");
     assert!(means(&mut figure)[0] > 99.0);
@@ -127,7 +127,7 @@ fn slow_votes_are_explained_and_a_longer_election_timeout_fixes_them() {
 #[test]
 fn an_available_store_that_fails_at_high_latency_explains_the_cause() {
     let changes = [("r", "2"), ("w", "2"), ("lat", "500ms")];
-    let report = changed(crate::helpers::released_opening("cap"), &changes).report();
+    let report = changed(crate::helpers::former_start("cap"), &changes).report();
     let explanation = report.explanation.expect("a cause");
     assert!(explanation.cause.contains("1 s, but a client waits only 200 ms"), "{explanation:?}");
     assert_eq!(report.headline.title, "Not available");
@@ -153,9 +153,10 @@ fn a_dot_opens_its_own_run() {
 #[test]
 fn each_mechanism_has_an_example_that_fails_without_it() {
     let entry = opening("guardian").entry();
-    let spec = entry.specs.iter().find(|spec| Some(spec.id) == entry.subject).expect("a subject");
+    let spec =
+        entry.specs.iter().find(|spec| entry.subjects.contains(&spec.id)).expect("a subject");
     for value in (spec.min..=spec.max).map(|value| spec.text(value)) {
-        let mut figure = crate::helpers::subject_example(entry, &value).expect(&value);
+        let mut figure = crate::helpers::subject_example(entry, spec.id, &value);
         assert_eq!(figure.report().headline.tone, Tone::Violated, "{value}");
         let [without, with, ..] = means(&mut figure)[..] else { panic!("two quantities") };
         assert!(without > with, "{value}: {without} % without and {with} % with the mechanism");

@@ -2,7 +2,7 @@
 
 use crate::first_screen::named_tabs;
 use crate::helpers::{assert_none, measured, run, selected};
-use content::lessons;
+use crate::lessons;
 use figure::{Figure, Frame};
 use machine::Time;
 use params::Link;
@@ -139,7 +139,7 @@ fn every_written_value_in_the_examples_can_be_named_and_no_mark_is_left() {
     for entry in selected().into_iter().filter(|entry| entry.history) {
         for example in &lessons::of(entry.id).examples {
             for names in ["", &names] {
-                let link = Link { names: names.to_owned(), ..Link::parse(&example.link).0 };
+                let link = Link { names: names.to_owned(), ..Link::parse_stored(&example.link).0 };
                 let texts = all_texts(&mut run(&link.to_string()), example.at);
                 let is_wrong = |text: &&String| {
                     text.contains(['\u{2062}', '\u{2063}', '\u{2064}'])

@@ -3,7 +3,7 @@
 use crate::agreeing_texts::{after_change, picture};
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{achieved, amount, labels, run, violated};
-use content::lessons;
+use crate::lessons;
 use machine::Time;
 use scene::Target;
 
@@ -18,7 +18,7 @@ fn example_link(id: &str) -> String {
 
 #[test]
 fn a_late_write_is_accepted_despite_a_running_clock_unless_it_is_fenced() {
-    let link = example_link("late-write");
+    let link = example_link("paused-holder");
     assert!(link.contains("clock=monotonic"));
     let mut figure = run(&link);
     assert_eq!(violated(&figure), ["in-time", "one-holder", "ascending", "available"]);
@@ -36,7 +36,7 @@ fn a_late_write_is_accepted_despite_a_running_clock_unless_it_is_fenced() {
 
 #[test]
 fn the_scheduled_pause_equals_a_manual_pause_and_is_harmful_only_if_it_outlasts_the_lease() {
-    let link = example_link("late-write");
+    let link = example_link("paused-holder");
     let manual = link.replace("pause=2s&", "").replace(",ic3-1@2", ",zA@0.8,ic3-1@2,aA@2.8");
     assert_eq!(run(&link).report().headline, run(&manual).report().headline);
     for (settings, late) in [("pause=2s", 1), ("pause=500ms", 0), ("pause=2s&lease=3s", 0)] {
@@ -158,10 +158,10 @@ fn each_check_says_what_it_does_to_a_late_write() {
 #[test]
 fn each_lease_is_in_the_box_of_its_state_and_the_text_alternative_agrees() {
     for (example, ms, lease, stage) in [
-        ("late-write", 500, 0, "active"),
-        ("late-write", 1_650, 0, "expiring"),
-        ("late-write", 3_400, 0, "expired"),
-        ("late-write", 3_400, 1, "active"),
+        ("paused-holder", 500, 0, "active"),
+        ("paused-holder", 1_650, 0, "expiring"),
+        ("paused-holder", 3_400, 0, "expired"),
+        ("paused-holder", 3_400, 1, "active"),
         ("revoked", 1_300, 0, "revoked"),
         ("leader", 2_900, 0, "expired"),
         ("votes", 1_200, 0, "active"),
@@ -182,7 +182,7 @@ fn each_lease_is_in_the_box_of_its_state_and_the_text_alternative_agrees() {
 
 #[test]
 fn the_timeline_shows_the_schedule_in_advance_but_no_outcome() {
-    for example in ["late-write", "fenced-write"] {
+    for example in ["paused-holder", "fenced-write"] {
         let mut figure = run(&example_link(example));
         figure.seek(Time::ms(100));
         let start = picture(&mut figure, "lifecycle");
@@ -195,7 +195,7 @@ fn the_timeline_shows_the_schedule_in_advance_but_no_outcome() {
 
 #[test]
 fn no_lease_is_drawn_as_active_while_no_holder_relies_on_it() {
-    let mut figure = run(&format!("{}&lat=500ms", example_link("late-write")));
+    let mut figure = run(&format!("{}&lat=500ms", example_link("paused-holder")));
     for ms in (600..4_000).step_by(400) {
         figure.seek(Time::ms(ms));
         let symbols: Vec<_> =
@@ -222,7 +222,7 @@ fn the_timeline_shows_the_renewals_and_always_the_paused_replica() {
 
 #[test]
 fn the_opening_survives_message_loss_with_most_seeds() {
-    let link = example_link("late-write");
+    let link = example_link("paused-holder");
     let is_late = |seed: &u32| {
         run(&format!("{link}&loss=10%&seed={seed}")).report().headline.title
             == "Late write accepted"
@@ -283,7 +283,7 @@ fn the_majority_holds_a_write_that_was_committed_after_its_client_gave_up() {
 
 #[test]
 fn a_prepared_write_waits_through_the_pause_and_changes_the_storage_only_on_arrival() {
-    let mut figure = run(&example_link("late-write"));
+    let mut figure = run(&example_link("paused-holder"));
     for (ms, expected) in [
         (500, (false, false, "")),
         (1_500, (true, false, "")),
@@ -307,7 +307,7 @@ fn a_prepared_write_waits_through_the_pause_and_changes_the_storage_only_on_arri
 
 #[test]
 fn a_crash_erases_a_prepared_write_and_stays_marked() {
-    let mut figure = run(&format!("{},xA@1,rA@1.1", example_link("late-write")));
+    let mut figure = run(&format!("{},xA@1,rA@1.1", example_link("paused-holder")));
     figure.seek(Time::ms(1_500));
     let shown = picture(&mut figure, "lifecycle");
     assert!(shown.contains("was down") && !shown.contains("not sent yet"), "{shown}");
@@ -341,7 +341,7 @@ fn the_cross_of_a_lost_renewal_outlasts_later_renewals() {
 
 #[test]
 fn the_result_does_not_reassure_while_a_late_write_travels() {
-    for example in ["late-write", "fenced-write"] {
+    for example in ["paused-holder", "fenced-write"] {
         let mut figure = run(&example_link(example));
         for ms in [2_799, 2_800, 2_819] {
             figure.seek(Time::ms(ms));
@@ -352,7 +352,7 @@ fn the_result_does_not_reassure_while_a_late_write_travels() {
 
 #[test]
 fn the_late_write_arrives_within_eleven_seconds_of_playback() {
-    let narration = run(&example_link("late-write")).narration();
+    let narration = run(&example_link("paused-holder")).narration();
     assert!(narration.ms_until(Time::ms(2_820)) < 11_000, "{:?}", narration.pace);
     let first = [&narration.preparation[0], &narration.cues[0]].map(|cue| cue.kind.id());
     assert_eq!(first, ["introduction", "lease-granted"]);
@@ -366,7 +366,7 @@ fn the_round_trips_of_raft_do_not_displace_the_stale_read() {
 
 #[test]
 fn the_storage_shows_the_id_that_its_menu_uses_unless_it_has_a_name() {
-    let link = example_link("late-write");
+    let link = example_link("paused-holder");
     let mut figure = run(&link);
     assert!(figure.menu(&Target::parse("n:E")).iter().any(|item| item.label == "Crash E"));
     for view in ["lifecycle", "evidence"] {

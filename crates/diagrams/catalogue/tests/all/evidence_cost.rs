@@ -2,8 +2,8 @@
 
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{achieved, amount, finish, measured, run};
+use crate::lessons;
 use crate::slider_helpers::{adjusted, apply_cure, means};
-use content::lessons;
 use figure::{Figure, Frame};
 use scene::{Item, Point, Scene};
 

@@ -1,7 +1,7 @@
 //! The examples in the lesson files agree with the runs, and follow the rules for guides.
 
 use crate::helpers::{assert_none, selected};
-use content::lessons::{self, Example, Step};
+use crate::lessons::{self, Example, Step};
 use std::collections::BTreeSet;
 
 /// The longest caption that fits its box, in characters.

@@ -1,7 +1,7 @@
 //! The rules for a diagram's page: its tabs, visible controls and a short result.
 
 use crate::helpers::{amount, assert_none, finish, open, selected, visible_controls};
-use content::lessons;
+use crate::lessons;
 use figure::{Figure, Frame, Headline, PaneTab, Tone};
 use params::{Kind, Link, Spec};
 use scene::Scene;
@@ -129,7 +129,7 @@ fn an_untouched_page_has_a_result_that_each_visible_control_affects() {
         let example = lessons::of(entry.id).first_example();
         // Auxiliary runs are left out, because the reader must see an effect at once.
         let shown = |change: Option<(&str, String)>| {
-            let mut figure = entry.open(&Link::parse(&example.link).0);
+            let mut figure = entry.open(&Link::parse_stored(&example.link).0);
             if let Some((id, value)) = change {
                 drop(figure.set_param(id, &value));
             }

@@ -5,9 +5,9 @@ mod tallies;
 use crate::agreeing_texts::{explanation, with_change};
 use crate::first_screen::{SIZES, draw, main_texts};
 use crate::helpers::{intervene, metric_text, status};
+use crate::lessons;
 use crate::slider_helpers::{adjusted, apply_cure, means};
 use catalogue::ENTRIES;
-use content::lessons;
 use figure::Entry;
 use figure::{Action, Figure, Frame, Report, VerdictStatus};
 use machine::Time;
@@ -24,7 +24,7 @@ fn entry() -> &'static Entry {
 
 /// Opens a link, computes its run and moves the playhead to the end.
 fn run(link: &str) -> Figure {
-    let mut figure = entry().open(&Link::parse(link).0);
+    let mut figure = entry().open(&Link::parse_stored(link).0);
     while figure.work(10_000) {}
     figure.seek(figure.end());
     figure
@@ -459,7 +459,7 @@ fn a_run_that_is_too_short_has_an_explanation_and_a_cure() {
 
 #[test]
 fn decisions_that_message_loss_allows_are_explained() {
-    let figure = with_change(crate::helpers::released_opening("flp-triangle"), "loss", "50%");
+    let figure = with_change(crate::helpers::former_start("flp-triangle"), "loss", "50%");
     assert!(explanation(&figure).contains("some processes decided"));
 }
 

@@ -71,7 +71,7 @@ fn no_button_covers_the_better_design_and_the_models_follow_it() {
 
 #[test]
 fn the_result_says_that_the_plot_lacks_the_false_suspicions() {
-    let mut figure = with_change(crate::helpers::released_opening("partitions"), "kind", "healthy");
+    let mut figure = with_change(crate::helpers::former_start("partitions"), "kind", "healthy");
     figure.adjust("base", "25%");
     finish(&mut figure);
     let headline = figure.report().headline;
@@ -81,7 +81,7 @@ fn the_result_says_that_the_plot_lacks_the_false_suspicions() {
 
 #[test]
 fn the_settling_delivery_is_drawn_and_highlighted() {
-    let mut figure = with_change(crate::helpers::released_opening("bivalence"), "player", "chance");
+    let mut figure = with_change(crate::helpers::former_start("bivalence"), "player", "chance");
     let (reason, mut scene) = (figure.reason().expect("a reason"), Scene::default());
     assert!(reason.text.starts_with("Delivery 9 settled"), "{}", reason.text);
     assert_eq!(reason.targets, ["at:8", "at:9"].map(Target::parse));

@@ -4,7 +4,7 @@ use crate::agreeing_texts::after_change;
 use crate::first_screen::{PAGE_SIZES, draw};
 use crate::helpers::{amount, finish, intervene, labels, open, opening, run, violated};
 use crate::helpers::{texts, word_count};
-use content::lessons;
+use crate::lessons;
 use figure::Figure;
 use machine::Time;
 

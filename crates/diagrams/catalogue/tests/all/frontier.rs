@@ -1,9 +1,9 @@
 //! The designs of the `frontier` diagram, and their measurement in work items.
 
 use crate::helpers::status;
+use crate::lessons;
 use crate::slider_helpers::means;
 use catalogue::ENTRIES;
-use content::lessons;
 use figure::Entry;
 use figure::{Action, Figure, Frame, Report, VerdictStatus};
 use params::Link;
@@ -14,7 +14,7 @@ fn entry() -> &'static Entry {
 }
 
 fn opened(link: &str) -> Figure {
-    entry().open(&Link::parse(link).0)
+    entry().open(&Link::parse_stored(link).0)
 }
 
 fn finish(figure: &mut Figure) -> Report {
@@ -183,7 +183,7 @@ fn configured_values_and_maxima_are_labelled_as_such() {
 fn the_quorum_bound_is_stated_for_threshold_quorums_because_a_grid_escapes_it() {
     let link = "quorums?system=own&n=9&reads-of=A*B*C;D*E*F;G*H*I&writes-of=A*D*G;B*E*H;C*F*I";
     let quorums = ENTRIES.iter().find(|entry| entry.id == "quorums").expect("the diagram");
-    let mut grid = quorums.open(&Link::parse(link).0);
+    let mut grid = quorums.open(&Link::parse_stored(link).0);
     while grid.work(100_000) {}
     grid.seek(grid.end());
     let report = grid.report();
@@ -281,7 +281,7 @@ fn workers_can_help_with_pasted_regions() {
 #[ignore = "slow: cargo xtask test"]
 fn each_task_can_be_completed() {
     const NEAR: &str = "frontier?net=continents&runs=1&in=iad.dub.lon&users=iad.dub.lon";
-    let mut figure = opened(&lessons::of("frontier").opening_example().link);
+    let mut figure = opened(crate::helpers::former_start_link("frontier"));
     let report = finish(&mut figure);
     assert_eq!(completed_tasks(&report), [""; 0], "no task is completed at first");
     assert_eq!(status(&report, "frontier"), VerdictStatus::Violated);
@@ -430,16 +430,10 @@ fn corner_count(link: &str) -> usize {
 
 #[test]
 fn the_page_starts_on_a_frontier_with_at_least_three_corners() {
-    let link = lessons::page_link("frontier").to_string();
+    let link = lessons::full("frontier");
     assert!(corner_count(&link) >= 3);
     assert!(corner_count(&format!("{link}&seed=100")) >= 3, "the corners depend on the seed");
     assert!(corner_count(&link.replace("y=lost", "y=write")) < 3);
-}
-
-#[test]
-fn the_option_opening_does_not_follow_the_start_of_the_page() {
-    assert_eq!(lessons::with_opening("frontier").as_deref(), Some("frontier?v=1&t=3"));
-    assert_ne!(lessons::page_link("frontier"), lessons::opening_link("frontier"));
 }
 
 #[test]

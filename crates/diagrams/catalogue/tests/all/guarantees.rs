@@ -1,8 +1,8 @@
 //! Guarantees in a chain of services: the lattice, the counterexamples, random chains, and editing.
 
+use crate::lessons;
 use catalogue::guarantees::lattice::{Axis, FRESH, RANGE, TRANSACTION, Vector, within};
 use catalogue::guarantees::{Composition, ENTRY, Graph, Params};
-use content::lessons;
 use figure::Figure;
 use figure::{Action, Frame, Verdict, VerdictStatus};
 use machine::Time;
@@ -18,7 +18,7 @@ fn finish(figure: &mut Figure) {
 }
 
 fn run(query: &str) -> Figure {
-    let mut figure = ENTRY.open(&Link::parse(&format!("guarantees?{query}")).0);
+    let mut figure = ENTRY.open(&Link::parse_stored(&format!("guarantees?{query}")).0);
     finish(&mut figure);
     figure
 }
@@ -37,7 +37,7 @@ fn verdict(figure: &Figure, id: &str) -> Verdict {
 }
 
 fn composed(query: &str) -> Composition {
-    Graph::of(&Params::from_pairs(&Link::parse(query).0.pairs).0).compose(0)
+    Graph::of(&Params::from_pairs(&Link::parse_stored(query).0.pairs).0).compose(0)
 }
 
 fn vectors() -> impl Strategy<Value = Vector> {
@@ -285,7 +285,9 @@ fn texts(figure: &mut Figure, view: usize, size: (f32, f32)) -> Vec<String> {
 #[test]
 fn a_phone_shows_every_guarantee_in_a_fixed_order() {
     let first = &["order", "recency", "scope", "availability", "idempotence"];
-    for (example, result) in [("chain", "2 of 6"), ("parallel", "2 of 3"), ("local", "6 of 6")] {
+    for (example, result) in
+        [("three-services", "2 of 6"), ("parallel", "2 of 3"), ("local", "6 of 6")]
+    {
         let mut figure = run(example_query(example));
         let axis_of = |text: &String| {
             Axis::ALL.map(Axis::label).into_iter().find(|it| text.to_lowercase().starts_with(it))
@@ -300,7 +302,7 @@ fn a_phone_shows_every_guarantee_in_a_fixed_order() {
 #[test]
 fn the_table_reports_the_same_violation_and_marks_the_untested_guarantees() {
     // `chain` has one key, and `local` has two. Neither store has transactions.
-    for (example, untested, violations) in [("chain", 2, 1), ("local", 1, 0)] {
+    for (example, untested, violations) in [("three-services", 2, 1), ("local", 1, 0)] {
         let mut figure = run(example_query(example));
         let [lanes, table] = [0, 2].map(|view| texts(&mut figure, view, (902.0, 460.0)));
         let count = |texts: &[String], wanted: &str| {
@@ -313,7 +315,7 @@ fn the_table_reports_the_same_violation_and_marks_the_untested_guarantees() {
 
 #[test]
 fn buttons_in_the_main_picture_insert_and_remove_services() {
-    let mut figure = run(example_query("chain"));
+    let mut figure = run(example_query("three-services"));
     for (button, label, chain) in [
         ("insert:0", "Insert a cache", "cache,gateway:99.9%,cache,store"),
         ("remove:2", "Remove cache 2", "cache,gateway:99.9%,store"),
@@ -348,7 +350,7 @@ fn every_counterexample_that_the_rules_name_is_in_the_lesson() {
 
 #[test]
 fn the_figure_adds_and_removes_a_service() {
-    let mut figure = run(example_query("chain"));
+    let mut figure = run(example_query("three-services"));
     assert!(figure.report().tasks.iter().all(|(_, done)| !done));
     for (label, chain) in [
         ("Remove the gateway", "cache,store"),

@@ -1,9 +1,9 @@
 //! The four levels of visibility, and expiring credentials, in a chain of services.
 
 use crate::helpers::{amount, metric_text, run, violated};
+use crate::lessons;
 use catalogue::guarantees::lattice::Axis;
 use catalogue::guarantees::{Graph, Params};
-use content::lessons;
 use params::{Link, Parameters};
 
 fn example(id: &str) -> &'static str {
@@ -12,7 +12,7 @@ fn example(id: &str) -> &'static str {
 
 /// Returns the visibility of a chain's weakest service, and that of the whole chain.
 fn visibility(chain: &str) -> [String; 2] {
-    let link = Link::parse(&format!("guarantees?keys=2&chain={chain}")).0;
+    let link = Link::parse_stored(&format!("guarantees?keys=2&chain={chain}")).0;
     let composed = Graph::of(&Params::from_pairs(&link.pairs).0).compose(0);
     [composed.upper_bound, composed.vector].map(|it| Axis::Visibility.text(it[Axis::Visibility]))
 }

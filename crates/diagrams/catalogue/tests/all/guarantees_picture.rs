@@ -3,8 +3,8 @@
 use crate::agreeing_texts::after_change;
 use crate::first_screen::{SIZES, draw, main_texts};
 use crate::helpers::{finish, opening, run};
+use crate::lessons;
 use crate::slider_helpers::means;
-use content::lessons;
 use figure::{CueKind, Figure};
 use machine::Time;
 use scene::{Color, Item, Rect, Scene};

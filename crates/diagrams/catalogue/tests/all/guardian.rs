@@ -5,8 +5,8 @@ use crate::first_screen::{SIZES, draw};
 use crate::helpers::{
     achieved, amount, finish, labels, measured, opening, run, subject_example, violated,
 };
+use crate::lessons;
 use catalogue::guardian::ENTRY;
-use content::lessons;
 use figure::Figure;
 use machine::Time;
 use params::Kind;
@@ -394,7 +394,7 @@ fn each_link_of_the_chain_labels_its_object() {
 #[test]
 fn the_guarded_read_returns_the_right_value_when_the_example_opens() {
     for (id, wrong, right) in [("masking", "forged", "got 1"), ("commit-wait", "stale", "got 2")] {
-        let mut figure = subject_example(&ENTRY, id).expect(id);
+        let mut figure = subject_example(&ENTRY, "guard", id);
         let shown = picture(&mut figure, "comparison");
         assert!(shown.lines().any(|it| it.ends_with(wrong)), "{shown}");
         assert!(shown.lines().any(|it| it == right), "{shown}");

@@ -1,10 +1,49 @@
 //! Helpers that run a link to its end and read the results.
 
+use crate::lessons;
 use catalogue::ENTRIES;
-use content::lessons;
 use figure::{Action, Entry, Figure, Frame, Report, VerdictStatus};
+use machine::Time;
 use params::{Link, Spec};
 use scene::Scene;
+
+/// The links of earlier starts, with their moments in milliseconds.
+const FORMER_STARTS: [(&str, u64); 9] = [
+    ("bivalence?v=1&len=36", 34_000),
+    (
+        "cap?v=1&mode=ap&copies=5&r=1&w=1&tries=5&timeout=200ms&et=auto&pace=manual&values=ordered\
+         &clients=2&part=none&sync=0&lat=40ms&len=3s&homes=ends\
+         &ev=ic1-1@0.6,pDE@0.85,ic1-1@0.95,ic2-0@1.25,h@2.2",
+        1_420,
+    ),
+    ("flp-triangle?v=1&len=800ms", 617),
+    ("frontier?v=1", 3_000),
+    (
+        "guardian?v=1&seed=6&clients=2&et=auto&pace=manual&values=ordered&jitter=0%&timeout=200ms\
+         &tries=5&len=2500ms&ev=ic1-1@0.6,pAB@0.8,ic1-1@1.6,ic2-0@1.9",
+        2_050,
+    ),
+    (
+        "modes?v=1&catch-up=on&hold=100ms&part=none&pace=manual&values=ordered&jitter=0%\
+         &ev=pDE@1,ic1-1@1.3,ic3-0@1.5,h@2.5",
+        2_450,
+    ),
+    (
+        "pacelc?v=1&store=log&jitter=0%&down=3s&fixed-crashes=on&rate=8&reads=85%&keys=1&pace=rate\
+         &values=increasing",
+        7_900,
+    ),
+    (
+        "partitions?v=1&kind=asymmetric&det=fixed&hb=250ms&p50=200ms&p99=220ms&to=750ms&sp=500ms\
+         &so=1s&len=10s",
+        10_000,
+    ),
+    (
+        "quorums?v=1&wb=never&clients=2&pace=manual&values=ordered&jitter=0%&thrifty=on\
+         &timeout=2200ms&tries=10&len=5s&ev=ic1-1@0.05,ic2-1@0.4,ic1-0@1",
+        1_300,
+    ),
+];
 
 /// Returns all diagrams, or only those in the comma-separated environment variable `DIAGRAM`.
 pub fn selected() -> Vec<&'static Entry> {
@@ -12,7 +51,8 @@ pub fn selected() -> Vec<&'static Entry> {
     ids.split(',').map(entry).collect()
 }
 
-fn entry(id: &str) -> &'static Entry {
+/// Returns the diagram with this id.
+pub fn entry(id: &str) -> &'static Entry {
     ENTRIES.iter().find(|entry| entry.id == id).expect(id)
 }
 
@@ -21,9 +61,10 @@ pub fn assert_none(problems: &[String]) {
     assert!(problems.is_empty(), "{} problems:\n{}", problems.len(), problems.join("\n"));
 }
 
-/// Opens a link without computing its run.
+/// Opens a link without computing its run. A link without a version is read as `v=1`, so that its
+/// run stays the same when a start or a default changes.
 pub fn open(text: &str) -> Figure {
-    let link = Link::parse(text).0;
+    let link = Link::parse_stored(text).0;
     entry(&link.diagram).open(&link)
 }
 
@@ -49,18 +90,26 @@ pub fn opening(id: &str) -> Figure {
     open_example(lessons::of(id).first_example())
 }
 
-/// Opens the example that the option `opening` selects.
-pub fn released_opening(id: &str) -> Figure {
-    open_example(lessons::of(id).opening_example())
+/// Returns the link of an earlier start of a diagram. Several tests describe these runs.
+pub fn former_start_link(id: &str) -> &'static str {
+    FORMER_STARTS.iter().find(|(link, _)| link.split('?').next() == Some(id)).expect(id).0
 }
 
-/// Opens the first example in which the diagram's subject menu has this entry.
-pub fn subject_example(entry: &Entry, value: &str) -> Option<Figure> {
-    let subject = entry.subject?;
-    let has_value = |example: &&lessons::Example| {
-        open(&example.link).param_value(subject).as_deref() == Some(value)
-    };
-    lessons::of(entry.id).examples.iter().find(has_value).map(open_example)
+/// Opens that earlier start at its moment.
+pub fn former_start(id: &str) -> Figure {
+    let (link, ms) = FORMER_STARTS.iter().find(|it| it.0 == former_start_link(id)).expect(id);
+    let mut figure = run(link);
+    figure.seek(Time::ms(*ms));
+    figure
+}
+
+/// Opens the example that a page shows after a reader picks the subject `value` in the menu `id`.
+pub fn subject_example(entry: &Entry, id: &str, value: &str) -> Figure {
+    let link = Link::parse(&format!("{}?{id}={value}", entry.id)).0;
+    let mut figure = entry.open(&link);
+    while figure.work(10_000) {}
+    figure.seek(figure.opened().moment.map_or_else(|| figure.representative_time(), Time::us));
+    figure
 }
 
 /// Opens a link, computes its main run and moves the playhead to the end.

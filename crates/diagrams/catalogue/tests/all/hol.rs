@@ -2,8 +2,8 @@
 
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{amount, run};
+use crate::lessons;
 use crate::slider_helpers::{means, sampled_run};
-use content::lessons;
 use figure::{Frame, Tone};
 use machine::Time;
 use scene::{Item, Point, Scene};
@@ -39,7 +39,7 @@ fn a_click_drops_a_packet_at_once() {
 #[test]
 fn every_preset_draws_in_every_view_at_every_moment() {
     for preset in &lessons::of(catalogue::hol::ENTRY.id).examples {
-        let (link, _) = params::Link::parse(&format!("hol?{}", preset.query()));
+        let (link, _) = params::Link::parse_stored(&format!("hol?{}", preset.query()));
         let mut figure = catalogue::hol::ENTRY.open(&link);
         assert_eq!(figure.warnings(), [], "{}", preset.id);
         let end = figure.end().as_us();

@@ -2,7 +2,7 @@
 
 use crate::cause_claims::{Claim, check_causes};
 use crate::helpers::run;
-use content::lessons;
+use crate::lessons;
 use figure::{TraceEvent, TraceKind};
 use machine::Time;
 use sim::LossReason;

@@ -54,7 +54,7 @@ fn messages_beyond_the_backlog_of_a_paused_server_make_the_run_incomplete() {
 
 #[test]
 fn no_verdict_holds_in_a_run_that_stops_early() {
-    let link = Link::parse("cap?mode=cp&part=none&len=60s").0;
+    let link = Link::parse_stored("cap?mode=cp&part=none&len=60s").0;
     let entry = ENTRIES.iter().find(|it| it.id == link.diagram).expect("a diagram");
     let mut figure = (entry.start)(&link, 3_000);
     while figure.work(10_000) {}

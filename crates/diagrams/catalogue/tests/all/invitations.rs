@@ -2,7 +2,7 @@
 
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{assert_none, finish, open, selected};
-use content::lessons::{self, Invitation, Step};
+use crate::lessons::{self, Invitation, Step};
 use figure::{Action, Figure};
 use scene::{Item, Rect, Scene, Segment};
 
@@ -119,7 +119,7 @@ fn accept(step: &Step, invitation: &Invitation) -> Result<(), String> {
     let (link, action) = (figure.link(false), action_of(&figure, &scene, invitation)?);
     figure.apply_action(&action).map_err(|warning| warning.message)?;
     finish(&mut figure);
-    let (changed, warnings) = params::Link::parse(&figure.link(false).to_string());
+    let (changed, warnings) = params::Link::parse_stored(&figure.link(false).to_string());
     if let Some(warning) = warnings.first() {
         return Err(warning.message.clone());
     } else if changed == link {

@@ -15,7 +15,7 @@ fn entry() -> &'static Entry {
 
 /// Returns the report at the end of a link's run, after its auxiliary runs.
 fn report(query: &str) -> Report {
-    let mut figure = entry().open(&Link::parse(&format!("latency?{query}")).0);
+    let mut figure = entry().open(&Link::parse_stored(&format!("latency?{query}")).0);
     finish(&mut figure);
     figure.report()
 }
@@ -54,7 +54,7 @@ fn each_task_needs_its_own_settings() {
 /// Selecting a row runs that row's store. Transactions have only auxiliary runs.
 #[test]
 fn a_store_row_can_be_selected_but_a_transaction_row_cannot() {
-    let mut figure = entry().open(&Link::parse("latency?level=abd").0);
+    let mut figure = entry().open(&Link::parse_stored("latency?level=abd").0);
     let first_action = |figure: &Figure, target: &str| {
         figure.menu(&Target::parse(target)).into_iter().map(|item| item.action).next()
     };
@@ -71,7 +71,7 @@ fn a_store_row_can_be_selected_but_a_transaction_row_cannot() {
 /// Only transactions use the bound on clock error.
 #[test]
 fn clock_uncertainty_does_not_change_the_main_run() {
-    let mut figure = entry().open(&Link::parse("latency").0);
+    let mut figure = entry().open(&Link::parse_stored("latency").0);
     finish(&mut figure);
     let (before, hash) = (figure.text_alternative().rows, figure.hash());
     figure.set_param("eps", "200ms").expect("a duration");
@@ -100,7 +100,7 @@ fn simultaneous_transactions_start_in_their_published_order() {
 
 /// Opens a link at the end of its main run, without the auxiliary runs.
 fn run(link: &str) -> Figure {
-    let link = Link::parse(link).0;
+    let link = Link::parse_stored(link).0;
     let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram");
     let mut figure = entry.open(&link);
     while figure.work(10_000) {}

@@ -14,7 +14,8 @@ struct Page(Figure);
 
 /// Opens the figure of a query at the end of its run.
 fn page(query: &str) -> Page {
-    let mut page = Page(catalogue::layers::ENTRY.open(&Link::parse(&format!("layers?{query}")).0));
+    let mut page =
+        Page(catalogue::layers::ENTRY.open(&Link::parse_stored(&format!("layers?{query}")).0));
     page.finish();
     page
 }
@@ -193,8 +194,8 @@ fn an_invalid_parameter_warns_and_falls_back() {
         ("show=commit&sched=adversary", "sched", "random", "two-phase commit"),
         ("at=nowhere", "at", "", "no such item"),
     ] {
-        let figure =
-            catalogue::layers::ENTRY.open_with_limit(1, &Link::parse(&format!("layers?{query}")).0);
+        let figure = catalogue::layers::ENTRY
+            .open_with_limit(1, &Link::parse_stored(&format!("layers?{query}")).0);
         assert_eq!(figure.param_value(key).unwrap_or_default(), fallback, "{query}");
         let warnings = figure.warnings();
         assert!(

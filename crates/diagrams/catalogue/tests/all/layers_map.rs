@@ -20,7 +20,7 @@ const SEEDS: u64 = 6;
 
 /// Opens a link and moves to the end of its run.
 fn open(link: &str) -> Figure {
-    let link = Link::parse(link).0;
+    let link = Link::parse_stored(link).0;
     let entry = catalogue::ENTRIES.iter().find(|entry| entry.id == link.diagram);
     let mut figure = entry.expect("a diagram").open(&link);
     while figure.work(100_000) {}

@@ -2,7 +2,7 @@
 //! verdict is defined.
 
 use crate::helpers::selected;
-use content::lessons::{self, Example};
+use crate::lessons::{self, Example};
 use figure::Frame;
 use figure::{Entry, Figure};
 use machine::Time;
@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 const HIT_DISTANCE_MAX: f32 = 8.0;
 
 fn computed(entry: &Entry, query: &str) -> Figure {
-    let mut figure = entry.open(&Link::parse(&format!("{}?{query}", entry.id)).0);
+    let mut figure = entry.open(&Link::parse_stored(&format!("{}?{query}", entry.id)).0);
     while figure.work(10_000) || figure.work_auxiliary(10_000) {}
     figure
 }

@@ -2,9 +2,9 @@
 
 use crate::first_screen::{draw_everywhere, named_tabs, picture_problems};
 use crate::helpers::{assert_none, finish, open, selected};
+use crate::lessons;
 use crate::messages::pseudo_language;
 use content::languages;
-use content::lessons;
 use figure::image::{PrintOptions, print_scene};
 use figure::{Entry, Figure};
 use scene::metrics::with_wider_text;

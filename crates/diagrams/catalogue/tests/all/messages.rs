@@ -135,7 +135,7 @@ fn bypassing_word(text: &str) -> Option<&str> {
 fn every_text_is_a_message_and_the_trace_has_none() {
     let mut problems = BTreeMap::new();
     for link in links() {
-        let named = Link { names: "A:Z9".to_owned(), ..Link::parse(&link).0 };
+        let named = Link { names: "A:Z9".to_owned(), ..Link::parse_stored(&link).0 };
         i18n::with_translator(pseudo_language, || {
             let mut figure = bounded_run(open(&link).entry(), &named.to_string());
             if link == figure.entry().id {

@@ -3,8 +3,8 @@
 use crate::agreeing_texts::{after_change, picture};
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{achieved, amount, labels, run, violated};
+use crate::lessons;
 use crate::slider_helpers::{adjusted, apply_cure, means, sampled_run};
-use content::lessons;
 use machine::Time;
 use sampling::seeds;
 use scene::{Item, Point, Rect, Scene};
@@ -353,7 +353,7 @@ fn a_pale_value_is_explained() {
 
 #[test]
 fn only_a_delay_below_the_timeout_shows_the_start_of_the_timer() {
-    let released = &*lessons::of("modes").opening_example().link;
+    let released = crate::helpers::former_start_link("modes");
     for (link, delay, is_shown) in [(five_replicas(), 200, false), (released, 186, true)] {
         let mut figure = run(&format!("{link}&panes=timeline"));
         figure.seek(Time::ms(1_540));

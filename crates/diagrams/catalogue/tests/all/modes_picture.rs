@@ -3,7 +3,7 @@
 use crate::agreeing_texts::{after_change, picture};
 use crate::first_screen::{PAGE_SIZES, draw};
 use crate::helpers::{amount, opening, run, violated};
-use content::lessons;
+use crate::lessons;
 use machine::Time;
 use scene::{Item, Point, Rect, Scene};
 

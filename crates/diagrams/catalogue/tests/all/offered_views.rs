@@ -16,7 +16,7 @@ fn main_choices(entry: &Entry) -> Vec<Move> {
     let menus = visible_controls(&start).into_iter().filter(|spec| !grid::is_slider(spec));
     let is_main = |(index, spec): &(usize, &params::Spec)| {
         *index == 0
-            || entry.subject == Some(spec.id)
+            || entry.subjects.contains(&spec.id)
             || entry.controls[..entry.choices].contains(&spec.id)
     };
     let moves = menus.enumerate().filter(is_main).flat_map(|(_, spec)| moves_of(spec));

@@ -2,7 +2,7 @@
 
 use crate::first_screen::draw;
 use crate::helpers::{assert_none, run};
-use content::lessons;
+use crate::lessons;
 use figure::curves::grid;
 use figure::{Access, Figure, HistoryEventKind};
 use scene::{Item, Scene};
@@ -11,9 +11,14 @@ use scene::{Item, Scene};
 fn moved(example: &lessons::Example, id: &str, value: &str) -> Figure {
     let mut figure = run(&example.link);
     figure.seek(example.at);
+    adjusted(figure, id, value)
+}
+
+fn adjusted(mut figure: Figure, id: &str, value: &str) -> Figure {
+    let before = figure.now();
     let moment = figure.adjust(id, value).moment;
     while figure.work(10_000) {}
-    figure.seek(moment.unwrap_or(example.at).min(figure.end()));
+    figure.seek(moment.unwrap_or(before).min(figure.end()));
     figure
 }
 
@@ -79,7 +84,7 @@ fn guardian_contradiction(figure: &Figure, scene: &Scene) -> Option<String> {
 
 #[test]
 fn a_late_retry_does_not_replace_the_attempt_that_answered() {
-    let mut figure = moved(lessons::of("guardian").opening_example(), "lat", "200ms");
+    let mut figure = adjusted(crate::helpers::former_start("guardian"), "lat", "200ms");
     let scene = draw(&mut figure, 0, (902.0, 460.0));
     assert_eq!(action(&scene, ""), "Action: taken anyway. B confirms x = 2");
     assert_eq!(action(&scene, "twin:"), "Action: blocked. x = 2 not confirmed");

@@ -2,7 +2,7 @@
 
 use crate::agreeing_texts::{after_change, picture};
 use crate::first_screen::{SIZES, draw, main_texts};
-use crate::helpers::{opening, released_opening, run};
+use crate::helpers::{former_start, opening, run};
 use crate::pacelc_results::steady_after;
 use figure::{Action, Figure, Frame};
 use machine::Time;
@@ -19,7 +19,7 @@ fn outcomes(figure: &mut Figure) -> String {
 
 /// Opens the start of release 0.8.0, in which the two branches are parts of one run.
 pub fn in_sequence(keys: &str) -> Figure {
-    let example = content::lessons::of("pacelc").example("four").expect("a released example");
+    let example = crate::lessons::of("pacelc").example("four").expect("a released example");
     let mut figure = run(&format!("{}{keys}", example.link));
     figure.seek(example.at);
     figure
@@ -32,7 +32,7 @@ fn the_leaves_play_in_pairs_and_rest_on_their_reads() {
         (in_sequence(""), "wrote 3, got 2: stale, wrote 3, refused"),
         (in_sequence("&scale=25"), "wrote 3, got 2: stale, wrote 3, refused"),
         (in_sequence("&scale=400"), "wrote 3, got 2: stale, wrote 3, no answer"),
-        (released_opening("pacelc"), "wrote 15, got 11: stale, wrote 15, refused"),
+        (former_start("pacelc"), "wrote 15, got 11: stale, wrote 15, refused"),
     ] {
         assert_eq!(outcomes(&mut figure), format!("{partitioned}, {healthy}"));
         figure.seek(Time::ms(3_900));
@@ -160,7 +160,7 @@ fn a_readers_request_reaches_both_leaves_of_its_branch() {
 
 #[test]
 fn playback_shows_the_latency_bars_only_after_the_read_has_returned() {
-    let mut figure = released_opening("pacelc");
+    let mut figure = former_start("pacelc");
     let result = figure.narration().cues.iter().find(|cue| cue.is_outcome).expect("a read").at;
     let shown = [result - Time::us(1), result].map(|at| {
         let mut scene = Scene { is_playing: true, ..Scene::default() };
@@ -277,7 +277,7 @@ fn a_product_or_a_changed_workload_has_steady_traffic() {
         while released.work(10_000) {}
         assert_eq!(figure.fingerprint(), released.fingerprint(), "{db}");
     }
-    let link = released_opening("pacelc").link(false);
+    let link = former_start("pacelc").link(false);
     let steady = run(&format!("{link}&in=dub.fra.iad&rate=5&seed=10"));
     assert_eq!(after_change("pacelc", "rate", "5").fingerprint(), steady.fingerprint());
 }

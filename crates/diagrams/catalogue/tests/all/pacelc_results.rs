@@ -1,7 +1,7 @@
 //! The result of `pacelc` and its "Why?" agree with the store's class, and its pictures with its runs.
 
 use crate::agreeing_texts::{after_change, caption, picture};
-use crate::helpers::{finish, measured, released_opening, run};
+use crate::helpers::{finish, former_start, measured, run};
 use figure::{Figure, HistoryEventKind};
 use machine::Time;
 
@@ -11,7 +11,7 @@ fn reason(figure: &Figure) -> String {
 
 /// Moves a control of the example with steady traffic.
 pub fn steady_after(id: &str, value: &str) -> Figure {
-    let mut figure = released_opening("pacelc");
+    let mut figure = former_start("pacelc");
     let moment = figure.adjust(id, value).moment;
     while figure.work(10_000) {}
     figure.seek(moment.unwrap_or(Time::ms(7_900)));

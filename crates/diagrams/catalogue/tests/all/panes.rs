@@ -2,10 +2,10 @@
 
 use crate::first_screen::{PAGE_SIZES, draw, draw_tabs, pane_ids};
 use crate::helpers::{assert_none, finish, open, run, selected};
+use crate::lessons::{self, Step};
 use crate::messages::pseudo_language;
 use crate::view_checks::texts;
 use content::languages;
-use content::lessons::{self, Step};
 use figure::image::{PrintOptions, print_scene};
 use figure::names::LABEL_LENGTH_MAX;
 use figure::panes::SUMMARY;
@@ -39,7 +39,8 @@ fn with_panes() -> impl Iterator<Item = &'static Entry> {
 /// Opens a page's start with an author's names, and with the setting that a pane may need.
 fn start(entry: &Entry, names: &str, setting: Option<(&str, &str)>) -> Figure {
     let example = lessons::of(entry.id).first_example();
-    let mut figure = entry.open(&Link { names: names.to_owned(), ..Link::parse(&example.link).0 });
+    let mut figure =
+        entry.open(&Link { names: names.to_owned(), ..Link::parse_stored(&example.link).0 });
     assert_eq!(figure.warnings(), [], "{}", entry.id);
     while figure.work(10_000) {}
     figure.seek(example.at);
@@ -153,7 +154,7 @@ fn a_diagram_with_panes_has_a_summary_and_each_pane_fits_a_phone() {
 #[test]
 fn the_key_panes_changes_no_run() {
     for entry in with_panes() {
-        let example = Link::parse(&lessons::of(entry.id).first_example().link).0;
+        let example = Link::parse_stored(&lessons::of(entry.id).first_example().link).0;
         let identity = |panes: &str| {
             let mut figure = run(&Link { panes: panes.to_owned(), ..example.clone() }.to_string());
             assert_eq!(figure.link(false).panes, panes);

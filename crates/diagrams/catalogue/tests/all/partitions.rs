@@ -3,8 +3,8 @@
 use crate::agreeing_texts::{after_change, picture};
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{amount, finish, open, opening, run};
+use crate::lessons;
 use crate::slider_helpers::{adjusted, apply_cure, means, sampled_run};
-use content::lessons;
 use figure::{Action, CueKind, FactKind, Tone};
 use machine::Time;
 use scene::{Color, Item, Style};
@@ -60,7 +60,7 @@ fn only_the_timeout_charts_the_detection_time() {
 
 #[test]
 fn the_result_names_a_pair_that_is_not_drawn() {
-    let opening = &lessons::of("partitions").opening_example().link;
+    let opening = crate::helpers::former_start_link("partitions");
     let report = run(&format!("{opening}&ev=xB@1")).report();
     assert!(report.headline.title.starts_with("Node A wrongly suspects "), "{:?}", report.headline);
     let caption = report.caption.expect("a caption");
@@ -73,7 +73,7 @@ fn the_caption_relates_a_result_about_other_pairs_to_the_timeline() {
         ("kind", "flapping", "24 false suspicions in all", "B 3 times; other pairs add 21."),
         ("crashes", "60", "A live node is suspected", "still suspects it after its restart"),
     ] {
-        let mut figure = crate::helpers::released_opening("partitions");
+        let mut figure = crate::helpers::former_start("partitions");
         figure.adjust(key, value);
         finish(&mut figure);
         let report = figure.report();
@@ -97,7 +97,7 @@ fn a_crash_of_the_monitoring_node_is_labelled_and_noticed() {
 
 #[test]
 fn every_size_has_the_timeout_curve_and_all_nodes() {
-    let mut figure = crate::helpers::released_opening("partitions");
+    let mut figure = crate::helpers::former_start("partitions");
     for size in SIZES {
         let scene = draw(&mut figure, 0, size);
         for target in ["d:0", "c:AB", "c:BA", "n:A", "n:B", "n:C", "n:D", "n:E"] {
@@ -176,7 +176,7 @@ fn a_correct_suspicion_becomes_wrong_when_its_node_restarts_unheard() {
 
 #[test]
 fn crashes_never_turn_the_opening_into_a_success() {
-    let opening = &lessons::of("partitions").opening_example().link;
+    let opening = crate::helpers::former_start_link("partitions");
     let result = |query: &str| run(&format!("{opening}&{query}")).report().headline;
     for query in ["crashes=10", "crashes=30", "crashes=50", "ev=xA@1", "ev=xA@8"] {
         assert_ne!(result(query).tone, Tone::Holds, "{query}");
@@ -244,7 +244,7 @@ fn random_loss_keeps_the_story_on_the_drawn_pair() {
     let story = [CueKind::Introduction, CueKind::FaultBegins, CueKind::FalseSuspicion];
     for (loss, title) in [("2%", "No false suspicions"), ("25%", "False suspicions elsewhere")] {
         let mut figure = crate::agreeing_texts::with_change(
-            crate::helpers::released_opening("partitions"),
+            crate::helpers::former_start("partitions"),
             "base",
             loss,
         );

@@ -7,7 +7,7 @@ use params::Link;
 use sampling::seeds;
 
 fn run(query: &str) -> Figure {
-    let (link, warnings) = Link::parse(&format!("partitions?{query}"));
+    let (link, warnings) = Link::parse_stored(&format!("partitions?{query}"));
     assert_eq!(warnings, []);
     let mut figure = ENTRY.open(&link);
     assert_eq!(figure.warnings(), []);
@@ -229,7 +229,7 @@ fn the_tasks_can_be_done_and_are_not_done_by_themselves() {
 
 #[test]
 fn p99_below_the_median_causes_a_warning() {
-    let (link, _) = Link::parse("partitions?p50=50ms&p99=20ms");
+    let (link, _) = Link::parse_stored("partitions?p50=50ms&p99=20ms");
     let figure = ENTRY.open(&link);
     assert_eq!(figure.warnings().len(), 1);
     assert!(figure.warnings()[0].message.contains("p99 is taken to be p50"));
@@ -237,7 +237,7 @@ fn p99_below_the_median_causes_a_warning() {
 
 #[test]
 fn an_oversized_run_stops_and_reports_the_time() {
-    let (link, _) = Link::parse("partitions?n=9&len=600s&hb=10ms");
+    let (link, _) = Link::parse_stored("partitions?n=9&len=600s&hb=10ms");
     let limit = 50_000;
     let mut figure = ENTRY.open_with_limit(limit, &link);
     assert_eq!(figure.warnings(), [], "nothing is known of its length before it ran");

@@ -1,7 +1,7 @@
 //! A shared link holds the whole figure, and its fingerprint follows the run.
 
+use crate::lessons;
 use catalogue::ENTRIES;
-use content::lessons;
 use figure::Action;
 use figure::Figure;
 use machine::Time;
@@ -13,7 +13,7 @@ fn finished(mut figure: Figure) -> Figure {
 }
 
 fn computed(link: &str) -> Figure {
-    let (link, warnings) = Link::parse(link);
+    let (link, warnings) = Link::parse_stored(link);
     assert_eq!(warnings, []);
     finished(ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram").open(&link))
 }

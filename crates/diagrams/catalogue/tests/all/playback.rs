@@ -2,7 +2,7 @@
 
 use crate::first_screen::{SIZES, draw, picture_problems};
 use crate::helpers::{assert_none, finish, open, run, selected};
-use content::lessons;
+use crate::lessons;
 use figure::{Action, Entry, Figure};
 use machine::Time;
 

@@ -2,8 +2,8 @@
 
 use crate::agreeing_texts::with_change;
 use crate::helpers::{metric_text, opening, run, status};
+use crate::lessons;
 use catalogue::ENTRIES;
-use content::lessons;
 use figure::Entry;
 use figure::{Action, Figure, Frame, VerdictStatus};
 use params::Link;
@@ -15,7 +15,7 @@ fn entry() -> &'static Entry {
 
 /// Opens a link at the end of its run, after its auxiliary runs.
 fn measured(query: &str) -> Figure {
-    let mut figure = entry().open(&Link::parse(&format!("quorums?{query}")).0);
+    let mut figure = entry().open(&Link::parse_stored(&format!("quorums?{query}")).0);
     finish(&mut figure);
     figure
 }
@@ -168,7 +168,7 @@ fn without_jitter_latencies_match_the_closed_forms() {
     for net in ["even", "continent", "continents", "planet"] {
         for quorums in quorums {
             let query = format!("net={net}&jitter=0%&rate=1&clients=5&len=60s&{quorums}");
-            let mut figure = entry().open(&Link::parse(&format!("quorums?{query}")).0);
+            let mut figure = entry().open(&Link::parse_stored(&format!("quorums?{query}")).0);
             while figure.work(10_000) {}
             figure.seek(figure.end());
             let report = figure.report();

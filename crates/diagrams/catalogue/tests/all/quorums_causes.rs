@@ -5,7 +5,6 @@ use crate::cluster_causes;
 use crate::cluster_replay::{Past, ends, fact, has_word, is_at, says};
 use crate::random_runs::bounded_run;
 use catalogue::quorums::ENTRY;
-use content::lessons;
 use figure::TraceKind::{Arrived, Client, Crash, Sent};
 use figure::{Cue, TraceEvent};
 use std::collections::BTreeSet;
@@ -115,7 +114,7 @@ fn the_trace_confirms_every_cause() {
 
 #[test]
 fn a_crash_that_delays_a_read_is_named_with_the_delay() {
-    let link = format!("{}&crash=44", lessons::of(ENTRY.id).opening_example().link);
+    let link = format!("{}&crash=44", crate::helpers::former_start_link(ENTRY.id));
     let text =
         cues(&link).into_iter().rfind(|cue| cue.text.contains(" gets ")).expect("a read").text;
     let remark = "A was down during an earlier attempt, and the request took 2.24 s.";

@@ -1,7 +1,7 @@
 //! Seeded random runs that no example describes: other settings, crashes, pauses and partitions.
 
 use crate::helpers::{intervene, visible_controls};
-use content::lessons;
+use crate::lessons;
 use figure::{Clock, Entry, Figure};
 use machine::Time;
 use params::{Kind, Link};
@@ -13,7 +13,7 @@ const EVENTS: u64 = 30_000;
 
 /// Computes the run of a link up to the limit, and moves the playhead to its end.
 pub fn bounded_run(entry: &Entry, link: &str) -> Figure {
-    let mut figure = entry.open_with_limit(EVENTS, &Link::parse(link).0);
+    let mut figure = entry.open_with_limit(EVENTS, &Link::parse_stored(link).0);
     complete(&mut figure);
     figure
 }
@@ -34,7 +34,7 @@ pub fn random_link(entry: &Entry, seed: u64) -> String {
     let mut random = Rng::new(seed);
     let mut below = |end: u64| random.bits() % end.max(1);
     let examples = example_links(entry);
-    let start = Link::parse(&examples[seed as usize % examples.len()]).0;
+    let start = Link::parse_stored(&examples[seed as usize % examples.len()]).0;
     let start = Link { fingerprint: None, ..start };
     let mut figure = entry.open_with_limit(EVENTS, &start);
     // Not every diagram has a seed.

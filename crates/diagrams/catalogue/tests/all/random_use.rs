@@ -2,7 +2,7 @@
 //!
 //! A figure must draw after every action, and must end in the same state as its link opened afresh.
 
-use content::lessons;
+use crate::lessons;
 use figure::{Action, Entry, Figure, Frame};
 use machine::Time;
 use params::{Kind, Link, Spec};
@@ -35,7 +35,7 @@ impl Session {
         let example = lessons::of(entry.id).examples
             [usize::from(seed) % lessons::of(entry.id).examples.len()]
         .query();
-        let link = Link::parse(&format!("{}?{example}", entry.id)).0;
+        let link = Link::parse_stored(&format!("{}?{example}", entry.id)).0;
         let figure = entry.open_with_limit(EVENTS, &link);
         Self { figure, random, scene: Scene::default(), log: vec![link.to_string()] }
     }
@@ -146,7 +146,7 @@ impl Session {
             self.set("runs", "1");
             self.draw();
         }
-        let link = Link::parse(&self.figure.link(false).to_string()).0;
+        let link = Link::parse_stored(&self.figure.link(false).to_string()).0;
         let mut fresh = self.figure.entry().open_with_limit(EVENTS, &link);
         assert_eq!(final_state(&mut self.figure), final_state(&mut fresh), "{link}");
     }

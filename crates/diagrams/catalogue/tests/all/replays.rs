@@ -68,11 +68,11 @@ fn a_replay_starts_with_the_request_whose_outcome_differs_from_before_the_drag()
 #[ignore = "slow: cargo xtask test"]
 fn every_main_choice_replays_a_part_of_its_run() {
     for entry in selected().into_iter().filter(|entry| entry.clock != Clock::Static) {
-        let link = content::lessons::page_link(entry.id).to_string();
+        let link = crate::lessons::full(entry.id);
         for spec in visible_controls(&open(&link)) {
             let values = match spec.kind {
                 // The subject's menu opens an example instead.
-                _ if entry.subject == Some(spec.id) => continue,
+                _ if entry.subjects.contains(&spec.id) => continue,
                 Kind::Choice(options) => options.iter().map(|it| it.id).collect(),
                 Kind::Switch => vec!["off", "on"],
                 _ => continue,
@@ -100,8 +100,8 @@ fn every_main_choice_replays_a_part_of_its_run() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn the_example_of_every_subject_replays_in_readable_sentences() {
-    for entry in selected().into_iter().filter(|entry| entry.subject.is_some()) {
-        for example in &content::lessons::of(entry.id).examples {
+    for entry in selected().into_iter().filter(|entry| !entry.subjects.is_empty()) {
+        for example in &crate::lessons::of(entry.id).examples {
             let figure = computed(&example.link);
             let part = figure.replay_start(example.at)..example.at;
             let replay = figure.abridged_narration(Some(0), part, REPLAY_MS);

@@ -2,7 +2,7 @@
 
 use crate::cluster_replay::{Past, ends, is_at, says};
 use crate::helpers::run;
-use content::lessons;
+use crate::lessons;
 use figure::TraceKind::{Arrived, Lost, Sent};
 use figure::{Figure, TraceEvent};
 use machine::Time;

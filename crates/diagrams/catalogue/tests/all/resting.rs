@@ -34,7 +34,7 @@ fn a_move_rests_on_the_finding_and_its_link_shows_the_same() {
     for entry in selected() {
         let untouched = opening(entry.id);
         let is_change = |(id, value): &Move| {
-            entry.subject != Some(id) && untouched.param_value(id).as_ref() != Some(value)
+            !entry.subjects.contains(id) && untouched.param_value(id).as_ref() != Some(value)
         };
         for change in moves(&untouched).into_iter().filter(is_change) {
             let mut figure = moved(entry.id, &[&change]);
@@ -70,7 +70,7 @@ fn three_moves_of_a_control_and_back_restore_the_run() {
         let mut untouched = opening(entry.id);
         let expected = (untouched.link(false), untouched.hash());
         for spec in
-            visible_controls(&untouched).into_iter().filter(|it| entry.subject != Some(it.id))
+            visible_controls(&untouched).into_iter().filter(|it| !entry.subjects.contains(&it.id))
         {
             let (all, back) =
                 (moves_of(spec), (spec.id, untouched.param_value(spec.id).expect("a value")));

@@ -116,7 +116,7 @@ fn the_outcome_is_shown_after_a_change_from_the_start_of_the_run() {
 fn a_step_that_must_catch_a_message_in_flight_keeps_its_place() {
     let entry = opening("guardian").entry();
     for latency in ["5ms", "40ms"] {
-        let example = subject_example(entry, "write-back").expect("an example");
+        let example = subject_example(entry, "guard", "write-back");
         let figure = moved(example, &[("lat", latency)]);
         assert_eq!(figure.report().headline.tone, Tone::Violated, "{latency}");
     }

@@ -108,7 +108,7 @@ fn a_read_that_outlasts_the_run_is_its_result() {
 
 #[test]
 fn a_mechanism_that_blocks_a_request_keeps_its_lesson() {
-    let own_term = subject_example(&catalogue::guardian::ENTRY, "own-term").expect("an example");
+    let own_term = subject_example(&catalogue::guardian::ENTRY, "guard", "own-term");
     let cut_off_read = "guardian?guard=masking&adaptive=on&pace=manual&jitter=0%&len=1s&\
                         ev=ic1-1@0.05,kAB@0.25,kBC@0.25,ic2-0@0.3";
     for (link, title) in [

@@ -11,7 +11,7 @@ fn with_five_replicas(id: &str) -> Figure {
         "modes" => "unaware",
         _ => return opening(id),
     };
-    let example = content::lessons::of(id).example(name).expect(name);
+    let example = crate::lessons::of(id).example(name).expect(name);
     let mut figure = run(&example.link);
     figure.seek(example.at);
     figure
@@ -121,7 +121,7 @@ fn a_heal_ends_the_unavailability_that_its_partition_caused() {
 
 #[test]
 fn the_run_without_majorities_is_not_blocked_for_lacking_one() {
-    let mut figure = crate::helpers::released_opening("guardian");
+    let mut figure = crate::helpers::former_start("guardian");
     crate::controls::apply(&mut figure, &("et", "150ms".to_owned()));
     figure.adjust("lat", "200ms");
     while figure.work(10_000) {}
@@ -134,7 +134,7 @@ fn the_run_without_majorities_is_not_blocked_for_lacking_one() {
 fn elections_that_cannot_succeed_are_explained_by_the_round_trip() {
     let slow = "A round trip of 620 ms exceeds the election timeout of at most 300 ms.";
     for (latency, loss, is_slow) in [("310ms", "9%", true), ("20ms", "50%", false)] {
-        let mut figure = crate::helpers::released_opening("guardian");
+        let mut figure = crate::helpers::former_start("guardian");
         for (key, value) in [("et", "150ms"), ("lat", latency), ("loss", loss)] {
             figure.set_param(key, value).expect(key);
         }

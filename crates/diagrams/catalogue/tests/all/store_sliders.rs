@@ -1,6 +1,6 @@
 //! The pictures and captions of the store diagrams after a reader has moved a slider.
 
-use crate::helpers::{amount, measured, opening, released_opening, run};
+use crate::helpers::{amount, former_start, measured, opening, run};
 use figure::{Figure, Frame};
 use machine::Time;
 use scene::{Item, Scene};
@@ -72,7 +72,7 @@ fn a_caption_names_the_timeout_that_is_too_short() {
         ("guarantees", "lat=500ms", "a client waits only 200 ms"),
         ("evidence", "check=majority&lat=500ms", "the election timeout follows the lease of 1 s"),
     ] {
-        let text = caption(&moved(released_opening(id), settings));
+        let text = caption(&moved(former_start(id), settings));
         assert!(text.contains(cause), "{id} at {settings}: {text}");
     }
 }
@@ -91,13 +91,13 @@ fn durations_and_crashes_are_drawn() {
 
 #[test]
 fn an_empty_register_has_no_old_value() {
-    let text = caption(&moved(released_opening("cap"), "lat=500ms"));
+    let text = caption(&moved(former_start("cap"), "lat=500ms"));
     assert!(text.starts_with("Client 2 finds no value in x"), "{text}");
 }
 
 #[test]
 fn the_partition_is_not_blamed_for_a_write_that_failed_before_it() {
-    let text = caption(&moved(released_opening("cap"), "mode=cp&loss=50%"));
+    let text = caption(&moved(former_start("cap"), "mode=cp&loss=50%"));
     assert!(text.starts_with("The network loses 50 % of all messages"), "{text}");
 }
 

@@ -1,7 +1,7 @@
 //! Every task can be completed from its start with the controls that it shows, and not by watching.
 
 use crate::helpers::{achieved, assert_none, finish, open, selected};
-use content::lessons::{Lesson, Move, Task};
+use crate::lessons::{Lesson, Move, Task};
 use figure::{Entry, Figure, Frame, MenuItem};
 use machine::Time;
 use params::Link;
@@ -29,7 +29,7 @@ struct Page<'a> {
 
 impl<'a> Page<'a> {
     fn start(task: &'a Task) -> Result<Self, String> {
-        let link = Link::parse(&task.start).0;
+        let link = Link::parse_stored(&task.start).0;
         let mut page = Self { task, figure: open(&task.start), view: 0 };
         page.compute(link.moment.map_or(Time::ZERO, Time::us));
         if let Some(warning) = page.figure.warnings().first() {
@@ -139,7 +139,7 @@ fn check_watching(task: &Task) -> Result<(), String> {
 }
 
 fn check_form(entry: &Entry, task: &Task) -> Result<(), String> {
-    if Link::parse(&task.start).0.diagram != entry.id {
+    if Link::parse_stored(&task.start).0.diagram != entry.id {
         return Err("the start is not a link to this diagram".to_owned());
     }
     let is_known = |id: &&String| entry.specs.iter().any(|spec| spec.id == **id);

@@ -1,7 +1,7 @@
 //! The views behind the main picture show its colours and its causes, and hide no result.
 
 use crate::first_screen::{SIZES, draw};
-use crate::helpers::{assert_none, finish, measured, opening, released_opening, run, selected};
+use crate::helpers::{assert_none, finish, former_start, measured, opening, run, selected};
 use figure::sketch::Fill;
 use figure::{Figure, Frame, ValueRole};
 use machine::Time;
@@ -35,7 +35,7 @@ fn the_sketch_of_pacelc_has_a_blue_majority_and_a_hollow_minority() {
     let blue = Some(Color::Blue);
     for (figure, expected) in [
         (opening("pacelc"), &[blue, blue, None][..]),
-        (released_opening("pacelc"), &[blue, blue, blue, None, None]),
+        (former_start("pacelc"), &[blue, blue, blue, None, None]),
     ] {
         let colours = sketched_values(&figure, figure.now()).into_iter().map(|(_, colour)| colour);
         assert_eq!(colours.collect::<Vec<_>>(), expected);
@@ -139,7 +139,7 @@ fn all_views_add_the_main_picture_to_the_released_panels() {
     let mut problems = Vec::new();
     for entry in selected() {
         // The four voters have no other views.
-        let start = if entry.id == "bivalence" { released_opening } else { opening };
+        let start = if entry.id == "bivalence" { former_start } else { opening };
         let mut figure = start(entry.id);
         let at = figure.now();
         finish(&mut figure);

@@ -1,8 +1,8 @@
 //! A check shows a tick only after the run has tested it, and no label contradicts the picture.
 
 use crate::helpers::run;
+use crate::lessons;
 use catalogue::ENTRIES;
-use content::lessons;
 use figure::{Entry, Figure, Frame, Verdict, VerdictStatus};
 use machine::Time;
 use scene::{Item, Scene, Shape};
@@ -145,7 +145,7 @@ fn convergence_waits_if_nothing_was_written() {
 
 #[test]
 fn a_stream_check_waits_until_a_frame_overtakes_another() {
-    let link = example_link("hol", "one");
+    let link = example_link("hol", "one-loss");
     for id in ["tcp-held", "quic-held"] {
         assert_waiting(&run_at(&link, 200), id);
         assert_waiting(&run("hol?loss=0%"), id);

@@ -1,7 +1,7 @@
 //! The values whose colours a caption repeats.
 
 use crate::helpers::open;
-use content::lessons;
+use crate::lessons;
 use figure::ValueRole::{Newest, Stale};
 use machine::Time;
 

@@ -1,7 +1,7 @@
 //! The verdicts and metrics that a reader finds at given moments of examples and changed runs.
 
 use crate::helpers::{amount, measured};
-use content::lessons;
+use crate::lessons;
 use figure::Figure;
 use machine::Time;
 
