@@ -1,13 +1,16 @@
-//! `catalogue.json`: the diagrams, their openings and static images, and the module sizes.
+//! `catalogue.json`: the diagrams, their static images, and the module sizes.
 
 use crate::assets::Assets;
 use crate::folder::Folder;
 use crate::{images, modules};
 use anyhow::Result;
 use catalogue::ENTRIES;
-use content::lessons::{self, Example};
+use content::lessons::{self, Example, released};
 use figure::Entry;
 use figure::wire::{Catalogue, DiagramSummary};
+use machine::Time;
+use params::Link;
+use std::collections::BTreeMap;
 
 /// The folder that holds an unchanging copy of each release.
 pub const RELEASES_FOLDER: &str = "v";
@@ -21,35 +24,82 @@ pub fn examples() -> impl Iterator<Item = (&'static Entry, &'static Example)> {
     ENTRIES.iter().flat_map(of_entry)
 }
 
+/// Returns the path of each image of a diagram, under every link that people write for its run.
+/// The element cannot resolve a link before the module has loaded, so it compares the keys. Each
+/// link has the moment and the view of its image.
+fn static_images(entry: &'static Entry) -> BTreeMap<String, String> {
+    let start = entry.open(&entry.link_to(&entry.examples[0]));
+    let released = released::examples(entry.id)
+        .map(|example| (lessons::run_of(entry, example.link), Link::parse_stored(example.link).0));
+    let released: Vec<_> = released.collect();
+    let mut paths = BTreeMap::new();
+    for (index, image) in images::of_examples(entry).into_iter().enumerate() {
+        let shown = |link: Link| {
+            let (moment, view) = (image.at.map(Time::as_us), image.view.clone());
+            Link { moment, view, ..link }.to_string()
+        };
+        let run = lessons::run_of(entry, image.link);
+        let mut links = vec![start.shortened(run.clone()), run.clone()];
+        links.extend(released.iter().filter(|it| it.0 == run).map(|it| it.1.clone()));
+        if let Some(example) = entry.examples.get(index) {
+            links.push(Link { example: Some(example.id.to_owned()), ..entry.link_to(example) });
+        }
+        if index == 0 {
+            paths.insert(shown(entry.link_to(&entry.examples[0])), images::default_path(entry));
+        }
+        for link in links {
+            paths.entry(shown(link)).or_insert_with(|| image.path.clone());
+        }
+    }
+    paths
+}
+
 /// Writes the catalogue of a site. A page that embeds several diagrams uses the module
 /// sizes to decide whether the combined module is the smaller download.
 pub fn write(folder: &dyn Folder, assets: &Assets) -> Result<()> {
     // A draft (a development build) has only one module, which is slow to compress.
     let names = if modules::is_draft(assets) { Vec::new() } else { modules::names(assets) };
     let sizes = names.iter().map(|name| Ok((name.clone(), modules::gzipped_size(assets, name)?)));
-    // Images are listed by their run's link, in the form in which a figure writes it.
-    let normalized = |entry: &Entry, link| lessons::run_of(entry, link).to_string();
-    let defaults = ENTRIES.iter().map(|it| (normalized(it, it.id), images::default_path(it)));
-    let examples = ENTRIES.iter().flat_map(|entry| images::of_examples(entry));
-    // The element cannot normalize a link, so examples are also listed as the manual prints them.
-    let examples = examples.flat_map(|image| {
-        [normalized(image.entry, image.link), image.link.to_owned()]
-            .map(|link| (link, image.path.clone()))
-    });
     let version = env!("CARGO_PKG_VERSION");
     let release = format!("{RELEASES_FOLDER}/{version}/");
     let catalogue = Catalogue {
         figures: ENTRIES.iter().map(|entry| DiagramSummary::of(entry)).collect(),
         weights: sizes.collect::<Result<_>>()?,
-        static_images: defaults.chain(examples).collect(),
-        openings: ENTRIES
-            .iter()
-            .map(|it| (it.id, lessons::opening_link(it.id).to_string()))
-            .collect(),
+        static_images: ENTRIES.iter().flat_map(|entry| static_images(entry)).collect(),
         version,
         pinned: folder.has_folder(&release).then_some(release),
     };
     let json = serde_json::to_string(&catalogue)?;
     let name = "catalogue.json";
     [name, &assets.path(name)].iter().try_for_each(|path| folder.write(path, json.as_bytes()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    #[ignore = "slow: cargo xtask test"]
+    fn each_listed_link_has_the_run_of_its_image() {
+        for entry in ENTRIES {
+            let (listed, images) = (static_images(entry), images::of_examples(entry));
+            let default = images::default_path(entry);
+            for (link, path) in &listed {
+                let image = images.iter().find(|image| image.path == *path || *path == default);
+                let run = lessons::run_of(entry, image.expect("an image").link);
+                assert_eq!(lessons::run_of(entry, link), run, "{link}");
+            }
+            let is_listed = |text: &str| {
+                let run = |link: &str| Link { moment: None, view: None, ..Link::parse(link).0 };
+                listed.keys().any(|link| run(link) == run(text))
+            };
+            assert!(is_listed(entry.id), "{}", entry.id);
+            for example in entry.examples {
+                assert!(is_listed(&format!("{}?example={}", entry.id, example.id)), "{example:?}");
+            }
+            for example in released::examples(entry.id) {
+                assert!(is_listed(example.link), "{example:?}");
+            }
+        }
+    }
 }

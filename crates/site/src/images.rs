@@ -79,7 +79,7 @@ pub fn of_examples(entry: &'static Entry) -> Vec<ExampleImage> {
     images
 }
 
-/// Returns the path of the image of a diagram's default run within the site.
+/// Returns the path of the image of a diagram's start within the site.
 pub fn default_path(entry: &Entry) -> String {
     format!("{}/default.svg", entry.id)
 }
