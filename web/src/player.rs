@@ -13,6 +13,7 @@
 
 mod changes;
 mod fault_test;
+mod links;
 mod panes;
 mod sketch;
 
@@ -60,17 +61,6 @@ pub fn run_hash(link: &str) -> Result<String, JsError> {
     Ok(format!("{:016x}", figure.hash()))
 }
 
-/// Returns true if a query has a key that means something to the diagram with this id.
-///
-/// # Errors
-/// Fails if this module does not contain the diagram.
-#[wasm_bindgen]
-pub fn has_known_key(id: &str, query: &str) -> Result<bool, JsError> {
-    let Entry { specs, texts, .. } = entry(&Link::parse(id).0)?;
-    let ids = || specs.iter().map(|spec| spec.id).chain(texts.iter().map(|text| text.id));
-    Ok(Link::keys_in(query).any(|key| Link::is_common_key(&key) || ids().any(|id| id == key)))
-}
-
 /// Words all later hints for a touch screen, or for a mouse.
 #[wasm_bindgen]
 pub fn set_touch(is_touch: bool) {
@@ -83,10 +73,6 @@ pub struct Player {
     figure: Figure,
     /// The warnings from parsing the link.
     warnings: Vec<Warning>,
-    /// True if the link asks for playback to start at once.
-    autoplays: bool,
-    /// True if the link names a playhead time.
-    has_moment: bool,
     scene: Scene,
     /// The size, view and zoom of the next picture.
     frame: Frame,
@@ -111,7 +97,7 @@ impl Player {
     /// Opens a link.
     ///
     /// # Errors
-    /// Fails if this module does not contain the diagram.
+    /// Fails if this module does not contain the diagram, or if the link is of a later release.
     #[wasm_bindgen(constructor)]
     pub fn new(link: &str) -> Result<Player, JsError> {
         let (link, warnings) = Link::parse(link);
@@ -120,8 +106,6 @@ impl Player {
         Ok(Self {
             figure,
             warnings,
-            autoplays: link.autoplays(),
-            has_moment: link.moment.is_some(),
             scene: Scene::default(),
             frame: Frame { width: 0.0, height: 0.0, view: None, zoom: 1.0 },
             device_pixel_ratio: 1.0,
@@ -143,18 +127,6 @@ impl Player {
     #[wasm_bindgen(unchecked_return_type = "wire.Issue[]")]
     pub fn issues(&self) -> JsValue {
         to_js(&[&self.warnings, self.figure.warnings()].concat())
-    }
-
-    /// Returns true if the link asks for playback to start at once.
-    #[must_use]
-    pub fn plays(&self) -> bool {
-        self.autoplays
-    }
-
-    /// Returns true if the link names a playhead time.
-    #[must_use]
-    pub fn has_moment(&self) -> bool {
-        self.has_moment
     }
 
     /// Returns the values of all parameters, in the schema's order.
@@ -230,30 +202,6 @@ impl Player {
         if let Some(curves) = self.figure.curves() {
             curves.add_results(vec![SampledRun { link, seed, values }]);
         }
-    }
-
-    /// Returns the link to this run. With `with_moment`, it includes the playhead time.
-    #[must_use]
-    pub fn link(&self, with_moment: bool) -> String {
-        self.figure.link(with_moment).to_string()
-    }
-
-    /// Returns the link to share. It carries the run's fingerprint once the run is computed.
-    #[must_use]
-    pub fn permalink(&self, with_moment: bool) -> String {
-        self.figure.permalink(with_moment).to_string()
-    }
-
-    /// Returns true once the run is computed, so that it has a fingerprint.
-    #[must_use]
-    pub fn has_fingerprint(&self) -> bool {
-        self.figure.fingerprint().is_some()
-    }
-
-    /// Returns true if a link can hold all of the figure's settings.
-    #[must_use]
-    pub fn fits_in_link(&self) -> bool {
-        self.figure.fits_in_link()
     }
 
     /// Computes about `events` more events, then auxiliary runs. Returns true while work remains.
@@ -589,6 +537,7 @@ fn open(link: &Link) -> Result<Figure, JsError> {
 }
 
 fn entry(link: &Link) -> Result<&'static Entry, JsError> {
+    link.check_version().map_err(|message| JsError::new(&message))?;
     let find_entry = |entries: &Vec<&'static Entry>| {
         entries.iter().find(|entry| entry.id == link.diagram).copied()
     };

@@ -6,10 +6,13 @@ use params::Link;
 use wasm_bindgen::prelude::*;
 
 /// Returns the whole link of a second run. `against` may list only the keys that differ.
+///
+/// # Errors
+/// Fails if this module does not contain the first run's diagram.
 #[wasm_bindgen]
-#[must_use]
-pub fn second_link(first: &str, against: &str) -> String {
-    figure::second_link(first, against)
+pub fn second_link(first: &str, against: &str) -> Result<String, JsError> {
+    let first = open(&Link::parse(first).0)?;
+    Ok(figure::second_link(&first.opened().to_string(), against))
 }
 
 #[wasm_bindgen]
@@ -50,7 +53,7 @@ impl Player {
     /// Returns the settings that the second run of a pair keeps after each change, as a query.
     pub fn partner_overrides(&mut self) -> Option<String> {
         let pairs = self.figure.partner_overrides()?.clone();
-        Some(Link { pairs, ..Link::default() }.query())
+        Some(Link::query_of(pairs))
     }
 
     /// Replaces the settings that the second run of a pair keeps after each change.

@@ -1,4 +1,4 @@
-//! The link to a run: `cap?v=1&seed=7&n=7&loss=2%25&ev=...&t=12.48&play`.
+//! The link to a run: `cap?v=2&seed=7&n=7&loss=2%25&ev=...&t=12.48&play`.
 //!
 //! The path names the diagram. The [`RESERVED`] keys have their own fields in [`Link`]: `v` is the
 //! format's version, `t` the time to show and `fp` a hash of the run. Any other key is a parameter,
@@ -11,11 +11,13 @@ mod detail;
 mod fingerprint;
 mod repair;
 mod scenario_text;
+mod version;
 mod wrapper;
 
 pub use detail::Detail;
 pub use fingerprint::ShortHash;
 pub use scenario_text::ScenarioText;
+pub use version::Version;
 
 use std::fmt;
 
@@ -32,10 +34,16 @@ use crate::{LARGEST, Warning};
 pub struct Link {
     /// The diagram's id; empty if the link names none.
     pub diagram: String,
+    /// The value of `v`.
+    pub version: Version,
+    /// The id of the example from which the link starts, or `none`, if the link has that key.
+    pub example: Option<String>,
     /// The parameters as written, in order. Reserved keys such as `v` and `t` are excluded.
     pub pairs: Vec<(String, String)>,
     /// The reader's interventions, in the diagram's own notation.
     pub ev: String,
+    /// True if the link has an empty `ev`, which replaces its example's interventions.
+    pub has_empty_ev: bool,
     /// The time to show, in microseconds of virtual time. It is at most [`LARGEST`].
     pub moment: Option<u64>,
     /// The autoplay setting, if the link has one.
@@ -55,6 +63,8 @@ pub struct Link {
     pub names: String,
     /// The ids of the panes that the main picture shows, as in `stage,summary`. It may be empty.
     pub panes: String,
+    /// True if the link has an empty `panes`, which replaces its example's panes.
+    pub has_empty_panes: bool,
     /// The author's notes on the run, as in `A@0.5:stale`. A caller that replaces `ev` must remove them.
     pub notes: String,
     /// The text of the scenario that has given `ev`. A caller that replaces `ev` must remove it.
@@ -64,8 +74,9 @@ pub struct Link {
 }
 
 /// The keys of the link itself, which no parameter may use as its id.
-pub(crate) const RESERVED: [&str; 15] = [
+pub(crate) const RESERVED: [&str; 16] = [
     "v",
+    "example",
     "ev",
     "t",
     "play",
@@ -110,20 +121,34 @@ impl Link {
         let mut warnings = Vec::new();
         let (path, query) = path_and_query(text, &mut warnings);
         let (path, query) = truncate(&path, &query, &mut warnings);
-        let mut link = Self { diagram: diagram(path), ..Self::default() };
+        let mut link = Self { diagram: diagram(path), version: Version::Typed, ..Self::default() };
         let fp = link.parse_query(query, &mut warnings);
+        // Version 1 has no examples, so there the key is an unknown parameter.
+        if let Some(example) = link.example.take_if(|_| link.version == Version::First) {
+            link.pairs.push(("example".to_owned(), example));
+        }
         // The checksum in `fp` shows whether the link was encoded again after it was shared.
         link.fingerprint = fingerprint::read(&link, &fp)
             .or_else(|| fingerprint::read(&link.decoded_again()?, &fp));
         (link, warnings)
     }
 
-    /// Returns true if a link has `v=1`, as every link does that Bivalent has written with a query.
+    /// Returns the query of a change of settings. It has no version, because it names no run.
     #[must_use]
-    pub fn is_versioned(text: &str) -> bool {
-        let (_, query) = path_and_query(text, &mut Vec::new());
-        let version = query.rsplit('&').find(|pair| key_in(pair) == "v");
-        version.and_then(|it| it.split_once('=')).is_some_and(|(_, it)| decode(it).trim() == "1")
+    pub fn query_of(pairs: Vec<(String, String)>) -> String {
+        Self { version: Version::Typed, pairs, ..Self::default() }.query()
+    }
+
+    /// Returns true if the link has interventions of its own, even if their list is empty.
+    #[must_use]
+    pub fn has_own_script(&self) -> bool {
+        !self.ev.is_empty() || self.has_empty_ev || self.scenario.is_some()
+    }
+
+    /// Returns true if the link has the key `panes`, even with an empty value.
+    #[must_use]
+    pub fn has_own_panes(&self) -> bool {
+        !self.panes.is_empty() || self.has_empty_panes
     }
 
     /// Returns the keys of a query, in lower case and without escapes.
@@ -140,7 +165,7 @@ impl Link {
     /// Returns the query in which the pairs of `overrides` replace those with the same keys. They
     /// stay as written, so that parsing the result reports their mistakes. Other interventions are
     /// no longer those of the link's scenario, so they also remove its text and its notes.
-    /// `web/js/element/overrides.js` follows the same rule.
+    /// `web/js/link.js` follows the same rule.
     #[must_use]
     pub fn query_with(&self, overrides: &str) -> String {
         let replaced: Vec<String> = Self::keys_in(overrides).collect();
@@ -191,20 +216,23 @@ impl Link {
         fp
     }
 
-    /// Returns the query string without the question mark, or an empty string if nothing is set.
+    /// Returns the query string without the question mark, which only a typed link may leave empty.
     ///
     /// Only characters that need escaping are escaped, so that users can read and edit the link.
     #[must_use]
     pub fn query(&self) -> String {
-        const VERSION: &str = "v=1";
-        let mut out = String::from(VERSION);
+        let mut out = self.version.number().map_or_default(|number| format!("&v={number}"));
+        if let Some(example) = &self.example {
+            out.push_str("&example=");
+            encode(example, IN_VALUE, &mut out);
+        }
         for (key, value) in &self.pairs {
             out.push('&');
             encode(key, IN_KEY, &mut out);
             out.push('=');
             encode(value, IN_VALUE, &mut out);
         }
-        if !self.ev.is_empty() {
+        if !self.ev.is_empty() || self.has_empty_ev {
             out.push_str("&ev=");
             encode(&self.ev, IN_VALUE, &mut out);
         }
@@ -212,7 +240,7 @@ impl Link {
             out.push_str("&names=");
             encode(&self.names, IN_VALUE, &mut out);
         }
-        if !self.panes.is_empty() {
+        if self.has_own_panes() {
             out.push_str("&panes=");
             encode(&self.panes, IN_VALUE, &mut out);
         }
@@ -256,26 +284,27 @@ impl Link {
             out.push_str("&fp=");
             out.push_str(&fingerprint::write(self, run));
         }
-        if out == VERSION {
-            out.clear();
-        } else if appended::ends_in_punctuation(&out) {
+        if appended::ends_in_punctuation(&out) {
             // Parsing strips final punctuation. An ampersand after it protects the last value.
             out.push('&');
         }
-        out
+        out.trim_start_matches('&').to_owned()
     }
 
     /// Sets the value of a reserved key, and returns a warning if the value is invalid.
     fn set_reserved(&mut self, key: &str, value: String) -> Option<Warning> {
         match key {
             "v" => {
-                let text = quote(&value);
-                let message =
-                    tr!("The link has the unknown version {text}; it was read as version 1.");
-                (value.trim() != "1").then(|| warning(key, message))
+                let (version, warning) = Version::parse(&value);
+                self.version = version;
+                warning
+            }
+            "example" => {
+                self.example = Some(value);
+                None
             }
             "ev" => {
-                self.ev = value;
+                (self.has_empty_ev, self.ev) = (value.is_empty(), value);
                 None
             }
             "names" => {
@@ -283,7 +312,7 @@ impl Link {
                 None
             }
             "panes" => {
-                self.panes = value;
+                (self.has_empty_panes, self.panes) = (value.is_empty(), value);
                 None
             }
             "notes" => {
@@ -322,7 +351,7 @@ impl Link {
                 on.is_none().then(|| warning(key, message))
             }
             // Only a compression key that was not expanded gets here, such as an upper-case `Z`.
-            _ => Some(warning(key, tr!("The value of {key} is not valid, so it was ignored."))),
+            _ => Some(warning(key, tr!("The value of {key} is not valid."))),
         }
     }
 
@@ -369,7 +398,8 @@ fn warning(key: &str, message: String) -> Warning {
 
 fn too_many() -> Warning {
     let limit = PAIRS;
-    warning("link", tr!("The link has more than {limit} parameters; the rest was ignored."))
+    warning("link", tr!("The link has more than {limit} parameters, which is the most that can \
+                         be read."))
 }
 
 /// Returns the key of a `key=value` pair, in the form in which keys are compared.
@@ -406,7 +436,7 @@ fn truncate<'a>(path: &'a str, query: &'a str, warnings: &mut Vec<Warning>) -> (
         return (path, query);
     }
     let kib = LENGTH / 1024;
-    let message = tr!("The link is longer than {kib} KiB; the rest was ignored.");
+    let message = tr!("The link is longer than {kib} KiB, which is the most that can be read.");
     warnings.push(warning("link", message));
     if path.len() > LENGTH {
         return ("", "");

@@ -95,7 +95,7 @@ impl<P: Parameters, T: TextParams> Parameters for WithTexts<P, T> {
                 pairs.push((spec.id.to_owned(), value.unwrap_or_default()));
             }
         }
-        Link { pairs, ..Link::default() }.query()
+        Link::query_of(pairs)
     }
 
     fn set_text(&mut self, id: &str, text: &str) -> Result<(), Warning> {
@@ -152,7 +152,7 @@ mod tests {
         let before = both.clone();
         let warning = both.set_text("lead", "dublin").expect_err("it is too long");
         assert_eq!((warning.key.as_str(), both.text("lead").as_deref()), ("lead", Some("dub")));
-        assert_eq!(both.diff_query(&before), "v=1&lead=dub");
+        assert_eq!(both.diff_query(&before), "lead=dub");
         assert!(both.set_text("who", "x").is_err(), "there is no such parameter");
     }
 }

@@ -4,14 +4,12 @@
 
 mod example;
 mod expectations;
-mod opening;
 pub mod released;
 mod task;
 mod texts;
 
 pub use example::{Example, Question, Span, Step};
 pub use expectations::{EventPattern, Expectations, Observed, Unmet};
-pub use opening::{opening_link, page_link, with_opening};
 pub use task::{Move, Task};
 pub use texts::{ExampleText, Texts};
 
@@ -44,18 +42,20 @@ static TABLE_ERRATA: LazyLock<ErrataFile> = LazyLock::new(|| {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Lesson {
+    /// The version of the file's format. Without one, a link without `v` is `v=1`.
+    pub version: Option<u32>,
     /// Unused. The lesson files of earlier releases have this key, and must stay readable.
     pub group: Option<String>,
+    /// Unused, like `group`.
+    pub opening: Option<String>,
     /// The question that the diagram answers. The search matches its words.
     pub question: String,
     /// An open question that connects the diagram with the reader's own system.
     pub prompt: String,
     /// The note in the picture that invites the reader's first click.
     pub invitation: Option<Invitation>,
-    /// The examples. A page that is opened without a link shows the first.
+    /// The examples. The first is the diagram's start.
     pub examples: Vec<Example>,
-    /// The id of the example that the option `opening` selects, if it is not the first.
-    opening: Option<String>,
     /// The exercises, from easy to hard.
     pub tasks: Vec<Task>,
     /// The ids of related diagrams.
@@ -103,16 +103,6 @@ impl Lesson {
     #[must_use]
     pub fn first_example(&self) -> &Example {
         &self.examples[0]
-    }
-
-    /// Returns the example that the option `opening` selects. Authors describe its run, so it stays
-    /// the same when the page gets another first example.
-    #[must_use]
-    pub fn opening_example(&self) -> &Example {
-        self.opening
-            .as_ref()
-            .and_then(|id| self.example(id))
-            .unwrap_or_else(|| self.first_example())
     }
 
     /// Returns the example with this id.

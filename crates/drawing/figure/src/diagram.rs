@@ -68,7 +68,7 @@ pub trait Diagram: Sized + 'static {
     }
 
     /// Completes a change that a reader made with a control, after [`Diagram::normalize`]. It does not
-    /// apply to an author's phrase or script, whose settings must keep selecting the same run.
+    /// apply to a permalink, whose settings must keep selecting the same run.
     fn follow_control(before: &Self::Params, after: &mut Self::Params) {
         let _ = (before, after);
     }

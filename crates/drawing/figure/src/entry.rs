@@ -7,7 +7,7 @@ use crate::curves::{Sample, SampledRun, sampling};
 use crate::diagram::Diagram;
 use crate::legend::LegendSymbol;
 use crate::sketch::{self, Sketcher};
-use crate::{Figure, Offer, View};
+use crate::{Example, Figure, Offer, View};
 use consistency::analysis::statistics::Summary;
 use i18n::tr;
 use machine::NodeId;
@@ -56,9 +56,12 @@ pub struct Entry {
     /// The ids of the `controls` that the main picture draws too. Beside that picture, the
     /// diagram's page has their copies under "More settings".
     pub pictured: &'static [&'static str],
-    /// The id of the menu that changes the subject, if there is one. Choosing one of its entries
-    /// opens the first example that has this entry, because each subject needs its own scenario.
-    pub subject: Option<&'static str>,
+    /// The examples, which are generated from the lesson. The first is the *start*, with which the
+    /// diagram's page opens.
+    pub examples: &'static [Example],
+    /// The keys that pick a subject. Another value starts from the first example that has it, or from
+    /// none, because each subject needs its own script.
+    pub subjects: &'static [&'static str],
     /// The parameters that inject faults. "Why?" repeats the run without each of them.
     pub faults: &'static [crate::FaultSetting],
     /// True if a drop names a packet by its position on one link. That number keeps its meaning
@@ -90,8 +93,6 @@ pub struct Entry {
     /// True if clients use registers. Runs then have a history to export, and an imported history
     /// can be checked and drawn in the same way.
     pub history: bool,
-    /// True if the main picture loses no sign of a violation as the run goes on.
-    pub keeps_violations: bool,
     /// The kinds of target whose causal past a reader can ask for, besides verdicts.
     pub causal: &'static [&'static str],
     /// One sentence of instructions, which appears under the picture when no guide is running.
@@ -135,7 +136,8 @@ impl Entry {
             charted: None,
             page_has_chart: true,
             pictured: &[],
-            subject: None,
+            examples: &[],
+            subjects: &[],
             specs: D::Params::SPECS,
             texts: D::Params::TEXTS,
             faults: &[],
@@ -152,7 +154,6 @@ impl Entry {
             bare_shows_sketch: true,
             retired: &[],
             history: false,
-            keeps_violations: false,
             // Messages, processes and operations, by the prefixes of `RunTarget`.
             causal: &["m", "n", "o"],
             hint: tr!(const "Point at anything in the picture."),
@@ -176,6 +177,11 @@ impl Entry {
         let is_known = |key: &&str| i18n::catalogue().is_none_or(|it| it.get(key, 1).is_some());
         let touch = self.touch_hint.filter(is_known).unwrap_or(self.hint);
         i18n::translate(i18n::by_pointer(self.hint, touch))
+    }
+
+    /// Returns the ids of the parameters, followed by those of the text parameters.
+    pub fn parameter_ids(&self) -> impl Iterator<Item = &'static str> + use<> {
+        self.specs.iter().map(|spec| spec.id).chain(self.texts.iter().map(|text| text.id))
     }
 
     /// Returns the seed parameter. A diagram without one has no randomness and cannot be swept.

@@ -16,6 +16,7 @@ mod cause;
 pub mod curves;
 pub mod diagram;
 pub mod entry;
+mod example;
 mod fact;
 mod fault;
 pub mod fingerprint;
@@ -29,6 +30,7 @@ mod link_inputs;
 mod live;
 pub mod metric;
 mod milestone;
+mod mistakes;
 pub mod names;
 pub mod narration;
 pub mod notes;
@@ -40,6 +42,7 @@ mod queries;
 pub mod report;
 pub mod run;
 pub mod sketch;
+mod slider_names;
 pub mod target;
 mod verdict;
 mod view;
@@ -61,6 +64,7 @@ pub use crate::action::{Action, ActionId, Adjustment, InterventionRecord, MenuIt
 pub use crate::alt_text::alt_text;
 pub use crate::cause::{Basis, Cause};
 pub use crate::entry::{Chart, Claim, Clock, Curve, Entry, Gesture, PasteBox, page_text};
+pub use crate::example::{Example, NO_EXAMPLE};
 #[cfg(feature = "stepping")]
 pub use crate::export::{
     Access, HistoryEvent, HistoryEventKind, TraceEvent, TraceKind, TraceMessage,
@@ -71,12 +75,13 @@ pub use crate::fingerprint::Fingerprint;
 pub use crate::headline::{Cure, Explanation, Headline, Tone};
 pub use crate::kinds::{CueKind, FactKind};
 pub use crate::legend::{LEGEND_SAMPLE_SIZE, LegendSymbol, concat_legends};
-pub use crate::live::ALL_VIEWS_WIDTH_MIN;
+pub use crate::live::{ALL_VIEWS_WIDTH_MIN, FIRST_VERSION, Former};
 pub use crate::live::{
     Change, Director, FaultReport, FaultTest, Figure, PlaybackCommand, PlaybackState, Reaction,
     Removal, SufficientFault, second_link,
 };
 pub use crate::milestone::{Milestone, MilestoneId, MilestoneResult};
+pub use crate::mistakes::unknown_diagram;
 pub use crate::narration::{Cue, KeyMessage, Narration, Reason, sentences};
 pub use crate::offer::Offer;
 pub use crate::outcome_kind::OutcomeKind;

@@ -17,10 +17,12 @@ mod fault_test;
 mod harmless_faults;
 mod incomplete;
 mod instance;
+mod migration;
 mod notes;
 mod pair;
 mod pane_choice;
 mod pending_seek;
+mod permalink;
 mod picture;
 mod reaction;
 mod replay;
@@ -29,12 +31,14 @@ mod scenario;
 mod script;
 mod settings;
 mod sliders;
+mod start;
 mod stretch;
 mod timing;
 mod unchanged;
 
 pub use self::all_views::ALL_VIEWS_WIDTH_MIN;
 pub use self::fault_test::{FaultReport, FaultTest, Removal, SufficientFault};
+pub use self::migration::{FIRST_VERSION, Former};
 pub use self::pair::second_link;
 pub use self::reaction::{Change, Director, PlaybackCommand, PlaybackState, Reaction};
 
@@ -45,6 +49,7 @@ use self::notes::NotedRun;
 use self::pane_choice::PaneState;
 use self::script::Plan;
 use self::sliders::Sliders;
+use self::start::Start;
 use self::timing::Timing;
 use crate::Fingerprint;
 use crate::action::{Action, ActionId, Adjustment, InterventionRecord, MenuItem};
@@ -82,6 +87,7 @@ struct StepStart {
 pub struct Figure {
     entry: &'static Entry,
     params: Params,
+    start: Start,
     /// The warnings about the link, followed by those about the run.
     warnings: Vec<Warning>,
     /// The number of warnings that concern the link.
@@ -128,6 +134,8 @@ pub struct Figure {
     since: Option<Time>,
     /// The effect of a change of settings on the times of the interventions.
     timing: Timing,
+    /// True if no change of settings may stretch the script, because the author's point is a race.
+    keeps_times: bool,
     /// The comparison of the shown script with its intended outcome, once there is one. A run with
     /// random faults has one in every kind of timing.
     plan: Option<Plan>,
@@ -159,54 +167,47 @@ impl Figure {
     pub fn start<D: Diagram>(link: &Link, events: u64) -> Self {
         let defaults: Params = Box::new(TypedParams::<D>(Default::default()));
         let link = settings::repaired(link, D::ENTRY, &defaults, events);
-        Self::open(D::ENTRY, &defaults, &link, events)
+        Self::resolve(D::ENTRY, &defaults, &link, events)
     }
 
-    fn open(entry: &'static Entry, defaults: &Params, link: &Link, events: u64) -> Self {
-        let (mut params, mut warnings) = defaults.read_pairs(&link.pairs);
-        warnings.extend(settings::normalize(&mut params, entry));
-        warnings.extend(entry.view_index(link.view.as_deref()).err());
-        let instance = params.start(&link.ev, events, &mut warnings);
-        let names = Names::parse(&link.names, &mut warnings).with_aliases(entry.process);
-        let names = names.with_known_labels(entry.labels, &mut warnings);
-        let pane_state =
-            PaneState::new(crate::panes::parse(&link.panes, entry.panes, &mut warnings));
-        let notes = crate::notes::parse(&link.notes, &mut warnings);
-        let is_late = link.moment.is_some_and(|moment| link.since > Some(moment));
-        if is_late {
-            let message = tr!("since is later than t, so it was ignored.").to_owned();
-            warnings.push(Warning::adjustment("since", message));
-        }
-        let since = link.since.filter(|_| !is_late).map(Time::us);
-        let warnings: Vec<Warning> = warnings.into_iter().map(unmarked).collect();
-        let mut live = Self {
+    /// Creates the figure of a run, and adds a warning for each invalid intervention in `ev`.
+    fn with_run(
+        entry: &'static Entry,
+        params: Params,
+        ev: &str,
+        events: u64,
+        warnings: &mut Vec<Warning>,
+    ) -> Self {
+        let mut instance = params.start(ev, events, warnings);
+        instance.sync_to_playhead();
+        Self {
             entry,
             instance,
             events,
             params,
+            start: Start::default(),
             link_warning_count: 0,
-            warnings,
+            warnings: Vec::new(),
             taken_warnings: Vec::new(),
             logged_until: Time::ZERO,
             last_step: None,
             highlights: Vec::new(),
             pending_seek: None,
-            link_time: link.moment.map(Time::us),
+            link_time: None,
             is_end_checked: false,
             is_complete: false,
             is_judged: false,
             is_checked: false,
-            link_fingerprint: link.fingerprint,
-            names,
-            pane_state,
+            link_fingerprint: None,
+            names: Names::default(),
+            pane_state: PaneState::new(Vec::new()),
             noted_run: None,
-            chosen_metric: link.metric.clone(),
-            detail: link.detail,
-            hides_idle_clients: link.scenario.is_some()
-                || since.is_some()
-                || link.detail.is_some_and(Detail::is_brief),
-            since,
+            chosen_metric: None,
+            detail: None,
+            hides_idle_clients: false,
+            since: None,
             timing: Timing::default(),
+            keeps_times: false,
             plan: None,
             is_sampled: false,
             sliders: Sliders::default(),
@@ -220,14 +221,45 @@ impl Figure {
             sheet: OnceCell::new(),
             beats: OnceCell::new(),
             earlier_outcomes: None,
-        };
-        live.warnings.extend(live.missing_panes_warning());
-        live.link_warning_count = live.warnings.len();
-        live.set_notes(notes);
-        live.sliders.enlarged.clone_from(&link.curve);
-        live.instance.sync_to_playhead();
-        live.request_seek(live.link_time.or(since).unwrap_or(Time::ZERO));
-        live
+        }
+    }
+
+    /// Applies a link's keys for the display to the new figure. `warnings` are those about its run.
+    fn show(&mut self, link: &Link, mut warnings: Vec<Warning>) {
+        let entry = self.entry;
+        self.reset_run_status();
+        warnings.extend(entry.view_index(link.view.as_deref()).err());
+        let names = Names::parse(&link.names, &mut warnings).with_aliases(entry.process);
+        self.names = names.with_known_labels(entry.labels, &mut warnings);
+        self.pane_state =
+            PaneState::new(crate::panes::parse(&link.panes, entry.panes, &mut warnings));
+        let notes = crate::notes::parse(&link.notes, &mut warnings);
+        let is_late = link.moment.is_some_and(|moment| link.since > Some(moment));
+        if is_late {
+            let message = tr!("since is later than t, so the picture cannot start there.").to_owned();
+            warnings.push(Warning::adjustment("since", message));
+        }
+        warnings.extend(self.missing_panes_warning());
+        self.add_warnings(warnings);
+        self.link_warning_count = self.warnings.len();
+        self.since = link.since.filter(|_| !is_late).map(Time::us);
+        self.link_time = link.moment.map(Time::us);
+        self.link_fingerprint = link.fingerprint;
+        self.chosen_metric.clone_from(&link.metric);
+        self.detail = link.detail;
+        self.hides_idle_clients = link.scenario.is_some()
+            || self.since.is_some()
+            || link.detail.is_some_and(Detail::is_brief);
+        self.set_notes(notes);
+        self.sliders.enlarged.clone_from(&link.curve);
+        self.request_seek(self.link_time.or(self.since).unwrap_or(Time::ZERO));
+    }
+
+    /// Adds warnings, except those about keys that the link has inherited from its example.
+    fn add_warnings(&mut self, warnings: impl IntoIterator<Item = Warning>) {
+        let is_own = |it: &Warning| !self.start.has_inherited(it, || self.instance.ev());
+        let own = warnings.into_iter().filter(is_own);
+        self.warnings.extend(own.map(|it| unmarked(self.entry.explain_unknown_key(it))));
     }
 
     /// Warns about interventions and a link time after the end of the run, and clamps the pending
@@ -238,23 +270,22 @@ impl Figure {
         let clock = self.clock();
         let needs_late_warning =
             |input: &InterventionRecord| !self.instance.warns_of_late_inputs() && input.at > end;
-        for InterventionRecord { code, at, .. } in
-            self.instance.inputs().into_iter().filter(needs_late_warning)
-        {
+        let late: Vec<_> = self.instance.inputs().into_iter().filter(needs_late_warning).collect();
+        for InterventionRecord { code, at, .. } in late {
             let end = describe_time(clock, end);
             let code = format!("{code}@{at}");
             let message = tr!("{code} is after the end of the run at {end}.");
-            self.warnings.push(unmarked(Warning::remark("ev", message)));
+            self.add_warnings([Warning::remark("ev", message)]);
         }
         if let Some(at) = self.pending_seek.filter(|at| self.link_time.is_some() && *at > end) {
             let (at, end) = (describe_time(clock, at), describe_time(clock, end));
             let message = tr!("{at} is after the end of the run: {end} is shown.");
-            self.warnings.push(Warning::adjustment("t", message));
+            self.add_warnings([Warning::adjustment("t", message)]);
         }
         if self.since.is_some_and(|since| since >= end) {
             let end = describe_time(clock, end);
             let message =
-                tr!("since is not before the end of the run at {end}, so it was ignored.");
+                tr!("since must be before the end of the run at {end}.");
             self.warnings.push(Warning::adjustment("since", message));
         }
         self.pending_seek = self.pending_seek.map(|at| at.min(end));
@@ -352,40 +383,6 @@ impl Figure {
         self.sliders.enlarged_curve().map(|(_, curve)| curve.spec.id)
     }
 
-    /// Returns the link to this run, which holds its parameters and interventions. With
-    /// `with_moment`, it also holds the playhead time.
-    pub fn link(&self, with_moment: bool) -> Link {
-        Link {
-            diagram: self.entry.id.to_owned(),
-            pairs: self.params.to_pairs(),
-            ev: self.instance.ev(),
-            names: self.names.to_link_value(),
-            panes: self.existing_choice().join(","),
-            notes: crate::notes::to_link_value(self.notes()),
-            metric: self.chosen_metric.clone(),
-            detail: self.detail,
-            since: self.since.map(Time::as_us),
-            scenario: self.timing.scenario().map(|it| it.text.clone()),
-            moment: with_moment.then(|| self.now().max(self.picture_start()).as_us()),
-            ..Link::default()
-        }
-    }
-
-    /// Returns the link to share. It carries the run's fingerprint once the run is computed.
-    pub fn permalink(&self, with_moment: bool) -> Link {
-        let fingerprint = self.fingerprint().map(|run| ShortHash::of(run.bits()));
-        Link { fingerprint, ..self.link(with_moment) }
-    }
-
-    /// Returns true if the link's text reads back as the same settings. Only a link that exceeds a
-    /// limit does not.
-    pub fn fits_in_link(&self) -> bool {
-        let (link, warnings) = Link::parse(&self.permalink(true).to_string());
-        let (mut params, _) = self.params.read_pairs(&link.pairs);
-        params.normalize();
-        warnings.is_empty() && *params == *self.params
-    }
-
     /// Returns the warning that the computed run differs from its link's fingerprint, if any.
     pub fn replay_warning(&self) -> Option<&Warning> {
         self.warnings().iter().find(|warning| warning.kind == WarningKind::Mismatch)
@@ -411,7 +408,7 @@ impl Figure {
         self.finish_pending_seek();
         if !running && !self.is_complete {
             self.is_complete = true;
-            self.warnings.extend(self.instance.warnings().into_iter().map(unmarked));
+            self.add_warnings(self.instance.warnings());
             self.warnings.extend(self.overflow_warnings());
             self.warnings.extend(self.note_warnings());
             let compare = |link_fingerprint| self.instance.fingerprint().compare(link_fingerprint);

@@ -1,7 +1,7 @@
 //! The link key `z`: part of a query, compressed with zlib and written in base64url.
 //!
 //! The page moves long values into the fragment, which browsers do not send to the server, and
-//! leaves a bare `z` in the query: `latency?v=1&net=own&z#z=eJwrKimx…`. The bare key shows when a
+//! leaves a bare `z` in the query: `latency?v=2&net=own&z#z=eJwrKimx…`. The bare key shows when a
 //! fragment was lost on the way. `web/js/figure/fragment.js` writes this form.
 
 use super::{LENGTH, warning};

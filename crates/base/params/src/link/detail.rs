@@ -52,7 +52,7 @@ impl Detail {
             let text = quote(value);
             warning(
                 "detail",
-                tr!("detail: {text} is not full, brief, logs or all; it was ignored."),
+                tr!("detail: {text} is not full, brief, logs or all."),
             )
         })
     }

@@ -5,7 +5,7 @@
 //! link's text and not the parsed parameters, so it stays valid when a release parses a value
 //! differently. Shared links store both halves, so this encoding must never change.
 
-use super::Link;
+use super::{Link, Version};
 use xxhash_rust::xxh64::Xxh64;
 
 /// Crockford's base 32, which has no letters that look like digits in print.
@@ -45,5 +45,12 @@ fn settings_check(link: &Link) -> ShortHash {
         hasher.digest()
     };
     let pairs = link.pairs.iter().map(|(key, value)| hash(key, value));
-    ShortHash::of(pairs.fold(hash(&link.diagram, &link.ev), u64::wrapping_add))
+    // The checksums of version 1 were shared before a link had these keys.
+    let later_keys = (link.version != Version::First).then(|| {
+        let version = link.version.number().unwrap_or(0).to_string();
+        let example = link.example.as_deref().map(|id| hash("example", id));
+        [Some(hash("v", &version)), example, link.has_empty_ev.then(|| hash("ev", ""))]
+    });
+    let hashes = pairs.chain(later_keys.into_iter().flatten().flatten());
+    ShortHash::of(hashes.fold(hash(&link.diagram, &link.ev), u64::wrapping_add))
 }

@@ -47,7 +47,7 @@ impl Link {
     /// Returns the values that only a diagram can check.
     fn values_mut(&mut self) -> impl Iterator<Item = &mut String> {
         let own = [&mut self.ev, &mut self.names, &mut self.panes, &mut self.notes];
-        self.pairs.iter_mut().map(|(_, value)| value).chain(own)
+        self.pairs.iter_mut().map(|(_, value)| value).chain(own).chain(&mut self.example)
     }
 }
 

@@ -55,8 +55,8 @@ impl ScenarioText {
     #[must_use]
     pub fn damage_warning() -> Warning {
         let message = tr!(
-            "The scenario's text in this link is damaged or too large, so it was ignored. The run \
-             is still the one that was shared."
+            "The scenario's text in this link is damaged or too large. The run is still the one \
+             that was shared."
         );
         warning(KEY, message.to_owned())
     }

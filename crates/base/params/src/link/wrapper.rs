@@ -33,7 +33,7 @@ fn destination(address: &str) -> Option<String> {
     let (_, query) = address.split_once('?').filter(|_| is_web_address(address))?;
     let pairs = query.split('&').filter_map(|pair| pair.split_once('='));
     // A link that Bivalent has written is no redirect, whatever was added to it.
-    if pairs.clone().any(|pair| pair == ("v", "1")) {
+    if pairs.clone().any(|pair| matches!(pair, ("v", "1" | "2"))) {
         return None;
     }
     let values = pairs.filter(|(key, _)| KEYS.contains(key));

@@ -6,7 +6,6 @@
 use figure::Entry;
 use machine::Time;
 use params::Link;
-use std::cell::LazyCell;
 use std::sync::LazyLock;
 
 const FILE: &str = include_str!("../../../../../content/released-examples.tsv");
@@ -61,13 +60,9 @@ pub fn examples(diagram: &str) -> impl DoubleEndedIterator<Item = &'static Relea
 #[must_use]
 pub fn retired(entry: &Entry) -> Vec<(Link, &'static ReleasedExample)> {
     let current = &crate::lessons::of(entry.id).examples;
-    // Opening a link can be slow, so compare the texts first.
-    let is_changed = |example: &&ReleasedExample| current.iter().all(|it| it.link != example.link);
-    let current_runs = LazyCell::new(|| {
-        current.iter().map(|it| crate::lessons::run_of(entry, &it.link)).collect::<Vec<_>>()
-    });
+    let current_runs = Vec::from_iter(current.iter().map(|it| crate::lessons::run_of(entry, &it.link)));
     let mut retired: Vec<(Link, _)> = Vec::new();
-    for example in examples(entry.id).rev().filter(is_changed) {
+    for example in examples(entry.id).rev() {
         let run = crate::lessons::run_of(entry, example.link);
         if !current_runs.contains(&run) && retired.iter().all(|(other, _)| *other != run) {
             retired.push((run, example));

@@ -37,8 +37,9 @@ pub struct Playhead {
 /// The way in which a reader has changed the settings.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum ChangeSource {
+    /// A control, an author's phrase or the keys of a typed link.
     Control,
-    /// A menu item, a gesture or an author's phrase.
+    /// A menu item or a gesture.
     Action,
 }
 
@@ -49,7 +50,7 @@ impl Figure {
         pairs: &[(String, String)],
         source: ChangeSource,
     ) -> Adjustment {
-        if !self.timing.allows_stretching() {
+        if self.keeps_times || !self.timing.allows_stretching() {
             self.forget_script();
             let warning = self.change(pairs, None).err();
             self.is_adjusted |= self.timing.pair().is_none();

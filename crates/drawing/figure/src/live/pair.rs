@@ -36,7 +36,7 @@ impl Pair {
 }
 
 /// Returns the link of a pair's second run. If `against` starts with `&` or with a key, it lists
-/// only the keys that differ from the link `first`.
+/// only the keys that differ from the link `first`, which must be [resolved](Figure::opened).
 #[must_use]
 pub fn second_link(first: &str, against: &str) -> String {
     let text = against.trim();
@@ -123,9 +123,7 @@ impl Figure {
             }
         }
         let (titles, _) = split_titles(titles);
-        let ids = self.entry.specs.iter().map(|spec| spec.id);
-        let overrides = ids
-            .chain(self.entry.texts.iter().map(|text| text.id))
+        let overrides = (self.entry.parameter_ids())
             .filter(|id| self.param_value(id) != other.param_value(id))
             .map(|id| (id.to_owned(), other.param_value(id).unwrap_or_default()))
             .collect();

@@ -27,7 +27,7 @@ pub enum Change<'a> {
     Setting(&'a str, &'a str),
     /// A parameter's id and the value to which its control has moved. See [`Figure::adjust`].
     Control(&'a str, &'a str),
-    /// The query of a phrase in an author's prose. It changes the settings as keys of a link would.
+    /// The query of a phrase in an author's prose. See [`Figure::apply_phrase`].
     Phrase(&'a str),
     /// The action of a menu item or of a gesture.
     Action(&'a Action),
@@ -282,8 +282,12 @@ impl Figure {
                     moment
                 }
             }
-            // A scenario that was performed again has moved the playhead to its outcome.
-            Change::Phrase(_) if before.had_scenario && rests => self.now(),
+            // A scenario or a stretched script has moved the playhead to its outcome.
+            Change::Phrase(_)
+                if rests && (before.had_scenario || self.timing.origin().is_some()) =>
+            {
+                self.requested_time()
+            }
             Change::Setting(..) | Change::Phrase(_) => moment,
             Change::Action(action @ Action::Set(_)) => {
                 replay_time(action).unwrap_or(if has_cycle { moment } else { self.now() })

@@ -3,13 +3,14 @@
 //! `ev` is a list of interventions in link syntax. Where it is optional, `Some` replaces the run's
 //! interventions, and `None` keeps those that the new settings allow.
 
-use super::Figure;
+use super::adjust::ChangeSource;
 use super::any_params::Params;
+use super::{Figure, migration};
 use crate::diagram::Preserved;
 use crate::fault::Fault;
 use crate::link_inputs::{removal_warning, unmarked};
 use crate::names::Names;
-use crate::{Action, Entry, FaultKind, FaultSetting};
+use crate::{Action, Entry, FaultKind, FaultSetting, NO_EXAMPLE};
 use i18n::tr;
 use machine::Time;
 use params::{Link, Spec, Warning, WarningKind};
@@ -17,13 +18,14 @@ use params::{Link, Spec, Warning, WarningKind};
 /// Undoes the changes of mail and chat programs. `params` are any parameters of the link's diagram.
 pub fn repaired(link: &Link, entry: &Entry, params: &Params, events: u64) -> Link {
     link.repaired(&|link| {
-        let (mut params, mut warnings) = params.read_pairs(&link.pairs);
+        let (mut params, mut warnings) = migration::read(entry, params, link);
         warnings.extend(params.normalize());
         params.start(&link.ev, events, &mut warnings);
         Names::parse(&link.names, &mut warnings);
         crate::panes::parse(&link.panes, entry.panes, &mut warnings);
         crate::notes::parse(&link.notes, &mut warnings);
-        warnings.len()
+        let is_unknown = |id: &&String| *id != NO_EXAMPLE && entry.example(id).is_none();
+        warnings.len() + link.example.iter().filter(is_unknown).count()
     })
 }
 
@@ -133,23 +135,42 @@ impl Figure {
         before: &Params,
         pairs: &[(String, String)],
     ) -> (Params, Option<Warning>) {
-        let mut params = before.clone();
-        let mut parse_warning = None;
-        for (id, text) in pairs {
-            parse_warning = parse_warning.or(params.set_text(id, text).err());
+        let (mut params, parse_warnings) = Self::params_before_normalizing(before, pairs);
+        let warnings_after = params.normalize();
+        let warnings_before = before.clone().normalize();
+        let new_warnings = warnings_after.into_iter().filter(|it| !warnings_before.contains(it));
+        (params, parse_warnings.into_iter().chain(new_warnings).next().map(unmarked))
+    }
+
+    /// Returns the parameters after a reader has made a change with the controls.
+    pub(super) fn params_after_control(before: &Params, pairs: &[(String, String)]) -> Params {
+        if pairs.is_empty() {
+            return before.clone();
         }
+        let (mut params, _) = Self::params_after(before, pairs);
+        params.follow_control(&**before);
+        params
+    }
+
+    /// Returns the parameters with the values of a change and with those that follow from them, and
+    /// a warning for each invalid value.
+    pub(super) fn params_before_normalizing(
+        before: &Params,
+        pairs: &[(String, String)],
+    ) -> (Params, Vec<Warning>) {
+        let mut params = before.clone();
+        let warnings = pairs.iter().filter_map(|(id, text)| params.set_text(id, text).err());
+        let warnings = warnings.collect();
         params.propagate_change(&**before);
+        params.fix_derived(&**before, pairs);
         // Among several values, one that equals the old value is given too, and must not be derived.
         for (id, text) in pairs.iter().filter(|_| pairs.len() > 1) {
             let mut probe = before.clone();
             if probe.set_text(id, text).is_ok() && *probe == **before {
-                parse_warning = parse_warning.or(params.set_text(id, text).err());
+                _ = params.set_text(id, text);
             }
         }
-        let warnings_after = params.normalize();
-        let warnings_before = before.clone().normalize();
-        let new_warning = warnings_after.into_iter().find(|it| !warnings_before.contains(it));
-        (params, parse_warning.or(new_warning).map(unmarked))
+        (params, warnings)
     }
 
     /// Applies the settings of `link`, replaces the interventions with its own, and moves the
@@ -163,15 +184,34 @@ impl Figure {
         result
     }
 
-    /// Applies the query of a phrase in an author's prose. Unlike a control, a phrase stretches no
-    /// script, and gives its values to both runs of a pair.
-    pub(super) fn apply_phrase(&mut self, query: &str) -> Result<(), Warning> {
+    /// Makes all later changes of settings keep the times of the interventions.
+    pub fn keep_times(&mut self) {
+        self.keeps_times = true;
+        self.timing.take_scenario();
+        if let Some(pair) = self.timing.pair_mut() {
+            pair.figure.keep_times();
+        }
+    }
+
+    /// Applies the query of a phrase in an author's prose, as the figure's controls would. Unlike a
+    /// control, a phrase gives its values to both runs of a pair.
+    ///
+    /// # Errors
+    /// Returns a warning about a value, as [`Figure::set_param`] does.
+    pub fn apply_phrase(&mut self, query: &str) -> Result<(), Warning> {
         if self.follow_panes_in(query)? {
             return Ok(());
         } else if self.timing.allows_stretching() && !replaces_inputs(query) {
             // The ampersand protects the last value, from which parsing would strip punctuation.
             let (link, _) = Link::parse(&format!("{query}&ev="));
-            return self.replace_inputs(Link { ev: self.instance.ev(), ..link });
+            if self.keeps_times {
+                return self.replace_inputs(Link { ev: self.instance.ev(), ..link });
+            }
+            let adjustment = self.adjust_settings(&link.pairs, ChangeSource::Control);
+            if let Some(moment) = link.moment {
+                self.request_seek(Time::us(moment));
+            }
+            return adjustment.warning.map_or(Ok(()), Err);
         }
         if let Some(overrides) = self.partner_overrides() {
             overrides.retain(|(id, _)| Link::keys_in(query).all(|key| key != *id));
