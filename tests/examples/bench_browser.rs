@@ -42,7 +42,7 @@ fn main() {
 /// evaluated about 2,000 designs with five runs each.
 fn frontier() {
     let browser = Browser::with_curves(Screen::DESKTOP, Theme::Light);
-    browser.open(&format!("{}frontier/?runs=5", site::url()));
+    browser.open(&format!("{}frontier/?v=1&runs=5", site::url()));
     browser.wait_for("a figure", "return document.querySelector('.chip') !== null");
     let start = std::time::Instant::now();
     let verdict = "const { textContent } = document.querySelector('.chip summary span'); return";

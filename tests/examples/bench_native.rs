@@ -58,7 +58,7 @@ fn main() {
 
 /// The speed of the runs behind a curve, and of the same runs in a sweep.
 fn curve_samples() {
-    const LINK: &str = "cap?mode=cp";
+    const LINK: &str = "cap?v=1&mode=cp";
     const SEEDS: u32 = 1_000;
     let open = |link: &str| lab::open::link(link).expect("a link").0;
     let events_of = |seed| {
@@ -93,7 +93,7 @@ fn auxiliary_runs() {
 /// Estimates the time on two cores for 2,000 frontier designs with five runs each, from a sample
 /// of every tenth design.
 fn designs() {
-    let (mut figure, _) = lab::open::link("frontier?runs=5").expect("a link");
+    let (mut figure, _) = lab::open::link("frontier?v=1&runs=5").expect("a link");
     let items = figure.work_items().expect("work items");
     let sample: Vec<usize> = items.next_pending(usize::MAX).into_iter().step_by(10).collect();
     let seconds = timed(|| items.run(&sample)).1;
@@ -148,7 +148,7 @@ fn parallel_model_checker() {
 /// a sweep, and a frame with 2,000 packets in flight on each transport.
 fn transports() {
     let open = |link: &str| lab::open::link(link).expect("a link").0;
-    let page = "hol?mode=window&loss=2%&rtt=100ms&n=3334&pt=1ms&queue=500";
+    let page = "hol?v=1&mode=window&loss=2%&rtt=100ms&n=3334&pt=1ms&queue=500";
     let run_ms = |index: u32| timed(|| open(&format!("{page}&seed={index}"))).1 * 1e3;
     print(
         "4 MB over TCP and QUIC, native p95",
@@ -166,7 +166,7 @@ fn transports() {
         timed(|| (0..plan.run_count()).filter_map(|index| run(&plan, index).ok()).count());
     print("small runs of a sweep, native, a core", completed as f64 / seconds, "runs/s");
 
-    let mut crowded = open("hol?mode=window&loss=0%&rtt=990ms&n=4000&pt=1ms&queue=500");
+    let mut crowded = open("hol?v=1&mode=window&loss=0%&rtt=990ms&n=4000&pt=1ms&queue=500");
     let (mut scene, mut packets) = (Scene::default(), 0);
     let frame = |index: u64| {
         crowded.seek(Time::ms(9_000 + 10 * index));

@@ -36,8 +36,8 @@ It is 3 instead of 0 if the links differ in a key, a value or a code that cannot
 
 Examples:
   bivalent compare 'cap?mode=cp' 'cap?mode=ap'
-  bivalent compare 'cap?part=none' 'cap?part=none&ev=xA@0.5'
-  bivalent compare 'partitions?nodes=2' '&ev=xB@5' --observer A --until 8s";
+  bivalent compare 'cap?example=none&part=none' 'cap?part=none&ev=xA@0.5'
+  bivalent compare partitions '&ev=xB@5' --observer A --until 8s";
 
 /// Computes both runs and prints their differences.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {

@@ -114,7 +114,6 @@ fn generate(name: &str) -> Option<String> {
         "help" => help(),
         "exit-statuses" => exit_statuses(),
         "log-invariants" => return Some(verdicts::log_invariants()),
-        "newer-starts" => return Some(newer_starts()),
         "databases" => database_settings(),
         _ => match name.strip_prefix("scenario ") {
             Some(id) => example_scenario(id)?,
@@ -134,13 +133,6 @@ fn page_index() -> String {
         }
     }
     out
-}
-
-/// Returns the ids of the diagrams whose page does not start with their opening.
-fn newer_starts() -> String {
-    use content::lessons::{ids, opening_link, page_link};
-    let differing = ids().filter(|id| page_link(id) != opening_link(id));
-    differing.map(|id| format!("`{id}`")).collect::<Vec<_>>().join(", ")
 }
 
 fn example_scenario(id: &str) -> Option<String> {

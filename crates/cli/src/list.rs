@@ -39,13 +39,8 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     for entry in ENTRIES {
         writeln!(out, "{:>2}  {}  {}", entry.number, entry.id, entry.title)?;
         write!(out, "{}", text::wrapped(entry.purpose, 4))?;
-        for example in &lessons::of(entry.id).examples {
-            writeln!(
-                out,
-                "    {}:
-      {}",
-                example.title, example.link
-            )?;
+        for (example, run) in lessons::of(entry.id).examples.iter().zip(entry.examples) {
+            writeln!(out, "    {}:\n      {}", example.title, entry.link_to(run))?;
         }
     }
     Ok(ExitStatus::Holds)

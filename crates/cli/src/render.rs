@@ -33,8 +33,8 @@ use std::path::Path;
 pub struct Args {
     /// A link such as cap or cap?n=7&seed=3, or the full URL of a diagram's page
     link: String,
-    /// Draw the run, the moment and the view that make the diagram's point.
-    /// Settings in LINK, --at and --view replace those of the opening
+    /// Give a link with its own script (ev) the other settings of the diagram's
+    /// start. A link without a script has them anyway
     #[arg(long, verbatim_doc_comment)]
     opening: bool,
     /// The time to draw: 3s, 200ms, or a bare number of seconds. The default is
@@ -68,32 +68,25 @@ captions. It plays the whole run, or the part that starts at --from and ends at 
 a sketch or a sequence has no captions, and plays one loop of a repeating figure.
 
 Examples:
-  bivalent render cap --opening --no-link -o cap.png --scale 2
-  bivalent render cap --opening --lang zh-Hans -o cap.png
-  bivalent render 'modes?panes=summary' --opening --size 360 -o modes.svg
-  bivalent render 'cap?seed=7' --at 2.2s -o cap.svg
-  bivalent render cap --opening --from 0.5s --at 1.5s -o cap.gif
+  bivalent render cap --no-link -o cap.png --scale 2
+  bivalent render cap --lang zh-Hans -o cap.png
+  bivalent render 'modes?panes=summary' --size 360 -o modes.svg
+  bivalent render 'cap?mode=cp&lat=120ms' -o cap.svg
+  bivalent render cap --from 0.5s --at 1.5s -o cap.gif
   bivalent render cap --view lanes --from 1s --at 1.5s --legend --no-link -o lanes.svg
   bivalent render cap --view cluster --size 640x360 --theme dark -o - > cluster.svg";
-
-const COMPLETE_RUN: &str =
-    "note: --opening has no effect, because a link with the key v or z is a complete run.\n";
 
 /// Renders the image and writes it to a file or to standard output.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let is_gif = args.file.ends_with(".gif");
     let png_scale = if is_gif { None } else { args.png_scale()? };
     let locale = args.picture.locale(Some("en"))?;
-    let opening = args.opening.then(|| lessons::with_opening(&args.link)).flatten();
-    let link = opening.as_ref().unwrap_or(&args.link);
+    let link = &on_start(&args.link, args.opening);
     let policy = open::Policy::of(&args.link);
     let (mut figure, _) = policy.open(link)?;
-    if args.opening && opening.is_none() {
-        terminal::print_stderr(COMPLETE_RUN);
-    }
-    let (mut parsed, _) = Link::parse(link);
-    let second = args.pair.second_link(link, &args.link, args.opening)?;
-    let view = args.view(figure.entry(), &parsed, second.as_ref())?;
+    let (mut parsed, opened) = (Link::parse(link).0, figure.opened().clone());
+    let second = args.pair.second_link(&opened, &args.link, args.opening)?;
+    let view = args.view(figure.entry(), &opened, second.as_ref())?;
     let is_sketch = figure.entry().is_sketch(view);
     if let Some(at) = args.at.filter(|_| is_sketch) {
         // The link's time ends a sketch's loop.
@@ -101,7 +94,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     }
     // The time comes from the link, not from the playhead: opening a link computes only the start
     // of a long run, so the playhead may not have reached that time yet.
-    let link_time = parsed.moment.map(|us| Time::us(us).min(figure.end()));
+    let link_time = opened.moment.map(|us| Time::us(us).min(figure.end()));
     if let Some(at) = args.at.filter(|at| *at > figure.end()) {
         bail!("--at {at} s is too late: the run ends at {} s", figure.end());
     }
@@ -144,6 +137,12 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     }
     warn_of_missing_characters(&rasterizer);
     Ok(ExitStatus::Holds)
+}
+
+/// Returns a link as it is written, but on top of its diagram's start if `opening` asks for that.
+fn on_start(link: &str, opening: bool) -> String {
+    let entry = lab::open::entry(&Link::parse(link).0.diagram).ok().filter(|_| opening);
+    entry.map_or_else(|| link.to_owned(), |entry| entry.text_on_start(link))
 }
 
 impl Args {

@@ -51,8 +51,8 @@ pub struct Args {
 }
 
 const NOTES: &str = "\
-A link with an unknown key or an invalid value is refused with status 3. A link with v=1, as pages
-write it, always runs. It gets the nearest valid settings, and a warning for each change or for a
+A link with an unknown key or an invalid value is refused with status 3. A permalink, which has
+the key v, always runs. It gets the nearest valid settings, and a warning for each change or for a
 fingerprint (fp) that does not match.
 
 Without --verdict, the exit status is 1 if any verdict is violated. It is 2 if no verdict is
@@ -60,9 +60,9 @@ violated but the first verdict, which is the diagram's main property, is unknown
 left the run incomplete. A property that the run has not tested is unknown.
 
 Examples:
-  bivalent run 'cap?seed=7' --until 20s
-  bivalent run 'cap?mode=cp&part=leader' --verdict linearizable
-  bivalent run 'bivalence?player=chance' --until 40
+  bivalent run 'cap?example=none&seed=7' --until 20s
+  bivalent run 'cap?mode=cp&lat=120ms' --verdict linearizable
+  bivalent run 'bivalence?example=chance' --until 40
   bivalent run cap --json | jq -r .hash
   bivalent run 'cap?mode=cp' --narration
   bivalent run cap --trace | grep 'lost'
@@ -215,7 +215,7 @@ struct VerdictJson<'a> {
 impl<'a> RunJson<'a> {
     fn of(figure: &mut Figure, report: &'a Report, warnings: &'a [Warning]) -> Self {
         Self {
-            link: figure.link(false).to_string(),
+            link: figure.short_link(false).to_string(),
             permalink: figure.permalink(false).to_string(),
             hash: format!("{:016x}", figure.hash()),
             fingerprint: figure.fingerprint().map(|fingerprint| fingerprint.to_string()),
@@ -263,7 +263,7 @@ fn format_narration(transcript: &Transcript, headline: &Headline) -> String {
 
 /// Formats the run's result, verdicts and metrics as text.
 fn format_report(figure: &mut Figure, report: &Report) -> String {
-    let mut out = format!("{}\n", figure.link(false));
+    let mut out = format!("{}\n", figure.short_link(false));
     let (hash, events, now) = (figure.hash(), figure.event_count(), figure.now());
     out.push_str(&format!("{events} events in {now} s, hash {hash:016x}\n\n"));
     let Headline { title, sentence, .. } = &report.headline;

@@ -223,7 +223,7 @@ impl<'a> Builder<'a> {
         self.write_posters(entry, has_run.then_some(&mut figure))?;
         self.write_page(&file("cover.svg"), images::cover(entry))?;
         if wants_all_images {
-            let image = images::poster(&mut self.complete_run(entry, ""), None);
+            let image = images::poster(&mut figure, entry.examples[0].view);
             self.write_page(&images::default_path(entry), image)?;
         }
         Ok(figure)

@@ -35,14 +35,12 @@ pub struct Precomputed {
 }
 
 impl Precomputed {
-    /// Computes the work items of the diagram's default run, its first example and its opening.
+    /// Computes the work items of the diagram's start, and of the steps of its guide.
     /// The result is empty if the diagram has no work items.
     #[must_use]
     pub fn of(entry: &Entry) -> Self {
-        let lesson = lessons::of(entry.id);
-        let examples = [lesson.first_example(), lesson.opening_example()];
-        let steps = examples.into_iter().flat_map(lessons::Example::opening_and_steps);
-        let links = steps.map(|step| Link::parse(&step.link).0).chain([Link::default()]);
+        let steps = lessons::of(entry.id).first_example().opening_and_steps();
+        let links = steps.iter().map(|step| Link::parse(&step.link).0);
         let mut precomputed = Self::default();
         for link in links {
             let mut figure = entry.open(&link);

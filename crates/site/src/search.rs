@@ -150,7 +150,7 @@ pub fn chapter_text() -> Vec<Item> {
 fn examples() -> impl Iterator<Item = Item> {
     catalogue::examples().map(|(entry, example)| {
         let step = example.steps().into_iter().next().unwrap_or_else(|| example.opening());
-        let query = step.link.split_once('?').map_or("v=1", |(_, query)| query).replace('%', "%25");
+        let query = lessons::run_of(entry, &step.link).query();
         let view = step.view.map_or_default(|view| format!("&view={view}"));
         let address = format!("{}/?{query}&t={}{view}", entry.id, step.at.as_s_f64());
         item(
@@ -199,7 +199,7 @@ fn reference_items() -> Vec<Item> {
         items.push(item(
             node.name,
             tr!("Map of theorems and designs"),
-            format!("layers/?at={}", node.id),
+            format!("layers/?example=none&at={}", node.id),
             translate(node.kind),
         ));
     }

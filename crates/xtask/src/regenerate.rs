@@ -20,7 +20,7 @@ pub(crate) enum Group {
     Messages,
     /// The diagrams' pages in the manual, and the generated regions of its other pages
     Manual,
-    /// Golden pictures, traces, the command's expected output, sketch sizes and web/types/wire.d.ts
+    /// Golden pictures, traces, the command's expected output, sketch sizes, the diagrams' examples and web/types/wire.d.ts
     Records,
     /// tests/stops.txt
     Stops,
@@ -45,6 +45,7 @@ const RECORD_TESTS: &[&str] = &[
     "run::",
     "scenario::",
     "sketch_sizes::",
+    "starts::generated",
     "store_scripts::",
     "sweep::",
     "txn_scripts::",

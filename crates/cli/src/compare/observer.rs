@@ -43,13 +43,14 @@ const DISPLAY_KEYS: [&str; 22] = [
 /// Compares the runs for each observer. Prints nothing unless all comparisons are possible.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let (first, until) = compute(&args.one, &Policy::of(&args.one), args.until)?;
-    let other = second_link(&args.one, &args.other);
+    let resolved = first.opened().to_string();
+    let other = second_link(&resolved, &args.other);
     let (second, _) = compute(&other, &Policy::of_second(&args.one, &args.other), args.until)?;
     let (runs, clock) = ([&first, &second], first.clock());
     let [id, other_id] = runs.map(|run| run.entry().id);
     ensure!(id == other_id, lab::compare::Error::DifferentDiagrams(id, other_id));
     let observe = |node: &str| {
-        first.observe(&second, node, until).map_err(|error| explain(&error, runs, &args.one, node))
+        first.observe(&second, node, until).map_err(|error| explain(&error, runs, &resolved, node))
     };
     let observations: Vec<_> =
         args.observer.iter().map(|node| observe(node.trim())).collect::<Result<_>>()?;
@@ -78,14 +79,14 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     Ok(status)
 }
 
-/// Fails if a difference between two links with `v=1` was ignored, because the runs may then look the same only
+/// Fails if a difference between two permalinks was ignored, because the runs may then look the same only
 /// because of a typing mistake.
 fn ensure_readable([first, second]: [&Figure; 2], links: [&str; 2]) -> Result<()> {
     let [one, other] = links.map(|link| Link::parse(link).0);
     let mut keys = BTreeSet::from_iter(first.unreadable_differences(&one, &other));
     keys.extend(second.unreadable_differences(&other, &one));
     let entry = first.entry();
-    let ids = || entry.specs.iter().map(|spec| spec.id).chain(entry.texts.iter().map(|it| it.id));
+    let ids = || entry.parameter_ids();
     keys.retain(|key| !DISPLAY_KEYS.contains(&key.as_str()) || ids().any(|id| id == key));
     ensure!(
         keys.is_empty(),
@@ -211,7 +212,7 @@ fn node_ids(run: &Figure) -> BTreeSet<String> {
 fn program_settings(runs: [&Figure; 2], link: &str, node: &str) -> Vec<String> {
     let entry = runs[0].entry();
     let (mut decisive, mut others) = (Vec::new(), Vec::new());
-    for id in entry.specs.iter().map(|spec| spec.id).chain(entry.texts.iter().map(|text| text.id)) {
+    for id in entry.parameter_ids() {
         let [first, second] = runs.map(|run| run.param_value(id).unwrap_or_default());
         if first == second {
             continue;

@@ -6,7 +6,7 @@ use catalogue::ENTRIES;
 use content::lessons;
 use figure::panes::SUMMARY;
 use figure::{Entry, Pane};
-use params::{Kind, Link, Opt, Spec};
+use params::{Kind, Opt, Spec};
 use std::fmt::Write;
 
 /// The documentation of one diagram.
@@ -71,10 +71,8 @@ pub fn parameters(specs: &[Spec]) -> String {
 }
 
 /// Returns the link to a diagram's summary, for the run with which its page starts.
-fn summary_link(id: &str) -> Link {
-    let start = lessons::of(id).first_example();
-    let moment = Some(start.at.as_us());
-    Link { panes: SUMMARY.to_owned(), moment, ..Link::parse(&start.link).0 }
+fn summary_link(id: &str) -> String {
+    format!("{id}?panes={SUMMARY}")
 }
 
 /// Returns a section for each diagram, with its summary as HTML and as a block for mdBook.
@@ -190,10 +188,10 @@ fn details(entry: &Entry) -> String {
         let _ = writeln!(out, "- `{}`: {}", text.id, text.help);
     }
     if !examples.is_empty() {
-        out.push_str("\n**Examples:**\n");
+        out.push_str("\n**Examples:**\n\n");
     }
-    for example in examples {
-        let _ = writeln!(out, "\n{}:\n\n```text\n{id}?{}\n```", example.title, example.query());
+    for (example, run) in examples.iter().zip(entry.examples) {
+        let _ = writeln!(out, "- `{}`: {}", entry.link_to(run), example.title);
     }
     out
 }

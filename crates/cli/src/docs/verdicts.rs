@@ -47,7 +47,7 @@ fn variants(spec: &Spec) -> Vec<String> {
 }
 
 fn reported_ids(entry: &Entry, query: &str) -> Vec<&'static str> {
-    let (link, _) = Link::parse(&format!("{}?{query}", entry.id));
+    let link = Link::parse(&format!("{}?{query}", entry.id)).0.literal();
     let mut figure = entry.open_with_limit(EVENTS.into(), &link);
     figure.work(EVENTS);
     figure.seek(figure.computed_until());

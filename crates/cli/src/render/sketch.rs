@@ -2,7 +2,6 @@
 
 use crate::open;
 use anyhow::Result;
-use content::lessons;
 use figure::Figure;
 use figure::sketch::split_titles;
 use params::Link;
@@ -22,14 +21,13 @@ pub struct PairArgs {
 }
 
 impl PairArgs {
-    /// Returns the link of the second run, if there is one, and reports its warnings. `typed` is
-    /// the first link before `--opening` has completed it.
-    pub fn second_link(&self, first: &str, typed: &str, opening: bool) -> Result<Option<Link>> {
+    /// Returns the link of the second run, if there is one, and reports its warnings. `first` is
+    /// the resolved link of the first run, and `typed` is that link as the user has given it.
+    pub fn second_link(&self, first: &Link, typed: &str, opening: bool) -> Result<Option<Link>> {
         let Some(against) = &self.against else { return Ok(None) };
         let (_, warning) = split_titles(self.titles.as_deref().unwrap_or_default());
         warning.iter().for_each(open::print_warning);
-        let link = figure::second_link(first, against);
-        let link = opening.then(|| lessons::with_opening(&link)).flatten().unwrap_or(link);
+        let link = super::on_start(&figure::second_link(&first.to_string(), against), opening);
         let policy = open::Policy::of_second(typed, against);
         let (mut figure, _) = policy.open(&link)?;
         policy.complete(&mut figure, None)?;

@@ -2,7 +2,6 @@
 
 use super::{Page, Site};
 use anyhow::Result;
-use content::lessons;
 use minijinja::context;
 
 /// The page's address, title and description.
@@ -20,8 +19,6 @@ const MOMENT: &str = "t=1.5";
 
 /// Renders the page. Its example is that of the page `cap/`, in both modes.
 pub fn render(site: &Site<'_>) -> Result<String> {
-    let example = lessons::page_link("cap");
-    let [a, b] = ["cp", "ap"]
-        .map(|mode| format!("cap?{}", example.query_with(&format!("mode={mode}&{MOMENT}"))));
+    let [a, b] = ["cp", "ap"].map(|mode| format!("cap?mode={mode}&{MOMENT}"));
     site.render(&PAGE, context! { a, b })
 }

@@ -28,7 +28,6 @@ pub fn live_figure(site: &Site<'_>, entry: &Entry) -> Value {
     context! {
         id => entry.id,
         module => if site.is_draft { LAB } else { entry.id },
-        query => lessons::page_link(entry.id).query(),
         caption => &lessons::of(entry.id).first_example().caption,
     }
 }
