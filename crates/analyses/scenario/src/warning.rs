@@ -83,7 +83,7 @@ impl Ambiguity {
     fn apparent_reading(&self) -> String {
         match self {
             Self::Invisible(invisible) => tr!(
-                "The invisible character {character} is ignored. Remove it.",
+                "The invisible character {character} has no meaning. Remove it.",
                 character = described(*invisible)
             ),
             Self::Lookalike { name, other } => tr!(
@@ -103,7 +103,7 @@ impl Ambiguity {
                 character = described(*typed)
             ),
             Self::Ignored(text) => tr!(
-                "\"{text}\" is ignored, because the character # ends a link's settings.",
+                "\"{text}\" is not read, because the character # ends a link's settings.",
                 text = excerpt(text)
             ),
         }
@@ -123,7 +123,8 @@ impl Ambiguity {
                 character = described(difference(name, other))
             ),
             Self::Reserved('#') => {
-                tr!("The text after the character # is ignored. In a name, write %23 for #.").into()
+                tr!("The text after the character # is not read. In a name, write %23 for #.")
+                    .into()
             }
             Self::Reserved(_) => {
                 tr!("The character + is read as a space. In a name, write %2B for +.").into()

@@ -398,8 +398,11 @@ fn warning(key: &str, message: String) -> Warning {
 
 fn too_many() -> Warning {
     let limit = PAIRS;
-    warning("link", tr!("The link has more than {limit} parameters, which is the most that can \
-                         be read."))
+    warning(
+        "link",
+        tr!("The link has more than {limit} parameters, which is the most that can \
+                         be read."),
+    )
 }
 
 /// Returns the key of a `key=value` pair, in the form in which keys are compared.

@@ -190,7 +190,7 @@ fn invalid_values_of_a_versioned_link_are_corrected_with_a_warning() {
     expect![[r#"
         note: replicas: "400" is above the maximum; it was set to 101 replicas.
         note: during a partition: "both" is not one of cp, ap; it stays available (AP).
-        note: There is no parameter "colour", so it was ignored.
+        note: There is no parameter "colour". The page's controls, with their keys, are: during a partition (mode), latency (lat), message loss (loss), node crashes (crash).
         note: "xZ9" names a process that is not there: left out.
     "#]]
     .assert_eq(&run.err);

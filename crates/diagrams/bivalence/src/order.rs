@@ -153,7 +153,7 @@ impl TextParams for Staging {
         for text in text.split(',').map(str::trim).filter(|text| !text.is_empty()) {
             let Some(item) = Item::read(text).filter(|_| self.order.len() < ITEMS_MAX) else {
                 return Err(tr!(
-                    "order: item {number} and all later items were ignored. Give at most {limit} \
+                    "order: the list cannot be read from item {number} on. Give at most {limit} \
                      items, such as AC, AC:m, AC:late, C:silent, start or rest.",
                     number = self.order.len() + 1,
                     limit = ITEMS_MAX

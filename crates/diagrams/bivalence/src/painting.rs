@@ -103,7 +103,7 @@ impl Paintings {
                 (None, Some(painting)) if has_room => self.list.push(painting),
                 _ => {
                     return Err(tr!(
-                        "paint: item {number} and all later items were ignored. Give at most \
+                        "paint: the list cannot be read from item {number} on. Give at most \
                          {limit} paintings, each with 0, 1, b or - for every free cell.",
                         limit = PAINTINGS_MAX
                     ));
@@ -134,11 +134,11 @@ impl Paintings {
         let message = if self.list.len() == count {
             tr!("paint: this picture has no run {number} to play.", number = missing_run? + 1)
         } else if rules.cells == 0 {
-            tr!("paint: this picture has nothing to paint, so the key was ignored.").to_owned()
+            tr!("paint: this picture has nothing to paint.").to_owned()
         } else {
             let codes = rules.paints.iter().map(|paint| Paint::code(Some(*paint)).to_string());
             tr!(
-                "paint: a painting was ignored. In this picture, a painting has the length \
+                "paint: a painting is not valid. In this picture, a painting has the length \
                  {length}, and each character is one of these: {codes}, -.",
                 length = rules.cells,
                 codes = codes.collect::<Vec<_>>().join(", ")

@@ -197,7 +197,7 @@ impl Chain {
                 has_invalid_option |= service.apply_option(option, count).is_none();
             }
             if has_invalid_option {
-                warn(warnings, &tr!("Invalid options of service {number} were ignored."));
+                warn(warnings, &tr!("Service {number} has invalid options."));
             }
             if service.calls.is_empty() && !service.kind.is_store() && number < count {
                 // This service's number, counted from 1, is the index of the next service.

@@ -293,7 +293,7 @@ impl Parameters for Coupled {
         let ignored = |key: &str| {
             Warning::adjustment(
                 key,
-                tr!("The figure runs the product that db names, and ignores {key}."),
+                tr!("The figure runs the product that db names, so {key} does not apply."),
             )
         };
         if settings.has_product() && settings.store != Setup::Log {

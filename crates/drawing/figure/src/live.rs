@@ -236,7 +236,8 @@ impl Figure {
         let notes = crate::notes::parse(&link.notes, &mut warnings);
         let is_late = link.moment.is_some_and(|moment| link.since > Some(moment));
         if is_late {
-            let message = tr!("since is later than t, so the picture cannot start there.").to_owned();
+            let message =
+                tr!("since is later than t, so the picture cannot start there.").to_owned();
             warnings.push(Warning::adjustment("since", message));
         }
         warnings.extend(self.missing_panes_warning());
@@ -284,8 +285,7 @@ impl Figure {
         }
         if self.since.is_some_and(|since| since >= end) {
             let end = describe_time(clock, end);
-            let message =
-                tr!("since must be before the end of the run at {end}.");
+            let message = tr!("since must be before the end of the run at {end}.");
             self.warnings.push(Warning::adjustment("since", message));
         }
         self.pending_seek = self.pending_seek.map(|at| at.min(end));

@@ -68,8 +68,8 @@ impl Names {
             } else {
                 let (item, limit) = (prefix(item, 2 * LENGTH_MAX), LENGTH_MAX);
                 let message = tr!(
-                    "names: \"{item}\" was ignored. Give each id, such as A, c1, x or 2, one name \
-                     of at most {limit} characters, as in A:Oslo."
+                    "names: \"{item}\" is not valid. Give each id, such as A, c1, x or 2, one \
+                     name of at most {limit} characters, as in A:Oslo."
                 );
                 warnings.push(Warning::adjustment("names", message));
             }
@@ -100,7 +100,8 @@ impl Names {
             let id = prefix(&id, LABEL_LENGTH_MAX);
             let ids = labels.iter().map(|label| label.id).collect::<Vec<_>>().join(", ");
             let message = if labels.is_empty() {
-                tr!("names: \"{id}\" was ignored. The ids of this diagram are like A, c1, x or 2.")
+                tr!("names: \"{id}\" is not an id. The ids of this diagram are like A, c1, x or \
+                     2.")
             } else {
                 tr!("names: there is no label \"{id}\". The labels are: {ids}.")
             };

@@ -60,8 +60,8 @@ pub fn parse(value: &str, warnings: &mut Vec<Warning>) -> Vec<LinkedNote> {
         match LinkedNote::parse(item) {
             Some(note) => notes.push(note),
             None => warnings.push(warning(tr!(
-                "notes: \"{item}\" was ignored. A note has an id, a time in seconds and a text of \
-                 at most {limit} characters, as in A@0.5:stale.",
+                "notes: \"{item}\" is not valid. A note has an id, a time in seconds and a text \
+                 of at most {limit} characters, as in A@0.5:stale.",
                 item =
                     item.chars().filter(|it| !it.is_control()).take(QUOTED_MAX).collect::<String>(),
                 limit = NOTE_LENGTH_MAX

@@ -138,7 +138,7 @@ pub(crate) fn parse(
     if named.iter().any(|id| known.clone().all(|it| it != id)) {
         let ids = known.clone().collect::<Vec<_>>().join(", ");
         let message = if declared.is_empty() {
-            tr!("This diagram has no panes, so the key panes was ignored.").to_owned()
+            tr!("This diagram has no panes, so the key panes does not apply.").to_owned()
         } else {
             tr!("The link names an unknown pane. The panes are: {ids}.")
         };

@@ -43,6 +43,27 @@ fn a_wrong_guess_names_its_correction() {
 }
 
 #[test]
+fn a_message_that_stops_the_build_calls_nothing_ignored() {
+    let too_long = format!("cap?names={}", "x".repeat(70_000));
+    for body in [
+        "cap?detail=some",
+        "cap?scenario=damaged",
+        "cap?notes=A",
+        "cap?names=A",
+        "cap?since=2&t=1",
+        "cap?since=99&t=99",
+        "cap\nview = \"clu\\ster\"",
+        "bivalence?paint=x",
+        "bivalence?order=what",
+        "latency?in=atlantis",
+        &too_long,
+    ] {
+        let message = build(body).map(drop).expect_err(body);
+        assert!(!message.contains("ignor"), "{message}");
+    }
+}
+
+#[test]
 fn params_and_ranges_take_the_slider_names() {
     for (link, range) in [
         ("cap", "latency:10ms..200ms"),

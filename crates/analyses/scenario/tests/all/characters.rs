@@ -125,7 +125,7 @@ fn the_first_line_is_read_as_typed() {
         ("names=A:Oslo;B:Rome", "names=A:Oslo,B:Rome", "U+003B"),
         ("names=A:北京＆n=3", "names=A:北京&n=3", "U+FF06"),
         ("names=A：北京", "names=A:北京", "U+FF1A"),
-        ("n=3#x&mode=cp", "n=3", "\"#x&mode=cp\" is ignored"),
+        ("n=3#x&mode=cp", "n=3", "\"#x&mode=cp\" is not read"),
     ] {
         let [typed, escaped] = [typed, escaped].map(|it| met(&format!("cap?{it}\nAl writes 1")));
         assert_eq!((&typed.link, escaped.warnings), (&escaped.link, vec![]));

@@ -50,10 +50,7 @@ impl Detail {
         let id = normalize(value);
         Self::ALL.into_iter().find(|it| it.id() == id).ok_or_else(|| {
             let text = quote(value);
-            warning(
-                "detail",
-                tr!("detail: {text} is not full, brief, logs or all."),
-            )
+            warning("detail", tr!("detail: {text} is not full, brief, logs or all."))
         })
     }
 }

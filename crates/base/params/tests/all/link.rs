@@ -164,7 +164,10 @@ fn no_more_than_the_limits_is_read() {
     let long = format!("cap?n=5&ev={}", "é".repeat(40_000));
     let (link, warnings) = Link::parse(&long);
     assert_eq!((link.pairs.len(), link.ev.as_str(), warnings.len()), (1, "", 1), "no half pair");
-    assert_eq!(warnings[0].message, "The link is longer than 64 KiB; the rest was ignored.");
+    assert_eq!(
+        warnings[0].message,
+        "The link is longer than 64 KiB, which is the most that can be read."
+    );
     assert_eq!(Link::parse(&"x".repeat(70_000)).0, Link::default());
     assert_eq!(Link::parse(&format!("{}?n=5", "x".repeat(70_000))).0, Link::default());
     assert_eq!(Link::parse(&format!("cap?n=5#{}", "x".repeat(70_000))).1, []);

@@ -81,7 +81,7 @@ fn leaf(params: &mut Params) -> Option<String> {
 fn voter(choice: &mut Voter, voters: u64) -> Option<String> {
     choice.node().filter(|node| u64::from(node.0) >= voters)?;
     *choice = Voter::None;
-    Some(tr!("This process does not take part, so its fault is ignored.").to_owned())
+    Some(tr!("This process does not take part, so it cannot have a fault.").to_owned())
 }
 
 fn behaviour(params: &mut Params) -> Option<String> {

@@ -75,7 +75,7 @@ impl Figure {
         missing.retain(|id| !existing.contains(id));
         (!missing.is_empty()).then(|| {
             let ids = missing.join(", ");
-            let message = tr!("These panes were ignored, because the other settings select a \
+            let message = tr!("These panes cannot appear, because the other settings select a \
                                picture without them: {ids}.");
             Warning::adjustment("panes", message)
         })

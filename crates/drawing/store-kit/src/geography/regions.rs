@@ -143,12 +143,12 @@ impl Regions {
                     Some(region) if found.len() < SERVERS_MAX => found.push(region),
                     Some(_) => warn(
                         index,
-                        tr!("{name} is ignored, because the limit is {count} region."
-                            | "{name} is ignored, because the limit is {count} regions."
+                        tr!("{name} does not fit, because the limit is {count} region."
+                            | "{name} does not fit, because the limit is {count} regions."
                                 % SERVERS_MAX),
                     ),
                     None => {
-                        warn(index, tr!("{name} is not an available region, and is ignored."));
+                        warn(index, tr!("{name} is not an available region."));
                     }
                 }
             }
