@@ -63,7 +63,8 @@ impl Demand {
             runs[0].split_once('#').is_some_and(|it| it.1.to_lowercase().contains("story"));
         let has_two_figures =
             attribute(element, "against").is_some() && attribute(element, "observer").is_none();
-        let has_text = links.iter().any(|link| Link::parse(link).0.scenario.is_some());
+        let performs = attribute(element, "perform").is_none_or(|value| value != "false");
+        let has_text = performs && links.iter().any(|link| Link::parse(link).0.scenario.is_some());
         let shows_causes = links.iter().any(|link| has_key(link, "why"));
         self.shows_causes |= shows_causes;
 
