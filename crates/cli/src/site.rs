@@ -1,6 +1,6 @@
 //! `bivalent site`: the command line of the static site generator.
 
-use crate::{ExitStatus, open, terminal};
+use crate::{ExitStatus, terminal};
 use anyhow::{Context, Result, bail, ensure};
 use catalogue::ENTRIES;
 use content::languages::{self, Language};
@@ -83,7 +83,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         return site::update_lists(dir).map(|()| ExitStatus::Holds);
     }
     if let Some(id) = only {
-        lab::open::entry(id).map_err(|error| open::with_suggestion(&error, Some(&error)))?;
+        lab::open::entry(id)?;
     }
     let warn = |message: &str| terminal::print_stderr(&format!("note: {message}\n"));
     let images = only.map_or(site::Selection::All, site::Selection::Only);
