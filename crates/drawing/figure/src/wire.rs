@@ -47,9 +47,6 @@ pub struct Catalogue {
     #[cfg_attr(feature = "types", ts(type = "Record<string, string>"))]
     #[serde(rename = "stills")]
     pub static_images: BTreeMap<String, String>,
-    /// The link that the option `opening` selects, by the diagram's id.
-    #[cfg_attr(feature = "types", ts(type = "Record<string, string>"))]
-    pub openings: BTreeMap<&'static str, String>,
     /// The version of the release.
     pub version: &'static str,
     /// The folder of this release's immutable copy, such as `v/0.2.0/`, if the site has one.
