@@ -10,7 +10,7 @@ use protocols::consensus::ben_or::Coin;
 
 /// Returns the message arrivals of a run, in order.
 fn arrivals(link: &str) -> Vec<TraceEvent> {
-    let (link, _) = Link::parse(link);
+    let (link, _) = Link::parse_stored(link);
     let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram");
     let mut figure = entry.open(&link);
     while figure.work(10_000) {}

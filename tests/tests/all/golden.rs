@@ -10,7 +10,7 @@ use std::path::Path;
 
 /// Returns the SVG image of a link at a given time, as `bivalent render` writes it.
 fn render(link: &str, at: Time) -> String {
-    let (link, warnings) = Link::parse(link);
+    let (link, warnings) = Link::parse_stored(link);
     assert_eq!(warnings, [], "the link must be valid");
     let entry =
         catalogue::ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram");

@@ -38,6 +38,7 @@ mod register_sweep;
 mod release_workflow;
 mod released_examples;
 mod script_messages;
+mod starts;
 mod stops;
 mod store_models;
 mod store_scripts;

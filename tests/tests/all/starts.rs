@@ -180,9 +180,9 @@ fn keys_for_the_display_never_change_the_run() {
 
 #[test]
 fn the_order_of_the_keys_does_not_matter_and_a_typed_key_beats_a_derived_one() {
-    let link = run_of("cap?mode=cp&lat=500ms&n=5&len=4s");
-    assert_eq!(link, run_of("cap?len=4s&n=5&lat=500ms&mode=cp"));
-    assert!(link.contains("len=4s"), "{link}");
+    let link = run_of("cap?mode=cp&lat=500ms&n=5&len=5s");
+    assert_eq!(link, run_of("cap?len=5s&n=5&lat=500ms&mode=cp"));
+    assert!(link.contains("len=5s"), "{link}");
     assert!(!run_of("cap?mode=cp&lat=500ms&n=5").contains("len=3s"));
     let p99 = |link| open(link).param_value("p99").expect("a parameter");
     assert_eq!(
@@ -224,7 +224,7 @@ fn another_subject_starts_from_its_first_example_or_from_none() {
 fn only_typed_keys_give_warnings() {
     assert_eq!(warnings("cap?n=1"), [""; 0]);
     assert_eq!(warnings("cap?len=1s"), [""; 0]);
-    assert_eq!(warnings("quorums?n=2"), [""; 0]);
+    assert_eq!(warnings("quorums?n=3"), [""; 0]);
     assert_eq!(warnings("cap?r=5"), ["r"]);
     assert_eq!(warnings("cap?los=2%&lat=slow&n=3&n=3"), ["los", "lat", "n"]);
     assert_eq!(warnings("cap?t=99"), ["t"]);

@@ -122,6 +122,8 @@ pub static ENTRY: Entry = Entry {
     )),
     hint: tr!(const "Click a message to change when it arrives."),
     touch_hint: Some(tr!(const "Tap a message to change when it arrives.")),
+    examples: include!("examples.in"),
+    subjects: &["protocol", "proof", "order"],
     controls: &["player", "late", "votes", "timeout", "coin", "clocks", "protocol"],
     // Only one of the first two controls applies to each protocol.
     choices: 2,

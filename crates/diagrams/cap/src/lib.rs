@@ -38,6 +38,7 @@ pub static ENTRY: Entry = Entry {
         tr!(const "Tap a replica to cut it off, the zigzag to heal, or a client to read or write."),
     ),
     charted: Some("lat"),
+    examples: include!("examples.in"),
     controls: &["mode", "lat", "loss", "crash"],
     views: VIEWS,
     panes: panes::PANES,

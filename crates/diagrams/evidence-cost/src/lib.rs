@@ -53,6 +53,7 @@ pub static ENTRY: Entry = Entry {
                Prices decide which is cheapest."
     )),
     hint: tr!(const "Drag the yellow diamond to change the lifetime."),
+    examples: include!("examples.in"),
     controls: &["kind", "life", "harm", "lat", "loss", "crashes"],
     choices: 2,
     views: VIEWS,

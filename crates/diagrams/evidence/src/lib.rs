@@ -61,6 +61,7 @@ pub static ENTRY: Entry = Entry {
     hint: tr!(const "Click a replica to pause or crash it."),
     touch_hint: Some(tr!(const "Tap a replica to pause or crash it.")),
     charted: Some("pause"),
+    examples: include!("examples.in"),
     controls: &["check", "lease", "pause", "lat", "loss", "crash"],
     charts: CHARTS,
     claims: &[diagram::IN_TIME],
@@ -72,7 +73,6 @@ pub static ENTRY: Entry = Entry {
     bare_shows_sketch: false,
     retired: &[("life", "evidence"), ("history", "cluster")],
     legend: &FULL_LEGEND,
-    keeps_violations: true,
     faults: &[
         FaultSetting::PARTITION,
         FaultSetting::LOSS,

@@ -67,8 +67,9 @@ pub static ENTRY: Entry = Entry {
         const "Fischer, Lynch and Paterson (FLP) proved that if one process may crash and delays \
                have no limit, no deterministic protocol always reaches agreement."
     )),
+    examples: include!("examples.in"),
+    subjects: &["paxos", "protocol"],
     controls: &["give", "lat", "loss", "crashes"],
-    subject: Some("give"),
     hint: tr!(
         const "Choose a property to give up. If the triangle is shown, you can also click its \
                edges."
@@ -81,7 +82,6 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     panes: draw::PANES,
     labels: draw::LABELS,
-    keeps_violations: true,
     models: &[
         "wait-all",
         "wait-one",

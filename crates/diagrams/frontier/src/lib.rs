@@ -68,6 +68,7 @@ pub static ENTRY: Entry = Entry {
     touch_hint: Some(tr!(
         const "Tap a region to move a replica there, or tap a dot to make that design yours."
     )),
+    examples: include!("examples.in"),
     controls: &["store", "x", "y", "scale", "loss", "crash"],
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,

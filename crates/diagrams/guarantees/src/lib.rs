@@ -79,13 +79,13 @@ pub static ENTRY: Entry = Entry {
                send a request."
     )),
     charted: Some("cache"),
+    examples: include!("examples.in"),
     controls: &["store", "cache", "lat", "loss", "crash"],
     claims: &[diagram::UPPER_BOUND, diagram::COMPOSED, diagram::OWN_WRITES],
     views: VIEWS,
     panes: lanes::PANES,
     labels: summary::LABELS,
     offers: OFFERS,
-    keeps_violations: true,
     retired: &[("history", "cluster")],
     legend: &FULL_LEGEND,
     ..base_entry!(cluster::entry::<diagram::Guarantees>("guarantees", 6))

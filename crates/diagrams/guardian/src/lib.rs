@@ -75,8 +75,9 @@ pub static ENTRY: Entry = Entry {
                Faults apply to both runs."
     )),
     pictured: &["on"],
+    examples: include!("examples.in"),
+    subjects: &["guard"],
     controls: &["guard", "on", "f", "lat", "loss", "crash"],
-    subject: Some("guard"),
     models: &["paxos", "register", "levels", "pbft"],
     views: VIEWS,
     panes: comparison::PANES,
@@ -84,7 +85,6 @@ pub static ENTRY: Entry = Entry {
     offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     bare_shows_sketch: false,
-    keeps_violations: true,
     retired: &[("chain", "comparison"), ("history", "cluster")],
     legend: &SYMBOLS,
     ..base_entry!(cluster::entry::<diagram::Guardian>("guardian", 9))

@@ -71,6 +71,7 @@ pub static ENTRY: Entry = Entry {
     charted: Some("scale"),
     page_has_chart: false,
     pictured: &["level"],
+    examples: include!("examples.in"),
     controls: &["level", "sla", "net", "scale", "loss", "crash"],
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,

@@ -46,6 +46,8 @@ pub static ENTRY: Entry = Entry {
     )),
     hint: tr!(const "Change an assumption, or select a box, a process or a message."),
     pictured: &["async", "loss", "crash", "lie", "det"],
+    examples: include!("examples.in"),
+    subjects: &["show"],
     controls: &[
         "from",
         "views",

@@ -65,6 +65,8 @@ pub static ENTRY: Entry = Entry {
     )),
     charted: Some("wait"),
     page_has_chart: false,
+    examples: include!("examples.in"),
+    subjects: &["system"],
     controls: &[
         "mode",
         "load",
@@ -80,7 +82,6 @@ pub static ENTRY: Entry = Entry {
     ],
     // Only one of the first two controls applies to each system.
     choices: 2,
-    subject: Some("system"),
     charts: CHARTS,
     claims: &[diagram::PROMISES_KEPT, overload::report::SERVING],
     views: VIEWS,

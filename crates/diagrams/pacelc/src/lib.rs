@@ -76,6 +76,8 @@ pub static ENTRY: Entry = Entry {
     ),
     charted: Some("scale"),
     page_has_chart: false,
+    examples: include!("examples.in"),
+    subjects: &["db"],
     controls: &[
         "p",
         "e",

@@ -72,6 +72,8 @@ pub static ENTRY: Entry = Entry {
     charted: Some("to"),
     page_has_chart: false,
     pictured: &["kind"],
+    examples: include!("examples.in"),
+    subjects: &["topic"],
     controls: &["kind", "det", "to", "p50", "base", "crashes"],
     legend: legend::LEGEND,
     views: VIEWS,

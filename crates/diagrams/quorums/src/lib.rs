@@ -64,6 +64,8 @@ pub static ENTRY: Entry = Entry {
                client to send a request."
     )),
     charted: Some("r"),
+    examples: include!("examples.in"),
+    subjects: &["system"],
     controls: &["n", "r", "w", "lat", "loss", "crash"],
     choices: 3,
     samples: Some(PasteBox::Quorums),
