@@ -1,4 +1,4 @@
-// The words of the attributes `params` and `ranges`. A word is a slider name, such as `latency`, or a parameter's key.
+// The words of the attributes `params` and `ranges`. A word is a slider name, such as `loss`, or a parameter's key.
 
 import { nearest } from "./nearest.js";
 import { isShown } from "../figure/parameters.js";

@@ -3,6 +3,7 @@
 use crate::Entry;
 use machine::Time;
 use params::{Link, Version};
+use std::collections::BTreeSet;
 
 /// The value of the link key `example` that selects the parameters' defaults.
 pub const NO_EXAMPLE: &str = "none";
@@ -36,6 +37,11 @@ impl Example {
     #[must_use]
     pub fn run(&self) -> Link {
         Link { example: None, ..Link::parse(self.link).0.literal() }
+    }
+
+    /// Returns true if a value of the link key `panes` chooses the example's own panes.
+    pub(crate) fn has_panes(&self, panes: &str) -> bool {
+        BTreeSet::from_iter(self.run().panes.split(',')) == BTreeSet::from_iter(panes.split(','))
     }
 }
 

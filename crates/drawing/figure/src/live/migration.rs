@@ -67,12 +67,7 @@ pub fn read(entry: &Entry, defaults: &Params, link: &Link) -> (Params, Vec<Warni
         }
         values.extend(written.map(|value| (index, value)));
     }
-    // A worse model that the run does not use is left out, so that an example's link stays that example.
-    let (former, _) = defaults.read_pairs(&pairs);
-    let is_unused = |spec: &Spec| spec.unlisted && !spec.affects_run(|id| former.text(id));
-    let mut added = pairs.split_off(link.pairs.len());
-    added.retain(|(id, _)| !entry.specs.iter().any(|spec| spec.id == id && is_unused(spec)));
-    let (mut params, other_warnings) = defaults.read_pairs(&[pairs, added].concat());
+    let (mut params, other_warnings) = defaults.read_pairs(&pairs);
     for (index, value) in values {
         params.set_unclamped(index, value);
     }

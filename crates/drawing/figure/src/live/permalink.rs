@@ -46,8 +46,8 @@ impl Figure {
         let is_full = link.version == Version::Second && link.example.is_none();
         let example = self.entry.examples.first().filter(|_| is_full)?;
         let start = example.run();
-        let panes = |link: &Link| BTreeSet::from_iter(link.panes.split(',').map(str::to_owned));
-        let (is_same_script, has_same_panes) = (link.ev == start.ev, panes(link) == panes(&start));
+        let (is_same_script, has_same_panes) =
+            (link.ev == start.ev, example.has_panes(&link.panes));
         // A scenario's text belongs to the link's own script.
         let inherits_script = is_same_script && link.scenario.is_none();
         Some(Link {
@@ -63,13 +63,17 @@ impl Figure {
 
     /// Returns the pairs that turn the settings of `start` into those of `link`, if any can.
     fn differences(&self, start: &Link, link: &Link) -> Option<Vec<(String, String)>> {
-        let read = |link: &Link| migration::read(self.entry, &self.params, link);
+        let read = |link: &Link| {
+            let (mut params, warnings) = migration::read(self.entry, &self.params, link);
+            params.normalize();
+            (params, warnings)
+        };
         let (wanted, _) = read(link);
         let pair = |id: &str| (id.to_owned(), wanted.text(id).unwrap_or_default());
         let is_written = |id: &str| start.pairs.iter().chain(&link.pairs).any(|(key, _)| key == id);
         let mut own = BTreeSet::new();
         // A default can follow another setting, so the keys that neither link writes come last.
-        for takes_any_key in [false, true, true] {
+        for takes_any_key in [false, true, true, true] {
             let pairs = self.entry.parameter_ids().filter(|id| own.contains(id)).map(pair);
             let pairs: Vec<_> = pairs.collect();
             let (found, warnings) = read(&overlaid(self.entry, start, &pairs));

@@ -198,7 +198,7 @@ impl Figure {
             return None;
         }
         let Link { diagram, names, detail, metric, panes, .. } = self.link(false);
-        let is_inherited = self.start.inherited.contains(&"panes") && panes == self.opened().panes;
+        let is_inherited = self.entry.examples.iter().any(|example| example.has_panes(&panes));
         let panes = if change.has_own_panes() || is_inherited { change.panes } else { panes };
         Some(Link { diagram, names, detail, metric, panes, ..change })
     }
