@@ -103,7 +103,7 @@ fn invalid_values_produce_warnings() {
     assert_eq!(
         garbage,
         [
-            r#"mode: "cq" is not one of cp, ap; it stays consistent (CP)."#,
+            r#"mode: "cq" is not one of cp, ap; did you mean cp?"#,
             r#"replicas: "many" is not a whole number; it stays 5 servers."#,
             r#"hinted handoff: "maybe" is not on or off; it stays on."#,
             r#"latency: "1h" is not a duration like 250us, 20ms or 1.5s; it stays 20 ms."#,

@@ -96,7 +96,10 @@ fn a_million_random_links_are_read() {
             text.push_str(FRAGMENTS[lcg.below(FRAGMENTS.len())]);
         }
         let (link, mut warnings) = Link::parse(&text);
-        assert_eq!(Link::parse(&link.to_string()), (link.clone(), vec![]), "{text:?}");
+        let (again, refusals) = Link::parse(&link.to_string());
+        let refusals = Vec::from_iter(refusals.into_iter().map(|it| it.message));
+        assert_eq!(again, link, "{text:?}");
+        assert_eq!(refusals, Vec::from_iter(link.check_version().err()), "{text:?}");
 
         let (store, more) = Store::from_pairs(&link.pairs);
         for (index, spec) in Store::SPECS.iter().enumerate() {

@@ -1,9 +1,10 @@
-use params::{LARGEST, Link};
+use params::{LARGEST, Link, Version};
 use proptest::prelude::*;
 
+/// Returns a link as a person types it.
 fn link(diagram: &str, pairs: &[(&str, &str)]) -> Link {
     let pairs = pairs.iter().map(|&(key, value)| (key.to_string(), value.to_string())).collect();
-    Link { diagram: diagram.to_string(), pairs, ..Link::default() }
+    Link { diagram: diagram.to_string(), version: Version::Typed, pairs, ..Link::default() }
 }
 
 #[track_caller]
@@ -18,8 +19,10 @@ fn warnings_of(text: &str) -> Vec<(String, String)> {
 
 #[test]
 fn a_whole_link_is_read_and_written() {
-    let text = "cap?v=1&seed=7&n=7&loss=2%25&ev=2.5:cut(0,1/2,3,4);8:heal&t=12.48&play";
+    let text = "cap?v=2&example=a&seed=7&n=7&loss=2%25&ev=2.5:cut(0,1/2,3,4);8:heal&t=12.48&play";
     let want = Link {
+        version: Version::Second,
+        example: Some("a".to_string()),
         ev: "2.5:cut(0,1/2,3,4);8:heal".to_string(),
         moment: Some(12_480_000),
         play: Some(true),
@@ -33,7 +36,7 @@ fn a_whole_link_is_read_and_written() {
 #[test]
 fn urls_paths_and_bare_queries_are_parsed() {
     let n5 = link("cap", &[("n", "5")]);
-    assert_parses("https://example.org/atlas/cap/?v=1&n=5", &n5);
+    assert_parses("https://example.org/atlas/cap/?n=5", &n5);
     assert_parses("https://example.org/atlas/cap/index.html?n=5", &n5);
     assert_parses("http://127.0.0.1:8080/cap?n=5#views", &n5);
     assert_parses("/x/y/cap/?n=5#frag?m=6", &n5);
@@ -49,7 +52,7 @@ fn urls_paths_and_bare_queries_are_parsed() {
     assert_parses("cap?", &link("cap", &[]));
     assert_parses("flp-triangle/?&&", &link("flp-triangle", &[]));
     for nothing in ["", " ", "?", "#", "/", "https://", "https://example.org", "index.html"] {
-        assert_parses(nothing, &Link::default());
+        assert_parses(nothing, &link("", &[]));
     }
 }
 
@@ -93,7 +96,7 @@ fn only_unsafe_characters_are_encoded() {
         ("a=b", ""),
     ];
     let written = link("a/b", &pairs);
-    let want = "a%2Fb?v=1&readable=azAZ09._~-,:;@!*()'/?$=&percent=2%25\
+    let want = "a%2Fb?readable=azAZ09._~-,:;@!*()'/?$=&percent=2%25\
         &ambiguous=%2541+%254+%25%2525+50%25%C3%A9&other=%26%23%2B+%22%3C%3E%7C%0A&a%3Db=";
     assert_eq!(written.to_string(), want);
     assert_parses(want, &written);
@@ -101,21 +104,22 @@ fn only_unsafe_characters_are_encoded() {
 
 #[test]
 fn default_settings_are_omitted() {
-    assert_eq!(Link::default().to_string(), "");
+    assert_eq!(link("", &[]).to_string(), "");
+    assert_eq!(link("cap", &[]).literal().to_string(), "cap?v=2");
     assert_eq!(link("cap", &[]).to_string(), "cap");
-    assert_eq!(Link { play: Some(true), ..Link::default() }.to_string(), "?v=1&play");
-    assert_eq!(Link { play: Some(false), ..Link::default() }.to_string(), "?v=1&play=off");
+    assert_eq!(Link { play: Some(true), ..link("", &[]) }.to_string(), "?play");
+    assert_eq!(Link { play: Some(false), ..link("", &[]) }.to_string(), "?play=off");
     let plays = |link: &str| Link::parse(link).0.autoplays();
     assert!(plays("cap") && plays("cap?t=1&PLAY") && !plays("cap?T=1"));
     assert!(!plays("cap?play=off") && !plays("cap?play=0"));
-    assert_eq!(Link { moment: Some(1), ..link("cap", &[]) }.to_string(), "cap?v=1&t=0.000001");
+    assert_eq!(Link { moment: Some(1), ..link("cap", &[]) }.to_string(), "cap?t=0.000001");
 }
 
 #[test]
 fn moments_are_seconds() {
     for (text, us) in [("12.48", 12_480_000), ("0", 0), ("1,5", 1_500_000), ("250ms", 250_000)] {
         assert_eq!(Link::parse(&format!("?t={text}")), {
-            (Link { moment: Some(us), ..Link::default() }, vec![])
+            (Link { moment: Some(us), ..link("", &[]) }, vec![])
         });
     }
     assert_eq!(Link::parse("?t=99999999999999999999").0.moment, Some(LARGEST));
@@ -135,7 +139,7 @@ fn moments_are_seconds() {
 #[test]
 fn play_is_a_switch() {
     for (text, play) in [("play", true), ("play=1", true), ("PLAY=on", true), ("play=off", false)] {
-        assert_parses(&format!("?{text}"), &Link { play: Some(play), ..Link::default() });
+        assert_parses(&format!("?{text}"), &Link { play: Some(play), ..link("", &[]) });
     }
     let want = ("play".to_string(), "play: \"loud\" is not on or off; it stays off.".to_string());
     assert_eq!(warnings_of("?play=loud"), [want]);
@@ -143,14 +147,33 @@ fn play_is_a_switch() {
 
 #[test]
 fn link_errors_produce_warnings() {
-    let (link, _) = Link::parse("?v=2&n=5");
+    let (link, _) = Link::parse("?v=two&n=5");
     assert_eq!(link.pairs.len(), 1, "it goes on");
-    let version = "The link has the unknown version \"2\"; it was read as version 1.";
-    assert_eq!(warnings_of("?v=2&n=5"), [("v".to_string(), version.to_string())]);
+    let version = "The link has the unknown version \"two\"; it was read as version 1.";
+    assert_eq!(warnings_of("?v=two&n=5"), [("v".to_string(), version.to_string())]);
 
     let twice = "The link sets ev more than once; the last value is used.";
     assert_eq!(warnings_of("?ev=a&ev=b"), [("ev".to_string(), twice.to_string())]);
     assert_eq!(Link::parse("?ev=a&ev=b").0.ev, "b");
+}
+
+#[test]
+fn an_empty_script_and_empty_panes_stay_in_a_link() {
+    let (link, _) = Link::parse("cap?ev=&panes=");
+    assert!(link.has_own_script() && link.has_own_panes());
+    assert_eq!(link.to_string(), "cap?ev=&panes=");
+}
+
+#[test]
+fn a_stored_link_without_a_version_is_the_first_version() {
+    for (stored, want) in [
+        ("cap", "cap?v=1"),
+        ("https://example.org/cap/?n=5#lanes", "https://example.org/cap/?v=1&n=5#lanes"),
+        ("cap?n=5&v=2", "cap?n=5&v=2"),
+        ("", ""),
+    ] {
+        assert_eq!(Link::stored_text(stored), want);
+    }
 }
 
 #[test]
@@ -168,8 +191,8 @@ fn no_more_than_the_limits_is_read() {
         warnings[0].message,
         "The link is longer than 64 KiB, which is the most that can be read."
     );
-    assert_eq!(Link::parse(&"x".repeat(70_000)).0, Link::default());
-    assert_eq!(Link::parse(&format!("{}?n=5", "x".repeat(70_000))).0, Link::default());
+    assert_eq!(Link::parse(&"x".repeat(70_000)).0, self::link("", &[]));
+    assert_eq!(Link::parse(&format!("{}?n=5", "x".repeat(70_000))).0, self::link("", &[]));
     assert_eq!(Link::parse(&format!("cap?n=5#{}", "x".repeat(70_000))).1, []);
 }
 
@@ -197,7 +220,7 @@ proptest! {
 fn the_keys_of_a_picture_are_read_and_printed() {
     for detail in params::Detail::ALL {
         let want = Link { detail: Some(detail), since: Some(1_250_000), ..link("cap", &[]) };
-        assert_eq!(want.to_string(), format!("cap?v=1&detail={}&since=1.25", detail.id()));
+        assert_eq!(want.to_string(), format!("cap?detail={}&since=1.25", detail.id()));
         assert_parses(&format!("cap?since=1250ms&detail={}", detail.id().to_uppercase()), &want);
     }
     let (parsed, warnings) = Link::parse("cap?detail=short&since=soon");

@@ -5,7 +5,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use params::{Link, ShortHash};
 
 fn shared() -> String {
-    let (link, _) = Link::parse("cap?n=7&loss=2%&ev=xA@1&t=2");
+    let (link, _) = Link::parse("cap?v=1&n=7&loss=2%&ev=xA@1&t=2");
     Link { fingerprint: Some(ShortHash::of(0x12345)), ..link }.to_string()
 }
 
@@ -16,6 +16,9 @@ fn packed(query: &str) -> String {
 #[test]
 fn the_form_of_a_fingerprint_is_fixed() {
     assert_eq!(shared(), "cap?v=1&n=7&loss=2%25&ev=xA@1&t=2&fp=f1da28t5");
+    let (link, _) = Link::parse("cap?v=2&example=a&n=7&ev=");
+    let link = Link { fingerprint: Some(ShortHash::of(0x12345)), ..link };
+    assert_eq!(link.to_string(), "cap?v=2&example=a&n=7&ev=&fp=h5ef28t5");
 }
 
 #[test]
