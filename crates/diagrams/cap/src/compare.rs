@@ -11,7 +11,7 @@ use store_kit::cluster::{ClusterMonitor, ControlRun, DrawContext, Run, StoreFind
 use store_kit::raft_or_dynamo::Store;
 
 /// The largest number of events in the second run, which is computed at once.
-const EVENTS_MAX: u64 = 100_000;
+pub const EVENTS_MAX: u64 = 100_000;
 
 /// The run of the store that the reader has not chosen.
 pub type OtherRun = ControlRun<Store>;

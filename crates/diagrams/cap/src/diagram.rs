@@ -6,7 +6,7 @@ use super::finding::CapOutcome;
 use super::params::{Conflict, Mode, Params, SLOPPY_COPIES, Size};
 use super::replication::{self, ReplicationOutcome};
 use super::target::CapTarget;
-use super::{ENTRY, ViewId, far_side, instants, panes, vectors};
+use super::{ENTRY, ViewId, far_side, instants, panes, vectors, waiting_run};
 use figure::curves::{Measure, Sample, Series};
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::sketch::{Detail, Sketch};
@@ -35,6 +35,8 @@ const FIRST_ATTEMPT: &str = "first-attempt";
 pub struct Cap {
     /// The run of the other store, once the reader has opened the comparison or the summary.
     other: Option<OtherRun>,
+    /// The run that replaces it in the summary, if its store is not ready for the script.
+    waiting: waiting_run::Cache,
 }
 
 impl ClusterDiagram for Cap {
@@ -58,7 +60,7 @@ impl ClusterDiagram for Cap {
         match ViewId::of(frame) {
             ViewId::Cluster => {
                 scene.rect(bounds, 0.0, Style::fill(Color::Surface));
-                panes::draw(&mut self.other, &mut context, frame.zoom, scene);
+                panes::draw((&mut self.other, &mut self.waiting), &mut context, frame.zoom, scene);
             }
             ViewId::Logs => context.monitor.draw(
                 context.run,
