@@ -336,7 +336,7 @@ mod tests {
         let lines: String =
             attributes.map(|(key, value)| format!("{key} = \"{value}\"\n")).concat();
         let own = "caption = \"Raft\"\nexpect = \"linearizable: holds\"";
-        let html = expand(&format!("```bivalent\ncap?mode=cp\n{lines}{own}\n```\n"), HTML);
+        let html = expand(&format!("```bivalent\ncap?v=1&mode=cp\n{lines}{own}\n```\n"), HTML);
         let html = html.expect("a valid block");
         for (key, value) in attributes {
             assert!(html.contains(&format!(" {key}=\"{value}\"")), "{key}");
@@ -349,9 +349,11 @@ mod tests {
 
     #[test]
     fn print_carries_the_fingerprint_and_a_different_replay_fails_the_build() {
-        let paper = expand("```bivalent\ncap?loss=2%\n```\n", PAPER).expect("a valid block");
-        let (_, fp) = paper.split_once("cap/?v=1&loss=2%25&fp=").expect("a permalink");
-        let (_, message) = error(&format!("```bivalent\ncap?loss=2%&fp={}0000\n```\n", &fp[..4]));
+        let paper =
+            expand("```bivalent\ncap?example=none&loss=2%\n```\n", PAPER).expect("a valid block");
+        let (_, fp) = paper.split_once("cap/?v=2&loss=2%25&fp=").expect("a permalink");
+        let (_, message) =
+            error(&format!("```bivalent\ncap?v=2&loss=2%&fp={}0000\n```\n", &fp[..4]));
         assert!(message.contains("replays differently"), "{message}");
     }
 
@@ -380,14 +382,14 @@ mod tests {
         assert!(html.contains("<bivalent-figure src=\"cap?v=1&amp;len=2s\">"), "{html}");
         let paper = expand(block, PAPER).expect("a valid block");
         assert!(
-            paper.ends_with("(<https://example.org/atlas/cap/?v=1&len=2s&fp=yd2azprw>)\n"),
+            paper.ends_with("(<https://example.org/atlas/cap/?v=2&copies=3&len=2s&fp=m4yxzprw>)\n"),
             "{paper}"
         );
     }
 
     #[test]
     fn print_has_a_static_image_and_a_link() {
-        let paper = expand("```bivalent\ncap?len=2s\n```\n", PAPER).expect("a valid block");
+        let paper = expand("```bivalent\ncap?v=1&len=2s\n```\n", PAPER).expect("a valid block");
         assert!(
             paper.starts_with("![The cluster at ")
                 && paper.contains("](data:image/svg+xml;base64,"),
@@ -395,7 +397,7 @@ mod tests {
         );
         assert!(
             paper.ends_with(
-                "[*CAP: what a partition forces*](<https://example.org/atlas/cap/?v=1&len=2s&fp=yd2azprw>)\n"
+                "[*CAP: what a partition forces*](<https://example.org/atlas/cap/?v=2&copies=3&len=2s&fp=m4yxzprw>)\n"
             ),
             "{paper}"
         );
@@ -511,7 +513,7 @@ alt = "say \"x\" *now* <script>alert(1)</script> [a](b)"
     fn a_claim_is_checked_against_the_run() {
         let claim = |mode: &str| {
             format!(
-                "\n```bivalent\ncap?mode={mode}&len=6s\n\nexpect = \"linearizable: violated\"\n```\n"
+                "\n```bivalent\ncap?v=1&mode={mode}&len=6s\n\nexpect = \"linearizable: violated\"\n```\n"
             )
         };
         assert!(expand(&claim("ap"), HTML).is_ok());

@@ -69,7 +69,8 @@ fn amount(spec: &Spec, text: &str) -> Result<u64, String> {
     let text = text.trim();
     let unit = text.trim_start_matches(|it: char| it.is_ascii_digit() || it == '.').trim_start();
     let is_plain = text.starts_with(|it: char| it.is_ascii_digit()) && UNITS.contains(&unit);
-    let value = Spec { min: 0, link_max: LARGEST, ..*spec }.parse_strict(text).ok();
+    let value =
+        Spec { link_min: 0, interval_min: 0, link_max: LARGEST, ..*spec }.parse_strict(text).ok();
     let error = || format!("{text:?} is not a value such as {}", spec.text(spec.max));
     value.filter(|_| is_plain).ok_or_else(error)
 }

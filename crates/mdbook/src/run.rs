@@ -26,11 +26,11 @@ pub struct Runs {
 impl Runs {
     /// Computes the runs of a block.
     pub fn of(block: &Block) -> Result<Self, BlockError> {
-        let first = Run::new(&block.link, &block.names(), block)
+        let first = Run::new(&block.link, &block.names(), &[], block)
             .map_err(|message| BlockError::new(block.line, message))?;
         let second = block.option("against").map(|against| {
             link_from_address(&second_link(&first.figure.opened().to_string(), &against.value))
-                .and_then(|link| first.comparison_run(&link, block))
+                .and_then(|link| first.comparison_run(&link, &against.value, block))
                 .map_err(|message| BlockError::new(against.line, format!("against: {message}")))
         });
         Ok(Self { second: second.transpose()?, first })
@@ -165,8 +165,14 @@ pub struct Run {
 
 impl Run {
     /// Computes the run of a link. `names`, unless empty, replaces the link's own names. An
-    /// invalid link, a run that exceeds a limit and a wrong fingerprint are errors.
-    fn new(link_text: &str, names: &str, block: &Block) -> Result<Self, String> {
+    /// invalid link, a run that exceeds a limit and a wrong fingerprint are errors, unless the warning
+    /// concerns one of the `inherited` keys, which the link has from another run's example.
+    fn new(
+        link_text: &str,
+        names: &str,
+        inherited: &[&str],
+        block: &Block,
+    ) -> Result<Self, String> {
         let (mut link, mut warnings) = Link::parse(link_text);
         link.check_version().map_err(|message| format!("{link_text}: v: {message}"))?;
         if !names.is_empty() {
@@ -181,10 +187,21 @@ impl Run {
         warnings.extend(figure.take_warnings());
         warnings.extend(image::run_to_end(&mut figure));
         warnings.extend(figure.replay_warning().cloned());
-        if let Some(warning) = warnings.first() {
+        let is_own = |warning: &Warning| !inherited.contains(&warning.key.as_str());
+        if let Some(warning) = warnings.into_iter().find(is_own) {
             return Err(format!("{link_text}: {}: {}", warning.key, warning.message));
         }
-        Ok(Self { warnings: figure.take_warnings(), view: block.view(&figure), figure, link })
+        let warnings = figure.take_warnings().into_iter().filter(is_own).collect();
+        Ok(Self { warnings, view: block.view(&figure), figure, link })
+    }
+
+    /// Returns those of the keys `ev` and `t` that come from the example, even after `changes`.
+    fn inherited_keys(&self, changes: &str) -> Vec<&'static str> {
+        let keys = [("ev", self.link.has_own_script()), ("t", self.link.moment.is_some())];
+        let is_inherited = |&(key, is_own): &(&str, bool)| {
+            !is_own && self.figure.example().is_some() && Link::keys_in(changes).all(|it| it != key)
+        };
+        keys.into_iter().filter(is_inherited).map(|(key, _)| key).collect()
     }
 
     /// Computes the run that a reader gets from a phrase with the keys `overrides`.
@@ -198,7 +215,8 @@ impl Run {
         let changed = self.changed_link(&changes.join("&"), block)?;
         // The moment belongs to the original run. The variant may be shorter.
         let link = Link { moment: None, names: self.link.names.clone(), ..changed }.to_string();
-        let run = Self::new(&second_link(&link, &format!("&{}", display.join("&"))), "", block)?;
+        let link = second_link(&link, &format!("&{}", display.join("&")));
+        let run = Self::new(&link, "", &self.inherited_keys(overrides), block)?;
         Ok(Self { view: self.view.clone(), ..run })
     }
 
@@ -218,16 +236,20 @@ impl Run {
         }
         // A reader changes a figure whose run is computed.
         while figure.work(image::SLICE) {}
-        figure.apply_phrase(changes).map_err(|warning| {
+        let is_own = |it: &Warning| !self.inherited_keys(changes).contains(&it.key.as_str());
+        if let Some(warning) = figure.apply_phrase(changes).err().filter(is_own) {
             let Warning { key, message, .. } = entry.explain_unknown_key(warning);
-            format!("with {changes}: {key}: {message}")
-        })?;
+            return Err(format!("with {changes}: {key}: {message}"));
+        }
         Ok(figure.link(false))
     }
 
-    /// Computes another run of the same diagram, with the same names and in the same view.
-    fn comparison_run(&self, link: &str, block: &Block) -> Result<Self, String> {
-        let other = Self::new(link, &self.link.names, block)?;
+    /// Computes another run of the same diagram, with the same names and in the same view. `link`
+    /// is the run that the option `against` selects.
+    fn comparison_run(&self, link: &str, against: &str, block: &Block) -> Result<Self, String> {
+        let lists_changes = second_link("", against) != against;
+        let inherited = if lists_changes { self.inherited_keys(against) } else { Vec::new() };
+        let other = Self::new(link, &self.link.names, &inherited, block)?;
         let (first, second) = (&self.link.diagram, &other.link.diagram);
         if first != second {
             let rule = "both runs must use the same diagram";

@@ -69,7 +69,7 @@ fn in_a_strict_book_an_unknown_id_fails_at_its_line() {
 
 #[test]
 fn a_claim_can_name_a_metric_the_result_the_log_or_a_variant() {
-    let claim = |text: &str| block(&format!("cap?mode=ap&len=6s&t=1.5\nexpect = {text}"));
+    let claim = |text: &str| block(&format!("cap?v=1&mode=ap&len=6s&t=1.5\nexpect = {text}"));
     for text in [
         "metric stale: > 0",
         "result: Not linearizable",
@@ -274,7 +274,7 @@ fn print_has_a_numbered_picture_for_each_step_and_the_question() {
         "![A ring](",
         "[*Step 1.*](",
         ">) Paris *leads* \\& waits.",
-        "[*Step 3. The end.*](<https://example.org/atlas/cap/?v=1&mode=cp&n=3&len=2s&",
+        "[*Step 3. The end.*](<https://example.org/atlas/cap/?v=2&example=three-replicas&mode=cp&len=2s&",
         "**Question.** Will it commit\\?\n\n- Yes\n- No\n\n*See answer 1.*",
         "## Answers\n\n1. No",
     ] {

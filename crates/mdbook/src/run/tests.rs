@@ -22,7 +22,7 @@ fn cp_majority_writes(figure: &mut Figure) -> bool {
 }
 
 #[test]
-fn the_summary_of_cap_has_a_majority_that_writes_wherever_the_page_has() {
+fn the_summary_of_cap_has_a_majority_that_writes_at_every_latency() {
     let (block, runs) = runs("cap?panes=summary\nbare\nparams = latency\nperform");
     let entry = runs.first.figure.entry();
     let latency = entry.controls_named("latency")[0];
@@ -34,9 +34,9 @@ fn the_summary_of_cap_has_a_majority_that_writes_wherever_the_page_has() {
         page.adjust(latency.id, &text);
         let mut book = runs.variant(&format!("lat={text}"), &block).expect(&text).first.figure;
         assert_eq!(book.link(false), page.link(false));
-        let writes = cp_majority_writes(&mut book);
-        assert_eq!(writes, cp_majority_writes(&mut page), "{text}");
-        assert!(writes || value > params::ms(250), "the majority fails at {text}");
+        assert!(cp_majority_writes(&mut book), "the majority fails at {text}");
+        page.adjust("mode", "cp");
+        assert!(cp_majority_writes(&mut page), "the page's majority fails at {text}");
     }
 }
 

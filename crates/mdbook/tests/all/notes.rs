@@ -26,7 +26,7 @@ fn a_warning_of_the_page_is_reported_at_its_line() {
         (block("expect = with ev=rA@1: metric stale: = 0"), "4: expect: with ev=rA@1: rA@1 did"),
         (format!("[a](fig:?ev=rA@1)\n{}", block("")), "1: fig: with ev=rA@1: rA@1 did"),
         (block(&format!("{PAIR}\ntitles = P(a | b)|P(a | c)")), "6: titles: "),
-        (block(r#"label = "fig\-a""#), "4: label: a backslash"),
+        (block(r#"label = "fig\-a""#), "4: label: a single backslash"),
     ] {
         let (_, note) = noted(&chapter);
         assert!(note.starts_with(start), "{note}");

@@ -80,7 +80,7 @@ fn a_mistake_is_reported_at_its_line_of_the_chapter() {
         (&["hol", STATEMENTS], 4, "quorums"),
         (&[LINK, STATEMENTS, "colour = red"], 10, "unknown option"),
         (&["hol", "bar"], 5, "unknown option"),
-        (&["hol", "caption: Two streams"], 5, "unknown option"),
+        (&["hol", "caption: Two streams"], 5, "write caption = "),
     ] {
         let error = error(lines);
         assert!(error.line == line && error.message.contains(part), "{lines:?}: {error:?}");
@@ -244,12 +244,6 @@ fn a_character_that_could_be_misread_is_a_likely_mistake() {
         let (_, note) = noted(&chapter(&lines));
         assert!(note.starts_with(start) && note.contains(character), "{note}");
     }
-}
-
-#[test]
-fn more_servers_than_copies_are_a_likely_mistake() {
-    let (_, note) = noted(&chapter(&["cap?n=5", "Al writes 1"]));
-    assert!(note.ends_with("Try: cap?n=5&copies=5"), "{note}");
 }
 
 #[test]

@@ -348,9 +348,11 @@ fn a_control_that_does_not_apply_only_warns_even_under_strict_all() {
         let [_, log] = book.run("html", &settings, &chapter).expect("a book");
         log
     };
-    let warning = log("loss");
-    assert!(warning.contains("one.md:4: params: loss has no control"), "{warning}");
+    let warning = log("async");
+    assert!(warning.contains("one.md:4: params: async has no control"), "{warning}");
     assert!(warning.contains("show=commit"), "{warning}");
     // The reader can choose a run to which the setting applies.
-    assert_eq!(log("show,loss"), "");
+    assert_eq!(log("show,async"), "");
+    // The name stands for the map's switch too, which does not apply.
+    assert_eq!(log("loss"), "");
 }

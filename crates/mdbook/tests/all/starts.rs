@@ -72,7 +72,7 @@ fn opening_puts_a_script_on_top_of_the_start() {
 
 #[test]
 fn a_control_stretches_the_script_unless_perform_is_off() {
-    let claim = "expect = with lat=500ms: event: write node=c1";
+    let claim = "expect = with lat=500ms: event: read-start node=c2 at=2..60s";
     let chapter =
         |option| block(&format!("cap?mode=cp\nbare\nparams = latency\n{claim}\n{option}"));
     let html = expand(&chapter(""), HTML).expect("a true claim");

@@ -121,7 +121,7 @@ fn narrowed(entry: &Entry, spec: &Spec, ranges: &str) -> Control {
     let mut items = ranges.split(',').filter_map(|item| item.trim().split_once(':'));
     let own = items.find(|(word, _)| entry.controls_named(word).contains(&spec));
     let Some((_, range)) = own else { return spec.into() };
-    let unlimited = Spec { min: 0, link_max: LARGEST, ..*spec };
+    let unlimited = Spec { link_min: 0, interval_min: 0, link_max: LARGEST, ..*spec };
     let amounts = range.split("..").flat_map(|part| part.split('/'));
     let amounts: Vec<_> = amounts.map(|it| unlimited.parse_strict(it).expect(range)).collect();
     let spec = Spec { min: amounts[0], max: amounts[1], ..*spec };

@@ -189,7 +189,8 @@ impl Start {
             for value in stops {
                 let mut figure = self.open();
                 let origin = figure.param_value(spec.id).expect(spec.id);
-                let unlimited = Spec { min: 0, link_max: params::LARGEST, ..*spec };
+                let unlimited =
+                    Spec { link_min: 0, interval_min: 0, link_max: params::LARGEST, ..*spec };
                 series.origin = unlimited.parse_strict(&origin).expect(&origin);
                 // A control sends no event for the value that it already has.
                 if *value != series.origin {
