@@ -133,7 +133,8 @@ fn an_invalid_note_is_an_error_in_its_line() {
 fn an_invalid_note_in_a_link_gives_a_warning_and_spares_the_others() {
     let (long, many) = (format!("A@1:{}", "x".repeat(81)), ["A@1:x"; 13].join("|"));
     for bad in ["text", "A:text", "A@soon:x", "A@1:", "Z@1:x", "A@1:a%0Ab", &long, &many] {
-        let (link, _) = Link::parse(&format!("cap?n=3&pace=manual&len=2s&notes=B@0.5:good|{bad}"));
+        let (link, _) =
+            Link::parse(&format!("cap?v=2&n=3&pace=manual&len=2s&notes=B@0.5:good|{bad}"));
         let entry = catalogue::ENTRIES.iter().find(|it| it.id == "cap").unwrap();
         let mut figure = entry.open(&link);
         while figure.work(4_096) {}

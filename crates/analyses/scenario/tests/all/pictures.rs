@@ -259,7 +259,7 @@ fn since_stays_between_the_same_steps_of_a_stretched_script() {
 #[test]
 fn a_late_since_is_ignored_with_a_warning() {
     for keys in ["since=2&t=1", "since=3", "since=9"] {
-        let link = Link::parse(&format!("cap?len=3s&part=none&{keys}")).0;
+        let link = Link::parse(&format!("cap?v=2&len=3s&part=none&{keys}")).0;
         let entry = catalogue::ENTRIES.iter().find(|it| it.id == "cap").expect("a diagram");
         let mut figure = entry.open(&link);
         while figure.work(4_096) {}

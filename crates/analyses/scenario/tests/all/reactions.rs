@@ -6,7 +6,7 @@ use figure::{Action, Change, Director, Figure, PlaybackCommand, PlaybackState, R
 use machine::Time;
 
 /// A run with random requests.
-const PLAIN: &str = "cap?len=6s&t=0.7";
+const PLAIN: &str = "cap?v=1&len=6s&t=0.7";
 
 /// A run whose read must wait for its write on a slow network.
 const SCRIPT: &str = "cap?nodes=2&r=1&w=2&pace=manual&part=none&jitter=0&values=ordered&sync=0\
@@ -17,7 +17,7 @@ const SCRIPT_EV: &str = "ic1-1@0.1,ic2-0@0.4";
 const START: Time = Time::ms(700);
 
 /// A run that counts steps, at its end.
-const STEPS: &str = "bivalence?len=36&t=36";
+const STEPS: &str = "bivalence?v=2&len=36&t=36";
 
 const CONTROL: Change<'_> = Change::Control("lat", "300ms");
 const SETTING: Change<'_> = Change::Setting("lat", "300ms");
@@ -74,20 +74,23 @@ fn a_control_moves_a_plain_run_to_its_finding() {
     let reaction = react(&mut figure, CONTROL, PAUSED);
     assert_eq!(reaction, Reaction { moment: figure.now(), ..Reaction::default() });
     assert!(reaction.moment > START && figure.report().caption.is_some());
-    for change in [SETTING, PHRASE] {
-        assert_eq!(after(&mut live(PLAIN), change, PAUSED), at(START), "{change:?}");
-    }
+    assert_eq!(after(&mut live(PLAIN), PHRASE, PAUSED), at(reaction.moment));
+    assert_eq!(after(&mut live(PLAIN), SETTING, PAUSED), at(START));
 }
 
 #[test]
-fn only_a_control_stretches_a_script_and_follows_its_outcome() {
+fn a_control_or_a_phrase_stretches_a_script_unless_the_figure_keeps_its_times() {
     let mut figure = live(SCRIPT);
     assert_eq!(after(&mut figure, CONTROL, PAUSED), at(Time::ms(1_848)));
     assert_eq!(figure.link(false).ev, "ic1-1@0.1,ic2-0@0.888");
     assert_eq!(after(&mut figure, Change::Control("lat", "20ms"), PAUSED), at(START));
     assert_eq!(figure.link(false).ev, SCRIPT_EV);
-    for change in [SETTING, PHRASE] {
+    assert_eq!(after(&mut live(SCRIPT), PHRASE, PAUSED), at(Time::ms(1_848)));
+    for (change, keeps_times) in [(SETTING, false), (PHRASE, true)] {
         let mut figure = live(SCRIPT);
+        if keeps_times {
+            figure.keep_times();
+        }
         assert_eq!(after(&mut figure, change, PAUSED), at(START), "{change:?}");
         assert_eq!(figure.link(false).ev, SCRIPT_EV, "{change:?}");
         assert_eq!(figure.param_value("lat").as_deref(), Some("300ms"), "{change:?}");
@@ -195,7 +198,7 @@ fn a_setting_replays_the_steps_for_a_reader_who_saw_their_end() {
     assert_eq!(after(&mut live(STEPS), longer, |state| state.is_preview = true), at(end));
     assert_eq!(after(&mut live(STEPS), longer, CYCLE), at(end));
     assert_eq!(after(&mut live(STEPS), Change::Setting("len", "36"), PAUSED), at(end));
-    assert_eq!(after(&mut live("bivalence?len=36&t=34"), longer, PAUSED), at(Time::s(34)));
+    assert_eq!(after(&mut live("bivalence?v=2&len=36&t=34"), longer, PAUSED), at(Time::s(34)));
 }
 
 #[test]
@@ -209,7 +212,7 @@ fn steps_do_not_play_while_the_caption_explains_the_change() {
     assert_eq!(react(&mut live(STEPS), longer, CYCLE), in_cycle);
     for (link, query, command) in [
         (STEPS, "protocol=wait-all&t=1", PlaybackCommand::Show(Time::s(6))),
-        ("bivalence?len=36", "protocol=wait-all&t=1", PlaybackCommand::Keep),
+        ("bivalence?v=2&len=36", "protocol=wait-all&t=1", PlaybackCommand::Keep),
         (STEPS, "player=random&t=1", PlaybackCommand::Play),
     ] {
         let reaction = after(&mut live(link), Change::Action(&set(query)), PAUSED);
@@ -227,7 +230,7 @@ fn added_steps_play_or_are_skipped() {
         (in_task, PlaybackCommand::Play),
         (TIMELESS, PlaybackCommand::Keep),
     ] {
-        let mut figure = live("bivalence?player=hand");
+        let mut figure = live("bivalence?v=2&player=hand");
         let reaction = after(&mut figure, Change::Action(&let_adversary_play), page);
         assert_eq!(reaction, (Time::ZERO, command));
     }

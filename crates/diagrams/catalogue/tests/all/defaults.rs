@@ -4,12 +4,16 @@ use crate::helpers::{assert_none, entry, selected};
 use figure::{FIRST_VERSION, Figure, Fingerprint, Former};
 use params::{Kind, Link, Spec, Version};
 
+/// A run in which C misses updates that depend on each other.
+const MISSED_UPDATES: &str = "guardian?guard=causes&on=on&n=3&keys=2&pace=manual&values=ordered&\
+                              len=10s&ev=pC@0.1,ic1-1@0.2,ic1-3@0.4,ic1-1@0.6,h@1,ic3-0@9";
+
 /// For each changed default: its key, a link whose run depends on it, and one whose run does not.
 const CHANGED_DEFAULTS: [(&str, &str, &str); 11] = [
     ("copies", "cap?len=1s", "cap?len=1s&mode=cp"),
     ("same", "flp-triangle?async=off", "flp-triangle?async=off&time=always"),
     ("adaptive", "guardian?guard=masking", "guardian?guard=write-back"),
-    ("joint", "guardian?guard=causes&on=on&keys=3&loss=20%", "guardian?guard=vote"),
+    ("joint", MISSED_UPDATES, "guardian?guard=vote"),
     ("catch-up", "modes?mode=cp", "modes?system=server"),
     ("local", "modes?mode=ap&catch-up=on", "modes?mode=cp&catch-up=on"),
     ("fixed-crashes", "pacelc?crash=60", "pacelc?len=2s"),
@@ -72,10 +76,7 @@ fn the_adversary_stays_until_a_reader_changes_the_timing() {
     let mut figure = open("flp-triangle?v=2&async=off");
     assert_eq!(value(&figure, "same"), "on");
     figure.adjust("time", "always");
-    assert_eq!(
-        figure.link(false).query(),
-        open("flp-triangle?v=2&async=off&time=always").link(false).query()
-    );
+    assert_eq!(value(&figure, "same"), "off");
     figure.adjust("seed", "8");
     figure.adjust("time", "partial");
     assert_eq!(value(&figure, "same"), "off", "the reader now sees Paxos");
@@ -162,7 +163,9 @@ fn only_the_first_version_allows_an_interval_below_its_minimum() {
         }
         let first = open(&format!("{diagram}?v=1&{id}=1us"));
         assert_eq!((&*value(&first, id), first.warnings()), ("1us", &[][..]));
-        assert_eq!(first.short_link(false).query(), format!("v=1&{id}=1us"));
+        let shared = first.short_link(false);
+        assert_eq!(shared.version, Version::First);
+        assert_eq!(open(&shared.to_string()).link(false), first.link(false));
     }
 }
 
