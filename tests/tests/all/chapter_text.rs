@@ -430,7 +430,7 @@ fn the_chapter_uses_every_diagram_and_every_figure_has_an_expectation() {
 #[test]
 fn every_figure_that_plays_ends_on_a_claim() {
     // These figures play an auxiliary run, which no claim can see, next to a result that is constant.
-    let constant = ["evidence-cost?life=10s&", "layers?async=off&from=cap&"];
+    let constant = ["evidence-cost?example=none&life=10s&", "layers?async=off&from=cap&"];
     let mut unclaimed = Vec::new();
     for file in chapter_files() {
         let text = section(&file);
