@@ -339,7 +339,7 @@ pub fn rule(witness: Witness) -> &'static str {
         Witness::Manual | Witness::ManualUnsafe => {
             tr!("The processes run Paxos, and each starts a ballot only on command.")
         }
-        Witness::Timeouts => tr!("Each waits for a timeout, so even the late votes count."),
+        Witness::Timeouts => tr!("Each waits for a timeout, and counts even the late votes."),
         Witness::Rounds => tr!("They exchange all known values twice, and decide the smallest."),
         Witness::WaitAll => tr!("Each waits for every vote, and decides the smallest."),
         Witness::WaitOne => {
