@@ -47,13 +47,20 @@ fn every_command_refuses_a_mistyped_link_unless_it_has_a_version() {
         "sweep LINK --seeds 0..2",
         "sweep LINK&pace=manual --curve loss",
     ] {
-        let [typed, stored] = ["", "&v=1"].map(|version| {
-            let link = format!("{SHORT}{version}&los=20%");
-            bivalent(&command.replace("LINK", &link).replace("SHORT", SHORT))
+        let [typed, first, second] = ["example=none", "v=1", "v=2"].map(|version| {
+            let short = SHORT.replace("example=none", version);
+            bivalent(&command.replace("LINK", "SHORT&los=20%").replace("SHORT", &short))
         });
         assert_eq!((typed.status, &*typed.out), (3, ""), "{command}");
         assert!(typed.err.contains("did you mean loss?"), "{command}: {}", typed.err);
-        assert!(stored.status < 3 && stored.err.contains("note: "), "{command}: {}", stored.err);
+        assert!(!typed.err.contains("ignored") && !typed.err.contains("v=1"), "{}", typed.err);
+        for stored in [first, second] {
+            assert!(
+                stored.status < 3 && stored.err.contains("note: "),
+                "{command}: {}",
+                stored.err
+            );
+        }
     }
 }
 
@@ -63,7 +70,7 @@ fn a_link_that_would_be_ignored_in_part_clamped_or_cut_is_refused() {
     for (link, cause) in [
         (keys("n=400"), "above the maximum"),
         (keys("mode=both"), "not one of"),
-        (keys("r=5"), "read quorum"),
+        (keys("r=6"), "read quorum"),
         (keys("seed=1&seed=2"), "more than once"),
         (keys("ev=xZ9@1"), "not there"),
         (keys("t=9"), "after the end"),
