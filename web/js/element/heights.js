@@ -91,7 +91,9 @@ function sketchHeight(el, width) {
   const row = [122, 110, 102][Number(isNarrow) + Number(nodes > 4)] + log;
   // A triangle without clients is flatter.
   const overlap = nodes === 3 && !clients ? 36 : 0;
-  const run = Math.ceil(Math.max(nodes, clients) / 2) * row + (nodes > 5 ? 32 + log : nodes > 4 ? 32 : nodes > 2 ? 56 : 0) - overlap;
+  // The clients of one node are all on its side.
+  const sides = new Set(layoutKey(el, "homes")?.match(/\b[A-Z]\b/g)).size === 1 ? 1 : 2;
+  const run = Math.ceil(Math.max(nodes / 2, clients / sides)) * row + (nodes > 5 ? 32 + log : nodes > 4 ? 32 : nodes > 2 ? 56 : 0) - overlap;
   const [title, between] = [20, width < BESIDE ? 90 : 30];
   return isObserved(el) ? 2 * (title + run) + between : run;
 }

@@ -39,7 +39,7 @@ export class Selection {
     const small = isSmall(this.#host);
     const verdicts = wordsOf(this.#host, "verdicts") ?? wordsIn(figure.guide.story?.verdicts);
     const named = (/** @type {string[] | null} */ words) => words && keysNamed(figure.entry, words);
-    const controls = named(wordsOf(this.#host, "params") ?? wordsIn(figure.guide.story?.controls));
+    const controls = named(wordsOf(this.#host, "params")) ?? wordsIn(figure.guide.story?.controls);
     const ranges = this.#host.getAttribute("ranges");
     const goal = this.#host.getAttribute("goal");
     if (!small && !verdicts && !controls && !ranges && !goal && !this.#undo.length) return;

@@ -1,10 +1,8 @@
 //! Generates the data from which the element reserves a picture's height before any module has loaded.
 
-use crate::helpers::{open, run};
 use catalogue::ENTRIES;
-use content::lessons;
-use figure::Entry;
-use params::Kind;
+use figure::{Entry, Figure, image};
+use params::{Kind, Link};
 use std::fmt::Write;
 use std::path::Path;
 use std::{env, fs};
@@ -13,10 +11,10 @@ const HEADER: &str = "\
 // Made by `cargo xtask regenerate records`.
 
 /**
- * For each diagram with a sketch: the link of its opening, and its default numbers of nodes and clients. If only some of
+ * For each diagram with a sketch: its numbers of nodes and clients in a link without an example. If only some of
  * its subjects have a sketch, each has its own numbers, after the setting that selects it. With `keepsMainPicture`, a bare
  * figure shows the sketch only on request.
- * @type {Record<string, { opening: string, keepsMainPicture?: boolean, sizes: [setting: string, nodes: number, clients: number][] } | undefined>}
+ * @type {Record<string, { keepsMainPicture?: boolean, sizes: [setting: string, nodes: number, clients: number][] } | undefined>}
  */
 // prettier-ignore
 export const SKETCHES = {
@@ -32,7 +30,21 @@ const PANES_HEADER: &str = "
 export const STACKS = {
 ";
 
-/// Links whose heights `web/tests/heights.test.js` checks, besides the defaults and the openings.
+const EXAMPLES_HEADER: &str = "
+/**
+ * For each diagram: the sizes of the example that a setting selects. The empty setting selects the start, and a setting is
+ * left out if it has the start's sizes. `actors` has the numbers of nodes and clients in a sketch, and `stack` the heights of
+ * the stacked panes. `keys` has the other keys that affect a height, with only the first letter of each intervention.
+ * @type {Record<string, Record<string, { actors?: number[], stack?: number[], keys?: string }> | undefined>}
+ */
+// prettier-ignore
+export const EXAMPLES = {
+";
+
+/// The widths at which the heights of stacked panes are measured.
+const STACK_WIDTHS: [f32; 3] = [358.0, 540.0, 700.0];
+
+/// Links whose heights `web/tests/heights.test.js` checks, each with its start and without an example.
 const CASES: [&str; 13] = [
     "cap?mode=cp",
     "cap?mode=cp&detail=logs",
@@ -58,17 +70,38 @@ fn assert_current(path: &str, generated: &str) {
     assert!(committed == generated, "{path} is out of date; run `cargo xtask regenerate records`");
 }
 
+/// Opens a link as the element does, so that a typed link starts from an example.
+fn open(link: &str) -> Figure {
+    let (link, _warnings) = Link::parse(link);
+    ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram").open(&link)
+}
+
+fn run(link: &str) -> Figure {
+    let mut figure = open(link);
+    while figure.work(image::SLICE) {}
+    figure
+}
+
+/// Returns the numbers of nodes and clients in the sketch of a computed run, if it has a sketch.
+fn actors(figure: &Figure) -> Option<[usize; 2]> {
+    let (_, sketch) = &figure.sheet().ok()?.runs[0];
+    Some([sketch.node_count(), sketch.actors.len() - sketch.node_count()])
+}
+
+fn stack(figure: &Figure) -> Option<Vec<u32>> {
+    STACK_WIDTHS.iter().map(|it| Some(figure.stacked_height(Some(0), *it)? as u32)).collect()
+}
+
 /// Returns each setting that gives the diagram a sketch, with its numbers of nodes and clients.
 fn sizes(entry: &Entry) -> Vec<(String, usize, usize)> {
     let size = |setting: String| {
-        let figure = run(&format!("{}?{setting}", entry.id));
-        let (_, sketch) = &figure.sheet().ok()?.runs[0];
-        Some((setting, sketch.node_count(), sketch.actors.len() - sketch.node_count()))
+        let [nodes, clients] = actors(&run(&format!("{}?v=2&{setting}", entry.id)))?;
+        Some((setting, nodes, clients))
     };
     if let Some(default) = size(String::new()) {
         return vec![default];
     }
-    let (default, mut sizes) = (open(entry.id), Vec::new());
+    let (default, mut sizes) = (open(&format!("{}?v=2", entry.id)), Vec::new());
     for spec in entry.specs.iter().filter(|spec| spec.applies(|id| default.param_value(id))) {
         if let Kind::Choice(options) = spec.kind {
             sizes.extend(options.iter().filter_map(|it| size(format!("{}={}", spec.id, it.id))));
@@ -83,11 +116,9 @@ fn stacks() -> String {
     for entry in ENTRIES.iter().filter(|entry| !entry.panes.is_empty()) {
         let (id, when) = (entry.id, entry.panes[0].when);
         let setting = when.map_or_default(|(key, value)| format!("{key}={value}"));
-        let figure = open(&format!("{id}?{setting}"));
-        let heights = [358.0, 540.0, 700.0].map(|it| figure.stacked_height(Some(0), it));
-        let heights = heights.map(|it| it.expect("default panes") as u32);
+        let heights = stack(&open(&format!("{id}?v=2&{setting}"))).expect("default panes");
         let condition = when.map(|(key, value)| {
-            let default = open(id).param_value(key).expect("a parameter");
+            let default = open(&format!("{id}?v=2")).param_value(key).expect("a parameter");
             format!(", when: {:?}", [key, value, &default])
         });
         let exception = entry.replaces_panes.map(|key| format!(", unless: {key:?}"));
@@ -97,27 +128,84 @@ fn stacks() -> String {
     script + "};\n"
 }
 
+/// Returns the settings with which a typed link selects an example, followed by the empty setting.
+fn example_settings(entry: &Entry) -> Vec<String> {
+    let mut settings: Vec<_> =
+        entry.examples.iter().map(|it| format!("example={}", it.id)).collect();
+    for spec in entry.specs.iter().filter(|spec| entry.subjects.contains(&spec.id)) {
+        if let Kind::Choice(options) = spec.kind {
+            settings.extend(options.iter().map(|it| format!("{}={}", spec.id, it.id)));
+        }
+    }
+    settings.push(String::new());
+    settings
+}
+
+/// Returns the fields that describe the sizes of a typed link's figure, and true if it has a sketch.
+fn example_sizes(entry: &Entry, link: &str) -> (String, bool) {
+    let figure = if entry.sketcher.is_some() { run(link) } else { open(link) };
+    let (opened, actors) = (figure.opened(), actors(&figure));
+    let mut keys = Vec::from_iter(opened.view.iter().map(|view| format!("view={view}")));
+    keys.extend((!opened.panes.is_empty()).then(|| format!("panes={}", opened.panes)));
+    if actors.is_some() {
+        keys.extend(opened.detail.map(|detail| format!("detail={}", detail.id())));
+        keys.extend(figure.param_value("mode").filter(|it| it == "cp").map(|_| "mode=cp".into()));
+        let has_one_home = |homes: &String| homes.split('.').all(|it| homes.ends_with(it));
+        let homes = figure.param_value("homes").filter(|it| it.contains('.') && has_one_home(it));
+        keys.extend(homes.map(|homes| format!("homes={homes}")));
+        let codes = opened.ev.split(',').filter_map(|code| code.get(..1));
+        let lengthening: Vec<_> = codes.filter(|code| ["i", "t"].contains(code)).collect();
+        keys.extend((!lengthening.is_empty()).then(|| format!("ev={}", lengthening.join(","))));
+    }
+    let fields = [
+        actors.map(|it| format!("actors: {it:?}")),
+        stack(&figure).map(|it| format!("stack: {it:?}")),
+        (!keys.is_empty()).then(|| format!("keys: {:?}", keys.join("&"))),
+    ];
+    (fields.into_iter().flatten().collect::<Vec<_>>().join(", "), actors.is_some())
+}
+
+/// Returns the part of the script that has the sizes of examples, and adds the links of their sketches.
+fn examples(links: &mut Vec<String>) -> String {
+    let mut script = EXAMPLES_HEADER.to_owned();
+    for entry in ENTRIES {
+        let (start, _) = example_sizes(entry, entry.id);
+        _ = writeln!(script, "  {:?}: {{", entry.id);
+        for setting in example_settings(entry) {
+            let link = format!("{}?{setting}", entry.id);
+            let (fields, has_sketch) = example_sizes(entry, &link);
+            if fields != start || setting.is_empty() {
+                _ = writeln!(script, "    {setting:?}: {{ {fields} }},");
+                links.extend(has_sketch.then_some(link));
+            }
+        }
+        script += "  },\n";
+    }
+    script + "};\n"
+}
+
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn the_element_knows_the_sizes_of_sketches() {
-    let (mut script, mut links) = (HEADER.to_owned(), CASES.map(str::to_owned).to_vec());
+    let mut script = HEADER.to_owned();
+    let both = |link: &&str| [(*link).to_owned(), format!("{link}&example=none")];
+    let mut links: Vec<_> = CASES.iter().flat_map(both).collect();
     for entry in ENTRIES.iter().filter(|entry| entry.sketcher.is_some()) {
-        let opening = lessons::opening_link(entry.id).to_string();
         let flag = if entry.bare_shows_sketch { "" } else { " keepsMainPicture: true," };
-        _ = writeln!(script, "  {:?}: {{ opening: {opening:?},{flag} sizes: [", entry.id);
+        _ = writeln!(script, "  {:?}: {{{flag} sizes: [", entry.id);
         for (setting, nodes, clients) in sizes(entry) {
             _ = writeln!(script, "    [{setting:?}, {nodes}, {clients}],");
-            links.push(format!("{}?{setting}", entry.id));
+            links.push(format!("{}?v=2&{setting}", entry.id));
         }
         script += "  ] },\n";
-        links.push(opening);
     }
+    script += &format!("}};\n{}{}", stacks(), examples(&mut links));
     let mut cases = String::from("link\t350\t700\n");
     for link in links {
         let figure = run(&link);
         let [narrow, wide] = [350.0, 700.0].map(|width| figure.sketch_height(width));
         _ = writeln!(cases, "{link}\t{narrow}\t{wide}");
     }
-    assert_current("web/js/element/sketch-sizes.js", &(script + "};\n" + &stacks()));
+    assert_current("web/js/element/sketch-sizes.js", &script);
     assert_current("tests/sketch-heights.tsv", &cases);
 }
