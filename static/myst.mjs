@@ -261,16 +261,13 @@ function labelsOf(link, locale) {
 const hasSketch = (address) => spawnSync("bivalent", ["render", "--view=sketch", "--", address]).status === 0;
 
 /**
- * Returns the link to a run in which some keys replace those of the resolved first run, so that it keeps that run's times.
- * Returns null if the command is not installed.
- * @param {string} address the first run
- * @param {string[]} options the options with which it is drawn
- * @param {string} query
+ * Returns the permalink of a run and of its picture's moment, or null if the command is not installed.
+ * @param {string} address
+ * @param {string[]} options the options with which the run is drawn
  */
-function changedRun(address, options, query) {
-  // The picture links to the permalink of its run and its moment.
+function permalinkOf(address, options) {
   const svg = command(["render", "--link", ...options, "--", address]);
-  return svg && String(new Link(attributesOf(/<a (href=[^>]*)>/.exec(svg)[1]).href).overridden(query));
+  return svg && new Link(attributesOf(/<a (href=[^>]*)>/.exec(svg)[1]).href);
 }
 
 /**
@@ -297,7 +294,8 @@ function draw({ src, against, observer, titles, bare, repeat, view: views, names
   }
   const pair = observer ? [`--against=${against}`, `--observer=${observer}`, `--titles=${titles ?? ""}`] : [];
   const chosen = [opening && "--opening", repeat && "--outcome", view && `--view=${view}`, language && `--lang=${language}`].filter(Boolean);
-  const second = !observer && against && (hasOnlyKeys(against) ? changedRun(src, chosen, against.trim()) : against);
+  // Keys change the resolved first run, and keep its times.
+  const second = !observer && against && (hasOnlyKeys(against) ? permalinkOf(src, chosen)?.overridden(against.trim()).toString() : against);
   const files = [src, second].filter(Boolean).map((link, index) => {
     const file = join(folder, `run-${index + 1}.png`);
     const options = ["--no-link", ...chosen, ...pair, "--", named(link)];
@@ -422,12 +420,6 @@ function printedSteps(steps, images, labels) {
 /** @param {string} site @param {Link} link */
 const addressAt = (site, { diagram, query, fragment }) => `${Link.of(`${site}${diagram}/`, query)}${fragment}`;
 
-/** Returns the address of a figure's run. Only an embedded figure puts a script on top of the start. @param {{ src: string, opening?: boolean }} model */
-function addressOf({ src, opening }) {
-  const address = new Link(src);
-  return opening && address.has("ev") && !address.has("v") ? String(address.with({ opening, embed: true })) : src;
-}
-
 /** Returns the nodes that replace a directive. */
 function figure({ arg, options: { label, enumerated, alt, story: storyName, ...attributes } = {}, body = "", node }, file, context) {
   const [, site] = /^(https?:\/\/[^?#]+\/)[a-z0-9-]+\/?(?:[?#]|$)/.exec(arg) ?? [];
@@ -448,6 +440,8 @@ function figure({ arg, options: { label, enumerated, alt, story: storyName, ...a
   const locale = localeOf(model);
   const files = drawOrWarn(model, { steps, verdicts, controls, ...locale }, (message) => file.message(message, node));
   const labels = files.length ? labelsOf(src, locale) : {};
+  // A printed link must open the same run in every release. A story file already gives a permalink.
+  const address = files.length && !story && !new Link(src).has("v") && !new Link(src).fragment ? String(permalinkOf(src, model.opening ? ["--opening"] : [])) : src;
   // Version 0.1.0 numbered no figure, and 0.2.0 all. A directive that 0.1.0 could read must not shift a book's numbers.
   const isNumbered = enumerated ?? Boolean(label || alt || model.story || model.names || model.steps);
 
@@ -470,7 +464,7 @@ function figure({ arg, options: { label, enumerated, alt, story: storyName, ...a
     ...anchor,
     children: [
       { type: "block", children: [webOnly([widget]), printOnly(asTypstCode(steps.length ? images.slice(0, 1) : images))] },
-      { type: "caption", children: [paragraph(...lead, text(" "), ...link(addressOf(model), literal(labels["Open the run"] ?? "Open this run")))] },
+      { type: "caption", children: [paragraph(...lead, text(" "), ...link(address, literal(labels["Open the run"] ?? "Open this run")))] },
       ...(parsed.length ? [{ type: "legend", children: parsed }] : []),
     ],
   };
