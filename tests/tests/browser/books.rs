@@ -157,9 +157,9 @@ fn a_false_claim_or_an_invalid_link_fails_the_build() {
     write("src/SUMMARY.md", "- [One](one.md)\n- [Two](two.md)\n");
     write(
         "src/one.md",
-        "# One\n\n```bivalent\ncap?mode=cp\nexpect = \"linearizable: violated\"\n```\n",
+        "# One\n\n```bivalent\ncap?v=1&mode=cp\nexpect = \"linearizable: violated\"\n```\n",
     );
-    write("src/two.md", "```bivalent\nnowhere\n```\n\n> ```bivalent\n> cap?v=2\n> ```\n");
+    write("src/two.md", "```bivalent\nnowhere\n```\n\n> ```bivalent\n> cap?v=3\n> ```\n");
     let book = BuiltBook::build(folder("wrong-made"), &root, "https://example.org/atlas");
     let log = book.preprocessor_log();
     fs::remove_dir_all(&root).expect("removing the book");
@@ -168,7 +168,7 @@ fn a_false_claim_or_an_invalid_link_fails_the_build() {
     for error in [
         "src/one.md:5: expect: verdict linearizable: expected violated, found holds (",
         "src/two.md:2: unknown diagram \"nowhere\"; expected one of ",
-        "src/two.md:6: cap?v=2: v: ",
+        "src/two.md:6: cap?v=3: ",
     ] {
         assert!(log.contains(error), "{error} is not in: {log}");
     }

@@ -11,7 +11,7 @@ use suite::site;
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn handled_keys_do_not_reach_the_host() {
-    let browser = open_host_page("<bivalent-figure src='cap?t=1' controls></bivalent-figure>");
+    let browser = open_host_page("<bivalent-figure src='cap?v=2&t=1' controls></bivalent-figure>");
     wait_until_true(&browser, "figure.figure?.notes && shown('.hits button').length");
     let listen = "window.heard = []; for (const type of ['keydown', 'keypress', 'keyup']) \
                   document.addEventListener(type, event => heard.push(`${type} ${event.key}`))";
@@ -48,7 +48,7 @@ fn every_documented_attribute_is_observed_and_reflected() {
     let mut names: Vec<_> =
         table.lines().filter_map(|line| line.strip_prefix("| `")?.split('`').next()).collect();
     names.sort_unstable();
-    let browser = open_host_page("<bivalent-figure src='cap?t=1'></bivalent-figure>");
+    let browser = open_host_page("<bivalent-figure src='cap?v=2&t=1'></bivalent-figure>");
     wait_for_live_figures(&browser, 1);
     assert_eq!(
         eval_on_figure(&browser, "figure.constructor.observedAttributes.toSorted()"),
@@ -58,9 +58,9 @@ fn every_documented_attribute_is_observed_and_reflected() {
 
     // The properties are set before the element is upgraded.
     let upgrade = "const el = document.implementation.createHTMLDocument().createElement('bivalent-figure'); \
-                   for (const name of arguments[0]) el[name] = 'cap'; \
+                   for (const name of arguments[0]) el[name] = name === 'perform' ? false : 'cap'; \
                    document.body.append(el); el.remove(); \
-                   const lost = arguments[0].filter(name => !el.hasAttribute(name) || !el[name]); \
+                   const lost = arguments[0].filter(name => !el.hasAttribute(name) || el[name] === (name === 'perform') || el[name] == null); \
                    for (const name of arguments[0]) el[name] = null; \
                    return [lost, el.getAttributeNames()]";
     assert_eq!(browser.run(upgrade, &[json!(names)]), json!([[], []]));
@@ -71,14 +71,14 @@ fn every_documented_attribute_is_observed_and_reflected() {
 fn a_live_figure_follows_its_properties() {
     let browser = open_in_column(
         Screen::DESKTOP,
-        "<bivalent-figure src='cap?t=0.2' controls></bivalent-figure>",
+        "<bivalent-figure src='cap?v=2&t=0.2' controls></bivalent-figure>",
     );
     wait_until_true(&browser, "figure.figure?.notes && shown('.acts button').length");
     let outline = "[...inside('.side').querySelectorAll('.row,.chips,.headline,.tools>*')]\
                    .map(el => [el.className, el.parentNode.className, el.hidden])";
     let initial_outline = eval_on_figure(&browser, outline);
     for (change, expected) in [
-        ("view = 'lanes'", "figure.link(true) && figure.figure.stage.viewKeys() === '&view=lanes'"),
+        ("view = 'lanes'", "figure.link(true) && figure.figure.stage.viewKeys().view === 'lanes'"),
         ("verdicts = 'available'", "shown('.chip').length === 1 && !shown('.headline').length"),
         ("params = 'lat,mode'", "shown('.row').length === 2"),
         ("params = 'lat'", "shown('.row').length === 1"),
@@ -116,12 +116,12 @@ fn a_live_figure_follows_its_properties() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn new_names_keep_the_readers_run() {
     let browser =
-        open_host_page("<bivalent-figure src='cap?t=1' names='A:Oslo'></bivalent-figure>");
+        open_host_page("<bivalent-figure src='cap?v=2&t=1' names='A:Oslo'></bivalent-figure>");
     wait_until_true(&browser, "shown('.hits [aria-label*=Oslo]').length");
     eval_on_figure(&browser, "(figure.figure.set('n', '3'), figure.names = 'A:São Paulo')");
     wait_until_true(&browser, "shown('.hits [aria-label*=\"São Paulo\"]').length");
     eval_on_figure(&browser, "figure.names = null");
-    wait_until_true(&browser, "figure.link(true) === 'cap?v=1&n=3&t=1'");
+    wait_until_true(&browser, "figure.link(true) === 'cap?v=2&n=3&t=1'");
 }
 
 #[test]
@@ -150,7 +150,7 @@ fn the_theme_follows_a_style_sheet_that_is_swapped_later() {
     let browser = open_in_column(
         Screen::DESKTOP,
         "<style id=dark media=none>body { background: #222; color: #eee }</style>\
-         <bivalent-figure src='cap?t=1'></bivalent-figure>",
+         <bivalent-figure src='cap?v=2&t=1'></bivalent-figure>",
     );
     wait_until_true(&browser, "shown('[data-theme=light]').length");
     // The element looks again 200 ms after a change. Timers fire in order, so the swap comes later.
@@ -166,7 +166,7 @@ fn the_theme_follows_a_style_sheet_that_is_swapped_later() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_figure_fits_a_column_and_a_slide_and_stays_sharp() {
     let figure =
-        "<bivalent-figure src='cap?t=1'><span slot=caption>Caption</span></bivalent-figure>";
+        "<bivalent-figure src='cap?v=2&t=1'><span slot=caption>Caption</span></bivalent-figure>";
     let browser = open_in_column(Screen::DESKTOP, figure);
     wait_until_true(&browser, "shown('.hits button').length && figure.offsetHeight <= 520");
     for (height, controls) in [(380, false), (640, false), (420, true)] {
@@ -215,7 +215,7 @@ fn a_figure_has_a_natural_width_and_shrinks_to_its_column() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_small_comparison_is_compact() {
-    let figure = "<bivalent-figure src='cap?mode=cp' against='cap?mode=ap' view=cluster transport=play></bivalent-figure>";
+    let figure = "<bivalent-figure src='cap?v=2&mode=cp' against='cap?v=2&mode=ap' view=cluster transport=play></bivalent-figure>";
     let browser = open_in_column(Screen::DESKTOP, figure);
     wait_until_true(
         &browser,
@@ -231,13 +231,13 @@ fn a_frame_takes_the_elements_options_and_fits_its_height() {
     let state = "const figure = document.querySelector('bivalent-figure'); \
                  const shown = css => figure.shadowRoot.querySelector(css).checkVisibility(); \
                  return figure.start().then(() => [figure.offsetHeight, document.documentElement.scrollHeight, \
-                   shown('.notice'), shown('.bar'), figure.figure.stage.viewKeys()])";
+                   shown('.notice'), shown('.bar'), figure.figure.stage.viewKeys().view ?? ''])";
     for (keys, height, bar, view) in [
         ("", 560, true, ""),
-        ("&view=lanes", 400, true, "&view=lanes"),
-        ("&view=lanes&transport=none&verdicts=available&actions=none", 300, false, "&view=lanes"),
+        ("&view=lanes", 400, true, "lanes"),
+        ("&view=lanes&transport=none&verdicts=available&actions=none", 300, false, "lanes"),
     ] {
-        let src = format!("{}cap/?embed&t=1{keys}", site::url());
+        let src = format!("{}cap/?embed&v=2&t=1{keys}", site::url());
         let browser =
             open_host_page(&format!("<iframe src='{src}' width=700 height={height}></iframe>"));
         browser
@@ -251,7 +251,7 @@ fn a_frame_takes_the_elements_options_and_fits_its_height() {
 fn a_widget_and_its_model_follow_each_other() {
     let browser = open_host_page("");
     let render = "const { render } = (await imported(arguments[0], 'widget.js')).default; \
-                  const values = new Map([['src', arguments[0] + 'cap/?n=3']]), listeners = {}; \
+                  const values = new Map([['src', arguments[0] + 'cap/?v=2&n=3']]), listeners = {}; \
                   window.model = { listeners, get: key => values.get(key), on: (type, call) => listeners[type] = call, \
                     set(key, value) { values.set(key, value); listeners[`change:${key}`]() }, \
                     off() { throw new Error('not implemented yet') }, \
@@ -266,11 +266,11 @@ fn a_widget_and_its_model_follow_each_other() {
     eval_on_figure(&browser, "(window.live = figure.figure).set('mode', 'cp')");
     assert_eq!(
         eval_on_figure(&browser, "saved"),
-        json!(format!("{}cap/?v=1&mode=cp&n=3", site::url()))
+        json!(format!("{}cap/?v=2&mode=cp&n=3", site::url()))
     );
     assert_eq!(eval_on_figure(&browser, "figure.figure === live"), json!(true), "it started again");
     eval_on_figure(&browser, "model.set('src', figure.src)");
-    wait_until_true(&browser, "figure.link() === 'cap?v=1&n=3'");
+    wait_until_true(&browser, "figure.link() === 'cap?v=2&n=3'");
     eval_on_figure(
         &browser,
         "model.set('story', '<ol slot=steps><li data-t=1>A <b>step</b>.</li></ol>')",

@@ -27,7 +27,7 @@ fn wait_for_formulas(browser: &Browser, expected: &str) {
 fn a_figure_survives_a_host_that_reassigns_replaces_or_moves_it() {
     let reassign = "for (const key of ['src', 'opening', 'view']) figure[key] = figure[key];";
     let browser = open_host_page(&format!(
-        "<bivalent-figure src=cap?n=3 view=cluster>{FORMULAS}</bivalent-figure><script nonce=test>\
+        "<bivalent-figure src=cap?v=2&n=3 view=cluster>{FORMULAS}</bivalent-figure><script nonce=test>\
          {{ const figure = document.querySelector('bivalent-figure'); {reassign} }}</script>"
     ));
     let parse =
@@ -54,7 +54,7 @@ fn a_figure_survives_a_host_that_reassigns_replaces_or_moves_it() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_formula_is_shown_in_the_page_and_is_text_in_events_and_links() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
-    for against in ["against=cap?mode=cp", ""] {
+    for against in ["against=cap?v=2&mode=cp", ""] {
         let figure = format!("<bivalent-figure src=cap {against}>{FORMULAS}</bivalent-figure>");
         show_in_column(&browser, &figure);
         wait_for_formulas(&browser, "mfrac n2, sup 5, sub 1, sup n");
@@ -78,12 +78,12 @@ fn a_formula_is_shown_in_the_page_and_is_text_in_events_and_links() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_smooth_scroll_past_loading_figures_arrives_at_its_heading() {
     // No placeholder can know the height of these figures.
-    let tall = "<bivalent-figure class=tall src=cap opening></bivalent-figure>";
-    let controls = "<bivalent-figure src=cap opening controls></bivalent-figure>";
+    let tall = "<bivalent-figure class=tall src=cap></bivalent-figure>";
+    let controls = "<bivalent-figure src=cap controls></bivalent-figure>";
     let page = format!(
         "<style>html {{ scroll-behavior: smooth; overflow-anchor: none }} \
          .tall::part(stage) {{ min-height: 900px }}</style><a href=#end>To the end</a>\
-         <bivalent-figure src=cap opening></bivalent-figure>\
+         <bivalent-figure src=cap></bivalent-figure>\
          {PROSE}{controls}{PROSE}{controls}{tall}<h2 id=end>End</h2>{PROSE}"
     );
     let browser = open_in_column(Screen::DESKTOP, &page);
@@ -114,13 +114,13 @@ fn a_placeholder_is_as_high_as_its_figure() {
     for attributes in [
         "",
         "controls",
-        "against=cap?mode=cp",
-        "against=cap?mode=cp controls",
-        "against=cap?mode=cp compact params=none",
+        "against=cap?v=2&mode=cp",
+        "against=cap?v=2&mode=cp controls",
+        "against=cap?v=2&mode=cp compact params=none",
         "view=cluster",
         "view=cluster params=mode,lat transport=play",
     ] {
-        let markup = format!("<bivalent-figure src=cap opening {attributes}></bivalent-figure>");
+        let markup = format!("<bivalent-figure src=cap {attributes}></bivalent-figure>");
         let show = "const main = document.querySelector('main'); main.innerHTML = arguments[0]; \
                     const figure = main.firstChild; told.length = 0; figure.start();";
         let reserved = browser.run(&format!("{show} return {heights}"), &[markup.into()]);
@@ -138,7 +138,8 @@ fn an_unseen_figure_prints_its_link_or_its_run_in_light_colours() {
         return;
     }
     let browser = Browser::start(Screen::DESKTOP, Theme::Dark);
-    let figure = "<bivalent-figure src='cap?loss=1%&t=2' view=lanes theme=dark></bivalent-figure>";
+    let figure =
+        "<bivalent-figure src='cap?v=2&loss=1%&t=2' view=lanes theme=dark></bivalent-figure>";
     browser.open(&serve_host_page("style-src 'unsafe-inline'", &format!("{PROSE}{figure}")));
     wait_until_true(&browser, "shown('img')[0].naturalWidth && !shown('a').length");
     browser.emulate_print();
@@ -159,7 +160,7 @@ fn a_paused_figure_follows_each_zoom() {
         // Its driver cannot change the pixel ratio.
         return;
     }
-    let figure = "<bivalent-figure src=cap opening></bivalent-figure>";
+    let figure = "<bivalent-figure src=cap></bivalent-figure>";
     let browser = open_in_column(Screen::DESKTOP, figure);
     wait_until_true(&browser, "figure.figure.examples.length && !figure.figure.working");
     for scale in [2, 3, 1] {
@@ -174,7 +175,7 @@ fn a_paused_figure_follows_each_zoom() {
 fn two_runs_are_legible_in_a_low_frame() {
     let browser = open_host_page(&format!(
         "<iframe sandbox=allow-scripts width=700 height=560 \
-         src='{}cap/?embed&mode=cp&against=cap%3Fmode%3Dap'></iframe>",
+         src='{}cap/?embed&v=2&mode=cp&against=cap%3Fv%3D2%26mode%3Dap'></iframe>",
         site::url()
     ));
     let in_frame = |expression: &str| {
@@ -192,7 +193,7 @@ fn two_runs_are_legible_in_a_low_frame() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_prose_step_keeps_its_highlight_when_it_changes_the_time() {
     let page = "<p data-t=0.7s>One.</p><p id=two data-t=1.5s data-highlight='n:D n:E'>Two.</p>\
-                <bivalent-figure src=cap?mode=cp view=cluster steps=p></bivalent-figure>";
+                <bivalent-figure src=cap?v=2&mode=cp view=cluster steps=p></bivalent-figure>";
     let browser = open_in_column(Screen::DESKTOP, page);
     wait_until_true(&browser, "seconds(figure) === 0.7 && !figure.figure.working");
     browser.click("#two");

@@ -24,7 +24,7 @@ fn wait_for_expression(browser: &Browser, description: &str, expression: &str) {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_removed_figure_releases_its_workers_and_observers() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
-    let figure = "<bivalent-figure src='cap?len=2s&t=1'></bivalent-figure>";
+    let figure = "<bivalent-figure src='cap?v=2&len=2s&t=1'></bivalent-figure>";
     browser.open(&serve_host_page(&format!("worker-src blob: {}", site::url()), figure));
     wait_for_live_figures(&browser, 1);
     browser.run(CAPTURE_DOWNLOADS, &[]);
@@ -45,7 +45,7 @@ fn a_removed_figure_releases_its_workers_and_observers() {
         "(figure.remove(), await null, await null, document.querySelector('main').append(figure))",
     );
     wait_for_live_figures(&browser, 2);
-    eval_on_figure(&browser, "figure.setAttribute('src', 'cap?len=2s&n=3')");
+    eval_on_figure(&browser, "figure.setAttribute('src', 'cap?v=2&len=2s&n=3')");
     wait_for_live_figures(&browser, 3);
     open_share_dialog(&browser);
     eval_on_figure(
@@ -66,7 +66,7 @@ fn a_removed_figure_releases_its_workers_and_observers() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_figure_keeps_its_styles_in_another_document() {
     let browser =
-        open_host_page("<bivalent-figure src='cap?t=1'></bivalent-figure><iframe></iframe>");
+        open_host_page("<bivalent-figure src='cap?v=2&t=1'></bivalent-figure><iframe></iframe>");
     wait_for_live_figures(&browser, 1);
     browser.run(
         "window.figure = document.querySelector('bivalent-figure'); \
@@ -85,7 +85,7 @@ fn a_figure_keeps_its_styles_in_another_document() {
 fn figures_and_exports_work_under_trusted_types() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     let policy = format!("worker-src blob: {}; require-trusted-types-for 'script'", site::url());
-    let figure = "<bivalent-figure src='cap?len=2s&t=1'></bivalent-figure>";
+    let figure = "<bivalent-figure src='cap?v=2&len=2s&t=1'></bivalent-figure>";
     browser.open(&serve_host_page(&policy, figure));
     open_share_dialog(&browser);
     eval_on_figure(
@@ -117,16 +117,16 @@ fn an_invalid_source_causes_no_request() {
         assert_eq!(requests, json!([]), "{src}");
     }
     // A fragment is ignored, because it refers to the page that the link was copied from.
-    let browser = open_host_page("<bivalent-figure src='cap?n=3&t=1#notes'></bivalent-figure>");
+    let browser = open_host_page("<bivalent-figure src='cap?v=2&n=3&t=1#notes'></bivalent-figure>");
     wait_for_live_figures(&browser, 1);
-    assert_eq!(eval_on_figure(&browser, "figure.link()"), json!("cap?v=1&n=3"));
+    assert_eq!(eval_on_figure(&browser, "figure.link()"), json!("cap?v=2&n=3"));
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_figure_follows_the_theme_of_its_host_page() {
     let browser =
-        open_host_page("<bivalent-figure src='cap?t=1' reveal=interaction></bivalent-figure>");
+        open_host_page("<bivalent-figure src='cap?v=2&t=1' reveal=interaction></bivalent-figure>");
     let background = "getComputedStyle(inside('.plate')).backgroundColor";
     let (light, dark) = (json!("rgb(255, 255, 255)"), json!("rgb(28, 32, 39)"));
     browser.run("document.body.style.setProperty('background', '#161923')", &[]);
@@ -156,7 +156,7 @@ fn a_figure_follows_the_theme_of_its_host_page() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn only_the_caption_follows_a_right_to_left_page() {
     let browser = open_host_page(
-        "<div dir=rtl><bivalent-figure src='cap?t=1'><span slot=caption>x</span></bivalent-figure></div>",
+        "<div dir=rtl><bivalent-figure src='cap?v=2&t=1'><span slot=caption>x</span></bivalent-figure></div>",
     );
     wait_for_live_figures(&browser, 1);
     for (css, direction) in [("canvas", "ltr"), (".track", "ltr"), ("figcaption", "rtl")] {
@@ -169,7 +169,7 @@ fn only_the_caption_follows_a_right_to_left_page() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn hit_testing_works_in_a_scaled_figure() {
-    let browser = open_host_page("<bivalent-figure src='cap?t=1'></bivalent-figure>");
+    let browser = open_host_page("<bivalent-figure src='cap?v=2&t=1'></bivalent-figure>");
     wait_for_expression(&browser, "the picture", "inside('.hits button')");
     for scale in [0.6, 1.5] {
         let hover_over_replicas = format!(
@@ -192,23 +192,23 @@ fn a_pending_play_call_survives_a_change_of_the_source() {
     let browser = open_host_page("<p>Later.</p>");
     browser.run(
         "const figure = document.createElement('bivalent-figure'); \
-         figure.setAttribute('src', 'cap?len=60s'); \
+         figure.setAttribute('src', 'cap?v=2&len=60s'); \
          figure.setAttribute('reveal', 'interaction'); \
          document.querySelector('main').append(figure); \
          figure.play(); \
-         figure.setAttribute('src', 'cap?len=60s&n=3')",
+         figure.setAttribute('src', 'cap?v=2&len=60s&n=3')",
         &[],
     );
     wait_for_live_figures(&browser, 1);
     wait_for_expression(&browser, "time", "parseFloat(inside('.time').textContent) > 0");
-    assert_eq!(eval_on_figure(&browser, "figure.link()"), json!("cap?v=1&n=3&len=60s"));
+    assert_eq!(eval_on_figure(&browser, "figure.link()"), json!("cap?v=2&n=3&len=60s"));
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn boolean_attributes_accept_false_and_controls_are_expanded_in_a_column() {
     let browser = open_host_page(
-        "<div id=column><bivalent-figure src='cap?len=60s' autoplay=false controls></bivalent-figure></div>",
+        "<div id=column><bivalent-figure src='cap?v=2&len=60s' autoplay=false controls></bivalent-figure></div>",
     );
     browser.run("document.getElementById('column').style.setProperty('width', '700px')", &[]);
     wait_for_expression(&browser, "the picture", "inside('.hits button')");
@@ -231,7 +231,7 @@ fn boolean_attributes_accept_false_and_controls_are_expanded_in_a_column() {
 fn an_extended_object_prototype_is_harmless() {
     let browser = open_host_page(
         "<script nonce=test>Object.prototype.extra = () => {}</script>\
-         <bivalent-figure src='cap?t=1'></bivalent-figure>",
+         <bivalent-figure src='cap?v=2&t=1'></bivalent-figure>",
     );
     wait_for_expression(&browser, "the verdicts", "inside('.chip')");
     assert_eq!(
@@ -246,7 +246,7 @@ fn an_extended_object_prototype_is_harmless() {
 fn a_missing_canvas_context_is_reported() {
     let browser = open_host_page(
         "<script nonce=test>HTMLCanvasElement.prototype.getContext = () => null</script>\
-         <bivalent-figure src='cap?t=1'></bivalent-figure>",
+         <bivalent-figure src='cap?v=2&t=1'></bivalent-figure>",
     );
     wait_for_expression(
         &browser,

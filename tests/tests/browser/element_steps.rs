@@ -10,9 +10,9 @@ use suite::site;
 /// Returns a figure with a story of two steps. The first step has an image.
 fn story(attributes: &str) -> String {
     format!(
-        "<bivalent-figure src='cap?mode=cp&n=3' {attributes}><ol slot=steps>\
+        "<bivalent-figure src='cap?v=2&mode=cp&n=3' {attributes}><ol slot=steps>\
          <li data-t=0.7s>First.<img src='{}cap/default.svg' alt='The first step'></li>\
-         <li data-t=1.1s data-src='cap?mode=ap'>Second.</li></ol></bivalent-figure>",
+         <li data-t=1.1s data-src='cap?v=2&mode=ap'>Second.</li></ol></bivalent-figure>",
         site::url()
     )
 }
@@ -32,7 +32,7 @@ fn the_guide_leads_through_the_steps_in_the_slot() {
         wait_until_true(&browser, &format!("seconds(figure) === 0.7 && !{LIST_IS_SHOWN}"));
         eval_on_figure(&browser, "inside('.caption .go').click()");
         wait_for_caption(&browser, "Second.");
-        wait_until_true(&browser, "seconds(figure) === 1.1 && figure.link() === 'cap'");
+        wait_until_true(&browser, "seconds(figure) === 1.1 && figure.link() === 'cap?v=2'");
         wait_until_true(&browser, "Boolean(figure.figure.stage.view) === Boolean(figure.view)");
         assert_eq!(browser.accessibility_violations(), Vec::<String>::new());
         assert_eq!(browser.console_errors(), Vec::<String>::new());
@@ -42,7 +42,7 @@ fn the_guide_leads_through_the_steps_in_the_slot() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn steps_can_be_added_broken_and_removed() {
-    let browser = open_host_page("<bivalent-figure src=cap></bivalent-figure>");
+    let browser = open_host_page("<bivalent-figure src=cap?v=2></bivalent-figure>");
     wait_for_live_figures(&browser, 1);
     let loaded =
         "performance.getEntriesByType('resource').some(({ name }) => /story|narration/.test(name))";
@@ -120,12 +120,12 @@ fn wait_for_step(browser: &Browser, index: usize) {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn ordinary_paragraphs_are_steps() {
-    for against in ["", "against='cap?mode=cp'"] {
+    for against in ["", "against='cap?v=2&mode=cp'"] {
         let browser = open_in_column(
             Screen::DESKTOP,
             &format!(
                 "<p data-t=1>One.</p><p data-t=2 id=two>Two.</p>\
-                 <bivalent-figure src=cap view=cluster steps=p {against}></bivalent-figure>\
+                 <bivalent-figure src=cap?v=2 view=cluster steps=p {against}></bivalent-figure>\
                  <p data-t=3>Three.</p><div style='height: 100vh'></div>"
             ),
         );
@@ -153,10 +153,10 @@ fn ordinary_paragraphs_are_steps() {
 fn offscreen_paragraphs_do_not_override_autoplay_or_the_time_of_the_link() {
     let unmarked = "!document.querySelector('[aria-current]')";
     for (attributes, start) in [
-        ("src=cap autoplay", format!("{unmarked} && figure.figure.playing")),
-        ("src='cap?play'", format!("{unmarked} && figure.figure.playing")),
-        ("src='cap?t=1'", format!("{unmarked} && seconds(figure) === 1")),
-        ("src=cap", "seconds(figure) === 2".to_owned()),
+        ("src=cap?v=2 autoplay", format!("{unmarked} && figure.figure.playing")),
+        ("src='cap?v=2&play'", format!("{unmarked} && figure.figure.playing")),
+        ("src='cap?v=2&t=1'", format!("{unmarked} && seconds(figure) === 1")),
+        ("src=cap?v=2", "seconds(figure) === 2".to_owned()),
     ] {
         let page = format!(
             "<bivalent-figure {attributes} steps=p></bivalent-figure>\
@@ -177,7 +177,7 @@ fn any_text_may_follow_the_time_of_a_paragraph() {
     let browser = open_in_column(
         Screen::DESKTOP,
         "<p data-t='1.5 sec'>One.</p><p data-t=soon>Two.</p><p data-t=2e3ms id=last>Three.</p>\
-         <bivalent-figure src=cap steps=p></bivalent-figure>",
+         <bivalent-figure src=cap?v=2 steps=p></bivalent-figure>",
     );
     wait_for_step(&browser, 0);
     browser.click("#last");

@@ -19,7 +19,7 @@ fn playhead(browser: &Browser, id: &str) -> f64 {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn one_line_makes_a_figure_under_a_strict_policy() {
     let browser = open_host_page(
-        "<bivalent-figure src='cap?mode=cp&n=7&t=2'><span slot=caption>Cut</span></bivalent-figure>",
+        "<bivalent-figure src='cap?v=2&mode=cp&n=7&t=2'><span slot=caption>Cut</span></bivalent-figure>",
     );
     wait_for_live_figures(&browser, 1);
     browser.wait_for(
@@ -31,7 +31,7 @@ fn one_line_makes_a_figure_under_a_strict_policy() {
         "const { shadowRoot } = document.querySelector('bivalent-figure'); \
          return shadowRoot.querySelectorAll('.hits button[aria-label^=Replica]').length === 7",
     );
-    assert_eq!(eval_on_figure(&browser, "figure.link()"), json!("cap?v=1&mode=cp&n=7"));
+    assert_eq!(eval_on_figure(&browser, "figure.link()"), json!("cap?v=2&mode=cp&n=7"));
     assert_eq!(eval_on_figure(&browser, "inside('.stand').checkVisibility()"), json!(false));
     // The test defines the global `usual`, and the driver defines `ret_nodes`.
     let globals = "const known = [...usual, 'usual', 'ret_nodes']; \
@@ -44,13 +44,13 @@ fn one_line_makes_a_figure_under_a_strict_policy() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_embedded_figure_shares_links_to_the_site() {
-    let browser = open_host_page("<bivalent-figure src='cap?mode=cp&t=2'></bivalent-figure>");
+    let browser = open_host_page("<bivalent-figure src='cap?v=2&mode=cp&t=2'></bivalent-figure>");
     open_share_dialog(&browser);
     let link = eval_on_figure(&browser, "inside('.copy input').value");
-    let fp = suite::runs::fp("cap?mode=cp");
-    assert_eq!(link, json!(format!("{}cap/?v=1&mode=cp&t=2&fp={fp}", site::url())));
+    let fp = suite::runs::fp("cap?v=2&mode=cp");
+    assert_eq!(link, json!(format!("{}cap/?v=2&mode=cp&t=2&fp={fp}", site::url())));
     let page = eval_on_figure(&browser, "inside('dialog a:not([hreflang])').href");
-    assert_eq!(page, json!(format!("{}cap/?v=1&mode=cp&t=2", site::url())));
+    assert_eq!(page, json!(format!("{}cap/?v=2&mode=cp&t=2", site::url())));
     // The dialog's styles apply despite the page's strict policy.
     assert_eq!(
         eval_on_figure(&browser, "getComputedStyle(inside('.copy')).display"),
@@ -63,7 +63,7 @@ fn an_embedded_figure_shares_links_to_the_site() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_embedded_figure_saves_files_with_or_without_workers() {
-    let figure = "<bivalent-figure src='cap?len=2s&t=1'></bivalent-figure>";
+    let figure = "<bivalent-figure src='cap?v=2&len=2s&t=1'></bivalent-figure>";
     let save_svg = |extra_policy: &str| {
         let browser = Browser::start(Screen::DESKTOP, Theme::Light);
         browser.open(&serve_host_page(extra_policy, figure));
@@ -97,7 +97,7 @@ fn an_embedded_figure_saves_files_with_or_without_workers() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_host_page_controls_a_figure_through_attributes_and_methods() {
     let browser =
-        open_host_page("<bivalent-figure id=f src='cap?len=60s' theme=dark></bivalent-figure>");
+        open_host_page("<bivalent-figure id=f src='cap?v=2&len=60s' theme=dark></bivalent-figure>");
     wait_for_live_figures(&browser, 1);
     let background = "getComputedStyle(inside('.plate')).backgroundColor";
     assert_eq!(eval_on_figure(&browser, background), json!("rgb(28, 32, 39)"));
@@ -116,7 +116,7 @@ fn the_host_page_controls_a_figure_through_attributes_and_methods() {
     let time_text =
         "return document.getElementById('f').shadowRoot.querySelector('.time').textContent";
     browser.wait_for("the moment", &format!("{time_text} === '3.500 s'"));
-    assert_eq!(eval_on_figure(&browser, "figure.link(true)"), json!("cap?v=1&len=60s&t=3.5"));
+    assert_eq!(eval_on_figure(&browser, "figure.link(true)"), json!("cap?v=2&len=60s&t=3.5"));
     eval_on_figure(&browser, "await figure.step()");
     browser.wait_for("a step", &format!("{time_text} !== '3.500 s'"));
 
@@ -128,10 +128,10 @@ fn the_host_page_controls_a_figure_through_attributes_and_methods() {
         "return told.some(({ type, detail }) => type === 'change' && /mode=cp/.test(detail.link))",
     );
     // A new `src` starts a new run. It may be a full URL, as a reader would copy it.
-    let address = format!("figure.setAttribute('src', '{}cap/?n=3&t=1')", site::url());
+    let address = format!("figure.setAttribute('src', '{}cap/?v=2&n=3&t=1')", site::url());
     eval_on_figure(&browser, &address);
     wait_for_live_figures(&browser, 2);
-    assert_eq!(eval_on_figure(&browser, "figure.link()"), json!("cap?v=1&n=3"));
+    assert_eq!(eval_on_figure(&browser, "figure.link()"), json!("cap?v=2&n=3"));
     eval_on_figure(&browser, "figure.setAttribute('src', 'nowhere')");
     browser.wait_for(
         "the error",
@@ -147,7 +147,7 @@ fn the_host_page_controls_a_figure_through_attributes_and_methods() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn twenty_figures_share_one_module_and_pause_offscreen() {
     let figures = (0..20).map(|index| {
-        format!("<bivalent-figure id=f{index} autoplay src='cap?len=60s&seed={index}'></bivalent-figure>")
+        format!("<bivalent-figure id=f{index} autoplay src='cap?v=2&len=60s&seed={index}'></bivalent-figure>")
     });
     let high_dpi = "<script nonce=test>Object.defineProperty(window, 'devicePixelRatio', { value: 2 })</script>";
     let browser = open_host_page(&(high_dpi.to_owned() + figures.collect::<String>().as_str()));
@@ -189,7 +189,7 @@ fn twenty_figures_share_one_module_and_pause_offscreen() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_figure_keeps_its_state_when_moved_or_reattached() {
     let browser = open_host_page(
-        "<bivalent-figure id=f src='cap?n=7&t=2'></bivalent-figure><div id=end></div>",
+        "<bivalent-figure id=f src='cap?v=2&n=7&t=2'></bivalent-figure><div id=end></div>",
     );
     wait_for_live_figures(&browser, 1);
     let is_at_two_seconds = "return document.getElementById('f')?.shadowRoot.querySelector('.time')?.textContent === '2.000 s'";
@@ -215,7 +215,7 @@ fn a_figure_keeps_its_state_when_moved_or_reattached() {
     browser.run("document.body.append(window.figure)", &[]);
     wait_for_live_figures(&browser, 2);
     browser.wait_for("its moment", is_at_two_seconds);
-    assert_eq!(eval_on_figure(&browser, "figure.link(true)"), json!("cap?v=1&n=7&t=2"));
+    assert_eq!(eval_on_figure(&browser, "figure.link(true)"), json!("cap?v=2&n=7&t=2"));
     assert_eq!(browser.console_errors(), Vec::<String>::new());
 }
 
@@ -223,7 +223,7 @@ fn a_figure_keeps_its_state_when_moved_or_reattached() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn reveal_on_interaction_shows_a_static_image_until_a_click() {
     let browser = open_host_page(
-        "<bivalent-figure id=f src='cap?len=60s' reveal=interaction></bivalent-figure>",
+        "<bivalent-figure id=f src='cap?v=2&len=60s' reveal=interaction></bivalent-figure>",
     );
     let is_poster_loaded = "inside('.stand img').complete && inside('.stand img').naturalWidth > 0";
     browser.wait_for(
@@ -250,14 +250,14 @@ fn reveal_on_interaction_shows_a_static_image_until_a_click() {
 fn without_webassembly_the_static_image_stays_with_an_explanation() {
     let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
     let browser = Browser::start_with(&BrowserConfig { wasm: false, ..config });
-    browser.open(&serve_host_page("", "<bivalent-figure src='cap?n=7'></bivalent-figure>"));
+    browser.open(&serve_host_page("", "<bivalent-figure src='cap?v=2&n=7'></bivalent-figure>"));
     browser.wait_for(
         "the reason",
         "return document.querySelector('bivalent-figure').shadowRoot.querySelector('[role=alert]')\
          ?.innerText.includes('WebAssembly')",
     );
     assert_eq!(eval_on_figure(&browser, "inside('.stand img').checkVisibility()"), json!(true));
-    assert_eq!(eval_on_figure(&browser, "figure.link()"), json!("cap?n=7"));
+    assert_eq!(eval_on_figure(&browser, "figure.link()"), json!("cap?v=2&n=7"));
 }
 
 #[test]
@@ -266,7 +266,7 @@ fn a_frame_reports_its_height_and_accepts_only_valid_commands() {
     let site = site::url();
     let browser = open_host_page(&format!(
         "<iframe sandbox=allow-scripts width=700 height=200 title=Figure \
-         src='{site}cap/?embed&theme=dark&mode=cp&t=1'></iframe>"
+         src='{site}cap/?embed&v=2&theme=dark&mode=cp&t=1'></iframe>"
     ));
     let height = "const heights = told.filter(({ type }) => type === 'bivalent:height'); \
                   return heights.at(-1)?.data.height > 450 && heights.at(-1)";
@@ -286,7 +286,7 @@ fn a_frame_reports_its_height_and_accepts_only_valid_commands() {
     // The first height may be the static image's, so wait until the figure is live.
     in_frame("return figure.start().then(Boolean)");
     let link = "return figure.link(true)";
-    assert_eq!(in_frame(link), json!("cap?v=1&mode=cp&t=1"), "embed and theme are not parameters");
+    assert_eq!(in_frame(link), json!("cap?v=2&mode=cp&t=1"), "embed and theme are not parameters");
     let send = |message: Value| {
         browser.run(
             "document.querySelector('iframe').contentWindow.postMessage(arguments[0], '*')",
@@ -315,14 +315,14 @@ fn a_frame_reports_its_height_and_accepts_only_valid_commands() {
     let after_frames =
         |script: &str| in_frame(&format!("return {FRAMES}.then(() => {{ {script} }})"));
     wait_in_frame("the messages", &all_received);
-    assert_eq!(after_frames(link), json!("cap?v=1&mode=cp&t=1"));
+    assert_eq!(after_frames(link), json!("cap?v=2&mode=cp&t=1"));
     assert_eq!(in_frame("return figure.getAttribute('theme')"), json!("dark"));
     send(json!({ "type": "bivalent:seek", "seconds": 2.5 }));
     send(json!({ "type": "bivalent:theme", "theme": "light" }));
-    wait_in_frame("the seek", "return figure.link(true) === 'cap?v=1&mode=cp&t=2.5'");
+    wait_in_frame("the seek", "return figure.link(true) === 'cap?v=2&mode=cp&t=2.5'");
     wait_in_frame("the theme", "return figure.getAttribute('theme') === 'light'");
     send(json!({ "type": "bivalent:play" }));
-    wait_in_frame("playback", "return figure.link(true) !== 'cap?v=1&mode=cp&t=2.5'");
+    wait_in_frame("playback", "return figure.link(true) !== 'cap?v=2&mode=cp&t=2.5'");
     send(json!({ "type": "bivalent:pause" }));
     wait_in_frame(
         "the pause",

@@ -10,7 +10,7 @@ const PROSE: &str = "<p><a id=node href=fig:n:B title=observer>B</a> gets \
     <span id=value data-figure=one data-highlight=value:2 data-look=new>2</span> \
     <span data-figure=one data-highlight=n:A tabindex=-1>from A</span>. \
     <a id=slow href='fig:?lat=200ms#one'>Slow it down</a> or <a id=crash href='fig:?ev=xA@1'>crash A</a>.</p>\
-    <div id=one><bivalent-figure bare repeat src=cap opening></bivalent-figure></div>";
+    <div id=one><bivalent-figure bare repeat src=cap?mode=cp></bivalent-figure></div>";
 
 fn wait_for_highlight(browser: &Browser, targets: &str) {
     let shown = format!("String(figure.figure.highlights.of('words')) === '{targets}'");
@@ -22,7 +22,7 @@ fn wait_for_highlight(browser: &Browser, targets: &str) {
 fn words_highlight_and_phrases_change_settings_during_playback() {
     let browser = open_host_page(PROSE);
     wait_for_live_figures(&browser, 1);
-    eval_on_figure(&browser, "window.script = figure.link().match(/ev=[^&]+/)[0]");
+    eval_on_figure(&browser, "window.script = figure.figure.plain.match(/ev=[^&]+/)[0]");
     // Every word is a tab stop, unless its author says otherwise.
     browser.press(key::TAB);
     wait_for_highlight(&browser, "focus:n:B");
@@ -31,8 +31,8 @@ fn words_highlight_and_phrases_change_settings_during_playback() {
     browser.press(key::TAB);
     browser.press(key::ENTER);
     wait_until_true(&browser, "figure.link().includes('lat=200ms')");
-    // Unlike a slider, a phrase does not stretch the script.
-    wait_until_true(&browser, "figure.link().includes(script)");
+    // Like a slider, a phrase stretches the script.
+    wait_until_true(&browser, "!figure.figure.plain.includes(script)");
     wait_until_true(&browser, "shown('[role=status]').some(el => /200.ms/.test(el.textContent))");
     browser.click("#crash");
     wait_until_true(&browser, "/ev=xA@1(&|$)/.test(figure.link()) && seconds(figure) > 0");
@@ -85,7 +85,7 @@ fn mistakes_in_words_are_reported() {
     let page = "<script nonce=test>window.warned = ''; console.warn = text => warned += text</script>\
         <a href=fig:n:A title=blue>Look</a> <a href='fig:?delay=1s'>Key</a> <a href='fig:?lat=soon'>Value</a> \
         <a href=fig:n:Z>Target</a> <a href=fig:cut,value:2>Later</a> <a href='fig:n:A#other'>Id</a>\
-        <bivalent-figure bare repeat src=cap opening></bivalent-figure><a href=fig:n:A>Last</a>";
+        <bivalent-figure bare repeat src=cap></bivalent-figure><a href=fig:n:A>Last</a>";
     let browser = open_host_page(page);
     wait_until_true(&browser, "/blue.*delay.*Value:/.test(event('error')?.detail.message)");
     wait_until_true(&browser, "shown('.notice li').length === 3");

@@ -27,7 +27,7 @@ pub(crate) fn follow(body: &str, steps: &[(&str, &str)]) -> Browser {
 fn store(attributes: &str) -> String {
     format!(
         "<a id=slow href='fig:?lat=200ms'>Slow</a>\
-         <bivalent-figure src='cap?{STORE}&ev=ic1-1@1,ic2-0@1.1&t=1.2' params=lat {attributes}>\
+         <bivalent-figure src='cap?{STORE}&ev=ic1-1@1,ic2-0@1.1&t=1.2' params=lat perform=false {attributes}>\
          <span slot=caption>The read is fresh.</span></bivalent-figure>"
     )
 }

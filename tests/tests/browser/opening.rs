@@ -4,6 +4,7 @@ use crate::host_page::{eval_on_figure, open_in_column, wait_until_true};
 use crate::reader::{Reader, strings};
 use crate::story_exports::story_path;
 use content::lessons;
+use params::Link;
 use serde_json::{Value, json};
 use suite::browser::{BrowserConfig, Capability, Screen, Theme};
 use suite::site;
@@ -21,33 +22,28 @@ const WATCH: &str = "window.exposed = new Set();
       requestAnimationFrame(look);
     })()";
 
-/// Returns the link of a figure that has opened `link`, with its time.
+/// Returns the permalink of a figure that has opened `link`, with its time.
 fn normalized(link: &str) -> String {
-    let (mut figure, _) = lab::open::link(link).expect("a known diagram");
-    while figure.work(figure::image::SLICE) {}
-    figure.link(true).to_string()
+    let figure = suite::runs::open(link);
+    figure.shortened(Link { moment: figure.opened().moment, ..figure.link(false) }).to_string()
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn the_attribute_opening_shows_the_run_that_the_command_draws() {
+fn the_attribute_opening_puts_a_script_on_top_of_the_start() {
     let browser =
         open_in_column(Screen::DESKTOP, "<bivalent-figure src=cap opening></bivalent-figure>");
     let wait_for_link = |link: &str| {
         wait_until_true(&browser, &format!("figure?.link(true) === {}", json!(normalized(link))));
     };
-    let opening = |link| lessons::with_opening(link).expect("a link that is not complete");
-    wait_for_link(&opening("cap"));
-    // The opening keeps the link that the first example had in 0.5.0, and so has that link's image.
-    let image = format!("stills/{}-0.5.0.svg", lessons::of("cap").opening_example().id);
-    let shown_image = eval_on_figure(&browser, "inside('.stand img').src");
-    assert!(shown_image.as_str().is_some_and(|it| it.contains(&image)), "{shown_image}");
-    eval_on_figure(&browser, "figure.src = 'cap?mode=cp&t=1'");
-    wait_for_link(&opening("cap?mode=cp&t=1"));
+    wait_for_link("cap");
+    let on_start = format!("cap?example={}&ev=xA@1", lessons::of("cap").first_example().id);
+    eval_on_figure(&browser, "figure.src = 'cap?ev=xA@1&t=1'");
+    wait_for_link(&format!("{on_start}&t=1"));
     eval_on_figure(&browser, "figure.opening = false");
-    wait_for_link("cap?mode=cp&t=1");
-    browser.open(&format!("{}cap/?embed&opening", site::url()));
-    wait_for_link(&opening("cap"));
+    wait_for_link("cap?example=none&ev=xA@1&t=1");
+    browser.open(&format!("{}cap/?embed&opening&ev=xA@1", site::url()));
+    wait_for_link(&on_start);
 }
 
 #[test]
@@ -61,7 +57,7 @@ fn a_finished_poster_stays_while_precomputed_results_are_downloaded() {
     reader.before_each_page(WATCH);
     // `frontier` needs auxiliary runs. The story's result is the opposite of that of the page's example.
     let story = story_path("cap?mode=cp&part=none&len=2s");
-    for page in ["frontier/", "frontier/?embed&opening", &story] {
+    for page in ["frontier/", "frontier/?embed", &story] {
         reader.open(&format!("{}{page}", site::url()));
         reader.wait_for("the live picture", "return exposed.size > 0");
         reader.wait_for_frames();
@@ -76,7 +72,7 @@ fn a_finished_poster_stays_while_precomputed_results_are_downloaded() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_figure_draws_and_plays_while_it_still_computes() {
     // This browser samples no runs, so the view "Many runs" never becomes complete.
-    let figure = "<bivalent-figure src='cap?t=1' view=runs params=lat><i slot=poster>Poster</i></bivalent-figure>";
+    let figure = "<bivalent-figure src='cap?v=2&t=1' view=runs params=lat><i slot=poster>Poster</i></bivalent-figure>";
     let browser = open_in_column(Screen::DESKTOP, figure);
     wait_until_true(&browser, "!figure.firstChild.checkVisibility() && !shown('.poster').length");
     if Capability::EarlyScripts.is_supported() {
@@ -85,7 +81,7 @@ fn a_figure_draws_and_plays_while_it_still_computes() {
     // The auxiliary runs of this figure never end, but its view draws none of them.
     // Each run gets a new subclass of the module's player.
     let endless = "void (Object.getPrototypeOf(figure.figure.Player).prototype.work = () => true, \
-                   figure.view = 'cluster', figure.src = 'cap?t=2', await figure.play())";
+                   figure.view = 'cluster', figure.src = 'cap?v=2&t=2', await figure.play())";
     eval_on_figure(&browser, endless);
     wait_until_true(
         &browser,

@@ -14,7 +14,7 @@ const HELPERS: &str = "void Object.assign(window, { \
 
 const PROSE: &str = "<p><a id=fast href='fig:?lat=0.02s'>Fast</a> or <a id=slow href='fig:?lat=200ms'>slow</a>.</p>";
 
-const ITEMS: &str = "<li data-t=1>One<li data-t=2 data-src='cap?n=3'>Two";
+const ITEMS: &str = "<li data-t=1>One<li data-t=2 data-src='cap?v=2&n=3'>Two";
 
 /// Opens a figure of the store, and takes steps: each is an action and the condition that follows.
 fn follow(attributes: &str, children: &str, steps: &[(&str, &str)]) -> Browser {
@@ -37,7 +37,7 @@ fn a_change_dims_the_caption_until_the_authors_run_is_back() {
         ("0", "pressed() === 'fast' && seconds(figure) === 1.2"),
         ("window.height = figure.offsetHeight, figure.seek(1)", "seconds(figure) === 1"),
         ("0", "!dimmed() && !shown('.reset').length"),
-        ("nudge(1)", "figure.link().includes('lat=40ms') && dimmed() && !pressed()"),
+        ("nudge(1)", "figure.figure.plain.includes('lat=40ms') && dimmed() && !pressed()"),
         ("0", "shown('.reset').length && figure.offsetHeight === height"),
         ("nudge(-1)", "!dimmed() && pressed() === 'fast'"),
         ("slow.click()", "dimmed() && pressed() === 'slow'"),

@@ -115,6 +115,8 @@ fn only_an_element_with_a_text_loads_the_compiler() {
         show_in_column(&browser, &element(&attributes));
         assert_eq!(eval_on_figure(&browser, MODULES), "cap-scenario", "{attributes}");
     }
+    show_in_column(&browser, &element(&format!("src='{link}' perform=false")));
+    assert_eq!(eval_on_figure(&browser, MODULES), "cap");
     let (_, text) = link.split_once("&scenario=").expect("a text");
     show_in_column(&browser, &element(&format!("src='partitions?scenario={text}'")));
     step(&browser, "0", "figure.figure.player && figure.figure.module === 'partitions'");

@@ -5,7 +5,8 @@ use suite::browser::{Browser, BrowserConfig, Screen, Theme};
 use suite::site;
 
 /// The settings of a store with two replicas, a writer and a reader.
-pub const STORE: &str = "nodes=2&stored=on&clients=2&pace=manual&part=none&jitter=0&r=1&sync=0&w=1";
+pub const STORE: &str =
+    "v=1&nodes=2&stored=on&clients=2&pace=manual&part=none&jitter=0&r=1&sync=0&w=1";
 
 /// Defines the names that the steps below use.
 const HELPERS: &str = "void Object.assign(window, { \
@@ -36,8 +37,11 @@ pub fn step(browser: &Browser, action: &str, condition: &str) {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_sketch_repeats_while_it_is_in_view_and_not_paused() {
-    let browser =
-        open(Screen::DESKTOP, false, "&ev=ic1-1@1,ic2-0@1.1&t=1.2' bare repeat params=lat");
+    let browser = open(
+        Screen::DESKTOP,
+        false,
+        "&ev=ic1-1@1,ic2-0@1.1&t=1.2' bare repeat params=lat perform=false",
+    );
     wait_until_true(&browser, "live() && seconds(figure) < 1.1 && alt().includes('got 2')");
     wait_until_true(
         &browser,
@@ -70,7 +74,8 @@ fn a_sketch_repeats_while_it_is_in_view_and_not_paused() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn with_reduced_motion_a_sketch_shows_each_outcome_in_its_reserved_height() {
-    let browser = open(Screen::NARROW, true, "&ev=ic1-1@1,ic2-0@1.1' bare repeat params=lat");
+    let browser =
+        open(Screen::NARROW, true, "&ev=ic1-1@1,ic2-0@1.1' bare repeat params=lat perform=false");
     wait_until_true(&browser, "alt().includes('got 2') && !live().playing");
     step(&browser, "enter('200ms')", "alt().includes('stale') && !live().playing");
     wait_until_true(
@@ -98,12 +103,12 @@ fn a_pair_applies_changes_to_both_runs_and_survives_new_attributes() {
     step(
         &browser,
         "enter('30ms')",
-        "[figure.link(), second()].every(link => link.includes('lat=30ms'))",
+        "[live().plain, second()].every(link => link.includes('lat=30ms'))",
     );
     step(
         &browser,
         "await live().texts, inside('.deeds .acts button').click()",
-        "[figure.link(), second()].every(link => link.includes('h@'))",
+        "[live().plain, second()].every(link => link.includes('h@'))",
     );
     step(
         &browser,
@@ -139,7 +144,7 @@ fn a_pair_keeps_its_difference_with_and_without_an_observer() {
     );
     wait_until_true(&browser, "second().includes('lat=200ms')");
     // While the runs are equal, "Undo" and a new attribute open them again.
-    step(&browser, "enter('200ms')", "figure.link() === second()");
+    step(&browser, "enter('200ms')", "live().plain === second()");
     let heal = "await live().texts, inside('.deeds .acts button').click()";
     step(&browser, heal, "second().includes('h@')");
     step(&browser, "live().notes.edits.undo()", "live() && !second().includes('h@')");
@@ -171,7 +176,7 @@ fn an_iframe_takes_the_keys_of_a_pair_and_reports_its_height() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_sketch_is_not_mistaken_for_the_chart_of_many_runs() {
     let browser = open(Screen::DESKTOP, true, "' view=sketch");
-    wait_until_true(&browser, "live().stage.viewKeys() === '&view=sketch'");
+    wait_until_true(&browser, "live().stage.viewKeys().view === 'sketch'");
     step(&browser, "figure.view = 'runs'", "live().stage.showsManyRuns");
 }
 

@@ -10,7 +10,7 @@ const COLUMN: &str = "document.querySelector('main').style.setProperty('width', 
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_small_figure_shows_only_the_requested_parts() {
     let browser = open_host_page(
-        "<bivalent-figure src='cap?mode=cp&t=2' view=cluster verdicts=linearizable params='mode,lat' \
+        "<bivalent-figure src='cap?v=2&mode=cp&t=2' view=cluster verdicts=linearizable params='mode,lat' \
          transport=play actions=part></bivalent-figure><p id=after>After it.</p>",
     );
     browser.run(COLUMN, &[]);
@@ -66,7 +66,7 @@ fn controls_leave_the_picture_its_minimum_height() {
     let browser = open_host_page("<div id=place></div>");
     let insert_figure = "told.length = 0; const place = document.querySelector('#place'); \
                place.style.setProperty('width', `${arguments[0]}px`); \
-               place.innerHTML = `<bivalent-figure opening src=${arguments[1]}></bivalent-figure>`";
+               place.innerHTML = `<bivalent-figure src=${arguments[1]}></bivalent-figure>`";
     for (link, width, least) in [
         ("guarantees params=store,cache", 358, 330),
         ("guarantees params=store,cache", 700, 330),
@@ -85,7 +85,7 @@ fn controls_leave_the_picture_its_minimum_height() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn scrolling_to_a_paragraph_seeks_to_its_time() {
     let browser = open_host_page(
-        "<bivalent-figure src='cap?len=4s' transport=none steps='.step'></bivalent-figure>\
+        "<bivalent-figure src='cap?v=2&len=4s' transport=none steps='.step'></bivalent-figure>\
          <p class=step data-t=1.5>One.</p><p class=step data-t=3>Another.</p>",
     );
     browser.run(
@@ -133,9 +133,9 @@ fn the_static_image_never_shows_a_different_run() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn figures_with_the_same_clock_share_a_playhead() {
     let browser = open_host_page(
-        "<bivalent-figure src='cap?mode=ap' view=cluster clock=cut></bivalent-figure>\
-         <bivalent-figure src='cap?mode=cp' view=cluster clock=cut></bivalent-figure>\
-         <bivalent-figure src='cap?mode=cp' view=cluster></bivalent-figure>",
+        "<bivalent-figure src='cap?v=2&mode=ap' view=cluster clock=cut></bivalent-figure>\
+         <bivalent-figure src='cap?v=2&mode=cp' view=cluster clock=cut></bivalent-figure>\
+         <bivalent-figure src='cap?v=2&mode=cp' view=cluster></bivalent-figure>",
     );
     wait_for_live_figures(&browser, 3);
     let wait_for_playheads = |moments: [&str; 3]| {

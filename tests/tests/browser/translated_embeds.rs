@@ -4,7 +4,6 @@ use crate::host_page::{eval_on_figure, open_host_page, wait_for_live_figures, wa
 use crate::reader::Reader;
 use crate::share::CAPTURE_DOWNLOADS;
 use crate::story_editor::link_to;
-use content::lessons;
 use po_files::Translation;
 use serde_json::{Value, json};
 use suite::browser::{BrowserConfig, Screen, Theme};
@@ -28,9 +27,9 @@ fn german() -> Value {
 fn story(attributes: &str, translation: Option<&Value>) -> String {
     let data = translation.map_or_default(|json| format!("data-translation='{json}'"));
     format!(
-        "<bivalent-figure src='cap?{}' {attributes}><ol slot=steps {data}>\
+        "<bivalent-figure src='{}' {attributes}><ol slot=steps {data}>\
          <li data-t=1>Eins</li><li data-t=1.1>Zwei</li></ol></bivalent-figure>",
-        lessons::opening_link("cap").query()
+        suite::runs::open("cap").opened()
     )
 }
 
@@ -85,7 +84,8 @@ fn captions_have_the_language_of_the_page_and_buttons_their_own() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_built_in_language_keeps_the_run_and_shows_no_marks_for_line_breaks() {
-    let browser = open_host_page("<bivalent-figure src='cap?n=3&t=1' controls></bivalent-figure>");
+    let browser =
+        open_host_page("<bivalent-figure src='cap?v=2&n=3&t=1' controls></bivalent-figure>");
     wait_for_live_figures(&browser, 1);
     let run = "[figure.link(true), figure.figure.call('hash')]";
     let english = eval_on_figure(&browser, run);

@@ -70,7 +70,7 @@ fn the_first_book_is_small_and_lacks_no_file() {
 
     // A whole figure has the menus and the chart that a bare figure hides.
     project.append("src/SUMMARY.md", "- [Whole](whole.md)\n");
-    project.append("src/whole.md", "```bivalent\ncap\nopening\ncontrols\n```\n");
+    project.append("src/whole.md", "```bivalent\ncap\ncontrols\n```\n");
     build(&project, None);
     open("whole.html");
     reader.click_button("Why?");

@@ -81,7 +81,7 @@ fn exports_keep_links_and_answers_as_they_are() {
     let tree = project.read("_build/site/content/index.json");
     assert_in_order(
         &tree,
-        &["\"verdicts\":\"linearizable\",\"params\":\"none\"", "\"opening\":true"],
+        &["\"verdicts\":\"linearizable\",\"params\":\"none\"", "cap/?v=2&example="],
     );
 }
 
@@ -148,4 +148,16 @@ fn a_bare_pair_is_one_picture_without_a_number_and_its_words_are_text() {
         project("myst-sketch", &format!("Node [B](fig:n:B \"observer\") waits.\n\n{figure}"));
     let latex = latex(&project, 1);
     assert!(latex.contains("Node B waits.") && !latex.contains("\\caption"), "{latex}");
+}
+
+#[test]
+#[ignore = "needs the hosts: cargo xtask test --hosts"]
+fn an_id_prints_a_permalink_and_an_unknown_option_gets_the_nearest_match() {
+    let options = ":against: &lat=200ms\n:perform: false\n:parms: latency";
+    let page = format!(":::{{bivalent}} {}cap/\n{options}\nTwo runs.\n:::\n", site::url());
+    let project = project("myst-start", &page);
+    assert_in_order(&latex(&project, 2), &["Two runs.", "cap/?v=2"]);
+    let output = project.run("rm -r _build && myst build --site --strict");
+    assert_in_order(&output, &["unknown option \"parms\": did you mean \"params\"?"]);
+    assert_in_order(&project.read("_build/site/content/index.json"), &["\"perform\":false"]);
 }

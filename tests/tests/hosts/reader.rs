@@ -123,7 +123,7 @@ impl Reader {
 
     /// Checks that the figure `fig-cap` has its picture, and opens after the start of its run.
     pub fn assert_plain_figure(&self) {
-        let plain = "document.querySelector('bivalent-figure[opening]')";
+        let plain = "document.querySelector('bivalent-figure[src=cap]')";
         let time = format!("Number(new URLSearchParams({plain}.link(true)).get('t'))");
         self.wait_for("the poster's moment", &format!("({plain}.scrollIntoView(), {time} > 0)"));
         self.wait_for("the poster", &format!("{plain}.querySelector('img').naturalWidth > 0"));

@@ -56,8 +56,7 @@ fn the_table_of_contents_arrives_at_a_heading_after_unloaded_figures() {
         let prose = "Prose.\n\n".repeat(50);
         for attributes in ["controls", "against=\"cap?mode=cp\"", "params=\"mode,lat\"", "controls"]
         {
-            let figure =
-                format!("<bivalent-figure src=\"cap\" opening {attributes}></bivalent-figure>");
+            let figure = format!("<bivalent-figure src=\"cap\" {attributes}></bivalent-figure>");
             project.append("index.md", &format!("\n{prose}<div>{figure}</div>\n"));
         }
         project.append("index.md", &format!("\n## End\n\n{prose}"));
