@@ -184,7 +184,7 @@ fn before_and_after_make_a_mysql_secondary_current() {
 
 #[test]
 fn an_expulsion_releases_a_write_and_leaves_the_member_stale() {
-    let settings = "db=mysql&mysql-consistency=after";
+    let settings = "db=mysql&mysql-model=simple&mysql-consistency=after";
     let statements =
         "wait 1s; partition C; Alice writes 2 at A; until Alice is done; Bob reads at C";
     assert_eq!(results(settings, statements), "ok 1");

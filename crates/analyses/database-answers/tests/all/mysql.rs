@@ -2,15 +2,15 @@
 
 use crate::scripted::{durations, results};
 
-const DETAILED: &str = "db=mysql&mysql-model=detailed";
-const BEFORE: &str = "db=mysql&mysql-model=detailed&mysql-consistency=before";
+const DETAILED: &str = "db=mysql";
+const BEFORE: &str = "db=mysql&mysql-consistency=before";
 
 #[test]
 fn a_restarted_member_ignores_before_until_it_has_rejoined() {
     let statements = "wait 1s; C crashes; Alice writes 2 at A; C restarts; wait 15s; \
         Bob reads at C; wait 3s; Bob reads at C; wait 1s";
     assert_eq!(results(BEFORE, statements), "ok 1 2");
-    assert_eq!(results("db=mysql&mysql-consistency=before", statements), "ok 2 2");
+    assert_eq!(results(&format!("{BEFORE}&mysql-model=simple"), statements), "ok 2 2");
 }
 
 #[test]
