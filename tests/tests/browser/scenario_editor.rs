@@ -225,19 +225,6 @@ fn a_warning_names_its_character_beside_a_result_or_an_error() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn a_warning_offers_a_line_in_which_all_servers_store_the_key() {
-    let reader = open_text("cap?v=1&n=5&r=3&w=3\nC crashes\nAlice writes 1 at A\n");
-    reader.wait_for_text("#feedback .warning", "Line 1: Only 3 of the 5 servers");
-    let before = reader.picture_hash();
-    reader.click("#feedback .warning button");
-    wait_in_editor(&reader, ".cm-line", "cap?v=1&n=5&r=3&w=3&copies=5");
-    reader.wait_for_picture_change(&before);
-    wait_until_drawn(&reader);
-    assert_eq!(reader.count("#feedback .warning"), 0);
-}
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_composed_and_a_decomposed_name_are_one_name() {
     let reader = open_text("cap?n=3\nAlice writes 1 to caf\u{e9}\nBob reads cafe\u{301} at B\n");
     reader.wait_for_text("#feedback .warning", "they differ in the character U+0301");
@@ -277,7 +264,7 @@ fn a_link_shows_its_own_run_until_an_edit_and_exports_keep_the_text_inert() {
     let open_link = "const zlib = new Blob([arguments[0]]).stream().pipeThrough(new CompressionStream('deflate')); \
         const data = btoa(String.fromCharCode(...new Uint8Array(await new Response(zlib).arrayBuffer()))); \
         location.hash = 'scenario=' + data.replaceAll('+', '-').replaceAll('/', '_')";
-    let linked = json!({ "v": 1, "text": text, "run": recorded("run") });
+    let linked = json!({ "v": 2, "text": text, "run": recorded("run") });
     reader.run_async(open_link, &[linked.to_string().into()]);
     reader.wait_for_text("#feedback", "saved in the link");
     let saved = reader.picture_hash();

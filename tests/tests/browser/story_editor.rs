@@ -141,7 +141,7 @@ fn an_invalid_linked_story_is_refused_with_the_reason() {
         (story(1, vec![step("hol", "x")]), "a step opens the diagram \"hol\""),
         (story(1, vec![json!({ "link": 1 })]), "incomplete or damaged"),
         (story(1, vec![]), "the story has no step"),
-        (story(2, vec![step("cap", "x")]), "a newer version"),
+        (story(3, vec![step("cap", "x")]), "a newer version"),
         (LINK_FROM_0_2_0[..LINK_FROM_0_2_0.len() - 9].to_owned(), "incomplete or damaged"),
     ] {
         // A change of the fragment alone would not load the page again.

@@ -15,7 +15,7 @@ use std::io::Write;
 
 /// The keys of an iframe's address that only change how the figure looks. `opening` is not among
 /// them, because it selects another run.
-const DISPLAY_KEYS: [&str; 22] = [
+const DISPLAY_KEYS: [&str; 23] = [
     "actions",
     "against",
     "alt",
@@ -31,6 +31,7 @@ const DISPLAY_KEYS: [&str; 22] = [
     "no-chart",
     "observer",
     "params",
+    "perform",
     "ranges",
     "repeat",
     "reveal",

@@ -42,7 +42,7 @@ const INVALID_CALLS: [&str; 42] = [
     "judge tests/histories/register-stale.edn --model register --format json",
     "judge no-such-file --model register",
     "judge tests --model register",
-    "run bivalence --until 20s",
+    "run bivalence?example=none --until 20s",
     "render cap -o x.png --size 8192x8192 --scale 2",
     "site no-such-folder",
     "site dist --base example.org",

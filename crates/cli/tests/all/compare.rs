@@ -50,7 +50,7 @@ fn an_impossible_comparison_has_status_3_and_prints_no_result() {
         (DEAF, "&seed=1 --observer A --until soon", "--until"),
         (DEAF, "&seed=1 --observer A --until 9999", "maximum run length"),
         ("hol", "hol --observer A", "does not record"),
-        ("bivalence", "&seed=1 --observer p1 --until 2s", "counts steps"),
+        ("bivalence?example=none", "&seed=1 --observer p1 --until 2s", "counts steps"),
     ] {
         let output = bivalent(&format!("compare {link} {arguments}"));
         assert!(output.err.contains(text), "{arguments}: {}", output.err);
@@ -72,7 +72,7 @@ fn an_unreadable_difference_does_not_pass_as_indistinguishable() {
         ("", "&ev=xB@1.5）&ref=blog", 0),
         ("", "&sede=1&ev=xA@1", 1),
     ] {
-        let arguments = format!("{DEAF}&v=1{first} {DEAF}&v=1{second}");
+        let arguments = format!("{DEAF}&v=2{first} {DEAF}&v=2{second}");
         let output = bivalent(&format!("compare {arguments} --observer A"));
         assert_eq!(output.status, status, "{arguments}: {}", output.err);
         assert_eq!(output.err.contains("could not be read"), status == 3, "{arguments}");
@@ -115,7 +115,7 @@ fn the_documented_keys_of_an_iframe_are_no_unreadable_difference() {
     for key in keys {
         // An iframe does not take the first three, and `opening` selects another run.
         let status = if ["src", "steps", "clock", "opening"].contains(&key) { 3 } else { 0 };
-        let output = bivalent(&format!("compare {DEAF}&v=1&{key} {DEAF}&ev=xB@1.5 --observer A"));
+        let output = bivalent(&format!("compare {DEAF}&v=2&{key} {DEAF}&ev=xB@1.5 --observer A"));
         assert_eq!(output.status, status, "{key}: {}", output.err);
     }
 }

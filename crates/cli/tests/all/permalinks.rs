@@ -6,11 +6,11 @@ use crate::call::bivalent;
 
 const WARNING: &str = "This link replays differently.";
 
+/// A run with its own script, which starts from no example even without `v`.
+const RUN: &str = "cap?loss=2%&ev=xA@1";
+
 fn permalink() -> String {
-    bivalent("run cap?example=none&loss=2% --json").json()["permalink"]
-        .as_str()
-        .expect("a link")
-        .to_owned()
+    bivalent(&format!("run {RUN} --json")).json()["permalink"].as_str().expect("a link").to_owned()
 }
 
 /// Returns the permalink with a wrong fingerprint, as if another release had made a different run.
@@ -35,10 +35,9 @@ fn every_command_that_replays_a_link_compares_its_fingerprint() {
 }
 
 #[test]
-fn a_link_without_a_version_is_refused_if_it_replays_differently() {
-    let output =
-        bivalent(&format!("run {}", mismatched_permalink().replace("v=2&", "example=none&")));
-    assert!(output.status == 3 && output.err.contains(WARNING), "{}", output.err);
+fn removing_the_version_disables_the_fingerprint_warning() {
+    let output = bivalent(&format!("run {}", mismatched_permalink().replace("v=2&", "")));
+    assert!(output.status < 3 && output.err.is_empty(), "{}", output.err);
 }
 
 #[test]
@@ -53,8 +52,8 @@ fn changing_a_setting_disables_the_fingerprint_warning() {
 
 #[test]
 fn a_picture_shows_the_links_view_and_prints_its_fingerprint() {
-    let picture = bivalent("render cap?example=none&loss=2%&view=lanes").out;
-    assert!(picture == bivalent("render cap?example=none&loss=2% --view lanes").out);
+    let picture = bivalent(&format!("render {RUN}&view=lanes")).out;
+    assert!(picture == bivalent(&format!("render {RUN} --view lanes")).out);
     assert!(picture.contains(permalink().rsplit('&').next().expect("fp")));
     assert!(bivalent("render cap?view=nothing").err.contains("The views are: cluster, lanes"));
 }

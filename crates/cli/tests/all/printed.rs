@@ -7,7 +7,7 @@ use scene::{Item, Scene};
 use std::fs;
 
 const HANDOUT: &str = "https://example.org/bivalent/latency/?v=1&writes=local&pace=manual&\
-    timeout=600ms&tries=5&values=ordered&len=4.5s&sla=200ms&ev=ic1-1@0.6,ic1-1@1,ic3-0@1.1&t=1.5";
+    timeout=600ms&tries=5&values=ordered&len=4.5s&sla=200ms&ev=ic1-1@0.6,ic1-1@1,ic3-0@1.1,ic1-1@2,ic3-0@2.1,ic1-1@3&t=1.5";
 
 /// Returns the lines of the link below a picture of this width.
 fn printed_lines(link: &str, width: u32) -> Vec<String> {

@@ -40,7 +40,13 @@ fn a_story_in_another_language_gives_the_link_that_its_release_wrote() {
         let path = format!("{FILES}/{file}.toml");
         let Output { status, out, err } = call(&["story", "link", &path], b"");
         assert_eq!(status, 0, "{err}");
-        assert_includes(&story_in(&out), &recorded_story(name), &file);
+        // The format's version has risen, so the recorded links need the `v=1` that it implied.
+        let mut recorded = recorded_story(name);
+        recorded["v"] = 2.into();
+        for step in recorded["steps"].as_array_mut().expect("steps") {
+            step["link"] = params::Link::stored_text(step["link"].as_str().expect("a link")).into();
+        }
+        assert_includes(&story_in(&out), &recorded, &file);
     }
 }
 

@@ -133,20 +133,22 @@ fn a_png_has_the_requested_size_scale_and_theme() {
 }
 
 #[test]
-fn an_early_violation_is_drawn_unless_a_later_moment_shows_one() {
-    for (link, ms) in [
-        ("hol", 221),
-        ("quorums?r=1&w=1", 528),
-        ("flp-triangle", 550),
-        ("evidence", 3_300),
-        ("guarantees?rate=50", 2_200),
-        ("guardian?guard=commit-wait&rate=50", 1_650),
+fn a_run_without_an_example_is_drawn_when_it_has_its_final_result() {
+    for link in [
+        "hol?v=1",
+        "quorums?v=1&r=1&w=1",
+        "flp-triangle?v=1",
+        "evidence?v=1",
+        "guarantees?v=1&rate=50",
+        "guardian?v=1&guard=commit-wait&rate=50",
     ] {
-        let stored = params::Link::stored_text(link);
-        let (mut figure, _) = lab::open::link(&stored).expect("a known diagram");
+        let (mut figure, _) = lab::open::link(link).expect("a known diagram");
         image::run_to_end(&mut figure);
-        let time = lessons::opening_time(&figure);
-        assert!(time.as_us().abs_diff(ms * 1_000) < 1_000, "{link} is drawn at {time} s");
+        let [drawn, last] = [lessons::opening_time(&figure), figure.end()].map(|time| {
+            figure.seek(time);
+            figure.report().headline.tone
+        });
+        assert_eq!(drawn, last, "{link}");
     }
     assert!(bivalent("render hol?v=1").out.contains("packet 4 is lost"));
 }

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 /// The run in the proof of the CAP theorem: a write on one side of a partition, and then a stale
 /// read on the other side.
-const PROOF_AP: &str = "cap?mode=ap&pace=manual&clients=2&part=none&sync=0&len=2s\
+const PROOF_AP: &str = "cap?v=1&mode=ap&pace=manual&clients=2&part=none&sync=0&len=2s\
                         &ev=ic1-1@0.05,pCD@0.4,ic1-1@0.6,ic2-0@1,h@1.6";
 const NO_PARTITION: &str = "cap?example=none&part=none";
 

@@ -21,11 +21,11 @@ fn carried_text(link: &str) -> Option<String> {
 }
 
 #[test]
-fn a_warning_offers_its_corrected_line_and_keeps_the_status() {
-    let output = compile("cap?v=1&n=5&r=3&w=3\nAlice writes 2 at A\n");
+fn a_warning_names_its_line_and_keeps_the_status() {
+    let output = compile("cap?n=3\nAlice writes 1 to cart\nBob reads cart\u{200b} at B\n");
     assert_eq!(output.status, 0);
-    assert!(output.err.contains("warning: standard input:1: Only 3 of the 5 servers"));
-    assert!(output.err.contains("Try: cap?v=1&n=5&r=3&w=3&copies=5\n"), "{}", output.err);
+    let warning = "warning: standard input:3: The invisible character U+200B";
+    assert!(output.err.contains(warning), "{}", output.err);
 }
 
 #[test]
@@ -190,8 +190,9 @@ fn released_scenarios_still_meet_their_expectations() {
     let plain: Vec<_> = links.flat_map(|link| link.split("&scenario=").next()).collect();
     for file in files {
         let path = file.to_str().expect("a path in UTF-8");
-        let output = call(&["scenario", "--plain", path], b"");
-        assert_eq!(output.status, 0, "{}", output.err);
+        // The upgrade step adds `v=1` to the first line.
+        let output = compile_plain(scenario::stored_text(&fs::read_to_string(path).expect(path)));
+        assert_eq!(output.status, 0, "{path}: {}", output.err);
         assert!(plain.contains(&output.out.trim()), "{path}: {}", output.out);
     }
 }

@@ -92,10 +92,10 @@ fn a_sweep_has_no_example_unless_its_link_names_one_and_stretches_nothing() {
         |link: &str| bivalent(&format!("sweep {link} --seeds 0..1 --json")).json()["link"].take();
     assert_eq!(link("cap?len=1s"), "cap?v=2&len=1s");
     let start = &content::lessons::of("cap").first_example().id;
-    let slowed = link(&format!("cap?example={start}&lat=300ms"));
+    let slowed = link(&format!("cap?example={start}&mode=cp&lat=300ms"));
     let script = |link: &str| lab::open::link(link).expect(link).0.link(false).ev;
     assert_eq!(script(slowed.as_str().expect("a link")), script("cap"));
-    assert_ne!(script("cap?lat=300ms"), script("cap"));
+    assert_ne!(script("cap?mode=cp&lat=300ms"), script("cap"));
     let mistyped = bivalent("sweep cap?t=soon --seeds 0..1");
     assert!(mistyped.status == 3 && mistyped.err.contains("soon"), "{}", mistyped.err);
 }

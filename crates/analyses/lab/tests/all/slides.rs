@@ -117,6 +117,7 @@ fn a_story_without_steps_or_with_an_unknown_diagram_is_refused() {
             .map(|it| it.to_string())
     };
     assert_eq!(error(json!([])).as_deref(), Some("the story has no step"));
-    assert_eq!(error(json!([step("nowhere", 0)])).as_deref(), Some("unknown diagram \"nowhere\""));
+    let unknown = error(json!([step("nowhere", 0)]));
+    assert!(unknown.is_some_and(|it| it.starts_with("unknown diagram \"nowhere\"; expected")));
     assert!(error(json!([7])).is_some_and(|it| it.starts_with("the story cannot be read")));
 }

@@ -83,8 +83,8 @@ fn a_written_link_survives_markdown_and_its_earlier_spelling_opens() {
         ("((((a))))", "%28%28%28%28a%29%29%29%29"),
         ("Oslo+(main)", "Oslo+(main)"),
     ] {
-        let link = opened(&format!("cap?v=1&names=A:{name}&t=1"));
-        assert_eq!(link.to_string(), format!("cap?v=1&names=A:{written}"));
+        let link = opened(&format!("cap?v=2&names=A:{name}&t=1"));
+        assert_eq!(link.to_string(), format!("cap?v=2&names=A:{written}"));
         assert_eq!(opened(&link.to_string()), link);
     }
 }
