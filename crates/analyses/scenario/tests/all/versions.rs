@@ -2,7 +2,7 @@
 
 use crate::sliders::{live, moved};
 use crate::{error, link, met, replay};
-use params::Version;
+use params::{ScenarioText, Version};
 use scenario::stored_text;
 
 const WRITE: &str = "Alice writes 2 at A";
@@ -57,7 +57,10 @@ fn the_text_of_a_released_link_keeps_its_defaults_when_it_is_shared_again() {
             assert_eq!(figure.param_value("copies").as_deref(), Some("3"));
             let shared = figure.permalink(false);
             assert_eq!(shared.version, Version::Second);
-            assert_eq!(shared.scenario.as_ref().map(|it| it.as_str()), Some(&*stored_text(&text)));
+            assert_eq!(
+                shared.scenario.as_ref().map(ScenarioText::as_str),
+                Some(&*stored_text(&text))
+            );
             figure = live(&shared.to_string());
         }
     }
