@@ -38,7 +38,7 @@ const PANELS: [(&str, &str); 6] = [
     ("cap/#sweep", ".sweep option[value=lat]"),
     ("cap/#shrink", ".below.shrink"),
     ("flp-triangle/#explore", ".below.explore option"),
-    ("cap/?t=3&why=verdict:linearizable@3", ".causes"),
+    ("cap/?v=1&t=3&why=verdict:linearizable@3", ".causes"),
     ("cap/#present", ".presented"),
 ];
 

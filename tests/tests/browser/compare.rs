@@ -61,7 +61,7 @@ fn runs_of_different_diagrams_are_not_compared() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_slider_moves_one_run_to_the_other_until_no_difference_is_highlighted() {
     let reader = Reader::without_motion("cap/");
-    reader.open(&format!("{}compare/?a=cap?w=3%26t=2&b=cap?w=1%26t=2", site::url()));
+    reader.open(&format!("{}compare/?a=cap?v=1%26w=3%26t=2&b=cap?v=1%26w=1%26t=2", site::url()));
     let marked = "document.querySelector('bivalent-figure').shadowRoot.querySelector('.lit')";
     reader.wait_for_text(".parting", "The runs have different events");
     reader.click(MARKS);
@@ -94,7 +94,7 @@ fn playback_highlights_only_differences() {
                  while (one.figure.moment < 2.1e6) { await new Promise(requestAnimationFrame); \
                    if (one.figure.moment > 2.05e6) marks += one.figure.highlights.of('pair').length } \
                  return marks > 0";
-    reader.open(&format!("{}compare/?a=cap?w=3%26t=2&b=cap?w=1%26t=2", site::url()));
+    reader.open(&format!("{}compare/?a=cap?v=1%26w=3%26t=2&b=cap?v=1%26w=1%26t=2", site::url()));
     reader.wait_for_text(".parting", "different events");
     reader.click(MARKS);
     assert_eq!(reader.run_async(highlights_during_playback, &[]), true);
@@ -108,7 +108,7 @@ fn playback_highlights_only_differences() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn both_figures_share_a_view_and_the_slider_follows_a_manual_change() {
     let reader = Reader::without_motion("cap/");
-    reader.open(&format!("{}compare/?a=cap?lat=10ms&b=cap?lat=80ms", site::url()));
+    reader.open(&format!("{}compare/?a=cap?v=1%26lat=10ms&b=cap?v=1%26lat=80ms", site::url()));
     reader.wait_for_text(".between", ": 10 ms");
     let change = "const [one, other] = await Promise.all([...document.querySelectorAll('bivalent-figure')].map(el => el.start())); \
                   one.stage.tabs.items.find(el => el.view === 2).click(); one.set('lat', '20ms'); return other.stage.view";

@@ -92,7 +92,7 @@ fn curves_are_computed_without_workers_too() {
     }
     let reader = open_with_curves(Some("window.Worker = undefined"), "cap/?v=1&len=1s&t=1");
     show_chart(&reader);
-    wait_for_native_texts(&reader, "cap?len=1s", "lat");
+    wait_for_native_texts(&reader, "cap?v=1&len=1s", "lat");
 }
 
 #[test]

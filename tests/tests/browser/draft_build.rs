@@ -101,7 +101,7 @@ impl Visit {
         self.open("cap/", ".alternative");
         self.reader.choose_from_menu("Replica A", "Crash A");
         self.open("flp-triangle/#explore", ".below.explore option");
-        self.open("cap/?t=3&why=verdict:linearizable@3", ".causes");
+        self.open("cap/?v=1&t=3&why=verdict:linearizable@3", ".causes");
         self.open("cap/?len=1s", ".alternative");
         self.press("Share", "dialog.share");
         self.press("Save a GIF", ".exports [aria-disabled=true]");

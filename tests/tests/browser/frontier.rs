@@ -17,7 +17,7 @@ fn designs_appear_incrementally_and_a_click_selects_one() {
     let server = site::serve(&xtask::site::dist());
     let reader = Reader::blank(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
     // The site has precomputed results for the default run, so that run would need no workers.
-    reader.open(&format!("{}frontier/?runs=1&t=1&view=products", server.url()));
+    reader.open(&format!("{}frontier/?v=1&runs=1&t=1&view=products", server.url()));
     reader.wait_for_figure();
     // The first designs appear long before the last, and the page already shows the total.
     wait_for_design_count(&reader, "> 5");
@@ -39,7 +39,7 @@ fn designs_appear_incrementally_and_a_click_selects_one() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn workers_match_the_native_measurements() {
     let reader = Reader::without_motion("frontier/?net=continents&runs=2");
-    let link = "frontier?net=continents&runs=2";
+    let link = "frontier?v=1&net=continents&runs=2";
     let script = "const [base, link, units] = arguments; \
                   const { Job } = await imported(base, 'job.js'); \
                   const job = new Job(['Player', 'frontier'], 'frontier'); job.open(link); \

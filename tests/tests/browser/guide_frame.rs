@@ -33,12 +33,9 @@ fn start_guide(reader: &Reader, id: &str) -> Vec<Step> {
 
 /// Waits until the address has the panes of a link.
 fn wait_for_panes_of(reader: &Reader, link: &str) {
-    let panes = json!(params::Link::parse(link).0.panes);
-    let script = format!(
-        "const sorted = list => (list ?? '').split(',').sort().join(); \
-         return sorted(new URLSearchParams(location.search).get('panes')) === sorted({panes})"
-    );
-    reader.wait_for(&format!("the panes of {link}"), &script);
+    let panes = |link: &str| suite::runs::open(link).link(false).panes;
+    let wanted = panes(link);
+    reader.wait_until(&format!("the panes of {link}"), || panes(&reader.address()) == wanted);
 }
 
 #[test]

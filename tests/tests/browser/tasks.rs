@@ -88,7 +88,7 @@ impl Reader {
     }
 
     fn solve_task(&self, entry: &Entry, task: &Task) {
-        let mut moment = Link::parse(&task.start).0.moment.unwrap_or(0);
+        let mut moment = entry.open(&Link::parse(&task.start).0).opened().moment.unwrap_or(0);
         for step in &task.solution {
             // An action plays on to its consequence, so return to the solution's own time.
             if entry.clock == Clock::Time {

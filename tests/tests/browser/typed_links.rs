@@ -15,7 +15,7 @@ const WITH_SUBJECTS: [&str; 5] = ["guardian", "modes", "layers", "pacelc", "biva
 /// Lists the stops of a parameter's control: all other options of a choice, the other state of a
 /// switch, or two positions of a slider. A hidden control has none.
 const STOPS: &str = "const row = document.querySelector(`.row[data-see='control:${arguments[0]}']`);
-    if (row.hidden) return [];
+    if (!row || row.hidden) return [];
     const range = row.querySelector('[type=range]');
     if (range) {
       const at = share => String(Math.round(Number(range.min) + share * (range.max - range.min)));

@@ -33,8 +33,10 @@ fn on_a_phone_the_challenges_are_legible_and_work_offline_after_one_visit() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_sandboxed_frame_compares_two_runs_like_a_frame_with_workers() {
-    let address =
-        format!("{}cap/?embed&mode=cp&len=2s&against=cap%3Fmode%3Dap%26len%3D2s", site::url());
+    let address = format!(
+        "{}cap/?embed&v=1&mode=cp&len=2s&against=cap%3Fv%3D1%26mode%3Dap%26len%3D2s",
+        site::url()
+    );
     let browser = open_host_page(&format!(
         "<iframe id=sandboxed sandbox=allow-scripts width=700 src='{address}'></iframe>\
          <iframe id=plain width=700 src='{address}'></iframe>"
