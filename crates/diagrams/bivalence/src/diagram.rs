@@ -10,7 +10,7 @@ use super::finding::{RunOutcome, Searching};
 use super::motion::Motion;
 use super::order::{Settings, Staging};
 use super::painting::{Paint, Rules};
-use super::params::{CoinRule, Params, Protocol};
+use super::params::{CoinRule, Params, Player, Protocol};
 use super::play::{self, ScheduleInput, UserChoice};
 use super::probability::UndecidedCurves;
 use super::puzzle::Puzzle;
@@ -196,7 +196,10 @@ impl Diagram for Bivalence {
     fn preserved_on_change(before: &Settings, after: &Settings) -> Preserved {
         let game = |params: &Params| {
             let Params { protocol, toss, crashed, clocks, .. } = *params;
-            (protocol, toss, crashed, clocks, params.seed, params.inputs, params.player)
+            // A seed that decides nothing must not discard the reader's deliveries.
+            let is_random = params.player != Player::User || params.has_coin_or_oracle();
+            let seed = is_random.then_some(params.seed);
+            (protocol, toss, crashed, clocks, seed, params.inputs, params.player)
         };
         if game(&before.values) == game(&after.values) && before.texts.order == after.texts.order {
             Preserved::Inputs

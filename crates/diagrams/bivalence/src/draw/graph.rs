@@ -17,6 +17,7 @@ use crate::text::{self, message_name};
 use diagram_kit::parts::label::try_fit;
 use i18n::tr;
 use model_checker::valency::Valency;
+use scene::label::{extent, is_free};
 use scene::layout::Span::{Fixed, Share};
 use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, metrics, number, sin_cos};
 
@@ -239,19 +240,23 @@ impl<'a> Layout<'a> {
             scene.text_middle(start.offset(-10.0, -distance), tr!("run" => "start"), SMALL.bold());
             let (side, x) = (if at.y < start.y - 1.0 { -1.0 } else { 1.0 }, at.x - 10.0);
             let x = x.max(start.x + 4.0).min(self.bands.field.right() - 18.0);
-            try_fit(
-                scene,
-                self.bands.field,
-                Point::new(x, at.y + side * distance),
-                &[tr!("run" => "now")],
-                SMALL.bold().middle(),
-            );
+            self.label_playhead(scene, Point::new(x, at.y + side * distance));
             if self.ring_length() > 0 && taken.len() == self.track.len() {
                 self.name_ring(scene, run.turns[now as usize - 1].by, size);
             }
             for (edge, turn) in names.into_iter().filter(|_| self.ring_length() > 0) {
                 self.name_delivery(scene, edge, turn);
             }
+        }
+    }
+
+    /// Labels the current state, if there is room. The label's ground hides dots and arrows.
+    fn label_playhead(&self, scene: &mut Scene, at: Point) {
+        let (text, style) = (tr!("run" => "now"), SMALL.bold().middle());
+        let rect = extent(at, text, style);
+        if self.bands.field.covers(rect) && is_free(scene, rect) {
+            scene.rect(rect.inset(-2.0, 0.0), 3.0, Style::fill(Color::Surface));
+            scene.text_middle(at, text, style);
         }
     }
 

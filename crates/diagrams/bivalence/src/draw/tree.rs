@@ -209,7 +209,7 @@ fn label_taken(
     let text_style = if points_left { text_style.end() } else { text_style };
     let dx = if points_left { -layout.path_radius - 6.0 } else { layout.path_radius + 6.0 };
     if layout.row_height >= LABELLED_ROW_MIN {
-        scene.text_middle(to.offset(dx, -layout.path_radius - 4.0), taken_name(branch), text_style);
+        scene.text_middle(to.offset(dx, -layout.path_radius - 9.0), taken_name(branch), text_style);
     }
 }
 
