@@ -236,7 +236,7 @@ fn a_caption_before_the_first_crash_names_that_crash() {
 #[test]
 fn a_replica_that_stays_empty_is_not_said_to_have_caught_up() {
     for (mode, text) in [("ap", "needs x only on A, B and C"), ("cp", "caught up")] {
-        let mut modes = run(&format!("{}&mode={mode}", crate::modes::five_replicas()));
+        let mut modes = run(&format!("{}&mode={mode}&local=off", crate::modes::five_replicas()));
         modes.seek(Time::ms(1_540));
         press(&mut modes, ActionId::Heal);
         assert!(caption(&modes).contains(text), "{}", caption(&modes));

@@ -253,7 +253,7 @@ fn on_a_phone_the_head_of_each_run_differs_from_the_next() {
 #[test]
 fn an_invalid_painting_is_ignored_with_a_warning() {
     for (query, kept, words) in [
-        ("proof=exchange&paint=01,2x,10", "01", "item 2 and all later items"),
+        ("proof=exchange&paint=01,2x,10", "01", "from item 2 on"),
         ("proof=exchange&paint=01,011", "01", "the length 2"),
         ("proof=exchange&paint=0b", "", "one of these: 0, 1, -."),
         ("proof=exchange&paint=01,run9", "01", "no run 9"),

@@ -154,7 +154,7 @@ fn each_proof_example_violates_either_linearizability_or_availability() {
 
 #[test]
 fn interventions_are_stored_in_the_link_and_replay_identically() {
-    let mut cap = computed("cap?mode=cp&part=none&seed=3");
+    let mut cap = computed("cap?v=2&mode=cp&part=none&seed=3");
     cap.seek(Time::ms(1_000));
     cap.apply_action(&intervene("pDE")).expect("a partition");
     finish(&mut cap);
@@ -163,19 +163,19 @@ fn interventions_are_stored_in_the_link_and_replay_identically() {
     cap.apply_action(&intervene("xA")).expect("a crash");
     finish(&mut cap);
     let link = cap.link(true).to_string();
-    assert_eq!(link, "cap?v=1&mode=cp&part=none&seed=3&ev=pDE@1,h@2,xA@2&t=2");
+    assert_eq!(link, "cap?v=2&mode=cp&part=none&seed=3&ev=pDE@1,h@2,xA@2&t=2");
     let mut reopened = computed(&link);
     assert_eq!((reopened.hash(), reopened.now()), (cap.hash(), cap.now()));
     cap.remove_intervention(0);
     finish(&mut cap);
     assert_eq!(cap.now(), Time::s(2), "the playhead stays where it was");
-    assert_eq!(cap.hash(), computed("cap?mode=cp&part=none&seed=3&ev=h@2,xA@2").hash());
+    assert_eq!(cap.hash(), computed("cap?v=2&mode=cp&part=none&seed=3&ev=h@2,xA@2").hash());
 }
 
 /// The link of a run with many interventions must still fit on one line of a chat.
 #[test]
 fn a_link_with_eleven_interventions_is_short() {
-    let mut cap = computed("cap");
+    let mut cap = computed("cap?v=2");
     let codes = ["ic1-1", "xA", "ic2-0", "rA", "kBC", "mBC", "h", "pAB", "oAB", "zC", "aC"];
     for (index, code) in codes.into_iter().enumerate() {
         // During playback, interventions happen at arbitrary whole milliseconds.

@@ -338,11 +338,10 @@ fn a_lost_request_is_narrated_with_its_retry() {
 
 #[test]
 fn a_commit_shows_its_full_quorum_and_a_pre_vote_is_no_rival_of_the_leader() {
-    let link = lessons::of("cap")
-        .example("minority-read")
-        .expect("the example")
-        .link
-        .replace("mode=ap", "mode=cp");
+    let link = format!(
+        "{}&mode=cp",
+        lessons::of("cap").example("minority-read").expect("the example").link
+    );
     let mut cap = open_at(&link, Time::ms(2_201));
     assert!(!shows(&draw(&mut cap, "cluster", PAGE), "candidate"));
     let cues = cap.narration().cues;

@@ -47,5 +47,5 @@ fn an_authors_setting_leaves_the_partition_in_place() {
     let mut figure = opening("cap");
     assert_eq!(figure.apply_action(&Action::Set("n=7".to_owned())), Ok(()));
     assert!(figure.link(false).ev.starts_with("pC@"));
-    assert_eq!(figure.param_value("copies").as_deref(), Some("3"));
+    assert_eq!(figure.param_value("copies").as_deref(), Some("7"));
 }

@@ -54,7 +54,7 @@ fn choosing_availability_turns_failed_requests_into_stale_reads() {
 
 #[test]
 fn a_sampled_run_has_the_numbers_of_the_run_that_its_link_shows() {
-    for link in ["cap?loss=5%", "cap?mode=cp&crash=30", "quorums?r=1&w=1&loss=5%"] {
+    for link in ["cap?v=2&loss=5%", "cap?v=2&mode=cp&crash=30", "quorums?v=2&r=1&w=1&loss=5%"] {
         for seed in 1..=4 {
             let mut sampled = SampledRun { link: link.to_owned(), seed, values: Vec::new() };
             let shown = run(&format!("{link}&seed={seed}"));

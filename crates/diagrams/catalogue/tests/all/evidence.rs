@@ -10,10 +10,11 @@ use scene::Target;
 const PAUSE: &str =
     "pace=manual&jitter=0%&len=3500ms&ev=ic1-1@0.3,pA@0.8,zA@0.8,ic3-1@2.3,ic1-0@2.5,aA@2.8";
 
+/// Returns the link of an example without its panes, so that it ends with its interventions.
 fn example_link(id: &str) -> String {
-    let example =
-        lessons::of(catalogue::evidence::ENTRY.id).examples.iter().find(|example| example.id == id);
-    format!("evidence?{}", example.expect(id).query())
+    let example = lessons::of(catalogue::evidence::ENTRY.id).example(id).expect(id);
+    params::Link { panes: String::new(), ..crate::helpers::open(&example.link).link(false) }
+        .to_string()
 }
 
 #[test]
@@ -25,7 +26,7 @@ fn a_late_write_is_accepted_despite_a_running_clock_unless_it_is_fenced() {
     let late = labels(&mut figure, "evidence", "late");
     assert!(matches!(&late[..], [only] if only.starts_with("A write was stored")), "{late:?}");
 
-    assert_eq!(example_link("fenced-write"), link.replace('?', "?check=storage&"));
+    assert_eq!(example_link("fenced-write"), link.replace("?v=2&", "?v=2&check=storage&"));
     let figure = run(&example_link("fenced-write"));
     assert_eq!(violated(&figure), ["one-holder", "available"]);
     assert_eq!(amount(&figure, "fenced") as u32, 1);
@@ -47,7 +48,10 @@ fn the_scheduled_pause_equals_a_manual_pause_and_is_harmful_only_if_it_outlasts_
 
 #[test]
 fn a_running_clock_prevents_the_stale_read_that_a_stopped_clock_allows() {
-    assert_eq!(example_link("monotonic"), example_link("paused").replace('?', "?clock=monotonic&"));
+    assert_eq!(
+        example_link("monotonic"),
+        example_link("paused").replace("?v=2&", "?v=2&clock=monotonic&")
+    );
     let [stopped, running] = ["paused", "monotonic"].map(|id| violated(&run(&example_link(id))));
     assert_eq!(stopped, ["in-time", "linearizable", "one-holder"]);
     assert_eq!(running, ["one-holder", "available"]);

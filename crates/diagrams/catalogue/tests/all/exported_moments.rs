@@ -60,9 +60,10 @@ fn a_missed_write_is_drawn_before_it_reaches_the_replica_that_was_read() {
 #[test]
 fn overlapping_quorums_are_drawn_with_one_value() {
     let shown = assert_shows("quorums?v=1", &["Reads see completed writes", "in both"]);
-    let [written] = numbers_after(&shown, "Write quorum of x = ")[..] else { panic!("{shown:?}") };
-    assert!(numbers_after(&shown, "got ").contains(&written), "{shown:?}");
-    assert_eq!(numbers_after(&shown, ""), [written; 5], "{shown:?}");
+    assert_eq!(numbers_after(&shown, "got "), [90; 3], "{shown:?}");
+    assert_eq!(numbers_after(&shown, ""), [90; 5], "{shown:?}");
+    // The label names its write only if the replicas hold another value.
+    assert!(shown.iter().any(|it| it == "Write quorum: W = 3"), "{shown:?}");
     assert!(!shown.iter().any(|it| it.starts_with("writing")), "{shown:?}");
 }
 

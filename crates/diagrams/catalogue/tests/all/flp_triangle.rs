@@ -261,13 +261,13 @@ fn the_handle_is_dragged_and_the_corners_follow() {
     let action =
         figure.gesture_action(&[middle, safety_and_liveness.offset(-6.0, 4.0)]).expect("a spot");
     figure.apply_action(&action).expect("a valid position");
-    assert_eq!(figure.link(false).to_string(), "flp-triangle?v=1&async=off&who=none&give=async");
+    assert_eq!(figure.link(false).to_string(), "flp-triangle?v=2&async=off&who=none&give=async");
     assert_eq!(figure.menu(&Target::parse("s:7"))[0].label, "Keep all three corners");
     assert_eq!(figure.menu(&Target::default())[0].label, "Restore all properties");
     apply_first_action(&mut figure, "s:0");
     assert_eq!(
         figure.link(false).to_string(),
-        "flp-triangle?v=1&async=off&safe=off&live=off&who=none&give=async"
+        "flp-triangle?v=2&async=off&safe=off&live=off&who=none&give=async"
     );
     assert!(
         figure.menu(&Target::parse("s:x")).is_empty()

@@ -141,7 +141,7 @@ fn an_authors_phrase_or_script_gives_up_a_property_as_a_link_does() {
     for figure in [by_phrase, by_script, run("flp-triangle?give=async")] {
         assert_eq!(
             figure.link(false).to_string(),
-            "flp-triangle?v=1&async=off&give=async&crashes=1"
+            "flp-triangle?v=2&async=off&give=async&crashes=1&same=off"
         );
     }
 }

@@ -14,9 +14,9 @@ fn nothing_forged(figure: &Figure) -> Verdict {
 #[test]
 fn an_outranked_forgery_is_not_tested_until_it_is_adaptive() {
     for (link, change) in [
-        ("quorums", "liars=1"),
-        ("quorums?system=masking", "liars=2"),
-        ("guardian", "guard=masking"),
+        ("quorums", "liars=1&adaptive=off"),
+        ("quorums?system=masking", "liars=2&adaptive=off"),
+        ("guardian", "guard=masking&adaptive=off"),
     ] {
         let mut figure = adjusted(link, change);
         let result = figure.report().headline;

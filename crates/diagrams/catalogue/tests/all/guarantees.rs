@@ -221,7 +221,7 @@ fn an_invalid_chain_is_replaced_by_the_nearest_valid_chain_with_a_warning() {
         ("cache,gateway:1", "closes a cycle", Some("cache,gateway,store")),
         ("cache:1,causal", "from 1 to 1 closes a cycle", Some("cache,causal")),
         ("proxy,store", "unknown kind", Some("gateway,store")),
-        ("cache:0:9:rekey,store", "service 1", Some("cache,store")),
+        ("cache:0:9:rekey,store", "Service 1", Some("cache,store")),
         ("store,cache:1", "no request reaches", Some("store")),
         ("router:2:3:4:5,store,store,store,store", "3 stores", None),
         (&"cache,".repeat(300), "12 services", None),
@@ -253,10 +253,10 @@ fn main_picture(figure: &mut Figure, (width, height): (f32, f32)) -> Vec<String>
 fn a_lane_names_each_change_of_its_guarantee() {
     const LINEARIZABLE: &str = "Acts like a single copy";
     for (example, axis, expected) in [
-        ("chain", "Order", &[LINEARIZABLE, "Lost: No order is guaranteed"][..]),
-        ("chain", "Scope", &["One order for all data", "Lost: No order across keys"]),
-        ("chain", "Visibility", &["Not offered, as it needs transactions"]),
-        ("chain", "Idempotence", &["A retry takes effect once"]),
+        ("three-services", "Order", &[LINEARIZABLE, "Lost: No order is guaranteed"][..]),
+        ("three-services", "Scope", &["One order for all data", "Lost: No order across keys"]),
+        ("three-services", "Visibility", &["Not offered, as it needs transactions"]),
+        ("three-services", "Idempotence", &["A retry takes effect once"]),
         ("ages", "Recency", &["Up to 1 s stale", "Weakened: 1.8 s in total"]),
         (
             "serializable",

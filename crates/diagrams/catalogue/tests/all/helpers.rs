@@ -8,7 +8,7 @@ use params::{Link, Spec};
 use scene::Scene;
 
 /// The links of earlier starts, with their moments in milliseconds.
-const FORMER_STARTS: [(&str, u64); 9] = [
+const FORMER_STARTS: [(&str, u64); 11] = [
     ("bivalence?v=1&len=36", 34_000),
     (
         "cap?v=1&mode=ap&copies=5&r=1&w=1&tries=5&timeout=200ms&et=auto&pace=manual&values=ordered\
@@ -16,8 +16,19 @@ const FORMER_STARTS: [(&str, u64); 9] = [
          &ev=ic1-1@0.6,pDE@0.85,ic1-1@0.95,ic2-0@1.25,h@2.2",
         1_420,
     ),
+    (
+        "evidence?v=1&clock=monotonic&buffer=250ms&resend=on&pause=2s&renew=100ms&down=100ms\
+         &pace=manual&values=ordered&jitter=0%&timeout=100ms&tries=5&len=4s&seed=5\
+         &ev=ic1-1@0.56,ic3-1@2",
+        3_400,
+    ),
     ("flp-triangle?v=1&len=800ms", 617),
     ("frontier?v=1", 3_000),
+    (
+        "guarantees?v=1&chain=gateway:99.9%,cache,store&cache=1500ms&down=1s&timeout=200ms&tries=5\
+         &pace=manual&values=ordered&jitter=0%&len=3s&ev=ic1-1@0.6,ic2-0@0.9,ic1-1@1.1,ic2-0@1.3",
+        1_450,
+    ),
     (
         "guardian?v=1&seed=6&clients=2&et=auto&pace=manual&values=ordered&jitter=0%&timeout=200ms\
          &tries=5&len=2500ms&ev=ic1-1@0.6,pAB@0.8,ic1-1@1.6,ic2-0@1.9",

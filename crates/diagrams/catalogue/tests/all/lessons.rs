@@ -13,7 +13,8 @@ use toml::Value;
 
 static LESSONS: [OnceLock<Lesson>; ENTRIES.len()] = [const { OnceLock::new() }; ENTRIES.len()];
 
-/// Returns the lesson of a diagram.
+/// Returns the lesson of a diagram. Its file is read at run time, so that an author can try a change
+/// without compiling.
 pub fn of(id: &str) -> &'static Lesson {
     let index = ENTRIES.iter().position(|entry| entry.id == id).expect(id);
     LESSONS[index].get_or_init(|| {

@@ -324,7 +324,7 @@ fn a_stale_read_from_fallback_replicas_does_not_blame_the_write() {
         let cues = run(link).narration().cues.into_iter();
         cues.filter(|cue| cue.kind.id() == "stale-read").map(|cue| cue.text).collect()
     };
-    let link = format!("{}&mode=ap", five_replicas());
+    let link = format!("{}&mode=ap&local=off", five_replicas());
     let expected = "Client 3 finds no value in x, which is a stale read. The read stopped at the \
                     partition, and the fallback replicas D and E answered.";
     assert_eq!(stale_reads(&link), [expected; 2]);

@@ -32,7 +32,7 @@ fn settings(figure: &Figure) -> String {
 
 #[test]
 fn choosing_a_product_gives_its_defaults_and_a_link_with_one_key() {
-    let mut figure = open("pacelc?store=one");
+    let mut figure = open("pacelc?v=2&store=one");
     for id in PRODUCTS.map(str::to_lowercase) {
         assert_eq!(figure.set_param("db", &id), Ok(()));
         assert_eq!(settings(&figure), format!("db={id}"));
@@ -44,10 +44,10 @@ fn choosing_a_product_gives_its_defaults_and_a_link_with_one_key() {
 
 #[test]
 fn kafkas_defaults_apply_only_to_the_product_and_a_link_can_override_them() {
-    assert_eq!(values(&open("pacelc?store=kafka"), "min-isr lag"), "2 1s");
-    assert_eq!(values(&open("pacelc?db=kafka"), "min-isr lag"), "1 30s");
+    assert_eq!(values(&open("pacelc?v=2&store=kafka"), "min-isr lag"), "2 1s");
+    assert_eq!(values(&open("pacelc?v=2&db=kafka"), "min-isr lag"), "1 30s");
     for query in ["db=kafka&min-isr=2&lag=1s&net=continents&len=12s", "db=cosmos&in=iad.dub.sin"] {
-        assert_eq!(settings(&open(&format!("pacelc?{query}"))), query);
+        assert_eq!(settings(&open(&format!("pacelc?v=2&{query}"))), query);
     }
 }
 
@@ -56,7 +56,7 @@ fn a_switch_or_a_store_leaves_the_product_and_its_settings() {
     for (id, value, expected) in
         [("e", "fast", "p=available&e=fast&seed=3"), ("store", "one", "store=one&seed=3")]
     {
-        let mut figure = open("pacelc?db=mongodb&mongo-w=1&seed=3");
+        let mut figure = open("pacelc?v=2&db=mongodb&mongo-w=1&seed=3");
         assert_eq!(figure.set_param(id, value), Ok(()));
         assert_eq!(settings(&figure), expected);
     }
@@ -67,9 +67,9 @@ fn a_refused_setting_is_reported_with_its_reason_and_reset() {
     for (kept, refused, reason) in [
         ("db=mongodb&mongo-read=linearizable", "mongo-causal=on", "causal session"),
         ("db=cosmos&in=iad.sin", "cosmos-level=strong", "8,000 km"),
-        ("db=etcd", "store=one", "ignores store"),
+        ("db=etcd", "store=one", "store does not apply"),
     ] {
-        let figure = open(&format!("pacelc?{kept}&{refused}"));
+        let figure = open(&format!("pacelc?v=2&{kept}&{refused}"));
         assert!(figure.warnings().iter().any(|it| it.message.contains(reason)), "{refused}");
         assert_eq!(settings(&figure), kept);
     }

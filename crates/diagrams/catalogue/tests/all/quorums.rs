@@ -106,14 +106,14 @@ fn byzantine_replicas_cannot_forge_signed_values() {
     assert!(forged("liars=2") && !forged("liars=1"), "masking quorums outvote one Byzantine node");
     assert!(!forged("liars=2&signed=on"));
     assert_eq!(
-        measured("system=masking&signed=on&n=4").link(false).query(),
-        "v=1&system=masking&n=4&signed=on"
+        measured("v=2&system=masking&signed=on&n=4").link(false).query(),
+        "v=2&system=masking&n=4&signed=on"
     );
 }
 
 #[test]
 fn quorums_can_be_typed_and_drawn() {
-    let mut figure = measured("");
+    let mut figure = measured("v=2");
     let parse = catalogue::quorums::TypedQuorums::parse;
     let typed = parse("A*B + C*D\nA*C + B*D").expect("quorums");
     assert_eq!([&typed.reads, &typed.writes], ["A * B + C * D", "A * C + B * D"]);
@@ -121,7 +121,7 @@ fn quorums_can_be_typed_and_drawn() {
     let keys = typed.keys.map(|(key, value)| format!("{key}={}", value.replace('+', "%2B")));
     figure.apply_action(&Action::Set(keys.join("&"))).expect("valid keys");
     let link = figure.link(false).query();
-    assert_eq!(link, "v=1&system=own&reads-of=A*B;C*D&writes-of=A*C;B*D");
+    assert_eq!(link, "v=2&system=own&reads-of=A*B;C*D&writes-of=A*C;B*D");
     assert_eq!(status(&figure.report(), "meet"), VerdictStatus::Holds);
     for invalid in ["A*B + ", "", "writes: A", "A\nB\nC"] {
         assert!(parse(invalid).is_err(), "{invalid}");

@@ -73,7 +73,7 @@ fn the_fault_of_a_cure_is_among_those_of_why() {
         ("pacelc", "short=off", ("scale", "400%")),
         ("latency", "tries=1", ("scale", "400%")),
         ("guardian", "tries=1&et=150ms", ("lat", "300ms")),
-        ("modes", "mode=ap", ("lat", "300ms")),
+        ("modes", "mode=ap&local=off", ("lat", "300ms")),
     ] {
         let mut compared = 0;
         let losses = ["5%", "10%", "20%", "50%"].map(|it| ("loss", it));

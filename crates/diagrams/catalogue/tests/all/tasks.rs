@@ -1,7 +1,7 @@
 //! Every task can be completed from its start with the controls that it shows, and not by watching.
 
 use crate::helpers::{achieved, assert_none, finish, open, selected};
-use crate::lessons::{Lesson, Move, Task};
+use crate::lessons::{self, Move, Task};
 use figure::{Entry, Figure, Frame, MenuItem};
 use machine::Time;
 use params::Link;
@@ -13,12 +13,6 @@ const WATCHED_MOMENTS: u64 = 60;
 
 /// The longest goal, hint or success message that fits the caption, in characters.
 const TEXT_MAX: usize = 190;
-
-/// Reads the file at run time, so that an author can try a change without compiling.
-fn lesson(entry: &Entry) -> Lesson {
-    let file = format!("../../../content/lessons/{}.toml", entry.id);
-    toml::from_str(&std::fs::read_to_string(&file).expect(&file)).expect(&file)
-}
 
 /// A diagram's page during a task.
 struct Page<'a> {
@@ -162,7 +156,7 @@ fn check_form(entry: &Entry, task: &Task) -> Result<(), String> {
 fn the_solution_completes_each_task_and_watching_its_start_does_not() {
     let mut problems = Vec::new();
     for entry in selected() {
-        for task in &lesson(entry).tasks {
+        for task in &lessons::of(entry.id).tasks {
             let checked = check_form(entry, task)
                 .and_then(|()| check_watching(task))
                 .and_then(|()| check_solution(task));
@@ -177,7 +171,7 @@ fn the_solution_completes_each_task_and_watching_its_start_does_not() {
 #[test]
 fn the_lesson_and_the_diagram_have_the_same_tasks() {
     for entry in selected() {
-        let lesson = lesson(entry);
+        let lesson = lessons::of(entry.id);
         let links = lesson.examples.iter().map(|example| &*example.link).chain([entry.id]);
         let reported = links.flat_map(|link| open(link).report().tasks).map(|(id, _)| id);
         let written: BTreeSet<&str> = lesson.tasks.iter().map(|task| &*task.id).collect();

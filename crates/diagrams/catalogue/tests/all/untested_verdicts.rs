@@ -14,8 +14,11 @@ const CONFIGURATION_VERDICTS: [(&str, &str); 4] =
 /// The examples whose processes decide at time zero, before any message, with the verdicts that
 /// those decisions test.
 const DECIDED_AT_ONCE: [(&str, [&str; 2]); 2] = [
-    ("flp-triangle?safe=off&lose=validity", ["agreement", "termination"]),
-    ("bivalence?protocol=always-zero&inputs=111", ["agreement", "decided"]),
+    (
+        "flp-triangle?v=2&safe=off&lose=validity&give=safe&crashes=1&same=off",
+        ["agreement", "termination"],
+    ),
+    ("bivalence?v=2&protocol=always-zero&inputs=111", ["agreement", "decided"]),
 ];
 
 fn entry(id: &str) -> &'static Entry {
