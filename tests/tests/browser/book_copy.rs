@@ -16,7 +16,7 @@ fn download(ids: &[&str], is_copied: bool) -> u64 {
     write("book.toml", &format!("[preprocessor.bivalent]\n{settings}\n"));
     write("src/SUMMARY.md", "- [One](one.md)\n");
     // The gaps make the figures load one after the other, in the same order in both books.
-    let block = |id| format!("```bivalent\n{id}\nopening\n```\n\n<p style='height:200vh'></p>\n\n");
+    let block = |id| format!("```bivalent\n{id}\n```\n\n<p style='height:200vh'></p>\n\n");
     write("src/one.md", &ids.iter().map(block).collect::<String>());
     let base = if is_copied { "bivalent".to_owned() } else { site.url() };
     let book = BuiltBook::build(folder("copy-built"), &root, &base);

@@ -30,7 +30,7 @@ fn a_book_has_live_figures_in_html_and_static_images_elsewhere() {
     let html = book.read("html/01-hang.html");
     let (_, figure) = html.split_once("id=\"fig-hang\"").expect("the figure");
     let source = figure.split("<bivalent-figure src=\"").nth(1).expect("an element");
-    assert!(source.starts_with("cap?copies=5&"), "the figure has another run");
+    assert!(source.starts_with("cap?r=3&amp;w=3&"), "the figure has another run");
     assert_eq!(html.matches(&format!("src=\"{base}bivalent.js\"")).count(), 1);
     assert!(book.read("html/print.html").contains(&format!("<a href=\"{base}")));
 
@@ -40,7 +40,7 @@ fn a_book_has_live_figures_in_html_and_static_images_elsewhere() {
     let (image, caption) = figure.split_once("[*Figure ").expect("a caption");
     assert!(image.contains("](data:image/svg+xml;base64,"), "{plain}");
     let link = caption.split(['<', '>']).nth(1).expect("a link");
-    assert!(link.starts_with(&format!("{base}cap/?v=1&copies=5&")), "{link}");
+    assert!(link.starts_with(&format!("{base}cap/?v=2&r=3&w=3&")), "{link}");
     let run = link.split("&fp=").next().expect("a run");
     // The fingerprint's first half depends on the link's spelling, and its second half on the run.
     assert!(run != link && link.ends_with(&suite::runs::fp(run)[4..]), "{link}");

@@ -143,7 +143,7 @@ fn an_unseen_figure_prints_its_link_or_its_run_in_light_colours() {
     browser.open(&serve_host_page("style-src 'unsafe-inline'", &format!("{PROSE}{figure}")));
     wait_until_true(&browser, "shown('img')[0].naturalWidth && !shown('a').length");
     browser.emulate_print();
-    let address = format!("{}cap/?loss=1%25&t=2&view=lanes", site::url());
+    let address = format!("{}cap/?v=2&loss=1%25&t=2&view=lanes", site::url());
     wait_until_true(&browser, &format!("shown('a')[0].textContent === '{address}'"));
     assert_eq!(eval_on_figure(&browser, "getComputedStyle(inside('img')).colorScheme"), "light");
 

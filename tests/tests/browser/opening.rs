@@ -47,7 +47,7 @@ fn the_attribute_opening_puts_a_script_on_top_of_the_start() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+#[ignore = "needs the production site and a browser: cargo xtask test --full"]
 fn a_finished_poster_stays_while_precomputed_results_are_downloaded() {
     if !Capability::EarlyScripts.is_supported() {
         return;
