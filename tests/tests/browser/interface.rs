@@ -150,7 +150,7 @@ fn the_element_keeps_its_attributes() {
         ("controls theme=dark", "shown('.controls').length && shown('[data-theme=dark]').length"),
         (
             "view=lanes verdicts=available params=lat transport=none actions=none",
-            "figure.figure.stage.viewKeys() === '&view=lanes' && !shown('.tabs').length \
+            "figure.figure.stage.viewKeys().view === 'lanes' && !shown('.tabs').length \
              && shown('.chip').length === 1 && shown('[data-see=\"control:lat\"]').length \
              && !shown('.bar button').length && !shown('.acts button').length",
         ),

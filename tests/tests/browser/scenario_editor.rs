@@ -79,8 +79,8 @@ fn a_released_link_and_draft_open_and_the_picture_follows_the_typing() {
     let src = code.split("live-caption src=\"").nth(1).and_then(|it| it.split('"').next());
     let [embedded, released] = [src.expect(&code).replace("&amp;", "&"), recorded_text("run")]
         .map(|link| suite::runs::open(&link).link(false));
-    assert!(embedded.scenario.is_some(), "{code}");
-    assert_eq!(params::Link { scenario: None, ..embedded }, released);
+    assert!(src.is_some_and(|it| it.contains("&amp;scenario=")), "{src:?}");
+    assert_eq!(embedded, released);
     reader.run("Object.assign(localStorage, arguments[0])", &[recorded("storage")]);
 
     let before = reader.picture_hash();

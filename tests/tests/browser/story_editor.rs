@@ -186,6 +186,7 @@ fn a_deleted_or_replaced_draft_and_a_typed_caption_survive_a_reload() {
         if button == "Start from a copy" {
             teacher.open_page("cap/");
             teacher.press_named("Share");
+            teacher.wait_for_text("dialog", "Your own story");
             teacher.press_named("Make a story");
         }
         teacher.press_named(button);
