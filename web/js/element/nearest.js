@@ -22,6 +22,16 @@ function edits(left, right) {
 }
 
 /**
+ * Returns true if two texts differ only in the order of two adjacent characters, which counts as one edit.
+ * @param {string} left
+ * @param {string} right
+ */
+function isSwap(left, right) {
+  const at = [...left].findIndex((character, index) => character !== right[index]);
+  return at >= 0 && right === left.slice(0, at) + left[at + 1] + left[at] + left.slice(at + 2);
+}
+
+/**
  * Returns the name that is nearest to a text, unless none is similar. An abbreviation is nearer than a misspelling.
  * @param {string} typed
  * @param {string[]} names
@@ -32,7 +42,7 @@ export function nearest(typed, names) {
   if (text.length > MISSPELLED_MAX) return undefined;
   const ranked = names.flatMap((original) => {
     const name = normalized(original);
-    const count = edits(name, text);
+    const count = isSwap(name, text) ? 1 : edits(name, text);
     const isAbbreviation = text.length >= ABBREVIATION_MIN && (name.startsWith(text) || name.split("-").includes(text));
     const isMisspelling = count <= (text.length > 4 ? 2 : 1) && count < Math.max(name.length, text.length);
     return isAbbreviation || isMisspelling ? [{ original, count, isLater: count > 0 && !isAbbreviation }] : [];

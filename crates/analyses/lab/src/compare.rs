@@ -5,7 +5,7 @@
 
 mod rows;
 
-use crate::open::{self, UnknownDiagram};
+use crate::open::{self, LinkError};
 use figure::{Clock, Figure, TextAlternative, TraceEvent, TraceKind, TraceMessage, Verdict, image};
 use i18n::{tr, translate};
 use machine::{Time, stable_hash};
@@ -18,7 +18,7 @@ use serde::Serialize;
 pub enum Error {
     /// A link names no known diagram.
     #[error(transparent)]
-    NoDiagram(#[from] UnknownDiagram),
+    NoDiagram(#[from] LinkError),
     /// The links name different diagrams.
     #[error("{}", tr!(
         "{first} and {second} are different diagrams; both runs must use the same diagram",

@@ -19,7 +19,7 @@ pub mod trace;
 
 pub mod counterexample;
 
-pub use open::UnknownDiagram;
+pub use open::LinkError;
 
 use figure::{Verdict, VerdictStatus};
 use serde::Serialize;

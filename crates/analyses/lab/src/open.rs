@@ -7,7 +7,7 @@ use params::{Link, Warning};
 
 /// The error for a link that names no known diagram, or that a later release has written.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum UnknownDiagram {
+pub enum LinkError {
     /// The link has no diagram id. The field is a valid id, for the message's example.
     #[error("{}", tr!(
         "the link names no diagram; expected a link such as {diagram}?seed=7",
@@ -16,7 +16,7 @@ pub enum UnknownDiagram {
     Empty(&'static str),
     /// No diagram has this id.
     #[error("{}", figure::unknown_diagram(ENTRIES, .0))]
-    Unknown(String),
+    UnknownDiagram(String),
     /// The link's version is newer than this release. The field is the message.
     #[error("{0}")]
     NewerVersion(String),
@@ -26,9 +26,9 @@ pub enum UnknownDiagram {
 ///
 /// # Errors
 /// Fails if the link names no known diagram, or has a newer version.
-pub fn link(text: &str) -> Result<(Figure, Vec<Warning>), UnknownDiagram> {
+pub fn link(text: &str) -> Result<(Figure, Vec<Warning>), LinkError> {
     let (link, mut warnings) = Link::parse(text);
-    link.check_version().map_err(UnknownDiagram::NewerVersion)?;
+    link.check_version().map_err(LinkError::NewerVersion)?;
     let mut figure = entry(&link.diagram)?.open(&link);
     warnings.extend(figure.take_warnings());
     Ok((figure, warnings))
@@ -38,11 +38,11 @@ pub fn link(text: &str) -> Result<(Figure, Vec<Warning>), UnknownDiagram> {
 ///
 /// # Errors
 /// Fails if the id is empty or unknown.
-pub fn entry(id: &str) -> Result<&'static Entry, UnknownDiagram> {
+pub fn entry(id: &str) -> Result<&'static Entry, LinkError> {
     let found = ENTRIES.iter().find(|entry| entry.id == id).copied();
     let error = || match ENTRIES.first() {
-        Some(first) if id.is_empty() => UnknownDiagram::Empty(first.id),
-        _ => UnknownDiagram::Unknown(id.to_owned()),
+        Some(first) if id.is_empty() => LinkError::Empty(first.id),
+        _ => LinkError::UnknownDiagram(id.to_owned()),
     };
     found.ok_or_else(error)
 }

@@ -12,7 +12,7 @@
 //! smaller groups, until each remaining intervention is necessary (Zeller and Hildebrandt 2002,
 //! "Simplifying and isolating failure-inducing input", sec. 3).
 
-use crate::open::{self, UnknownDiagram};
+use crate::open::{self, LinkError};
 use figure::export::LossReason;
 use figure::{Clock, TraceKind, Verdict, VerdictStatus};
 use figure::{Figure, image};
@@ -38,7 +38,7 @@ const LENGTH_STEP_US: u64 = 100_000;
 pub enum Error {
     /// The link names no known diagram.
     #[error(transparent)]
-    NoDiagram(#[from] UnknownDiagram),
+    NoDiagram(#[from] LinkError),
     /// No verdict is violated.
     #[error("{}", tr!("no verdict is violated in this run"))]
     NoViolation,

@@ -24,7 +24,7 @@ pub use shard::{MergeError, Shard, ShardMerger, format_shard, status_code, statu
 pub use suggestions::{SuggestedParam, suggested_values};
 pub use summary::{WorstCriterion, WorstRun, format_exact, format_rounded};
 
-use crate::UnknownDiagram;
+use crate::LinkError;
 use i18n::tr;
 use params::{Link, Version, Warning};
 
@@ -46,7 +46,7 @@ pub fn literal_link(text: &str) -> (String, Vec<Warning>) {
 pub enum Error {
     /// The link names no known diagram.
     #[error(transparent)]
-    NoDiagram(#[from] UnknownDiagram),
+    NoDiagram(#[from] LinkError),
     /// The diagram has no seed, so all its runs are identical.
     #[error("{}", tr!("this diagram has no randomness, so there are no seeds to sweep"))]
     NoSeed,

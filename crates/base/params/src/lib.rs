@@ -16,8 +16,8 @@ mod derived;
 mod group;
 mod invalid;
 mod link;
-mod parameters;
 mod nearest;
+mod parameters;
 #[cfg(not(target_arch = "wasm32"))]
 mod reference;
 mod server_list;

@@ -19,7 +19,7 @@ pub fn nearest<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -> Opti
     let edits_max = if text.len() > 4 { 2 } else { 1 };
     let rank = |name: &str| {
         let name = normalize(name);
-        let edits = edits(&name, &text);
+        let edits = if is_swap(&name, &text) { 1 } else { edits(&name, &text) };
         let is_abbreviation = text.len() >= ABBREVIATION_MIN
             && (name.starts_with(&text) || name.split('-').any(|word| word == text));
         let is_misspelling = edits <= edits_max && edits < name.len().max(text.len());
@@ -27,6 +27,15 @@ pub fn nearest<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -> Opti
     };
     let ranked = names.into_iter().filter_map(|name| Some((rank(name)?, name)));
     ranked.min_by_key(|(rank, _)| *rank).map(|(_, name)| name)
+}
+
+/// Returns true if two texts differ only in the order of two adjacent bytes, which counts as one edit.
+fn is_swap(left: &str, right: &str) -> bool {
+    let common = left.bytes().zip(right.bytes()).take_while(|(a, b)| a == b).count();
+    match (&left.as_bytes()[common..], &right.as_bytes()[common..]) {
+        ([a, b, left @ ..], [c, d, right @ ..]) => (a, b, left) == (d, c, right),
+        _ => false,
+    }
 }
 
 /// Returns the Levenshtein distance in bytes, counting insertions, deletions and replacements.
@@ -65,6 +74,7 @@ mod tests {
         for (text, expected) in [
             ("CAP", Some("cap")),
             ("cup", Some("cap")),
+            ("cpa", Some("cap")),
             ("flp", Some("flp-triangle")),
             ("cost", Some("evidence-cost")),
             ("evid", Some("evidence")),

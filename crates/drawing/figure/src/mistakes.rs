@@ -53,7 +53,9 @@ impl Entry {
         let names = self.slider_names();
         let keys_of = |name: &str| names.get(name).map(|keys| keys.join(" / "));
         keys_of(&key.to_ascii_lowercase()).or_else(|| {
-            let others = self.texts.iter().map(|text| text.id).chain(params::common_keys());
+            // A link with `v=1` lacks the key `example`, which must not be its own suggestion.
+            let common = params::common_keys().filter(|common| *common != key);
+            let others = self.texts.iter().map(|text| text.id).chain(common);
             let nearest =
                 params::nearest_key(self.specs, others.chain(names.keys().copied()), key)?;
             let is_key = self.specs.iter().any(|spec| spec.id == nearest);

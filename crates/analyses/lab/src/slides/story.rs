@@ -3,7 +3,7 @@
 use super::caption::Caption;
 use super::layout::Layout;
 use super::{Format, Part, Shot, Slides, is_timeless};
-use crate::{UnknownDiagram, open};
+use crate::{LinkError, open};
 use figure::image;
 use i18n::{tr, translate};
 use machine::Time;
@@ -25,7 +25,7 @@ pub enum StoryError {
     Empty,
     /// A step's link names no known diagram.
     #[error(transparent)]
-    UnknownDiagram(#[from] UnknownDiagram),
+    NoDiagram(#[from] LinkError),
 }
 
 /// The parts of a story that its animation shows.

@@ -60,7 +60,8 @@ pub fn examples(diagram: &str) -> impl DoubleEndedIterator<Item = &'static Relea
 #[must_use]
 pub fn retired(entry: &Entry) -> Vec<(Link, &'static ReleasedExample)> {
     let current = &crate::lessons::of(entry.id).examples;
-    let current_runs = Vec::from_iter(current.iter().map(|it| crate::lessons::run_of(entry, &it.link)));
+    let current_runs =
+        Vec::from_iter(current.iter().map(|it| crate::lessons::run_of(entry, &it.link)));
     let mut retired: Vec<(Link, _)> = Vec::new();
     for example in examples(entry.id).rev() {
         let run = crate::lessons::run_of(entry, example.link);

@@ -127,8 +127,7 @@ impl Story {
     pub fn compute(&self, entries: &[&Entry], step: &Step) -> Result<Figure, String> {
         let link = self.named_link(step);
         let Some(entry) = entries.iter().find(|entry| entry.id == link.diagram) else {
-            let ids = entries.iter().map(|entry| entry.id).collect::<Vec<_>>().join(", ");
-            return Err(format!("unknown diagram {:?}; the diagrams are {ids}", link.diagram));
+            return Err(figure::unknown_diagram(entries, &link.diagram));
         };
         let mut figure = entry.open(&link);
         while figure.work(EVENTS_PER_SLICE) || figure.work_auxiliary(EVENTS_PER_SLICE) {}
