@@ -10,7 +10,7 @@ use crate::statement::{Event, Line, Scenario, Statement};
 use crate::stores::{self, DIAGRAMS, Entries};
 use figure::sketch::{NODES_MAX, SEQUENCE_VIEW};
 use figure::stepper::{Layout, Protocol, Stepper};
-use figure::{Entry, Figure, NO_EXAMPLE};
+use figure::{Entry, Figure};
 use i18n::tr;
 use machine::{NodeId, Time};
 use params::{Detail, InvalidValue, Link, Spec};
@@ -34,10 +34,6 @@ pub const MANUAL: [(&str, &str, &str); 2] =
 
 /// The link key of the time from which the network loses messages at random.
 pub const LOSS_START: &str = "loss-from";
-
-/// The settings of an example that describe its script, which the statements replace.
-const SCRIPT_KEYS: [&str; 8] =
-    ["pace", "part", "values", "clients", "keys", "homes", "len", LOSS_START];
 
 /// The shortest election timeout in latencies. With less, a slow network keeps deposing its leaders.
 const ELECTION_LATENCIES: u64 = 5;
@@ -65,7 +61,7 @@ impl Settings {
         role_homes: &mut RoleHomes,
     ) -> Result<(Self, Cast, Box<dyn Stepper>), ScenarioError> {
         let entry = entry(scenario, entries)?;
-        let link = without_example(scenario.link.clone(), entry);
+        let link = stores::without_example(scenario.link.clone(), entry);
         let mut settings = Self { entry, link, line: scenario.link_line };
         // Only the main picture has panes.
         let has_panes = !settings.link.panes.is_empty();
@@ -271,23 +267,6 @@ impl Settings {
         }
         Ok(address)
     }
-}
-
-/// Returns a first line as a permalink that names no example. It has the settings of the example that
-/// the line names, except for the [`SCRIPT_KEYS`]. An unknown example stays, and gives a warning later.
-pub fn without_example(link: Link, entry: &Entry) -> Link {
-    let mut link = link.literal();
-    let Some(id) = &link.example else { return link };
-    if let Some(example) = entry.example(id) {
-        let is_inherited = |(key, _): &(String, String)| {
-            !SCRIPT_KEYS.contains(&key.as_str()) && params::value_in(&link.pairs, key).is_none()
-        };
-        let inherited: Vec<_> = example.run().pairs.into_iter().filter(is_inherited).collect();
-        link.pairs.splice(..0, inherited);
-    } else if !id.trim().eq_ignore_ascii_case(NO_EXAMPLE) {
-        return link;
-    }
-    Link { example: None, ..link }
 }
 
 /// Returns a link whose consensus protocol waits for the statements, unless the link says otherwise.

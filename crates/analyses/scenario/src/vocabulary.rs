@@ -105,6 +105,6 @@ fn first_line(diagram: &'static str) -> &'static str {
 
 fn layout(link: &Link, entries: Entries<'_>) -> Option<Layout> {
     let entry = stores::entry(link, entries)?;
-    let link = settings::without_example(link.clone(), entry);
+    let link = stores::without_example(link.clone(), entry);
     Some(entry.open(&settings::with_manual_start(link, entry)).stepper()?.layout())
 }
