@@ -93,7 +93,8 @@ function sketchHeight(el, width) {
   const overlap = nodes === 3 && !clients ? 36 : 0;
   // The clients of one node are all on its side.
   const sides = new Set(layoutKey(el, "homes")?.match(/\b[A-Z]\b/g)).size === 1 ? 1 : 2;
-  const run = Math.ceil(Math.max(nodes / 2, clients / sides)) * row + (nodes > 5 ? 32 + log : nodes > 4 ? 32 : nodes > 2 ? 56 : 0) - overlap;
+  const run =
+    Math.ceil(Math.max(nodes / 2, clients / sides)) * row + (nodes > 5 ? 32 + log : nodes > 4 ? 32 : nodes > 2 ? 56 : 0) - overlap;
   const [title, between] = [20, width < BESIDE ? 90 : 30];
   return isObserved(el) ? 2 * (title + run) + between : run;
 }

@@ -3,7 +3,7 @@
 import { fragmentOf, performs, sourceOf } from "./attributes.js";
 import { nearest } from "./nearest.js";
 import { EXAMPLES } from "./sketch-sizes.js";
-import { findStill } from "./stills.js";
+import { findImage } from "./static-images.js";
 import { compilerModule, showsText } from "../figure/scenario-text.js";
 import { asset, build, importAsset, isInlined, isPartial, site } from "../site/addresses.js";
 import { askToReload, checkRelease, isUnreachable, offlineReason, updatedReason } from "../site/release.js";
@@ -130,12 +130,12 @@ export async function load(el, loadLanguage) {
  * @param {string} folder the folder of a language's pages with its slash, or ""
  */
 export async function picture(link, folder) {
-  const stills = await listed().then(
+  const images = await listed().then(
     (catalogue) => catalogue.stills,
     () => ({}),
   );
-  const still = isPartial ? undefined : findStill(stills, link);
-  return { src: new URL(`${folder}${still?.path ?? `${link.diagram}/cover.svg`}?build=${build}`, site).href, shown: still?.link };
+  const image = isPartial ? undefined : findImage(images, link);
+  return { src: new URL(`${folder}${image?.path ?? `${link.diagram}/cover.svg`}?build=${build}`, site).href, shown: image?.link };
 }
 
 /** The module with every diagram. */

@@ -3,7 +3,7 @@
 import { hasOnlyKeys, hasTwoFigures, isBare, isObserved, isOn, linkIn, sourceOf, viewOf } from "./attributes.js";
 import { picture } from "./loading.js";
 import { ENGLISH, make } from "./markup.js";
-import { hasMoment } from "./stills.js";
+import { hasMoment } from "./static-images.js";
 import { hasStory, stepElements, storyFragment } from "./story-source.js";
 import { hasWholeSite, isInlined, site } from "../site/addresses.js";
 import { selectLanguage, tr } from "../i18n.js";

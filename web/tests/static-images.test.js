@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findStill, hasMoment } from "../js/element/stills.js";
+import { findImage, hasMoment } from "../js/element/static-images.js";
 import { Link } from "../js/link.js";
 
-const STILLS = {
+const IMAGES = {
   "demo?t=1.5": "demo/default.svg",
   "demo?example=late&t=2&view=lanes": "demo/stills/late.svg",
   "demo?v=2&example=first&t=1.5": "demo/stills/first.svg",
@@ -11,7 +11,7 @@ const STILLS = {
   "demo?v=2&loss=2%25&n=3&t=2&view=lanes": "demo/stills/late.svg",
 };
 
-const pathOf = (link) => findStill(STILLS, new Link(link))?.path;
+const pathOf = (link) => findImage(IMAGES, new Link(link))?.path;
 
 test("an id, an example and a permalink find their images", () => {
   assert.equal(pathOf("demo"), "demo/default.svg");

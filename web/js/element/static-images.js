@@ -9,15 +9,15 @@ const DISPLAY_KEYS = ["t", "play", "view", "zoom", "fp", "scenario"];
 /**
  * Returns the path of an image of the link's run, and the link that the image shows. Of several images, it prefers one with
  * the link's moment and view.
- * @param {Record<string, string>} stills the images' paths by their links
+ * @param {Record<string, string>} images the images' paths by their links
  * @param {Link} link
  */
-export function findStill(stills, link) {
+export function findImage(images, link) {
   const run = link.without(...DISPLAY_KEYS);
-  const all = Object.entries(stills).map(([text, path]) => ({ path, link: new Link(text) }));
-  const found = all.filter((still) => still.link.diagram === link.diagram && run.equals(still.link.without(...DISPLAY_KEYS)));
+  const all = Object.entries(images).map(([text, path]) => ({ path, link: new Link(text) }));
+  const found = all.filter((image) => image.link.diagram === link.diagram && run.equals(image.link.without(...DISPLAY_KEYS)));
   const hasView = (/** @type {Link} */ shown) => !link.has("view") || link.get("view") === shown.get("view");
-  return found.find((still) => hasMoment(still.link, link) && hasView(still.link)) ?? found[0];
+  return found.find((image) => hasMoment(image.link, link) && hasView(image.link)) ?? found[0];
 }
 
 /**
