@@ -67,7 +67,7 @@ fn every_released_opening_opens_at_its_moment() {
     let openings = recorded_entries("openings");
     assert!(openings.len() >= 15, "an opening was removed from the record");
     for (id, link) in &openings {
-        let link = link.as_str().expect("a link");
+        let link = &Link::stored_text(link.as_str().expect("a link"));
         let (figure, (released, _)) = (open(link), Link::parse(link));
         assert_eq!((figure.entry().id, figure.warnings()), (id.as_str(), &[][..]), "{link}");
         assert!(figure.example().is_none(), "{link}");

@@ -88,7 +88,7 @@ fn picture_text(figure: &mut Figure, mut options: PrintOptions) -> String {
 
 /// Returns the differences between a link's text and the figure that the reader gets from it.
 fn opening_problems(run: &Run, figure: &mut Figure) -> Vec<String> {
-    let (link, _) = Link::parse(&run.page());
+    let link = figure.opened().clone();
     figure.seek(link.moment.map_or_else(|| resting_time(figure), Time::us));
     let view = figure.entry().view_index(link.view.as_deref()).expect("a view");
     let picture = picture_text(figure, PrintOptions::for_view(view, &run.page()));
