@@ -411,7 +411,7 @@ mod tests {
                 .examples
                 .iter()
                 .map(content::lessons::Example::query)
-                .chain([""])
+                .chain(["example=none"])
             {
                 let (figure, _) = open::link(&format!("{}?{query}", entry.id)).expect("a link");
                 let others = figure.report().verdicts.into_iter().filter(|verdict| {
