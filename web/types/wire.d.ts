@@ -17,10 +17,6 @@ weights: Record<string, number>,
  */
 stills: Record<string, string>,
 /**
- * The link that the option `opening` selects, by the diagram's id.
- */
-openings: Record<string, string>,
-/**
  * The version of the release.
  */
 version: string,
@@ -63,9 +59,9 @@ controls: Array<string>,
  */
 choices: number,
 /**
- * The id of the menu whose entries open their own examples.
+ * The keys that each slider name, such as `latency`, stands for in `params` and `ranges`.
  */
-subject?: string, specs: Array<Parameter>,
+slider_names: Record<string, string[]>, specs: Array<Parameter>,
 /**
  * The name of one playhead step. It is absent if the playhead counts virtual time.
  */
@@ -920,7 +916,7 @@ export type Value = { raw: number, text: string, display: string,
  */
 default: string,
 /**
- * True if the other settings leave this one without an effect on the run.
+ * True if the other settings leave this one without an effect on the run, or if it is unlisted.
  */
 idle: boolean,
 /**
@@ -937,7 +933,8 @@ export type Issue = {
  */
 key: string,
 /**
- * A message for the user that names the problem and the action taken.
+ * A message for the user that names the problem. It never calls a part of the link "ignored",
+ * because the same message may stop a build or a command.
  */
 message: string, };
 
@@ -2328,7 +2325,7 @@ remarks: Array<string>,
  */
 input: DatabaseReading | null,
 /**
- * The link of the model, without a scenario.
+ * The permalink of the model, without a scenario.
  */
 link: string,
 /**
