@@ -303,16 +303,17 @@ mod tests {
     #[test]
     fn the_divergence_matches_a_line_by_line_comparison() {
         let lines = |link: &str| {
-            let (mut run, _) = open::link(&params::Link::stored_text(link)).expect("a run");
+            let (mut run, _) = open::link(link).expect("a run");
             image::run_to_end(&mut run);
             let mut lines = Vec::new();
             run.trace(&mut |event| lines.push(format!("{} s: {}", event.at, describe(event))));
             lines.into_iter().chain([String::new()])
         };
-        for right in ["cap?len=2s&loss=1%", "cap?len=2s&at=1200ms", "cap?len=2s&w=3", "cap?len=1s"]
-        {
-            let naive = lines("cap?len=2s").zip(lines(right)).find(|(a, b)| a != b).expect(right);
-            let divergence = compared("cap?len=2s", right).0.expect(right);
+        let left = "cap?v=1&len=2s";
+        for keys in ["len=2s&loss=1%", "len=2s&at=1200ms", "len=2s&w=3", "len=1s"] {
+            let right = &format!("cap?v=1&{keys}");
+            let naive = lines(left).zip(lines(right)).find(|(a, b)| a != b).expect(right);
+            let divergence = compared(left, right).0.expect(right);
             assert_eq!(divergence.events, <[String; 2]>::from(naive));
         }
     }
@@ -324,7 +325,7 @@ mod tests {
             Some(between.values.into_iter().map(|(value, _)| value).collect::<Vec<_>>().join(" "))
         };
         assert_eq!(between("cap?w=3", "cap?w=1").as_deref(), Some("3 2 1"));
-        assert_eq!(between("cap?w=3", "cap?w=1&r=1"), None);
+        assert_eq!(between("cap?w=3", "cap?w=1&r=3"), None);
         assert_eq!(between("cap", "cap"), None);
     }
 
