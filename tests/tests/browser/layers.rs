@@ -8,7 +8,8 @@ use suite::browser::{Screen, Theme, key};
 fn dropping_an_assumption_disables_its_theorem_and_an_example_opens_its_diagram() {
     let reader = Reader::without_motion("layers/?view=map");
     reader.wait_for_verdict("FLP applies");
-    reader.press_named("asynchrony");
+    // The caption has a glossary term with the same name as this switch.
+    reader.click("[data-see='control:async'] input");
     reader.wait_for_verdict("FLP does not apply");
     reader.press_named("speed of light:");
     reader.assert_no_errors("with a disabled theorem");

@@ -117,7 +117,7 @@ fn a_picture_has_the_chosen_span_legend_and_link() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_run_exports_pictures_a_history_and_a_trace() {
-    let reader = Reader::on_desktop("cap/?v=2&mode=ap&seed=7&len=4s&t=1.5");
+    let reader = Reader::on_desktop("cap/?v=1&mode=ap&seed=7&len=4s&t=1.5");
     reader.run(CAPTURE_DOWNLOADS, &[]);
     reader.open_share_dialog();
     reader.press_named("ShiViz log");
@@ -144,7 +144,8 @@ fn a_run_exports_pictures_a_history_and_a_trace() {
     // The file shows the main picture: the replicas above the history of their clients.
     assert!(svg.starts_with("<svg xmlns") && svg.contains("Majority: 3 of 5"), "{svg}");
     assert!(svg.contains("stale read: x = 26"), "{svg}");
-    let address = format!("{}cap/?v=2&t=1.5&fp={}", site::url(), suite::runs::fp("cap?v=2"));
+    let fp = suite::runs::fp("cap?v=1");
+    let address = format!("{}cap/?v=2&copies=3&t=1.5&fp={fp}", site::url());
     let escaped = address.replace('&', "&amp;");
     assert!(svg.contains(&format!("<a href=\"{escaped}\">")), "{svg}");
     assert!(svg.contains(&format!(">{escaped}</text>")), "{svg}");
