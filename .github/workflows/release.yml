@@ -68,7 +68,7 @@ jobs:
         run: cargo build --locked --release --target $env:TARGET --package bivalent --package mdbook-bivalent
       - name: Run the commands
         run: |
-          "target/$TARGET/release/bivalent" run 'cap?mode=cp' --verdict linearizable
+          "target/$TARGET/release/bivalent" run 'cap?example=raft-write' --verdict linearizable
           "target/$TARGET/release/bivalent" render cap -o cap.png
           "target/$TARGET/release/mdbook-bivalent" supports html
       - uses: actions/upload-artifact@v7

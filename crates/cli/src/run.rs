@@ -61,7 +61,7 @@ left the run incomplete. A property that the run has not tested is unknown.
 
 Examples:
   bivalent run 'cap?example=none&seed=7' --until 20s
-  bivalent run 'cap?mode=cp&lat=120ms' --verdict linearizable
+  bivalent run 'cap?example=raft-write' --verdict linearizable
   bivalent run 'bivalence?example=chance' --until 40
   bivalent run cap --json | jq -r .hash
   bivalent run 'cap?mode=cp' --narration
