@@ -246,6 +246,10 @@ export class Player {
      */
     events(): number;
     /**
+     * Returns the id of the example from which the opened link has started.
+     */
+    example(): string | undefined;
+    /**
      * Returns the results of the finished fault test.
      */
     fault_report(): wire.FaultReport;
@@ -271,7 +275,7 @@ export class Player {
      */
     has_fingerprint(): boolean;
     /**
-     * Returns true if the link names a playhead time.
+     * Returns true if the link or its example names a playhead time.
      */
     has_moment(): boolean;
     /**
@@ -305,12 +309,16 @@ export class Player {
      */
     issues(): wire.Issue[];
     /**
+     * Makes all later changes of settings keep the times of the interventions.
+     */
+    keep_times(): void;
+    /**
      * Highlights targets and their related targets. `sign:ID` selects everything drawn with that
      * legend symbol. Highlighting a chart series dims the other series.
      */
     light(targets: string[]): void;
     /**
-     * Returns the link to this run. With `with_moment`, it includes the playhead time.
+     * Returns the full link to this run. With `with_moment`, it includes the playhead time.
      */
     link(with_moment: boolean): string;
     /**
@@ -329,7 +337,7 @@ export class Player {
      * Opens a link.
      *
      * # Errors
-     * Fails if this module does not contain the diagram.
+     * Fails if this module does not contain the diagram, or if the link is of a later release.
      */
     constructor(link: string);
     /**
@@ -352,6 +360,10 @@ export class Player {
      * Opens the tab that draws most of the targets.
      */
     open_pane_with(targets: string[]): void;
+    /**
+     * Returns the opened link after it was resolved. See [`figure::Figure::opened`].
+     */
+    opened(): string;
     /**
      * Draws the run at the playhead.
      */
@@ -488,6 +500,10 @@ export class Player {
      */
     share(results: Float32Array | number[], count: number): Uint32Array;
     /**
+     * Returns the link to this run for people to keep. It names the start if that is shorter.
+     */
+    short_link(with_moment: boolean): string;
+    /**
      * Returns the indices of the legend symbols that appear in the last drawn picture.
      */
     signs(): Uint32Array;
@@ -508,6 +524,10 @@ export class Player {
      * Moves the playhead by one event.
      */
     step(forward: boolean): void;
+    /**
+     * Returns the link to open in place of a change, if that change picks another subject.
+     */
+    subject_link(query: string): string | undefined;
     /**
      * Takes up to `count` of the runs that the curves still need.
      */
@@ -749,14 +769,6 @@ export class Whole {
 }
 
 /**
- * Returns true if a query has a key that means something to the diagram with this id.
- *
- * # Errors
- * Fails if this module does not contain the diagram.
- */
-export function has_known_key(id: string, query: string): boolean;
-
-/**
  * Returns true if a line of a scenario is a whole statement.
  */
 export function is_statement(line: string): boolean;
@@ -786,6 +798,9 @@ export function scenario_vocabulary(text: string): wire.Vocabulary;
 
 /**
  * Returns the whole link of a second run. `against` may list only the keys that differ.
+ *
+ * # Errors
+ * Fails if this module does not contain the first run's diagram.
  */
 export function second_link(first: string, against: string): string;
 
@@ -798,6 +813,19 @@ export function select_catalogue(number: number): void;
  * Words all later hints for a touch screen, or for a mouse.
  */
 export function set_touch(is_touch: boolean): void;
+
+/**
+ * Returns a text that an earlier release has stored, with `v=1` in its first line.
+ */
+export function stored_scenario_text(text: string): string;
+
+/**
+ * Returns the link that the option `opening` shows. See [`figure::Entry::on_start`].
+ *
+ * # Errors
+ * Fails if this module does not contain the diagram.
+ */
+export function with_opening(text: string): string;
 
 /**
  * Returns a compiled link that also carries its scenario's text, unless it would be too long.
