@@ -1,4 +1,4 @@
-// The link to a run, such as `cap?v=2&mode=cp&t=1.5`. This is the only script that splits or patches a link.
+// The link to a run, such as `ID?v=2&mode=cp&t=1.5`. This is the only script that splits or patches a link.
 // It resolves nothing: only the diagram's module knows which run a link means.
 //
 // The element's bundle has its own copy of this class, so no method reads another link's private fields.
@@ -36,7 +36,7 @@ export class Link {
   #query;
   #fragment;
 
-  /** @param {string | Link} text a link or a full address: `cap`, `cap?n=5`, `?n=5` or `https://example.org/cap/?n=5#lanes` */
+  /** @param {string | Link} text a link or a full address: `ID`, `ID?n=5`, `?n=5` or `https://example.org/ID/?n=5#lanes` */
   constructor(text) {
     const [, path = "", query = "", fragment = ""] = /^([^?#]*)\??([^#]*)(.*)/s.exec(String(text)) ?? [];
     this.#path = path;

@@ -10,21 +10,21 @@ const SPECS = [
   { id: "d", label: "Latency", text: "20ms", when: ["mode", "slow"] },
   { id: "seed", label: "Seed", text: "1" },
 ];
-const SCHEMA = { specs: SPECS, controls: ["mode", "lat", "d"], slider_names: { latency: ["lat", "d"] } };
+const SCHEMA = { specs: SPECS, controls: ["mode", "lat", "d"], slider_names: { slowness: ["lat", "d"] } };
 
 test("a slider name stands for its keys, and any other word for itself", () => {
-  assert.deepEqual(keysNamed(SCHEMA, ["mode", "latency", "constructor"]), ["mode", "lat", "d", "constructor"]);
+  assert.deepEqual(keysNamed(SCHEMA, ["mode", "slowness", "constructor"]), ["mode", "lat", "d", "constructor"]);
 });
 
 test("an unknown word gets the nearest match and the visible controls", () => {
   const controls = "The page's controls, with their keys, are: Choice (mode), Latency (d).";
-  assert.equal(unknownParameter(SCHEMA, SPECS, "latncy"), `There is no parameter "latncy". Did you mean "latency"? ${controls}`);
+  assert.equal(unknownParameter(SCHEMA, SPECS, "slownes"), `There is no parameter "slownes". Did you mean "slowness"? ${controls}`);
   assert.equal(unknownParameter(SCHEMA, SPECS, "choice"), `There is no parameter "choice". Did you mean "mode"? ${controls}`);
   assert.equal(unknownParameter(SCHEMA, SPECS, "failure-rate"), `There is no parameter "failure-rate". ${controls}`);
 });
 
 test("abbreviations and misspellings have a nearest name", () => {
   const names = ["map", "flip", "fli-square", "proof-cost", "proof", "n"];
-  const cases = { MAP: "map", mop: "map", square: "fli-square", pro: "proof", x: undefined, "": undefined, paxos: undefined };
+  const cases = { MAP: "map", mop: "map", mpa: "map", square: "fli-square", pro: "proof", x: undefined, "": undefined, paxos: undefined };
   for (const [text, expected] of Object.entries(cases)) assert.equal(nearest(text, names), expected, text);
 });

@@ -15,7 +15,7 @@ const SPECS = [
 ];
 
 /** @param {string} text */
-const read = (text) => readRanges(text, { specs: SPECS, slider_names: { latency: ["lat"] } }, SPECS);
+const read = (text) => readRanges(text, { specs: SPECS, slider_names: { slowness: ["lat"] } }, SPECS);
 
 /** @param {any} range a range whose slider's values are returned */
 function stops(range) {
@@ -53,8 +53,8 @@ test("a linear slider has round values between its exact ends", () => {
 test("a slider name selects the slider that the run has", () => {
   const slider = { ...SPECS[3], when: ["mode", "fast"] };
   const specs = [{ ...SPECS[0], text: "slow" }, slider, { ...slider, id: "delay", when: ["mode", "slow"] }];
-  const schema = { specs, slider_names: { latency: ["lat", "delay"] } };
-  assert.deepEqual([...readRanges("latency:1..100", schema, specs).ranges.keys()], ["delay"]);
-  assert.match(read("latency:1..100,lat:1..50").mistakes.join(), /lat has two ranges/);
-  assert.match(read("latncy:1..100").mistakes.join(), /did you mean "latency"\?$/);
+  const schema = { specs, slider_names: { slowness: ["lat", "delay"] } };
+  assert.deepEqual([...readRanges("slowness:1..100", schema, specs).ranges.keys()], ["delay"]);
+  assert.match(read("slowness:1..100,lat:1..50").mistakes.join(), /lat has two ranges/);
+  assert.match(read("slownes:1..100").mistakes.join(), /did you mean "slowness"\?$/);
 });

@@ -11,7 +11,7 @@ const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "
 const migrate = async (text) => `migrated ${text}`;
 
 test("a new link opens its text as written", async () => {
-  const scenario = { text: "cap?n=3\nAlice writes 1 at A", run: "cap?v=2&n=3" };
+  const scenario = { text: "demo?n=3\nAlice writes 1 at A", run: "demo?v=2&n=3" };
   assert.deepEqual(await scenarioIn(await fragmentOf(scenario), [], migrate), scenario);
 });
 

@@ -8,8 +8,8 @@ import { deflateSync } from "node:zlib";
 Object.assign(globalThis, { ASSETS_PATH: "assets/", matchMedia: () => ({}), document: {} });
 const { decodeStory, encodeStory } = await import("../js/story/story-link.js");
 
-const LINKS = ["cap", "cap?mode=cp", "cap?v=1&n=3", "cap?v=2&n=3"];
-const MIGRATED = ["cap?v=1", "cap?v=1&mode=cp", "cap?v=1&n=3", "cap?v=2&n=3"];
+const LINKS = ["demo", "demo?mode=cp", "demo?v=1&n=3", "demo?v=2&n=3"];
+const MIGRATED = ["demo?v=1", "demo?v=1&mode=cp", "demo?v=1&n=3", "demo?v=2&n=3"];
 const story = { title: "Stored", steps: LINKS.map((link) => ({ link, at: 0, highlight: [], caption: "A step." })) };
 
 const linksOf = ({ steps }) => steps.map(({ link }) => link);
