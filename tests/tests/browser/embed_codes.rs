@@ -54,7 +54,7 @@ fn a_poster_survives_a_link_around_it() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_unfinished_picture_is_printed_as_a_notice() {
-    let figure = "<p style='height:5000px'></p><bivalent-figure bare src='frontier?panes=summary&seed=77'></bivalent-figure>";
+    let figure = "<p style='height:5000px'></p><bivalent-figure bare src='frontier?v=1&panes=summary&seed=77'></bivalent-figure>";
     let browser = open_in_column(
         Screen::DESKTOP,
         &format!(

@@ -115,7 +115,7 @@ fn the_packed_commands_run_and_have_their_licences() {
     for program in ["bivalent", "mdbook-bivalent"] {
         assert_eq!(run(program, &["--version"]), format!("{program} {VERSION}\n"));
     }
-    run("bivalent", &["run", "cap?mode=cp", "--verdict", "linearizable"]);
+    run("bivalent", &["run", "cap?example=raft-write", "--verdict", "linearizable"]);
     run("mdbook-bivalent", &["supports", "html"]);
     let licences = fs::read_to_string(commands.join("licences.txt")).expect("the licences");
     for notice in ["\nresvg ", "\nmdbook-preprocessor ", "SIL OPEN FONT LICENSE", "CC BY 4.0"] {
