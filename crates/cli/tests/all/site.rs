@@ -5,6 +5,7 @@ mod translations;
 use crate::call::{call, folder, root};
 use content::lessons;
 use figure::{Entry, Frame, image};
+use params::Link;
 use resvg::tiny_skia::Pixmap;
 use sampling::all_seeds;
 use serde_json::Value;
@@ -130,33 +131,34 @@ fn assert_reference_is_valid(dir: &Path) {
 
 /// Checks that the catalogue maps the link of each current or retired example, and of each default
 /// run, to an image of that run.
-/// An example's image takes precedence if the example is the default run.
 fn assert_every_example_and_default_run_has_an_image(dir: &Path) {
     let catalogue = fs::read_to_string(dir.join("catalogue.json")).expect("the catalogue");
     let catalogue: Value = serde_json::from_str(&catalogue).expect("JSON");
     let open = |link: &str| lab::open::link(link).expect(link).0;
-    let mut expected = serde_json::Map::new();
     for entry in catalogue::ENTRIES {
         let id = entry.id;
         let examples = lessons::of(id).examples.iter();
         let examples = examples
             .map(|it| (&*it.link, format!("stills/{}", it.id), Some(it.at), it.opening().view));
+        let mut removed = BTreeSet::new();
         let retired = lessons::released::retired(entry).into_iter().map(|(_, example)| {
-            let is_removed = lessons::of(id).example(example.id).is_none();
+            // The newest run of a removed example keeps the address of its image.
+            let is_removed =
+                lessons::of(id).example(example.id).is_none() && removed.insert(example.id);
             let release = if is_removed { String::new() } else { format!("-{}", example.release) };
             let name = format!("stills/{}{release}", example.id);
             (example.link, name, example.at, example.view.map(str::to_owned))
         });
-        let default_run = [(id, "default".to_owned(), None, None)];
+        let start = lessons::of(id).first_example().opening();
+        let default_run = [(id, "default".to_owned(), Some(start.at), start.view)];
         for (link, name, at, view) in default_run.into_iter().chain(examples).chain(retired) {
             let path = format!("{id}/{name}.svg");
             let file = fs::read_to_string(dir.join(&path)).ok();
             assert_eq!(file.is_some(), illustrated().any(|it| it.id == id), "{path}");
             let mut figure = open(link);
-            if name != "default" {
-                expected.insert(link.to_owned(), path.clone().into());
-            }
-            expected.insert(figure.link(false).to_string(), path.into());
+            let run = if name == "default" { Link::parse(id).0 } else { figure.link(false) };
+            let listed = Link { moment: at.map(machine::Time::as_us), view: view.clone(), ..run };
+            assert_eq!(catalogue["stills"][listed.to_string()], path, "{listed}");
             if id == "cap" {
                 image::run_to_end(&mut figure);
                 figure.seek(at.unwrap_or_else(|| figure.representative_time()));
@@ -167,17 +169,19 @@ fn assert_every_example_and_default_run_has_an_image(dir: &Path) {
             }
         }
     }
-    assert_eq!(catalogue["stills"], Value::Object(expected));
     let count = |entry: &&Entry| {
         lessons::of(entry.id).examples.len() + lessons::released::retired(entry).len()
     };
     let files = catalogue["stills"].as_object().expect("a map").values().filter_map(Value::as_str);
     let of_examples: BTreeSet<_> = files.filter(|path| path.contains("/stills/")).collect();
     assert_eq!(of_examples.len(), catalogue::ENTRIES.iter().map(count).sum::<usize>());
+    let keys = catalogue["stills"].as_object().expect("a map").keys();
+    let runs = keys.map(|key| Link { moment: None, view: None, ..Link::parse(key).0 }.to_string());
+    let runs: BTreeSet<_> = runs.collect();
     for entry in catalogue::ENTRIES {
         for example in lessons::released::examples(entry.id) {
             let run = lessons::run_of(entry, example.link).to_string();
-            assert!(catalogue["stills"][&run].is_string(), "{run} has lost its image");
+            assert!(runs.contains(&run), "{run} has lost its image");
         }
     }
 }
