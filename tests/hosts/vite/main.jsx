@@ -9,7 +9,7 @@ function App() {
       <button id="theme" onClick={() => document.body.classList.toggle("dark")}>Theme</button>
       <Story />
       <button id="view" onClick={() => setProps({ ...props, view: "lanes" })}>Change the view</button>
-      <button id="run" onClick={() => setProps({ ...props, src: "cap?n=3&len=2s" })}>Change the run</button>
+      <button id="run" onClick={() => setProps({ ...props, src: "cap?n=4&len=2s" })}>Change the run</button>
       <Run {...props} />
     </>
   );

@@ -69,7 +69,7 @@ fn exports_keep_links_and_answers_as_they_are() {
     project.run("sed -i '1i #let breakableDefault = true' out/book.typ");
     project.run_in_conda("typst compile out/book.typ");
     let links = project.run_in_conda("typst query out/book.typ link --field dest");
-    let first_run = "cap/?mode=cp&n=3&part=none&len=1s&ev=pB@0.8\"";
+    let first_run = "cap/?v=1&mode=cp&n=3&part=none&len=1s&ev=pB@0.8\"";
     assert_in_order(&links, &[first_run, "\"https://example.org/?a=1&b=@2\""]);
     assert!(!links.contains('\\'), "{links}");
     project.run_in_conda("typst compile --features html out/book.typ out/book.html");

@@ -34,7 +34,7 @@ fn a_story_is_live_and_a_figure_follows_its_props() {
     reader.wait_for("the second view", &format!("{run}.figure.stage.view === 1"));
     reader.eval(&format!("void (window.before = {picture})"));
     reader.browser.click("#run");
-    wait_for_link_part("n=3");
+    wait_for_link_part("n=4");
     reader.wait_for("another picture", &format!("{picture} !== before"));
     reader.assert_story_prints();
 }
