@@ -12,6 +12,6 @@ pub fn to_js<T: Serialize + ?Sized>(value: &T) -> JsValue {
 }
 
 /// Like [`to_js`], but `None` becomes `undefined`.
-pub(crate) fn to_js_or_undefined<T: Serialize>(value: Option<&T>) -> JsValue {
+pub fn to_js_or_undefined<T: Serialize>(value: Option<&T>) -> JsValue {
     value.map_or(JsValue::UNDEFINED, to_js)
 }

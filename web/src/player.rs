@@ -26,13 +26,14 @@ use machine::Time;
 use params::{Link, Warning};
 use scene::tokens::Theme;
 use scene::{Hit, Point, Scene, SeriesId, Target};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use wasm_bindgen::prelude::*;
 use web_sys::CanvasRenderingContext2d;
 
 thread_local! {
     /// The diagrams of this module.
     static ENTRIES: RefCell<Vec<&'static Entry>> = const { RefCell::new(Vec::new()) };
+    static AFTER_OPENING: Cell<fn(&mut Figure, &Link)> = const { Cell::new(|_, _| {}) };
 }
 
 /// Registers the diagrams of this WebAssembly module. Each program calls it once, on loading.
@@ -45,9 +46,12 @@ pub fn run(entries: Vec<&'static Entry>) {
         console_error_panic_hook::hook(info);
         wasm_bindgen::throw_str(&info.to_string());
     }));
-    #[cfg(all(feature = "scenarios", target_arch = "wasm32"))]
-    scenario::set_normalizer(|text, form| js_sys::JsString::from(text).normalize(form).into());
     ENTRIES.set(entries);
+}
+
+/// Sets the function that completes each figure that this module opens.
+pub fn after_opening(complete: fn(&mut Figure, &Link)) {
+    AFTER_OPENING.set(complete);
 }
 
 /// Returns the hash of a link's run as 16 hexadecimal digits. Native builds give the same hash.
@@ -529,10 +533,8 @@ pub fn entries() -> Vec<&'static Entry> {
 
 /// Opens a link. In a module with the compiler, the figure follows the link's scenario.
 fn open(link: &Link) -> Result<Figure, JsError> {
-    #[cfg_attr(not(feature = "scenarios"), expect(unused_mut))]
     let mut figure = entry(link)?.open(link);
-    #[cfg(feature = "scenarios")]
-    figure.follow_scenario(link, scenario::performer);
+    AFTER_OPENING.get()(&mut figure, link);
     Ok(figure)
 }
 

@@ -1,6 +1,9 @@
 //! The WebAssembly module with all diagrams and the compiler of scenarios, for pages that show
 //! several diagrams.
 
+#[path = "../scenarios.rs"]
+mod scenarios;
+
 fn main() {
-    bivalent_web::run(catalogue::ENTRIES.to_vec());
+    scenarios::run(catalogue::ENTRIES.to_vec());
 }

@@ -2,7 +2,9 @@
 
 #[path = "../compiler.rs"]
 pub mod compiler;
+#[path = "../scenarios.rs"]
+mod scenarios;
 
 fn main() {
-    bivalent_web::run(vec![&catalogue::cap::ENTRY]);
+    scenarios::run(vec![&cap_diagram::ENTRY]);
 }

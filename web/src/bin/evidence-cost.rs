@@ -1,5 +1,5 @@
 //! The WebAssembly module of one diagram.
 
 fn main() {
-    bivalent_web::run(vec![&catalogue::evidence_cost::ENTRY]);
+    bivalent_web::run(vec![&evidence_cost_diagram::ENTRY]);
 }

@@ -2,7 +2,9 @@
 
 #[path = "../compiler.rs"]
 pub mod compiler;
+#[path = "../scenarios.rs"]
+mod scenarios;
 
 fn main() {
-    bivalent_web::run(vec![&catalogue::evidence::ENTRY]);
+    scenarios::run(vec![&evidence_diagram::ENTRY]);
 }

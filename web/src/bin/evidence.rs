@@ -1,5 +1,5 @@
 //! The WebAssembly module of one diagram.
 
 fn main() {
-    bivalent_web::run(vec![&catalogue::evidence::ENTRY]);
+    bivalent_web::run(vec![&evidence_diagram::ENTRY]);
 }

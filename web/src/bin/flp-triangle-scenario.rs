@@ -2,7 +2,9 @@
 
 #[path = "../compiler.rs"]
 pub mod compiler;
+#[path = "../scenarios.rs"]
+mod scenarios;
 
 fn main() {
-    bivalent_web::run(vec![&catalogue::flp_triangle::ENTRY]);
+    scenarios::run(vec![&flp_triangle_diagram::ENTRY]);
 }

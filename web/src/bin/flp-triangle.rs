@@ -1,5 +1,5 @@
 //! The WebAssembly module of one diagram.
 
 fn main() {
-    bivalent_web::run(vec![&catalogue::flp_triangle::ENTRY]);
+    bivalent_web::run(vec![&flp_triangle_diagram::ENTRY]);
 }

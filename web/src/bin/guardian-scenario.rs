@@ -2,7 +2,9 @@
 
 #[path = "../compiler.rs"]
 pub mod compiler;
+#[path = "../scenarios.rs"]
+mod scenarios;
 
 fn main() {
-    bivalent_web::run(vec![&catalogue::guardian::ENTRY]);
+    scenarios::run(vec![&guardian_diagram::ENTRY]);
 }

@@ -1,5 +1,5 @@
 //! The WebAssembly module of one diagram.
 
 fn main() {
-    bivalent_web::run(vec![&catalogue::layers::ENTRY]);
+    bivalent_web::run(vec![&layers_diagram::ENTRY]);
 }

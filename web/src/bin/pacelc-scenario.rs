@@ -5,7 +5,9 @@
 pub mod compiler;
 #[path = "../products.rs"]
 pub mod products;
+#[path = "../scenarios.rs"]
+mod scenarios;
 
 fn main() {
-    bivalent_web::run(vec![&catalogue::pacelc::ENTRY]);
+    scenarios::run(vec![&pacelc_diagram::ENTRY]);
 }

@@ -1,5 +1,5 @@
 //! The WebAssembly module of one diagram.
 
 fn main() {
-    bivalent_web::run(vec![&catalogue::pacelc::ENTRY]);
+    bivalent_web::run(vec![&pacelc_diagram::ENTRY]);
 }

@@ -6,12 +6,12 @@
 //!
 //! web/types/reader.d.ts declares its exports.
 
-use ::catalogue::quorums::TypedQuorums;
 use figure::PasteBox;
 use geo::{Matrix, REGIONS_MAX, Rtt, RttTable};
 use i18n::tr;
 use input::number::Unit;
 use input::samples::{self, Choices};
+use quorums_diagram::TypedQuorums;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;

@@ -362,7 +362,7 @@ macro_rules! choice {
             pub const OPTIONS: &'static [$crate::Opt] = &[$($crate::Opt {
                 id: $id,
                 label: $label,
-                help: $crate::help(concat!($($doc),*)),
+                help: concat!($($doc),*).trim_ascii(),
             }),+];
 
             /// Returns the id that links use.

@@ -45,13 +45,3 @@ pub use text::{AUTO_TEXT, InvalidValue, parse_duration_us};
 pub use text_params::{TextParams, TextSpec, WithTexts};
 pub use values::{common_keys, find, from_pairs, nearest_key, to_pairs};
 pub use warning::{Warning, WarningKind};
-
-/// True if help texts are compiled in. The WebAssembly modules of live figures omit them.
-pub(crate) const HELP: bool = cfg!(any(feature = "help", not(target_arch = "wasm32")));
-
-/// Returns a trimmed doc comment as help text, or an empty string if this build omits help texts.
-#[doc(hidden)]
-#[must_use]
-pub const fn help(doc: &'static str) -> &'static str {
-    if HELP { doc.trim_ascii() } else { "" }
-}

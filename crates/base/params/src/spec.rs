@@ -162,7 +162,7 @@ impl Spec {
         Self {
             id,
             label: id,
-            help: crate::help(help),
+            help: help.trim_ascii(),
             kind,
             unit_key: match kind {
                 Kind::Count { unit } => nouns::key_of(unit),

@@ -408,8 +408,8 @@ impl Account for Query<'_> {
         (step_of(from)..step_of(to)).map(turn).collect()
     }
 
-    #[cfg(feature = "files")]
     fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
+        figure::linking::EXPORTS.require();
         let at = self.at;
         if let Some(played) = at.run.played() {
             super::trace::trace(&at.run.state_graph, &played.run, each);

@@ -59,7 +59,6 @@ mod rival;
 mod sketch;
 mod tally;
 mod tasks;
-#[cfg(feature = "files")]
 mod trace;
 
 mod diagram;
@@ -78,7 +77,7 @@ pub use replay::replay;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Clock, Entry, FaultKind, FaultSetting, Gesture, Offer, View, page_text};
+use figure::{Clock, Entry, FaultKind, FaultSetting, Gesture, Offer, View};
 use i18n::tr;
 
 views! {
@@ -116,10 +115,10 @@ fn shows_game(figure: &figure::Figure) -> bool {
 /// The diagram's catalogue entry: its title, controls, legend and views.
 pub static ENTRY: Entry = Entry {
     title: tr!(const "Bivalence: the run that never decides"),
-    purpose: page_text(tr!(
+    purpose: tr!(
         const "Just by ordering messages, an adversary can keep a deterministic, crash-tolerant \
                consensus protocol undecided forever."
-    )),
+    ),
     hint: tr!(const "Click a message to change when it arrives."),
     touch_hint: Some(tr!(const "Tap a message to change when it arrives.")),
     examples: include!("examples.in"),

@@ -6,7 +6,6 @@ use super::game::PROCESSES;
 use super::painting::Paintings;
 use super::params::Params;
 use super::wall::WallKind;
-use figure::page_text;
 use i18n::tr;
 use machine::NodeId;
 use params::{TextParams, TextSpec, WithTexts};
@@ -104,25 +103,25 @@ impl TextParams for Staging {
     const ALL: &'static [TextSpec] = &[
         TextSpec {
             id: "order",
-            help: page_text(tr!(
+            help: tr!(
                 const "the first deliveries, each as its sender and its receiver: `AB,CA,rest`."
-            )),
+            ),
         },
         TextSpec {
             id: "proof",
-            help: page_text(tr!(
+            help: tr!(
                 const "the only step in the view of the proof: `inputs`, `reorder`, `delay`, \
                        `round`, `futures`, `chain`, `moments` or `flip`. The puzzles `starts`, \
                        `column`, `orders`, `bricks`, `exchange`, `one-round` and `two-rounds` \
                        replace the run."
-            )),
+            ),
         },
         TextSpec {
             id: "paint",
-            help: page_text(tr!(
+            help: tr!(
                 const "the paintings of a puzzle, with the present one last: `00,1-`. Each has \
                        `0`, `1`, `b` (bivalent) or `-` (unpainted) for every free cell."
-            )),
+            ),
         },
     ];
 

@@ -20,17 +20,17 @@ mod waiting_run;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, Offer, View, page_text};
+use figure::{Entry, Offer, View};
 use i18n::tr;
 use store_kit::cluster;
 
 /// The diagram's entry in the catalogue.
 pub static ENTRY: Entry = Entry {
     title: tr!(const "CAP: what a partition forces"),
-    purpose: page_text(tr!(
+    purpose: tr!(
         const "During a partition, a store can answer every request or stay linearizable. It \
                cannot guarantee both."
-    )),
+    ),
     hint: tr!(
         const "Draw a line between replicas to cut the network. Click the zigzag to heal it, or a \
                client to read or write."

@@ -41,17 +41,17 @@ mod transit;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, LegendSymbol, Offer, View, concat_legends, page_text};
+use figure::{Entry, LegendSymbol, Offer, View, concat_legends};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: tr!(const "The cost of leases and heartbeats"),
-    purpose: page_text(tr!(
+    purpose: tr!(
         const "A short lease or timeout needs many renewals, and a long one prolongs each outage. \
                Prices decide which is cheapest."
-    )),
+    ),
     hint: tr!(const "Drag the yellow diamond to change the lifetime."),
     examples: include!("examples.in"),
     controls: &["kind", "life", "harm", "lat", "loss", "crashes"],

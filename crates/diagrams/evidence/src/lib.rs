@@ -46,7 +46,6 @@ use diagram_kit::base_entry;
 use diagram_kit::views;
 use figure::{
     Chart, Curve, Entry, FaultKind, FaultSetting, LegendSymbol, Offer, View, concat_legends,
-    page_text,
 };
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
@@ -54,10 +53,10 @@ use store_kit::cluster::{self, LEGEND};
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: tr!(const "Leases and fencing tokens"),
-    purpose: page_text(tr!(
+    purpose: tr!(
         const "A lease can expire while its holder is paused. The storage needs a fencing token to \
                reject the holder's late write."
-    )),
+    ),
     hint: tr!(const "Click a replica to pause or crash it."),
     touch_hint: Some(tr!(const "Tap a replica to pause or crash it.")),
     charted: Some("pause"),

@@ -250,14 +250,14 @@ impl Account for Query<'_> {
         narrator(self.at).detail_log_lines(between)
     }
 
-    #[cfg(feature = "stepping")]
     fn stepper(&self) -> Option<Box<dyn figure::stepper::Stepper>> {
+        figure::linking::SCENARIOS.require();
         let at = self.at;
         Witness::of(at.params).is_manual().then(|| manual::stepper(at.params, at.run))
     }
 
-    #[cfg(feature = "stepping")]
     fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
+        figure::linking::SCENARIOS.require();
         let at = self.at;
         let names = Triangle::notation(at.params);
         at.run.replay(&mut diagram_kit::agreement::Tracer { narrator: narrator(at), names, each });

@@ -57,16 +57,16 @@ mod text_alternative;
 use diagram_kit::agreement::{DECIDED, VALID};
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, FaultKind, FaultSetting, Gesture, View, page_text};
+use figure::{Entry, FaultKind, FaultSetting, Gesture, View};
 use i18n::tr;
 
 /// The diagram's catalogue entry: its title, controls, legend and views.
 pub static ENTRY: Entry = Entry {
     title: tr!(const "FLP: the limit of consensus"),
-    purpose: page_text(tr!(
+    purpose: tr!(
         const "Fischer, Lynch and Paterson (FLP) proved that if one process may crash and delays \
                have no limit, no deterministic protocol always reaches agreement."
-    )),
+    ),
     examples: include!("examples.in"),
     subjects: &["paxos", "protocol"],
     controls: &["give", "lat", "loss", "crashes"],

@@ -106,7 +106,6 @@ pub fn menu(run: &Run, names: NodeNames, node: NodeId) -> Vec<MenuItem> {
 }
 
 /// Starts a manual run again, for the compiler of scenarios.
-#[cfg(feature = "stepping")]
 pub fn stepper(params: &Params, run: &Run) -> Box<dyn figure::stepper::Stepper> {
     use super::protocol::Msg;
     use figure::stepper::{self, MessageClass};

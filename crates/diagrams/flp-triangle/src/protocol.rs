@@ -34,7 +34,6 @@ one_of! {
 }
 
 impl ObservableConsensus for Protocol {
-    #[cfg(feature = "stepping")]
     const COIN: &'static str = "saw no proposal and falls back to";
     const DROPS_ARE_UNSENT: bool = true;
 
@@ -102,7 +101,6 @@ impl ObservableConsensus for Protocol {
         }
     }
 
-    #[cfg(feature = "stepping")]
     fn sent_fact(msg: &Msg) -> Option<figure::Fact> {
         use figure::{Fact, FactKind};
         Some(match *msg {

@@ -50,7 +50,7 @@ mod text_alternative;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, LegendSymbol, Offer, PasteBox, View, concat_legends, page_text};
+use figure::{Entry, LegendSymbol, Offer, PasteBox, View, concat_legends};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 use store_kit::geography;
@@ -58,10 +58,10 @@ use store_kit::geography;
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: tr!(const "The design frontier of a store"),
-    purpose: page_text(tr!(
+    purpose: tr!(
         const "Theorems rule out some designs, and most others are beaten by a better one. \
                The real choices lie on the frontier."
-    )),
+    ),
     hint: tr!(
         const "Drag a replica to another region, or click a dot to make that design yours."
     ),

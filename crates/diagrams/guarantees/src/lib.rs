@@ -60,16 +60,16 @@ pub use compose::{Composition, Graph};
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, LegendSymbol, Offer, View, concat_legends, page_text};
+use figure::{Entry, LegendSymbol, Offer, View, concat_legends};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: tr!(const "Guarantees in a chain of services"),
-    purpose: page_text(tr!(
+    purpose: tr!(
         const "A chain of services guarantees no more than its weakest service, and often less."
-    )),
+    ),
     hint: tr!(
         const "Click + to add a service, or a service to change or remove it. Click a client to \
                send a request."

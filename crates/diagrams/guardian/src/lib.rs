@@ -55,17 +55,17 @@ pub use probe::EVENTS_MAX;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, LegendSymbol, Offer, View, concat_legends, page_text};
+use figure::{Entry, LegendSymbol, Offer, View, concat_legends};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: tr!(const "Invariants and what guards them"),
-    purpose: page_text(tr!(
+    purpose: tr!(
         const "An invariant is a rule that must always hold. To keep it, a server acts only when \
                it has enough evidence."
-    )),
+    ),
     hint: tr!(
         const "Choose a mechanism, then click a replica in the selected run to crash or pause it. \
                Faults apply to both runs."

@@ -226,8 +226,8 @@ impl Account for Query<'_> {
             .collect()
     }
 
-    #[cfg(feature = "files")]
     fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
+        figure::linking::EXPORTS.require();
         let at = self.at;
         super::trace::trace(at.run, &at.params.link_config(), each);
     }

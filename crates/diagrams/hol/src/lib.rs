@@ -29,7 +29,6 @@ mod narration;
 mod paired_run;
 mod release;
 mod report;
-#[cfg(feature = "files")]
 mod trace;
 
 mod bars;
@@ -46,16 +45,16 @@ pub use run::END;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Chart, Curve, Entry, FaultSetting, Offer, View, page_text};
+use figure::{Chart, Curve, Entry, FaultSetting, Offer, View};
 use i18n::tr;
 
 /// The diagram's catalogue entry: its title, controls, legend, views and charts.
 pub static ENTRY: Entry = Entry {
     title: tr!(const "Head-of-line blocking: TCP and QUIC"),
-    purpose: page_text(tr!(
+    purpose: tr!(
         const "Over TCP, one lost packet can stall every stream. Over QUIC, it stalls only the \
                streams whose data it carried."
-    )),
+    ),
     hint: tr!(const "Click a packet to drop it from both connections."),
     touch_hint: Some(tr!(const "Tap a packet to drop it from both connections.")),
     charted: Some("k"),

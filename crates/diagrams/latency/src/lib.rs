@@ -48,7 +48,7 @@ mod transactions;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
+use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 use store_kit::geography;
@@ -56,10 +56,10 @@ use store_kit::geography;
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: tr!(const "Latency: the price of consistency"),
-    purpose: page_text(tr!(
+    purpose: tr!(
         const "A weak read is answered nearby. A strong read usually waits for distant \
                replicas, and cannot outrun light."
-    )),
+    ),
     hint: tr!(
         const "Click a level to run it, or drag the target. To move a replica, open the map and \
                click a region."

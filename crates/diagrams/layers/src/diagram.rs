@@ -353,22 +353,21 @@ impl Account for Query<'_> {
         }
     }
 
-    #[cfg(feature = "stepping")]
     fn stepper(&self) -> Option<Box<dyn figure::stepper::Stepper>> {
+        figure::linking::SCENARIOS.require();
         match current_view(self.at) {
             CurrentView::Map(_) | CurrentView::Scripted(_) => None,
             CurrentView::Workbench(workbench) => manual::stepper(workbench),
         }
     }
 
-    #[cfg(feature = "stepping")]
     fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
+        figure::linking::SCENARIOS.require();
         let at = self.at;
         if let CurrentView::Workbench(workbench) = current_view(at) {
             let (narrator, names) = (workbench.narrator(), Layers::notation(at.params));
             workbench.run.replay(&mut diagram_kit::agreement::Tracer { narrator, names, each });
         }
-        #[cfg(feature = "files")]
         if let CurrentView::Scripted(run) = current_view(at) {
             run.account(at.now).trace(each);
         }

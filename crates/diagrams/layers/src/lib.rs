@@ -23,9 +23,7 @@ pub use layers_map::map;
 use diagram_kit::agreement;
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{
-    Clock, Entry, FaultKind, FaultSetting, LegendSymbol, View, concat_legends, page_text,
-};
+use figure::{Clock, Entry, FaultKind, FaultSetting, LegendSymbol, View, concat_legends};
 use i18n::tr;
 use layers_map::SYMBOLS;
 
@@ -40,10 +38,10 @@ views! {
 /// The diagram's catalogue entry: its title, controls, legend and views.
 pub static ENTRY: Entry = Entry {
     title: tr!(const "Limits, patterns and implementations"),
-    purpose: page_text(tr!(
+    purpose: tr!(
         const "Your assumptions decide which limits apply. Each limit leaves a few design \
                patterns, which real protocols implement."
-    )),
+    ),
     hint: tr!(const "Change an assumption, or select a box, a process or a message."),
     pictured: &["async", "loss", "crash", "lie", "det"],
     examples: include!("examples.in"),
@@ -115,7 +113,6 @@ static FULL_LEGEND: [LegendSymbol; SYMBOLS.len() + agreement::LEGEND.len()] = {
     while !legend[index].id.eq_ignore_ascii_case(diagram_kit::lanes::LOST) {
         index += 1;
     }
-    legend[index].name =
-        page_text(tr!(const "message lost, or not sent because its sender crashed"));
+    legend[index].name = tr!(const "message lost, or not sent because its sender crashed");
     legend
 };

@@ -43,7 +43,6 @@ use figure::Figure;
 use figure::curves::sampling;
 use figure::{
     Chart, Curve, Entry, FaultKind, FaultSetting, LegendSymbol, Offer, View, concat_legends,
-    page_text,
 };
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
@@ -51,10 +50,10 @@ use store_kit::cluster::{self, LEGEND};
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: tr!(const "Operating modes during a partition"),
-    purpose: page_text(tr!(
+    purpose: tr!(
         const "Each mode makes its own promise. A replica picks its mode from heartbeats, so it \
                reacts late or to a false alarm."
-    )),
+    ),
     hint: tr!(
         const "Click a node in the picture to make it fail, then watch how long the system takes \
                to react."

@@ -25,6 +25,5 @@ pub mod report;
 pub mod run;
 mod sample;
 mod simulation;
-#[cfg(feature = "files")]
 pub mod trace;
 mod waiting;

@@ -58,7 +58,7 @@ mod tree;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, LegendSymbol, Offer, PasteBox, View, concat_legends, page_text};
+use figure::{Entry, LegendSymbol, Offer, PasteBox, View, concat_legends};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 use store_kit::geography;
@@ -66,10 +66,10 @@ use store_kit::geography;
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: tr!(const "PACELC: two choices, not one"),
-    purpose: page_text(tr!(
+    purpose: tr!(
         const "The name is the rule: in a Partition, choose Availability or Consistency; \
                Else, choose Latency or Consistency."
-    )),
+    ),
     hint: tr!(const "Click a leaf to make that choice, or a product name to run its model."),
     touch_hint: Some(
         tr!(const "Tap a leaf to make that choice, or a product name to run its model."),

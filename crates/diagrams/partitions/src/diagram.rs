@@ -276,8 +276,8 @@ impl Account for Query<'_> {
         lines
     }
 
-    #[cfg(feature = "files")]
     fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
+        figure::linking::EXPORTS.require();
         let at = self.at;
         at.run.replay(&mut super::trace::Tracer {
             names: at.params.names(),

@@ -45,7 +45,6 @@ mod stages;
 mod summary;
 mod table;
 mod topic;
-#[cfg(feature = "files")]
 mod trace;
 
 mod diagram;
@@ -57,16 +56,16 @@ mod text_alternative;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Chart, Curve, Entry, FaultKind, FaultSetting, Offer, PasteBox, View, page_text};
+use figure::{Chart, Curve, Entry, FaultKind, FaultSetting, Offer, PasteBox, View};
 use i18n::tr;
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: tr!(const "Partitions and failure detectors"),
-    purpose: page_text(tr!(
+    purpose: tr!(
         const "A network can fail in several ways, and each of them can make a live node look as \
                if it had crashed."
-    )),
+    ),
     hint: tr!(const "Choose a kind of fault, or click a link or a node to make it fail."),
     touch_hint: Some(tr!(const "Choose a kind of fault, or tap a link or a node to make it fail.")),
     charted: Some("to"),

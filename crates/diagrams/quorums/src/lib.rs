@@ -44,17 +44,17 @@ pub use system::{REPLICAS_MAX, TypedQuorums};
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Chart, Curve, Entry, LegendSymbol, Offer, PasteBox, View, concat_legends, page_text};
+use figure::{Chart, Curve, Entry, LegendSymbol, Offer, PasteBox, View, concat_legends};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: tr!(const "Quorums: why reads see writes"),
-    purpose: page_text(tr!(
+    purpose: tr!(
         const "A read is sure to see the last completed write only if every read quorum overlaps \
                every write quorum."
-    )),
+    ),
     hint: tr!(
         const "Lower R or W until the two quorums separate. Click a replica to crash it, or a \
                client to send a request."

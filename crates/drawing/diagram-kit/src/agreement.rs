@@ -17,7 +17,6 @@ pub mod notation;
 mod record;
 mod sketch;
 mod terms;
-#[cfg(feature = "stepping")]
 mod trace;
 mod undelivered;
 
@@ -36,13 +35,11 @@ pub use record::{
 };
 pub use sketch::{NodeAt, SketchStyle, SketchedConsensus, erase_others};
 pub use terms::{DecisionTerm, RoundTerm};
-#[cfg(feature = "stepping")]
 pub use trace::Tracer;
 
 /// A consensus protocol that a diagram can record, describe and draw.
 pub trait ObservableConsensus: Consensus<State: Display, Msg: Display> + 'static {
     /// The text between a process's name and the value in the trace's line for a coin flip.
-    #[cfg(feature = "stepping")]
     const COIN: &'static str = "flips";
 
     /// True if the diagram itself drops a message only when its sender crashes before sending it.
@@ -78,14 +75,12 @@ pub trait ObservableConsensus: Consensus<State: Display, Msg: Display> + 'static
     }
 
     /// Returns the trace's line for a note, if the protocol has its own terms for it.
-    #[cfg(feature = "stepping")]
     fn trace_note(&self, node: NodeId, note: Note) -> Option<String> {
         let _ = (node, note);
         None
     }
 
     /// Returns the fact that a process establishes by sending a message, such as its promise.
-    #[cfg(feature = "stepping")]
     fn sent_fact(msg: &Self::Msg) -> Option<figure::Fact> {
         let _ = msg;
         None

@@ -26,7 +26,6 @@ pub mod bars;
 pub mod batch;
 pub mod cast;
 mod entry;
-#[cfg(feature = "stepping")]
 pub mod facts;
 pub mod holds;
 pub mod item_results;
@@ -41,11 +40,9 @@ pub mod plot;
 pub mod remarks;
 pub mod sketch;
 pub mod state_diagram;
-#[cfg(feature = "stepping")]
 pub mod stepper;
 pub mod summary;
 pub mod target;
-#[cfg(feature = "stepping")]
 pub mod trace;
 mod views;
 pub mod voters;

@@ -7,7 +7,6 @@ mod actors;
 mod inbox;
 mod inputs;
 mod layout;
-#[cfg(feature = "files")]
 mod legend;
 mod links;
 mod log_row;
@@ -35,10 +34,7 @@ use scene::{Rect, Scene, TextStyle};
 pub const SKETCHER: Sketcher = Sketcher {
     sketch: Drawing::sketch(|sheet, width, _| height(sheet, width), draw),
     sequence: Drawing::sequence(sequence::height, sequence::draw),
-    #[cfg(feature = "files")]
     legend: &legend::SYMBOLS,
-    #[cfg(not(feature = "files"))]
-    legend: &[],
 };
 
 const TITLE: TextStyle = TextStyle::new(15.0).bold();

@@ -325,13 +325,6 @@ pub enum Clock {
     Steps(&'static str),
 }
 
-/// Returns a text that pages read from `texts.json`. A diagram's own WebAssembly module gets an
-/// empty string instead, which keeps the download small.
-#[must_use]
-pub const fn page_text(text: &'static str) -> &'static str {
-    if cfg!(feature = "files") { text } else { "" }
-}
-
 /// A chart for sweeps, which plots metrics against a parameter.
 pub struct Chart {
     /// Stable id. It differs from every metric id and verdict id.

@@ -49,13 +49,10 @@ mod view;
 pub mod wire;
 pub mod work_items;
 
-#[cfg(feature = "stepping")]
 pub mod claim;
-#[cfg(feature = "stepping")]
 pub mod export;
-#[cfg(feature = "files")]
 pub mod image;
-#[cfg(feature = "stepping")]
+pub mod linking;
 pub mod stepper;
 
 use params::Warning;
@@ -63,9 +60,8 @@ use params::Warning;
 pub use crate::action::{Action, ActionId, Adjustment, InterventionRecord, MenuItem, MenuLevel};
 pub use crate::alt_text::alt_text;
 pub use crate::cause::{Basis, Cause};
-pub use crate::entry::{Chart, Claim, Clock, Curve, Entry, Gesture, PasteBox, page_text};
+pub use crate::entry::{Chart, Claim, Clock, Curve, Entry, Gesture, PasteBox};
 pub use crate::example::{Example, NO_EXAMPLE};
-#[cfg(feature = "stepping")]
 pub use crate::export::{
     Access, HistoryEvent, HistoryEventKind, TraceEvent, TraceKind, TraceMessage,
 };

@@ -1,7 +1,6 @@
 //! The three groups of questions that a [`Diagram`](crate::diagram::Diagram) answers about its run
 //! up to a given time.
 
-#[cfg(feature = "stepping")]
 use crate::TraceEvent;
 use crate::diagram::TimeJump;
 use crate::knowledge::{Incomparable, Knowledge};
@@ -103,25 +102,18 @@ pub trait Account {
         let _ = node;
         Err(Incomparable::NoRecord)
     }
-    /// Calls `each` for every event of the trace, in order.
-    #[cfg(feature = "files")]
+    /// Calls `each` for every event of the trace, in order. No live figure needs this method or the
+    /// three below, so their implementations start by requiring a part of [`crate::linking`].
     fn trace(&self, each: &mut dyn FnMut(&TraceEvent));
-    /// Calls `each` for every event of the trace. Without exports, only a scenario reads the trace,
-    /// so a diagram that takes no scenario leaves it out.
-    #[cfg(all(feature = "stepping", not(feature = "files")))]
-    fn trace(&self, _each: &mut dyn FnMut(&TraceEvent)) {}
     /// Returns the verdicts that [`Self::verdicts`] lists in some runs, and merges in others.
-    #[cfg(feature = "stepping")]
     fn merged_verdicts(&self) -> Vec<Verdict> {
         Vec::new()
     }
     /// Starts the run of a store again, without interventions, for a caller that steps through it.
-    #[cfg(feature = "stepping")]
     fn stepper(&self) -> Option<Box<dyn crate::stepper::Stepper>> {
         None
     }
     /// Returns the clients' register history in order.
-    #[cfg(feature = "files")]
     fn history(&self) -> Vec<crate::HistoryEvent> {
         Vec::new()
     }

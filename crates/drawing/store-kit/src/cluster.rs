@@ -18,9 +18,7 @@ mod record;
 pub mod sample;
 mod search;
 mod snapshot;
-#[cfg(feature = "stepping")]
 mod stepper;
-#[cfg(feature = "stepping")]
 mod trace;
 mod trial;
 
@@ -32,7 +30,6 @@ mod episode;
 pub mod explanation;
 mod finding;
 mod forgery;
-#[cfg(feature = "files")]
 mod history;
 mod invariants;
 mod narration;

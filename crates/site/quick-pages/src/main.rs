@@ -11,6 +11,8 @@ mod host;
 #[cfg(any(target_arch = "wasm32", clippy))]
 fn main() {
     std::panic::set_hook(Box::new(|panic| host::exit(&panic.to_string())));
+    figure::linking::SCENARIOS.include();
+    figure::linking::EXPORTS.include();
     #[cfg(target_arch = "wasm32")]
     scenario::set_normalizer(|text, form| {
         use unicode_normalization::UnicodeNormalization;

@@ -191,7 +191,7 @@ mod tests {
             ("crates/diagrams/catalogue/src/lib.rs", package("crates/diagrams/catalogue")),
             ("crates/drawing/store-kit/src/cluster.rs", package("crates/drawing/store-kit")),
             ("content/glossary.toml", package("crates/content/content")),
-            ("web/src/bin/lab.rs", package("web")),
+            ("web/src/bin/lab/main.rs", package("web")),
             ("web/js/figure/figure.js", Area::Scripts),
             ("content/translations/zh-Hans/figures.po", Area::Data("zh-Hans")),
             ("README.md", Area::Data(MANUAL)),

@@ -15,10 +15,8 @@ pub const fn check(specs: &[Spec]) {
             !is_one_of(spec.id, &crate::link::RESERVED),
             "the id is one of the link's reserved keys"
         );
-        // A build without help texts has none, and any other build needs one.
-        let has_help = !spec.help.is_empty();
         assert!(
-            !spec.label.is_empty() && has_help == crate::HELP,
+            !spec.label.is_empty() && !spec.help.is_empty(),
             "label and doc comment are needed"
         );
         assert!(spec.link_max <= LARGEST, "counts, durations and rates need a range, to 2^53 - 1");

@@ -165,8 +165,8 @@ impl Account for Query<'_> {
         self.at.run.narrator().knowledge(node, self.at.now)
     }
 
-    #[cfg(feature = "files")]
     fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
+        figure::linking::EXPORTS.require();
         let (narrator, names) = (self.at.run.narrator(), sim::NodeNames { servers: 4, nodes: 4 });
         narrator.run.replay(&mut diagram_kit::agreement::Tracer { narrator, names, each });
     }

@@ -533,7 +533,6 @@ fn simultaneous_deliveries_take_one_step_each() {
 }
 
 #[test]
-#[cfg(feature = "files")]
 fn the_logged_value_of_a_sibling_read_matches_the_history() {
     let mut cap = computed("cap");
     cap.seek(cap.end());

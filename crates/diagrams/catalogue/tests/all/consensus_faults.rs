@@ -3,7 +3,6 @@
 use crate::helpers::run;
 use figure::{Tone, VerdictStatus};
 
-#[cfg(feature = "files")]
 #[test]
 fn traces_include_partitions_and_pauses() {
     let mut kinds = Vec::new();

@@ -28,7 +28,6 @@ fn drawn(figure: &mut Figure, view: &str) -> Scene {
     scene
 }
 
-#[cfg(feature = "files")]
 #[test]
 fn the_rate_of_a_lease_is_the_traffic_of_the_lock_service_in_the_trace() {
     for renewals in [2, 3] {

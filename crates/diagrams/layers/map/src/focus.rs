@@ -1,7 +1,6 @@
 //! The selected node and the search text, which a link stores along with the parameters.
 
 use super::map::{MapNode, NODES};
-use figure::page_text;
 use i18n::{tr, translate};
 use layers_shared::params::{Params, RouteStart};
 use params::{TextParams, TextSpec, WithTexts};
@@ -65,13 +64,10 @@ impl Focus {
 
 impl TextParams for Focus {
     const ALL: &'static [TextSpec] = &[
-        TextSpec {
-            id: "at",
-            help: page_text(tr!(const "the selected node of the map: `hotstuff`.")),
-        },
+        TextSpec { id: "at", help: tr!(const "the selected node of the map: `hotstuff`.") },
         TextSpec {
             id: figure::wire::SEARCH,
-            help: page_text(tr!(const "words to search the map for: `Bracha`.")),
+            help: tr!(const "words to search the map for: `Bracha`."),
         },
     ];
 

@@ -74,10 +74,8 @@ impl<M: Machine> Recorder<M> for Journal<M::Note> {
 }
 
 /// An observer that passes each event to a callback, as a trace event.
-#[cfg(feature = "files")]
 pub struct Tracer<'a>(pub NodeNames, pub &'a mut dyn FnMut(&figure::TraceEvent));
 
-#[cfg(feature = "files")]
 impl<S: super::Script> Observer<S> for Tracer<'_> {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, S>) {
         use diagram_kit::{facts, parts::text::intervention_in_trace, trace};

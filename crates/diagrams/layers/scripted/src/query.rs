@@ -76,8 +76,8 @@ impl<S: Script> Account for Query<'_, S> {
         Some(sketch)
     }
 
-    #[cfg(feature = "files")]
     fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
+        figure::linking::EXPORTS.require();
         self.run.replay(&mut super::journal::Tracer(self.script().names(), each));
     }
 }

@@ -114,7 +114,6 @@ impl Msg {
 }
 
 impl ObservableConsensus for Protocol {
-    #[cfg(feature = "stepping")]
     const COIN: &'static str = "sees the coin value";
 
     fn signatures(&self, msg: &Msg) -> u32 {
@@ -148,7 +147,6 @@ impl ObservableConsensus for Protocol {
         }
     }
 
-    #[cfg(feature = "stepping")]
     fn trace_note(&self, node: NodeId, note: Note) -> Option<String> {
         match self {
             Self::Commit(_) => atomic_commit::trace_note(node, note),

@@ -43,8 +43,8 @@ impl Account for ServerAt<'_> {
         events.map(|(at, event)| LogLine::new(*at, event.describe())).collect()
     }
 
-    #[cfg(feature = "files")]
     fn trace(&self, emit: &mut dyn FnMut(&figure::TraceEvent)) {
+        figure::linking::EXPORTS.require();
         super::trace::trace(self.run, emit);
     }
 }

@@ -1,7 +1,7 @@
 //! The legend symbols that several diagrams share.
 
 use crate::{cast, lanes};
-use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol, page_text};
+use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
 use scene::{Color, Point, Rect, Scene, Shape, Style};
 
@@ -15,10 +15,9 @@ pub const LOST_MESSAGE: LegendSymbol = symbol(lanes::LOST, tr!(const "lost messa
 pub const CURRENT_TIME: LegendSymbol =
     symbol("playhead", tr!(const "current time"), |scene| vertical_line(scene, lanes::PLAYHEAD));
 
-/// Creates a legend entry. Its name goes through [`page_text`], and so stays out of a diagram's
-/// WebAssembly module.
+/// Creates a legend entry.
 pub const fn symbol(id: &'static str, name: &'static str, draw: fn(&mut Scene)) -> LegendSymbol {
-    LegendSymbol { id, name: page_text(name), draw }
+    LegendSymbol { id, name, draw }
 }
 
 /// Draws a horizontal line across a legend sample.

@@ -2,7 +2,6 @@
 //! that their wording agrees.
 
 mod interventions;
-#[cfg(feature = "stepping")]
 mod trace;
 
 use figure::names::node;
@@ -13,7 +12,6 @@ use protocols::store::client::{Key, Value};
 use sim::NodeNames;
 
 pub use interventions::{intervention, intervention_in_menu};
-#[cfg(feature = "stepping")]
 pub use trace::{intervention_in_consensus_trace, intervention_in_trace};
 
 /// The size of the largest group of a partition whose members are listed by name.
@@ -87,7 +85,6 @@ pub fn replica(id: NodeId) -> String {
 }
 
 /// Returns the names of a set of processes: `A B C`.
-#[cfg(feature = "stepping")]
 fn nodes(names: NodeNames, set: NodeSet) -> String {
     let mut all = String::new();
     for node in set.iter() {

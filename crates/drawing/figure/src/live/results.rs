@@ -3,7 +3,6 @@
 use super::Figure;
 use super::experiment::resting_time;
 use super::script::{Plan, without_faults};
-#[cfg(feature = "stepping")]
 use crate::TraceEvent;
 use crate::{Account, Clock, InterventionRecord, LogLine, Mark, MarkKind, Narration, Outcome};
 use crate::{Explanation, Reason, Report, TextAlternative, VerdictStatus};
@@ -203,19 +202,16 @@ impl Figure {
     }
 
     /// Calls `each` for every event of the trace, in order. Live figures in a page do not use it.
-    #[cfg(feature = "stepping")]
     pub fn trace(&self, each: &mut dyn FnMut(&TraceEvent)) {
         self.account().trace(each);
     }
 
     /// Starts the run of a store again, without interventions, for a caller that steps through it.
-    #[cfg(feature = "stepping")]
     pub fn stepper(&self) -> Option<Box<dyn crate::stepper::Stepper>> {
         self.account().stepper()
     }
 
     /// Returns all verdicts at a time in the computed run, also those that a report merges.
-    #[cfg(feature = "stepping")]
     pub fn verdicts_at(&self, at: Time) -> Vec<crate::Verdict> {
         let account = self.instance.account(at);
         let (mut verdicts, mut merged) = (account.verdicts(), account.merged_verdicts());
@@ -226,7 +222,6 @@ impl Figure {
     }
 
     /// Returns the clients' register history in order. It is empty if the diagram has no registers.
-    #[cfg(feature = "files")]
     pub fn history(&self) -> Vec<crate::HistoryEvent> {
         self.account().history()
     }

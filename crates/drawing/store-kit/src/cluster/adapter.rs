@@ -274,28 +274,30 @@ impl<C: ClusterDiagram> Account for Query<'_, C> {
         self.diagram.monitor.detail_log_lines(self.at.run, between)
     }
 
-    #[cfg(feature = "stepping")]
     fn trace(&self, emit: &mut dyn FnMut(&figure::TraceEvent)) {
-        if C::TAKES_SCENARIOS || cfg!(feature = "files") {
-            super::monitor::trace(self.at.run, emit);
+        if C::TAKES_SCENARIOS {
+            figure::linking::SCENARIOS.require();
+        } else {
+            figure::linking::EXPORTS.require();
         }
+        super::monitor::trace(self.at.run, emit);
     }
 
-    #[cfg(feature = "stepping")]
     fn merged_verdicts(&self) -> Vec<Verdict> {
+        figure::linking::SCENARIOS.require();
         self.diagram.report(self.at).log_invariants()
     }
 
-    #[cfg(feature = "stepping")]
     fn stepper(&self) -> Option<Box<dyn figure::stepper::Stepper>> {
+        figure::linking::SCENARIOS.require();
         if !C::TAKES_SCENARIOS {
             return None;
         }
         Some(super::stepper::start(&C::config(self.at.params), self.at.run, C::STORED_VALUES))
     }
 
-    #[cfg(feature = "files")]
     fn history(&self) -> Vec<figure::HistoryEvent> {
+        figure::linking::EXPORTS.require();
         self.diagram.monitor.history(self.at.run)
     }
 }

@@ -32,7 +32,6 @@ impl ClusterReport<'_> {
     }
 
     /// Returns Raft's log invariants and their summary, each under its own id.
-    #[cfg(feature = "stepping")]
     pub(super) fn log_invariants(&self) -> Vec<Verdict> {
         if !self.is_raft() {
             return Vec::new();

@@ -161,7 +161,6 @@ impl ClusterMonitor {
     }
 
     /// Returns the client history for export.
-    #[cfg(feature = "files")]
     pub fn history<S: ObservableStore>(&self, run: &Run<S>) -> Vec<figure::HistoryEvent> {
         let servers = u32::from(run.setup().machine.workload.servers);
         super::history::history(&run.record().record, self.analysis.operations(), servers)
@@ -169,7 +168,6 @@ impl ClusterMonitor {
 }
 
 /// Replays a run and passes every event to `emit`.
-#[cfg(feature = "stepping")]
 pub fn trace<S: ObservableStore>(run: &Run<S>, emit: &mut dyn FnMut(&figure::TraceEvent)) {
     run.replay(&mut super::trace::Tracer { names: names(run), each: emit });
 }

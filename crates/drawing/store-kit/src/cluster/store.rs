@@ -23,7 +23,6 @@ mod write_region;
 
 use super::record::{EventKind, InvariantViolation, Notice};
 use super::sketch::payload::Payloads;
-#[cfg(feature = "stepping")]
 use super::trace::Traced;
 use consistency::analysis::evidence::Event;
 use machine::{Machine, NodeId, NodeSet, Time};
@@ -41,13 +40,6 @@ pub const NEVER_WRITTEN: Value = 0;
 
 /// A write, as its operation id, key and value.
 pub type Write = (OpId, Key, Value);
-
-/// The wording of traces, which a page does not contain.
-#[cfg(not(feature = "stepping"))]
-pub trait Traced {}
-
-#[cfg(not(feature = "stepping"))]
-impl<S> Traced for S {}
 
 /// A replicated store that a diagram can display and check. The trait describes the store's servers
 /// and messages, and defines its invariants, convergence and durability.
@@ -156,7 +148,6 @@ pub trait ObservableStore: Payloads + Traced + 'static {
         None
     }
     /// Converts a server's note to a fact that authors can expect, if it has one.
-    #[cfg(feature = "stepping")]
     fn fact(_note: &Self::Note) -> Option<figure::Fact> {
         None
     }

@@ -3,7 +3,6 @@
 use super::conditions::Conditions;
 use super::sites::{SERVERS_MAX, Sites};
 use crate::cluster::param_groups::Elections;
-use figure::page_text;
 use geo::{Matrix, Topology};
 use i18n::tr;
 use machine::Ratio;
@@ -62,30 +61,24 @@ impl TextParams for Regions {
     const ALL: &'static [TextSpec] = &[
         TextSpec {
             id: "rtt",
-            help: page_text(tr!(
+            help: tr!(
                 const "your own round-trip times, for `net=own`. Each region's name is followed \
                        by its round-trip times to the earlier regions, in milliseconds: \
                        `Oslo,Rome,41,Delhi,140,120`."
-            )),
+            ),
         },
         TextSpec {
             id: "in",
-            help: page_text(tr!(const "the regions with a replica, by their ids: `iad.dub.sin`.")),
+            help: tr!(const "the regions with a replica, by their ids: `iad.dub.sin`."),
         },
-        TextSpec {
-            id: "lead",
-            help: page_text(tr!(const "the region of the initial leader: `iad`.")),
-        },
-        TextSpec {
-            id: "from",
-            help: page_text(tr!(const "the region of your own client: `sin`.")),
-        },
+        TextSpec { id: "lead", help: tr!(const "the region of the initial leader: `iad`.") },
+        TextSpec { id: "from", help: tr!(const "the region of your own client: `sin`.") },
         TextSpec {
             id: "users",
-            help: page_text(tr!(
+            help: tr!(
                 const "the regions of the clients, if they differ from the regions of the \
                        replicas: `iad.tyo`."
-            )),
+            ),
         },
     ];
 

@@ -157,7 +157,6 @@ pub fn describe_note(node: NodeId, note: Note) -> Option<String> {
 }
 
 /// Returns the trace's line for the start, a timeout, a vote or a decision of `node`.
-#[cfg(feature = "stepping")]
 pub fn trace_note(node: NodeId, note: Note) -> Option<String> {
     let action = match note {
         STARTED => "starts the transaction",

@@ -133,7 +133,6 @@ pub fn menu(run: &WorkbenchRun, params: &Params, target: &Target) -> Vec<MenuIte
 }
 
 /// Starts the run again for a caller that steps through it, if the run has a manual start.
-#[cfg(feature = "stepping")]
 pub fn stepper(bench: Workbench<'_>) -> Option<Box<dyn figure::stepper::Stepper>> {
     use atomic_commit::Message;
     use figure::stepper::{MessageClass, Protocol};

@@ -6,7 +6,6 @@
 //! which value replaced which. No value is written twice, so a value also identifies its write.
 
 mod sketch;
-#[cfg(feature = "stepping")]
 mod trace;
 
 use super::{
@@ -441,7 +440,6 @@ impl ObservableStore for Dynamo {
         }))
     }
 
-    #[cfg(feature = "stepping")]
     fn fact(note: &Note) -> Option<figure::Fact> {
         let Note::Suspected { server } = note else { return None };
         Some(diagram_kit::facts::suspicion(true, server))

@@ -1,7 +1,6 @@
 //! `ObservableStore` for the database with an elected leader.
 
 mod sketch;
-#[cfg(feature = "stepping")]
 mod trace;
 
 use super::{
@@ -132,7 +131,6 @@ impl ObservableStore for Elected {
         }))
     }
 
-    #[cfg(feature = "stepping")]
     fn fact(note: &Note) -> Option<figure::Fact> {
         diagram_kit::facts::raft(note)
     }

@@ -3,7 +3,6 @@
 //! The protocol's two invariants compare whole logs, which is too slow to repeat after every step.
 //! The model checker tests them, and a diagram checks the client history instead.
 
-#[cfg(feature = "stepping")]
 mod trace;
 
 use super::{
@@ -77,7 +76,6 @@ impl ObservableStore for EPaxos {
         })
     }
 
-    #[cfg(feature = "stepping")]
     fn fact(note: &Note) -> Option<figure::Fact> {
         let Note::Committed { fast, .. } = note else { return None };
         Some(

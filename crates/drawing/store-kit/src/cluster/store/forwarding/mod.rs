@@ -6,7 +6,6 @@
 //! arms, which match a mix of variants, only return a neutral result.
 
 mod sketch;
-#[cfg(feature = "stepping")]
 mod trace;
 
 pub use super::{
@@ -19,25 +18,7 @@ pub use crate::cluster::sketch::stores::SketchedStore;
 pub use consistency::analysis::evidence::Event;
 pub use machine::{NodeId, Time};
 pub use protocols::store::client::{Key, OpId, Value};
-#[cfg(feature = "stepping")]
 pub use {crate::cluster::trace::Traced, figure::Fact};
-
-/// Keeps the items if this crate has the feature `stepping`. Inside an exported macro, `#[cfg]`
-/// would test the features of the calling crate instead.
-#[cfg(feature = "stepping")]
-#[doc(hidden)]
-#[macro_export]
-macro_rules! if_stepping {
-    ($($items:tt)*) => { $($items)* };
-}
-
-/// Drops the items, because this crate lacks the feature `stepping`.
-#[cfg(not(feature = "stepping"))]
-#[doc(hidden)]
-#[macro_export]
-macro_rules! if_stepping {
-    ($($items:tt)*) => {};
-}
 
 /// Narrows a [`Servers`] function to the state inside the given variant.
 #[doc(hidden)]
@@ -65,9 +46,7 @@ macro_rules! forward_observable_store {
             #[derive(Clone)]
             pub enum Goal { $($variant(<$store as ObservableStore>::Goal)),+ }
 
-            $crate::if_stepping! {
-                $crate::forward_traced!($name { $($variant($store),)+ });
-            }
+            $crate::forward_traced!($name { $($variant($store),)+ });
 
             impl Payloads for $name {
                 fn payload(&self, from: NodeId, to: NodeId, message: &StoreMsg) -> Payload {
@@ -273,13 +252,11 @@ macro_rules! forward_observable_store {
                     }
                 }
 
-                $crate::if_stepping! {
-                    fn fact(note: &StoreNote) -> Option<Fact> {
-                        match note {
-                            $(StoreNote::$variant(note) => {
-                                <$store as ObservableStore>::fact(note)
-                            })+
-                        }
+                fn fact(note: &StoreNote) -> Option<Fact> {
+                    match note {
+                        $(StoreNote::$variant(note) => {
+                            <$store as ObservableStore>::fact(note)
+                        })+
                     }
                 }
 

@@ -4,7 +4,6 @@
 //! entries. An *unclean* election chooses a leader that may lack some of them.
 
 mod sketch;
-#[cfg(feature = "stepping")]
 mod trace;
 
 use super::{
@@ -209,7 +208,6 @@ impl ObservableStore for IsrLog {
         })
     }
 
-    #[cfg(feature = "stepping")]
     fn fact(note: &Note) -> Option<figure::Fact> {
         diagram_kit::facts::isr(note)
     }

@@ -1,7 +1,6 @@
 //! `ObservableStore` for lazy replication.
 
 mod sketch;
-#[cfg(feature = "stepping")]
 mod trace;
 
 use super::{
@@ -159,7 +158,6 @@ impl ObservableStore for LazyReplication {
         Some(EventKind::Expired(*expired_key))
     }
 
-    #[cfg(feature = "stepping")]
     fn fact(expired_key: &Note) -> Option<figure::Fact> {
         Some(figure::Fact::new(figure::FactKind::Delete).with("key", text::key(*expired_key)))
     }

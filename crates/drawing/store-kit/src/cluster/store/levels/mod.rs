@@ -1,7 +1,6 @@
 //! `ObservableStore` for the Raft-based store with selectable consistency levels.
 
 mod sketch;
-#[cfg(feature = "stepping")]
 mod trace;
 
 use super::{
@@ -109,7 +108,6 @@ impl ObservableStore for Levels {
         Raft::event_kind(note)
     }
 
-    #[cfg(feature = "stepping")]
     fn fact(note: &Note) -> Option<figure::Fact> {
         diagram_kit::facts::raft(note)
     }

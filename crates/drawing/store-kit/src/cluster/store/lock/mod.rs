@@ -5,7 +5,6 @@
 //! write or, for a read, with `None` to have only its token checked.
 
 mod sketch;
-#[cfg(feature = "stepping")]
 mod trace;
 
 use super::{
@@ -174,7 +173,6 @@ impl ObservableStore for Lock {
         }))
     }
 
-    #[cfg(feature = "stepping")]
     fn fact(note: &Note) -> Option<figure::Fact> {
         diagram_kit::facts::lock(note)
     }

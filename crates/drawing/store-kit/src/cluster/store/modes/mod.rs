@@ -4,7 +4,6 @@
 //! wrapped store, and add only the wrapper's own heartbeats and notes.
 
 mod sketch;
-#[cfg(feature = "stepping")]
 mod trace;
 
 use super::{
@@ -134,7 +133,6 @@ impl<S: ObservableStore + CatchUp> ObservableStore for Modes<S> {
         }
     }
 
-    #[cfg(feature = "stepping")]
     fn fact(note: &Self::Note) -> Option<figure::Fact> {
         match note {
             modes::Note::Store(note) => S::fact(note),

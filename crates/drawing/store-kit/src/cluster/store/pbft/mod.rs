@@ -1,7 +1,6 @@
 //! `ObservableStore` for PBFT with Byzantine replicas.
 
 mod sketch;
-#[cfg(feature = "stepping")]
 mod trace;
 
 use super::{
@@ -91,7 +90,6 @@ impl ObservableStore for ConsensusServer<ByzantineSystem<Pbft>> {
         }
     }
 
-    #[cfg(feature = "stepping")]
     fn fact(note: &Note) -> Option<figure::Fact> {
         diagram_kit::facts::consensus(*note)
     }

@@ -1,7 +1,6 @@
 //! `ObservableStore` for PNUTS, which provides per-record timeline consistency.
 
 mod sketch;
-#[cfg(feature = "stepping")]
 mod trace;
 
 use super::{

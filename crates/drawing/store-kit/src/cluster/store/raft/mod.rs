@@ -3,7 +3,6 @@
 //! *ghost* holds the history variables of the checks.
 
 mod sketch;
-#[cfg(feature = "stepping")]
 mod trace;
 
 use super::{
@@ -369,7 +368,6 @@ impl ObservableStore for Raft {
         })
     }
 
-    #[cfg(feature = "stepping")]
     fn fact(note: &Note) -> Option<figure::Fact> {
         diagram_kit::facts::raft(note)
     }

@@ -1,7 +1,6 @@
 //! `ObservableStore` for the register of Attiya, Bar-Noy and Dolev (ABD).
 
 mod sketch;
-#[cfg(feature = "stepping")]
 mod trace;
 
 use super::{

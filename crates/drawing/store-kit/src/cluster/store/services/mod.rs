@@ -8,7 +8,6 @@
 //! key back to its operation. A client's keys are numbered in the order of its operations, so the
 //! keys of one operation are consecutive.
 
-#[cfg(feature = "stepping")]
 mod trace;
 
 use super::{
@@ -195,7 +194,6 @@ impl ObservableStore for Services {
         })
     }
 
-    #[cfg(feature = "stepping")]
     fn fact(note: &Note) -> Option<figure::Fact> {
         let Note::Store(0, note) = note else { return None };
         Levels::fact(note)

@@ -1,7 +1,6 @@
 //! `ObservableStore` for the primary whose failover is decided by agents outside the database.
 
 mod sketch;
-#[cfg(feature = "stepping")]
 mod trace;
 
 use super::isr::{entries_label, log_view};
@@ -108,7 +107,6 @@ impl ObservableStore for Supervised {
         }))
     }
 
-    #[cfg(feature = "stepping")]
     fn fact(note: &Note) -> Option<figure::Fact> {
         use figure::{Fact, FactKind};
         Some(match note {

@@ -1,7 +1,6 @@
 //! `ObservableStore` for one write region that ships its log to read regions, as in Cosmos DB.
 
 mod sketch;
-#[cfg(feature = "stepping")]
 mod trace;
 
 use super::isr::{entries_label, log_view};
@@ -71,7 +70,6 @@ impl ObservableStore for WriteRegion {
         })))
     }
 
-    #[cfg(feature = "stepping")]
     fn fact(NewQuorum(regions): &NewQuorum) -> Option<figure::Fact> {
         diagram_kit::facts::isr(&protocols::store::isr::Note::InSync(*regions))
     }

@@ -8,7 +8,7 @@
 //! followed by `svg` or `bitmap`.
 
 use super::bitmap::bitmap;
-use crate::js::to_js;
+use bivalent_web::to_js;
 use figure::Figure;
 use figure::image::{self, Excerpt, PrintOptions};
 use i18n::tr;

@@ -1,7 +1,7 @@
 //! Bindings for the model checker, which explores every schedule of a model.
 
 use super::field_error;
-use crate::js::to_js;
+use bivalent_web::to_js;
 use checked_models::{Exploration, SpecError, Violation, WorkStatus};
 use i18n::tr;
 use machine::Progress;

@@ -6,7 +6,7 @@
 //! array of numbers, and [`Sweep::take`] decodes them in the object that summarizes.
 
 use super::field_error;
-use crate::js::to_js;
+use bivalent_web::to_js;
 use figure::metric::Amount;
 use i18n::{tr, translate};
 use lab::sweep::{

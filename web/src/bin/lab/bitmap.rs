@@ -24,7 +24,7 @@ pub(super) fn bitmap(
         method(&canvas, "getContext")?.call1(&canvas, &"2d".into())?.unchecked_into();
     Reflect::set(&context, &"lang".into(), &language.into())?;
     let theme = if dark { Theme::Dark } else { Theme::Light };
-    crate::paint(&context, scene, theme, scale);
+    bivalent_web::paint(&context, scene, theme, scale);
     // `paint` leaves the background transparent, so fill it in behind the picture, up to the last
     // pixel of the rounded size.
     context.set_global_alpha(1.0);

@@ -1,6 +1,6 @@
 //! Bindings for comparing two runs of one diagram.
 
-use crate::js::{to_js, to_js_or_undefined};
+use bivalent_web::{to_js, to_js_or_undefined};
 use wasm_bindgen::prelude::*;
 
 /// A comparison of two runs, which computes them incrementally.
