@@ -75,7 +75,7 @@ pub static ENTRY: Entry = Entry {
     panes: picture::PANES,
     labels: summary::LABELS,
     offers: OFFERS,
-    retired: &[("history", "lanes")],
+    retired: &[figure::Retired::view("history", "lanes")],
     legend: &FULL_LEGEND,
     claims: &[diagram::ON_FRONTIER],
     ..base_entry!(cluster::entry::<diagram::Frontier>("frontier", 15))

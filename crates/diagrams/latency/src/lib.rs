@@ -77,7 +77,7 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     panes: curve::PANES,
     labels: summary::LABELS,
-    retired: &[("history", "lanes")],
+    retired: &[figure::Retired::view("history", "lanes")],
     legend: &SYMBOLS,
     claims: &[("promise", tr!(const "guarantee of the level"))],
     ..base_entry!(cluster::entry::<diagram::Latency>("latency", 8))

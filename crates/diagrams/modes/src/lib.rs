@@ -89,7 +89,7 @@ pub static ENTRY: Entry = Entry {
     offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     bare_shows_sketch: false,
-    retired: &[("history", "cluster")],
+    retired: &[figure::Retired::view("history", "cluster")],
     legend: &SYMBOLS,
     faults: &[
         FaultSetting::PARTITION,

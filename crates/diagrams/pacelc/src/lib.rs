@@ -122,7 +122,7 @@ pub static ENTRY: Entry = Entry {
     offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     bare_shows_sketch: false,
-    retired: &[("history", "cluster")],
+    retired: &[figure::Retired::view("history", "cluster")],
     legend: &SYMBOLS,
     claims: &[("class", tr!(const "class measured")), cluster::CONVERGED],
     faults: store_kit::setups::FAULTS_WITH_SKEW,

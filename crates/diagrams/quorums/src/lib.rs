@@ -77,7 +77,7 @@ pub static ENTRY: Entry = Entry {
     labels: summary::LABELS,
     offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
-    retired: &[("history", "cluster")],
+    retired: &[figure::Retired::view("history", "cluster")],
     legend: &FULL_LEGEND,
     ..base_entry!(cluster::entry::<diagram::Register>("quorums", 10))
 };

@@ -7,7 +7,7 @@ use crate::curves::{Sample, SampledRun, sampling};
 use crate::diagram::Diagram;
 use crate::legend::LegendSymbol;
 use crate::sketch::{self, Sketcher};
-use crate::{Example, Figure, Offer, View};
+use crate::{Example, Figure, Offer, Retired, View};
 use consistency::analysis::statistics::Summary;
 use i18n::tr;
 use machine::NodeId;
@@ -88,8 +88,8 @@ pub struct Entry {
     pub sketcher: Option<Sketcher>,
     /// False if a bare figure that names no view shows the main picture, although there is a sketch.
     pub bare_shows_sketch: bool,
-    /// The ids of views that earlier releases had, each with the id of the view that it now opens.
-    pub retired: &'static [(&'static str, &'static str)],
+    /// The deleted views, whose ids open their successors.
+    pub retired: &'static [Retired],
     /// True if clients use registers. Runs then have a history to export, and an imported history
     /// can be checked and drawn in the same way.
     pub history: bool,

@@ -40,6 +40,7 @@ pub mod panes;
 pub mod performer;
 mod queries;
 pub mod report;
+mod retired;
 pub mod run;
 pub mod sketch;
 mod slider_names;
@@ -87,6 +88,7 @@ pub use crate::report::{
     ColoredValue, LogLine, Mark, MarkKind, Metric, Report, ScenarioStatus, TextAlternative,
     ValueRole, Verdict, VerdictStatus,
 };
+pub use crate::retired::Retired;
 pub use crate::target::{CausalTarget, FocusTarget, RunTarget, Server, ServerPair};
 pub use crate::view::View;
 pub use crate::work_items::WorkItems;
