@@ -90,7 +90,7 @@ pub(crate) const NATIVE_TESTS: &[&str] = &["--lib", "--bins", "--test", "all"];
 pub(crate) struct Coverage {
     /// True to run the steps of the full tier. Each of the other options implies this one.
     pub(crate) full: bool,
-    /// True to run all seeds and cases, against the production build.
+    /// True to run all seeds and cases.
     pub(crate) all_seeds: bool,
     /// True to run all browser tests in every engine.
     pub(crate) all_browsers: bool,
@@ -112,10 +112,6 @@ impl Coverage {
 
     fn is_full(self) -> bool {
         self.full || self.all_seeds || self.all_browsers
-    }
-
-    fn build_mode(self) -> BuildMode<'static> {
-        if self.all_seeds { BuildMode::Production } else { BuildMode::Tested }
     }
 
     /// Returns the environment variables of the test programs.
@@ -155,7 +151,7 @@ impl Step {
         let Coverage { all_seeds, all_browsers, .. } = coverage;
         let outdated = Outdated::from_environment();
         let build_draft = || site::build(BuildMode::Draft(None));
-        let build_site = || site::build(coverage.build_mode());
+        let build_site = || site::build(BuildMode::Production);
         let with_site = |check: &dyn Fn() -> Result<()>| build_site().and_then(|()| check());
         let browser_tests = |engine, all_tests| {
             with_site(&release::pack_for_tests)
@@ -213,7 +209,7 @@ pub(crate) fn test(only: &[Step], coverage: Coverage) -> Result<()> {
     // The WebAssembly modules compile during the earlier steps. Dropping these stops the compilers.
     let mut compilers = Vec::new();
     if steps.contains(&Step::Site) {
-        compilers.extend(site::compile_in_background(coverage.build_mode())?);
+        compilers.extend(site::compile_in_background(BuildMode::Production)?);
     }
     if steps.contains(&Step::Draft) {
         compilers.extend(site::compile_in_background(BuildMode::Draft(None))?);

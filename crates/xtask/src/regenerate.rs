@@ -65,7 +65,7 @@ impl Group {
             Self::Pictures => pictures(),
             Self::Site => {
                 browser::check_chromium()?;
-                site::build(BuildMode::Tested)?;
+                site::build(BuildMode::Production)?;
                 scripts::check_declarations(Outdated::Rewrite)?;
                 size::check(&site::dist(), Outdated::Rewrite)
             }

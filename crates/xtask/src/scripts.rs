@@ -42,7 +42,7 @@ pub(crate) fn check() -> Result<()> {
 /// Checks that the committed declarations match the modules. The site must be built first.
 pub(crate) fn check_declarations(outdated: Outdated) -> Result<()> {
     // The module `lab` has the classes of all diagrams and of their workers.
-    let lab = site::compile_tested_lab()?;
+    let lab = site::compile_lab()?;
     compare_declarations(&lab, "module", outdated)?;
     let program = |name| lab.with_file_name(name).with_extension("wasm");
     STANDALONE.iter().try_for_each(|name| compare_declarations(&program(name), name, outdated))

@@ -20,9 +20,9 @@ mod shrink;
 pub use draft::{
     Stage, renew_diagrams, renew_scripts, restore_service_worker, write as write_draft,
 };
-pub use modules::{SCENARIO_SUFFIX, STANDALONE, WEB_PROFILE, deny_warnings};
+pub use modules::{SCENARIO_SUFFIX, STANDALONE, deny_warnings};
 
-use self::modules::{PLAIN_PROGRAMS, SCENARIO_PROGRAMS};
+use self::modules::{ALL_PROGRAMS, WEB_PROFILE};
 use crate::process_group::ProcessGroup;
 use crate::stamp::{BuildStamp, digest_without_tests};
 use crate::tools::{self, Requirement};
@@ -101,9 +101,6 @@ fn build_id(site: &Path) -> Result<String> {
 pub enum BuildMode<'a> {
     /// The production build, in which each diagram has a small module of its own.
     Production,
-    /// The production build, except that `lab` has the profile of the other modules. It then compiles
-    /// in half the time, and runs more slowly.
-    Tested,
     /// A fast build, in which one unoptimised module runs all diagrams. If a diagram is
     /// named, only that diagram gets complete static images.
     Draft(Option<&'a str>),
@@ -111,25 +108,8 @@ pub enum BuildMode<'a> {
     TestedDraft,
 }
 
-/// The profile of `lab` in the production build. Trunk.toml names it too.
-const LAB_PROFILE: &str = "release";
-
-/// The cargo arguments that select the module `lab`, as in web/index.html.
-const LAB_PROGRAM: &[&str] = &["--bin", "lab", "--features", "lab"];
-
 /// The only diagram whose static images the tested draft has.
 const TESTED_DIAGRAM: &str = "cap";
-
-impl BuildMode<'_> {
-    /// Returns the profile of `lab` in a production build, or `None` for a draft.
-    fn lab_profile(self) -> Option<&'static str> {
-        match self {
-            Self::Production => Some(LAB_PROFILE),
-            Self::Tested => Some(WEB_PROFILE),
-            Self::Draft(_) | Self::TestedDraft => None,
-        }
-    }
-}
 
 /// Starts to compile the modules of a build at low priority, so that they use the cores that other
 /// work leaves idle. A later [`build`] finds the results.
@@ -143,25 +123,21 @@ pub fn compile_in_background(mode: BuildMode<'_>) -> Result<Vec<ProcessGroup>> {
         // `build` repeats the command, and reports any error.
         ProcessGroup::spawn(cargo.stderr(Stdio::null()))
     };
-    let builds = match mode.lab_profile() {
-        Some(profile) => vec![
-            (profile, LAB_PROGRAM),
-            (WEB_PROFILE, PLAIN_PROGRAMS),
-            (WEB_PROFILE, SCENARIO_PROGRAMS),
-        ],
-        None => [modules::FIGURES, modules::CHECKERS]
+    let builds = match mode {
+        BuildMode::Production => vec![(WEB_PROFILE, ALL_PROGRAMS)],
+        BuildMode::Draft(_) | BuildMode::TestedDraft => [modules::FIGURES, modules::CHECKERS]
             .map(|programs| (modules::QUICK_PROFILE, programs.arguments))
             .into(),
     };
     builds.into_iter().map(start).collect()
 }
 
-/// Compiles `lab` as [`BuildMode::Tested`] does, and returns the program's path.
+/// Compiles `lab` as the production build does, and returns the program's path.
 ///
 /// # Errors
 /// Fails if the program does not compile.
-pub fn compile_tested_lab() -> Result<PathBuf> {
-    modules::compile(WEB_PROFILE, LAB_PROGRAM)?.pop().context("cargo has built no program")
+pub fn compile_lab() -> Result<PathBuf> {
+    modules::compile(WEB_PROFILE, &["--bin=lab"])?.pop().context("cargo has built no program")
 }
 
 /// Builds the site unless it is up to date.
@@ -173,20 +149,17 @@ pub fn build(mode: BuildMode<'_>) -> Result<()> {
     // followed by the more complete modes that also satisfy it. "whole" is the production build.
     let (output, stamp_name, modes): (_, _, &[&str]) = match mode {
         BuildMode::Production => (dist(), "site", &["whole"]),
-        BuildMode::Tested => (dist(), "site", &["tested", "whole"]),
-        BuildMode::Draft(None) => (dist(), "site", &["draft", "tested", "whole"]),
-        BuildMode::Draft(Some(id)) => {
-            (dist(), "site", &[&format!("draft:{id}"), "draft", "tested", "whole"])
-        }
+        BuildMode::Draft(None) => (dist(), "site", &["draft", "whole"]),
+        BuildMode::Draft(Some(id)) => (dist(), "site", &[&format!("draft:{id}"), "draft", "whole"]),
         BuildMode::TestedDraft => (tested_draft(), "draft-site", &["draft"]),
     };
     let file = crate::root().join(format!("target/{stamp_name}.stamp"));
     let sources = digest_without_tests(&sources())?;
     let stamp = BuildStamp { file, sources, output: &output, modes };
     let only = if let BuildMode::Draft(only) = mode { only } else { Some(TESTED_DIAGRAM) };
-    stamp.build(|| match mode.lab_profile() {
-        Some(profile) => compile(profile).and_then(|()| trunk(profile, &output)),
-        None => draft::write(Stage::Images, only, &output),
+    stamp.build(|| match mode {
+        BuildMode::Production => compile().and_then(|()| trunk(&output)),
+        BuildMode::Draft(_) | BuildMode::TestedDraft => draft::write(Stage::Images, only, &output),
     })
 }
 
@@ -208,24 +181,22 @@ fn compile_command() -> Result<()> {
 }
 
 /// Compiles everything that Trunk and its hook need.
-fn compile(lab_profile: &str) -> Result<()> {
+fn compile() -> Result<()> {
     tools::install(&[Requirement::WasmTarget])?;
     side_by_side(&[
         &compile_command,
-        &|| modules::compile(lab_profile, LAB_PROGRAM).map(drop),
-        &|| modules::compile(WEB_PROFILE, PLAIN_PROGRAMS).map(drop),
-        &|| modules::compile(WEB_PROFILE, SCENARIO_PROGRAMS).map(drop),
+        &|| modules::compile(WEB_PROFILE, ALL_PROGRAMS).map(drop),
         &|| tools::install(&[Requirement::Site]),
     ])
 }
 
-fn trunk(lab_profile: &str, output: &Path) -> Result<()> {
+fn trunk(output: &Path) -> Result<()> {
     let mut trunk = tools::command("trunk");
     modules::with_flags(&mut trunk).args(["build", "--dist"]).arg(output);
     // The tools are installed, so the pre-build hook in Trunk.toml has nothing to do.
     trunk.env("BIVALENT_STARTED_BY_XTASK", "1");
     // Trunk refuses NO_COLOR=1, because it accepts only true and false.
-    tools::run(trunk.args(["--cargo-profile", lab_profile]).env_remove("NO_COLOR"))?;
+    tools::run(trunk.env_remove("NO_COLOR"))?;
     // Trunk leaves its lock behind, which would be published with the site.
     fs::remove_file(output.join(".trunk-lock")).context("cannot delete Trunk's lock")
 }
@@ -235,9 +206,7 @@ fn trunk(lab_profile: &str, output: &Path) -> Result<()> {
 /// # Errors
 /// Fails if a build step fails.
 pub fn complete(site: &Path) -> Result<()> {
-    for programs in [PLAIN_PROGRAMS, SCENARIO_PROGRAMS] {
-        modules::write_optimised(programs, &site.join(modules::FOLDER))?;
-    }
+    modules::write_optimised(ALL_PROGRAMS, &site.join(modules::FOLDER))?;
     bundle::assemble(site)?;
     write_pages(site, None)
 }

@@ -9,7 +9,7 @@ mod requested;
 use crate::outdated::Outdated;
 use anyhow::{Context, Result, ensure};
 use flate2::{Compression, write::GzEncoder};
-use record::{Record, Size};
+use record::Record;
 use requested::{Until, Window};
 use std::collections::BTreeSet;
 use std::fs;
@@ -65,8 +65,6 @@ impl Page {
 struct Download {
     page: Page,
     requested: usize,
-    /// The requested size in the form that the record holds.
-    portable: Size,
 }
 
 /// Prints the sizes of each page of a production site. Fails if a page exceeds its hard limit, or
@@ -84,7 +82,7 @@ pub(crate) fn check(site: &Path, outdated: Outdated) -> Result<()> {
     // The record has only the desktop's sizes.
     let on_phone = measure(site, chapters, requested::PHONE, Until::FirstAnswer)?;
     let measured: Record =
-        downloads.iter().map(|it| (it.page.address.clone(), it.portable)).collect();
+        downloads.iter().map(|it| (it.page.address.clone(), it.requested)).collect();
     if outdated == Outdated::Rewrite {
         fs::write(&file, record::format(&measured)).with_context(|| file.display().to_string())?;
     }
@@ -144,17 +142,14 @@ fn measure(
         let largest = files.iter().max_by_key(|file| file.metadata().map_or(0, |it| it.len()));
         let largest = largest.and_then(|file| file.file_name()).unwrap_or_default().display();
         println!("{:>6} KB  {address:<23} {largest}", requested.div_ceil(1000));
-        let lab = files.iter().find(|file| file.ends_with("lab_bg.wasm"));
-        let lab_bytes = lab.map_or(Ok(0), |file| gzipped_size(&fs::read(file)?))?;
-        let portable = Size { bytes: requested - lab_bytes, has_lab: lab.is_some() };
-        Ok(Download { page, requested, portable })
+        Ok(Download { page, requested })
     };
     pages.into_iter().map(measure_page).collect()
 }
 
 /// Describes the page's hard limit if the page exceeds it. The record has no effect on this limit.
 fn broken_limit(download: &Download) -> Option<String> {
-    let Download { page, requested, .. } = download;
+    let Download { page, requested } = download;
     let (address, limit) = (&page.address, page.limit());
     (*requested > limit)
         .then(|| format!("{address} requests {requested} bytes, over its hard limit of {limit}"))
@@ -214,7 +209,7 @@ mod tests {
     fn a_page_may_request_no_more_than_its_limit() {
         let failure = |address: &str, requested| {
             let page = Page { address: address.to_owned(), english: address.to_owned() };
-            broken_limit(&Download { page, requested, portable: Size { bytes: 0, has_lab: false } })
+            broken_limit(&Download { page, requested })
         };
         for (page, limit) in [
             ("cap/", 850_000),

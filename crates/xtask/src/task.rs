@@ -144,8 +144,9 @@ pub fn run() -> ExitCode {
         Task::Regenerate { groups } => regenerate::run(&groups),
         Task::Browser { test, diagram } => browser::on_draft(&test, diagram.as_deref()),
         Task::Bench => bench::run(),
-        Task::Types => site::build(BuildMode::Tested)
-            .and_then(|()| scripts::check_declarations(Outdated::from_environment())),
+        Task::Types => {
+            build_site().and_then(|()| scripts::check_declarations(Outdated::from_environment()))
+        }
         Task::Size { site } => check_size(site),
         Task::Shots { motion, guide, pages } => {
             shots(motion.then_some("--motion").or(guide.then_some("--guide")), &pages)
@@ -185,7 +186,7 @@ fn build_site() -> Result<()> {
 fn check_size(folder: Option<PathBuf>) -> Result<()> {
     browser::check_chromium()?;
     if folder.is_none() {
-        site::build(BuildMode::Tested)?;
+        build_site()?;
     }
     size::check(&folder.unwrap_or_else(site::dist), Outdated::from_environment())
 }

@@ -1,4 +1,5 @@
-//! Compiles the WebAssembly modules of the pages. Trunk compiles only the module `lab`.
+//! Compiles the WebAssembly modules. They share one profile and one set of features, so that Cargo
+//! compiles each diagram once.
 
 use super::shrink;
 use crate::tools::{self, in_parallel};
@@ -12,7 +13,7 @@ use std::{env, fs};
 /// The folder of the modules. web/index.html names it too.
 pub const FOLDER: &str = "modules";
 
-/// The name of the module that web workers load, and of its Cargo feature. It has all diagrams.
+/// The name of the module that web workers load. It has all diagrams.
 pub(super) const LAB: &str = "lab";
 
 /// The programs that hold no diagram: the adversary, the history checker, and the reader of users'
@@ -22,13 +23,8 @@ pub const STANDALONE: [&str; 3] = ["challenge", "check", "reader"];
 /// The end of the name of a diagram's second module, which has the compiler of scenarios.
 pub const SCENARIO_SUFFIX: &str = "-scenario";
 
-/// The cargo arguments that select the diagrams' own modules and the [`STANDALONE`] ones.
-pub(super) const PLAIN_PROGRAMS: &[&str] = &["--bins"];
-
-/// The cargo arguments that select the modules with the compiler, which include `all`. They need a
-/// call of their own, because their feature makes each diagram larger.
-pub(super) const SCENARIO_PROGRAMS: &[&str] =
-    &["--bin=*-scenario", "--bin=all", "--features=scenarios"];
+/// The cargo arguments that select every module of the production site.
+pub(super) const ALL_PROGRAMS: &[&str] = &["--bins"];
 
 /// The programs of a draft that one call of Cargo compiles.
 pub(super) struct Programs {
@@ -43,26 +39,20 @@ const PAGES_PACKAGE: &str = "--package=quick-pages";
 /// The programs that the live diagrams need.
 pub(super) const FIGURES: Programs = Programs {
     names: &[LAB, "reader"],
-    arguments: &[
-        "--bin=lab",
-        "--bin=reader",
-        "--features=lab",
-        "--no-default-features",
-        PAGES_PACKAGE,
-    ],
+    arguments: &["--bin=lab", "--bin=reader", "--no-default-features", PAGES_PACKAGE],
 };
 
-/// The other programs. With the feature `lab`, they share the compiled dependencies of [`FIGURES`].
+/// The other programs. They share the compiled dependencies of [`FIGURES`].
 pub(super) const CHECKERS: Programs = Programs {
     names: &["challenge", "check"],
-    arguments: &["--bin=challenge", "--bin=check", "--features=lab", PAGES_PACKAGE],
+    arguments: &["--bin=challenge", "--bin=check", PAGES_PACKAGE],
 };
 
 /// The profile of the modules of an unoptimised draft.
 pub(super) const QUICK_PROFILE: &str = "quick";
 
-/// The profile of the modules that pages wait for.
-pub const WEB_PROFILE: &str = "web";
+/// The profile of the production site's modules. Trunk.toml names it too.
+pub(super) const WEB_PROFILE: &str = "web";
 
 /// Adds to the compiler's flags for WebAssembly in .cargo/config.toml. The added flags remove this
 /// machine's paths, so that a module has the same bytes everywhere.
@@ -75,9 +65,11 @@ pub(super) fn with_flags(command: &mut Command) -> &mut Command {
     command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", flags)
 }
 
-/// Writes a small module for each program that the cargo arguments select into `out`.
+/// Writes a small module for each program that the cargo arguments select into `out`, except for
+/// `lab`, which Trunk writes.
 pub(super) fn write_optimised(programs: &[&str], out: &Path) -> Result<()> {
     let mut programs = compile(WEB_PROFILE, programs)?;
+    programs.retain(|program| program.file_stem().is_none_or(|name| name != LAB));
     // The largest programs take longest, so they start first.
     programs.sort_by_cached_key(|it| Reverse(fs::metadata(it).map_or(0, |file| file.len())));
     in_parallel(&programs, |program| {
@@ -130,7 +122,7 @@ pub(super) fn compile(profile: &str, programs: &[&str]) -> Result<Vec<PathBuf>> 
 /// Fails if there is a warning or an error.
 pub fn deny_warnings() -> Result<()> {
     let mut cargo = tools::command("cargo");
-    with_flags(&mut cargo).args(cargo_arguments(WEB_PROFILE, PLAIN_PROGRAMS));
+    with_flags(&mut cargo).args(cargo_arguments(WEB_PROFILE, ALL_PROGRAMS));
     tools::run(cargo.env("CARGO_BUILD_WARNINGS", "deny"))
 }
 
