@@ -7,13 +7,11 @@ pub struct BlockError {
     pub line: usize,
     /// The error message.
     pub message: String,
-    /// True if the block is valid, but its run does not meet an expectation.
-    pub is_false_claim: bool,
 }
 
 impl BlockError {
     /// Creates an error at a line.
     pub fn new(line: usize, message: impl Into<String>) -> Self {
-        Self { line, message: message.into(), is_false_claim: false }
+        Self { line, message: message.into() }
     }
 }

@@ -36,36 +36,6 @@ pub fn expand_in(
     chapter: &str,
     book: OutputTarget<'_>,
 ) -> Result<String, Vec<BlockError>> {
-    let restart = book.checkpoint();
-    let errors = match expand_chapter(language, chapter, book) {
-        Ok(expanded) => return Ok(expanded),
-        Err(errors) => errors,
-    };
-    let has_definitions = markdown::parser(chapter, book.definition_lists)
-        .any(|event| event == Event::Start(Tag::DefinitionList));
-    if !has_definitions || book.warnings.is_none() || errors.iter().any(|it| it.is_false_claim) {
-        return Err(errors);
-    }
-    // Releases up to 0.5.0 did not read definition lists, so mistakes in them must not fail a book.
-    let give_up = book.checkpoint();
-    restart();
-    let Ok(expanded) =
-        expand_chapter(language, chapter, OutputTarget { definition_lists: false, ..book })
-    else {
-        give_up();
-        return Err(errors);
-    };
-    let effect = "until this is fixed, blocks in this chapter's definition lists may stay code";
-    let warnings =
-        errors.iter().map(|it| BlockError::new(it.line, format!("{} ({effect})", it.message)));
-    book.warn(warnings).map(|()| expanded).map_err(|error| vec![error])
-}
-
-fn expand_chapter(
-    language: Option<&str>,
-    chapter: &str,
-    book: OutputTarget<'_>,
-) -> Result<String, Vec<BlockError>> {
     let linked_site = book.site.filter(|_| book.site_links);
     let with_site_links =
         linked_site.map(|site| links::to_site(chapter, site, book.definition_lists));
@@ -318,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn a_block_accepts_every_key_of_release_0_1_0() {
+    fn a_block_passes_its_attributes_to_the_element() {
         let attributes = [
             ("autoplay", ""),
             ("controls", ""),
@@ -329,7 +299,7 @@ mod tests {
             ("verdicts", "linearizable"),
             ("params", "mode,lat"),
             ("transport", "play"),
-            ("actions", "part"),
+            ("actions", "partition"),
             ("steps", ".step"),
             ("clock", "one"),
         ];

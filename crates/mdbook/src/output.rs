@@ -56,22 +56,6 @@ impl OutputTarget<'_> {
         Ok(())
     }
 
-    /// Returns a function that restores the present warnings and figure count, for another attempt.
-    pub(crate) fn checkpoint(self) -> impl Fn() {
-        let lists = [self.warnings, self.highlight_warnings, self.hints];
-        let lists: Vec<_> =
-            lists.into_iter().flatten().map(|list| (list, list.borrow().clone())).collect();
-        let count = self.figure_count.map(|cell| (cell, cell.get()));
-        move || {
-            for (list, saved) in &lists {
-                list.borrow_mut().clone_from(saved);
-            }
-            if let Some((cell, saved)) = count {
-                cell.set(saved);
-            }
-        }
-    }
-
     /// Returns false for the translation of a host page, whose original has checked the claims.
     pub(crate) fn checks_claims(self) -> bool {
         self.page.is_none() || !is_translating()

@@ -16,6 +16,9 @@ use std::path::{Component, Path};
 const INCLUDE_ADVICE: &str = "{{#include}} is expanded after this preprocessor, so bivalent blocks \
     in included files remain code blocks; add after = [\"links\"] under [preprocessor.bivalent]";
 
+const BASE_ADVICE: &str = "base in book.toml leads to the site only from this chapter's folder, but \
+    a relative base starts at the book's root; write the site's path from the folder of SUMMARY.md";
+
 const STRICT_ADVICE: &str = "with strict = false under [preprocessor.bivalent], outdated wording \
     and likely mistakes are only warnings";
 
@@ -175,18 +178,18 @@ fn expand_chapters(
         let file_name = chapter.source_path.as_deref().unwrap_or_else(|| chapter.name.as_ref());
         let path_in_book = context.config.book.src.join(file_name);
         let path_on_disk = context.root.join(&path_in_book);
-        let folders = chapter.path.as_deref().map_or_default(parent_folders);
-        let site_url = base.as_deref().map(|base| {
-            if site_has_pages {
-                base_from_root(base, &source_dir, &folders)
-            } else {
-                base.to_owned()
-            }
-        });
+        let depth = chapter.path.as_deref().map_or(0, folder_count);
+        let site = base.as_deref().map(|from_root| Site { from_root, depth });
+        if site_has_pages
+            && let Some((site, folder)) = site.zip(path_on_disk.parent())
+            && is_only_found_from_chapter(site, &source_dir, folder)
+        {
+            failures.push(format!("{}: {BASE_ADVICE}", path_in_book.display()));
+        }
         chapter_number += 1;
         let target = OutputTarget {
             html: context.renderer == "html",
-            site: site_url.as_deref().map(|from_root| Site { from_root, depth: folders.len() }),
+            site,
             site_has_pages,
             folder: path_on_disk.parent(),
             chapter_number,
@@ -200,7 +203,7 @@ fn expand_chapters(
             hints: Some(&warnings),
         };
         let expanded = expand_in(language.as_deref(), &chapter.content, target);
-        let with_location = |BlockError { line, message, .. }: &BlockError| {
+        let with_location = |BlockError { line, message }: &BlockError| {
             let sources = SourceMap::read(&context.root, &path_in_book, &chapter.content);
             format!("{}: {message}", sources.location(*line))
         };
@@ -231,38 +234,17 @@ fn has_unexpanded_include(markdown: &str) -> bool {
     markdown.replace("\\{{#include", "").contains("{{#include")
 }
 
-/// Returns the names of the folders between the book's root and a chapter.
-fn parent_folders(chapter: &Path) -> Vec<String> {
+/// Returns the number of folders between the book's root and a chapter.
+fn folder_count(chapter: &Path) -> usize {
     let parts = chapter.parent().into_iter().flat_map(Path::components);
-    let names = parts.filter(|part| matches!(part, Component::Normal(_)));
-    names.map(|name| name.as_os_str().to_string_lossy().into_owned()).collect()
+    parts.filter(|part| matches!(part, Component::Normal(_))).count()
 }
 
-/// Returns the site's URL as seen from the book's root, for a chapter in `chapter_folders`.
-///
-/// That is normally `base` itself. But version 0.1.0 resolved a relative `base` against each
-/// chapter's folder. To keep such books working, the old location is used if `source_dir`
-/// has a copy of the site only there. If neither location has one, the page's script tries both.
-fn base_from_root(base: &str, source_dir: &Path, chapter_folders: &[String]) -> String {
-    let legacy_base = join_relative(chapter_folders, base);
-    let has_site = |path: &str| source_dir.join(path).join("bivalent.js").is_file();
-    let is_relative = Site { from_root: base, depth: 0 }.is_relative();
-    if is_relative && !has_site(base) && has_site(&legacy_base) {
-        return legacy_base;
-    }
-    base.to_owned()
-}
-
-/// Appends `path` to `folders`. Each leading `../` cancels one folder, so `["a", "b"]` and
-/// `../site/` give `a/site/`.
-fn join_relative(mut folders: &[String], mut path: &str) -> String {
-    while let Some(rest) = path.strip_prefix("../")
-        && let [parents @ .., _] = folders
-    {
-        folders = parents;
-        path = rest;
-    }
-    folders.iter().flat_map(|name| [name, "/"]).collect::<String>() + path
+/// Returns true if a relative `base` leads to a site from a chapter's folder, but not from the root.
+/// A site that is in neither place is no mistake, because it may be added after the build.
+fn is_only_found_from_chapter(site: Site<'_>, source_dir: &Path, chapter_dir: &Path) -> bool {
+    let has_site = |start: &Path| start.join(site.from_root).join("bivalent.js").is_file();
+    site.is_relative() && has_site(chapter_dir) && !has_site(source_dir)
 }
 
 /// Returns true for a web address or a path, and false for any other scheme.

@@ -99,7 +99,7 @@ impl Runs {
                     book.warn(runs.warnings_about(claim.overrides).into_iter().map(in_claim))?;
                 }
                 if let Err(unmet) = checked {
-                    let error = BlockError { is_false_claim: true, ..in_claim(unmet.message) };
+                    let error = in_claim(unmet.message);
                     if !unmet.is_warning {
                         return Err(error);
                     }
@@ -183,6 +183,8 @@ impl Run {
         if block.switch("opening").is_some() {
             link = entry.on_start(link);
         }
+        let view = block.option("view").and_then(|option| option.ids().next());
+        let link = entry.link_for_view(link, view);
         let mut figure = open(entry, &link);
         warnings.extend(figure.take_warnings());
         warnings.extend(image::run_to_end(&mut figure));
@@ -299,7 +301,7 @@ impl Run {
     }
 
     /// Returns the index of the view in which a block shows this run.
-    pub fn view_index(&self) -> Result<Option<usize>, String> {
+    pub fn view_index(&self) -> Result<usize, String> {
         let entry = self.figure.entry();
         let view = entry.view_index(self.view.as_deref()).map_err(|it| it.message)?;
         if entry.is_sketch(view) {
@@ -310,7 +312,7 @@ impl Run {
 
     /// Seeks to the moment of the static image. A repeating figure shows the moment on which it
     /// rests. With `moment = poster`, the run of a built-in example opens where that example does.
-    pub fn seek_opening(&mut self, block: &Block, view: Option<usize>) -> Result<(), String> {
+    pub fn seek_opening(&mut self, block: &Block, view: usize) -> Result<(), String> {
         if let Some(text) = block.value("image-at") {
             let at = params::parse_duration_us(text).map(Time::us).ok();
             let end = self.figure.end();

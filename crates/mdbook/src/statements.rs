@@ -26,13 +26,12 @@ pub fn compile(block: &mut Block, first_line: usize) -> Result<(), BlockError> {
     let compiled = in_english(|| scenario::compile(text, catalogue::ENTRIES));
     let warnings = compiled.as_ref().map_or_else(|error| &error.warnings, |it| &it.warnings);
     for warning in warnings {
-        block.warnings.push(at(warning.line, in_english(|| warning.explanation())));
+        block.warnings.push(at(warning.line, warning.message.clone()));
     }
     let compiled = compiled.map_err(|it| at(it.line, in_english(|| it.explanation())))?;
     if let Some(line) = compiled.unmet().next() {
         let actual = line.expectation.as_ref().map_or("", |result| &result.message);
-        let error = at(line.line, format!("the expectation is false: {actual}"));
-        return Err(BlockError { is_false_claim: true, ..error });
+        return Err(at(line.line, format!("the expectation is false: {actual}")));
     }
     block.link = match perform {
         Some(line) => scenario::with_text(&compiled.link, text).ok_or_else(|| {

@@ -69,11 +69,7 @@ pub fn play(
             ProblemKind::Warning => book.warnings,
             ProblemKind::Highlight => book.highlight_warnings,
         };
-        let is_false_claim = problem.kind == ProblemKind::Error;
-        warnings
-            .ok_or_else(|| BlockError { is_false_claim, ..located(&problem) })?
-            .borrow_mut()
-            .push(located(&problem));
+        warnings.ok_or_else(|| located(&problem))?.borrow_mut().push(located(&problem));
     }
     Ok(())
 }

@@ -126,27 +126,13 @@ fn a_relative_base_works_at_every_depth() {
 
 #[test]
 #[ignore = "needs the hosts: cargo xtask test --hosts"]
-fn a_relative_base_may_start_at_the_root_or_at_the_chapter() {
-    // A site in book/ is copied after the build, so only the page can find it.
-    for (base, site) in [
-        ("../bivalent", "src/bivalent"),
-        ("bivalent", "src/part/bivalent"),
-        ("../../bivalent", "book/bivalent"),
-        ("../bivalent", "book/bivalent"),
-    ] {
-        let project = project("mdbook-bases");
-        project.append("src/part/file.md", "\n```bivalent\ninsight 3\n```\n");
-        let copy_site = || project.copy(&xtask::site::dist(), site);
-        let is_in_book = site.starts_with("src");
-        is_in_book.then(copy_site);
-        build(&project, Some(base));
-        (!is_in_book).then(copy_site);
-        let served = project.serve("book");
-        let reader = Reader::open(&format!("{}html/part/file.html", served.url));
-        let link = "return (await fetch(document.querySelector('blockquote a').href)).status";
-        assert_eq!(reader.browser.run_async(link, &[]), 200, "{base} for {site}");
-        let markdown = project.read("book/markdown/part/file.md");
-        let expected = if base == "bivalent" { "../part/bivalent" } else { base };
-        assert!(!is_in_book || markdown.contains(&format!("](<{expected}/cap/")), "{base}");
-    }
+fn a_relative_base_may_name_a_site_beside_the_built_book() {
+    let project = project("mdbook-bases");
+    project.append("src/part/file.md", "\n```bivalent\ninsight 3\n```\n");
+    build(&project, Some("../bivalent"));
+    project.copy(&xtask::site::dist(), "book/bivalent");
+    let served = project.serve("book");
+    let reader = Reader::open(&format!("{}html/part/file.html", served.url));
+    let link = "return (await fetch(document.querySelector('blockquote a').href)).status";
+    assert_eq!(reader.browser.run_async(link, &[]), 200);
 }

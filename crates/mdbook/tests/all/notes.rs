@@ -2,12 +2,12 @@
 
 use crate::sketches::{HTML, PAIR, block};
 use mdbook_bivalent::{OutputTarget, expand};
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 
 /// Returns a lenient book's chapter and its one warning, which must be an error without a collector.
 pub fn noted(chapter: &str) -> (String, String) {
-    let (notes, count) = (RefCell::default(), Cell::new(0));
-    let book = OutputTarget { warnings: Some(&notes), figure_count: Some(&count), ..HTML };
+    let notes = RefCell::default();
+    let book = OutputTarget { warnings: Some(&notes), ..HTML };
     let html = expand(chapter, book).expect(chapter);
     let [note] = <[_; 1]>::try_from(notes.take()).expect(chapter);
     assert_eq!(expand(chapter, HTML).expect_err(chapter)[0].line, note.line);
@@ -41,7 +41,7 @@ fn prose_keeps_its_backslashes() {
 }
 
 #[test]
-fn in_a_definition_list_only_a_false_claim_fails() {
+fn a_block_in_a_definition_list_is_checked_like_any_other() {
     for (start, indent) in [("Term\n: Text\n\n    ", "\n    "), ("Term\n: ", "\n  ")] {
         let chapter = |options| start.to_owned() + &block(options).replace('\n', indent);
         assert!(expand(&chapter(""), HTML).expect(start).contains("<bivalent-figure"));
@@ -49,8 +49,6 @@ fn in_a_definition_list_only_a_false_claim_fails() {
         assert!(fails(&false_claim));
         let without_lists = OutputTarget { definition_lists: false, ..HTML };
         assert_eq!(expand(&false_claim, without_lists).as_ref(), Ok(&false_claim));
-        let (html, note) = noted(&(block("caption = One") + &chapter("colour = red")));
-        assert!(html.contains("Figure 1.") && note.contains("unknown option"), "{note}");
-        assert!(fails(&(block("colour = red") + &chapter(""))));
+        assert!(fails(&chapter("colour = red")));
     }
 }

@@ -84,16 +84,18 @@ fn a_mistake_is_reported_at_its_line_of_the_chapter() {
     ] {
         let error = error(lines);
         assert!(error.line == line && error.message.contains(part), "{lines:?}: {error:?}");
-        assert!(!error.is_false_claim, "{error:?}");
     }
 }
 
 #[test]
 fn a_false_expectation_fails_the_build() {
     html(&[LINK, STATEMENTS, "expect = \"with w=2: linearizable: holds\""]);
-    for claim in ["expect Bob reads 2", "expect = \"with w=2: linearizable: violated\""] {
+    for (claim, reason) in [
+        ("expect Bob reads 2", "the expectation is false"),
+        ("expect = \"with w=2: linearizable: violated\"", "expected violated, found holds"),
+    ] {
         let error = error(&[LINK, "bare", STATEMENTS, claim]);
-        assert_eq!((error.line, error.is_false_claim), (11, true), "{error:?}");
+        assert!(error.line == 11 && error.message.contains(reason), "{error:?}");
     }
 }
 
@@ -103,7 +105,7 @@ fn without_perform_a_variant_keeps_the_compiled_times() {
     let claim = "expect = \"with lat=100ms: linearizable: violated\"";
     let statements = "Alice writes 1 at A\nBob reads at B\nexpect Bob reads 1";
     html(&[LINK, statements, "perform = false", claim]);
-    assert!(error(&[LINK, statements, claim]).is_false_claim);
+    assert!(error(&[LINK, statements, claim]).message.contains("expected violated, found holds"));
 }
 
 /// Returns the link of [`LINK`] with statements, as `bivalent scenario` prints it.
@@ -153,7 +155,8 @@ fn a_variant_of_a_link_with_a_text_is_performed_in_both_runs() {
                   expect = with lat=500ms&ev=ic1-1@0.1,ic2-0@0.2: linearizable: violated";
     html(&[LINK, statements, "perform", claims]);
     html(&[&link_with_text(statements), claims]);
-    assert!(error(&[LINK, statements, "perform = false", claims]).is_false_claim);
+    let unmet = error(&[LINK, statements, "perform = false", claims]).message;
+    assert!(unmet.contains("event: expected \"read node=c2 value=1\""), "{unmet}");
     for (setting, part) in [("lat=slow", "lat"), ("colour=red", "colour")] {
         let claim = format!("expect = with {setting}: linearizable: holds");
         assert!(error(&[LINK, statements, "perform", &claim]).message.contains(part));
@@ -166,7 +169,8 @@ fn a_scenario_of_consensus_is_performed_too() {
     let statements = "C crashes\nstart the picture\nA proposes X\nexpect B decides X";
     let claim = "expect = with lat=200ms: event: decide node=B value=1";
     assert!(html(&[link, statements, "perform", claim]).contains(";scenario="));
-    assert!(error(&[link, statements, "expect no decision"]).is_false_claim);
+    let unmet = error(&[link, statements, "expect no decision"]).message;
+    assert!(unmet.contains("the expectation is false"), "{unmet}");
 }
 
 #[test]

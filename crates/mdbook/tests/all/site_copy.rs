@@ -82,6 +82,17 @@ impl Book {
 
     /// Returns the expanded chapter and the log, or the log of a failure. `settings` replace defaults.
     fn run(&self, renderer: &str, settings: &Value, chapter: &str) -> Result<[String; 2], String> {
+        self.run_at("one.md", renderer, settings, chapter)
+    }
+
+    /// Like [`Self::run`], for a chapter with this path in the source folder.
+    fn run_at(
+        &self,
+        path: &str,
+        renderer: &str,
+        settings: &Value,
+        chapter: &str,
+    ) -> Result<[String; 2], String> {
         let mut table = json!({ "base": "bivalent", "copy-from": "site" });
         let keys = table.as_object_mut().expect("a table");
         keys.extend(settings.as_object().cloned().unwrap_or_default());
@@ -89,8 +100,8 @@ impl Book {
         let config = json!({ "preprocessor": { "bivalent": table } });
         let context = json!({ "root": self.0, "config": config, "renderer": renderer, "mdbook_version": "0.5.2" });
         let chapter = json!({ "Chapter": {
-            "name": "One", "content": chapter, "number": null, "sub_items": [], "path": "one.md",
-            "source_path": "one.md", "parent_names": [],
+            "name": "One", "content": chapter, "number": null, "sub_items": [], "path": path,
+            "source_path": path, "parent_names": [],
         } });
         let mut command = Command::new(env!("CARGO_BIN_EXE_mdbook-bivalent"));
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
@@ -336,6 +347,23 @@ fn no_format_links_to_a_page_of_the_site() {
         };
         assert!(has_links(json!({ "copy-from": null })) && !has_links(Value::Null));
         assert_eq!(book.files().is_empty(), renderer != "html");
+    }
+}
+
+#[test]
+fn a_base_that_starts_at_the_chapter_is_an_error() {
+    let book = Book::new("chapter-base");
+    book.write("src/part/one.md", "");
+    book.write("src/bivalent/bivalent.js", "");
+    let build = |base: &str| {
+        let settings = json!({ "base": base, "copy-from": null });
+        book.run_at("part/one.md", "html", &settings, "```bivalent\ncap?len=1s\n```")
+    };
+    let error = build("../bivalent").expect_err("a path from the chapter");
+    assert!(error.contains("one.md: base") && error.contains("the book's root"), "{error}");
+    for base in ["bivalent", "../hosted"] {
+        let [html, _] = build(base).expect(base);
+        assert!(html.contains(&format!("load(\"{base}/\", \"../\")")), "{base}");
     }
 }
 

@@ -79,7 +79,8 @@ fn a_control_stretches_the_script_unless_perform_is_off() {
     assert!(!html.contains(" perform="));
     let keeps_times = OutputTarget { switches: &[KEEP_TIMES], ..HTML };
     for (option, book) in [("perform = false", HTML), ("", keeps_times)] {
-        assert!(expand(&chapter(option), book).expect_err("a false claim")[0].is_false_claim);
+        let errors = expand(&chapter(option), book).expect_err("a false claim");
+        assert!(errors[0].message.contains("event: expected \"read-start"), "{errors:?}");
         let html = expand(&chapter(option).replace(claim, ""), book).expect("a block");
         assert!(html.contains(" perform=\"false\""));
     }
