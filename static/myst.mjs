@@ -442,8 +442,6 @@ function figure({ arg, options: { label, enumerated, alt, story: storyName, ...a
   const labels = files.length ? labelsOf(src, locale) : {};
   // A printed link must open the same run in every release. A story file already gives a permalink.
   const address = files.length && !story && !new Link(src).has("v") && !new Link(src).fragment ? String(permalinkOf(src, model.opening ? ["--opening"] : [])) : src;
-  // Version 0.1.0 numbered no figure, and 0.2.0 all. A directive that 0.1.0 could read must not shift a book's numbers.
-  const isNumbered = enumerated ?? Boolean(label || alt || model.story || model.names || model.steps);
 
   const parsed = context.parseMyst(prose).children;
   const lead = parsed[0]?.type === "paragraph" ? parsed.shift().children : story ? literal(story.title) : [];
@@ -460,7 +458,7 @@ function figure({ arg, options: { label, enumerated, alt, story: storyName, ...a
     type: "container",
     kind: "figure",
     // A figure that does not set this key follows the book's numbering settings.
-    ...((enumerated || !isNumbered) && { enumerated: isNumbered }),
+    ...(enumerated != null && { enumerated }),
     ...anchor,
     children: [
       { type: "block", children: [webOnly([widget]), printOnly(asTypstCode(steps.length ? images.slice(0, 1) : images))] },

@@ -100,19 +100,18 @@ fn a_figure_without_steps_has_a_picture_and_alt_text() {
 
 #[test]
 #[ignore = "needs the hosts: cargo xtask test --hosts"]
-fn a_directive_of_release_0_1_0_builds_and_takes_no_number() {
+fn a_figure_has_a_number_unless_its_directive_turns_that_off() {
     let figure = |options: &str| {
         format!(":::{{bivalent}} {}cap/?len=1s\n{options}\nA caption.\n:::\n\n", site::url())
     };
     // Each case has a directive's options and the figure number that it must get.
     let options = [
-        ("", None),
-        (":view: none", None),
-        (":view: nowhere", None),
-        (":label: fig-one", Some("1")),
-        (":alt: Five servers", Some("2")),
-        (":enumerated: true", Some("3")),
-        (":label: fig-two\n:enumerated: false", None),
+        ("", Some("1")),
+        (":view: none", Some("2")),
+        (":view: nowhere", Some("3")),
+        (":label: fig-one\n:enumerated: false", None),
+        (":label: fig-two", Some("4")),
+        (":enumerated: true", Some("5")),
     ];
     let project = project("myst-numbers", &options.map(|it| figure(it.0)).concat());
     let output = project.run("myst build --site --strict");
