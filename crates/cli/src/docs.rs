@@ -2,8 +2,7 @@
 //!
 //! The pages are the Markdown files in `docs/`. A region starts with `<!-- generated: NAME -->` and
 //! ends with `<!-- end -->`. The command never changes the text outside the regions of a page.
-//! Each diagram's page, `reference.md` and the pages that have no file in `docs/` are generated as
-//! a whole.
+//! Each diagram's page and `reference.md` are generated as a whole.
 
 mod catalogue;
 mod diagram_pages;
@@ -42,7 +41,7 @@ const INDEX: &str = include_str!("../../../docs/README.md");
 const REGION_START: &str = "<!-- generated: ";
 const REGION_END: &str = "<!-- end -->";
 
-/// The start of a file that is generated as a whole. The glossary of 0.1.0 also has it.
+/// The start of a file that is generated as a whole.
 const GENERATED_HEADER: &str = "<!-- Written by `bivalent docs`";
 
 /// Writes every page, and prints its path.
@@ -56,9 +55,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let pages = pages.chain([("README.md".to_owned(), INDEX.to_owned())]);
     let diagram_files = diagrams.iter().map(|page| (page.file_name(), page.text()));
     let reference = ("reference.md".to_owned(), reference::page(&topics, &diagrams));
-    let unlisted = site::unlisted_pages()?.into_iter();
-    let unlisted = unlisted.map(|(name, text)| (format!("{name}.md"), generated_file(&text)));
-    for (name, built_in) in pages.chain(diagram_files).chain([reference]).chain(unlisted) {
+    for (name, built_in) in pages.chain(diagram_files).chain([reference]) {
         let path = dir.join(name);
         update(&path, &built_in).with_context(|| path.display().to_string())?;
         writeln!(out, "{}", path.display())?;
@@ -105,8 +102,6 @@ fn fill_regions(page: &str) -> Result<String> {
 fn generate(name: &str) -> Option<String> {
     let block = match name {
         "pages" => page_index(),
-        // Only a folder that an earlier release has written has this region.
-        "diagrams" => diagram_pages::index(),
         "shared-parameters" => diagram_pages::parameters(&shared_parameters::SHARED),
         "summaries" => diagram_pages::summaries(),
         "models" => catalogue::models(),

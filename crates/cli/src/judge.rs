@@ -6,15 +6,14 @@
 //! overruns the deadline.
 
 mod output;
-mod upgrade;
 
 pub use output::SHOWN_MAX;
 
+use crate::ExitStatus;
 use crate::input_file::read_input;
 use crate::interrupt::Interrupt;
 use crate::parsers::{self, duration};
 use crate::text::wrapped;
-use crate::{ExitStatus, terminal};
 use anyhow::{Result, anyhow, bail};
 use consistency::Budget;
 use consistency::history::transactions::IsolationLevel as Isolation;
@@ -309,9 +308,6 @@ fn check(
         Err(error) => bail!("{name}: {error}"),
     };
     let result = history.result();
-    if let Some(warning) = upgrade::warning(args, history.model(), &result) {
-        terminal::print_stderr(&format!("warning: {warning}\n"));
-    }
     if args.json {
         serde_json::to_writer(&mut out, &result.json_report())?;
         writeln!(out)?;

@@ -48,15 +48,6 @@ fn file_name(id: &str) -> String {
     format!("diagram-{id}.md")
 }
 
-/// Returns a link to each page, under the diagram's id as a heading.
-pub fn index() -> String {
-    let mut out = String::new();
-    for Entry { id, title, .. } in ENTRIES {
-        let _ = writeln!(out, "\n## `{id}`\n\nSee [{title}]({}).", file_name(id));
-    }
-    out
-}
-
 /// Returns the table of some parameters, and the meaning of each value of their choices.
 pub fn parameters(specs: &[Spec]) -> String {
     let mut out = params::reference(specs);
@@ -167,8 +158,12 @@ fn details(entry: &Entry) -> String {
     let views: Vec<_> =
         entry.tabs().map(|view| format!("`{}` ({})", view.id, view.label)).collect();
     let _ = writeln!(out, "\n**Views:** {}.", views.join(", "));
-    for (old, new) in entry.retired {
-        let _ = writeln!(out, "The former view `{old}` opens `{new}`.");
+    for retired in entry.retired {
+        let successor = match retired.pane {
+            Some(pane) => format!("the pane `{pane}`"),
+            None => format!("`{}`", retired.view.unwrap_or(entry.views[0].id)),
+        };
+        let _ = writeln!(out, "The former view `{}` opens {successor}.", retired.id);
     }
     out.push_str(&panes(entry));
     let verdicts: Vec<_> = verdicts::ids(entry).iter().map(|id| format!("`{id}`")).collect();

@@ -136,53 +136,6 @@ fn shards_of_mixed_or_later_versions_are_rejected() {
     }
 }
 
-/// Returns a history in which one process performs the operations in order. Each operation has a
-/// function, an argument and a result.
-fn history(operations: &[(&str, &str, &str)]) -> String {
-    let event =
-        |kind, f, value| format!("{{:process 0, :type :{kind}, :f :{f}, :value {value}}}\n");
-    let events =
-        |&(f, argument, result)| event("invoke", f, argument) + event("ok", f, result).as_str();
-    operations.iter().map(events).collect()
-}
-
-#[test]
-fn judge_names_the_flag_that_restores_the_answer_of_0_1_0() {
-    let (add, fresh) = (("add", "1", "1"), ("read", "nil", "[1]"));
-    let with_final_read = history(&[add, ("read", "nil, :final? true", "[1], :final? true")]);
-    let append = ("txn", "[[:append :x 1]]", "[[:append :x 1]]");
-    let read = |list| ("txn", "[[:r :x nil]]", list);
-    let misses_own_write = history(&[append, read("[[:r :x []]]"), read("[[:r :x [1]]]")]);
-    let (stale, causal) = (history(&[add, ("read", "nil", "[]"), fresh]), "--isolation causal");
-    // `now` and `before` are the exit status and the verdict in this version and in 0.1.0.
-    for (history, flags, now, legacy_flags, before) in [
-        (stale, "", (0, "holds"), "--model set", (1, "not-linearizable")),
-        (with_final_read, "", (0, "holds"), "--model set", (0, "linearizable")),
-        (
-            misses_own_write,
-            causal,
-            (1, "violated"),
-            "--isolation causal-without-sessions",
-            (0, "holds"),
-        ),
-    ] {
-        for (flags, (status, verdict), warns) in [(flags, now, true), (legacy_flags, before, false)]
-        {
-            let args = format!("judge - --json {flags}");
-            let output = call(&args.split_whitespace().collect::<Vec<_>>(), history.as_bytes());
-            assert_eq!((output.status, &output.json()["verdict"]), (status, &verdict.into()));
-            assert_eq!(output.err.contains(legacy_flags), warns, "{flags}: {}", output.err);
-        }
-    }
-    for (history, args) in [
-        (history(&[add, fresh]), &["judge", "-"][..]),
-        (history(&[add]), &["judge", "-", "--model", "g-set"]),
-        (history(&[append, read("[[:r :x [1]]]")]), &["judge", "-", "--isolation", "causal"]),
-    ] {
-        assert_eq!(call(args, history.as_bytes()).err, "", "{history}");
-    }
-}
-
 #[test]
 fn only_the_text_of_an_estimate_is_rounded() {
     let run = bivalent("run evidence-cost?v=1 --json").json();

@@ -227,3 +227,36 @@ fn flags_settle_an_unclear_order_key_and_result() {
     }
     assert_eq!(call(&args, table).status, 0);
 }
+
+/// Returns a history in which one process performs the operations in order. Each operation has a
+/// function, an argument and a result.
+fn history(operations: &[(&str, &str, &str)]) -> String {
+    let event =
+        |kind, f, value| format!("{{:process 0, :type :{kind}, :f :{f}, :value {value}}}\n");
+    let events =
+        |&(f, argument, result)| event("invoke", f, argument) + event("ok", f, result).as_str();
+    operations.iter().map(events).collect()
+}
+
+#[test]
+fn flags_choose_between_two_readings_of_a_set_and_of_causality() {
+    let (add, fresh) = (("add", "1", "1"), ("read", "nil", "[1]"));
+    let with_final_read = history(&[add, ("read", "nil, :final? true", "[1], :final? true")]);
+    let append = ("txn", "[[:append :x 1]]", "[[:append :x 1]]");
+    let read = |list| ("txn", "[[:r :x nil]]", list);
+    let misses_own_write = history(&[append, read("[[:r :x []]]"), read("[[:r :x [1]]]")]);
+    let stale = history(&[add, ("read", "nil", "[]"), fresh]);
+    for (history, flags, status, verdict) in [
+        (&stale, "", 0, "holds"),
+        (&stale, "--model set", 1, "not-linearizable"),
+        (&with_final_read, "", 0, "holds"),
+        (&with_final_read, "--model set", 0, "linearizable"),
+        (&misses_own_write, "--isolation causal", 1, "violated"),
+        (&misses_own_write, "--isolation causal-without-sessions", 0, "holds"),
+    ] {
+        let args = format!("judge - --json {flags}");
+        let output = call(&args.split_whitespace().collect::<Vec<_>>(), history.as_bytes());
+        assert_eq!((output.status, &output.json()["verdict"]), (status, &verdict.into()));
+        assert_eq!(output.err, "", "{flags}");
+    }
+}

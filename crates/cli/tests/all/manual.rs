@@ -22,6 +22,9 @@ const PAGE_WORDS_MAX: usize = 6_000;
 /// The largest length of the map of the code, in words.
 const ARCHITECTURE_WORDS_MAX: usize = 2_000;
 
+/// The largest length of an earlier release's section in the changelog, in words.
+const EARLIER_RELEASE_WORDS_MAX: usize = 100;
+
 /// Returns the text of a file, given its path from the top of the repository.
 pub fn read(path: &str) -> String {
     fs::read_to_string(root().join(path)).expect(path)
@@ -82,10 +85,7 @@ fn write_manual(dir: &Path) {
 fn generated_regions_are_current() {
     if std::env::var_os("UPDATE").is_some() {
         write_manual(&root().join("docs"));
-        let unlisted = site::unlisted_pages().expect("the moved pages");
-        for name in unlisted.iter().map(|page| page.0).chain(["reference"]) {
-            fs::remove_file(root().join(format!("docs/{name}.md"))).expect(name);
-        }
+        fs::remove_file(root().join("docs/reference.md")).expect("the reference");
     }
     let dir = folder("manual-current");
     write_manual(&dir.join("docs"));
@@ -105,20 +105,16 @@ fn an_existing_page_keeps_its_prose() {
     fs::write(dir.join("limits.md"), page("old")).expect("a file");
     fs::write(dir.join("glossary.md"), "<!-- Written by `bivalent docs` -->").expect("a file");
     fs::write(dir.join("sweeps.md"), "No regions.").expect("a file");
-    let former_region = "<!-- generated: diagrams --><!-- end -->";
-    fs::write(dir.join("diagrams.md"), former_region).expect("a file");
     write_manual(&dir);
     let written = |name| fs::read_to_string(dir.join(name)).expect("a page");
     assert_eq!(written("limits.md"), page("64 KiB"));
     assert_eq!(written("sweeps.md"), "No regions.");
-    assert!(section(&written("diagrams.md"), "`cap`").contains("](diagram-cap.md)"));
-    assert!(written("glossary.md").starts_with("# Glossary"), "a glossary of 0.1.0 is replaced");
+    assert!(written("glossary.md").starts_with("# Glossary"), "a generated file is replaced");
 }
 
 #[test]
-fn the_reference_of_0_1_0_is_replaced_by_the_current_one() {
+fn the_reference_joins_the_reference_pages() {
     let dir = folder("manual-reference");
-    fs::write(dir.join("reference.md"), "<!-- Written by `bivalent docs` -->").expect("a file");
     write_manual(&dir);
     let reference = fs::read_to_string(dir.join("reference.md")).expect("the reference");
     for (heading, part) in [
@@ -132,18 +128,6 @@ fn the_reference_of_0_1_0_is_replaced_by_the_current_one() {
     ] {
         assert!(section(&reference, heading).contains(part), "{heading} lacks {part}");
     }
-}
-
-#[test]
-fn the_command_writes_a_file_for_every_released_page() {
-    let dir = folder("manual-released");
-    write_manual(&dir);
-    for name in between(&read("tests/compatibility/manual-anchors.tsv"), "docs/", "/\t") {
-        assert!(dir.join(format!("{name}.md")).is_file(), "{name}.md is gone");
-    }
-    let written = |name| fs::read_to_string(dir.join(name)).expect("a page");
-    assert!(written("lessons.md").contains("](stories.md#events)"));
-    assert!(written("corrected-results.md").ends_with(&read("CORRECTED-RESULTS.md")));
 }
 
 #[test]
@@ -197,6 +181,17 @@ fn no_page_is_too_long() {
 }
 
 #[test]
+fn the_changelog_is_short_about_earlier_releases() {
+    let changelog = read("CHANGELOG.md");
+    let releases = between(&changelog, "\n## ", "\n");
+    assert_eq!(releases.last(), Some(&"0.1.0"));
+    for release in &releases[1..] {
+        let words = section(&changelog, release).split_whitespace().count();
+        assert!(words <= EARLIER_RELEASE_WORDS_MAX, "{release} has {words} words");
+    }
+}
+
+#[test]
 fn the_map_of_the_code_is_short() {
     let words = read("ARCHITECTURE.md").split_whitespace().count();
     assert!(words <= ARCHITECTURE_WORDS_MAX, "ARCHITECTURE.md has {words} words");
@@ -239,13 +234,7 @@ fn anchors(markdown: &str) -> Vec<String> {
 
 #[test]
 fn relative_links_resolve() {
-    let others = [
-        "README.md",
-        "CHANGELOG.md",
-        "CORRECTED-RESULTS.md",
-        "ARCHITECTURE.md",
-        "static/README.md",
-    ];
+    let others = ["README.md", "CHANGELOG.md", "ARCHITECTURE.md", "static/README.md"];
     for page in pages().into_iter().chain(others.map(str::to_owned)) {
         let prose = split(&read(&page)).0.join("\n");
         for link in between(&prose, "](", ")").into_iter().filter(|link| !link.contains("://")) {
