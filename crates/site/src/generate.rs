@@ -10,7 +10,7 @@ pub use translation::build_translation;
 
 use crate::assets::{Assets, BUILD_FILE};
 use crate::folder::Folder;
-use crate::images::{ExampleImage, Selection};
+use crate::images::Selection;
 use crate::pages::{self, Site, manual, products};
 use crate::precomputed::{Precomputed, opening_curves};
 use crate::{catalogue, images, metadata, offline, search, social_card};
@@ -26,13 +26,6 @@ use figure::{Entry, Figure, image};
 use params::Link;
 use scene::tokens;
 use std::path::Path;
-
-/// The top-level scripts that `bivalent.js` imported up to release 0.2.0, besides one script per
-/// diagram. A browser that has cached that `bivalent.js` still requests them.
-const RETIRED_SCRIPTS: [&str; 4] = ["all", "narration", "pair", "shell"];
-
-/// The script that each retired script imports. It makes a cached `bivalent.js` update itself.
-const RETIRED_SOURCE: &str = "retired.js";
 
 /// The settings of a site build.
 #[derive(Clone, Copy)]
@@ -146,7 +139,6 @@ impl<'a> Builder<'a> {
         self.write_public_asset("search.json", &serde_json::to_string(&search::index())?)?;
         let chapter = serde_json::to_string(&search::chapter_text())?;
         self.write(&self.site.assets.path(search::CHAPTER_FILE), chapter)?;
-        self.write_retired_scripts()?;
         in_parallel(ENTRIES, |entry| self.write_diagram(entry))?;
         self.write_example_images()?;
         self.write_tour_images()?;
@@ -175,12 +167,6 @@ impl<'a> Builder<'a> {
     fn write_public_asset(&self, path: &str, text: &str) -> Result<()> {
         self.write(&self.site.assets.path(path), text)?;
         self.write(path, text)
-    }
-
-    fn write_retired_scripts(&self) -> Result<()> {
-        let mut names = ENTRIES.iter().map(|entry| entry.id).chain(RETIRED_SCRIPTS);
-        let script = format!("import \"./{RETIRED_SOURCE}\";\n");
-        names.try_for_each(|name| self.write(&format!("{name}.js"), &script))
     }
 
     fn wants_all_images(&self, entry: &Entry) -> bool {
@@ -271,16 +257,15 @@ impl<'a> Builder<'a> {
         self.write(&file("oembed.json"), metadata::oembed(&self.site, entry)?)
     }
 
-    /// Writes a static image of every current and retired example.
+    /// Writes a static image of every example.
     fn write_example_images(&self) -> Result<()> {
-        let entries = ENTRIES.iter().filter(|entry| self.wants_all_images(entry));
-        let wanted: Vec<_> = entries.flat_map(|entry| images::of_examples(entry)).collect();
-        in_parallel(&wanted, |ExampleImage { entry, link, at, view, path }| {
-            let mut figure = self.complete_run(entry, link);
-            if let Some(at) = at {
-                figure.seek(*at);
-            }
-            self.write_page(path, images::poster(&mut figure, view.as_deref()))
+        let wanted = catalogue::examples().filter(|(entry, _)| self.wants_all_images(entry));
+        in_parallel(&wanted.collect::<Vec<_>>(), |&(entry, example)| {
+            let Step { link, at, view, .. } = example.opening();
+            let mut figure = self.complete_run(entry, &link);
+            figure.seek(at);
+            let path = images::example_path(entry, example);
+            self.write_page(&path, images::poster(&mut figure, view.as_deref()))
         })
     }
 

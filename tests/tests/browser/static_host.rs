@@ -32,38 +32,22 @@ pub struct StaticHost {
 impl StaticHost {
     /// Starts a host with the built site. Only a service worker can reuse its files.
     pub fn new(name: &str) -> Self {
-        let host = Self::empty(name, |root| Server::start(root, 0).expect("a free port"));
-        host.publish();
-        host
+        Self::start(name, |root| Server::start(root, 0).expect("a free port"))
     }
 
     /// Starts a host with the built site that sends no cache headers, so browsers reuse its files.
     pub fn without_cache_headers(name: &str) -> Self {
-        let host = Self::empty(name, serve_without_cache_headers);
-        host.publish();
-        host
+        Self::start(name, |root| Server::start_without_cache_control(root).expect("a free port"))
     }
 
-    /// Starts a host that sends no cache headers, with the frozen part of the site of bca6c739.
-    pub fn with_release_0_2_0(name: &str) -> Self {
-        let host = Self::empty(name, serve_without_cache_headers);
-        let archive = "tests/compatibility/site-0.2.0.tar.gz";
-        run(command("tar").args(["-xzf", archive, "-C"]).arg(&host.site)).expect("the old site");
-        host
-    }
-
-    fn empty(name: &str, serve: fn(&Path) -> Server) -> Self {
+    fn start(name: &str, serve: fn(&Path) -> Server) -> Self {
         let root = std::env::temp_dir().join(format!("bivalent-{name}-{}", std::process::id()));
         let site = root.join(SITE_PATH.trim_end_matches('/'));
         fs::create_dir_all(&site).expect("a folder");
+        run(command("cp").arg("-R").arg(suite::site::folder().join(".")).arg(&site))
+            .expect("a copy");
         let relay = Relay::start(&serve(&root).url());
         Self { root, site, url: relay.url.clone() + SITE_PATH, relay }
-    }
-
-    /// Copies the built site over the host's files.
-    pub fn publish(&self) {
-        run(command("cp").arg("-R").arg(suite::site::folder().join(".")).arg(&self.site))
-            .expect("a copy");
     }
 
     /// Replaces the site with another build, which has the same code under other names.
@@ -127,10 +111,6 @@ impl Drop for StaticHost {
     fn drop(&mut self) {
         drop(fs::remove_dir_all(&self.root));
     }
-}
-
-fn serve_without_cache_headers(root: &Path) -> Server {
-    Server::start_without_cache_control(root).expect("a free port")
 }
 
 /// Waits until the footer shows this state of the site's download, and returns the entry's text. The

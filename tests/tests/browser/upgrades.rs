@@ -68,25 +68,6 @@ fn assert_embed_recovers(browser: &Browser, host: &StaticHost) {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn a_reader_of_0_2_0_with_a_warm_cache_and_a_service_worker_gets_the_new_release() {
-    let host = StaticHost::with_release_0_2_0("from-0-2-0");
-    let browser = host.open_with_service_worker("hol/");
-    open_embed(&browser, &host, "hol");
-    browser.wait_for("a live figure", EMBED_LIVE);
-    host.publish();
-
-    assert_embed_recovers(&browser, &host);
-    browser.open(&format!("{}{NEW_LINK}", host.url));
-    wait_for_new_link(&browser, &host);
-    let old_caches =
-        "return caches.keys().then((all) => !all.some((it) => it.startsWith('bivalent ')))";
-    browser.wait_for("the old cache to be deleted", old_caches);
-    // The old worker stored the whole site, so the new one does too.
-    wait_for_download(&browser, "complete");
-}
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_browser_that_has_the_whole_site_keeps_it_up_to_date() {
     let host = StaticHost::without_cache_headers("up-to-date");
     let browser = host.open_with_service_worker("tours/");
@@ -118,18 +99,6 @@ fn a_page_visited_before_a_new_release_still_opens_offline() {
     browser.open(&format!("{}hol/?seed=3", host.url));
     browser.wait_for("a figure", LIVE);
     assert_loads_only(&browser, &assets);
-}
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn a_page_that_the_worker_of_0_2_0_does_not_know_loads_only_its_own_release() {
-    let host = StaticHost::with_release_0_2_0("new-page");
-    let browser = host.open_with_service_worker("hol/");
-    host.publish();
-    browser.open(&format!("{}incidents/kafka-2013/", host.url));
-    browser.run("document.querySelector('bivalent-figure').start()", &[]);
-    browser.wait_for("a live figure", EMBED_LIVE);
-    assert_loads_only(&browser, &host.assets_path());
 }
 
 #[test]

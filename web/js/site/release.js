@@ -34,7 +34,7 @@ export async function isOutdated(site, build) {
  * Replaces the browser's cached copy of `bivalent.js`, so that the next load of the page gets the host's release.
  * @param {URL} site the site's folder
  */
-export async function refreshElementScript(site) {
+async function refreshElementScript(site) {
   try {
     // A browser caches a response only after its body has been read.
     await (await fetch(new URL("bivalent.js", site), { cache: "reload" })).arrayBuffer();

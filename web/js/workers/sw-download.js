@@ -59,16 +59,8 @@ function updateReader(change) {
   return updated;
 }
 
-/**
- * Creates the record of the reader. The workers of releases up to 0.7.0 kept none, and stored the whole site.
- * @param {boolean} hasOlderCache true if an earlier release is stored
- */
-export async function recordFirstVisit(hasOlderCache) {
-  if (await caches.has(READER_CACHE)) return;
-  const tags = Object.keys(TRANSLATIONS);
-  const frontPages = await Promise.all(tags.map((tag) => caches.match(`${SCOPE}${tag}/`)));
-  await updateReader(() => (hasOlderCache ? { firstVisit: 0, languages: tags.filter((_, index) => frontPages[index]) } : {}));
-}
+/** Creates the record of the reader, unless it exists. */
+export const recordFirstVisit = () => updateReader(() => ({}));
 
 /**
  * Notes a visit, which also permits another attempt after a failed download.

@@ -4,10 +4,9 @@
 // The page names its other files by their build, and those come from the cache. A new worker can
 // therefore take over at once, and never needs to reload a page.
 
-import { CACHE, cached, discardDamagedFiles, fetchListed, isListed, listedName, olderCaches, put, SCOPE, store } from "./sw-cache.js";
+import { CACHE, cached, discardDamagedFiles, fetchListed, isListed, listedName, put, SCOPE, store } from "./sw-cache.js";
 import { continueDownload, recordChoice, recordFirstVisit, recordVisit } from "./sw-download.js";
 import { deleteReplacedCaches, storedCopy } from "./sw-earlier.js";
-import { legacyCaches, reopenLegacyPage, restoredAddress } from "./sw-legacy.js";
 
 /** @import { DownloadRequest } from "../../types/download.d.ts" */
 
@@ -38,13 +37,12 @@ async function install() {
   const failure = results.find((result) => result.status === "rejected");
   if (failure && !existed) await caches.delete(CACHE);
   if (failure) throw failure.reason;
-  await recordFirstVisit([...(await olderCaches()), ...(await legacyCaches())].length > 0);
+  await recordFirstVisit();
   await skipWaiting();
 }
 
 async function activate() {
-  await reopenLegacyPage();
-  await Promise.all([deleteReplacedCaches(), ...(await legacyCaches()).map((name) => caches.delete(name))]);
+  await deleteReplacedCaches();
   await clients.claim();
 }
 
@@ -57,8 +55,6 @@ function respond(request) {
   const { origin, pathname, search } = new URL(request.url);
   const address = origin + pathname;
   if (!address.startsWith(SCOPE)) return null;
-  const restored = restoredAddress(request);
-  if (restored) return Response.redirect(restored);
   const file = listedName(address);
   if (isListed(file)) return namesThisBuild(request.url) ? fromCache(request, file) : newest(request, file);
   if (isListed(`${file}/`)) return withSlash(request, `${address}/${search}`);
@@ -146,9 +142,9 @@ async function fromCache(request, file) {
 /**
  * Stores an open page, the files that it has loaded, and its images.
  * @param {string} address the address of the page
- * @param {{ loaded: string[], images?: string[] }} visit the addresses of those files. A page of release 0.8.0 sends no images.
+ * @param {{ loaded: string[], images: string[] }} visit the addresses of those files
  */
-async function storeVisit(address, { loaded, images = [] }) {
+async function storeVisit(address, { loaded, images }) {
   const page = listedName(address);
   const language = languageOf(page);
   await recordVisit(language);

@@ -60,10 +60,7 @@ The round-trip times between regions are adapted from Microsoft's azure-docs, un
 const PUBLIC_FILES: [(&[&str], &[&str]); 5] = [
     (&["web/js/element/bivalent.js"], &["--format=esm", OLD_BROWSERS]),
     (&["web/js/site/boot.js", "web/js/workers/sw.js"], &["--format=iife", OLD_BROWSERS]),
-    (
-        &["web/js/element/widget.js", "web/js/site/retired.js", "web/css/style.css"],
-        &["--format=esm"],
-    ),
+    (&["web/js/element/widget.js", "web/css/style.css"], &["--format=esm"]),
     (
         &["static/myst.mjs"],
         &["--format=esm", "--platform=node", "--minify=false", "--out-extension:.js=.mjs"],
