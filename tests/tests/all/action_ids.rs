@@ -1,5 +1,4 @@
 //! The actions on a whole figure keep the ids by which pages select their buttons.
-//! `web/tests/actions.test.js` checks their aliases.
 
 use content::lessons;
 use figure::{Action, Figure, MenuItem, image};
@@ -19,8 +18,7 @@ fn offered(figure: &Figure) -> Vec<MenuItem> {
 fn every_recorded_id_names_the_same_action() {
     let mut missing = Vec::new();
     for line in include_str!("../../compatibility/actions.tsv").lines() {
-        let [id, _aliases, link, view_change, code] = line.split('\t').collect::<Vec<_>>()[..]
-        else {
+        let [id, link, view_change, code] = line.split('\t').collect::<Vec<_>>()[..] else {
             panic!("{line}")
         };
         let mut figure = open(&params::Link::stored_text(link));

@@ -133,9 +133,8 @@ fn every_offered_action_has_a_name_that_is_always_valid() {
         let figure = suite::runs::open(&link);
         for target in ["", "more-actions"] {
             let items = figure.menu(&scene::Target::parse(target));
-            action_names.extend(
-                items.iter().filter_map(|item| item.label.split(' ').next().map(str::to_lowercase)),
-            );
+            action_names
+                .extend(items.iter().filter_map(|item| json!(item.id).as_str().map(str::to_owned)));
         }
     }
     assert!(action_names.contains("partition"), "{action_names:?}");

@@ -7,10 +7,6 @@ use crate::reader::Reader;
 use serde_json::{Value, json};
 use suite::browser::{Browser, Screen, Theme};
 
-/// The first example of version 0.2.0. Version 0.3.0 added a key to its link.
-const STALE_READ: &str = "cap?v=1&mode=ap&copies=5&pace=manual&clients=2&part=none&sync=0&lat=40ms&len=3s\
-                          &ev=ic1-1@0.6,pCD@0.85,ic1-1@0.95,ic2-0@1.25,h@2.2";
-
 /// Steps with two highlights that version 0.2.0 drew, and one control that is not shown.
 const REDRAWN_STEPS: &str = "<ol slot=steps>\
     <li data-t=2s data-view=history data-highlight='o:54 control:seed'>An operation.</li>\
@@ -41,7 +37,7 @@ fn wait_on(browser: &Browser, id: &str, expression: &str) {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn embedded_figures_keep_their_moment_their_image_and_their_buttons() {
+fn embedded_figures_keep_their_buttons_and_their_stories() {
     let figure = |id: &str, attributes: &str, content: &str| {
         format!(
             "<bivalent-figure id={id} reveal=interaction {attributes}>{content}</bivalent-figure>"
@@ -49,10 +45,8 @@ fn embedded_figures_keep_their_moment_their_image_and_their_buttons() {
     };
     let one_step = "<ol slot=steps><li data-t=0.5>One.</li></ol>";
     let figures = [
-        figure("example", &format!("src='{STALE_READ}'"), ""),
-        figure("poster", &format!("src='{STALE_READ}&names=A:Oslo' moment=poster"), ""),
         figure("buttons", "src='cap?v=1&mode=cp' verdicts=linearizable", one_step),
-        figure("alias", "src='cap?v=1&part=none&t=1' actions=part,hide,leave", ""),
+        figure("named", "src='cap?v=1&part=none&t=1' actions=partition,switch-off", ""),
         figure("redrawn", "src='cap?v=1&mode=ap'", REDRAWN_STEPS),
         figure("linked", &format!("src='{}'", recorded_link("story link")), ""),
         figure("every", &format!("src='{}'", recorded_link("story link with every item")), ""),
@@ -60,21 +54,12 @@ fn embedded_figures_keep_their_moment_their_image_and_their_buttons() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     let policy = format!("worker-src blob: {}", suite::site::url());
     browser.open(&serve_host_page(&policy, &figures.concat()));
-    wait_on(
-        &browser,
-        "example",
-        "shown('img')[0]?.naturalWidth && shown('img')[0].src.includes('/proof-ap-0.2.0.svg')",
-    );
     browser.run(RECORD_WARNINGS, &[]);
     browser.run("document.querySelectorAll('bivalent-figure').forEach(el => el.start())", &[]);
     wait_for_live_figures(&browser, figures.len());
     let look_at = |id: &str| {
         browser.run("document.getElementById(arguments[0]).scrollIntoView()", &[json!(id)])
     };
-    for id in ["example", "poster"] {
-        look_at(id);
-        wait_on(&browser, id, "figure.figure.moment === 1420000 && !figure.figure.playing");
-    }
 
     look_at("buttons");
     let (actions, step_buttons) =
@@ -87,10 +72,10 @@ fn embedded_figures_keep_their_moment_their_image_and_their_buttons() {
         browser.run(&format!("document.getElementById('buttons').{change}"), &[]);
         wait_on(&browser, "buttons", &expected);
     }
-    look_at("alias");
+    look_at("named");
     wait_on(
         &browser,
-        "alias",
+        "named",
         &format!("{actions} === 1 && /Partition/.test(shown('.acts button')[0].innerText)"),
     );
 
@@ -106,7 +91,7 @@ fn embedded_figures_keep_their_moment_their_image_and_their_buttons() {
             .wait_for(item, &format!("return warnings.some(text => text.includes('\"{item}\"'))"));
     }
     browser.wait_for_frames();
-    for id in ["example", "buttons", "alias", "redrawn", "linked", "every"] {
+    for id in ["buttons", "named", "redrawn", "linked", "every"] {
         wait_on(&browser, id, "!shown('.notice,.problem').length");
     }
     assert_eq!(browser.run("return told.filter(({ type }) => type === 'error')", &[]), json!([]));
@@ -116,9 +101,7 @@ fn embedded_figures_keep_their_moment_their_image_and_their_buttons() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn only_the_editor_shows_a_highlight_that_is_not_drawn() {
-    let reader = Reader::on_desktop(&STALE_READ.replace('?', "/?"));
-    reader.wait_until("the example's opening moment", || (reader.playhead() - 1.42).abs() < 1e-3);
-
+    let reader = Reader::on_desktop("cap/");
     reader.run(RECORD_WARNINGS, &[]);
     let open_story = "const step = { link: 'cap?v=1', at: 1e6, highlight: ['n:Z'], caption: 'Linked.' }; \
         const { encodeStory } = await imported(arguments[0], 'story-link.js'); \

@@ -11,7 +11,7 @@ const COLUMN: &str = "document.querySelector('main').style.setProperty('width', 
 fn a_small_figure_shows_only_the_requested_parts() {
     let browser = open_host_page(
         "<bivalent-figure src='cap?v=2&mode=cp&t=2' view=cluster verdicts=linearizable params='mode,lat' \
-         transport=play actions=part></bivalent-figure><p id=after>After it.</p>",
+         transport=play actions=partition></bivalent-figure><p id=after>After it.</p>",
     );
     browser.run(COLUMN, &[]);
     wait_for_live_figures(&browser, 1);

@@ -1,6 +1,6 @@
 // Reduces a live figure to the parts that the element's attributes or its story select, and reports invalid attributes.
 
-import { ACTION_IDS, DRAW, isActionAlias, namedActions } from "./actions.js";
+import { ACTION_IDS, DRAW, namedActions } from "./actions.js";
 import { controlsOf, isBare, isOn, isSmall, wordsIn, wordsOf } from "./attributes.js";
 import { goalMistakes } from "./goal.js";
 import { nearest } from "./nearest.js";
@@ -138,10 +138,10 @@ export class Selection {
       actions: ACTION_IDS,
     };
     /** @param {string} key @param {string} word */
-    const isAlias = (key, word) => (key === "view" && figure.stage.tabs.retired.has(word)) || (key === "actions" && isActionAlias(word));
+    const isRetiredView = (key, word) => key === "view" && figure.stage.tabs.isRetired(word);
     return Object.entries(valid).flatMap(([key, all]) =>
       (wordsOf(this.#host, key) ?? [])
-        .filter((word) => !all.includes(word) && !isAlias(key, word))
+        .filter((word) => !all.includes(word) && !isRetiredView(key, word))
         .map((word) => ({
           key,
           message: key === "params" ? unknownParameter(figure.entry, figure.call("values"), word) : unknownValue(word, all),

@@ -26,7 +26,7 @@ inPlace("#board .run", async (link) => {
   return h("bivalent-figure", {
     src: link.href,
     view: "board",
-    actions: "part,heal",
+    actions: "partition,heal",
     verdicts: "contract,linearizable,available",
     params: "wait",
     autoplay: "",

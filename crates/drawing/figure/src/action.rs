@@ -65,7 +65,7 @@ pub struct Adjustment {
 /// The stable name of an action on a whole figure, in kebab case.
 ///
 /// Pages select buttons by these names, with the attribute `actions`, so a released name never
-/// changes. `web/js/element/actions.js` lists their aliases.
+/// changes. `web/js/element/actions.js` lists them too.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
