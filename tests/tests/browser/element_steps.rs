@@ -173,18 +173,20 @@ fn offscreen_paragraphs_do_not_override_autoplay_or_the_time_of_the_link() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn any_text_may_follow_the_time_of_a_paragraph() {
+fn a_paragraph_with_an_invalid_time_is_reported_until_it_is_corrected() {
     let browser = open_in_column(
         Screen::DESKTOP,
-        "<p data-t='1.5 sec'>One.</p><p data-t=soon>Two.</p><p data-t=2e3ms id=last>Three.</p>\
+        "<p data-t=1.5s>One.</p><p data-t='2 sec' id=last>Two.</p>\
          <bivalent-figure src=cap?v=2 steps=p></bivalent-figure>",
     );
-    wait_for_step(&browser, 0);
+    wait_for_live_figures(&browser, 1);
+    let is_reported =
+        "/step 2: data-t=.2 sec. is not a time/i.test(shown('[role=alert]')[0]?.innerText)";
+    wait_until_true(&browser, is_reported);
+    browser.run("document.getElementById('last').dataset.t = '2s'", &[]);
+    wait_until_true(&browser, &format!("!{is_reported}"));
     browser.click("#last");
-    wait_until_true(
-        &browser,
-        "seconds(figure) === 2 && /soon/.test(shown('[role=alert]')[0]?.innerText)",
-    );
+    wait_until_true(&browser, "seconds(figure) === 2");
 }
 
 #[test]

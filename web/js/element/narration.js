@@ -4,7 +4,7 @@
 import { stepFinding } from "../story/mistakes.js";
 import { stepPictures } from "../story/pictures.js";
 import { textOf } from "../story/step-text.js";
-import { attributeMistakes, invalidTime, markupMistakes, readProseTime, readSteps } from "../story/steps.js";
+import { attributeMistakes, markupMistakes, readSteps } from "../story/steps.js";
 import { checkProse, openLinkedStory, showStep, showStory } from "../story/story.js";
 import { FormulaCopies } from "./formula-copies.js";
 import { STEP_PICTURE } from "./markup.js";
@@ -161,17 +161,15 @@ export class Narration {
   /** @param {Sources} sources */
   async #updateProse({ link, view, selector, hasOwnStart, parts }) {
     this.#page.disconnect();
-    let untimed;
     try {
       if (!selector) return this.#follow([], []);
       const root = /** @type {Document | ShadowRoot} */ (this.#host.getRootNode());
       this.#page.observe(root, { childList: true, subtree: true, attributeFilter: STEP_ATTRIBUTES });
-      const { steps: found, mistakes } = findSteps(root, selector);
-      const elements = found.filter((el) => readProseTime(el) >= 0);
-      untimed = found.find((el) => !elements.includes(el));
-      const steps = readSteps(elements, link, readProseTime);
+      const { steps: elements, mistakes } = findSteps(root, selector);
+      const steps = readSteps(elements, link);
       // The reader's own changes to the run and the view are kept, unless the steps choose them.
-      const choosesRun = elements.some((el) => el.hasAttribute("data-src"));
+      const hasRetiredView = steps.some((step) => this.#figures[0].stage.tabs.isRetired(step.view));
+      const choosesRun = hasRetiredView || elements.some((el) => el.hasAttribute("data-src"));
       const choosesView = steps.some((step) => step.view);
       const moments = steps.map(({ link, at, highlight, view: own }) => ({
         link: choosesRun ? link : "",
@@ -190,7 +188,6 @@ export class Narration {
       this.#follow([], []);
       throw error;
     }
-    if (untimed) throw invalidTime(untimed);
   }
 
   /**

@@ -31,20 +31,17 @@ const LOOKALIKES = {
  * Reads one step from each element.
  * @param {Iterable<Element>} elements
  * @param {string} firstLink the run of the steps before the first `data-src`
- * @param {(step: Element) => number} [timeOf] returns a step's time in microseconds, or NaN
  * @returns {Step[]}
  * @throws {Error} if a step is invalid; the message names the step
  */
-export function readSteps(elements, firstLink, timeOf = readTime) {
+export function readSteps(elements, firstLink) {
   let link = firstLink;
   return [...elements].map((el, index) => {
     link = el.getAttribute("data-src") ?? link;
     try {
-      const at = timeOf(el);
-      if (Number.isNaN(at)) throw invalidTime(el);
       return {
         link,
-        at,
+        at: readTime(el),
         view: el.getAttribute("data-view") ?? undefined,
         highlight: el.getAttribute("data-highlight")?.match(/\S+/g) ?? [],
         ...readCaption(el),
@@ -62,26 +59,16 @@ export function readSteps(elements, firstLink, timeOf = readTime) {
 
 /**
  * @param {Element} step
- * @returns {number} microseconds, or NaN if the time is invalid
+ * @returns {number} microseconds
+ * @throws {Error} if the time is invalid
  */
 function readTime(step) {
-  const [, number, unit] = /^\s*(\d+\.?\d*|\.\d+)\s*([a-z]*)\s*$/.exec(step.getAttribute("data-t") ?? "0") ?? [];
-  return Math.round(Number(number) * (MICROSECONDS.get(unit) ?? NaN));
+  const value = step.getAttribute("data-t") ?? "0";
+  const [, number, unit] = /^\s*(\d+\.?\d*|\.\d+)\s*([a-z]*)\s*$/.exec(value) ?? [];
+  const factor = MICROSECONDS.get(unit);
+  if (!factor) throw new Error(tr('data-t="{value}" is not a time such as 1.5s or 200ms', { value }));
+  return Math.round(Number(number) * factor);
 }
-
-/**
- * Reads the time of a step in a page's prose. As in version 0.1.0, any text may follow the number.
- * @param {Element} step
- * @returns {number} microseconds, or NaN if the time does not start with a number
- */
-export function readProseTime(step) {
-  const text = step.getAttribute("data-t") ?? "0";
-  return readTime(step) || Math.max(0, Math.round(parseFloat(text) * (text.endsWith("ms") ? 1e3 : 1e6)));
-}
-
-/** @param {Element} step */
-export const invalidTime = (step) =>
-  new Error(tr('data-t="{value}" is not a time such as 1.5s or 200ms', { value: step.getAttribute("data-t") ?? "" }));
 
 /**
  * Finds the mistakes in a step's markup that do not prevent the step.
