@@ -30,7 +30,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let text = input_file::read_at_most(&args.file, name, scenario::BYTES_MAX as u64)?;
     let warn = |warnings: &[ScenarioWarning]| {
         for warning in warnings {
-            print_stderr(&format!("warning: {name}:{}: {}\n", warning.line, warning.explanation()));
+            print_stderr(&format!("warning: {name}:{}: {}\n", warning.line, warning.message));
         }
     };
     let compiled = scenario::compile(&text, catalogue::ENTRIES).map_err(|error| {

@@ -8,33 +8,33 @@ import { tr } from "../i18n.js";
 
 /** @typedef {(line: number, text: string) => void} ReplaceLine */
 
+/** @param {ScenarioError | ScenarioWarning} problem its line is 0 if no line is at fault */
+const paragraph = ({ line, message }) => h("p", {}, line ? tr("Line {line}: {message}", { line, message }) : message);
+
+/** @param {ScenarioWarning} warning */
+const warningNotice = (warning) => h("div.warning", {}, paragraph(warning));
+
 /**
- * Returns a message, with a button for its corrected line if it has one.
- * @param {"div.problem" | "div.warning"} tag
- * @param {ScenarioWarning} problem its line is 0 if no line is at fault
+ * Shows an error, with a button for its corrected line if it has one.
+ * @param {ScenarioError} error
  * @param {ReplaceLine} replaceLine
  */
-function notice(tag, { line, message, suggestion }, replaceLine) {
+export function showError(error, replaceLine) {
+  const { line, suggestion, warnings } = error;
   const fix = suggestion ? button("", () => replaceLine(line, suggestion)) : null;
   fix?.append(...tr("Change the line to {text}", { text: h("code", {}, suggestion) }));
-  return h(tag, {}, h("p", {}, line ? tr("Line {line}: {message}", { line, message }) : message), fix);
+  content(part("feedback"), h("div.problem", {}, paragraph(error), fix), ...warnings.map(warningNotice));
 }
 
-/** @param {ScenarioError} error @param {ReplaceLine} replaceLine */
-export function showError(error, replaceLine) {
-  const warnings = error.warnings.map((warning) => notice("div.warning", warning, replaceLine));
-  content(part("feedback"), notice("div.problem", error, replaceLine), ...warnings);
-}
-
-/** @param {CompiledLine[]} lines @param {ScenarioWarning[]} warnings @param {ReplaceLine} replaceLine */
-export function showResults(lines, warnings, replaceLine) {
+/** @param {CompiledLine[]} lines @param {ScenarioWarning[]} warnings */
+export function showResults(lines, warnings) {
   const expected = lines.flatMap(({ line, expectation }) => (expectation ? [{ line, ...expectation }] : []));
   const unmet = expected.filter(({ isMet }) => !isMet);
   const count = unmet.length ? 0 : expected.length;
   content(
     part("feedback"),
     ...unmet.map(({ line, message }) => h("p.problem", {}, tr("Line {line}: {message}", { line, message }))),
-    ...warnings.map((warning) => notice("div.warning", warning, replaceLine)),
+    ...warnings.map(warningNotice),
     count ? h("p", {}, tr(["The expectation is met.", "All {count} expectations are met."], { count })) : "",
     ...lines.flatMap(({ line, matched }) => (matched ? [h("p", {}, tr("Line {line}: {message}", { line, message: matched }))] : [])),
   );

@@ -146,7 +146,7 @@ function showResult(next) {
   markResults(editor.view, lines);
   editor.warn(warnings.map(({ line }) => line));
   if (isSavedRun) showSavedRunNote();
-  else showResults(lines, warnings, lineReplacer());
+  else showResults(lines, warnings);
   highlight();
 }
 

@@ -1,7 +1,7 @@
 //! The error of an invalid scenario.
 
 use crate::statement::Line;
-use crate::warning::{ScenarioWarning, explanation};
+use crate::warning::ScenarioWarning;
 use i18n::tr;
 use serde::Serialize;
 use std::fmt;
@@ -61,7 +61,10 @@ impl ScenarioError {
     /// Returns the message together with the suggestion.
     #[must_use]
     pub fn explanation(&self) -> String {
-        explanation(&self.message, self.suggestion.as_deref())
+        match &self.suggestion {
+            Some(suggestion) => tr!("{problem} Try: {suggestion}", problem = self.message),
+            None => self.message.clone(),
+        }
     }
 }
 

@@ -12,27 +12,11 @@ pub struct ScenarioWarning {
     pub line: usize,
     /// The problem, in whole sentences.
     pub message: String,
-    /// A correction, which can replace the whole line.
-    pub suggestion: Option<String>,
 }
 
 impl ScenarioWarning {
     pub(crate) fn new(line: usize, message: String) -> Self {
-        Self { line, message, suggestion: None }
-    }
-
-    /// Returns the message together with the suggestion.
-    #[must_use]
-    pub fn explanation(&self) -> String {
-        explanation(&self.message, self.suggestion.as_deref())
-    }
-}
-
-/// Returns a problem together with its corrected line, if it has one.
-pub fn explanation(problem: &str, suggestion: Option<&str>) -> String {
-    match suggestion {
-        Some(suggestion) => tr!("{problem} Try: {suggestion}"),
-        None => problem.to_owned(),
+        Self { line, message }
     }
 }
 
