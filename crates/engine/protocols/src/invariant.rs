@@ -10,8 +10,6 @@ pub struct Invariant<F> {
     pub id: &'static str,
     /// The invariant's name in the protocol's paper or in the literature.
     pub name: &'static str,
-    /// The invariant, stated as a sentence.
-    pub statement: &'static str,
     /// The check, which describes the violation if there is one.
     pub check: F,
 }

@@ -120,10 +120,10 @@ impl ApproximateAgreement {
 }
 
 impl Invariants for ApproximateAgreement {
+    /// Every value lies between two values that honest processes began with.
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "within",
         name: "Validity",
-        statement: "Every value lies between two values that honest processes began with.",
         check: |protocol, all| {
             let inputs = || all.iter().map(|(node, _)| protocol.values[node.index()]);
             let range = inputs().min()?..=inputs().max()?;

@@ -200,10 +200,10 @@ impl Cachin {
 }
 
 impl Invariants for Cachin {
+    /// Once a value is decided, all hold it in every later round.
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "kept",
         name: "Persistence",
-        statement: "Once a value is decided, all hold it in every later round.",
         check: |_, all| {
             conflict(all, |a, b| {
                 a.decided.is_some_and(|(round, value)| b.round > round && b.value != value)

@@ -301,10 +301,10 @@ impl CommonCoin {
 }
 
 impl Invariants for CommonCoin {
+    /// In a round, at most one value is the only candidate that a process receives.
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "one-alone",
         name: "Unique candidate",
-        statement: "In a round, at most one value is the only candidate that somebody hears.",
         check: |_, all| {
             let sole_candidate = |state: &State| Some((state.round, sole_value(state.announced?)?));
             conflict(all, |a, b| differ(sole_candidate(a), sole_candidate(b)))

@@ -344,10 +344,10 @@ impl HotStuff {
 }
 
 impl Invariants for HotStuff {
+    /// No two values are certified in one view.
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "one-certified",
         name: "Unique certificate",
-        statement: "No two values are certified in one view.",
         check: |_, all| {
             let certified = |state: &State| {
                 [state.prepared, state.locked, state.decided]

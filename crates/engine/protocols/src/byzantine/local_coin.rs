@@ -303,10 +303,10 @@ impl LocalCoin {
 }
 
 impl Invariants for LocalCoin {
+    /// No process is counted for different values in one step.
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "one-word",
         name: "No equivocation",
-        statement: "Nobody is counted for different values in one step.",
         check: |_, all| {
             conflict(all, |a, b| {
                 a.validated.keys().any(|(step, value)| {

@@ -341,10 +341,10 @@ fn last_prepared(view_changes: &[ViewChangeVote]) -> Option<Bit> {
 }
 
 impl Invariants for Pbft {
+    /// No two values are prepared in one view.
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "one-prepared",
         name: "Unique preparation",
-        statement: "No two values are prepared in one view.",
         check: |_, all| conflict(all, |a, b| differ(a.prepared, b.prepared)),
     }];
 }

@@ -127,10 +127,10 @@ impl Rabin {
 }
 
 impl Invariants for Rabin {
+    /// Once a value is decided, all hold it in every later round.
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "kept",
         name: "Persistence",
-        statement: "Once a value is decided, all hold it in every later round.",
         check: |_, all| {
             conflict(all, |a, b| {
                 b.round >= a.round && a.decided.is_some_and(|decided| decided != b.value)

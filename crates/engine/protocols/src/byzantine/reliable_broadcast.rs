@@ -152,10 +152,10 @@ impl ReliableBroadcast {
 }
 
 impl Invariants for ReliableBroadcast {
+    /// All honest processes that are ready are ready for one value.
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "one-ready",
         name: "Unique readiness",
-        statement: "All honest processes that are ready are ready for one value.",
         check: |_, all| conflict(all, |a, b| a.ready.zip(b.ready).is_some_and(|(a, b)| a != b)),
     }];
 }

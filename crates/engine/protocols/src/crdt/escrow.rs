@@ -149,10 +149,10 @@ impl Bank {
 }
 
 impl Invariants for Bank {
+    /// The branches' rights to pay without asking add up to at most the balance.
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "covered",
         name: "Covered rights",
-        statement: "What the branches may still pay without asking is no more than the balance.",
         check: |bank, all| {
             let rights: u32 = all.iter().map(|(_, state)| state.rights).sum();
             let balance = bank.balance(all.iter().map(|(_, state)| *state));

@@ -42,11 +42,6 @@ impl List {
         self.apply(self.prepare_insert(me, letter));
     }
 
-    /// Removes the first letter.
-    pub fn remove_first(&mut self) {
-        self.prepare_remove_first().into_iter().for_each(|tombstone| self.apply(tombstone));
-    }
-
     /// Returns the element that [`Self::write`] would insert.
     pub(super) fn prepare_insert(&self, me: NodeId, letter: char) -> Element {
         let own_ids = self.0.iter().map(|entry| entry.id).filter(|id| id.writer == me);
@@ -136,7 +131,7 @@ mod tests {
         a.join(&b);
         b.join(&words()[0]);
         assert_eq!([a.to_string(), b.to_string()], ["xyzab"; 2]);
-        a.remove_first();
+        a.apply(a.prepare_remove_first().expect("a letter"));
         a.join(&b);
         assert_eq!(a.to_string(), "yzab", "a removed letter stays removed");
         b.write(NodeId(1), '!');

@@ -209,12 +209,6 @@ impl CongestionWindow {
         self.bbr.as_ref().map_or(self.cwnd, |bbr| bbr.cwnd)
     }
 
-    /// Returns the slow start threshold in bytes.
-    #[must_use]
-    pub fn ssthresh(&self) -> u64 {
-        self.ssthresh
-    }
-
     /// Returns the number of full segments that may be in flight.
     #[must_use]
     pub fn segments(&self) -> u32 {
@@ -344,13 +338,13 @@ mod tests {
         (0..10).for_each(|_| ack(&mut reno, Time::ZERO));
         assert_eq!(reno.cwnd(), 20_000, "slow start doubles in a round trip");
         reno.reduce(20_000);
-        assert_eq!((reno.cwnd(), reno.ssthresh()), (10_000, 10_000), "(4)");
+        assert_eq!((reno.cwnd(), reno.ssthresh), (10_000, 10_000), "(4)");
         (0..10).for_each(|_| ack(&mut reno, Time::ZERO));
         assert!((10_900..11_000).contains(&reno.cwnd()), "a segment a round trip, (3)");
         reno.collapse(11_000, true);
-        assert_eq!((reno.cwnd(), reno.ssthresh()), (1_000, 5_500), "the loss window");
+        assert_eq!((reno.cwnd(), reno.ssthresh), (1_000, 5_500), "the loss window");
         reno.collapse(1_000, false);
-        assert_eq!(reno.ssthresh(), 5_500, "(4): held constant when the same data times out again");
+        assert_eq!(reno.ssthresh, 5_500, "(4): held constant when the same data times out again");
         reno.reduce(1_000);
         assert_eq!(reno.cwnd(), 2_000, "(4): two segments at least");
     }
@@ -368,7 +362,7 @@ mod tests {
     #[test]
     fn rfc_9438_section_4_6_three_tenths_less_at_a_loss() {
         let cubic = after_loss();
-        assert_eq!((cubic.cwnd(), cubic.ssthresh()), (70_000, 70_000));
+        assert_eq!((cubic.cwnd(), cubic.ssthresh), (70_000, 70_000));
         let mut small = CongestionWindow {
             cwnd: 2_000,
             ..CongestionWindow::tcp(CongestionControl::Cubic, 1_000)
@@ -425,7 +419,7 @@ mod tests {
     fn rfc_9438_section_4_8_a_timeout_resets_cubic() {
         let mut cubic = after_loss();
         cubic.collapse(70_000, true);
-        assert_eq!((cubic.cwnd(), cubic.ssthresh()), (1_000, 49_000));
+        assert_eq!((cubic.cwnd(), cubic.ssthresh), (1_000, 49_000));
         (0..48).for_each(|_| cubic.grow(1_000, Time::s(1), Time::ms(100)));
         assert_eq!(cubic.cwnd(), 49_000, "slow start");
         cubic.grow(1_000, Time::s(2), Time::ms(100));

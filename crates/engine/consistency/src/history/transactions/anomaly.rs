@@ -10,7 +10,8 @@ use super::meter::Meter;
 use DependencyKind::{Process, Realtime, Rw, Wr, Ww};
 use machine::Limit;
 
-/// A set of transactions that proves that a history violates an isolation level.
+/// A set of transactions that proves that a history violates an isolation level. If the version
+/// order is not known, every order has a similar anomaly, and this one comes from a likely order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Anomaly {
     /// The anomaly's name in Adya's and Elle's terms. It ends in `-process` or `-realtime` if the
@@ -19,9 +20,6 @@ pub struct Anomaly {
     /// The transactions. In a cycle, each has a dependency that orders it before the next, and the
     /// last precedes the first. Other anomalies have no dependencies.
     pub cycle: Vec<AnomalyEntry>,
-    /// True if the anomaly exists in every version order. Otherwise every order has a similar
-    /// anomaly, and this one comes from a likely order.
-    pub is_certain: bool,
     /// The level that the anomaly proves to be violated, along with all levels that imply it.
     pub level: IsolationLevel,
 }
@@ -88,7 +86,7 @@ impl Flaw {
             IsolationLevel::ReadCommitted
         };
         let cycle = ops.iter().map(|&op| AnomalyEntry { op, dependency: None }).collect();
-        Anomaly { name, cycle, is_certain: true, level }
+        Anomaly { name, cycle, level }
     }
 }
 
@@ -118,7 +116,7 @@ impl Facts<'_> {
         let Violation { ref cycle, is_certain } = *violation;
         // The other version orders may have needed the level's timing, even if this cycle does not.
         let timing = if is_certain { Timing::Free } else { level.timing() };
-        Anomaly { is_certain, level, ..self.describe(cycle, timing) }
+        Anomaly { level, ..self.describe(cycle, timing) }
     }
 
     fn describe(&self, cycle: &[Link], timing: Timing) -> Anomaly {
@@ -131,12 +129,7 @@ impl Facts<'_> {
             op: self.table.txns[link.txn as usize],
             dependency: Some(dependency),
         };
-        Anomaly {
-            name,
-            cycle: cycle.iter().zip(dependencies).map(entry).collect(),
-            is_certain: true,
-            level,
-        }
+        Anomaly { name, cycle: cycle.iter().zip(dependencies).map(entry).collect(), level }
     }
 
     /// Merges consecutive edges of process order and real-time order, which are transitive. The
@@ -245,8 +238,7 @@ impl Facts<'_> {
                 }
                 let link =
                     |version, kind| Link { txn: table.version(version).txn, kind, key: info.key };
-                let anomaly = self.anomaly(&[link(older, Ww), link(newer, Rw)]);
-                return Ok(Some(Anomaly { is_certain: !table.is_loose(older), ..anomaly }));
+                return Ok(Some(self.anomaly(&[link(older, Ww), link(newer, Rw)])));
             }
         }
         Ok(None)

@@ -403,10 +403,10 @@ impl Log {
 }
 
 impl Invariants for Log {
+    /// Of two replicas' executed requests, one list begins with the other.
     const INVARIANTS: &[StateInvariant<Self>] = &[Invariant {
         id: "prefix",
         name: "Total order",
-        statement: "Of two replicas' executed requests, one list begins with the other.",
         check: |_, all| {
             conflict(all, |a, b| {
                 !a.executed.is_consistent_with(b.executed)

@@ -9,21 +9,11 @@ use machine::NodeId;
 pub type Invariant = crate::invariant::Invariant<fn(&[Option<&State>]) -> Option<String>>;
 
 /// Agreement: all servers commit the same proposal for a command id.
-pub const AGREEMENT: Invariant = Invariant {
-    id: "agreement",
-    name: "Agreement",
-    statement: "What two servers commit under one name is the same command with the same \
-               dependencies.",
-    check: agreement,
-};
+pub const AGREEMENT: Invariant = Invariant { id: "agreement", name: "Agreement", check: agreement };
 
 /// Visibility: of two conflicting committed commands, at least one depends on the other.
-pub const VISIBILITY: Invariant = Invariant {
-    id: "visibility",
-    name: "Visibility",
-    statement: "Of two committed commands that conflict, one depends on the other.",
-    check: visibility,
-};
+pub const VISIBILITY: Invariant =
+    Invariant { id: "visibility", name: "Visibility", check: visibility };
 
 /// Both invariants.
 pub const ALL: [&Invariant; 2] = [&AGREEMENT, &VISIBILITY];

@@ -10,28 +10,16 @@ pub type Invariant =
     crate::invariant::Invariant<fn(&Ghost, &LazyReplication, (NodeId, &State)) -> Option<String>>;
 
 /// Causal order: a server that exposes a value also has its dependencies.
-pub const CAUSAL_ORDER: Invariant = Invariant {
-    id: "causes-first",
-    name: "causal order",
-    statement: "A server that shows a value has all that its writer had seen.",
-    check: causes_first,
-};
+pub const CAUSAL_ORDER: Invariant =
+    Invariant { id: "causes-first", name: "causal order", check: causes_first };
 
 /// Timestamp order: a write that starts after another was acknowledged has a later timestamp.
-pub const TIMESTAMP_ORDER: Invariant = Invariant {
-    id: "later-wins",
-    name: "order of timestamps",
-    statement: "A write that begins after another was acknowledged has a later timestamp.",
-    check: later_wins,
-};
+pub const TIMESTAMP_ORDER: Invariant =
+    Invariant { id: "later-wins", name: "order of timestamps", check: later_wins };
 
 /// Lasting deletions: a replaced or deleted value never reappears on a server.
-pub const LASTING_DELETIONS: Invariant = Invariant {
-    id: "never-back",
-    name: "lasting deletions",
-    statement: "A server never goes back to a value that it has replaced or deleted.",
-    check: never_back,
-};
+pub const LASTING_DELETIONS: Invariant =
+    Invariant { id: "never-back", name: "lasting deletions", check: never_back };
 
 /// All three invariants.
 pub const ALL: [&Invariant; 3] = [&CAUSAL_ORDER, &TIMESTAMP_ORDER, &LASTING_DELETIONS];

@@ -23,35 +23,21 @@ pub type Invariant =
     crate::invariant::Invariant<fn(&Ghost, &dyn Servers, NodeId) -> Option<Witness>>;
 
 /// Election Safety: a term has at most one leader.
-pub const ELECTION_SAFETY: Invariant = Invariant {
-    id: "election-safety",
-    name: "Election Safety",
-    statement: "At most one leader can be elected in a given term.",
-    check: election_safety,
-};
+pub const ELECTION_SAFETY: Invariant =
+    Invariant { id: "election-safety", name: "Election Safety", check: election_safety };
 
 /// Leader Append-Only: a leader never overwrites or deletes its entries.
-pub const LEADER_APPEND_ONLY: Invariant = Invariant {
-    id: "leader-append-only",
-    name: "Leader Append-Only",
-    statement: "A leader never overwrites or deletes entries in its log; it only appends new ones.",
-    check: leader_append_only,
-};
+pub const LEADER_APPEND_ONLY: Invariant =
+    Invariant { id: "leader-append-only", name: "Leader Append-Only", check: leader_append_only };
 
 /// Log Matching: logs with the same term at an index are identical up to that index.
-pub const LOG_MATCHING: Invariant = Invariant {
-    id: "log-matching",
-    name: "Log Matching",
-    statement: "If two logs hold an entry with the same index and term, they are identical in all \
-               entries up to that index.",
-    check: log_matching,
-};
+pub const LOG_MATCHING: Invariant =
+    Invariant { id: "log-matching", name: "Log Matching", check: log_matching };
 
 /// Leader Completeness: the leader of every later term has every committed entry.
 pub const LEADER_COMPLETENESS: Invariant = Invariant {
     id: "leader-completeness",
     name: "Leader Completeness",
-    statement: "An entry committed in a term is in the log of the leader of every later term.",
     check: leader_completeness,
 };
 
@@ -59,8 +45,6 @@ pub const LEADER_COMPLETENESS: Invariant = Invariant {
 pub const STATE_MACHINE_SAFETY: Invariant = Invariant {
     id: "state-machine-safety",
     name: "State Machine Safety",
-    statement: "If a server has applied an entry at an index, no other server ever applies a \
-               different entry at that index.",
     check: state_machine_safety,
 };
 

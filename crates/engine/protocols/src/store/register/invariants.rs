@@ -10,30 +10,17 @@ use machine::{NodeId, NodeSet};
 pub type Invariant = crate::invariant::Invariant<fn(&Abd, &[Option<&State>]) -> Option<String>>;
 
 /// Each version has exactly one value.
-pub const ONE_VALUE: Invariant = Invariant {
-    id: "one-value",
-    name: "One value a version",
-    statement: "Copies of one version hold the same value.",
-    check: one_value,
-};
+pub const ONE_VALUE: Invariant =
+    Invariant { id: "one-value", name: "One value a version", check: one_value };
 
 /// The value of every completed operation, or a newer one, is stored at a write quorum. No later
 /// read can miss it.
-pub const ANSWERS_ARE_STORED: Invariant = Invariant {
-    id: "answers-are-stored",
-    name: "Answers are stored",
-    statement: "What a write was acknowledged for, and what a read returned, is held by a write \
-               quorum, or something newer is.",
-    check: answers_are_stored,
-};
+pub const ANSWERS_ARE_STORED: Invariant =
+    Invariant { id: "answers-are-stored", name: "Answers are stored", check: answers_are_stored };
 
 /// No server stores or returns a value that a Byzantine server forged.
-pub const NOTHING_FORGED: Invariant = Invariant {
-    id: "nothing-forged",
-    name: "Nothing forged",
-    statement: "No operation returns or stores a value that nobody wrote.",
-    check: nothing_forged,
-};
+pub const NOTHING_FORGED: Invariant =
+    Invariant { id: "nothing-forged", name: "Nothing forged", check: nothing_forged };
 
 /// All three invariants.
 pub const ALL: [&Invariant; 3] = [&ONE_VALUE, &ANSWERS_ARE_STORED, &NOTHING_FORGED];

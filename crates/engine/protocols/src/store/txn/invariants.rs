@@ -6,31 +6,18 @@ use crate::store::client::OpId;
 /// An invariant that compares one server with all running servers.
 pub type Invariant = crate::invariant::Invariant<fn(&Server, &[&Server]) -> Option<String>>;
 
-/// Atomic commit: all shards reach the same decision for a transaction.
-pub const ATOMIC_COMMIT: Invariant = Invariant {
-    id: "atomic-commit",
-    name: "Atomic commit",
-    statement: "No transaction commits at one shard and aborts at another, and it commits at one timestamp.",
-    check: atomic_commit,
-};
+/// Atomic commit: all shards reach the same decision for a transaction, with the same timestamp.
+pub const ATOMIC_COMMIT: Invariant =
+    Invariant { id: "atomic-commit", name: "Atomic commit", check: atomic_commit };
 
 /// Mutual exclusion: conflicting transactions are never prepared at one shard at the same time.
-pub const EXCLUSION: Invariant = Invariant {
-    id: "exclusion",
-    name: "Two-phase locking",
-    statement: "No two transactions that conflict are prepared at a shard at the same time.",
-    check: exclusion,
-};
+pub const EXCLUSION: Invariant =
+    Invariant { id: "exclusion", name: "Two-phase locking", check: exclusion };
 
 /// Closed timestamps: the versions up to a closed timestamp do not change, except through
 /// transactions that are already prepared.
-pub const CLOSED_TIMESTAMP: Invariant = Invariant {
-    id: "closed-timestamp",
-    name: "Closed timestamp",
-    statement: "Servers of a shard that have closed a timestamp have the same versions up to it, but for those \
-               that are prepared.",
-    check: closed_timestamp,
-};
+pub const CLOSED_TIMESTAMP: Invariant =
+    Invariant { id: "closed-timestamp", name: "Closed timestamp", check: closed_timestamp };
 
 /// All three invariants.
 pub const ALL: [&Invariant; 3] = [&ATOMIC_COMMIT, &EXCLUSION, &CLOSED_TIMESTAMP];
