@@ -1,5 +1,7 @@
 //! Rules about the source tree: allowed dependencies, file lengths and ARCHITECTURE.md's paths.
 
+mod source_lines;
+
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
