@@ -5,17 +5,16 @@ use crate::folder::Folder;
 use crate::{images, modules};
 use anyhow::Result;
 use catalogue::ENTRIES;
-use content::lessons::{self, Example, released};
+use content::lessons::{self, Example};
 use figure::Entry;
 use figure::wire::{Catalogue, DiagramSummary};
-use machine::Time;
 use params::Link;
 use std::collections::BTreeMap;
 
 /// The folder that holds an unchanging copy of each release.
 pub const RELEASES_FOLDER: &str = "v";
 
-/// Returns every current example with its diagram.
+/// Returns every example with its diagram.
 pub fn examples() -> impl Iterator<Item = (&'static Entry, &'static Example)> {
     let of_entry = |entry: &&'static Entry| {
         let entry = *entry;
@@ -29,18 +28,14 @@ pub fn examples() -> impl Iterator<Item = (&'static Entry, &'static Example)> {
 /// link has the moment and the view of its image.
 fn static_images(entry: &'static Entry) -> BTreeMap<String, String> {
     let start = entry.open(&entry.link_to(&entry.examples[0]));
-    let released = released::examples(entry.id)
-        .map(|example| (lessons::run_of(entry, example.link), Link::parse_stored(example.link).0));
-    let released: Vec<_> = released.collect();
     let mut paths = BTreeMap::new();
-    for (index, image) in images::of_examples(entry).into_iter().enumerate() {
+    for (index, example) in lessons::of(entry.id).examples.iter().enumerate() {
         let shown = |link: Link| {
-            let (moment, view) = (image.at.map(Time::as_us), image.view.clone());
+            let (moment, view) = (Some(example.at.as_us()), example.opening().view);
             Link { moment, view, ..link }.to_string()
         };
-        let run = lessons::run_of(entry, image.link);
-        let mut links = vec![start.shortened(run.clone()), run.clone()];
-        links.extend(released.iter().filter(|it| it.0 == run).map(|it| it.1.clone()));
+        let run = lessons::run_of(entry, &example.link);
+        let mut links = vec![start.shortened(run.clone()), run];
         if let Some(example) = entry.examples.get(index) {
             links.push(Link { example: Some(example.id.to_owned()), ..entry.link_to(example) });
         }
@@ -48,7 +43,7 @@ fn static_images(entry: &'static Entry) -> BTreeMap<String, String> {
             paths.insert(shown(entry.link_to(&entry.examples[0])), images::default_path(entry));
         }
         for link in links {
-            paths.entry(shown(link)).or_insert_with(|| image.path.clone());
+            paths.entry(shown(link)).or_insert_with(|| images::example_path(entry, example));
         }
     }
     paths
@@ -82,11 +77,12 @@ mod tests {
     #[ignore = "slow: cargo xtask test"]
     fn each_listed_link_has_the_run_of_its_image() {
         for entry in ENTRIES {
-            let (listed, images) = (static_images(entry), images::of_examples(entry));
+            let (listed, examples) = (static_images(entry), &lessons::of(entry.id).examples);
             let default = images::default_path(entry);
             for (link, path) in &listed {
-                let image = images.iter().find(|image| image.path == *path || *path == default);
-                let run = lessons::run_of(entry, image.expect("an image").link);
+                let has_image = |it: &&Example| images::example_path(entry, it) == *path;
+                let example = examples.iter().find(|it| has_image(it) || *path == default);
+                let run = lessons::run_of(entry, &example.expect("an example").link);
                 assert_eq!(lessons::run_of(entry, link), run, "{link}");
             }
             let is_listed = |text: &str| {
@@ -96,9 +92,6 @@ mod tests {
             assert!(is_listed(entry.id), "{}", entry.id);
             for example in entry.examples {
                 assert!(is_listed(&format!("{}?example={}", entry.id, example.id)), "{example:?}");
-            }
-            for example in released::examples(entry.id) {
-                assert!(is_listed(example.link), "{example:?}");
             }
         }
     }

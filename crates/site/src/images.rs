@@ -1,12 +1,11 @@
 //! The site's static SVG images and their paths.
 
 use crate::versions::without_break_marks;
-use content::lessons::{self, released};
+use content::lessons::Example;
 use content::tours::TourStep;
 use figure::image::{render_poster, render_svg};
-use figure::{Entry, Figure, Frame};
+use figure::{Entry, Figure, Frame, MAIN_VIEW};
 use i18n::translate;
-use machine::Time;
 use po_files::east_asian;
 use scene::{Scene, TextStyle};
 use svg::Coloring;
@@ -22,9 +21,6 @@ pub const NARROW_POSTER: &str = "poster-narrow.svg";
 
 /// The name of the folders that hold the images of examples, tour steps and incidents.
 pub const FOLDER: &str = "stills";
-
-/// The index of a diagram's main picture among its views.
-const MAIN_VIEW: Option<usize> = Some(0);
 
 /// The diagrams whose static images and precomputed results a build writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,39 +40,9 @@ impl Selection<'_> {
     }
 }
 
-/// The static image of a current or a retired example.
-pub struct ExampleImage {
-    /// The example's diagram.
-    pub entry: &'static Entry,
-    /// The link to the run.
-    pub link: &'static str,
-    /// The moment. The default is a representative time.
-    pub at: Option<Time>,
-    /// The id of the view. The default is the main picture.
-    pub view: Option<String>,
-    /// The path within the site.
-    pub path: String,
-}
-
-/// Returns the images of a diagram's current examples, followed by those of its retired examples.
-pub fn of_examples(entry: &'static Entry) -> Vec<ExampleImage> {
-    let path = |name: &str| format!("{}/{FOLDER}/{name}.svg", entry.id);
-    let current = lessons::of(entry.id).examples.iter().map(|example| ExampleImage {
-        entry,
-        link: &example.link,
-        at: Some(example.at),
-        view: example.opening().view,
-        path: path(&example.id),
-    });
-    let mut images: Vec<_> = current.collect();
-    for (_, example) in released::retired(entry) {
-        let released::ReleasedExample { release, id, at, view, link } = *example;
-        // An example that has been removed keeps the address of its image.
-        let is_taken = images.iter().any(|image| image.path == path(id));
-        let path = if is_taken { path(&format!("{id}-{release}")) } else { path(id) };
-        images.push(ExampleImage { entry, link, at, view: view.map(str::to_owned), path });
-    }
-    images
+/// Returns the path of an example's image within the site.
+pub fn example_path(entry: &Entry, example: &Example) -> String {
+    format!("{}/{FOLDER}/{}.svg", entry.id, example.id)
 }
 
 /// Returns the path of the image of a diagram's start within the site.
@@ -100,7 +66,7 @@ pub fn narrow_poster(figure: &mut Figure) -> String {
     render_poster(figure, frame(MAIN_VIEW, NARROW_POSTER_SIZE), Coloring::Auto)
 }
 
-fn frame(view: Option<usize>, (width, height): (u16, u16)) -> Frame {
+fn frame(view: usize, (width, height): (u16, u16)) -> Frame {
     Frame { width: width.into(), height: height.into(), view, zoom: 1.0 }
 }
 

@@ -36,7 +36,6 @@ mod quorum_load;
 mod raft_sweep;
 mod register_sweep;
 mod release_workflow;
-mod released_examples;
 mod script_messages;
 mod starts;
 mod stops;

@@ -71,7 +71,7 @@ fn controls_leave_the_picture_its_minimum_height() {
         ("guarantees params=store,cache", 358, 330),
         ("guarantees params=store,cache", 700, 330),
         ("quorums params=r,w", 358, 330),
-        ("cap view=compare params=mode,lat,loss,r,w", 358, 260),
+        ("cap view=cluster params=mode,lat,loss,r,w", 358, 260),
     ] {
         browser.run(insert_figure, &[json!(width), json!(link)]);
         wait_for_live_figures(&browser, 1);
@@ -113,7 +113,7 @@ fn the_static_image_never_shows_a_different_run() {
     let browser = open_host_page(
         "<bivalent-figure src='cap?t=3' reveal=interaction></bivalent-figure>\
          <bivalent-figure src='flp-triangle?det=off' reveal=interaction></bivalent-figure>\
-         <bivalent-figure src='hol?ev=d20%400&loss=0%&v=1&t=2' reveal=interaction></bivalent-figure>",
+         <bivalent-figure src='hol?ev=d20%400&loss=0%&k=1&v=2&t=2' reveal=interaction></bivalent-figure>",
     );
     browser.wait_for(
         "the static images",
@@ -125,7 +125,7 @@ fn the_static_image_never_shows_a_different_run() {
     // The third link is recognized as an example's run, although it is written differently.
     assert_eq!(
         eval_on_figure(&browser, image_paths),
-        json!(["cap/default.svg", "flp-triangle/cover.svg", "stills/one.svg"])
+        json!(["cap/default.svg", "flp-triangle/cover.svg", "stills/single.svg"])
     );
 }
 

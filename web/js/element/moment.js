@@ -16,17 +16,16 @@ const PAUSE_AFTER = 8;
 const withoutPanes = (link) => String(new Link(link).without("panes"));
 
 /**
- * Returns the opening moment of the current or released example that has the figure's run, if there is one.
+ * Returns the opening moment of the example that has the figure's run, if there is one.
  * @param {Figure} figure
  * @returns {number | undefined}
  */
 export function exampleMoment(figure) {
   const link = String(new Link(figure.plain).without("names", "notes", "detail", "scenario"));
   const openings = figure.examples.map(({ steps }) => steps[0]);
-  const exact = openings.find((step) => step.link === link)?.at ?? figure.lesson.openings[link];
   // The panes change no run, but an example with the same panes comes first.
   const run = withoutPanes(link);
-  return exact ?? openings.find((step) => withoutPanes(step.link) === run)?.at ?? figure.lesson.openings[run];
+  return (openings.find((step) => step.link === link) ?? openings.find((step) => withoutPanes(step.link) === run))?.at;
 }
 
 /**

@@ -74,8 +74,8 @@ export class Figure extends EventTarget {
   #asked = null;
   /** @type {import("./notes.js").Notes | null} */
   #notes = null;
-  /** @type {Pick<Texts, "examples" | "openings" | "precomputed">} */
-  #lesson = { examples: [], openings: {}, precomputed: {} };
+  /** @type {Pick<Texts, "examples" | "precomputed">} */
+  #lesson = { examples: [], precomputed: {} };
   #textsDeferred = false;
   #shortcutsEnabled = true;
 
@@ -235,8 +235,8 @@ export class Figure extends EventTarget {
   }
 
   /** @param {Texts} texts */
-  setLesson({ examples, openings, precomputed }) {
-    this.#lesson = { examples, openings, precomputed };
+  setLesson({ examples, precomputed }) {
+    this.#lesson = { examples, precomputed };
   }
 
   /** @param {import("./notes.js").Notes} notes */

@@ -107,7 +107,7 @@ export class GuideSteps {
 
   /** Shows the opening or the step that has the figure's run and moment. */
   #recognizeExample() {
-    const { examples, lesson, plain, playback, touched, stage, opened, opening } = this.figure;
+    const { examples, plain, playback, touched, stage, opened, opening } = this.figure;
     const moment = playback.linkedMoment;
     /** @param {Step} step */
     const isAt = ({ link, at }) => link === plain && at === moment;
@@ -130,10 +130,6 @@ export class GuideSteps {
     this.guide.active = Boolean(exact);
     this.changed = this.#changedControls();
     if (exact && this.guide.index === OPENING && !touched) playback.startPreview();
-    if (plain in lesson.openings && playback.isDefaultMoment) {
-      this.showMoment(plain, lesson.openings[plain]);
-      playback.startPreview();
-    }
     if (own && !exact && playback.isDefaultMoment) this.goTo(OPENING, true);
     else this.guide.render();
   }

@@ -1,7 +1,7 @@
 //! Each link in the reference opens without warnings, and its run shows the claimed result.
 //! A run's switch changes that result, which shows that the row's mechanism causes it.
 
-use content::lessons::{self, Expectations, Observed, released};
+use content::lessons::{self, Expectations, Observed};
 use content::reference::{Expectation, Run, dualities, numbered_tables, runs};
 use figure::image::{self, PrintOptions};
 use figure::{Figure, Report};
@@ -60,10 +60,9 @@ fn false_claims(run: &Run, figure: &Figure) -> Vec<String> {
 /// moment, and any other run plays to its end.
 fn resting_time(figure: &Figure) -> Time {
     let (entry, run) = (figure.entry(), figure.link(false));
-    let current = lessons::of(entry.id).examples.iter().map(|it| (&*it.link, it.at));
-    let released = released::examples(entry.id).rev().filter_map(|it| Some((it.link, it.at?)));
-    let example = current.chain(released).find(|(link, _)| lessons::run_of(entry, link) == run);
-    example.map_or(figure.end(), |(_, at)| at)
+    let mut examples = lessons::of(entry.id).examples.iter();
+    let example = examples.find(|it| lessons::run_of(entry, &it.link) == run);
+    example.map_or(figure.end(), |it| it.at)
 }
 
 /// Returns true if a text has a quoted value as whole words. Milliseconds may be rounded as the

@@ -129,8 +129,8 @@ fn assert_reference_is_valid(dir: &Path) {
     }
 }
 
-/// Checks that the catalogue maps the link of each current or retired example, and of each default
-/// run, to an image of that run.
+/// Checks that the catalogue maps the link of each example, and of each default run, to an image of
+/// that run.
 fn assert_every_example_and_default_run_has_an_image(dir: &Path) {
     let catalogue = fs::read_to_string(dir.join("catalogue.json")).expect("the catalogue");
     let catalogue: Value = serde_json::from_str(&catalogue).expect("JSON");
@@ -138,30 +138,21 @@ fn assert_every_example_and_default_run_has_an_image(dir: &Path) {
     for entry in catalogue::ENTRIES {
         let id = entry.id;
         let examples = lessons::of(id).examples.iter();
-        let examples = examples
-            .map(|it| (&*it.link, format!("stills/{}", it.id), Some(it.at), it.opening().view));
-        let mut removed = BTreeSet::new();
-        let retired = lessons::released::retired(entry).into_iter().map(|(_, example)| {
-            // The newest run of a removed example keeps the address of its image.
-            let is_removed =
-                lessons::of(id).example(example.id).is_none() && removed.insert(example.id);
-            let release = if is_removed { String::new() } else { format!("-{}", example.release) };
-            let name = format!("stills/{}{release}", example.id);
-            (example.link, name, example.at, example.view.map(str::to_owned))
-        });
+        let examples =
+            examples.map(|it| (&*it.link, format!("stills/{}", it.id), it.at, it.opening().view));
         let start = lessons::of(id).first_example().opening();
-        let default_run = [(id, "default".to_owned(), Some(start.at), start.view)];
-        for (link, name, at, view) in default_run.into_iter().chain(examples).chain(retired) {
+        let default_run = [(id, "default".to_owned(), start.at, start.view)];
+        for (link, name, at, view) in default_run.into_iter().chain(examples) {
             let path = format!("{id}/{name}.svg");
             let file = fs::read_to_string(dir.join(&path)).ok();
             assert_eq!(file.is_some(), illustrated().any(|it| it.id == id), "{path}");
             let mut figure = open(link);
             let run = if name == "default" { Link::parse(id).0 } else { figure.link(false) };
-            let listed = Link { moment: at.map(machine::Time::as_us), view: view.clone(), ..run };
+            let listed = Link { moment: Some(at.as_us()), view: view.clone(), ..run };
             assert_eq!(catalogue["stills"][listed.to_string()], path, "{listed}");
             if id == "cap" {
                 image::run_to_end(&mut figure);
-                figure.seek(at.unwrap_or_else(|| figure.representative_time()));
+                figure.seek(at);
                 let view = entry.view_index(view.as_deref()).expect("a known view");
                 let frame = Frame { width: 816.0, height: 459.0, view, zoom: 1.0 };
                 let drawn = image::render_svg(&mut figure, frame, svg::Coloring::Auto);
@@ -169,21 +160,10 @@ fn assert_every_example_and_default_run_has_an_image(dir: &Path) {
             }
         }
     }
-    let count = |entry: &&Entry| {
-        lessons::of(entry.id).examples.len() + lessons::released::retired(entry).len()
-    };
+    let count = |entry: &&Entry| lessons::of(entry.id).examples.len();
     let files = catalogue["stills"].as_object().expect("a map").values().filter_map(Value::as_str);
     let of_examples: BTreeSet<_> = files.filter(|path| path.contains("/stills/")).collect();
     assert_eq!(of_examples.len(), catalogue::ENTRIES.iter().map(count).sum::<usize>());
-    let keys = catalogue["stills"].as_object().expect("a map").keys();
-    let runs = keys.map(|key| Link { moment: None, view: None, ..Link::parse(key).0 }.to_string());
-    let runs: BTreeSet<_> = runs.collect();
-    for entry in catalogue::ENTRIES {
-        for example in lessons::released::examples(entry.id) {
-            let run = lessons::run_of(entry, example.link).to_string();
-            assert!(runs.contains(&run), "{run} has lost its image");
-        }
-    }
 }
 
 /// Returns the first attribute value that follows `marker` in `page`.

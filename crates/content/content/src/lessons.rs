@@ -4,7 +4,6 @@
 
 mod example;
 mod expectations;
-pub mod released;
 mod task;
 mod texts;
 
@@ -17,7 +16,7 @@ use figure::{Entry, Figure};
 use machine::Time;
 use params::Link;
 use po_files::content;
-use serde::de::DeserializeOwned;
+use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::{LazyLock, Mutex, OnceLock, PoisonError};
@@ -44,10 +43,11 @@ static TABLE_ERRATA: LazyLock<ErrataFile> = LazyLock::new(|| {
 pub struct Lesson {
     /// The version of the file's format. Without one, a link without `v` is `v=1`.
     pub version: Option<u32>,
-    /// Unused. The lesson files of earlier releases have this key, and must stay readable.
-    pub group: Option<String>,
-    /// Unused, like `group`.
-    pub opening: Option<String>,
+    /// Stored lesson files have this key and the next, and must stay readable.
+    #[serde(rename = "group")]
+    _group: Option<IgnoredAny>,
+    #[serde(rename = "opening")]
+    _opening: Option<IgnoredAny>,
     /// The question that the diagram answers. The search matches its words.
     pub question: String,
     /// An open question that connects the diagram with the reader's own system.
@@ -155,22 +155,19 @@ pub fn of(id: &str) -> &'static Lesson {
     LESSONS[index].get_or_init(|| parse_translated(&format!("lessons/{id}.toml"), text))
 }
 
-/// Returns the moment at which to show a computed run. If a current or a released example is the
-/// same run, this is that example's opening moment. Otherwise it is
-/// [`Figure::representative_time`].
+/// Returns the moment at which to show a computed run. If an example is the same run, this is that
+/// example's opening moment. Otherwise it is [`Figure::representative_time`].
 #[must_use]
 pub fn opening_time(figure: &Figure) -> Time {
     let entry = figure.entry();
     // Display names, the chosen metric and the level of detail do not affect a run.
     let run = Link { names: String::new(), metric: None, detail: None, ..figure.link(false) };
-    let current = of(entry.id).examples.iter().map(|example| (&*example.link, example.at));
-    let released = released::examples(entry.id).rev().filter_map(|it| Some((it.link, it.at?)));
-    let examples: Vec<_> = current.chain(released).collect();
+    let examples = &of(entry.id).examples;
     // Neither do the panes, but an example with the same panes comes first.
     let has_run = |link| Link { panes: run.panes.clone(), ..run_of(entry, link) } == run;
-    let example = examples.iter().find(|(link, _)| run_of(entry, link) == run);
-    let example = example.or_else(|| examples.iter().find(|(link, _)| has_run(link)));
-    example.map_or_else(|| figure.representative_time(), |(_, at)| *at)
+    let example = examples.iter().find(|it| run_of(entry, &it.link) == run);
+    let example = example.or_else(|| examples.iter().find(|it| has_run(&it.link)));
+    example.map_or_else(|| figure.representative_time(), |it| it.at)
 }
 
 /// Returns a link as a figure writes it, without a moment. Equal runs then have equal links.

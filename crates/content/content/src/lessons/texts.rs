@@ -3,7 +3,6 @@
 use crate::lessons::{Erratum, Example, Invitation, Step, Task};
 use figure::Entry;
 use figure::wire::SEARCH;
-use machine::Time;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -13,9 +12,6 @@ use std::collections::BTreeMap;
 pub struct Texts {
     /// The examples, with their captions and questions.
     examples: Vec<ExampleText>,
-    /// The opening moments of the examples that only earlier releases had, by link.
-    #[cfg_attr(feature = "types", ts(type = "Record<string, number>"))]
-    openings: BTreeMap<String, Time>,
     /// The name of the file with a run's precomputed results, by link.
     #[cfg_attr(feature = "types", ts(type = "Record<string, string>"))]
     precomputed: BTreeMap<String, String>,
@@ -67,10 +63,8 @@ impl Texts {
     #[must_use]
     pub fn of(entry: &Entry, precomputed: BTreeMap<String, String>) -> Self {
         let lesson = crate::lessons::of(entry.id);
-        let retired = crate::lessons::released::retired(entry).into_iter();
         Self {
             examples: lesson.examples.iter().map(|it| ExampleText::of(entry, it)).collect(),
-            openings: retired.filter_map(|(run, it)| Some((run.to_string(), it.at?))).collect(),
             precomputed,
             causal: entry.causal,
             prompt: &lesson.prompt,
