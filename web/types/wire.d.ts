@@ -235,10 +235,6 @@ export type Texts = {
  */
 examples: Array<Example>,
 /**
- * The opening moments of the examples that only earlier releases had, by link.
- */
-openings: Record<string, number>,
-/**
  * The name of the file with a run's precomputed results, by link.
  */
 precomputed: Record<string, string>,
