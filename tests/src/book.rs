@@ -8,7 +8,6 @@ mod translation;
 use mdbook_driver::MDBook;
 use mdbook_driver::config::Config;
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -202,7 +201,7 @@ fn with_html_inner_headings(text: &str) -> String {
 }
 
 /// Returns the id that a heading has in every form of the chapter.
-pub fn anchor(heading: &str) -> String {
+fn anchor(heading: &str) -> String {
     let is_kept =
         |character: &char| character.is_alphanumeric() || matches!(character, ' ' | '-' | '_');
     heading.trim().to_lowercase().chars().filter(is_kept).collect::<String>().replace(' ', "-")
@@ -211,13 +210,6 @@ pub fn anchor(heading: &str) -> String {
 /// Returns the folder of the chapter's source files.
 pub fn chapter_source() -> PathBuf {
     xtask::root().join("content/chapter")
-}
-
-/// Returns the new address of each anchor that has moved to another page of the chapter's book. An
-/// old address has the form `/PAGE.html#ID`.
-pub fn chapter_redirects() -> BTreeMap<String, String> {
-    let config = Config::from_disk(chapter_source().join("book.toml")).expect("book.toml");
-    config.get("output.html.redirect").expect("a table of addresses").unwrap_or_default()
 }
 
 /// Returns the file names of the chapter's sections, in reading order.

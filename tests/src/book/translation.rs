@@ -130,15 +130,7 @@ fn write_sections(source: &Path, language: &Language, files: &[String]) {
     fs::write(source.join("SUMMARY.md"), summary).expect("a file");
 
     let setting = format!("language = {:?}", language.tag);
-    // mdBook rejects a redirect from an anchor of a page that the book lacks.
-    let is_kept = |line: &&str| {
-        let redirect = line.strip_prefix("\"/").and_then(|rest| rest.split_once(".html#"));
-        redirect.is_none_or(|(page, _)| files.contains(&format!("{page}.md")))
-    };
     let settings = read_source("book.toml")
-        .split_inclusive('\n')
-        .filter(is_kept)
-        .collect::<String>()
         .replace(&format!("{english_title:?}"), &serde_json::json!(title).to_string())
         .replace("language = \"en\"", &setting)
         .replace("[preprocessor.bivalent]", &format!("[preprocessor.bivalent]\n{setting}"));

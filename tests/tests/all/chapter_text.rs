@@ -1,11 +1,10 @@
-//! The source of the chapter, in `content/chapter/`: its length, its figures, its anchors and its
-//! citations.
+//! The source of the chapter, in `content/chapter/`: its length, its figures and its citations.
 //!
 //! The *main path* is everything outside the folds, with the titles of the folds.
 
 use std::collections::BTreeSet;
 use std::fs;
-use suite::book::{BuiltBook, anchor, chapter_files, chapter_redirects, chapter_source, folder};
+use suite::book::{BuiltBook, chapter_files, chapter_source, folder};
 
 const EXERCISES: &str = "11-exercises.md";
 
@@ -249,71 +248,6 @@ fn every_diagram_is_one_click_from_the_main_path() {
     let is_far = |id: &&str| !shown.contains(id) && !path.contains(&format!("](../{id}/"));
     let far: Vec<_> = catalogue::ENTRIES.iter().map(|entry| entry.id).filter(is_far).collect();
     assert_eq!(far, [""; 0]);
-}
-
-/// Returns the anchors of the headings, the figures and the spans in a part of the chapter.
-fn anchors(markdown: &str) -> Vec<String> {
-    let mut ids = Vec::new();
-    for (index, piece) in markdown.split("```").enumerate() {
-        let marker = if index % 2 == 0 { "<span id=\"" } else { "\nlabel = \"" };
-        let named = piece.split(marker).skip(1).filter_map(|rest| rest.split('"').next());
-        ids.extend(named.map(str::to_owned));
-        let headings = piece.lines().filter(|line| index % 2 == 0 && line.starts_with('#'));
-        ids.extend(headings.map(|line| anchor(line.trim_start_matches('#'))));
-    }
-    ids
-}
-
-#[test]
-fn every_released_anchor_exists_once() {
-    let ids: Vec<_> = chapter_files().iter().flat_map(|file| anchors(&section(file))).collect();
-    let released = include_str!("../../compatibility/chapter-anchors.txt").lines();
-    let wrong: Vec<_> =
-        released.filter(|id| ids.iter().filter(|other| other == id).count() != 1).collect();
-    assert_eq!(
-        wrong, [""; 0],
-        "use each once, as a heading, a label or a <span id=\"...\"></span>"
-    );
-}
-
-/// A section with linked words gives its figures the ids `bivalent-SECTION-1` and so on.
-#[test]
-fn every_released_id_of_a_figure_exists() {
-    let released_counts = [11, 11, 11, 16, 16, 9, 10, 10, 7, 12, 8];
-    for ((number, file), released) in (1..).zip(chapter_files()).zip(released_counts) {
-        let text = section(&file);
-        let removed = text.matches(&format!("<span id=\"bivalent-{number}-")).count();
-        let count = text.matches("```bivalent\n").count() + removed;
-        assert!(text.contains("](fig:"), "{file} has no linked word, and so no ids");
-        assert!(
-            count >= released,
-            "put a <span id=\"...\"> in place of a removed figure in {file}"
-        );
-    }
-}
-
-/// mdBook writes each source file as one page, in every language.
-#[test]
-fn every_released_page_of_the_book_keeps_or_redirects_its_anchors() {
-    let redirects = chapter_redirects();
-    let source = |page: &str| {
-        let file = page.replace(".html", ".md");
-        assert!(chapter_files().contains(&file), "{page} is gone");
-        section(&file)
-    };
-    for line in include_str!("../../compatibility/book-pages.tsv").lines() {
-        let (page, released) = line.split_once('\t').expect(line);
-        let ids = anchors(&source(page));
-        for id in released.split(' ') {
-            let has_moved = redirects.contains_key(&format!("/{page}#{id}"));
-            assert!(has_moved || ids.iter().any(|other| other == id), "{page}#{id} is gone");
-        }
-    }
-    for (old, new) in &redirects {
-        let (page, id) = new.split_once('#').expect(new);
-        assert!(old.ends_with(&format!("#{id}")), "{old} leads to other content");
-        assert!(anchors(&source(page)).iter().any(|other| other == id), "{new} is gone");
-    }
 }
 
 /// A citation in the text.

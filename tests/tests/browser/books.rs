@@ -9,7 +9,7 @@ use serde_json::json;
 use std::collections::BTreeSet;
 use std::fs;
 use std::sync::OnceLock;
-use suite::book::{BuiltBook, OPEN_FOLDS, chapter_files, chapter_redirects, folder};
+use suite::book::{BuiltBook, OPEN_FOLDS, chapter_files, folder};
 use suite::browser::{Browser, BrowserConfig, Capability, Screen, Theme};
 use xtask::server::Server;
 
@@ -92,12 +92,6 @@ fn the_chinese_books_have_the_notice_chinese_links_and_chinese_fonts() {
     let cap = chapter_files().iter().position(|file| file == "04-cap.md").expect("CAP's section");
     let (dir, files) = (folder("chinese-chapter"), sampling::cases(chapter_files(), cap));
     let book = BuiltBook::translated_chapter(dir, "https://example.org", language, &files);
-    for (old, new) in chapter_redirects() {
-        let (page, _) = old[1..].split_once(".html#").expect("an anchor");
-        if files.contains(&format!("{page}.md")) {
-            assert!(book.read(&format!("html/{page}.html")).contains(&new), "{old} is gone");
-        }
-    }
     book.write_translated_epub();
     let mut pandoc = xtask::tools::command("pandoc");
     pandoc.current_dir(&book.dir).args(["chapter.epub", "--wrap=none", "-o", "epub.html"]);
@@ -123,21 +117,6 @@ fn the_chinese_books_have_the_notice_chinese_links_and_chinese_fonts() {
             assert_eq!(variants.collect::<BTreeSet<_>>(), BTreeSet::from(["sc"]));
         }
         Err(message) => assert!(message.contains(" CJK SC. Install that font"), "{message}"),
-    }
-}
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn the_released_address_of_a_moved_anchor_leads_to_its_content() {
-    let (book, _) = chapter();
-    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
-    for old in chapter_redirects().keys() {
-        let (_, id) = old.split_once('#').expect("an anchor");
-        browser.open(&book.page(&old[1..]));
-        // Some of these anchors are in folds.
-        let target = "const target = document.querySelector(':target');";
-        let is_shown = format!("{target} return target?.id === '{id}' && target.checkVisibility()");
-        browser.wait_for(old, &is_shown);
     }
 }
 

@@ -1,7 +1,19 @@
 //! The fields of a challenge, which are a stored format.
 
 use crate::model::{Faults, Goal, SystemModel, Timing, Workload};
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize};
+
+/// The anchor of the chapter's proof of the CAP theorem.
+pub const CAP_PROOF: &str = "a-proof-in-two-runs";
+
+/// Reads the field `proof`. Stored files and links may have the former anchor of the proof of CAP.
+///
+/// # Errors
+/// Fails if the value is not a text.
+pub fn stored_proof<'de, D: Deserializer<'de>>(input: D) -> Result<Option<String>, D::Error> {
+    let anchor = Option::<String>::deserialize(input)?;
+    Ok(anchor.map(|it| if it == "a-proof-in-one-run" { CAP_PROOF.to_owned() } else { it }))
+}
 
 /// A problem that a reader solves with a script.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
@@ -18,6 +30,7 @@ pub struct Challenge {
     #[serde(default)]
     pub diagrams: Vec<String>,
     /// The anchor of the chapter's section that proves the challenge impossible.
+    #[serde(default, deserialize_with = "stored_proof")]
     pub proof: Option<String>,
     /// The rules of the network, the clients and the faults, as text. A file or a link without
     /// rules is read with [`SystemModel::standard_rules`].

@@ -8,7 +8,7 @@ mod check;
 mod model;
 mod rules;
 
-pub use challenge::{Challenge, StartingPoint};
+pub use challenge::{CAP_PROOF, Challenge, StartingPoint, stored_proof};
 pub use check::{CHALLENGE_BYTES, Mistake, SCRIPT_BYTES, TIMER_MS};
 pub use model::{
     Faults, Goal, Goals, NODES_MAX, Partitions, SystemModel, Theorem, Timing, Workload,

@@ -163,15 +163,9 @@ fn is_inline(event: &Event<'_>) -> bool {
     }
 }
 
-/// Returns the text in a range, without an anchor before it or a link around all of it.
+/// Returns the text in a range, without a link around all of it.
 fn prose(markdown: &str, range: Range<usize>) -> Text {
     let (mut text, mut start) = (markdown[range.clone()].trim_end(), range.start);
-    while let Some((anchor, rest)) = text.split_once("></span>")
-        && anchor.starts_with("<span id=")
-        && !anchor.contains('>')
-    {
-        (start, text) = (start + text.len() - rest.len(), rest);
-    }
     if let Some((label, target)) = text.strip_prefix('[').and_then(|rest| rest.split_once("]("))
         && !label.contains(']')
         && target.find(')').map(|end| end + 1) == Some(target.len())
@@ -248,7 +242,7 @@ mod tests {
     use super::*;
     use crate::Translation;
 
-    const PAGE: &str = "# Title\n\n<span id=\"a\"></span>One *long*\nline.\n\n<aside>\n\n\
+    const PAGE: &str = "# Title\n\nOne *long*\nline.\n\n<aside>\n\n\
         - [Title](a.md)\n- An\n  item\n\n</aside>\n\n| A | B |\n|---|---|\n| c | d |\n\n\
         ```python\ncaption = 1\n```\n\n```bivalent\ncap?n=5\ncaption = \"A \\\"cut\\\"\"\n\
         expect = \"result: Title\"\n<ol slot=\"steps\">\n  <li data-t=\"1s\">Step\n    \

@@ -44,6 +44,7 @@ fn a_released_file_and_its_links_give_the_same_challenge() {
         assert_eq!(link.challenge, Challenge { solution: None, ..challenge }, "{file}");
     }
     assert!(read("agree.toml").solution.is_some_and(|script| script.contains("decide(0)")));
+    assert_eq!(read("partitioned.toml").proof.as_deref(), Some("a-proof-in-two-runs"));
     let linked: BTreeSet<_> = records().map(|record| record.file).collect();
     let files = fs::read_dir(FOLDER).expect("a folder").flatten();
     let files = files.filter(|file| file.path().extension().is_some_and(|it| it == "toml"));

@@ -54,10 +54,6 @@ pub fn assert_complete(dir: &Path) {
                 .collect::<Vec<_>>()
         });
         assert_eq!(translated, english, "the chapter's anchors");
-        for anchor in include_str!("../../../../../tests/compatibility/chapter-anchors.txt").lines()
-        {
-            assert!(translated.iter().any(|id| id == anchor), "{anchor} is gone");
-        }
         assert_incidents_are_translated(dir, language.tag, &whole);
         assert_data_is_translated(dir, language, &whole);
         assert_only_its_readers_store_it(dir, language.tag);

@@ -32,6 +32,7 @@ struct ChallengeFile {
     #[serde(default)]
     starts: Vec<Start>,
     solution: Option<String>,
+    #[serde(default, deserialize_with = "challenge_format::stored_proof")]
     proof: Option<String>,
     #[serde(default)]
     diagrams: Vec<String>,
@@ -150,7 +151,7 @@ fn default_goals(workload: Workload) -> Vec<Goal> {
 /// Returns the anchor of the chapter's section that proves a theorem.
 fn proof_anchor(theorem: Theorem) -> String {
     match theorem {
-        Theorem::Cap => "a-proof-in-one-run".to_owned(),
+        Theorem::Cap => challenge_format::CAP_PROOF.to_owned(),
         Theorem::Flp => "why-no-protocol-escapes".to_owned(),
     }
 }
