@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { nearest } from "../js/element/nearest.js";
 import { keysNamed, unknownParameter } from "../js/element/parameter-names.js";
+import { withParamWords } from "../js/story/story-html.js";
 
 /** @type {any[]} some parameters, each with its value */
 const SPECS = [
@@ -14,6 +15,14 @@ const SCHEMA = { specs: SPECS, controls: ["mode", "lat", "d"], slider_names: { s
 
 test("a slider name stands for its keys, and any other word for itself", () => {
   assert.deepEqual(keysNamed(SCHEMA, ["mode", "slowness", "constructor"]), ["mode", "lat", "d", "constructor"]);
+});
+
+test("an exported story keeps a control whose key is hidden by a slider name", () => {
+  const schema = { slider_names: { loss: ["base"], "link-loss": ["loss"], crashes: ["crashes"], slowness: ["lat"] } };
+  const words = (controls) => withParamWords({ title: "", steps: [], controls }, schema).controls;
+  assert.equal(words("loss base,crashes lat"), "link-loss base,crashes lat");
+  assert.deepEqual(keysNamed(schema, words("loss,base").split(",")), ["loss", "base"]);
+  assert.deepEqual([undefined, "", "none"].map(words), [undefined, "", "none"]);
 });
 
 test("an unknown word gets the nearest match and the visible controls", () => {

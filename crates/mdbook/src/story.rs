@@ -122,12 +122,12 @@ fn copy_into_block(block: &mut Block, story: &Story, line: usize) -> Result<(), 
         previous = &original.link;
         block.steps.push(BlockStep { line, step, alt: None, marked: None });
     }
-    let (verdicts, controls) = (story.verdicts.as_deref(), story.controls.as_deref());
+    let (verdicts, params) = (story.verdicts.as_deref(), story.params.as_deref());
     let options = [
         ("caption", story.title.as_str()),
         ("names", &story.names),
         ("verdicts", verdicts.unwrap_or_default()),
-        ("params", controls.unwrap_or_default()),
+        ("params", params.unwrap_or_default()),
     ];
     for (key, value) in options {
         if block.option(key).is_none() && !value.is_empty() {

@@ -6,7 +6,7 @@ import { trusted } from "../figure/shell.js";
 import { loadLanguage } from "../language/language.js";
 import { asset } from "../site/addresses.js";
 import { stepPictures } from "../story/pictures.js";
-import { storyHtml } from "../story/story-html.js";
+import { storyHtml, withParamWords } from "../story/story-html.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -71,7 +71,8 @@ function translatedTemplate(template, tag) {
  * @param {Progress} progress
  */
 async function illustratedElement(figure, story, progress) {
-  const page = new DOMParser().parseFromString(trusted.createHTML(storyHtml(story, figure.base)), "text/html");
+  const markup = storyHtml(withParamWords(story, figure.entry), figure.base);
+  const page = new DOMParser().parseFromString(trusted.createHTML(markup), "text/html");
   const items = page.querySelectorAll("[slot=steps]>li");
   for (const picture of stepPictures(figure, story.steps)) {
     await progress(tr("Drawing the steps…"));

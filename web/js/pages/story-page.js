@@ -4,7 +4,7 @@
 import { currentPanel, h, later } from "../figure/shell.js";
 import { matchingTag } from "../language/tags.js";
 import { byline } from "../story/byline.js";
-import { partAttributes } from "../story/story-html.js";
+import { partAttributes, withParamWords } from "../story/story-html.js";
 import { Link } from "../link.js";
 
 /** @import { Story } from "../../types/page.d.ts" */
@@ -41,6 +41,9 @@ export async function showOwnPage(story, onOpen) {
     const { figure } = element;
     // A story that cannot be opened has no byline, so its title must not appear either.
     if (!figure.guide.story) return;
+    // The slider names are known only now.
+    const { controls } = withParamWords(story, figure.entry);
+    if (controls && controls !== story.controls) element.setAttribute("params", controls);
     heading.textContent = story.title.trim() || figure.entry.title;
     document.title = `${heading.textContent} · ${byline(figure, { ...story, title: "" })}`;
     onOpen(figure);

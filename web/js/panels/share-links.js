@@ -5,7 +5,7 @@ import { defaultsToSketch } from "../element/attributes.js";
 import { packed } from "../figure/compression.js";
 import { button, h, permalink, placeKeys, show, text } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
-import { escaped, pageCode, partAttributes, storyBlock, storyHtml } from "../story/story-html.js";
+import { escaped, pageCode, partAttributes, storyBlock, storyHtml, withParamWords } from "../story/story-html.js";
 import { storyAddress } from "../story/story-link.js";
 import { tr } from "../i18n.js";
 import { Link } from "../link.js";
@@ -219,10 +219,10 @@ function sketchCode(figure, base) {
  */
 async function storySnippets(figure, story, step, base) {
   const page = figure.address(figure.entry.id, base);
-  const embedded = story.language ? story : { ...story, ...figure.language?.choice };
+  const embedded = withParamWords(story.language ? story : { ...story, ...figure.language?.choice }, figure.entry);
   const [html, block] = [storyHtml(embedded, base, step), storyBlock(embedded, step)];
   // An author has translated only the parts that the element shows.
-  const parts = story.translation ? Object.fromEntries(partAttributes(story).filter(([, ids]) => ids)) : {};
+  const parts = story.translation ? Object.fromEntries(partAttributes(embedded).filter(([, ids]) => ids)) : {};
   try {
     const [here, start] = [await storyAddress(story, page, step), await storyAddress(story, page)];
     return {

@@ -7,7 +7,7 @@ import { relabel, stepCard } from "./step-card.js";
 import { namedStory, storyFile } from "./story-export.js";
 import { poFile } from "../language/po-file.js";
 import { storyForm } from "./story-form.js";
-import { storyHtml } from "./story-html.js";
+import { storyHtml, withParamWords } from "./story-html.js";
 import { storyAddress } from "./story-link.js";
 import { showStep, showStory } from "./story.js";
 import { connectDraftControls } from "../drafts/controls.js";
@@ -361,7 +361,7 @@ class Editor {
     for (const el of [this.translationNote, this.translationButton]) show(el, Boolean(draft.translation));
     const [link, code] = this.fields;
     const story = namedStory(draft, this.shorten);
-    code.show(storyHtml(story, figure.base));
+    code.show(storyHtml(withParamWords(story, figure.entry), figure.base));
     const address = (this.address = storyAddress(story, figure.address(figure.entry.id)));
     const result = await address.catch((error) => error);
     // The author may have typed on while the story was compressed.

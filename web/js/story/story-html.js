@@ -2,7 +2,7 @@
 
 import { Link } from "../link.js";
 
-/** @import { Question, Span, Step, Story } from "../../types/page.d.ts" */
+/** @import { Question, Schema, Span, Step, Story } from "../../types/page.d.ts" */
 
 /** @type {Record<string, string>} */
 const ENTITIES = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
@@ -71,6 +71,21 @@ function questionHtml({ text, answers, correct, feedback }) {
     return `<li${mark}${attributes([["data-feedback", feedback?.[at]]])}>${literal(answer)}</li>`;
   });
   return `<p data-question>${literal(text)}</p><ul>${items.join("")}</ul>`;
+}
+
+/**
+ * Returns a story whose controls are words of the attribute `params`, in which a slider name may hide a parameter's key.
+ * @param {Story} story
+ * @param {Pick<Schema, "slider_names">} schema
+ * @returns {Story}
+ */
+export function withParamWords(story, { slider_names: names }) {
+  /** @param {string} key */
+  const word = (key) => {
+    const isHidden = Object.hasOwn(names, key) && !names[key].includes(key);
+    return (isHidden && Object.keys(names).find((name) => names[name].includes(key))) || key;
+  };
+  return { ...story, controls: story.controls?.replace(/[^\s,]+/g, word) };
 }
 
 /**

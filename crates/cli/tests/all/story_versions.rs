@@ -86,6 +86,24 @@ fn embed_code_has_permalinks_of_the_same_runs() {
     }
 }
 
+/// In the attribute `params`, `loss` names the slider "Message loss", which has another key here.
+#[test]
+fn a_control_keeps_its_slider_where_a_slider_name_hides_its_key() {
+    for (version, diagram, params) in [
+        ("", "partitions", "link-loss,crashes"),
+        ("version = 2", "partitions", "link-loss,crashes"),
+        ("", "flp-triangle", "loss,crashes"),
+    ] {
+        let file = format!(
+            "{version}\n[[examples]]\ntitle = 'Loss'\nlink = '{diagram}'\ncaption = 'One.'\n\
+             controls = ['loss', 'crashes']"
+        );
+        let Output { status, out, err } = call(&["story", "embed", "-"], file.as_bytes());
+        assert!(status == 0 && out.contains(&format!(" params=\"{params}\"")), "{out}{err}");
+        assert!(resolved(&file).link_json().contains(r#""controls":"loss,crashes""#));
+    }
+}
+
 #[test]
 fn a_version_that_cannot_be_read_is_refused_with_its_line() {
     for (file, message) in [

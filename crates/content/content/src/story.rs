@@ -51,9 +51,11 @@ pub struct Story {
     /// The verdicts to show instead of the result, as the value of the element's attribute
     /// `verdicts`: ids separated by commas, or `none`.
     pub verdicts: Option<String>,
-    /// The parameters whose controls are shown, as the value of the element's attribute `params`:
-    /// ids separated by commas, or `none`. The element's attribute `controls` is unrelated.
+    /// The keys of the parameters whose controls are shown, separated by commas, or `none`.
     pub controls: Option<String>,
+    /// The same choice as the value of the element's attribute `params`, in which a slider name may
+    /// hide a key. [`Story::resolve`] replaces such keys.
+    pub params: Option<String>,
     /// The value of the key `language`, which is a BCP 47 tag.
     pub language: Option<String>,
     /// The value of the key `messages`, which names a PO file relative to the story file.
@@ -66,8 +68,8 @@ pub struct Story {
     pub steps: Vec<Step>,
     /// The line of the file on which each step starts.
     lines: Vec<usize>,
-    /// For each step, true if it has no `at`. The list is empty if [`Story::resolve`] has nothing to
-    /// do, because it has been called or because the file's steps inherit nothing.
+    /// For each step, true if it has no `at`. The list is empty if [`Story::resolve`] has been
+    /// called, or if the file's steps inherit nothing.
     inherits_moment: Vec<bool>,
     /// The lines of the story's optional keys, and the line of each name by its id.
     key_lines: BTreeMap<String, usize>,
@@ -282,6 +284,7 @@ impl Story {
             title,
             names,
             verdicts,
+            params: controls.clone(),
             controls,
             language,
             messages: example.messages.clone(),

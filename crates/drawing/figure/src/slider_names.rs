@@ -35,6 +35,14 @@ impl Entry {
         if named.is_empty() { with_key() } else { named }
     }
 
+    /// Returns the word of the option `params` that stands for the parameter with this key. It is
+    /// the key itself, unless a slider name hides that key.
+    #[must_use]
+    pub fn word_for_key<'a>(&self, key: &'a str) -> &'a str {
+        let mut words = [key].into_iter().chain(NAMES.map(|(name, _)| name));
+        words.find(|word| self.controls_named(word).iter().any(|it| it.id == key)).unwrap_or(key)
+    }
+
     fn named_sliders(&self, name: &str) -> impl Iterator<Item = &'static Spec> + use<> {
         let label = NAMES.iter().find(|(known, _)| *known == name).map(|(_, label)| *label);
         self.specs.iter().filter(move |spec| Some(spec.label) == label)

@@ -42,7 +42,7 @@ impl Story {
             attribute("src", &self.steps[0].link),
             attribute("names", &self.names),
             attribute("verdicts", self.verdicts.as_deref().unwrap_or_default()),
-            attribute("params", self.controls.as_deref().unwrap_or_default()),
+            attribute("params", self.params.as_deref().unwrap_or_default()),
             attribute("language", self.locale.as_ref().map_or("", |locale| &locale.tag)),
         ];
         format!(
