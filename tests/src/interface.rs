@@ -1,36 +1,21 @@
-//! The recorded public interface of each release, and the shapes of JSON values.
+//! The recorded public interface, and the shapes of JSON values.
 
-use serde_json::Value;
+use serde_json::{Map, Value};
 use std::collections::BTreeSet;
+use std::sync::LazyLock;
 
-const RECORDS: [&str; 9] = [
-    include_str!("../compatibility/interface-0.1.0.json"),
-    include_str!("../compatibility/interface-0.2.0.json"),
-    include_str!("../compatibility/interface-0.3.0.json"),
-    include_str!("../compatibility/interface-0.4.0.json"),
-    include_str!("../compatibility/interface-0.5.0.json"),
-    include_str!("../compatibility/interface-0.6.0.json"),
-    include_str!("../compatibility/interface-0.7.0.json"),
-    include_str!("../compatibility/interface-0.8.0.json"),
-    include_str!("../compatibility/interface-0.9.0.json"),
-];
+static RECORD: LazyLock<Value> = LazyLock::new(|| {
+    serde_json::from_str(include_str!("../compatibility/interface.json")).expect("JSON")
+});
 
-/// Returns a part of the interface, such as `flags`, from each release that has recorded it.
-fn parts(part: &str) -> impl Iterator<Item = Value> {
-    let read = move |text| serde_json::from_str::<Value>(text).expect("JSON").get(part).cloned();
-    let parts: Vec<_> = RECORDS.into_iter().filter_map(read).collect();
-    assert!(!parts.is_empty(), "no release has recorded {part}");
-    parts.into_iter()
+/// Returns a part of the interface, such as the list `addresses`.
+pub fn recorded(part: &str) -> &'static Value {
+    RECORD.get(part).expect(part)
 }
 
-/// Returns the items of a list, such as `calls`, from all releases.
-pub fn recorded_items(part: &str) -> Vec<Value> {
-    parts(part).flat_map(|list| list.as_array().expect("an array").clone()).collect()
-}
-
-/// Returns the keys and values of a table, such as `flags`, from all releases.
-pub fn recorded_entries(part: &str) -> Vec<(String, Value)> {
-    parts(part).flat_map(|table| table.as_object().expect("an object").clone()).collect()
+/// Returns a part of the interface that is a table, such as `flags`.
+pub fn recorded_entries(part: &str) -> &'static Map<String, Value> {
+    recorded(part).as_object().expect("an object")
 }
 
 /// Returns the strings of a JSON array.

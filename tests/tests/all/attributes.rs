@@ -3,7 +3,7 @@
 
 use params::Link;
 use std::collections::BTreeSet;
-use suite::interface::{recorded_items, strings};
+use suite::interface::{recorded, strings};
 
 /// Returns the words in the string literals of a script's constant.
 fn words(script: &'static str, constant: &str) -> BTreeSet<&'static str> {
@@ -42,7 +42,7 @@ fn the_widget_and_the_iframe_take_the_attributes() {
 
 #[test]
 fn the_element_keeps_every_released_attribute() {
-    for name in strings(&recorded_items("attributes").into()) {
+    for name in strings(recorded("attributes")) {
         assert!(attributes().contains(name), "{name} is gone");
     }
 }
@@ -55,7 +55,7 @@ fn the_myst_directive_keeps_every_released_option() {
     let output = output.expect("Node.js");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let options = String::from_utf8_lossy(&output.stdout);
-    for name in strings(&recorded_items("myst options").into()) {
+    for name in strings(recorded("myst options")) {
         assert!(options.split_whitespace().any(|option| option == name), "{name} is gone");
     }
 }

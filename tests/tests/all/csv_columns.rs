@@ -1,19 +1,10 @@
 //! The columns of `bivalent sweep --csv` keep their positions.
 
 use lab::sweep::{Column, Plan, ResultOptions, SweepRequest, released_column_rank};
-use params::Link;
 use suite::runs::open;
 
 /// Each line has a link, the varied parameter or the key of a curve, and the header.
-const HEADERS: &str = concat!(
-    include_str!("../../compatibility/csv-headers-0.3.0.tsv"),
-    include_str!("../../compatibility/csv-headers-0.4.0.tsv"),
-    include_str!("../../compatibility/csv-headers-0.5.0.tsv"),
-    include_str!("../../compatibility/csv-headers-0.6.0.tsv"),
-    include_str!("../../compatibility/csv-headers-0.7.0.tsv"),
-    include_str!("../../compatibility/csv-headers-0.8.0.tsv"),
-    include_str!("../../compatibility/csv-headers-0.9.0.tsv"),
-);
+const HEADERS: &str = include_str!("../../compatibility/csv-headers.tsv");
 
 fn recorded(flag: &str) -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
     HEADERS.lines().filter_map(move |line| {
@@ -28,7 +19,7 @@ fn recorded(flag: &str) -> impl Iterator<Item = (&'static str, &'static str, &'s
 fn plan(link: &str, vary: &str) -> Plan {
     let vary = SweepRequest::parse_vary(vary).into_iter().collect();
     let request = SweepRequest { seeds: 0..1, vary, runs_max: SweepRequest::RUNS_MAX };
-    Plan::new(&open(&Link::stored_text(link)), request).expect(link)
+    Plan::new(&open(link), request).expect(link)
 }
 
 /// Returns the CSV of a plan before any of its runs is computed.
@@ -62,7 +53,7 @@ fn every_released_header_is_the_start_of_the_current_header() {
 #[test]
 fn the_columns_of_a_new_metric_and_a_new_verdict_come_last() {
     let new = |id: &str| Column { id: id.to_owned(), label: String::new(), unit: String::new() };
-    let mut plan = plan("cap", "mode=cp,ap");
+    let mut plan = plan("cap?v=1", "mode=cp,ap");
     // Columns that no release has had may still move.
     plan.settings[0].metrics.retain(|it| released_column_rank("cap", &it.id).is_some());
     let before = header(&plan);
@@ -83,7 +74,7 @@ fn the_columns_of_a_new_metric_and_a_new_verdict_come_last() {
 fn the_quantities_of_a_curve_keep_their_order() {
     assert!(recorded("--curve").count() > 0);
     for (link, key, recorded) in recorded("--curve") {
-        let mut figure = open(&Link::stored_text(link));
+        let mut figure = open(link);
         figure.choose_curves(vec![key.to_owned()]);
         let series = &figure.curves().expect(link).plan().measure.series;
         let ids: Vec<_> = series.iter().map(|series| series.id).collect();

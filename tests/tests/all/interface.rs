@@ -1,11 +1,11 @@
-//! The link keys of every release keep their defaults and their values with `v=1`, and its ids remain.
+//! The recorded link keys keep their defaults and their values with `v=1`, and the ids remain.
 
 use suite::interface::recorded_entries;
 use suite::runs::open;
 
 #[test]
 fn link_keys_keep_their_defaults_and_values() {
-    for (id, keys) in &recorded_entries("link keys") {
+    for (id, keys) in recorded_entries("link keys") {
         let entry = lab::open::entry(id).expect(id);
         let items = |list: &str| keys[list].as_str().expect(list).split_whitespace();
         let parse = |pair: &str| {
@@ -44,7 +44,7 @@ fn link_keys_keep_their_defaults_and_values() {
 /// Links and books name panes and labels, and browsers store the ids of completed tasks.
 #[test]
 fn the_ids_of_panes_labels_and_tasks_remain() {
-    for (id, recorded) in &recorded_entries("ids") {
+    for (id, recorded) in recorded_entries("ids") {
         let entry = lab::open::entry(id).expect(id);
         let lesson = content::lessons::of(id);
         let present: [(_, Vec<&str>); 3] = [

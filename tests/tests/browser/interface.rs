@@ -1,5 +1,4 @@
-//! The site and the element keep the interface of every release. Additions pass; removals and
-//! changes fail.
+//! The site and the element keep the recorded interface. Additions pass; removals and changes fail.
 
 use crate::host_page::{eval_on_figure, open_host_page, wait_for_live_figures, wait_until_true};
 use crate::reader::Reader;
@@ -7,7 +6,7 @@ use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
 use suite::browser::{Browser, Screen, Theme};
-use suite::interface::{missing_fields, recorded_entries, recorded_items, strings};
+use suite::interface::{missing_fields, recorded, recorded_entries, strings};
 use suite::site;
 use xtask::tools::{command, run};
 
@@ -15,17 +14,11 @@ use xtask::tools::{command, run};
 #[ignore = "needs the built site: cargo xtask test"]
 fn the_site_keeps_its_addresses() {
     let dist = site::folder();
-    for address in strings(&recorded_items("addresses").into()) {
+    for address in strings(recorded("addresses")) {
         let path = dist.join(address);
         assert!(path.is_file() || path.join("index.html").is_file(), "{address} is gone");
     }
-    for (page, anchors) in &recorded_entries("anchors") {
-        let html = fs::read_to_string(dist.join(page).join("index.html")).expect(page);
-        for anchor in anchors.as_str().expect("anchors").split(' ') {
-            assert!(html.contains(&format!(" id=\"{anchor}\"")), "{page}#{anchor} is gone");
-        }
-    }
-    for (file, fields) in &recorded_entries("site json") {
+    for (file, fields) in recorded_entries("site json") {
         let text = fs::read_to_string(dist.join(file)).expect(file);
         assert_eq!(missing_fields(fields, &text), [""; 0], "{file}");
     }

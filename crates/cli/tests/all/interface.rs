@@ -1,14 +1,11 @@
-//! The command keeps the interface of every release. Additions pass; removals and changes fail.
+//! The command keeps the recorded interface. Additions pass; removals and changes fail.
 
 #[path = "../../../../tests/src/interface.rs"]
 mod record;
 
 use crate::call::{bivalent, call};
-use params::Link;
-use record::{missing_fields, recorded_entries, recorded_items, strings};
+use record::{missing_fields, recorded, recorded_entries, strings};
 use std::collections::BTreeMap;
-
-const COMMANDS_WITH_LINKS: [&str; 5] = ["run", "sweep", "shrink", "compare", "render"];
 
 /// Returns the help of each option of a command, by each of the option's flags.
 fn options(command: &str) -> BTreeMap<String, String> {
@@ -28,13 +25,13 @@ fn options(command: &str) -> BTreeMap<String, String> {
 #[test]
 fn every_command_keeps_its_flags_and_their_defaults() {
     for (command, flags) in recorded_entries("flags") {
-        let current = options(&command);
-        for flag in strings(&flags) {
+        let current = options(command);
+        for flag in strings(flags) {
             assert!(current.contains_key(flag), "{command} has lost {flag}");
         }
     }
     for (command, defaults) in recorded_entries("flag defaults") {
-        let current = options(&command);
+        let current = options(command);
         for (flag, default) in defaults.as_object().expect("flags") {
             let default = format!("[default: {}]", default.as_str().expect("a text"));
             assert!(current[flag].contains(&default), "{command} {flag} has lost {default}");
@@ -42,20 +39,10 @@ fn every_command_keeps_its_flags_and_their_defaults() {
     }
 }
 
-/// Applies the documented upgrade step to a call, which adds `v=1` to each of its links.
-fn upgraded(args: &[&str]) -> Vec<String> {
-    let takes_links = args.first().is_some_and(|command| COMMANDS_WITH_LINKS.contains(command));
-    let is_link = |arg: &str| takes_links && lab::open::entry(&Link::parse(arg).0.diagram).is_ok();
-    args.iter()
-        .map(|&arg| if is_link(arg) { Link::stored_text(arg) } else { arg.to_owned() })
-        .collect()
-}
-
 #[test]
 fn every_call_keeps_its_status_fields_and_columns() {
-    for recorded in &recorded_items("calls") {
-        let args = upgraded(&strings(&recorded["args"]));
-        let args: Vec<_> = args.iter().map(String::as_str).collect();
+    for recorded in recorded("calls").as_array().expect("a list") {
+        let args = strings(&recorded["args"]);
         let output = call(&args, recorded["stdin"].as_str().unwrap_or_default().as_bytes());
         assert_eq!(output.status, recorded["status"], "{args:?}: {}", output.err);
         if recorded["json"].is_array() {

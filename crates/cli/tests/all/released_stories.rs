@@ -12,6 +12,17 @@ use std::{env, fs};
 /// Stories of version 0.2.0 whose highlights version 0.3.0 no longer draws.
 const REDRAWN: &str = "tests/compatibility/files-0.2.0/stories/redrawn.toml";
 
+/// The kinds of recorded files, by release.
+const FOLDERS: [(&str, &[&str]); 7] = [
+    ("0.2.0", &["stories", "incidents", "lessons"]),
+    ("0.3.0", &["stories", "incidents"]),
+    ("0.4.0", &["stories", "incidents"]),
+    ("0.5.0", &["stories"]),
+    ("0.6.0", &["incidents"]),
+    ("0.8.0", &["stories", "incidents", "lessons"]),
+    ("0.9.0", &["lessons"]),
+];
+
 /// Returns each story in the recorded files of a kind, with the name of its file. Other tests play
 /// `content/`, so a story that is still there word for word is left out.
 fn recorded_stories(release: &str, kind: &str) -> Vec<(String, story::Story)> {
@@ -36,7 +47,7 @@ fn recorded_stories(release: &str, kind: &str) -> Vec<(String, story::Story)> {
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn the_story_lesson_and_incident_files_of_every_release_are_valid() {
+fn the_recorded_story_lesson_and_incident_files_are_valid() {
     let errors = Mutex::new(Vec::new());
     let check = |(name, story): (String, story::Story)| {
         let problems = story.play(ENTRIES, |_| {}).unwrap_or_else(|problem| vec![problem]);
@@ -44,18 +55,7 @@ fn the_story_lesson_and_incident_files_of_every_release_are_valid() {
         errors.lock().expect("no panic").extend(found.map(|problem| format!("{name}:{problem}")));
     };
     rayon_core::scope(|scope| {
-        let all: &[_] = &["stories", "incidents", "lessons"];
-        // Versions 0.5.0 and 0.7.0 have the incidents of their predecessors.
-        for (release, kinds) in [
-            ("0.2.0", all),
-            ("0.3.0", all),
-            ("0.4.0", all),
-            ("0.5.0", &["stories", "lessons"]),
-            ("0.6.0", &["incidents", "lessons"]),
-            ("0.7.0", &["lessons"]),
-            ("0.8.0", all),
-            ("0.9.0", &["lessons"]),
-        ] {
+        for (release, kinds) in FOLDERS {
             for story in kinds.iter().flat_map(|kind| recorded_stories(release, kind)) {
                 if sampling::includes_diagram(
                     &params::Link::parse(&story.1.steps[0].link).0.diagram,

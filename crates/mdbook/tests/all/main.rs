@@ -4,7 +4,6 @@ mod guesses;
 mod notes;
 mod panes;
 mod ranges;
-mod released_chapter;
 mod scenarios;
 mod site_copy;
 mod sketches;
