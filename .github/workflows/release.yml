@@ -125,7 +125,7 @@ jobs:
           prerelease=false
           if [[ $TAG == *-* ]]; then prerelease=true; fi
           gh release create "$TAG" --verify-tag --prerelease="$prerelease" --title "Bivalent ${TAG#v}" \
-            --notes "README.md in each archive explains its use. CHANGELOG.md lists the changes, and CORRECTED-RESULTS.md the corrected results." ./*
+            --notes "README.md in each archive explains its use. CHANGELOG.md lists the changes and the corrected results." ./*
 
   # The workflow CI publishes the site, with main at the top level and every release in v/. It runs
   # on main, because Pages ignores a deployment from a tag whose commit is already deployed:

@@ -30,4 +30,4 @@ pub use generate::{
     Options, build, build_quick_pages, build_quick_posters, build_translation, update_lists,
 };
 pub use images::Selection;
-pub use pages::manual::{PARTS as MANUAL, Part, Topic, unlisted_pages};
+pub use pages::manual::{PARTS as MANUAL, Part, Topic};

@@ -35,7 +35,6 @@ const SOURCES: &[&str] = &[
     ".gitignore",
     "ARCHITECTURE.md",
     "CHANGELOG.md",
-    "CORRECTED-RESULTS.md",
     "Cargo.lock",
     "Cargo.toml",
     "LICENSE-APACHE",
@@ -145,9 +144,9 @@ fn copy(from: &Path, to: &Path) -> Result<()> {
     run(command("cp").arg("-R").args([from, to]))
 }
 
-/// Adds the README, the changelog, the corrected results, the licences and the version to a folder.
+/// Adds the README, the changelog, the licences and the version to a folder.
 fn add_documents(folder: &Path) -> Result<()> {
-    let files = ["CHANGELOG.md", "CORRECTED-RESULTS.md", "LICENSE-APACHE", "LICENSE-MIT"];
+    let files = ["CHANGELOG.md", "LICENSE-APACHE", "LICENSE-MIT"];
     run(command("cp").args(files).arg(folder))?;
     // The changelog links to this page.
     let docs = folder.join("docs");

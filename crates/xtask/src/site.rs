@@ -38,8 +38,7 @@ pub const VARIABLE: &str = "BIVALENT_TESTED_SITE";
 /// Returns the files and folders from which the site is built. The tests in them do not count.
 #[must_use]
 pub fn sources() -> Vec<PathBuf> {
-    let files =
-        ["CORRECTED-RESULTS.md", "Cargo.lock", "Cargo.toml", "Trunk.toml", "rust-toolchain.toml"];
+    let files = ["Cargo.lock", "Cargo.toml", "Trunk.toml", "rust-toolchain.toml"];
     let folders = [".cargo", "content", "crates", "docs", "static", "web"];
     files.iter().chain(&folders).map(|source| crate::root().join(source)).collect()
 }

@@ -152,10 +152,8 @@ fn the_corpus_is_not_edited() {
 }
 
 #[test]
-fn every_correction_is_documented() {
-    let tables = include_str!("../../../CORRECTED-RESULTS.md");
+fn every_correction_replaces_a_line_of_the_corpus() {
     for link in CORRECTIONS.lines().map(link_of) {
         assert!(corpus().any(|line| link_of(line) == link), "{link} is not in the corpus");
-        assert!(tables.contains(&format!("`{link}`")), "CORRECTED-RESULTS.md must list {link}");
     }
 }

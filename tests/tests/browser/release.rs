@@ -122,7 +122,7 @@ fn the_packed_commands_run_and_have_their_licences() {
         assert!(licences.contains(notice), "{notice}");
     }
     assert!(["LICENSE-MIT", "LICENSE-APACHE"].iter().all(|file| commands.join(file).is_file()));
-    assert!(commands.join("CORRECTED-RESULTS.md").is_file(), "the changelog links to it");
+    assert!(commands.join("docs/compatibility.md").is_file(), "the changelog links to it");
 }
 
 #[test]

@@ -1,14 +1,13 @@
 //! The manual. Its Markdown files are embedded, so the installed command needs no checkout.
 
 mod contents;
-mod moved;
 mod tables;
 
 use super::{Page, Site};
 use crate::markdown::{self, Document, Target};
 use crate::templates::list;
 use anyhow::{Context, Result, anyhow};
-use contents::{CORRECTIONS, CORRECTIONS_FILE, GUIDE, all_topics};
+use contents::{GUIDE, all_topics};
 pub use contents::{PARTS, Part, Topic};
 use minijinja::{Value, context};
 
@@ -27,7 +26,7 @@ impl Topic {
     }
 
     fn document(&self) -> Result<Document> {
-        let mut source = self.markdown.to_owned() + &moved::notes(self.name)?;
+        let mut source = self.markdown.to_owned();
         if self.has_figures() {
             source = with_live_scenarios(&with_live_examples(&source))?;
         }
@@ -43,7 +42,7 @@ const INDEX: Page<'_> = Page {
                   figures in your own pages.",
 };
 
-/// Returns the folders of the index and of all pages, apart from those that have moved.
+/// Returns the folders of the index and of all pages.
 pub fn paths() -> impl Iterator<Item = String> {
     [INDEX.path.to_owned()].into_iter().chain(all_topics().map(|topic| path(topic.name)))
 }
@@ -62,30 +61,6 @@ fn path(name: &str) -> String {
     format!("{FOLDER}/{name}/")
 }
 
-/// Returns the name and the Markdown of each page that has no file in `docs/`: the corrected
-/// results, and the pages that have moved.
-///
-/// # Errors
-/// Fails if `docs/moved.tsv` leads to an address that does not exist.
-pub fn unlisted_pages() -> Result<Vec<(&'static str, String)>> {
-    let mut pages = moved::former_pages()?;
-    pages.push((CORRECTIONS.name, CORRECTIONS.markdown.to_owned()));
-    Ok(pages)
-}
-
-/// Returns the name and the converted text of every page, including those that have moved.
-fn documents() -> Result<Vec<(&'static str, Document)>> {
-    let mut documents = Vec::new();
-    for topic in all_topics() {
-        let document = topic.document().with_context(|| format!("{FOLDER}/{}.md", topic.name))?;
-        documents.push((topic.name, document));
-    }
-    for (name, source) in moved::former_pages()? {
-        documents.push((name, markdown::convert(&source, resolve)?));
-    }
-    Ok(documents)
-}
-
 /// Returns the path and content of every file of the manual.
 pub fn files(site: &Site<'_>) -> Result<Vec<(String, Vec<u8>)>> {
     let entry =
@@ -94,20 +69,20 @@ pub fn files(site: &Site<'_>) -> Result<Vec<(String, Vec<u8>)>> {
         context! { id => markdown::github_slug(title), title, pages => list(topics, entry) }
     });
     let mut files = vec![(INDEX.file(), site.render(&INDEX, context! { parts => &parts })?.into())];
-    for (name, Document { title, sections, html }) in documents()? {
-        let topic = contents::topic(name);
+    for topic @ &Topic { name, summary, .. } in all_topics() {
+        let Document { title, sections, html } =
+            topic.document().with_context(|| format!("{FOLDER}/{name}.md"))?;
         let page = Page {
             template: "manual_page.html",
             path: &path(name),
             title: &title,
-            description: topic.map_or(INDEX.description, |topic| topic.summary),
+            description: summary,
         };
         let position = GUIDE.iter().position(|topic| topic.name == name);
         let neighbour = |offset| Some(entry(GUIDE.get(position?.checked_add_signed(offset)?)?));
         let content = context! {
             name,
-            has_figures => topic.is_some_and(Topic::has_figures),
-            has_moved => topic.is_none(),
+            has_figures => topic.has_figures(),
             previous => neighbour(-1),
             next => neighbour(1),
             parts => &parts,
@@ -162,11 +137,7 @@ fn resolve(link: &str) -> Target {
         return Target::Url(link.to_owned());
     }
     let file = file.trim_start_matches("./");
-    let topic = match file {
-        CORRECTIONS_FILE => Some(&CORRECTIONS),
-        _ => file.strip_suffix(".md").and_then(contents::topic),
-    };
-    if let Some(Topic { name, .. }) = topic {
+    if let Some(Topic { name, .. }) = file.strip_suffix(".md").and_then(contents::topic) {
         Target::Url(format!("../{name}/{fragment}"))
     } else if let Some(path) = file.strip_prefix("../") {
         Target::RepositoryFile(path.to_owned())
@@ -184,24 +155,6 @@ mod tests {
         let pages: Vec<_> = contents::DIAGRAMS.iter().map(|topic| path(topic.name)).collect();
         let expected: Vec<_> = catalogue::ENTRIES.iter().map(|it| diagram_path(it.id)).collect();
         assert_eq!(pages[1..], expected, "DIAGRAMS must list the ids of ENTRIES");
-    }
-
-    #[test]
-    fn every_released_page_and_anchor_exists() {
-        let (documents, mut gone) = (documents().unwrap(), Vec::new());
-        for line in include_str!("../../../../tests/compatibility/manual-anchors.tsv").lines() {
-            let (address, anchors) = line.split_once('\t').expect(line);
-            let page = documents.iter().find(|(name, _)| path(name) == address);
-            let html = &page.unwrap_or_else(|| panic!("the page {address} is gone")).1.html;
-            // A code block can show such markup, but its `<` is escaped.
-            let tags = html.split('<').filter_map(|rest| Some(rest.split_once('>')?.0));
-            let ids: Vec<_> = tags.filter_map(|tag| tag.split(" id=\"").nth(1)).collect();
-            let count =
-                |anchor| ids.iter().filter(|id| id.split('"').next() == Some(anchor)).count();
-            let wrong = anchors.split(' ').filter(|anchor| count(*anchor) != 1);
-            gone.extend(wrong.map(|anchor| format!("{address}#{anchor}")));
-        }
-        assert_eq!(gone, [""; 0], "keep each once: as a heading, or as a line of docs/moved.tsv");
     }
 
     #[test]
@@ -252,7 +205,6 @@ mod tests {
             ("links.md", "../links/"),
             ("diagram-cap.md", "../diagram-cap/"),
             ("./links.md#fields", "../links/#fields"),
-            ("../CORRECTED-RESULTS.md#070", "../corrected-results/#070"),
             ("https://example.org/links.md", "https://example.org/links.md"),
         ] {
             assert_eq!(resolve(link), Target::Url(url.to_owned()));

@@ -30,7 +30,7 @@ impl Job {
         let is_in = |folders: &[&str]| folders.iter().any(|folder| file.starts_with(folder));
         if is_in(&["web/js", "web/css"]) {
             vec![Self::Scripts, Self::ServiceWorker]
-        } else if is_in(&["content", "crates/site", "docs", "CORRECTED-RESULTS.md"]) {
+        } else if is_in(&["content", "crates/site", "docs"]) {
             Self::STAGES.into()
         } else if is_in(&["web/npm", "web/types"]) || file.iter().any(|name| name == "tests") {
             Vec::new()

@@ -114,20 +114,9 @@ pub static PARTS: [Part; 4] = [
     Part { title: "For maintainers", topics: MAINTAINERS },
 ];
 
-/// The corrected results belong to no part. Their file is beside the changelog, but the site serves
-/// it at the address that it had in earlier manuals.
-pub(super) static CORRECTIONS: Topic = Topic {
-    name: "corrected-results",
-    summary: "The wrong results of earlier releases, and their corrections.",
-    markdown: include_str!("../../../../../CORRECTED-RESULTS.md"),
-};
-
-/// The file of [`CORRECTIONS`], as seen from the manual's folder.
-pub(super) const CORRECTIONS_FILE: &str = "../CORRECTED-RESULTS.md";
-
-/// Returns the pages of all parts, and then the corrected results.
+/// Returns the pages of all parts.
 pub(super) fn all_topics() -> impl Iterator<Item = &'static Topic> {
-    PARTS.iter().flat_map(|part| part.topics).chain([&CORRECTIONS])
+    PARTS.iter().flat_map(|part| part.topics)
 }
 
 pub(super) fn topic(name: &str) -> Option<&'static Topic> {
