@@ -170,7 +170,7 @@ fn transports() {
     let (mut scene, mut packets) = (Scene::default(), 0);
     let frame = |index: u64| {
         crowded.seek(Time::ms(9_000 + 10 * index));
-        let frame = Frame { width: 968.0, height: 640.0, view: None, zoom: 1.0 };
+        let frame = Frame { width: 968.0, height: 640.0, view: 0, zoom: 1.0 };
         let elapsed_ms = timed(|| (crowded.draw(frame, &mut scene), crowded.report())).1 * 1e3;
         let is_packet =
             |item: &&Item| matches!(item, Item::Line { style, .. } if style.alpha == PACKET_ALPHA);

@@ -11,7 +11,7 @@ use scene::{Color, Point, Rect, Scene, Style, TextStyle};
 const FILE: &str = "docs/diagrams.png";
 const COLUMNS: usize = 3;
 const PADDING: f32 = 8.0;
-const PICTURE: Frame = Frame { width: 820.0, height: 430.0, view: Some(0), zoom: 1.0 };
+const PICTURE: Frame = Frame { width: 820.0, height: 430.0, view: 0, zoom: 1.0 };
 const TITLE_HEIGHT: f32 = 64.0;
 const GAP: f32 = 28.0;
 

@@ -111,7 +111,7 @@ impl Player {
             figure,
             warnings,
             scene: Scene::default(),
-            frame: Frame { width: 0.0, height: 0.0, view: None, zoom: 1.0 },
+            frame: Frame { width: 0.0, height: 0.0, view: figure::MAIN_VIEW, zoom: 1.0 },
             device_pixel_ratio: 1.0,
             last_sent: LastSent::default(),
             fault_test: None,
@@ -310,11 +310,10 @@ impl Player {
         to_js_or_undefined(self.figure.gesture_action(&points).as_ref())
     }
 
-    /// Sets the size in CSS pixels, the device pixel ratio and the index of the view. A negative
-    /// index shows all views.
-    pub fn frame(&mut self, width: f32, height: f32, ratio: f64, view: i32) {
+    /// Sets the size in CSS pixels, the device pixel ratio and the index of the view.
+    pub fn frame(&mut self, width: f32, height: f32, ratio: f64, view: usize) {
         let Frame { zoom, .. } = self.frame;
-        self.frame = Frame { width, height, view: usize::try_from(view).ok(), zoom };
+        self.frame = Frame { width, height, view, zoom };
         self.device_pixel_ratio = ratio;
         self.on_canvas = None;
     }

@@ -47,7 +47,7 @@ export interface BivalentProperties {
   opening: boolean;
   /** A control or a phrase stretches the script, or performs the scenario again. It is true by default, and false keeps the times. */
   perform: boolean;
-  /** The id of the only view to show, or "all". */
+  /** The id of the only view to show. */
   view: string | null;
   /** The ids of the verdicts to show, separated by commas, or "none". */
   verdicts: string | null;

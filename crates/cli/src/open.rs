@@ -69,7 +69,7 @@ impl Policy {
     ///
     /// # Errors
     /// The link is refused.
-    pub fn complete(&self, figure: &mut Figure, view: Option<usize>) -> Result<Vec<Warning>> {
+    pub fn complete(&self, figure: &mut Figure, view: usize) -> Result<Vec<Warning>> {
         let mut warnings = Vec::from_iter(image::run_for_view(figure, view));
         warnings.extend(figure.take_warnings());
         self.report(&warnings)?;

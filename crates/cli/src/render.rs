@@ -17,8 +17,7 @@ use gif::Gif;
 use lab::slides::{Excerpt, Slides};
 use machine::Time;
 use options::{
-    MAIN_VIEW, PictureArgs, check_frame_pixels, check_pixels, rasterizer_for,
-    warn_of_missing_characters,
+    PictureArgs, check_frame_pixels, check_pixels, rasterizer_for, warn_of_missing_characters,
 };
 use params::Link;
 use site::files;
@@ -84,7 +83,14 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let link = &on_start(&args.link, args.opening);
     let policy = open::Policy::of(&args.link);
     let (mut figure, _) = policy.open(link)?;
-    let (mut parsed, opened) = (Link::parse(link).0, figure.opened().clone());
+    let (entry, chosen_view) = (figure.entry(), args.picture.view.as_deref());
+    let mut parsed = entry.link_for_view(Link::parse(link).0, chosen_view);
+    if entry.retired_view(chosen_view).is_some() {
+        figure = entry.open(&parsed);
+        // The first figure has already reported these warnings.
+        figure.take_warnings();
+    }
+    let opened = figure.opened().clone();
     let second = args.pair.second_link(&opened, &args.link, args.opening)?;
     let view = args.view(figure.entry(), &opened, second.as_ref())?;
     let is_sketch = figure.entry().is_sketch(view);
@@ -132,9 +138,6 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     } else {
         files::write(Path::new(&args.file), picture)?;
     }
-    if view.is_none() {
-        args.picture.note_missing_views();
-    }
     warn_of_missing_characters(&rasterizer);
     Ok(ExitStatus::Holds)
 }
@@ -147,7 +150,7 @@ fn on_start(link: &str, opening: bool) -> String {
 
 impl Args {
     /// Returns the view to draw. With a second run, that is the sketch or the sequence.
-    fn view(&self, entry: &Entry, first: &Link, second: Option<&Link>) -> Result<Option<usize>> {
+    fn view(&self, entry: &Entry, first: &Link, second: Option<&Link>) -> Result<usize> {
         let Some(second) = second else {
             return self.picture.view_index(entry, first.view.as_deref());
         };
@@ -179,7 +182,7 @@ impl Args {
             return Ok(None);
         }
         let scale = self.picture.scale.unwrap_or(1.0);
-        check_pixels(self.picture.print_options(MAIN_VIEW, "").size, scale)?;
+        check_pixels(self.picture.print_options(figure::MAIN_VIEW, "").size, scale)?;
         Ok(Some(scale))
     }
 

@@ -80,7 +80,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         warning.iter().for_each(open::print_warning);
         warnings.extend(warning);
     }
-    warnings.extend(policy.complete(&mut figure, None)?);
+    warnings.extend(policy.complete(&mut figure, figure::MAIN_VIEW)?);
     figure.seek(until.min(figure.end()));
     let report = figure.report();
     let is_incomplete = figure.is_incomplete_at(figure.now());

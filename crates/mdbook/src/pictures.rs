@@ -31,9 +31,6 @@ const BARE_HEIGHT: f32 = 340.0;
 /// The width of an image for a phone, where a scaled poster's labels would be too small.
 const PHONE_WIDTH: f32 = 350.0;
 
-/// The index of a diagram's main picture among its views.
-const MAIN_VIEW: Option<usize> = Some(0);
-
 /// An SVG file.
 pub struct Image {
     /// The address, which is a data URL unless the book has a host page.
@@ -175,7 +172,7 @@ impl Pictures {
                 steps: Vec::new(),
             });
         }
-        let mut style = PrintOptions::for_view(MAIN_VIEW, &block.link);
+        let mut style = PrintOptions::for_view(figure::MAIN_VIEW, &block.link);
         if book.html {
             // The live picture, which has no title, replaces this one.
             (style.size, style.theme, style.has_title) = (POSTER_SIZE, Coloring::Auto, false);

@@ -331,11 +331,7 @@ fn mistakes(
 }
 
 /// Draws a run at each change that the figure plays, and halfway between two changes.
-fn scenes(
-    Run { mut figure, .. }: Run,
-    block: &Block,
-    view: Option<usize>,
-) -> impl Iterator<Item = Scene> {
+fn scenes(Run { mut figure, .. }: Run, block: &Block, view: usize) -> impl Iterator<Item = Scene> {
     let pace = match figure.entry().is_sketch(view).then(|| figure.sheet()) {
         _ if block.switch("repeat").is_some() => figure.cycle(view).pace,
         Some(Ok(sheet)) => sheet.pace(sheet.end()),

@@ -71,9 +71,12 @@ fn compose(panel: &Scene, figure: &mut Figure) -> Result<Vec<u8>> {
     let (width, height) = (f32::from(SIZE.0), f32::from(SIZE.1));
     let (left, zoom) = (FIGURE_LEFT, FIGURE_ZOOM);
     let mut picture = Scene::default();
-    let main_view = Some(0);
-    let frame =
-        Frame { width: (width - left) / zoom, height: height / zoom, view: main_view, zoom: 1.0 };
+    let frame = Frame {
+        width: (width - left) / zoom,
+        height: height / zoom,
+        view: figure::MAIN_VIEW,
+        zoom: 1.0,
+    };
     figure.draw_for_export(frame, &mut picture);
     picture.items.retain_mut(restyle_for_sketch);
     let options = Options { theme: Coloring::Light, ..Options::default() };

@@ -1,14 +1,15 @@
 //! Compares the pictures of known runs with golden files. `UPDATE=1` rewrites the files. Review the
 //! differences afterwards.
 
-use figure::Frame;
+use figure::image::BOOK_SIZE;
+use figure::{Frame, MAIN_VIEW, View};
 use machine::Time;
 use params::Link;
-use scene::Scene;
+use scene::{Point, Scene, append_scene};
 use std::fs;
 use std::path::Path;
 
-/// Returns the SVG image of a link at a given time, as `bivalent render` writes it.
+/// Returns an SVG image of a link at a given time, with one row for each view that a page offers.
 fn render(link: &str, at: Time) -> String {
     let (link, warnings) = Link::parse_stored(link);
     assert_eq!(warnings, [], "the link must be valid");
@@ -18,8 +19,17 @@ fn render(link: &str, at: Time) -> String {
     while figure.work(10_000) || figure.work_auxiliary(10_000) {}
     figure.seek(at);
     let mut scene = Scene::default();
-    figure.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
-    assert_eq!(scene.validate(), Ok(()));
+    let ((width, height), offered) = (BOOK_SIZE, figure.offered_views());
+    for (view, View { id, tab, .. }) in entry.views.iter().enumerate() {
+        if view == MAIN_VIEW || *tab || offered.contains(id) {
+            let mut row = Scene::default();
+            figure.draw_for_export(Frame { width, height, view, zoom: 1.0 }, &mut row);
+            assert_eq!(row.validate(), Ok(()), "{link}, {id}");
+            let corner = Point::new(0.0, scene.height);
+            (scene.width, scene.height) = (width, scene.height + height);
+            append_scene(&mut scene, row, corner);
+        }
+    }
     let (theme, standalone) = (svg::Coloring::Auto, true);
     svg::to_svg(
         &scene,

@@ -47,7 +47,7 @@ fn the_reader_can_make_a_process_suspect_the_coordinator() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn measured_probabilities_appear_beside_the_computed_ones() {
     // With a common coin, the adversary keeps a quarter of all runs undecided for four rounds.
-    let reader = Reader::without_motion("bivalence/?coin=common&view=all");
+    let reader = Reader::without_motion("bivalence/?coin=common&view=why");
     reader.wait_for_metric("undecided after 4 rounds, adversary", "value === '25.0'");
     reader.wait_for_metric("undecided after 4 rounds, measured", "Number(value) < 3");
     let has_probability_step =
@@ -56,7 +56,7 @@ fn measured_probabilities_appear_beside_the_computed_ones() {
     reader.press_named("Proof step: delay");
     reader.press_named("Proof step: probability");
     reader.wait_for_metric("undecided after 4 rounds, random order", "value === '0.1'");
-    reader.open_run("bivalence/?protocol=wait-one&view=all");
+    reader.open_run("bivalence/?protocol=wait-one&view=why");
     reader.wait_for("the proof steps", has_probability_step);
     reader.press_named("Proof step: probability");
     reader.assert_no_errors("with a protocol that has no probabilities");
@@ -93,18 +93,18 @@ fn a_tap_delivers_a_message_but_a_swipe_does_not() {
     };
     let stays_at_top = "window.stillPolls = scrollY ? 0 : (window.stillPolls ?? 0) + 1; \
                         scrollTo(0, 0); return stillPolls > 3 && delete window.stillPolls";
-    for view in [None, Some("All branches"), Some("State graph")] {
-        view.inspect(|label| reader.press_named(label));
+    for panes in ["summary", ""] {
+        reader.open_run(&format!("bivalence/?player=hand&t=0&panes={panes}"));
+        reader.wait_for_targets();
         let (x, y) = middle();
         reader.swipe(&[(x, y), (x + 30.0, y), (x + 120.0, y + 10.0)]);
         let (x, y) = middle();
         reader.swipe(&[(x, y), (x, y - 30.0), (x, y - 120.0)]);
         reader.wait_for_text(".time", "delivery 0");
-        assert_eq!(reader.count(".menu"), 0, "{view:?}: a swipe opened a menu");
-        // The swipe has scrolled the tabs away, and its momentum may still scroll the page.
+        assert_eq!(reader.count(".menu"), 0, "panes={panes}: a swipe opened a menu");
+        // The swipe has scrolled the page, and its momentum may still do so.
         reader.wait_for("the top of the page", stays_at_top);
     }
-    reader.press_named("Overview");
     let delivery = ".hits button[aria-label$=': both decisions stay possible']";
     let has_delivery = format!("return document.querySelector(\"{delivery}\")");
     reader.wait_for("the picture's buttons", &has_delivery);
@@ -115,8 +115,8 @@ fn a_tap_delivers_a_message_but_a_swipe_does_not() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn dragging_scrolls_the_path_and_pans_the_zoomed_graph() {
-    let reader = Reader::without_motion("bivalence/?t=12&view=schedule");
+fn dragging_scrolls_the_tree() {
+    let reader = Reader::without_motion("bivalence/?t=12&panes=summary");
     reader.wait_for_targets();
     reader.wait_for_text(".time", "delivery 12");
     let point_in_picture = |x_fraction: f64, y_fraction: f64| {
@@ -133,37 +133,6 @@ fn dragging_scrolls_the_path_and_pans_the_zoomed_graph() {
     reader.drag(&[(x, y), (x, y + two_rows / 2.0), (x, y + two_rows)]);
     reader.wait_for_text(".time", "delivery 10");
     reader.drag(&[(x, y + two_rows), (x, y)]);
-    reader.wait_for_text(".time", "delivery 12");
-
-    // A drag pans the graph only while it is zoomed in.
-    reader.open_run("bivalence/?t=12&view=graph");
-    reader.wait_for_targets();
-    let graph_hash = "const canvas = document.querySelector('.area canvas'), { width, height } = canvas; \
-                  const all = canvas.getContext('2d').getImageData(width * 0.81, height * 0.2, width * 0.18, height * 0.5).data; \
-                  let sum = 0; for (const [at, value] of all.entries()) sum = (sum * 31 + value + at) % 1000003; return sum";
-    let (x, y) = point_in_picture(0.9, 0.4);
-    let zoomed_out = reader.run(graph_hash, &[]);
-    reader.drag(&[(x, y), (x + 60.0, y + 30.0)]);
-    assert_eq!(reader.run(graph_hash, &[]), zoomed_out);
-    reader.press_named("Zoom in on the graph");
-    reader.press_named("Zoom in on the graph");
-    reader.wait_for(
-        "the button that zooms out",
-        "return document.querySelector('[aria-label=\"Zoom out of the graph\"]')",
-    );
-    let zoomed_in = reader.run(graph_hash, &[]);
-    assert_ne!(zoomed_in, zoomed_out);
-    reader.drag(&[(x, y), (x + 60.0, y + 30.0)]);
-    reader.wait_for(
-        "the panned graph",
-        &format!("return (() => {{ {graph_hash} }})() !== {zoomed_in}"),
-    );
-    reader.press_named("Zoom out of the graph");
-    reader.press_named("Zoom out of the graph");
-    reader.wait_for(
-        "the whole graph",
-        &format!("return (() => {{ {graph_hash} }})() === {zoomed_out}"),
-    );
     reader.wait_for_text(".time", "delivery 12");
     reader.assert_no_errors("after dragging");
 }

@@ -117,7 +117,7 @@ fn taps_partition_the_network_on_a_phone() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_event_log_lists_events_and_seeks_to_them() {
-    let reader = Reader::on_desktop("cap/?part=none&ev=pDE@0.5&t=3.9&view=all");
+    let reader = Reader::on_desktop("cap/?part=none&ev=pDE@0.5&t=3.9");
     reader.seek(0.4);
     reader.seek(0.7);
     reader.wait_for_text(".feed", "a partition separates D and E from A, B and C");

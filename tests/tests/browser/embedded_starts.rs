@@ -42,9 +42,9 @@ fn native_state(id: &str) -> Value {
     image::run_to_end(&mut figure);
     let Link { moment, view, panes, .. } = figure.opened().clone();
     figure.seek(machine::Time::us(moment.expect("the start's moment")));
-    let view = figure.entry().view_index(view.as_deref()).expect("a view").unwrap_or_default();
+    let view = figure.entry().view_index(view.as_deref()).expect("a view");
     let ([width, height], mut scene) = (SIZE, Scene::default());
-    figure.draw(Frame { width, height, view: Some(view), zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width, height, view, zoom: 1.0 }, &mut scene);
     let mut objects: Vec<_> = scene.hits.iter().map(|hit| hit.target.as_str()).collect();
     objects.retain(|target| !target.starts_with("sign:"));
     objects.sort_unstable();

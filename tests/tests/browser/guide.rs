@@ -34,8 +34,7 @@ impl Reader {
         let (link, _) = params::Link::parse(&step.link);
         let entry = lab::open::entry(&link.diagram).expect("a diagram");
         let view = entry.view_index(step.view.as_deref()).expect("a view");
-        let tab = view.map_or("All views", |view| entry.views[view].label);
-        self.wait_for_view(tab);
+        self.wait_for_view(entry.views[view].label);
     }
 
     /// Waits until the row of steps marks the step with this number.

@@ -7,7 +7,7 @@ use suite::browser::key;
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_loop_drawn_around_replicas_partitions_them() {
-    let reader = Reader::on_desktop("cap/?part=none&t=0.5&view=all");
+    let reader = Reader::on_desktop("cap/?part=none&t=0.5");
     reader.wait_for_targets();
     let ((dx, dy), (ex, ey)) = (reader.centre_of("Replica D"), reader.centre_of("Replica E"));
     // The loop is a rectangle around the line from D to E.

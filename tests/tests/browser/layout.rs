@@ -62,7 +62,7 @@ fn no_control_moves_on_a_phone() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn one_click_toggles_a_switch_after_typing_in_the_field_above_it() {
-    let reader = Reader::on_desktop("partitions/?t=1&view=all");
+    let reader = Reader::on_desktop("partitions/?t=1");
     reader.wait_for("the help texts", "return document.querySelector('[id$=-help]')?.textContent");
     let script = "const row = [...document.querySelectorAll('.row.switch')].find(el => el.checkVisibility()); \
                   row.querySelector('input').id = 'aimed-at'; \

@@ -78,13 +78,7 @@ fn a_link_opens_in_the_senders_view() {
         let receiver = Reader::new(screen, Theme::Light, &link);
         receiver.wait_for_view("Messages");
         assert_eq!(receiver.share_link(), link);
-        if screen == Screen::DESKTOP {
-            receiver.assert_no_errors("with one view");
-            // The menu does not offer all views together, but a link keeps them.
-            receiver.open_run(&link.replace("view=lanes", "view=all"));
-            receiver.wait_for_view("All views");
-            assert!(receiver.share_link().contains("&view=all"));
-        }
+        receiver.assert_no_errors("with one view");
     }
 }
 

@@ -286,7 +286,7 @@ fn the_animation_of_a_run_is_narrated_and_can_be_cancelled() {
     let (mut figure, _) = lab::open::link("cap?v=1&mode=cp").expect("a known diagram");
     run_to_end(&mut figure);
     let (from, to, poster) = (Time::ZERO, figure.end(), lessons::opening_time(&figure));
-    let excerpt = Excerpt { view: Some(0), zoom: 1.0, from, to, poster };
+    let excerpt = Excerpt { view: 0, zoom: 1.0, from, to, poster };
     let expected = Slides::of_run(figure, excerpt, &Format::default()).durations_ms();
     // The narration determines the frames' durations, which are the worker's first answer.
     // Firefox's driver gives a script its own built-in classes, so this one names the page's.

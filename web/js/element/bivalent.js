@@ -150,6 +150,7 @@ class BivalentFigure extends HTMLElement {
     if (!figure?.player) return;
     if (PARTS.includes(name) || name === "compact" || name === "ranges") this.#selection?.apply();
     if (!isSmall(this)) figure.loadDeferredTexts();
+    if (name === "view" && [before, now].some((id) => figure.stage.tabs.isRetired(id))) return this.#restart(null);
     if (name === "view") figure.stage.lookAt(viewOf(this));
     if (name === "alt") figure.stage.altText.setOwn(now);
     if (name === "clock") setClock(figure, now);

@@ -93,8 +93,9 @@ export function openFigure(host, { Figure, Player, module, language }, { box, ro
   const deferTexts = isSmall(host) && (Boolean(cycle) || link.has("t") || hasStory(host));
   // The time in the link of a cycle is its outcome, and not the playhead. With `play`, a link would inherit none.
   if (cycle && (saved || plays)) link = link.with({ t: saved?.isChanged ? null : outcomeOf(Player, sources[0]) });
-  // A sequence opens at its own moment, so the figure must know its view from the start.
-  if (viewOf(host) === "sequence") link = link.with({ view: "sequence" });
+  // The figure must know these views from the start: a sequence opens at its own moment, and a retired id may open a pane.
+  const view = viewOf(host);
+  if (view === "sequence" || (view && Player.successor_view(link.diagram, view) != null)) link = link.with({ view });
   if (plays && !link.has("play")) link = link.with({ play: true });
   const paired = pairedPlayer(host, playerWithControls(host, Player), sources[1]);
   const second = saved?.second;
@@ -118,7 +119,7 @@ export function openFigure(host, { Figure, Player, module, language }, { box, ro
   const playhead = cycle && saved && new Link(saved.link).get("t");
   if (playhead) figure.playback.seek(Math.round(Number(playhead) * 1e6));
   exposeParts(figure);
-  if (wordsOf(host, "view")?.length || viewOf(host) === "sketch") figure.stage.lookAt(viewOf(host));
+  if (wordsOf(host, "view")?.length || view === "sketch") figure.stage.lookAt(view);
   followSketch(figure, root);
   anchorControls(figure);
   if (isBare(host)) makeBare(figure);

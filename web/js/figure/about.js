@@ -47,8 +47,8 @@ function remember(figure) {
   const { stage, panel } = figure;
   followPanel((named) => {
     if (named === "present") figure.later("present");
-    const view = stage.tabs.indexOf(named) ?? -1;
-    if (view >= 0) {
+    const view = stage.tabs.indexOf(named);
+    if (view != null) {
       stage.look(view);
       // From now on, the query names the view.
       mark(named, false);

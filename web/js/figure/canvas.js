@@ -11,11 +11,11 @@ import { Panes } from "./panes.js";
 import { drawsSketch } from "./sketch-views.js";
 import { selectByKey } from "./tab-list.js";
 import { FINGER, joinStops, spaceStops } from "./tab-stops.js";
-import { ALL_VIEWS, Tabs } from "./tabs.js";
+import { Tabs } from "./tabs.js";
 import { byPointer, tr } from "../i18n.js";
 
-/** The smallest width at which all views fit side by side, in CSS pixels. crates/drawing/figure/src/live/all_views.rs has it too. */
-const SIDE_BY_SIDE = 620;
+/** The smallest width at which the menu "Inspect" offers its dense views, in CSS pixels. */
+const DENSE_WIDTH_MIN = 620;
 
 /** A page's picture is magnified if it is wider than the first length, in a window that is higher than the second. */
 const [PLAIN_WIDTH, PLAIN_WINDOW_HEIGHT] = [900, 800];
@@ -63,7 +63,8 @@ export class Stage {
     const objects = this.makeObjectsButton();
     this.menus = new Menus(figure, this.hits, objects);
     this.area = h("div.area", { id: `${figure.uid}-panel` }, this.canvas, this.overlay, this.hits, objects, this.progress, this.tip);
-    this.tabs = new Tabs(figure.entry, `${figure.uid}-views`, (view) => this.openTab(view));
+    const successorOf = (/** @type {string} */ id) => figure.Player.successor_view(figure.entry.id, id);
+    this.tabs = new Tabs(figure.entry, `${figure.uid}-views`, (view) => this.openTab(view), successorOf);
     this.panes = new Panes(figure);
     this.part = button(tr("Draw a partition"), () => this.setDrawing(!this.drawing));
     this.part.setAttribute("aria-pressed", "false");
@@ -168,7 +169,7 @@ export class Stage {
     this.part.disabled = drawsSketch(this);
     this.figure.root.classList.toggle("sketched", drawsSketch(this));
     this.area.classList.toggle("sequence", this.showsSequence);
-    this.figure.controls.followView(view === 0 || view === ALL_VIEWS);
+    this.figure.controls.followView(view === 0);
     this.figure.transport.setTimeless(this.isTimeless);
     this.frame();
     this.figure.loop.reportSoon();
@@ -244,11 +245,9 @@ export class Stage {
   /** Tells the figure how large it is drawn, and how finely, and has it drawn. */
   frame(ratio = this.fineness) {
     if (!this.width) return;
-    const narrow = this.width < SIDE_BY_SIDE;
-    const view = narrow && this.view === ALL_VIEWS ? 0 : this.view;
-    this.tabs.followWidth(narrow);
+    const { view } = this;
+    this.tabs.followWidth(this.width < DENSE_WIDTH_MIN);
     this.tabs.select(view);
-    this.area.classList.toggle("all-views", view === ALL_VIEWS);
     this.ratio = ratio;
     const [width, height] = this.pixels;
     if (this.canvas.width !== width) this.canvas.width = width;
@@ -401,7 +400,7 @@ export class Stage {
     this.trail = place;
     this.down = event.pointerId;
     this.resume = null;
-    const free = event.pointerType === "mouse" && this.gesture !== "drag" && !this.part.disabled;
+    const free = event.pointerType === "mouse" && !this.part.disabled;
     this.draws = this.drawing || free || this.grips(this.trail);
     if (!this.draws) return;
     this.area.setPointerCapture(event.pointerId);
@@ -415,8 +414,7 @@ export class Stage {
       // A quick hand goes farther between two frames than from one replica to the next.
       const between = event.getCoalescedEvents?.() ?? [];
       for (const each of between.length ? between : [event]) this.trail.push(...this.place(each));
-      if (this.gesture === "drag") this.carry();
-      else this.loop.setAttribute("points", this.trail.join(" "));
+      this.loop.setAttribute("points", this.trail.join(" "));
     } else if (event.pointerType === "mouse" && event.target === this.canvas) {
       this.point(this.under(...this.place(event), false));
     }
@@ -447,14 +445,7 @@ export class Stage {
     this.figure.act(action);
   }
 
-  /** Shows what is dragged where the hand is. */
-  carry() {
-    this.trail.splice(2, this.trail.length - 4);
-    this.figure.act({ kind: "look", code: `hold:${this.trail.slice(2)}` });
-  }
-
   drop() {
-    if (this.gesture === "drag" && this.trail?.length > 2) this.figure.act({ kind: "look", code: "hold" });
     this.down = null;
     this.resume?.();
     this.loop.removeAttribute("points");

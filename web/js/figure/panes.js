@@ -3,7 +3,6 @@
 
 import { attribute, h, list, show, text } from "./dom.js";
 import { labelPanel, setTabStop } from "./tab-list.js";
-import { ALL_VIEWS } from "./tabs.js";
 import { tr } from "../i18n.js";
 
 /** @import { PaneTab } from "../../types/page.d.ts" */
@@ -162,7 +161,7 @@ export class Panes {
   /** @param {PaneTab[]} tabs */
   #showTabs(tabs) {
     const { stage } = this.#figure;
-    const isMain = stage.view === 0 || stage.view === ALL_VIEWS;
+    const isMain = stage.view === 0;
     // In the row of the views, these tabs take the place of the main picture's tab, and need no height of their own.
     const sharesRow = tabs.length > 0 && stage.tabs.el.offsetHeight > 0;
     if (sharesRow && this.el.parentNode !== stage.tabs.list) stage.tabs.list.prepend(this.el);

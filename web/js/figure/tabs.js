@@ -5,14 +5,8 @@ import { Dropdown } from "./dropdown.js";
 import { moveFocus, setTabStop } from "./tab-list.js";
 import { tr } from "../i18n.js";
 
-/** The index that stands for all views side by side. */
-export const ALL_VIEWS = -1;
-
 /** The largest number of tabs in the row, unless the panes alone need more. */
 const TABS_MAX = 3;
-
-/** The id of that layout in links and attributes. */
-const ALL_ID = "all";
 
 /** @import { Schema } from "../../types/page.d.ts" */
 /** @typedef {HTMLButtonElement & { view: number }} ViewButton */
@@ -35,15 +29,16 @@ export class Tabs {
   #folded;
   /** @type {HTMLElement} the menu "Inspect" */
   #menu;
+  #successorOf;
 
   /**
-   * @param {Pick<Schema, "views" | "offers" | "retired">} diagram
+   * @param {Pick<Schema, "views" | "offers">} diagram
    * @param {string} id the id of the list of tabs
    * @param {(view: number) => void} choose called with the index of the view that the reader selects
+   * @param {(id: string) => number | undefined} successorOf returns the index of the view that a retired id opens
    */
-  constructor({ views, offers, retired }, id, choose) {
-    /** The ids of former views, with the ids of the views that they open. */
-    this.retired = new Map(retired);
+  constructor({ views, offers }, id, choose, successorOf) {
+    this.#successorOf = successorOf;
     this.views = views;
     this.#dense = offers.filter((offer) => offer.needs_width).map(({ view }) => view);
     /** @param {number} view @param {string} [summary] @returns {ViewButton} */
@@ -61,7 +56,7 @@ export class Tabs {
     };
     this.tabs = [...views.keys()].filter((view) => view === 0 || views[view].tab).map((view) => make(view));
     const offered = offers.map(({ view, summary }) => make(this.indexOf(view) ?? 0, summary));
-    const others = [...views.keys(), ALL_VIEWS].filter((view) => ![...this.tabs, ...offered].some((el) => el.view === view));
+    const others = [...views.keys()].filter((view) => ![...this.tabs, ...offered].some((el) => el.view === view));
     this.#folded = this.tabs.slice(1).map(({ view }) => make(view));
     /** The items of the menu. Only those of the offered views and of the extra ones are visible. */
     this.items = [...this.#folded, ...offered, ...others.map((view) => make(view))];
@@ -85,24 +80,32 @@ export class Tabs {
    * @param {string | null | undefined} id
    */
   indexOf(id) {
-    if (id === ALL_ID) return ALL_VIEWS;
-    const index = this.views.findIndex((view) => view.id === (this.retired.get(id ?? "") ?? id));
-    return index < 0 ? undefined : index;
+    if (!id) return undefined;
+    const index = this.ids.indexOf(id);
+    return index < 0 ? this.#successorOf(id) : index;
+  }
+
+  /**
+   * Returns true for the id of a deleted view. Its successor may be a pane, which only a link with that id opens.
+   * @param {string | null | undefined} id
+   */
+  isRetired(id) {
+    return id ? this.#successorOf(id) != null : false;
   }
 
   /** The ids of all views. */
   get ids() {
-    return [...this.views.map(({ id }) => id), ALL_ID];
+    return this.views.map(({ id }) => id);
   }
 
   /** @param {number} view */
   idOf(view) {
-    return this.views[view]?.id ?? ALL_ID;
+    return this.views[view].id;
   }
 
   /** @param {number} view */
   #labelOf(view) {
-    return this.views[view]?.label ?? tr("All views");
+    return this.views[view].label;
   }
 
   /** @param {string[]} ids the ids of the views that suit the present run */

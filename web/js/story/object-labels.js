@@ -17,8 +17,7 @@ export function objectLabels(figure, { link, at, view }) {
   const player = new figure.Player(link);
   while (player.computed() < at && player.work_on_run(SLICE));
   player.seek(at);
-  const index = figure.entry.views.findIndex(({ id }) => id === view);
-  player.frame(WIDTH, HEIGHT, 1, Math.max(index, 0));
+  player.frame(WIDTH, HEIGHT, 1, figure.stage.tabs.indexOf(view) ?? 0);
   // This call draws the picture.
   player.targets();
   const hits = player.hits() ?? [];

@@ -163,13 +163,14 @@ function resolve(figure, step, warn) {
   if (diagram !== id)
     throw new Error(tr('a step opens the diagram "{other}", but the figure shows "{id}"', { other: diagram.slice(0, 40), id }));
   if (!linkedNames.has(figure)) linkedNames.set(figure, new Link(figure.plain).get("names"));
-  const run = new Link(withData(String(Link.of(id, written.query)), written.fragment));
+  const { tabs } = figure.stage;
+  let run = new Link(withData(String(Link.of(id, written.query)), written.fragment));
+  if (tabs.isRetired(step.view)) run = run.with({ view: step.view });
   const names = run.has("names") ? null : linkedNames.get(figure);
   const player = new figure.Player(String(names ? run.with({ names }) : run));
   const link = player.link(false);
   for (const { message } of player.issues()) warn(message);
   player.free();
-  const { tabs } = figure.stage;
   if (step.view && tabs.indexOf(step.view) == null) warn(tr("The view is unknown. The views are: {ids}.", { ids: tabs.ids.join(", ") }));
   return { ...step, link, spans: step.spans?.length ? step.spans.map((span) => resolveSpan(span, warn)) : undefined };
 }

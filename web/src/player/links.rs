@@ -15,6 +15,13 @@ pub fn with_opening(text: &str) -> Result<String, JsError> {
 
 #[wasm_bindgen]
 impl Player {
+    /// Returns the index of the view that a retired id opens, or nothing for any other id.
+    #[must_use]
+    pub fn successor_view(diagram: &str, id: &str) -> Option<usize> {
+        let entry = entry(&Link::parse(diagram).0).ok()?;
+        entry.retired_view(Some(id)).and(entry.view_index(Some(id)).ok())
+    }
+
     /// Returns the opened link after it was resolved. See [`figure::Figure::opened`].
     #[must_use]
     pub fn opened(&self) -> String {

@@ -35,7 +35,7 @@ impl Player {
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.PaneTab[]")]
     pub fn pane_tabs(&self) -> JsValue {
-        to_js(&self.figure.pane_tabs(Frame { view: self.frame.view.and(Some(0)), ..self.frame }))
+        to_js(&self.figure.pane_tabs(Frame { view: figure::MAIN_VIEW, ..self.frame }))
     }
 
     /// Opens the tab that has the pane with this id.

@@ -78,14 +78,14 @@ impl Player {
     /// Returns the height that a view needs at a width, if it is the sketch or the sequence.
     #[must_use]
     pub fn needed_height(&self, view: usize, width: f32) -> Option<f32> {
-        self.figure.needed_height(Some(view), width)
+        self.figure.needed_height(view, width)
     }
 
     /// Returns the colours of a value's fill and of its text, if a view is the sketch or the
     /// sequence and fills that value with another colour than blue.
     #[must_use]
     pub fn value_colors(&self, view: usize, value: &str) -> Vec<String> {
-        let is_sketch = self.figure.entry().is_sketch(Some(view));
+        let is_sketch = self.figure.entry().is_sketch(view);
         let tint = is_sketch.then(|| self.figure.sheet().ok()?.tint_of(value)).flatten();
         let colors = tint.into_iter().flat_map(|tint| [tint, scene::tokens::text_on(tint)]);
         colors.map(|color| scene::tokens::name(color).to_owned()).collect()
@@ -100,7 +100,7 @@ impl Player {
     /// Returns the time to which one step leads in a sketch or a sequence, if there is one.
     #[must_use]
     pub fn visible_step(&self, view: usize, from: f64, forward: bool) -> Option<f64> {
-        self.figure.visible_step(Some(view), from_micros(from), forward).map(to_micros)
+        self.figure.visible_step(view, from_micros(from), forward).map(to_micros)
     }
 
     /// Returns the time at which the sequence is complete, if the run has one.

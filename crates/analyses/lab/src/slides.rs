@@ -59,7 +59,7 @@ impl Format<'_> {
 struct Shot {
     /// An index into [`Slides::runs`].
     run: usize,
-    view: Option<usize>,
+    view: usize,
     zoom: f32,
     at: Time,
     /// The items to highlight, as in a story's step.
@@ -172,9 +172,8 @@ impl Slides {
 }
 
 /// Returns true if a view does not change over time.
-fn is_timeless(entry: &Entry, view: Option<usize>) -> bool {
-    entry.clock == Clock::Static
-        || view.and_then(|view| entry.tabs().nth(view)).is_some_and(|view| view.timeless)
+fn is_timeless(entry: &Entry, view: usize) -> bool {
+    entry.clock == Clock::Static || entry.tabs().nth(view).is_some_and(|view| view.timeless)
 }
 
 /// Returns a shot's time as the playback bar shows it. A timeless view has none.

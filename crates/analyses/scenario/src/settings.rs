@@ -216,7 +216,7 @@ impl Settings {
                 raft = RAFT_LINK
             ))
         })?;
-        let view = self.entry.view_index(self.link.view.as_deref()).unwrap_or(None);
+        let view = self.entry.view_index(self.link.view.as_deref()).unwrap_or(figure::MAIN_VIEW);
         if self.entry.is_sketch(view) && usize::from(stepper.layout().names.servers) > NODES_MAX {
             return Err(self.error(tr!(
                 "This view draws at most {limit} servers. Use fewer servers, or add view=lanes.",

@@ -104,7 +104,7 @@ fn compute(
     until: Option<RunLength>,
 ) -> Result<(Figure, Option<Time>)> {
     let (mut run, _) = policy.open(link)?;
-    policy.complete(&mut run, None)?;
+    policy.complete(&mut run, figure::MAIN_VIEW)?;
     let mut end = None;
     if let Some(until) = until {
         let time = match (until, run.clock()) {

@@ -132,10 +132,16 @@ fn panes(entry: &Entry) -> String {
          the page starts.\n\n```text\n{summary}\n```\n\n\
          | Id | Contents | Shown without the key `panes` |\n|---|---|---|"
     );
-    for Pane { id, about, is_default, when, default_when, .. } in *panes {
+    for Pane { id, about, is_default, when, default_when, default_unless, .. } in *panes {
         let condition = when.map_or_default(|(key, value)| format!(" It needs `{key}={value}`."));
         let default = match default_when {
             Some((key, value)) => format!("with `{key}={value}`"),
+            None if !default_unless.is_empty() => {
+                let setting = |(key, value): &(&str, &str)| format!("{key}={value}");
+                let query = |it: &&[_]| it.iter().map(setting).collect::<Vec<_>>().join("&");
+                let queries: Vec<_> = default_unless.iter().map(query).collect();
+                format!("yes, except with `{}`", queries.join("` or `"))
+            }
             None => if *is_default { "yes" } else { "no" }.to_owned(),
         };
         let _ = writeln!(out, "| `{id}` | {about}{condition} | {default} |");

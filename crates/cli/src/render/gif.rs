@@ -41,7 +41,7 @@ impl<'a> Gif<'a> {
     pub fn encode(
         &self,
         mut slides: Slides,
-        view: Option<usize>,
+        view: usize,
         rasterizer: &mut Rasterizer,
         description: &str,
     ) -> Result<Vec<u8>> {

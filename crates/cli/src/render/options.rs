@@ -5,7 +5,7 @@ use anyhow::{Result, anyhow, bail, ensure};
 use content::languages;
 use content::story::locale::Locale;
 use figure::image::PrintOptions;
-use figure::{ALL_VIEWS_WIDTH_MIN, Entry};
+use figure::{Entry, MAIN_VIEW};
 use po_files::Translation;
 use scene::tokens::Theme;
 use site::raster::Rasterizer;
@@ -18,16 +18,15 @@ pub struct PictureArgs {
     #[arg(long, verbatim_doc_comment, hide_possible_values = true, default_value = "auto", value_parser = parsers::one_of(&THEMES))]
     theme: Coloring,
     /// Image size in CSS pixels, from 160x120 to 8192x8192, or a width alone
-    /// [default: 640x440, 915x472 for all views, 1280x720 for a GIF; a sketch
-    /// chooses its height]
+    /// [default: 640x440, 1280x720 for a GIF; a sketch chooses its height]
     #[arg(long, verbatim_doc_comment, value_name = "W[xH]", value_parser = parse_size)]
     size: Option<(f32, Option<f32>)>,
     /// PNG or GIF pixels per CSS pixel, from 0.1 to 10. A PNG is limited to 16384
     /// pixels per side and 67 million pixels in total [default: 1]
     #[arg(long, verbatim_doc_comment, value_name = "N", value_parser = parse_scale)]
     pub scale: Option<f32>,
-    /// The view to draw, or all for several side by side. The default is the
-    /// view in the link, or else the main picture
+    /// The view to draw. The default is the view in the link, or else the
+    /// main picture
     #[arg(long, verbatim_doc_comment, value_name = "ID")]
     pub view: Option<String>,
     /// Add a legend of the symbols in the picture, which makes the image taller
@@ -57,9 +56,6 @@ pub const HEIGHT_LIMITS: (u32, u32) = (120, 8192);
 
 /// The smallest height that a picture chooses, because a narrow picture stacks its parts.
 const CHOSEN_HEIGHT_MIN: f32 = 340.0;
-
-/// The value of [`PrintOptions::view`] that selects a diagram's first view.
-pub const MAIN_VIEW: Option<usize> = Some(0);
 
 /// Smallest and largest number of PNG pixels per CSS pixel.
 pub const SCALE_LIMITS: (f32, f32) = (0.1, 10.0);
@@ -101,8 +97,8 @@ impl PictureArgs {
     }
 
     /// Returns the index of the view that `--view` names, or else of the view with the id
-    /// `fallback`. `None` means the main picture beside other views.
-    pub fn view_index(&self, entry: &Entry, fallback: Option<&str>) -> Result<Option<usize>> {
+    /// `fallback`.
+    pub fn view_index(&self, entry: &Entry, fallback: Option<&str>) -> Result<usize> {
         let Some(id) = &self.view else {
             return Ok(entry.view_index(fallback).unwrap_or(MAIN_VIEW));
         };
@@ -113,21 +109,11 @@ impl PictureArgs {
     }
 
     /// Returns the options for a picture of `link`, without the link printed below it.
-    pub fn print_options(&self, view: Option<usize>, link: &str) -> PrintOptions {
+    pub fn print_options(&self, view: usize, link: &str) -> PrintOptions {
         let defaults = PrintOptions::for_view(view, link);
         let (size, is_size_exact) =
             (self.size_like(defaults.size, CHOSEN_HEIGHT_MIN), self.has_height());
         PrintOptions { size, is_size_exact, theme: self.theme, legend: self.legend, ..defaults }
-    }
-
-    /// Prints a note on standard error if `--size` is too narrow for all views.
-    pub fn note_missing_views(&self) {
-        if self.size.is_some_and(|(width, _)| width < ALL_VIEWS_WIDTH_MIN) {
-            terminal::print_stderr(&format!(
-                "note: only the main picture is drawn, because the view all needs a --size that \
-                 is at least {ALL_VIEWS_WIDTH_MIN} pixels wide.\n"
-            ));
-        }
     }
 
     /// Returns true if `--size` gives a height.

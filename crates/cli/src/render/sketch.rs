@@ -30,7 +30,7 @@ impl PairArgs {
         let link = super::on_start(&figure::second_link(&first.to_string(), against), opening);
         let policy = open::Policy::of_second(typed, against);
         let (mut figure, _) = policy.open(&link)?;
-        policy.complete(&mut figure, None)?;
+        policy.complete(&mut figure, figure::MAIN_VIEW)?;
         Ok(Some(figure.link(false)))
     }
 

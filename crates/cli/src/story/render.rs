@@ -6,7 +6,7 @@
 use super::StoryFile;
 use crate::render::gif::{Gif, to_svg};
 use crate::render::options::{
-    MAIN_VIEW, PictureArgs, check_frame_pixels, rasterizer_for, warn_of_missing_characters,
+    PictureArgs, check_frame_pixels, rasterizer_for, warn_of_missing_characters,
 };
 use crate::render::{checked_svg, fit_height, warn_of_excerpt};
 use crate::{ExitStatus, parsers};
@@ -14,6 +14,7 @@ use anyhow::{Context, Result, anyhow, ensure};
 use catalogue::ENTRIES;
 use content::lessons::Step;
 use content::story::{ReachedStep, Story};
+use figure::MAIN_VIEW;
 use figure::image::{self, PrintOptions, PrintedLink};
 use lab::slides::{self, Slides};
 use machine::Time;
@@ -88,9 +89,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let size = args.apply_view(&mut story)?;
     let mut rasterizer = rasterizer_for(story.locale.as_ref());
     let mut step_pictures = Vec::new();
-    let mut has_all_views = false;
     let outcome = args.source.play(&story, |step| {
-        has_all_views |= step.view.is_none();
         step_pictures.push(args.step_picture(step, size, &mut rasterizer));
     })?;
     let stem = args.source.stem(&story);
@@ -112,9 +111,6 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         files::write(&file, bytes)?;
         writeln!(out, "{}", file.display())?;
     }
-    if has_all_views {
-        args.picture.note_missing_views();
-    }
     warn_of_missing_characters(&rasterizer);
     Ok(outcome.status())
 }
@@ -127,12 +123,11 @@ impl Args {
         }
         let (first_link, _) = Link::parse(&story.steps[0].link);
         // An unknown diagram is reported with its line when the story is played.
-        let view = match ENTRIES.iter().find(|entry| entry.id == first_link.diagram) {
-            Some(entry) => self.picture.view_index(entry, None)?,
-            None => MAIN_VIEW,
-        };
-        // The size does not depend on the link.
-        Ok(self.picture.print_options(view, "").size)
+        if let Some(entry) = ENTRIES.iter().find(|entry| entry.id == first_link.diagram) {
+            self.picture.view_index(entry, None)?;
+        }
+        // The size depends neither on the view nor on the link.
+        Ok(self.picture.print_options(MAIN_VIEW, "").size)
     }
 
     fn step_picture(

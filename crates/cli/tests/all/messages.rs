@@ -154,10 +154,7 @@ fn show_examples(entry: &Entry) {
         let _ = (figure.text_alternative(), figure.menu(&Target::default()));
         for (index, view) in entry.views.iter().enumerate() {
             let mut scene = Scene::default();
-            figure.draw(
-                Frame { width: 902.0, height: 460.0, view: Some(index), zoom: 1.0 },
-                &mut scene,
-            );
+            figure.draw(Frame { width: 902.0, height: 460.0, view: index, zoom: 1.0 }, &mut scene);
             let _ = view.translated();
             for hit in scene.hits.iter().take(8) {
                 let _ = (figure.describe(&hit.target), figure.menu(&hit.target));

@@ -8,7 +8,7 @@ use figure::{Action, Entry, Figure, Frame};
 use params::Link;
 use scene::Scene;
 
-const PHONE: Frame = Frame { width: 358.0, height: 300.0, view: Some(0), zoom: 1.0 };
+const PHONE: Frame = Frame { width: 358.0, height: 300.0, view: 0, zoom: 1.0 };
 
 /// A label of the largest length, without a place at which it could wrap.
 const WIDE_LABEL: &str = "WWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWW";
@@ -104,7 +104,7 @@ fn a_tab_is_named_after_a_group_only_if_it_has_no_pane_of_another() {
 #[test]
 fn a_width_stacks_the_panes_and_a_whole_size_scales_them() {
     let figure = opening(&catalogue::modes::ENTRY, "panes=stage,summary");
-    let stacked = figure.stacked_height(Some(0), 360.0).expect("panes");
+    let stacked = figure.stacked_height(0, 360.0).expect("panes");
     let at = |size: &str| height(&render(&format!("modes?panes=stage,summary --size {size}")).out);
     assert!(stacked > 400.0 && at("360") >= stacked, "{stacked}");
     assert!((at("360x300") - 300.0).abs() < 0.5);
@@ -113,7 +113,7 @@ fn a_width_stacks_the_panes_and_a_whole_size_scales_them() {
 #[test]
 fn the_alt_text_describes_the_chosen_panes() {
     for entry in entries_with_panes() {
-        let text = figure::alt_text(&opening(entry, "panes=summary"), Some(0), true);
+        let text = figure::alt_text(&opening(entry, "panes=summary"), 0, true);
         for pane in entry.panes {
             assert_eq!(text.contains(pane.about), pane.id == SUMMARY, "{text}");
         }

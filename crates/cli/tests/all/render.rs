@@ -172,24 +172,34 @@ fn an_explicit_size_is_exact_however_long_the_link_is() {
 }
 
 #[test]
-fn a_size_that_is_too_narrow_for_all_views_gives_a_note() {
-    let dir = folder("narrow-views");
-    let story = dir.join("story.toml");
-    let steps = "[[examples.steps]]\nat = \"0.5s\"\ncaption = \"A step\"\n".repeat(2);
-    fs::write(&story, format!("[[examples]]\ntitle = \"Views\"\nlink = \"cap?len=1s\"\n{steps}"))
-        .expect("a story");
-    let of_story = format!("story render {} --no-animation -o {}", story.display(), dir.display());
-    for (line, notes) in [
-        ("render cap?len=1s --view all --size 600x400", 1),
-        ("render cap?len=1s&view=all --size 619", 1),
-        (&format!("{of_story} --view all --size 600x400"), 1),
-        ("render cap?len=1s --view all --size 620x400", 0),
-        ("render cap?len=1s --view all", 0),
-        ("render cap?len=1s --size 600x400", 0),
-        (&format!("{of_story} --size 600x400"), 0),
-    ] {
-        let output = bivalent(line);
-        let count = output.err.matches("note: only the main picture is drawn").count();
-        assert_eq!((output.status, count), (0, notes), "{line}: {}", output.err);
-    }
+fn a_retired_view_draws_its_successor() {
+    let dir = folder("retired-views");
+    let (story, shown) = (dir.join("story.toml"), dir.display());
+    let svg = |arguments: &str| {
+        let output = bivalent(&format!("render {arguments} --no-link -o -"));
+        assert_eq!((output.status, &*output.err), (0, ""), "{arguments}");
+        output.out
+    };
+    let step = |link: &str, view: &str| {
+        let steps =
+            format!("[[examples.steps]]\nat = \"0s\"\nview = {view:?}\ncaption = \"A step\"\n");
+        fs::write(&story, format!("[[examples]]\ntitle = \"Views\"\nlink = {link:?}\n{steps}"))
+            .expect("a story");
+        let output =
+            bivalent(&format!("story render {} --no-animation -o {shown}", story.display()));
+        assert_eq!(output.status, 0, "{link}, {view}: {}", output.err);
+        fs::read_to_string(output.out.trim()).expect("the step's picture")
+    };
+    assert!(svg("cap?v=1&len=1s&view=all") == svg("cap?v=1&len=1s"));
+    // One diagram is enough, because the catalogue's tests cover every id.
+    let with_pane = |entry: &&'static figure::Entry| {
+        let figure = entry.open(&params::Link::parse(entry.id).0);
+        let exists = |pane: &&str| figure.pane_choices().iter().any(|it| it.id == *pane);
+        let mut retired = entry.retired.iter();
+        retired.find_map(|it| Some((entry.id, entry.views[0].id, it.id, it.pane.filter(exists)?)))
+    };
+    let (id, main, retired, pane) = catalogue::ENTRIES.iter().find_map(with_pane).expect("a pane");
+    let successor = format!("{id}?panes={pane}");
+    assert!(svg(&format!("{id} --view {retired}")) == svg(&successor));
+    assert!(step(id, retired) == step(&successor, main));
 }

@@ -28,7 +28,7 @@ fn texts(scene: &Scene) -> impl Iterator<Item = &str> {
 /// Returns the controls and the instructions in a scene.
 fn controls(scene: &Scene) -> Vec<String> {
     let buttons = scene.hits.iter().filter(|hit| {
-        let kinds = ["switch", "layer:", "choice:", "lens:", "zoom:"];
+        let kinds = ["switch", "layer:", "choice:", "lens:"];
         kinds.iter().any(|kind| hit.target.as_str().starts_with(kind))
             || ["tool", "edit", "spot", "region"].contains(&hit.symbol)
     });
@@ -45,19 +45,14 @@ fn every_view_prints_without_controls_and_at_a_chosen_span() {
     for mut figure in first_examples() {
         let (figure, mut diagram_problems) = (&mut figure, Vec::new());
         let (entry, from) = (figure.entry(), figure.now() - figure.now() / 5);
-        for view in (0..entry.views.len()).map(Some).chain([None]) {
-            let mut options = PrintOptions { legend: true, ..PrintOptions::for_view(view, "") };
-            // Among all views, the panes get a quarter of the picture, and scale down if it is too small.
-            let stacked = figure.stacked_height(Some(0), options.size.0 / 2.0);
-            if let Some(height) = stacked.filter(|_| view.is_none()) {
-                options.size.1 = options.size.1.max(2.0 * height);
-            }
+        for view in 0..entry.views.len() {
+            let options = PrintOptions { legend: true, ..PrintOptions::for_view(view, "") };
             let scene = image::print_scene(figure, &options);
             diagram_problems
                 .extend(scene.validate().err().map(|error| format!("{view:?}: {error:?}")));
             diagram_problems
                 .extend(controls(&scene).iter().map(|control| format!("{view:?}: {control}")));
-            if view == Some(0) {
+            if view == 0 {
                 let plain = image::print_scene(figure, &PrintOptions::default());
                 diagram_problems.extend(plain.illegible_texts(13.0));
             }
@@ -65,7 +60,7 @@ fn every_view_prints_without_controls_and_at_a_chosen_span() {
             assert_eq!(span.is_ok(), scene.time_axis.is_some(), "{} {view:?}", entry.id);
             let Ok(span) = span else { continue };
             // A run keeps only its recent messages, which limits the message timeline.
-            if span.note.is_some() && view.is_some_and(|view| entry.views[view].id == "lanes") {
+            if span.note.is_some() && entry.views[view].id == "lanes" {
                 continue;
             }
             let zoomed = image::print_scene(figure, &PrintOptions { zoom: span.zoom, ..options });

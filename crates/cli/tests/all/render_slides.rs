@@ -76,7 +76,7 @@ fn the_steps_take_the_options_of_render() {
         plain.contains("viewBox=\"0 0 640 440\" class=\"bv-light\"") && !plain.contains("cap?")
     );
     assert!(first("--size 800x500 --theme dark").contains("0 0 800 500\" class=\"bv-dark\""));
-    assert!(first("--view all").contains("0 0 915 472") && first("--link").contains(">cap?v=2"));
+    assert!(first("--view lanes") != plain && first("--link").contains(">cap?v=2"));
     assert!(!first("--legend").contains("0 0 640 440") && first("--link --no-link") == plain);
     for (options, width) in [("", 1280), ("--scale 0.5", 320)] {
         render_story(&dir, SHORT, &format!("--png --no-animation {options}"));

@@ -5,7 +5,7 @@
 //! delivery, also called a *step*.
 
 use super::ENTRY;
-use super::draw::{Camera, DragRegions, ExplanationTab, LEVELS, Picture};
+use super::draw::{ExplanationTab, LEVELS, Picture, TreeRegion};
 use super::finding::{RunOutcome, Searching};
 use super::motion::Motion;
 use super::order::{Settings, Staging};
@@ -46,7 +46,8 @@ const LEVELS_MAX: u32 = 40;
 pub struct Bivalence {
     snapshot: Snapshot,
     view: ViewState,
-    drag_regions: DragRegions,
+    /// The position of the tree, if the last picture had it.
+    tree: Option<TreeRegion>,
     /// The step that playback or scrubbing has reached in motion, so that no glide repeats it.
     reached_step: Option<u32>,
 }
@@ -60,7 +61,6 @@ struct ViewState {
     siblings: bool,
     /// The selected explanation tab. With `None`, the diagram picks one.
     tab: Option<ExplanationTab>,
-    camera: Camera,
     /// The delivery that the user asked to have explained, with the step at which it is pending.
     picked: Option<(u32, Endpoints)>,
 }
@@ -158,14 +158,8 @@ impl Diagram for Bivalence {
     }
 
     fn new(_params: &Settings) -> Self {
-        let camera = Camera::default();
-        let view = ViewState { levels: LEVELS, siblings: true, tab: None, camera, picked: None };
-        Self {
-            snapshot: Snapshot::default(),
-            view,
-            drag_regions: DragRegions::default(),
-            reached_step: None,
-        }
+        let view = ViewState { levels: LEVELS, siblings: true, tab: None, picked: None };
+        Self { snapshot: Snapshot::default(), view, tree: None, reached_step: None }
     }
 
     /// Disables clocks if the coin is revealed early, because that graph is too large to search.
@@ -230,15 +224,14 @@ impl Diagram for Bivalence {
     fn work_auxiliary(&mut self, _params: &Settings, run: &mut Schedule, events: u32) -> bool {
         let Some((state_graph, played, params)) = run.parts() else { return false };
         if played.curves.is_none() {
-            played.curves = UndecidedCurves::of(state_graph, &played.layers, params);
+            played.curves = UndecidedCurves::of(state_graph, &played.reachable, params);
         }
         played.curves.as_mut().is_some_and(|curves| {
             curves.measure(state_graph, params, events.div_ceil(EVENTS_PER_MEASURED_RUN) as usize)
         })
     }
 
-    /// Applies a view command: `at:3`, `why:12`, `lens:diamond`, `levels:more`, `zoom:in`,
-    /// `pan:12` or `siblings`.
+    /// Applies a view command: `at:3`, `why:12`, `lens:diamond`, `levels:more` or `siblings`.
     fn change_view(&mut self, run: &mut Schedule, code: &str) -> Result<(), String> {
         let (command, argument) = code.split_once(':').unwrap_or((code, ""));
         let view = &mut self.view;
@@ -253,8 +246,6 @@ impl Diagram for Bivalence {
             ("lens", name) => view.tab = Some(ExplanationTab::from_id(name)),
             ("levels", "more") => view.levels = (view.levels * 2).min(LEVELS_MAX),
             ("levels", "less") => view.levels = (view.levels / 2).max(LEVELS_MIN),
-            ("zoom", direction) => view.camera = view.camera.zoomed(direction == "in"),
-            ("pan", offset) => view.camera = self.drag_regions.panned(view.camera, offset),
             ("siblings", _) => view.siblings = !view.siblings,
             _ => return Err(tr!("There is no {code}.")),
         }
@@ -268,11 +259,6 @@ impl Diagram for Bivalence {
 
     fn intervention_label(_params: &Settings, input: &ScheduleInput) -> String {
         text::choice(input.choice)
-    }
-
-    fn side_views(at: RunAt<'_, Self>) -> &'static [&'static str] {
-        // A puzzle takes the place of every view.
-        if puzzle(at).is_some() { &[] } else { &["graph", "schedule", "processes", "why"] }
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
@@ -297,14 +283,13 @@ impl Diagram for Bivalence {
             params: &at.params.values,
             run: &played.run,
             state_graph: &at.run.state_graph,
-            layers: &played.layers,
+            reachable: &played.reachable,
             tab: at.params.texts.proof.or(self.view.tab).unwrap_or(default_tab),
             is_tab_fixed: at.params.texts.proof.is_some(),
-            camera: self.view.camera,
             siblings: self.view.siblings,
             is_users_turn: at.run.is_users_turn(),
         };
-        self.drag_regions = picture.draw(frame, into);
+        self.tree = picture.draw(frame, into);
     }
 
     /// Marks the deliveries that the user chose, but not those delegated to a scheduler.
@@ -448,6 +433,6 @@ impl Objects for Query<'_> {
     }
 
     fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
-        self.diagram.drag_regions.dragged(step_of(self.at.now), trail).map(Action::ChangeView)
+        self.diagram.tree?.dragged(step_of(self.at.now), trail).map(Action::ChangeView)
     }
 }

@@ -306,13 +306,6 @@ impl Diagram for Protocols {
         }
     }
 
-    fn side_views(RunAt { params, run, now }: RunAt<'_, Self>) -> &'static [&'static str] {
-        match &run.run {
-            Either::Game(run) => Bivalence::side_views(RunAt { params, run, now }),
-            Either::Voters(_) => &[],
-        }
-    }
-
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
         with_part!(self, at, part => part.draw(at, frame, into));
     }

@@ -1,8 +1,8 @@
 //! The CAP diagram's choice of store, the constraints between its parameters, and the conditions
 //! that complete its tasks.
 
-use super::compare::{self, OtherRun};
 use super::finding::CapOutcome;
+use super::other_run::OtherRun;
 use super::params::{Conflict, Mode, Params, SLOPPY_COPIES, Size};
 use super::replication::{self, ReplicationOutcome};
 use super::target::CapTarget;
@@ -33,7 +33,7 @@ const FIRST_ATTEMPT: &str = "first-attempt";
 /// The CAP diagram.
 #[derive(Default)]
 pub struct Cap {
-    /// The run of the other store, once the reader has opened the comparison or the summary.
+    /// The run of the other store, once the reader has opened the summary.
     other: Option<OtherRun>,
     /// The run that replaces it in the summary, if its store is not ready for the script.
     waiting: waiting_run::Cache,
@@ -50,10 +50,6 @@ impl ClusterDiagram for Cap {
         config_for(params, params.mode)
     }
 
-    fn side_views() -> &'static [&'static str] {
-        &["instants", "lanes"]
-    }
-
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let bounds = scene.bounds();
         let area = bounds.inset(if scene.is_narrow() { 8.0 } else { 20.0 }, 8.0);
@@ -62,14 +58,8 @@ impl ClusterDiagram for Cap {
                 scene.rect(bounds, 0.0, Style::fill(Color::Surface));
                 panes::draw((&mut self.other, &mut self.waiting), &mut context, frame.zoom, scene);
             }
-            ViewId::Logs => context.monitor.draw(
-                context.run,
-                Frame { view: Some(shared_view::LOGS), ..frame },
-                scene,
-            ),
-            ViewId::Comparison => {
-                scene.rect(bounds, 0.0, Style::fill(Color::Surface));
-                compare::draw(&mut self.other, &mut context, area, scene);
+            ViewId::Logs => {
+                context.monitor.draw(context.run, Frame { view: shared_view::LOGS, ..frame }, scene)
             }
             ViewId::Instants => {
                 scene.rect(bounds, 0.0, Style::fill(Color::Surface));
@@ -90,7 +80,7 @@ impl ClusterDiagram for Cap {
     }
 
     /// A client that waits for a retry writes less, so message loss would look like a cure for stale
-    /// reads. The chart therefore splits the series `correct`, which keeps its released meaning.
+    /// reads. The chart therefore plots the first attempts, and `correct` counts the retries too.
     fn measure(_: &Params) -> Measure {
         let mut measure = sample::measure_with_retries();
         let total = sample::request_measure().series.swap_remove(CORRECT);

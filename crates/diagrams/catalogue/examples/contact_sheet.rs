@@ -48,7 +48,7 @@ fn default_moves(figure: &Figure) -> Vec<String> {
 
 fn draw(figure: &mut Figure, width: f32, height: f32) -> Scene {
     let mut scene = Scene::default();
-    figure.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width, height, view: 0, zoom: 1.0 }, &mut scene);
     scene
 }
 

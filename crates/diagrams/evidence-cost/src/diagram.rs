@@ -100,10 +100,6 @@ impl ClusterDiagram for EvidenceCost {
         self.costs.work(params)
     }
 
-    fn side_views() -> &'static [&'static str] {
-        &["cluster", "cost"]
-    }
-
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         self.drag_handle =
             Charts { costs: &self.costs, playhead: context.run.now(), context }.draw(frame, scene);
@@ -166,9 +162,9 @@ impl ClusterDiagram for EvidenceCost {
             .cues()
     }
 
-    /// Narrates the run of the views Cluster and Messages, which always uses a lease.
+    /// Narrates the run of the view Messages, which always uses a lease.
     fn narrate_view(at: ClusterAt<'_, Self>, view: usize) -> Option<Vec<Cue>> {
-        if view != ViewId::Cluster as usize && view != ViewId::Messages as usize {
+        if view != ViewId::Messages as usize {
             return None;
         }
         let params = at.params;

@@ -192,10 +192,6 @@ impl ClusterDiagram for Evidence {
         self.ledger = run.record().record.evidence_at(self.now);
     }
 
-    fn side_views() -> &'static [&'static str] {
-        &["evidence", "cluster"]
-    }
-
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let record = &context.run.record().record;
         let version = (record.rewinds, record.evidence.len());

@@ -1,9 +1,9 @@
-//! The `Diagram` implementation of the FLP triangle. It handles changes to the assumptions,
-//! dragging of the *knob* (the marker on the triangle that selects the kept corners), and crashes
-//! and restarts.
+//! The `Diagram` implementation of the FLP triangle. It handles changes to the assumptions, and
+//! crashes and restarts.
 
 use super::claim::{Assumption, Witness};
-use super::draw::{KnobPosition, Picture, TriangleLayout};
+use super::corners::KeptCorners;
+use super::draw::Picture;
 use super::manual_outcome::ManualOutcome;
 use super::outcome::TriangleOutcome;
 use super::params::{Competition, GivenUp, Params};
@@ -28,19 +28,11 @@ use figure::{
 use i18n::tr;
 use machine::{NodeId, Time};
 use params::{Parameters, Warning};
-use scene::{Point, Scene, Target};
+use scene::{Scene, Target};
 use sim::{Input, Intervention, NodeNames};
 
-/// The distance from the knob's centre within which a drag can start.
-const GRAB_RADIUS: f32 = 28.0;
-
-/// The diagram's state apart from the run: the last layout and the drag in progress.
-#[derive(Default)]
-pub struct Triangle {
-    layout: TriangleLayout,
-    /// The position of the knob while it is being dragged.
-    dragged_knob: Option<Point>,
-}
+/// The diagram, which has no state apart from the run.
+pub struct Triangle;
 
 fn report_input(at: RunAt<'_, Triangle>) -> ReportInput<'_> {
     ReportInput { params: at.params, run: at.run, now: at.now }
@@ -74,7 +66,7 @@ impl Diagram for Triangle {
     }
 
     fn new(_params: &Params) -> Self {
-        Self::default()
+        Self
     }
 
     /// Reconciles the five switches with `given_up`, the one choice that summarizes them. The
@@ -144,18 +136,6 @@ impl Diagram for Triangle {
         }
     }
 
-    /// `hold:120,85` draws the knob at that point during a drag. A bare `hold` ends the drag.
-    fn change_view(&mut self, _run: &mut Run, code: &str) -> Result<(), String> {
-        let (command, position) = code.split_once(':').unwrap_or((code, ""));
-        if command != "hold" {
-            return Err(tr!("There is no {code}."));
-        }
-        let position =
-            position.split_once(',').and_then(|(x, y)| Some((x.parse().ok()?, y.parse().ok()?)));
-        self.dragged_knob = position.map(|(x, y)| Point::new(x, y));
-        Ok(())
-    }
-
     fn intervention_label(params: &Params, input: &Input) -> String {
         let names = Self::notation(params);
         let Intervention::Command { node, code } = input.intervention else {
@@ -164,20 +144,8 @@ impl Diagram for Triangle {
         tr!("let {name} propose {value}", name = common::name(names, node), value = bit(code as u8))
     }
 
-    fn side_views(_: RunAt<'_, Self>) -> &'static [&'static str] {
-        &["run"]
-    }
-
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
-        let picture = Picture {
-            params: at.params,
-            run: at.run,
-            zoom: frame.zoom,
-            dragged_knob: self.dragged_knob,
-        };
-        if let Some(layout) = picture.draw(frame, into) {
-            self.layout = layout;
-        }
+        Picture { params: at.params, run: at.run, zoom: frame.zoom }.draw(frame, into);
     }
 
     fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
@@ -188,17 +156,16 @@ impl Diagram for Triangle {
     }
 
     fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a> {
-        Box::new(Query { diagram: self, at })
+        Box::new(Query { at })
     }
 
     fn objects<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Objects + 'a> {
-        Box::new(Query { diagram: self, at })
+        Box::new(Query { at })
     }
 }
 
-/// The diagram together with its run up to one time, which answers a figure's questions.
+/// The run up to one time, which answers a figure's questions.
 struct Query<'a> {
-    diagram: &'a Triangle,
     at: RunAt<'a, Triangle>,
 }
 
@@ -286,8 +253,8 @@ impl Objects for Query<'_> {
                 Some(toggle_item(at.params, assumption))
             }
             (Some(TriangleTarget::Position(position)), _) => Some(MenuItem::direct(
-                move_knob(at.params, position),
-                KnobPosition(position).label(),
+                set(at.params, |params| *params = KeptCorners(position).of(params)),
+                KeptCorners(position).label(),
             )),
             (_, Some(RunTarget::Process(name))) => {
                 let names = Triangle::notation(at.params);
@@ -309,15 +276,6 @@ impl Objects for Query<'_> {
         };
         item.into_iter().collect()
     }
-
-    /// Moves the knob to the end of a drag that started on it.
-    fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
-        let (from, last) = (trail.first()?, trail.last()?);
-        let starts_on_knob = from.distance(self.diagram.layout.knob) < GRAB_RADIUS;
-        let KnobPosition(position) =
-            self.diagram.layout.nearest(*last).filter(|_| starts_on_knob)?;
-        Some(move_knob(self.at.params, position))
-    }
 }
 
 /// Sets the length of a run that is sampled for the sliders' curves.
@@ -332,11 +290,6 @@ fn set(params: &Params, change: impl FnOnce(&mut Params)) -> Action {
     change(&mut changed);
     crashes::keep_at_zero(params, &mut changed);
     Action::Set(changed.diff_query(params))
-}
-
-/// Returns the action that moves the knob to a position.
-fn move_knob(params: &Params, position: u8) -> Action {
-    set(params, |params| *params = KnobPosition(position).of(params))
 }
 
 fn toggle_item(params: &Params, assumption: Assumption) -> MenuItem {

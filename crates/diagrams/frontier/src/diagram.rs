@@ -143,10 +143,6 @@ impl ClusterDiagram for Frontier {
         Some(self.designs.get_mut(params))
     }
 
-    fn side_views() -> &'static [&'static str] {
-        &["products", "map", "lanes"]
-    }
-
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let (params, run, area) = (context.params, context.run, scene.bounds());
         let (designs, view) = (self.designs.get(params), ViewId::of(frame));

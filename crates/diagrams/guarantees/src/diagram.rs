@@ -1,31 +1,30 @@
-//! Configures the run, and provides its menus, drag handling, verdicts, metrics and tasks.
+//! Configures the run, and provides its menus, verdicts, metrics and tasks.
 //!
 //! Clients call a graph of services, the *chain*. Each kind of guarantee is an *axis*. The run is
 //! checked against two predictions for every axis: the *upper bound*, which is the guarantee of the
 //! weakest service, and the *composed* guarantee, which can be weaker still.
 
-use super::canvas::Canvas;
 use super::chain::ServiceKind;
 use super::compose::{Composition, Graph};
-use super::edit::{TOOLS, Tool};
+use super::edit::Tool;
 use super::finding::ChainOutcome;
 use super::holdings::Holdings;
 use super::lattice::{Axis, CAUSAL};
 use super::params::{Params, chain};
-use super::target::{Call, ChainTarget};
+use super::target::ChainTarget;
 use super::violations::{Findings, Violations};
 use super::{ENTRY, draw, narration, text_alternative, trips, worst_case};
 use figure::curves::{Measure, Sample};
 use figure::{
     Action, Claim, ColoredValue, Cue, Entry, Frame, MenuItem, Metric, Outcome, RunTarget,
-    TextAlternative, ValueRole, Verdict, VerdictStatus, sentences,
+    TextAlternative, ValueRole, Verdict, VerdictStatus,
 };
 use i18n::{tr, translate};
 use machine::{Ratio, Time};
 use params::Warning;
 use protocols::store::client::Op;
 use protocols::store::services::{Flag, Role, Services};
-use scene::{Point, Rect, Scene, Target};
+use scene::{Scene, Target};
 use sim::Input;
 use std::cell::{OnceCell, RefCell};
 use store_kit::cluster::{
@@ -55,8 +54,6 @@ pub struct Guarantees {
     computed: OnceCell<(Graph, Vec<Composition>)>,
     /// The violations in the run, or `None` while the run is being computed or checked.
     pub findings: Option<Findings>,
-    /// The rectangles of the tools, followed by those of the services, as last drawn.
-    rects: Vec<Rect>,
     /// The record behind the view `ages`, which is made when that view is drawn.
     pub holdings: RefCell<Holdings>,
 }
@@ -156,10 +153,11 @@ impl Guarantees {
         Verdict::new(id, label, status, explanation).since(since)
     }
 
+    /// Returns the menu of a guarantee that is weaker in the chain than in any one service.
     fn counterexample(&self, params: &Params, axis: u8) -> Option<Vec<MenuItem>> {
         let id = self.whole_chain(params).examples.get(usize::from(axis)).copied().flatten()?;
         let open = Action::Example(id.to_owned());
-        Some(vec![MenuItem::direct(open, tr!("Open the counterexample"))])
+        Some(vec![MenuItem::in_menu(open, tr!("Open the counterexample"))])
     }
 }
 
@@ -259,33 +257,14 @@ impl ClusterDiagram for Guarantees {
         }
     }
 
-    fn side_views() -> &'static [&'static str] {
-        &["vector", "chain", "cluster"]
-    }
-
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
-        self.rects = draw::draw(self, context, frame, scene);
+        draw::draw(self, context, frame, scene);
     }
 
-    fn describe(&self, params: &Params, run: &Run<Services>, target: &Target) -> Option<String> {
-        let (graph, composed) = self.computed(params);
-        match target.decode()? {
-            ChainTarget::Service(index) => {
-                (usize::from(index) < composed.len()).then(|| graph.describe_service(index))
-            }
-            ChainTarget::Context(Call { caller, callee: index }) => {
-                // In a valid call, the caller precedes the callee. A client (`None`) precedes all.
-                let composition =
-                    composed.get(usize::from(index)).filter(|_| caller < Some(index))?;
-                let in_progress = Canvas { graph, composed, run }.call_context(caller, index);
-                let in_progress = in_progress.map(|context| {
-                    graph.describe_call_in_progress(Self::config(params).names(), context)
-                });
-                let contract = graph.describe_call_contract(caller, index, composition);
-                Some(sentences(&in_progress.unwrap_or_default(), &contract))
-            }
-            _ => None,
-        }
+    fn describe(&self, params: &Params, _run: &Run<Services>, target: &Target) -> Option<String> {
+        let ChainTarget::Service(index) = target.decode()? else { return None };
+        let graph = self.graph(params);
+        (usize::from(index) < graph.standalone.len()).then(|| graph.describe_service(index))
     }
 
     fn related_targets(&self, report: &ClusterReport<'_>, target: &Target) -> Vec<Target> {
@@ -308,29 +287,10 @@ impl ClusterDiagram for Guarantees {
                     vec![MenuItem::direct(action, Tool::Remove.menu_label(&graph.noun(index)))]
                 })
             }
-            Some(ChainTarget::Tool(tool)) => graph.tool_menu(tool),
-            Some(ChainTarget::Badge(axis)) => self.counterexample(params, axis),
+            Some(ChainTarget::Row(axis)) => self.counterexample(params, axis),
             _ => None,
         };
         items.unwrap_or_default()
-    }
-
-    /// Applies a tool that is dragged onto a service, removes a service that is dragged onto the
-    /// remove tool, or toggles the call between two services.
-    fn drag_action(&self, params: &Params, trail: &[Point]) -> Option<Action> {
-        let rect_under = |point: &Point| self.rects.iter().position(|rect| rect.contains(*point));
-        let service =
-            |rect_index: usize| rect_index.checked_sub(TOOLS.len()).map(|index| index as u8);
-        let tool = |rect_index: usize| TOOLS[rect_index].0;
-        let from = rect_under(trail.first()?)?;
-        let chain = &self.graph(params).chain;
-        let edit = rect_under(trail.last()?).and_then(|to| match (service(from), service(to)) {
-            (None, Some(index)) => chain.apply(tool(from), index),
-            (Some(index), None) if tool(to) == Tool::Remove => chain.apply(Tool::Remove, index),
-            (from, to) => chain.connect(from?, to?),
-        });
-        // A drag that ends elsewhere leaves the chain unchanged.
-        edit.or_else(|| Some(Action::ChangeView("clear".to_owned())))
     }
 
     fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {

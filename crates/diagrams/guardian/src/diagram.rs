@@ -185,10 +185,6 @@ impl ClusterDiagram for Guardian {
         self.search.as_mut().is_some_and(|search| search.work(params.seeds))
     }
 
-    fn side_views() -> &'static [&'static str] {
-        &["twin", "cluster"]
-    }
-
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let pair = &mut *Pair::cached(&self.pair, context.params, context.run.inputs());
         let now = context.run.now();

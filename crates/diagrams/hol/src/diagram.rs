@@ -126,10 +126,6 @@ impl Diagram for Hol {
         text::intervention(&input.intervention)
     }
 
-    fn side_views(_: RunAt<'_, Self>) -> &'static [&'static str] {
-        &["charts", "tcp", "quic"]
-    }
-
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
         // Show 2.5 retransmission delays or 2 round trips, with a margin of some packets.
         let default_span = match at.params.mode {

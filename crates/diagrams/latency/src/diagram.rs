@@ -257,10 +257,6 @@ impl ClusterDiagram for Latency {
         Some(self.costs.update(params))
     }
 
-    fn side_views() -> &'static [&'static str] {
-        &["costs", "map", "lanes"]
-    }
-
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let (params, run, area) = (context.params, context.run, scene.bounds());
         let costs = &*self.costs.update(params);

@@ -208,10 +208,6 @@ impl Diagram for Layers {
         }
     }
 
-    fn side_views(_: RunAt<'_, Self>) -> &'static [&'static str] {
-        &["map"]
-    }
-
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, scene: &mut Scene) {
         let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(bounds, 0.0, Style::fill(Color::Surface));

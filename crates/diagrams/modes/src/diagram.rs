@@ -118,10 +118,6 @@ impl ClusterDiagram for OperatingModes {
         }
     }
 
-    fn side_views() -> &'static [&'static str] {
-        &["modes", "cluster"]
-    }
-
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         draw::draw(&mut context, frame, scene);
     }

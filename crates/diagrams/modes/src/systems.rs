@@ -236,18 +236,11 @@ impl Diagram for Systems {
         }
     }
 
-    fn side_views(at: RunAt<'_, Self>) -> &'static [&'static str] {
-        match by_system(at) {
-            SystemAt::Replicas(at) => Replicas::side_views(at),
-            SystemAt::Server(_) => &[],
-        }
-    }
-
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, scene: &mut Scene) {
         match by_system(at) {
             SystemAt::Replicas(at) => self.replicas.draw(at, frame, scene),
             SystemAt::Server(run) => {
-                let is_main_view = frame.view == Some(0);
+                let is_main_view = frame.view == figure::MAIN_VIEW;
                 draw::draw(run, at.now, is_main_view, scene);
             }
         }

@@ -292,10 +292,6 @@ impl ClusterDiagram for Pacelc {
         Some(self.auxiliary.update(params))
     }
 
-    fn side_views() -> &'static [&'static str] {
-        &["costs", "map", "lanes"]
-    }
-
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let (view, area, zoom) = (ViewId::of(frame), scene.bounds(), frame.zoom);
         let auxiliary = &*self.auxiliary.update(context.params);

@@ -140,10 +140,6 @@ impl Diagram for Partitions {
         common::intervention(params.names(), &input.intervention)
     }
 
-    fn side_views(_: RunAt<'_, Self>) -> &'static [&'static str] {
-        &["detectors", "cluster", "matrix"]
-    }
-
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
         self.picture(at).draw(frame, into);
     }

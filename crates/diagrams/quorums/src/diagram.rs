@@ -119,10 +119,6 @@ impl ClusterDiagram for Register {
         self.search.work(params, events)
     }
 
-    fn side_views() -> &'static [&'static str] {
-        &["cluster", "lanes", "staleness"]
-    }
-
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let (bounds, view) = (scene.bounds(), ViewId::of(frame));
         scene.rect(bounds, 0.0, Style::fill(Color::Surface));

@@ -24,7 +24,7 @@ macro_rules! views {
             /// Returns the view that `frame` asks for.
             fn of(frame: figure::Frame) -> Self {
                 let all = [$(Self::$name),+];
-                frame.view.and_then(|index| all.get(index).copied()).unwrap_or(all[0])
+                all.get(frame.view).copied().unwrap_or(all[0])
             }
         }
     };

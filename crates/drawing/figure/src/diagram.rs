@@ -166,12 +166,6 @@ pub trait Diagram: Sized + 'static {
     /// Returns a short description of an intervention, such as `crash A`.
     fn intervention_label(params: &Self::Params, input: &InputOf<Self::Run>) -> String;
 
-    /// Returns the ids of the views that "All views" shows beside the main picture. An author's text
-    /// may refer to any of them, so a released id stays. A side view receives no drags.
-    fn side_views(at: RunAt<'_, Self>) -> &'static [&'static str] {
-        let _ = at;
-        &[]
-    }
     /// Draws one view of the run at the playhead into an empty scene of the frame's size.
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene);
     /// Returns the timeline marks for the reader's interventions.

@@ -7,7 +7,7 @@ use crate::curves::{Sample, SampledRun, sampling};
 use crate::diagram::Diagram;
 use crate::legend::LegendSymbol;
 use crate::sketch::{self, Sketcher};
-use crate::{Example, Figure, Offer, Retired, View};
+use crate::{Example, Figure, MAIN_VIEW, Offer, Retired, View};
 use consistency::analysis::statistics::Summary;
 use i18n::tr;
 use machine::NodeId;
@@ -191,27 +191,23 @@ impl Entry {
     }
 
     /// Returns the value of [`Frame::view`](crate::Frame::view) for a view's id. Without an id, it
-    /// is `Some(0)`, the main picture. The id `all` gives `None`, which means all views together.
+    /// is that of the main picture. A retired id gives the index of its successor.
     ///
     /// # Errors
     /// Returns a warning if the diagram has no such view.
-    pub fn view_index(&self, id: Option<&str>) -> Result<Option<usize>, Warning> {
-        let Some(id) = id else { return Ok(Some(0)) };
-        if id == ALL_VIEWS {
-            return Ok(None);
-        }
-        let id = self.retired.iter().find(|(old, _)| *old == id).map_or(id, |(_, new)| new);
-        self.tabs().position(|view| view.id == id).map(Some).ok_or_else(|| {
+    pub fn view_index(&self, id: Option<&str>) -> Result<usize, Warning> {
+        let id = self.retired_view(id).map_or(id, |retired| retired.view);
+        let Some(id) = id else { return Ok(MAIN_VIEW) };
+        self.tabs().position(|view| view.id == id).ok_or_else(|| {
             let ids = self.view_ids().collect::<Vec<_>>().join(", ");
             let message = tr!("The link names an unknown view. The views are: {ids}.");
             Warning::adjustment("view", message)
         })
     }
 
-    /// Returns the ids of the views, followed by `all`. [`Entry::view_index`] also accepts
-    /// [retired](Entry::retired) ids.
+    /// Returns the ids of the views. [`Entry::view_index`] also accepts [retired](Entry::retired) ids.
     pub fn view_ids(&self) -> impl Iterator<Item = &'static str> + Clone {
-        self.tabs().map(|view| view.id).chain([ALL_VIEWS])
+        self.tabs().map(|view| view.id)
     }
 
     /// Returns the diagram's own views, followed by "Many runs" if its sliders have curves, and by
@@ -238,26 +234,26 @@ impl Entry {
 
     /// Returns true if `view` is the index of the view `sequence`.
     #[must_use]
-    pub fn is_sequence(&self, view: Option<usize>) -> bool {
-        view.is_some() && view == self.sequence_view()
+    pub fn is_sequence(&self, view: usize) -> bool {
+        Some(view) == self.sequence_view()
     }
 
     /// Returns the symbols that the legend of an exported view may have.
     #[must_use]
-    pub fn legend_of(&self, view: Option<usize>) -> &'static [LegendSymbol] {
+    pub fn legend_of(&self, view: usize) -> &'static [LegendSymbol] {
         self.sketcher.filter(|_| self.is_sketch(view)).map_or(self.legend, |it| it.legend)
     }
 
     /// Returns true if `view` draws the run's sketch, as the views `sketch` and `sequence` do.
     #[must_use]
-    pub fn is_sketch(&self, view: Option<usize>) -> bool {
-        (view.is_some() && view == self.sketch_view()) || self.is_sequence(view)
+    pub fn is_sketch(&self, view: usize) -> bool {
+        Some(view) == self.sketch_view() || self.is_sequence(view)
     }
 
     /// Returns true if a value of [`Frame::view`](crate::Frame::view) means "Many runs".
     #[must_use]
-    pub fn is_many_runs(&self, view: Option<usize>) -> bool {
-        self.sampler.is_some() && view == Some(self.views.len())
+    pub fn is_many_runs(&self, view: usize) -> bool {
+        self.sampler.is_some() && view == self.views.len()
     }
 
     /// Computes the values of a sampled run.
@@ -280,9 +276,6 @@ impl Entry {
         (self.start)(link, events)
     }
 }
-
-/// The id of the layout that shows all views together.
-const ALL_VIEWS: &str = "all";
 
 /// The view that enlarges a slider's curve.
 static MANY_RUNS: View = View::new("runs", tr!(const "Many runs"))
@@ -308,8 +301,6 @@ pub enum Gesture {
     Idle,
     /// Drawing a loop around objects in the picture.
     Loop,
-    /// Dragging an object to another position.
-    Drag,
     /// Panning the view. Each move of the pointer gives one action.
     Pan,
 }

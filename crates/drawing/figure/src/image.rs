@@ -27,12 +27,12 @@ pub const SLICE: u32 = 65_536;
 /// Computes and checks the whole run, including auxiliary runs. Returns a warning if a limit ends
 /// the run early.
 pub fn run_to_end(figure: &mut Figure) -> Option<Warning> {
-    run_for_view(figure, None)
+    run_for_view(figure, crate::MAIN_VIEW)
 }
 
 /// Like [`run_to_end`], but skips the auxiliary runs for a sketch or a sequence, which shows none
 /// of their results.
-pub fn run_for_view(figure: &mut Figure, view: Option<usize>) -> Option<Warning> {
+pub fn run_for_view(figure: &mut Figure, view: usize) -> Option<Warning> {
     let needs_auxiliary = !figure.entry().is_sketch(view);
     while figure.work(SLICE) || (needs_auxiliary && figure.work_auxiliary(SLICE)) {}
     let (computed, end, events) = (figure.computed_until(), figure.end(), figure.event_count());
@@ -62,7 +62,7 @@ pub fn render_poster(figure: &mut Figure, frame: Frame, theme: Coloring) -> Stri
 }
 
 /// Computes the sampled runs that the view "Many runs" needs. Other views need none.
-fn complete_view(figure: &mut Figure, view: Option<usize>) {
+fn complete_view(figure: &mut Figure, view: usize) {
     let entry = figure.entry();
     if entry.is_many_runs(view) {
         figure.curves().into_iter().for_each(|curves| curves.complete(entry));
@@ -90,7 +90,7 @@ pub fn replay_url(figure: &Figure, opened: &str) -> String {
 
 fn scene_to_svg(
     figure: &Figure,
-    (scene, view): (&Scene, Option<usize>),
+    (scene, view): (&Scene, usize),
     theme: Coloring,
     address: &str,
 ) -> String {

@@ -72,11 +72,11 @@ pub use crate::fingerprint::Fingerprint;
 pub use crate::headline::{Cure, Explanation, Headline, Tone};
 pub use crate::kinds::{CueKind, FactKind};
 pub use crate::legend::{LEGEND_SAMPLE_SIZE, LegendSymbol, concat_legends};
-pub use crate::live::{ALL_VIEWS_WIDTH_MIN, FIRST_VERSION, Former};
 pub use crate::live::{
     Change, Director, FaultReport, FaultTest, Figure, PlaybackCommand, PlaybackState, Reaction,
     Removal, SufficientFault, second_link,
 };
+pub use crate::live::{FIRST_VERSION, Former};
 pub use crate::milestone::{Milestone, MilestoneId, MilestoneResult};
 pub use crate::mistakes::unknown_diagram;
 pub use crate::narration::{Cue, KeyMessage, Narration, Reason, sentences};
@@ -90,7 +90,7 @@ pub use crate::report::{
 };
 pub use crate::retired::Retired;
 pub use crate::target::{CausalTarget, FocusTarget, RunTarget, Server, ServerPair};
-pub use crate::view::View;
+pub use crate::view::{MAIN_VIEW, View};
 pub use crate::work_items::WorkItems;
 
 /// Asserts in a development build that a change of parameters has caused no warning. The diagrams
@@ -100,15 +100,15 @@ pub fn debug_assert_ok(result: &Result<(), Warning>) {
     debug_assert!(result.is_ok(), "{result:?}");
 }
 
-/// The size of a picture and the views that it shows.
+/// The size of a picture and the view that it shows.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Frame {
     /// The width in CSS pixels.
     pub width: f32,
     /// The height in CSS pixels.
     pub height: f32,
-    /// The view's index from [`Entry::view_index`], or `None` to draw all views together.
-    pub view: Option<usize>,
+    /// The view's index from [`Entry::view_index`].
+    pub view: usize,
     /// The time span of views with a time axis, as a multiple of their default span.
     pub zoom: f32,
 }

@@ -8,7 +8,6 @@
 //! the interventions, such as crashes, which a link lists under the key `ev`.
 
 mod adjust;
-mod all_views;
 mod any_params;
 mod chosen_metric;
 mod comparison;
@@ -36,7 +35,6 @@ mod stretch;
 mod timing;
 mod unchanged;
 
-pub use self::all_views::ALL_VIEWS_WIDTH_MIN;
 pub use self::fault_test::{FaultReport, FaultTest, Removal, SufficientFault};
 pub use self::migration::{FIRST_VERSION, Former};
 pub use self::pair::second_link;

@@ -1,5 +1,8 @@
 //! The ids of deleted views, which stored links, stories and scenarios may still name.
 
+use crate::Entry;
+use params::Link;
+
 /// A deleted view and its successor. The successor must exist, because a chain is not followed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Retired {
@@ -13,7 +16,7 @@ pub struct Retired {
 
 impl Retired {
     /// The id `all`, which every diagram accepts. It opens the main picture.
-    pub(crate) const ALL: Self = Self { id: "all", view: None, pane: None };
+    const ALL: Self = Self { id: "all", view: None, pane: None };
 
     /// Makes the id of a deleted view open another view.
     #[must_use]
@@ -25,5 +28,23 @@ impl Retired {
     #[must_use]
     pub const fn pane(id: &'static str, pane: &'static str) -> Self {
         Self { id, view: None, pane: Some(pane) }
+    }
+}
+
+impl Entry {
+    /// Returns the deleted view with this id, if there is one.
+    #[must_use]
+    pub fn retired_view(&self, id: Option<&str>) -> Option<Retired> {
+        self.retired.iter().copied().chain([Retired::ALL]).find(|it| Some(it.id) == id)
+    }
+
+    /// Returns the link to open for a view that is named outside the link, as in a story's step. A
+    /// retired id moves into the link, because its successor may be a pane.
+    #[must_use]
+    pub fn link_for_view(&self, link: Link, id: Option<&str>) -> Link {
+        match self.retired_view(id) {
+            Some(retired) => Link { view: Some(retired.id.to_owned()), ..link },
+            None => link,
+        }
     }
 }

@@ -3,6 +3,9 @@
 use i18n::translate;
 use serde::Serialize;
 
+/// The index of the main picture among a diagram's views.
+pub const MAIN_VIEW: usize = 0;
+
 /// One view of a run.
 #[derive(Clone, Copy, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]

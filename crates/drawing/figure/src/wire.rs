@@ -89,8 +89,6 @@ pub struct Schema {
     labels: Vec<(&'static str, &'static str)>,
     /// The views that the menu "Inspect" can have, in order.
     offers: Vec<crate::Offer>,
-    /// The ids of former views, each with the id of the view that it opens.
-    retired: &'static [(&'static str, &'static str)],
     /// True if the sliders have curves. The last view is then "Many runs".
     curves: bool,
     /// The id of the slider that the chart below the controls shows at first, if there is a chart.
@@ -133,7 +131,6 @@ impl Schema {
             views: entry.tabs().map(View::translated).collect(),
             labels: entry.labels.iter().map(|label| (label.id, translate(label.text))).collect(),
             offers: entry.offers.iter().map(crate::Offer::translated).collect(),
-            retired: entry.retired,
             curves: entry.sampler.is_some(),
             charted: entry.charted,
             page_has_chart: entry.page_has_chart,

@@ -17,7 +17,7 @@ fn runs(body: &str) -> (Block, Runs) {
 fn cp_majority_writes(figure: &mut Figure) -> bool {
     image::run_to_end(figure);
     figure.seek(figure.end());
-    let picture = image::render_print(figure, &PrintOptions::for_view(Some(0), ""));
+    let picture = image::render_print(figure, &PrintOptions::for_view(0, ""));
     picture.contains("Consistency (CP), Majority: wrote 2")
 }
 

@@ -99,7 +99,7 @@ fn start(name: String, attributes: &BTreeMap<&str, String>) -> Start {
     let prefers_sketch = has("bare") && entry.bare_shows_sketch && opened.panes.is_empty();
     let is_sketch = pair.is_some() || prefers_sketch;
     let view = match value("view").or(opened.view.as_deref()) {
-        None if is_sketch => entry.sketch_view().or(Some(0)),
+        None if is_sketch => entry.sketch_view().unwrap_or(0),
         named => entry.view_index(named).expect(&name),
     };
     Start {

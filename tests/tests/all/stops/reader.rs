@@ -57,7 +57,7 @@ pub struct Start {
     pub choice: Option<(&'static str, String)>,
     /// The controls that are visible whenever they apply.
     pub controls: Vec<Control>,
-    pub view: Option<usize>,
+    pub view: usize,
     /// True for a diagram's page, whose controls open the example of another subject.
     pub is_page: bool,
     /// True if the figure has `perform="false"`.
@@ -132,7 +132,7 @@ pub fn page_starts(entry: &'static Entry) -> Vec<Start> {
         link: Link::parse(entry.id).0,
         choice: None,
         controls: entry.controls.iter().map(|id| spec(id).into()).collect(),
-        view: Some(0),
+        view: 0,
         is_page: true,
         keeps_times: false,
         has_live_caption: false,
@@ -317,7 +317,7 @@ impl Start {
         if !figure.entry().is_sketch(self.view) {
             texts.extend(messages::labels(&scene).iter().map(|it| Text::label(it, stop.is_none())));
         }
-        let view = self.view.filter(|it| *it > 0).and_then(|it| figure.entry().view_ids().nth(it));
+        let view = figure.entry().view_ids().nth(self.view).filter(|_| self.view > 0);
         let link = Link { scenario: None, view: view.map(str::to_owned), ..figure.link(true) };
         let shapes = self.draw_shapes(figure);
         let evidence = Evidence::of(figure, &shapes);

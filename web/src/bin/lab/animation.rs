@@ -39,8 +39,8 @@ impl Animation {
     /// Fails if the link names no known diagram.
     pub fn run(&mut self, link: &str, poster: Option<f64>) -> Result<Vec<u32>, JsError> {
         let (mut figure, _) = lab::open::link(link)?;
-        let main_view = Some(0);
-        let view = figure.entry().view_index(figure.opened().view.as_deref()).unwrap_or(main_view);
+        let view =
+            figure.entry().view_index(figure.opened().view.as_deref()).unwrap_or(figure::MAIN_VIEW);
         image::run_for_view(&mut figure, view);
         let excerpt = Excerpt {
             view,

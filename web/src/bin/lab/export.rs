@@ -81,8 +81,7 @@ impl Whole {
     ) -> Result<Option<String>, JsError> {
         let figure = &mut self.figure;
         let opened = figure.opened().clone();
-        let main_view = Some(0);
-        let view = figure.entry().view_index(opened.view.as_deref()).unwrap_or(main_view);
+        let view = figure.entry().view_index(opened.view.as_deref()).unwrap_or(figure::MAIN_VIEW);
         image::run_for_view(figure, view);
         let is_sequence = figure.entry().is_sequence(view);
         let default_time =
@@ -120,7 +119,7 @@ impl Whole {
         let figure = &mut self.figure;
         figure.set_controls(&[control]);
         let link = figure.opened().clone();
-        let view = figure.entry().view_index(link.view.as_deref()).unwrap_or(Some(0));
+        let view = figure.entry().view_index(link.view.as_deref()).unwrap_or(figure::MAIN_VIEW);
         let outcome = figure.cycle(view).time_after(u32::MAX);
         figure.seek(link.moment.map_or(outcome, Time::us));
         let mut options = PrintOptions { view, theme: Coloring::Auto, ..PrintOptions::default() };

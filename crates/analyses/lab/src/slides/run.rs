@@ -11,7 +11,7 @@ use machine::Time;
 #[derive(Clone, Copy, Debug)]
 pub struct Excerpt {
     /// The view, as in [`figure::Frame::view`].
-    pub view: Option<usize>,
+    pub view: usize,
     /// The span of the time axis, as in [`figure::Frame::zoom`].
     pub zoom: f32,
     /// The start.

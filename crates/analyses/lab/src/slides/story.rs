@@ -92,6 +92,13 @@ impl Story {
 }
 
 impl Step {
+    /// Returns the link that opens the step's run with the panes of its view.
+    fn link_to_open(&self) -> Result<String, LinkError> {
+        let (link, _warnings) = params::Link::parse(&self.link);
+        link.check_version().map_err(LinkError::NewerVersion)?;
+        Ok(open::entry(&link.diagram)?.link_for_view(link, self.view.as_deref()).to_string())
+    }
+
     /// Returns the caption, followed by the question and its answer if the step has them.
     fn cards(&self) -> Vec<Card> {
         let add = |caption: Caption, span: &Span| {
@@ -125,17 +132,20 @@ impl Slides {
     pub fn of_story(story: &Story, format: &Format<'_>) -> Result<Self, StoryError> {
         let (mut links, mut runs, mut shots) = (Vec::new(), Vec::new(), Vec::new());
         for (number, step) in (1..).zip(&story.steps) {
-            let run = links.iter().position(|link| *link == &step.link).unwrap_or(links.len());
+            let link = step.link_to_open()?;
+            let run = links.iter().position(|known| *known == link).unwrap_or(links.len());
             if run == links.len() {
-                let (mut figure, _warnings) = open::link(&step.link)?;
+                let (mut figure, _warnings) = open::link(&link)?;
                 image::run_to_end(&mut figure);
-                links.push(&step.link);
+                links.push(link);
                 runs.push(figure);
             }
-            let main_view = Some(0);
             shots.push(Shot {
                 run,
-                view: runs[run].entry().view_index(step.view.as_deref()).unwrap_or(main_view),
+                view: runs[run]
+                    .entry()
+                    .view_index(step.view.as_deref())
+                    .unwrap_or(figure::MAIN_VIEW),
                 zoom: step.zoom.unwrap_or(1.0),
                 at: Time::us(step.at).min(runs[run].end()),
                 highlight: step.highlight.clone(),

@@ -135,6 +135,6 @@ fn panels(line: &str, entries: Entries<'_>) -> Vec<&'static str> {
     let (link, _) = Link::parse(line);
     let Some(entry) = stores::entry(&link, entries) else { return Vec::new() };
     let link = stores::without_example(link, entry);
-    let views = entry.views.iter().map(|it| it.id).chain(entry.retired.iter().map(|it| it.0));
+    let views = entry.views.iter().map(|it| it.id).chain(entry.retired.iter().map(|it| it.id));
     views.chain(entry.open(&link).verdicts_at(Time::ZERO).iter().map(|it| it.id)).collect()
 }

@@ -8,14 +8,14 @@ use scene::metrics::text_width;
 use scene::{Color, Item, Point, Rect, Scene};
 
 /// Returns a view at the moment on which its figure rests, at the height that it needs.
-pub fn resting_picture(figure: &mut Figure, view: Option<usize>, width: f32) -> Scene {
+pub fn resting_picture(figure: &mut Figure, view: usize, width: f32) -> Scene {
     let cycle = figure.cycle(view);
     figure.seek(cycle.time_after(cycle.duration_ms()));
     picture(figure, view, width)
 }
 
 /// Returns a view at the playhead.
-pub fn picture(figure: &mut Figure, view: Option<usize>, width: f32) -> Scene {
+pub fn picture(figure: &mut Figure, view: usize, width: f32) -> Scene {
     let (height, mut scene) = (figure.needed_height(view, width).unwrap(), Scene::default());
     figure.draw(Frame { width, height, view, zoom: 1.0 }, &mut scene);
     scene
@@ -134,7 +134,7 @@ fn assert_clear_on_a_phone(texts: impl Iterator<Item = String>) {
     let (mut faults, mut count) = (Vec::new(), 0);
     for text in texts {
         let mut figure = replay(&compiled(&text).link);
-        let view = figure.entry().sequence_view();
+        let view = figure.entry().sequence_view().expect("a sequence");
         let scene = resting_picture(&mut figure, view, 360.0);
         let Ok(sheet) = figure.sheet() else { continue };
         let picture = Picture { sketch: &sheet.runs[0].1, scene: &scene, labels: labels(&scene) };
@@ -156,7 +156,7 @@ fn no_label_of_a_textbook_figure_is_astray() {
 fn a_remark_touches_its_circle_or_is_tied_to_it() {
     let mut figure = replay(&compiled(include_str!("../figures/paxos-five.txt")).link);
     for width in [360.0, 700.0] {
-        let view = figure.entry().sequence_view();
+        let view = figure.entry().sequence_view().expect("a sequence");
         let scene = resting_picture(&mut figure, view, width);
         let labels = labels(&scene);
         for (remark, value) in [("accepts X", "X"), ("accepts Y", "Y"), ("Y is chosen", "Y")] {
@@ -178,7 +178,7 @@ fn the_initial_logs_begin_at_the_same_place() {
     let text = "cap?mode=cp&n=3&detail=logs; A times out; Alice writes 1 at A; wait 100ms; \
         cut A to C; Alice writes 2 at A; wait 100ms; start the picture; C times out";
     let mut figure = replay(&compiled(text).link);
-    let view = figure.entry().sequence_view();
+    let view = figure.entry().sequence_view().expect("a sequence");
     let scene = resting_picture(&mut figure, view, 700.0);
     let starts = Vec::from_iter(scene.items.iter().filter_map(|item| match item {
         Item::Text { text, at, .. } if text == "1" => Some(at.x.round() as i32),

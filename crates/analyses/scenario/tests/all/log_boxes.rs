@@ -103,7 +103,7 @@ fn a_sketch_grows_for_the_boxes_only_on_request() {
     assert!((full.sketch_height(700.0) - brief.sketch_height(700.0)).abs() < 0.1);
     assert!(with_logs.sketch_height(700.0) > full.sketch_height(700.0));
     full.seek(sketch(&full).end);
-    let view = full.entry().sketch_view();
+    let view = full.entry().sketch_view().expect("a sketch");
     let texts = crate::labels::labels(&crate::labels::picture(&mut full, view, 700.0));
     assert_eq!(texts.iter().filter(|it| it.0.contains("log t1")).count(), 3);
 }

@@ -80,7 +80,10 @@ fn a_note_stays_text() {
         let figure = replay(&replay(&compiled.link).permalink(true).to_string());
         let at = Time::us(compiled.lines[0].end_us);
         assert_eq!(shown(&figure), [("Oslo".to_owned(), at, text.to_owned())]);
-        assert!(figure::alt_text(&figure, figure.entry().sequence_view(), true).contains("Oslo"));
+        assert!(
+            figure::alt_text(&figure, figure.entry().sequence_view().expect("a sequence"), true)
+                .contains("Oslo")
+        );
         assert_eq!(shown(&opened(&scenario)), shown(&figure));
     }
 }
@@ -147,7 +150,10 @@ fn an_invalid_note_in_a_link_gives_a_warning_and_spares_the_others() {
 fn a_note_appears_at_its_time_in_the_picture_and_in_words() {
     let mut figure = replay(&compiled(&STALE.replace("; Bob", "; note at B: still 1; Bob")).link);
     let at = shown(&figure)[0].1;
-    for view in [figure.entry().sequence_view(), figure.entry().sketch_view()] {
+    for view in [
+        figure.entry().sequence_view().expect("a sequence"),
+        figure.entry().sketch_view().expect("a sketch"),
+    ] {
         for (now, is_shown) in [(at - Time::us(1), false), (at, true)] {
             figure.seek(now);
             let texts = labels(&picture(&mut figure, view, 700.0));
@@ -165,7 +171,7 @@ fn the_resting_picture_has_every_note_and_no_note_covers_anything() {
     for text in TEXTS.map(annotated).into_iter().chain(long) {
         let mut figure = replay(&compiled(&text).link);
         for width in [360.0, 700.0] {
-            let view = figure.entry().sequence_view();
+            let view = figure.entry().sequence_view().expect("a sequence");
             let scene = resting_picture(&mut figure, view, width);
             let mut problems = [scene.illegible_texts(13.0), scene.covered_texts()].concat();
             problems.extend(scene.validate().err());
@@ -176,7 +182,7 @@ fn the_resting_picture_has_every_note_and_no_note_covers_anything() {
                 let is_covered = points.any(|at| boxes(&scene).iter().any(|it| it.contains(at)));
                 assert!(!is_covered, "{width}: {text}");
             }
-            let view = figure.entry().sketch_view();
+            let view = figure.entry().sketch_view().expect("a sketch");
             let scene = resting_picture(&mut figure, view, width);
             assert!(!boxes(&scene).is_empty(), "{width}: {text}");
             assert!(boxes(&scene).iter().all(|it| scene.bounds().covers(*it)), "{width}: {text}");
@@ -195,7 +201,7 @@ fn on_a_phone_a_note_is_at_its_own_lane_and_covers_no_arrow() {
             .to_owned(),
     ] {
         let mut figure = replay(&compiled(&text).link);
-        let view = figure.entry().sequence_view();
+        let view = figure.entry().sequence_view().expect("a sequence");
         let scene = resting_picture(&mut figure, view, 360.0);
         let sketch = &figure.sheet().expect("a sketch").runs[0].1;
         assert_eq!(boxes(&scene).len(), sketch.notes.len(), "{text}");

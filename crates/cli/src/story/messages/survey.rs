@@ -111,7 +111,7 @@ impl Survey<'_> {
     }
 
     /// Looks at moments throughout a run. No text gets a more visible place than `floor`.
-    fn see_run(&mut self, figure: &mut Figure, views: &BTreeSet<Option<usize>>, floor: Place) {
+    fn see_run(&mut self, figure: &mut Figure, views: &BTreeSet<usize>, floor: Place) {
         let cues: Vec<_> = views.iter().flat_map(|view| figure.narration_of(*view).cues).collect();
         self.log.see(Place::Timeline.max(floor), cues.iter().map(|cue| &cue.name));
         self.log.see(Place::Exploring, cues.iter().map(|cue| &cue.text));
@@ -127,7 +127,7 @@ impl Survey<'_> {
         }
     }
 
-    fn see_moment(&mut self, figure: &mut Figure, view: Option<usize>, floor: Place) {
+    fn see_moment(&mut self, figure: &mut Figure, view: usize, floor: Place) {
         let mut targets = BTreeSet::new();
         for (width, height, print) in SIZES {
             let mut scene = Scene { print, ..Scene::default() };
@@ -174,7 +174,7 @@ impl Survey<'_> {
     }
 
     /// Looks at the visible controls, and at the runs to which they lead.
-    fn see_controls(&mut self, figure: &mut Figure, views: &BTreeSet<Option<usize>>) {
+    fn see_controls(&mut self, figure: &mut Figure, views: &BTreeSet<usize>) {
         let entry = figure.entry();
         let usual = if is_small(self.story) { &[] } else { entry.controls };
         let applies = |id: &&str| {
@@ -213,7 +213,7 @@ impl Survey<'_> {
         &mut self,
         figure: &Figure,
         spec: &Spec,
-        views: &BTreeSet<Option<usize>>,
+        views: &BTreeSet<usize>,
         floor: Place,
     ) {
         for value in values_of(spec) {
@@ -226,7 +226,7 @@ impl Survey<'_> {
     }
 
     /// Opens the other views, changes the main controls, and tries the actions in the menus.
-    fn explore(&mut self, figure: &mut Figure, views: &BTreeSet<Option<usize>>) {
+    fn explore(&mut self, figure: &mut Figure, views: &BTreeSet<usize>) {
         let entry = figure.entry();
         if !is_small(self.story) {
             self.log.see_json(Place::Exploring, &json!(wire::Schema::of(entry)));
@@ -274,8 +274,8 @@ impl Survey<'_> {
     }
 }
 
-fn view_of(entry: &Entry, step: &Step) -> Option<usize> {
-    entry.view_index(step.view.as_deref()).unwrap_or(Some(0))
+fn view_of(entry: &Entry, step: &Step) -> usize {
+    entry.view_index(step.view.as_deref()).unwrap_or(figure::MAIN_VIEW)
 }
 
 /// Returns every value of a menu, and the ends and the default of a slider.

@@ -26,7 +26,7 @@ pub struct ReachedStep<'a> {
     /// The figure, with the story's names and the step's highlights.
     pub figure: &'a mut Figure,
     /// The step's view, as the value of [`Frame::view`].
-    pub view: Option<usize>,
+    pub view: usize,
     /// The moment of the previous step if it is earlier in the same run, or else the run's start.
     pub since: Time,
     /// The event log since that moment.
@@ -77,19 +77,20 @@ impl Story {
     ) -> Result<Vec<Problem>, Problem> {
         let mut problems = [self.warnings.clone(), self.static_warnings()].concat();
         let mut step_index = 0;
-        for steps in self.steps.chunk_by(|a, b| a.link == b.link) {
+        for steps in self.steps.chunk_by(|a, b| a.shares_figure_with(b, entries)) {
             let line = self.lines[step_index];
             let mut figure =
                 self.compute(entries, &steps[0]).map_err(|message| Problem::new(line, message))?;
             let figure = &mut figure;
-            let mut previous_time = Time::ZERO;
             if step_index == 0 {
                 self.check_choices(figure)?;
                 problems.extend(self.unused_names(figure.entry()));
             }
             for step in steps {
                 let line = self.lines[step_index];
-                let since = if previous_time < step.at { previous_time } else { Time::ZERO };
+                let previous = self.steps[..step_index].last();
+                let previous = previous.filter(|it| it.link == step.link && it.at < step.at);
+                let since = previous.map_or(Time::ZERO, |it| it.at);
                 // Discard the log up to `since`, so that `log` has only this step's events.
                 figure.seek(since);
                 figure.take_log_lines();
@@ -112,7 +113,6 @@ impl Story {
                 };
                 problems.extend(unmet.map(problem));
                 visit(ReachedStep { number: step_index + 1, step, figure, view, since, log });
-                previous_time = step.at;
                 step_index += 1;
             }
         }
@@ -129,7 +129,7 @@ impl Story {
         let Some(entry) = entries.iter().find(|entry| entry.id == link.diagram) else {
             return Err(figure::unknown_diagram(entries, &link.diagram));
         };
-        let mut figure = entry.open(&link);
+        let mut figure = entry.open(&entry.link_for_view(link, step.view.as_deref()));
         while figure.work(EVENTS_PER_SLICE) || figure.work_auxiliary(EVENTS_PER_SLICE) {}
         let (_, syntax_warnings) = Link::parse(&step.link);
         match syntax_warnings.iter().chain(figure.warnings()).next() {
@@ -158,7 +158,7 @@ impl Story {
 
     /// Adds a warning for each renamed label that does not fit a step's picture, unless an earlier
     /// step has caused the same warning.
-    fn check_labels(&self, figure: &mut Figure, view: Option<usize>, problems: &mut Vec<Problem>) {
+    fn check_labels(&self, figure: &mut Figure, view: usize, problems: &mut Vec<Problem>) {
         for width in LABEL_WIDTHS {
             let size = (width, BOOK_SIZE.1);
             let mut options = PrintOptions { view, size, ..PrintOptions::default() };
@@ -173,7 +173,7 @@ impl Story {
     }
 
     /// Highlights a step's items. Returns messages about the items that are not shown.
-    fn highlight(&self, figure: &mut Figure, step: &Step, view: Option<usize>) -> Vec<String> {
+    fn highlight(&self, figure: &mut Figure, step: &Step, view: usize) -> Vec<String> {
         let mut scene = Scene::default();
         let (width, height) = PICTURE_SIZE;
         figure.draw_for_export(Frame { width, height, view, zoom: 1.0 }, &mut scene);
@@ -212,7 +212,7 @@ impl Story {
 }
 
 /// Moves a figure to a step's moment, and returns the step's view.
-fn show(figure: &mut Figure, step: &Step) -> Result<Option<usize>, String> {
+fn show(figure: &mut Figure, step: &Step) -> Result<usize, String> {
     if step.at > figure.end() {
         return Err(format!("at: {} s is after the end of the run at {} s", step.at, figure.end()));
     }

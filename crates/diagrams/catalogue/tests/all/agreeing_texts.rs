@@ -288,7 +288,7 @@ fn no_tag_covers_the_client_of_a_refusal() {
     for width in (340_u16..1_000).step_by(40).map(f32::from) {
         for height in [330.0, 400.0, 460.0, 520.0] {
             let mut scene = Scene::default();
-            cap.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
+            cap.draw(Frame { width, height, view: 0, zoom: 1.0 }, &mut scene);
             let hits = |symbol| scene.hits.iter().filter(move |hit| hit.symbol == symbol);
             assert!(hits("refused").count() > 0);
             for tag in hits("candidate").filter(|hit| !hit.focusable) {

@@ -10,7 +10,7 @@ use machine::Time;
 use params::{Kind, Link};
 use scene::{Scene, Target};
 
-const FRAME: Frame = Frame { width: 915.0, height: 480.0, view: None, zoom: 1.0 };
+const FRAME: Frame = Frame { width: 915.0, height: 480.0, view: 0, zoom: 1.0 };
 
 fn finished(entry: &Entry, query: &str) -> Figure {
     let (link, warnings) = Link::parse_stored(&format!("{}?{query}", entry.id));
@@ -45,11 +45,11 @@ fn warning_texts(figure: &Figure) -> Vec<String> {
         .collect()
 }
 
-/// Returns the targets of the whole picture and of each view, and the figure's own target.
+/// Returns the targets of each view, and the figure's own target.
 fn targets(figure: &mut Figure) -> Vec<Target> {
     let views = figure.entry().views.len();
     let mut targets = vec![Target::default()];
-    for view in [None].into_iter().chain((0..views).map(Some)) {
+    for view in 0..views {
         let mut scene = Scene::default();
         figure.draw(Frame { view, ..FRAME }, &mut scene);
         targets.extend(scene.hits.iter().map(|hit| hit.target.clone()));
@@ -343,8 +343,10 @@ fn every_combination_of_choices_opens_and_runs() {
             while figure.work(10_000) {}
             figure.seek(figure.end());
             let mut scene = Scene::default();
-            figure.draw(FRAME, &mut scene);
-            assert_eq!(scene.validate(), Ok(()), "{}?{query}", entry.id);
+            for view in 0..entry.views.len() {
+                figure.draw(Frame { view, ..FRAME }, &mut scene);
+                assert_eq!(scene.validate(), Ok(()), "{}?{query}, view {view}", entry.id);
+            }
             assert!(!figure.report().verdicts.is_empty(), "{}?{query}", entry.id);
         }
     }

@@ -15,9 +15,9 @@ fn the_texts_name_stale_values_and_the_sides_of_a_partition_while_they_last() {
     let mut texts_at = |ms| {
         figure.seek(Time::ms(ms));
         let mut scene = Scene::default();
-        figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+        figure.draw(Frame { width: 902.0, height: 460.0, view: 0, zoom: 1.0 }, &mut scene);
         let replica = scene.hits.iter().find(|hit| hit.focusable && hit.target.as_str() == "n:C");
-        let [whole, asking] = [true, false].map(|result| alt_text(&figure, Some(0), result));
+        let [whole, asking] = [true, false].map(|result| alt_text(&figure, 0, result));
         (replica.expect("C").label.clone(), whole, asking)
     };
     let (label, whole, asking) = texts_at(1_420);

@@ -82,7 +82,7 @@ fn a_glide_performs_a_single_step_but_does_not_repeat_one_that_was_played() {
     let mut picture = |ms, steps: f32| {
         let mut scene = Scene { glide: Glide { steps, change: 0.0 }, ..Scene::default() };
         figure.seek(Time::ms(ms));
-        figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+        figure.draw(Frame { width: 902.0, height: 460.0, view: 0, zoom: 1.0 }, &mut scene);
         assert_eq!(scene.validate(), Ok(()));
         scene.items
     };

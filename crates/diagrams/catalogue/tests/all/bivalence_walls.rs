@@ -20,7 +20,7 @@ fn disagreeing(figure: &Figure) -> usize {
 
 fn draw(figure: &mut Figure, (width, height): (f32, f32), print: bool) -> Scene {
     let mut scene = Scene { print, ..Scene::default() };
-    figure.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width, height, view: 0, zoom: 1.0 }, &mut scene);
     scene
 }
 

@@ -52,7 +52,7 @@ fn no_output_of_a_figure_has_a_mark() {
             let mut figure = bounded_run(entry, &link);
             figure.seek(figure.representative_time());
             let mut scene = Scene::default();
-            let frame = Frame { width: 368.0, height: 330.0, view: Some(0), zoom: 1.0 };
+            let frame = Frame { width: 368.0, height: 330.0, view: 0, zoom: 1.0 };
             figure.draw(frame, &mut scene);
             let targets = scene.hits.iter().map(|hit| hit.target.clone());
             let menus: Vec<_> =

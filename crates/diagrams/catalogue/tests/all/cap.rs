@@ -191,9 +191,8 @@ fn a_link_with_eleven_interventions_is_short() {
 #[test]
 fn every_menu_action_can_be_applied() {
     for link in ["cap?ev=xB@0.5,zC@0.5&t=1.2", "cap?mode=cp&keys=2&ev=kAB@0.5&t=0.8"] {
-        let mut scene = Scene::default();
         let mut cap = computed(link);
-        cap.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
+        let scene = crate::helpers::main_with_views(&mut cap, &["instants", "lanes"]);
         let mut targets: Vec<Target> = scene.hits.iter().map(|hit| hit.target.clone()).collect();
         targets.push(Target::default());
         for target in targets {
@@ -212,7 +211,7 @@ fn every_menu_action_can_be_applied() {
 fn a_loop_around_two_replicas_partitions_them() {
     let mut scene = Scene::default();
     let mut cap = computed("cap");
-    cap.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
+    cap.draw(Frame { width: 915.0, height: 472.0, view: 0, zoom: 1.0 }, &mut scene);
     let center_of = |name: &str| {
         let hit =
             scene.hits.iter().find(|hit| hit.target.as_str() == format!("n:{name}")).expect(name);
@@ -294,7 +293,7 @@ fn a_repeated_partition_or_heal_is_rejected() {
 fn network_links_are_hit_along_their_length_and_focusable_from_a_selected_replica() {
     let mut scene = Scene::default();
     let mut cap = computed("cap?part=none&pace=manual&sync=0&t=1");
-    let frame = Frame { width: 915.0, height: 472.0, view: Some(0), zoom: 1.0 };
+    let frame = Frame { width: 915.0, height: 472.0, view: 0, zoom: 1.0 };
     cap.draw(frame, &mut scene);
     let links: Vec<_> = scene.hits.iter().filter(|hit| hit.symbol == "link").collect();
     assert_eq!(links.len(), 10);
@@ -441,7 +440,7 @@ fn a_request_that_has_just_begun_stays_inside_a_narrow_picture() {
     let link = "cap?mode=ap&n=92&clients=15&part=minority&at=200ms&for=300ms&shape=fixed\
                 &loss=14%&len=1s&seed=43&t=0.6";
     let mut scene = Scene::default();
-    computed(link).draw(Frame { width: 280.0, height: 992.5, view: None, zoom: 1.0 }, &mut scene);
+    computed(link).draw(Frame { width: 280.0, height: 992.5, view: 0, zoom: 1.0 }, &mut scene);
     assert_eq!(scene.validate(), Ok(()));
 }
 
@@ -454,7 +453,7 @@ proptest! {
     fn any_link_opens(
         n in 0u32..130, clients in 0u32..30, mode in 0usize..2, part in 0usize..6,
         shape in 0usize..4, loss in 0u32..110, ev in "[xrwzapokmhdleic@.,0-9A-E]{0,40}", seed in 0u32..99,
-        view in prop::option::of(0usize..4), width in 280f32..3840.0, height in 175f32..2160.0,
+        view in 0usize..4, width in 280f32..3840.0, height in 175f32..2160.0,
     ) {
         let mode = ["cp", "ap"][mode];
         let part = ["none", "minority", "middle", "leader", "oneway", "bridge"][part];
@@ -477,11 +476,7 @@ proptest! {
 fn an_operation_highlights_its_messages_and_they_describe_their_payload() {
     let mut cap =
         computed("cap?mode=ap&pace=manual&clients=1&part=none&sync=0&ev=ic1-1@0.05&t=0.051");
-    let scene = |cap: &mut Figure| {
-        let mut scene = Scene::default();
-        cap.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
-        scene
-    };
+    let scene = |cap: &mut Figure| crate::helpers::main_with_views(cap, &["lanes"]);
     let plain_items = scene(&mut cap).items.len();
     cap.set_highlights(vec![Target::parse("o:0")]);
     let highlighted = scene(&mut cap);

@@ -156,7 +156,7 @@ fn timeouts_or_coins_alone_defeat_the_same_adversary() {
 fn the_stated_delay_bound_includes_the_adversary() {
     let mut scene = scene::Scene::default();
     run("flp-triangle?same=on&give=async")
-        .draw(figure::Frame { width: 900.0, height: 600.0, view: Some(0), zoom: 1.0 }, &mut scene);
+        .draw(figure::Frame { width: 900.0, height: 600.0, view: 0, zoom: 1.0 }, &mut scene);
     assert!(format!("{scene:?}").contains("delays are at most 30"));
 }
 

@@ -25,7 +25,7 @@ fn names_appear_in_the_picture_the_log_and_the_result_but_not_in_the_run() {
     assert!(named.take_log_lines().iter().any(|line| line.text == "Bob reads 1"));
     assert!(named.report().headline.sentence.starts_with("Bob read balance = 1"));
     let mut scene = Scene::default();
-    named.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+    named.draw(Frame { width: 902.0, height: 460.0, view: 0, zoom: 1.0 }, &mut scene);
     let drawn = format!("{:?}", scene.items);
     for text in ["\"Oslo\"", "\"Singapore\"", "\"Alice\"", "\"write balance = 2\""] {
         assert!(drawn.contains(text), "{text}");
@@ -58,7 +58,7 @@ const DESKTOP: (f32, f32) = (902.0, 460.0);
 
 fn picture(figure: &mut Figure, view: usize, (width, height): (f32, f32)) -> Scene {
     let mut scene = Scene::default();
-    figure.draw(Frame { width, height, view: Some(view), zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width, height, view, zoom: 1.0 }, &mut scene);
     scene
 }
 

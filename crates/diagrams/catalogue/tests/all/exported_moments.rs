@@ -21,7 +21,7 @@ fn image_texts(link: &str) -> Vec<String> {
     let mut figure = crate::helpers::open(link);
     run_to_end(&mut figure);
     figure.seek(figure.representative_time());
-    texts(&print_scene(&mut figure, &PrintOptions::for_view(Some(0), link)))
+    texts(&print_scene(&mut figure, &PrintOptions::for_view(0, link)))
 }
 
 fn assert_shows(link: &str, expected: &[&str]) -> Vec<String> {

@@ -22,7 +22,7 @@ const SENTENCE_MAX: usize = 105;
 
 pub fn draw(figure: &mut Figure, view: usize, (width, height): (f32, f32)) -> Scene {
     let mut scene = Scene::default();
-    figure.draw(Frame { width, height, view: Some(view), zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width, height, view, zoom: 1.0 }, &mut scene);
     scene
 }
 
@@ -32,7 +32,7 @@ pub fn draw_tabs(
     view: usize,
     size @ (width, height): (f32, f32),
 ) -> Vec<Scene> {
-    let tabs = figure.pane_tabs(Frame { width, height, view: Some(view), zoom: 1.0 });
+    let tabs = figure.pane_tabs(Frame { width, height, view, zoom: 1.0 });
     let Some(open) = tabs.iter().find(|tab| tab.is_open) else {
         return vec![draw(figure, view, size)];
     };
@@ -68,7 +68,7 @@ pub fn pane_ids(scene: &Scene) -> String {
 /// Returns the problems of one view at the playhead, at every size and in every tab.
 pub fn picture_problems(figure: &mut Figure, view: usize) -> Vec<String> {
     let entry = figure.entry();
-    let is_main = view == 0 || entry.is_many_runs(Some(view));
+    let is_main = view == 0 || entry.is_many_runs(view);
     let mut problems = Vec::new();
     for (name, scene) in draw_everywhere(figure, view) {
         let found = scene.illegible_texts(if is_main { MAIN_TEXT } else { OTHER_TEXT });
@@ -166,9 +166,9 @@ fn a_diagram_has_at_most_three_tabs() {
     const TABS: [(&str, &[&str]); 15] = [
         ("flp-triangle", &["Overview", "Messages"]),
         ("bivalence", &["Overview"]),
-        ("cap", &["Cluster", "CP vs AP"]),
+        ("cap", &["Cluster"]),
         ("pacelc", &["Decision tree", "Mechanisms", "Map"]),
-        ("evidence", &["Timeline", "States of a lease"]),
+        ("evidence", &["Timeline"]),
         ("guarantees", &["Guarantees"]),
         ("guardian", &["Comparison"]),
         ("hol", &["Streams"]),

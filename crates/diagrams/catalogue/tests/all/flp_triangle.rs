@@ -3,17 +3,17 @@
 mod tallies;
 
 use crate::agreeing_texts::{explanation, with_change};
-use crate::first_screen::{SIZES, draw, main_texts};
+use crate::first_screen::{SIZES, draw, draw_tabs, main_texts, pane_ids};
 use crate::helpers::{intervene, metric_text, status};
 use crate::lessons;
 use crate::slider_helpers::{adjusted, apply_cure, means};
 use catalogue::ENTRIES;
 use figure::Entry;
-use figure::{Action, Figure, Frame, Report, VerdictStatus};
+use figure::{Figure, Frame, Report, VerdictStatus};
 use machine::Time;
 use params::Link;
 use sampling::seeds;
-use scene::{Point, Scene, Target};
+use scene::{Scene, Target};
 
 /// The link keys of the five properties that no protocol can have together.
 const PROPERTIES: [&str; 5] = ["async", "crash", "det", "safe", "live"];
@@ -211,9 +211,7 @@ fn a_message_describes_its_payload_and_highlights_its_effects() {
 
 /// Draws both views.
 fn scene_of(figure: &mut Figure) -> Scene {
-    let mut scene = Scene::default();
-    figure.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
-    scene
+    crate::helpers::main_with_views(figure, &["run"])
 }
 
 /// Applies the first action in a target's menu, if there is one.
@@ -229,38 +227,11 @@ fn task_id(task: &str) -> &'static str {
 }
 
 #[test]
-fn the_handle_is_dragged_and_the_corners_follow() {
+fn a_click_on_an_edge_gives_up_the_opposite_corner() {
     let mut figure = run("flp-triangle");
-    let mut scene = Scene::default();
-    figure.draw(Frame { width: 390.0, height: 440.0, view: Some(0), zoom: 1.0 }, &mut scene);
-    let center_of = |target: &str| {
-        scene.hits.iter().find(|hit| hit.target.as_str() == target).expect(target).rect.center()
-    };
-    let spot = |hit: &&scene::Hit| hit.target.as_str() == "s:3" && hit.symbol == "spot";
-    let safety_and_liveness = scene.hits.iter().find(spot).expect("an edge").rect.center();
-    let middle = center_of("knob");
-    assert_eq!(
-        figure.gesture_action(&[safety_and_liveness, middle]),
-        None,
-        "the handle is elsewhere"
-    );
-    assert_eq!(
-        figure.gesture_action(&[middle, Point::new(195.0, 260.0)]),
-        None,
-        "the handle snaps back"
-    );
-    let held = Point::new(170.0, 200.0);
-    figure
-        .apply_action(&Action::ChangeView("hold:170,200".to_owned()))
-        .expect("the handle follows the pointer");
-    let mut dragged = Scene::default();
-    figure.draw(Frame { width: 390.0, height: 440.0, view: Some(0), zoom: 1.0 }, &mut dragged);
-    let knob = dragged.hits.iter().find(|hit| hit.target.as_str() == "knob").expect("the knob");
-    assert_eq!(knob.rect.center(), held);
-    figure.apply_action(&Action::ChangeView("hold".to_owned())).expect("the handle is released");
-    let action =
-        figure.gesture_action(&[middle, safety_and_liveness.offset(-6.0, 4.0)]).expect("a spot");
-    figure.apply_action(&action).expect("a valid position");
+    let hits = draw(&mut figure, 0, SIZES[0]).hits;
+    let edge = hits.iter().find(|hit| hit.label == "Give up asynchrony").expect("an edge");
+    apply_first_action(&mut figure, edge.target.as_str());
     assert_eq!(figure.link(false).to_string(), "flp-triangle?v=2&async=off&who=none&give=async");
     assert_eq!(figure.menu(&Target::parse("s:7"))[0].label, "Keep all three corners");
     assert_eq!(figure.menu(&Target::default())[0].label, "Restore all properties");
@@ -326,7 +297,7 @@ fn every_view_is_drawn_at_every_moment_and_width() {
         for lessons::Step { at, .. } in &example.steps() {
             figure.seek(*at);
             for (width, height, view) in
-                [(320.0, 400.0, Some(0)), (320.0, 400.0, Some(1)), (915.0, 472.0, None)]
+                [(320.0, 400.0, 0), (320.0, 400.0, 1), (915.0, 472.0, 0), (915.0, 472.0, 1)]
             {
                 let mut scene = Scene::default();
                 figure.draw(Frame { width, height, view, zoom: 1.0 }, &mut scene);
@@ -342,7 +313,7 @@ fn the_main_picture_shows_the_held_vote_at_its_barrier() {
     let mut main_picture = |ms, (width, height)| {
         let mut scene = Scene::default();
         figure.seek(Time::ms(ms));
-        figure.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
+        figure.draw(Frame { width, height, view: 0, zoom: 1.0 }, &mut scene);
         scene
     };
     for size in SIZES {
@@ -357,23 +328,37 @@ fn the_main_picture_shows_the_held_vote_at_its_barrier() {
 
 #[test]
 fn the_corners_give_the_verdicts_of_the_run() {
-    for (query, findings) in [
-        ("", ["no two decisions differ", "no process ever decides", "any message can be late"]),
-        ("safe=off", ["two decisions differ", "every survivor decided", "Safety: given up"]),
-        (
-            "safe=off&lose=validity",
-            ["no process proposed 0", "every survivor decided", "decided 0"],
-        ),
-        (
-            "async=off",
-            ["no two decisions differ", "every survivor decided", "Asynchrony: given up"],
-        ),
-        ("crash=off", ["no two decisions differ", "every process decided", "no process crashes"]),
-        ("loss=50%", ["decided 1", "stalled before all decided", "lost"]),
-        ("down=2", ["no two decisions differ", "stalled without a decision", "crashed"]),
+    let failures = ["they disagree", "invalid decision", "never decides", "stalled"];
+    for (query, failure) in [
+        ("", Some("never decides")),
+        ("safe=off", Some("they disagree")),
+        ("safe=off&lose=validity", Some("invalid decision")),
+        ("async=off", None),
+        ("crash=off", None),
+        ("loss=50%", Some("stalled")),
+        ("down=2", Some("stalled")),
     ] {
         let texts = main_texts(&mut run(&format!("flp-triangle?{query}")));
-        assert!(findings.iter().all(|it| texts.contains(&(*it).to_owned())), "{query}: {texts:?}");
+        let shown = failures.into_iter().filter(|it| texts.iter().any(|text| text == it));
+        assert!(shown.eq(failure), "{query}: {texts:?}");
+    }
+}
+
+#[test]
+fn the_triangle_is_beside_every_stage_that_leaves_room_for_it() {
+    for (query, panes) in [
+        ("", "stage,summary"),
+        ("voters=on&async=off&states=on", "stage,summary"),
+        ("states=on", "stage,summary"),
+        ("async=off&states=on", ""),
+        ("paxos=adopt", ""),
+        ("paxos=duel", ""),
+        ("paxos=turns", ""),
+        ("protocol=paxos", ""),
+        ("paxos=duel&panes=summary", "summary"),
+    ] {
+        let scene = draw(&mut run(&format!("flp-triangle?{query}")), 0, SIZES[0]);
+        assert_eq!(pane_ids(&scene), panes, "{query}");
     }
 }
 
@@ -397,9 +382,10 @@ fn the_triangle_is_legible_for_every_protocol_and_number_of_processes() {
         let mut figure = run(&format!("flp-triangle?n={n}&len=200ms&give={give}"));
         for (ms, size) in [3, 15, 33, 58, 200].into_iter().flat_map(|ms| SIZES.map(|it| (ms, it))) {
             figure.seek(Time::ms(ms));
-            let scene = draw(&mut figure, 0, size);
-            let problems = (scene.illegible_texts(13.0), scene.unfitted);
-            assert_eq!(problems, (vec![], vec![]), "{give}, {n} processes, {ms} ms, {size:?}");
+            for scene in draw_tabs(&mut figure, 0, size) {
+                let problems = (scene.illegible_texts(13.0), scene.unfitted);
+                assert_eq!(problems, (vec![], vec![]), "{give}, {n} processes, {ms} ms, {size:?}");
+            }
         }
     }
 }
@@ -492,9 +478,9 @@ fn a_fault_that_removes_the_violation_gives_a_neutral_result() {
     assert_eq!(run("flp-triangle?give=det&crashes=1").report().headline.tone, figure::Tone::Holds);
 }
 
-/// Returns the shapes of the main picture at the end of a run.
+/// Returns the shapes of the stage at the end of a run.
 fn shapes(query: &str) -> Vec<String> {
-    let scene = draw(&mut run(&format!("flp-triangle?{query}")), 0, (902.0, 460.0));
+    let scene = draw(&mut run(&format!("flp-triangle?{query}&panes=stage")), 0, (902.0, 460.0));
     let shapes = scene.items.iter().filter(|item| !matches!(item, scene::Item::Text { .. }));
     shapes.map(|item| format!("{item:?}")).collect()
 }
@@ -513,22 +499,19 @@ fn decisions_have_the_colours_of_their_values() {
 
 #[test]
 fn the_picture_claims_no_guarantee_outside_the_model() {
-    let (possible, void) =
-        ("All three corners: possible", "All three: no guarantee with these faults");
-    let (safe, live, lucky) = ("Safety holds", "Liveness holds", "Liveness in this run");
+    let (possible, void) = ("possible", "No guarantee");
     for (query, shown, absent) in [
-        ("det=off", &[possible, safe, live][..], &[void][..]),
-        ("crash=off", &[possible, safe, live], &[void]),
-        ("det=off&who=none&seed=20&loss=36%25", &[void, safe, lucky], &[possible, live]),
-        ("det=off&n=5&ev=xA@0.001,xB@0.001", &[void], &[possible, live]),
-        ("det=off&crashes=2", &[void], &[possible, live]),
-        ("crash=off&down=1", &[void, lucky], &[possible, live]),
-        ("async=off&time=always&loss=1%25", &["Safety in this run", lucky], &[safe, live]),
+        ("det=off", possible, void),
+        ("crash=off", possible, void),
+        ("det=off&who=none&seed=20&loss=36%25", void, possible),
+        ("det=off&n=5&ev=xA@0.001,xB@0.001", void, possible),
+        ("det=off&crashes=2", void, possible),
+        ("crash=off&down=1", void, possible),
+        ("safe=off&lose=validity", "invalid decision", "may disagree"),
     ] {
         let mut figure = crate::helpers::run(&format!("flp-triangle?{query}"));
         let texts = main_texts(&mut figure);
-        let has = |text: &&str| texts.join(" ").contains(text);
-        let is_right = shown.iter().all(has) && !absent.iter().any(has);
-        assert!(is_right, "{query}: {texts:?}");
+        let has = |text: &str| texts.join(" ").contains(text);
+        assert!(has(shown) && !has(absent), "{query}: {texts:?}");
     }
 }

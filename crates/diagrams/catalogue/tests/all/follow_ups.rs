@@ -51,7 +51,7 @@ fn no_button_covers_the_better_design_and_the_models_follow_it() {
     figure::image::run_to_end(&mut figure);
     let mut target = Target::default();
     for (width, height) in [(358.0, 330.0), (902.0, 460.0), (1_100.0, 600.0)] {
-        figure.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
+        figure.draw(Frame { width, height, view: 0, zoom: 1.0 }, &mut scene);
         let mark = |symbol| scene.hits.iter().find(|hit| hit.symbol == symbol).expect("a mark");
         let centre = mark("better").rect.center();
         target = mark("better").target.clone();
@@ -85,7 +85,7 @@ fn the_settling_delivery_is_drawn_and_highlighted() {
     let (reason, mut scene) = (figure.reason().expect("a reason"), Scene::default());
     assert!(reason.text.starts_with("Delivery 9 settled"), "{}", reason.text);
     assert_eq!(reason.targets, ["at:8", "at:9"].map(Target::parse));
-    figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width: 902.0, height: 460.0, view: 0, zoom: 1.0 }, &mut scene);
     assert!(reason.targets.iter().all(|it| scene.hits.iter().any(|hit| hit.target == *it)));
 }
 

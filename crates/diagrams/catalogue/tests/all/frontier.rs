@@ -47,9 +47,7 @@ fn own_design(link: &str) -> Report {
 }
 
 fn drawn(figure: &mut Figure) -> Scene {
-    let mut scene = Scene::default();
-    figure.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
-    scene
+    crate::helpers::main_with_views(figure, &["products", "map", "lanes"])
 }
 
 #[test]

@@ -100,7 +100,7 @@ fn a_frame_of_a_playback_equals_the_paused_picture() {
     for (ms, (width, height)) in [(20, SIZES[0]), (60, SIZES[0]), (100, SIZES[2])] {
         figure.seek(figure.episode_start() + Time::ms(ms));
         for _ in 0..2 {
-            figure.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut frames);
+            figure.draw(Frame { width, height, view: 0, zoom: 1.0 }, &mut frames);
         }
         let paused = draw(&mut figure, 0, (width, height));
         assert!(frames.items == paused.items && frames.hits == paused.hits, "{ms} ms");

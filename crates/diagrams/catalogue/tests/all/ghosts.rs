@@ -41,10 +41,8 @@ fn an_export_is_the_picture_of_its_link() {
     assert!(!ghosts_after(&mut figure, "scale", "150").is_empty());
     let (mut export, mut linked) = (Scene::default(), run(&figure.link(false).to_string()));
     linked.seek(figure.now());
-    figure.draw_for_export(
-        Frame { width: SIZE.0, height: SIZE.1, view: Some(0), zoom: 1.0 },
-        &mut export,
-    );
+    figure
+        .draw_for_export(Frame { width: SIZE.0, height: SIZE.1, view: 0, zoom: 1.0 }, &mut export);
     assert!(export.items == draw(&mut linked, 0, SIZE).items);
     assert!(export.items != draw(&mut figure, 0, SIZE).items, "the page keeps its ghosts");
 }

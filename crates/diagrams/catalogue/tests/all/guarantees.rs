@@ -98,7 +98,7 @@ fn staleness_adds_and_availability_multiplies() {
     }
 }
 
-/// Each violation is found on its axis, and the axis's badge opens the example. The same requests
+/// Each violation is found on its axis, and the menu of that axis opens the example. The same requests
 /// pass once the cause is removed.
 #[test]
 fn checkers_find_each_counterexample() {
@@ -119,12 +119,17 @@ fn checkers_find_each_counterexample() {
             "{id}: {found:?}"
         );
         assert!(verdict(&figure, "composed").holds_or_waits(), "{id}");
-        let badge = format!("badge:{}", axis as u8);
-        assert_eq!(figure.menu(&Target::parse(&badge))[0].action, Action::Example(id.to_owned()));
+        let lane = format!("row:{}", axis as u8);
+        assert_eq!(figure.menu(&Target::parse(&lane))[0].action, Action::Example(id.to_owned()));
+        let is_focusable = |figure: &mut Figure| {
+            drawn(figure).hits.iter().any(|hit| hit.target.as_str() == lane && hit.focusable)
+        };
+        assert!(is_focusable(&mut figure), "{id}");
         figure.set_param("chain", repaired).expect("a chain");
         finish(&mut figure);
         assert!(verdict(&figure, "ceiling").holds_or_waits(), "{repaired}");
-        assert_eq!(figure.menu(&Target::parse(&badge)), []);
+        assert_eq!(figure.menu(&Target::parse(&lane)), []);
+        assert!(!is_focusable(&mut figure), "{repaired}");
     }
     for (chain, status) in [
         ("causal", VerdictStatus::Holds),
@@ -203,7 +208,10 @@ fn ten_thousand_random_chains_keep_their_composed_vector() {
         );
         for axis in Axis::ALL {
             if verdicts[0].explanation.starts_with(&format!("Violation of {}", axis.label())) {
-                assert!(composition.examples[axis as usize].is_some(), "{query}: no badge");
+                assert!(
+                    composition.examples[axis as usize].is_some(),
+                    "{query}: no counterexample"
+                );
                 violations[axis as usize] += 1;
             }
         }
@@ -233,17 +241,13 @@ fn an_invalid_chain_is_replaced_by_the_nearest_valid_chain_with_a_warning() {
 }
 
 fn drawn(figure: &mut Figure) -> Scene {
-    let mut scene = Scene::default();
-    let view = figure.entry().view_index(Some("chain")).expect("the editor");
-    figure.draw(Frame { width: 915.0, height: 472.0, view, zoom: 1.0 }, &mut scene);
-    assert_eq!(scene.validate(), Ok(()));
-    scene
+    crate::first_screen::draw(figure, 0, (902.0, 460.0))
 }
 
 /// Draws the main picture, checks that it is legible, and returns the labels of its lanes.
 fn main_picture(figure: &mut Figure, (width, height): (f32, f32)) -> Vec<String> {
     let mut scene = Scene::default();
-    figure.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width, height, view: 0, zoom: 1.0 }, &mut scene);
     assert_eq!((scene.validate(), scene.illegible_texts(13.0)), (Ok(()), Vec::new()));
     let lanes = scene.hits.into_iter().filter(|hit| hit.target.as_str().starts_with("row:"));
     lanes.map(|hit| hit.label).collect()
@@ -300,16 +304,11 @@ fn a_phone_shows_every_guarantee_in_a_fixed_order() {
 }
 
 #[test]
-fn the_table_reports_the_same_violation_and_marks_the_untested_guarantees() {
-    // `chain` has one key, and `local` has two. Neither store has transactions.
-    for (example, untested, violations) in [("three-services", 2, 1), ("local", 1, 0)] {
-        let mut figure = run(example_query(example));
-        let [lanes, table] = [0, 2].map(|view| texts(&mut figure, view, (902.0, 460.0)));
-        let count = |texts: &[String], wanted: &str| {
-            texts.iter().filter(|text| text.ends_with(wanted)).count()
-        };
-        assert_eq!(count(&table, "not tested"), untested, "{example}");
-        assert_eq!([&lanes, &table].map(|it| count(it, "not linearizable")), [violations; 2]);
+fn a_lane_reports_the_violation_in_the_run() {
+    for (example, violations) in [("three-services", 1), ("local", 0)] {
+        let texts = texts(&mut run(example_query(example)), 0, (902.0, 460.0));
+        let notes = texts.iter().filter(|text| text.ends_with("not linearizable"));
+        assert_eq!(notes.count(), violations, "{example}");
     }
 }
 
@@ -321,14 +320,11 @@ fn buttons_in_the_main_picture_insert_and_remove_services() {
         ("remove:2", "Remove cache 2", "cache,gateway:99.9%,store"),
         ("insert:2", "Insert a gateway", "cache,gateway:99.9%,gateway,store"),
     ] {
-        for view in [0, 1] {
-            let hits = crate::first_screen::draw(&mut figure, view, (902.0, 460.0)).hits;
-            let hit = |target: &str| hits.iter().find(|hit| hit.target.as_str() == target);
-            // The editor has the same direction as the main picture.
-            let [first, second] = ["part:0", "part:1"].map(|it| hit(it).expect(it).rect.x);
-            assert!(second < first, "view {view}");
-            assert_eq!(hit(button).is_some_and(|hit| hit.focusable), view == 0, "{button}");
-        }
+        let hits = drawn(&mut figure).hits;
+        let hit =
+            |target: &str| hits.iter().find(|hit| hit.target.as_str() == target).expect(target);
+        assert!(hit("part:1").rect.x < hit("part:0").rect.x, "the clients are on the right");
+        assert!(hit(button).focusable, "{button}");
         let item = figure.menu(&Target::parse(button)).into_iter().find(|item| item.label == label);
         figure.apply_action(&item.expect(label).action).expect(label);
         assert_eq!(figure.param_value("chain").as_deref(), Some(chain));
@@ -368,7 +364,6 @@ proptest! {
     #[test]
     fn any_chain_runs_and_its_link_round_trips(chain in "((cache|router|gateway|causal|x)(:[0-7]){0,3},){0,7}store") {
         let mut figure = run(&format!("chain={chain}&len=1s"));
-        drawn(&mut figure);
         for size in [(902.0, 460.0), (368.0, 330.0), (290.0, 160.0)] {
             main_picture(&mut figure, size);
         }
@@ -378,33 +373,35 @@ proptest! {
 }
 
 #[test]
-fn services_are_added_connected_and_removed_by_drag() {
+fn services_are_added_connected_and_removed_through_their_menus() {
     let mut figure = run("");
-    for (from, to, chain, is_accepted) in [
-        ("tool:1", "part:0", "gateway,cache,store", true),
-        ("part:0", "part:2", "gateway:2:3,cache,store", true),
-        ("part:1", "part:0", "gateway:2:3,cache,store", false),
-        ("part:1", "tool:4", "gateway,store", true),
-        ("part:1", "tool:4", "gateway,store", true),
-        ("tool:3", "part:1", "gateway,router:3:4,store,store", true),
-        ("tool:0", "part:2", "gateway,router:3:5,cache,store,store", true),
-        ("part:2", "tool:4", "gateway,router:3:4,store,store", true),
-        ("part:0", "tool:4", "router:2:3,store,store", true),
-        ("part:0", "tool:4", "router:2:3,store,store", true),
+    let item = |figure: &Figure, service: &str, label: &str| {
+        figure.menu(&Target::parse(service)).into_iter().find(|item| item.label == label)
+    };
+    for (service, label, chain) in [
+        ("part:0", "Add a gateway in front of cache 1", "gateway,cache,store"),
+        ("part:0", "Connect to store 1", "gateway:2:3,cache,store"),
+        ("part:1", "Remove cache 1", "gateway,store"),
+        ("part:1", "Add a shard beside store 1", "gateway,router:3:4,store,store"),
+        ("part:2", "Add a cache in front of store 1", "gateway,router:3:5,cache,store,store"),
+        ("part:2", "Remove cache 1", "gateway,router:3:4,store,store"),
+        ("part:0", "Remove gateway 1", "router:2:3,store,store"),
     ] {
-        let scene = drawn(&mut figure);
-        let center_of = |target| {
-            scene
-                .hits
-                .iter()
-                .find(|hit| hit.matches(&Target::parse(target)))
-                .expect(target)
-                .rect
-                .center()
-        };
-        let action = figure.gesture_action(&[center_of(from), center_of(to)]).expect("a drag");
-        assert_eq!(figure.apply_action(&action).is_ok(), is_accepted, "{action:?}");
+        assert!(
+            drawn(&mut figure).hits.iter().any(|hit| hit.target.as_str() == service),
+            "{label}"
+        );
+        let action = item(&figure, service, label).expect(label).action;
+        figure.apply_action(&action).expect(label);
         assert_eq!(figure.param_value("chain").as_deref(), Some(chain));
+    }
+    // These edits would close a cycle, or leave a path without a store or a store without a caller.
+    for (chain, service, label) in [
+        ("gateway:2:3,cache,store", "part:1", "Connect to gateway 1"),
+        ("gateway,store", "part:1", "Remove store 1"),
+        ("router:2:3,store,store", "part:0", "Remove router 1"),
+    ] {
+        assert_eq!(item(&run(&format!("chain={chain}&len=1s")), service, label), None, "{chain}");
     }
 }
 
@@ -434,26 +431,6 @@ fn tasks_are_solved_through_menus() {
         }
         assert!(figure.report().tasks.contains(&(task, true)), "{task}");
     }
-}
-
-#[test]
-fn a_capsule_shows_the_call_that_crosses_its_boundary() {
-    let mut figure =
-        run("chain=gateway:rekey:anonymous,store&pace=manual&jitter=0%&ev=ic1-1@0.6,ic1-1@1");
-    let mut describe = |ms, target| {
-        figure.seek(Time::ms(ms));
-        let description = figure.describe(&Target::parse(target)).expect("a capsule");
-        description.split("A call to").next().unwrap_or_default().to_owned()
-    };
-    assert_eq!(
-        describe(620, "capsule:0"),
-        "Now: write x=1; identity c1; key c1-1; token: log position 0. "
-    );
-    assert_eq!(describe(900, "capsule:0"), "");
-    assert_eq!(
-        describe(1_020, "capsule:17"),
-        "Now: write x=4; identity none; key c1-2-1; token: log position 2. "
-    );
 }
 
 #[test]

@@ -179,6 +179,20 @@ pub fn achieved(figure: &Figure, task: &str) -> bool {
     figure.report().tasks.contains(&(task, true))
 }
 
+/// Returns one scene with the items and the hit regions of the main picture and of the views `ids`.
+pub fn main_with_views(figure: &mut Figure, ids: &[&str]) -> Scene {
+    let entry = figure.entry();
+    let others = ids.iter().map(|id| entry.view_index(Some(id)).expect(id));
+    let mut all = Scene::default();
+    for view in [figure::MAIN_VIEW].into_iter().chain(others) {
+        let mut scene = Scene::default();
+        figure.draw(Frame { width: 915.0, height: 472.0, view, zoom: 1.0 }, &mut scene);
+        all.items.append(&mut scene.items);
+        all.hits.append(&mut scene.hits);
+    }
+    all
+}
+
 /// Draws a view, and returns the labels of the hit regions that have this legend symbol.
 pub fn labels(figure: &mut Figure, view: &str, symbol: &str) -> Vec<String> {
     let view = figure.entry().view_index(Some(view)).expect(view);

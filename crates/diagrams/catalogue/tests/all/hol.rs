@@ -30,7 +30,7 @@ fn the_result_agrees_with_the_stalls() {
 fn a_click_drops_a_packet_at_once() {
     let (mut figure, mut scene) = (run("hol?loss=0%"), Scene::default());
     figure.seek(Time::ms(750));
-    figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width: 902.0, height: 460.0, view: 0, zoom: 1.0 }, &mut scene);
     let packet = scene.hits.iter().find(|hit| hit.label.contains("acket 21")).expect("a packet");
     let direct = figure.menu(&packet.target).into_iter().find(|item| item.direct);
     assert_eq!(direct.expect("an action").label, "Drop packet 21");
@@ -44,7 +44,7 @@ fn every_preset_draws_in_every_view_at_every_moment() {
         assert_eq!(figure.warnings(), [], "{}", preset.id);
         let end = figure.end().as_us();
         for (tenth, view) in
-            (0..=10).flat_map(|tenth| [(tenth, None), (tenth, Some(tenth as usize % 4))])
+            (0..=10).flat_map(|tenth| [(tenth, None), (tenth, Some(tenth as usize % 2))])
         {
             figure.seek(Time::us(end * tenth / 10));
             let mut scene = Scene::default();

@@ -110,7 +110,7 @@ fn action_of(figure: &Figure, scene: &Scene, invitation: &Invitation) -> Result<
 fn accept(step: &Step, invitation: &Invitation) -> Result<(), String> {
     let mut figure = open(&step.link);
     finish(&mut figure);
-    let view = figure.entry().view_index(step.view.as_deref()).ok().flatten().unwrap_or(0);
+    let view = figure.entry().view_index(step.view.as_deref()).unwrap_or(0);
     let look = |figure: &mut Figure, at| {
         figure.seek(at);
         (draw(figure, view, SIZES[0]), figure.report().headline.sentence)

@@ -48,7 +48,7 @@ impl Page {
     /// Draws a view, and returns the targets whose text starts with `kind`.
     fn targets(&mut self, view: usize, (width, height): (f32, f32), kind: &str) -> Vec<String> {
         let mut scene = Scene::default();
-        self.0.draw(Frame { width, height, view: Some(view), zoom: 1.0 }, &mut scene);
+        self.0.draw(Frame { width, height, view, zoom: 1.0 }, &mut scene);
         assert_eq!(scene.validate(), Ok(()), "{}", self.0.link(false));
         scene
             .hits
@@ -285,7 +285,7 @@ fn a_search_finds_a_translated_name_across_its_marks_for_line_breaks() {
 fn the_main_picture_shows_the_selected_node_and_the_branches_of_its_limits() {
     let shown = |query: &str, (width, height)| {
         let mut scene = Scene::default();
-        page(query).0.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
+        page(query).0.draw(Frame { width, height, view: 0, zoom: 1.0 }, &mut scene);
         assert_eq!(scene.illegible_texts(13.0), [""; 0], "{query} at {width}");
         let targets = scene.hits.iter().filter(|it| it.focusable).map(|it| it.target.to_string());
         targets.filter_map(|it| it.strip_prefix("place:").map(str::to_owned)).collect::<Vec<_>>()
@@ -332,7 +332,7 @@ fn a_switch_in_the_picture_changes_its_assumption_and_the_caption_explains_the_c
 fn a_phone_shows_the_limit_that_a_change_has_switched() {
     let (mut page, mut scene) = (page("async=off&from=cap"), Scene::default());
     page.tap("needs:Byzantine nodes");
-    page.0.draw(Frame { width: 368.0, height: 330.0, view: Some(0), zoom: 1.0 }, &mut scene);
+    page.0.draw(Frame { width: 368.0, height: 330.0, view: 0, zoom: 1.0 }, &mut scene);
     assert!(scene.hits.iter().any(|hit| hit.focusable && hit.target.as_str() == "place:liars"));
 }
 
@@ -340,7 +340,7 @@ fn a_phone_shows_the_limit_that_a_change_has_switched() {
 fn a_change_fades_from_the_boxes_of_the_earlier_assumptions() {
     let boxes = |page: &mut Page, change: f32| {
         let mut scene = Scene { glide: Glide { steps: 0.0, change }, ..Scene::default() };
-        page.0.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+        page.0.draw(Frame { width: 902.0, height: 460.0, view: 0, zoom: 1.0 }, &mut scene);
         // The stage shows the new run at once.
         scene.items.retain(|item| matches!(item, Item::Rect { rect, .. } if rect.x < 400.0));
         scene.items
@@ -357,7 +357,7 @@ fn a_change_fades_from_the_boxes_of_the_earlier_assumptions() {
 fn two_messages_that_cross_each_keep_their_own_label() {
     // D's 0 to C crosses C's 1 to D halfway between the two lowest lanes.
     let (Page(mut figure), mut scene) = (page("show=flood&rounds=1&early=off"), Scene::default());
-    figure.draw(Frame { width: 700.0, height: 360.0, view: Some(0), zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width: 700.0, height: 360.0, view: 0, zoom: 1.0 }, &mut scene);
     // Each broadcast has one label, which lies on an arrow of a process that sent that value.
     for (text, is_from_d) in [("smallest 0", true), ("smallest 1", false)] {
         let labels: Vec<_> = scene.hits.iter().filter(|hit| hit.label == text).collect();

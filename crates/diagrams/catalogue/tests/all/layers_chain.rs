@@ -11,7 +11,7 @@ fn neighbours_in_the_chain_look_the_same_to_a_survivor() {
     for number in 2..=21 {
         let (before, mut figure) = (open(number - 1), open(number));
         let mut scene = Scene::default();
-        figure.draw(Frame { width: 900.0, height: 400.0, view: Some(0), zoom: 1.0 }, &mut scene);
+        figure.draw(Frame { width: 900.0, height: 400.0, view: 0, zoom: 1.0 }, &mut scene);
         let mut sentences = scene.items.iter().filter_map(|item| match item {
             Item::Text { text, .. } => text.split(". ").find(|it| it.contains("the same inbox")),
             _ => None,
@@ -20,7 +20,7 @@ fn neighbours_in_the_chain_look_the_same_to_a_survivor() {
         let observation = figure.observe(&before, observer, None).expect("comparable runs");
         assert!(observation.difference.is_none(), "{observer} in run {number}");
         assert_eq!(violated(&figure).contains(&"agreement"), number == 5, "run {number}");
-        figure.draw(Frame { width: 340.0, height: 330.0, view: Some(0), zoom: 1.0 }, &mut scene);
+        figure.draw(Frame { width: 340.0, height: 330.0, view: 0, zoom: 1.0 }, &mut scene);
         assert_eq!(scene.illegible_texts(13.0), [""; 0], "run {number}");
     }
 }

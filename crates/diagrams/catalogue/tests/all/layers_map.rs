@@ -143,7 +143,7 @@ fn every_visible_assumption_changes_the_main_picture() {
         let drawn = |query: &str| {
             let (mut map, mut scene) =
                 (open(&format!("layers?from=cap&{query}")), scene::Scene::default());
-            map.draw(figure::Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
+            map.draw(figure::Frame { width, height, view: 0, zoom: 1.0 }, &mut scene);
             scene.items
         };
         for query in [

@@ -25,7 +25,7 @@ fn title(figure: &Figure) -> String {
 
 fn picture(figure: &mut Figure) -> String {
     let mut scene = Scene::default();
-    figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width: 902.0, height: 460.0, view: 0, zoom: 1.0 }, &mut scene);
     let texts = scene.items.into_iter().filter_map(|item| match item {
         Item::Text { text, .. } => Some(text.replace('\u{a0}', " ")),
         _ => None,

@@ -24,7 +24,7 @@ fn draw_views(figure: &mut Figure) -> Vec<Scene> {
     let count = figure.entry().views.len().max(1);
     let draw = |view| {
         let mut scene = Scene::default();
-        figure.draw(Frame { width: 900.0, height: 560.0, view: Some(view), zoom: 1.0 }, &mut scene);
+        figure.draw(Frame { width: 900.0, height: 560.0, view, zoom: 1.0 }, &mut scene);
         scene
     };
     (0..count).map(draw).collect()

@@ -37,9 +37,9 @@ fn scenes(figure: &mut Figure, view: usize) -> Vec<(String, Scene)> {
     let id = figure.entry().views[view].id;
     let mut scenes = draw_everywhere(figure, view);
     scenes.extend(named_tabs(figure, view, NARROW_EMBED));
-    let mut options = PrintOptions { view: Some(view), ..PrintOptions::default() };
+    let mut options = PrintOptions { view, ..PrintOptions::default() };
     let (width, height) = options.size;
-    options.size.1 = height.max(figure.stacked_height(Some(view), width).unwrap_or(0.0));
+    options.size.1 = height.max(figure.stacked_height(view, width).unwrap_or(0.0));
     scenes.push((format!("{id} in print"), print_scene(figure, &options)));
     scenes
 }

@@ -126,6 +126,7 @@ mod random_use;
 mod replays;
 mod request_sentences;
 mod resting;
+mod retired_views;
 mod scene_stays;
 mod scripted_controls;
 mod sequence_order;

@@ -26,7 +26,7 @@ fn the_floor_is_active_only_when_all_sides_lack_a_majority_and_have_noticed() {
         ("middle", 2_000, "At the floor"),
         ("middle", 3_500, "Floor, if no side"),
     ] {
-        let mut figure = run(&format!("modes?part={part}"));
+        let mut figure = run(&format!("modes?part={part}&panes=summary"));
         figure.seek(Time::ms(ms));
         let hits = draw(&mut figure, 0, SIZES[0]).hits;
         let bar = hits.iter().find(|hit| hit.target.as_str() == "state:floor").expect("the floor");
@@ -34,9 +34,9 @@ fn the_floor_is_active_only_when_all_sides_lack_a_majority_and_have_noticed() {
         let is_reported = figure.report().headline.title == "No side has a majority";
         assert_eq!(is_reported, expected == "At the floor", "{part} at {ms} ms");
     }
-    // Beside the stage, a run that never reaches the floor shows it only in a link without panes.
+    // Beside the stage, a run that never reaches the floor does not show it.
     for (panes, has_floor) in
-        [("&panes=stage,summary", false), ("&panes=summary", true), ("", true)]
+        [("&panes=stage,summary", false), ("&panes=summary", true), ("", false)]
     {
         let hits = draw(&mut run(&format!("modes?part=minority{panes}")), 0, SIZES[0]).hits;
         assert_eq!(hits.iter().any(|hit| hit.target.as_str() == "state:floor"), has_floor);
@@ -49,7 +49,7 @@ fn every_mode_is_named_at_every_size_and_the_unused_form_is_marked() {
         let mut figure = run(&format!("modes?mode={policy}"));
         for size in SIZES {
             let view = figure.entry().view_index(Some("promises")).expect("a view");
-            let scene = draw(&mut figure, view.expect("an index"), size);
+            let scene = draw(&mut figure, view, size);
             for name in ["Normal", "Degraded: CP", "Degraded: AP", "Recovery", "Floor"] {
                 let is_name =
                     |item: &Item| matches!(item, Item::Text { text, .. } if text.starts_with(name));
@@ -204,7 +204,7 @@ fn a_replica_is_named_in_the_box_of_its_new_mode_at_the_instant_of_the_change() 
     assert!(scene.items.iter().any(|item| {
         matches!(item, Item::Text { text, at, .. } if text == "D, E" && degraded.distance(*at) < 15.0)
     }));
-    let alt = figure::alt_text(&figure, Some(0), false);
+    let alt = figure::alt_text(&figure, 0, false);
     assert!(alt.contains("D and E are in degraded mode."), "{alt}");
 }
 
@@ -392,7 +392,7 @@ fn the_timeline_names_each_side_and_calls_none_connected_during_a_partition() {
 #[test]
 fn no_promise_has_the_outline_of_an_occupied_mode() {
     let mut figure = crate::helpers::opening("modes");
-    let view = figure.entry().view_index(Some("promises")).expect("a view").expect("an index");
+    let view = figure.entry().view_index(Some("promises")).expect("a view");
     let outline = scene::Style::stroke(scene::Color::Ink, 2.0);
     for item in draw(&mut figure, view, SIZES[0]).items {
         assert!(!matches!(item, Item::Rect { style, .. } if style == outline), "{item:?}");

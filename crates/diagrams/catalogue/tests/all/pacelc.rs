@@ -242,7 +242,7 @@ fn the_hint_for_the_cheapest_class_works() {
 /// Returns the tooltip of a leaf at the playhead, without the sentence about its source.
 fn leaf(figure: &mut Figure, id: &str) -> String {
     let mut scene = Scene::default();
-    figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width: 902.0, height: 460.0, view: 0, zoom: 1.0 }, &mut scene);
     let target = Target::parse(&format!("leaf:{id}"));
     let hit = scene.hits.iter().find(|hit| hit.target == target).expect(id);
     hit.label.split_once(". ").expect("two sentences").0.to_owned()

@@ -134,7 +134,7 @@ fn two_replicas_have_no_results_for_a_test_partition() {
 #[test]
 fn a_sketch_needs_no_auxiliary_runs() {
     let mut figure = open(&format!("{SCENARIO}&store=timeline&n=2&ev=ic1-1@1"));
-    let view = figure.entry().sequence_view();
+    let view = figure.entry().sequence_view().expect("a sequence");
     assert_eq!(image::run_for_view(&mut figure, view), None);
     assert_eq!(figure.report().verdicts[0].label, "class: being measured");
 }

@@ -247,7 +247,7 @@ fn word_count(step: &Step) -> usize {
 /// Returns true if the picture changes while a guide plays a step.
 fn plays(step: &Step, previous: Option<&Step>) -> bool {
     let mut figure = run(&step.link);
-    let view = figure.entry().view_index(step.view.as_deref()).expect("a view").unwrap_or(0);
+    let view = figure.entry().view_index(step.view.as_deref()).expect("a view");
     let is_earlier = |it: &&Step| it.at < step.at && run(&it.link).hash() == figure.hash();
     let continued = previous.filter(is_earlier).map(|it| it.at);
     let from = step.from.or(continued).unwrap_or_else(|| figure.episode_start());

@@ -283,9 +283,7 @@ fn each_step_changes_the_picture_and_can_be_reversed() {
 }
 
 fn picture(figure: &mut Figure) -> Vec<scene::Item> {
-    let mut scene = scene::Scene::default();
-    figure.draw(figure::Frame { width: 1_000.0, height: 640.0, view: None, zoom: 1.0 }, &mut scene);
-    scene.items
+    crate::helpers::main_with_views(figure, &["detectors", "cluster", "matrix"]).items
 }
 
 #[test]

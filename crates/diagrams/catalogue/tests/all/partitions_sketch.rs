@@ -90,8 +90,7 @@ fn every_view_draws_two_nodes() {
         for view in 0..figure.entry().views.len() {
             for width in [320.0, 960.0] {
                 let mut scene = Scene::default();
-                figure
-                    .draw(Frame { width, height: 520.0, view: Some(view), zoom: 1.0 }, &mut scene);
+                figure.draw(Frame { width, height: 520.0, view, zoom: 1.0 }, &mut scene);
                 assert!(!scene.hits.is_empty(), "{settings}: view {view}");
             }
         }

@@ -104,9 +104,6 @@ fn every_tab_is_described_and_legible_and_a_timeless_one_ignores_the_playhead() 
                 problems.push(format!("{name}: timeless must be {}", !view.timeless));
             }
         }
-        for (old, _) in entry.retired {
-            assert!(entry.view_index(Some(old)).is_ok(), "{} has lost the view {old}", entry.id);
-        }
     }
     assert_none(&problems);
 }

@@ -6,7 +6,7 @@ use scene::Scene;
 
 fn draw(figure: &mut Figure, view: usize) -> Scene {
     let mut scene = Scene::default();
-    figure.draw(Frame { width: 816.0, height: 459.0, view: Some(view), zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width: 816.0, height: 459.0, view, zoom: 1.0 }, &mut scene);
     scene
 }
 

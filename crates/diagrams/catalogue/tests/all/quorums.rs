@@ -129,7 +129,7 @@ fn quorums_can_be_typed_and_drawn() {
 
     // A loop around the whole picture adds a quorum of all replicas.
     let mut scene = Scene::default();
-    let frame = Frame { width: 600.0, height: 500.0, view: Some(0), zoom: 1.0 };
+    let frame = Frame { width: 600.0, height: 500.0, view: 0, zoom: 1.0 };
     figure.draw(frame, &mut scene);
     let corners = [(0.0, 0.0), (600.0, 0.0), (600.0, 500.0), (0.0, 500.0)];
     let trail = corners.map(|(x, y)| Point::new(x, y));
@@ -206,14 +206,14 @@ fn a_correct_read_reports_luck_and_random_crashes() {
 fn a_read_without_an_earlier_write_shows_its_own_quorum() {
     let mut figure = measured("pace=manual&len=1s&ev=ic1-0@0.8");
     let mut scene = Scene::default();
-    figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width: 902.0, height: 460.0, view: 0, zoom: 1.0 }, &mut scene);
     let quorum = scene.hits.iter().find(|hit| hit.symbol == "read-quorum").expect("a quorum");
     assert!(quorum.label.starts_with("Read quorum"), "{}", quorum.label);
 }
 
 fn main_picture(figure: &mut Figure) -> Scene {
     let mut scene = Scene::default();
-    figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+    figure.draw(Frame { width: 902.0, height: 460.0, view: 0, zoom: 1.0 }, &mut scene);
     scene
 }
 

@@ -123,11 +123,9 @@ impl Session {
     /// Asks for everything that a page shows.
     fn draw(&mut self) {
         let views = self.figure.entry().views.len() as u64;
-        let view = Some(self.below(views + 1)).filter(|view| *view < views);
-        let (width, view) =
-            if view.is_some() && self.below(2) == 0 { (366.0, view) } else { (900.0, view) };
-        let frame =
-            Frame { width, height: 460.0, view: view.map(|index| index as usize), zoom: 1.0 };
+        let view = self.below(views) as usize;
+        let width = if self.below(2) == 0 { 366.0 } else { 900.0 };
+        let frame = Frame { width, height: 460.0, view, zoom: 1.0 };
         self.figure.draw(frame, &mut self.scene);
         assert_eq!(self.scene.validate(), Ok(()));
         assert!(!self.figure.report().verdicts.is_empty());

@@ -89,7 +89,7 @@ fn every_main_choice_replays_a_part_of_its_run() {
                     command != ReplayToResult || start < moment || moment == Time::ZERO,
                     "{case}"
                 );
-                let replay = figure.abridged_narration(Some(0), start..moment, REPLAY_MS);
+                let replay = figure.abridged_narration(0, start..moment, REPLAY_MS);
                 assert!(replay.duration_ms() <= REPLAY_MS, "{case}");
                 assert_eq!(hurried_sentences(&replay), [""; 0], "{case}");
             }
@@ -104,7 +104,7 @@ fn the_example_of_every_subject_replays_in_readable_sentences() {
         for example in &crate::lessons::of(entry.id).examples {
             let figure = computed(&example.link);
             let part = figure.replay_start(example.at)..example.at;
-            let replay = figure.abridged_narration(Some(0), part, REPLAY_MS);
+            let replay = figure.abridged_narration(0, part, REPLAY_MS);
             assert!(replay.duration_ms() <= REPLAY_MS, "{}", example.link);
             assert_eq!(hurried_sentences(&replay), [""; 0], "{}", example.link);
         }
@@ -195,7 +195,7 @@ fn a_setting_that_changes_nothing_says_so() {
     assert_none(&problems);
 }
 
-fn draw(figure: &mut Figure, view: Option<usize>) -> Scene {
+fn draw(figure: &mut Figure, view: usize) -> Scene {
     let mut scene = Scene::default();
     figure.draw(Frame { width: 902.0, height: 460.0, view, zoom: 1.0 }, &mut scene);
     scene
@@ -203,7 +203,7 @@ fn draw(figure: &mut Figure, view: Option<usize>) -> Scene {
 
 /// Returns a line that crosses the link between A and B at a right angle.
 fn line_between_a_and_b(figure: &mut Figure) -> [Point; 2] {
-    let scene = draw(figure, Some(0));
+    let scene = draw(figure, 0);
     let hit = |target| scene.hits.iter().find(|hit| hit.target.as_str() == target).expect(target);
     let [a, b] = ["n:A", "n:B"].map(|target| hit(target).rect.center());
     [-1.0, 1.0].map(|sign| a.lerp(b, 0.5).offset(sign * (a.y - b.y), sign * (b.x - a.x)))
@@ -227,10 +227,10 @@ fn a_line_partitions_wherever_a_loop_does() {
 #[test]
 fn a_click_on_the_zigzag_heals_except_in_a_sketch() {
     let (mut figure, zigzag) = (computed(STALE), Target::parse("cut"));
-    let sketch = figure.entry().sketch_view();
+    let sketch = figure.entry().sketch_view().expect("a sketch");
     draw(&mut figure, sketch);
     assert!(figure.menu(&zigzag).is_empty());
-    assert!(draw(&mut figure, Some(0)).hits.iter().any(|hit| hit.target == zigzag));
+    assert!(draw(&mut figure, 0).hits.iter().any(|hit| hit.target == zigzag));
     let heal = figure.menu(&zigzag).into_iter().find(|item| item.direct).expect("an action");
     figure.apply_action(&heal.action).expect("a partition");
     finish(&mut figure);

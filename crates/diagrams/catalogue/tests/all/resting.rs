@@ -155,7 +155,7 @@ fn a_static_image_has_the_title_of_its_finding_and_keeps_its_size() {
             .filter(|it| matches!(it, Item::Text { text, .. } if *text == title))
             .count()
     };
-    let options = PrintOptions::for_view(Some(0), "cap");
+    let options = PrintOptions::for_view(0, "cap");
     let image = print_scene(&mut figure, &options);
     assert_eq!((count(&image), (image.width, image.height)), (1, options.size));
     assert_eq!(count(&draw(&mut figure, 0, SIZES[0])), 0);

@@ -12,11 +12,11 @@ const RAFT: &str = "cap?mode=cp&n=3&detail=brief; A times out";
 fn picture(text: &str, width: f32, height: Option<f32>) -> Scene {
     let compiled = scenario::compile(&text.replace("; ", "\n"), catalogue::ENTRIES);
     let mut figure = run(&compiled.expect(text).link);
-    let view = figure.entry().sequence_view();
+    let view = figure.entry().sequence_view().expect("a sequence");
     let end = figure.sheet().expect("a sketch").sequence_end();
     figure.seek(end);
     let height = height.or_else(|| figure.needed_height(view, width)).unwrap();
-    draw(&mut figure, view.unwrap(), (width, height))
+    draw(&mut figure, view, (width, height))
 }
 
 fn places(scene: &Scene, wanted: &str) -> Vec<Point> {

@@ -23,11 +23,11 @@ fn pair(first: &str, second: &str) -> Figure {
 
 /// Returns the picture after some twelfths of a loop.
 fn frame(figure: &mut Figure, width: f32, twelfths: u32) -> Scene {
-    let view = figure.entry().sequence_view();
+    let view = figure.entry().sequence_view().expect("a sequence");
     let cycle = figure.cycle(view);
     figure.seek(cycle.time_after(cycle.duration_ms() * twelfths / 12));
     let height = figure.needed_height(view, width).unwrap();
-    draw(figure, view.unwrap(), (width, height))
+    draw(figure, view, (width, height))
 }
 
 fn texts(scene: &Scene) -> Vec<(&str, Point)> {
@@ -270,7 +270,7 @@ fn a_cut_in_a_sketch_touches_no_other_link() {
 /// Returns the faults of a default sequence that ends too early.
 fn early_ending(link: &str) -> Vec<String> {
     let mut figure = open(link);
-    let view = figure.entry().sequence_view();
+    let view = figure.entry().sequence_view().expect("a sequence");
     figure::image::run_for_view(&mut figure, view);
     let Ok(sheet) = figure.sheet() else { return Vec::new() };
     let (end, sketch) = (sheet.sequence_end(), &sheet.runs[0].1);

@@ -37,7 +37,7 @@ fn picture(figure: &mut Figure, width: f32) -> Scene {
 
 /// Returns pictures from the whole of a loop.
 fn frames(figure: &mut Figure, width: f32) -> Vec<Scene> {
-    let cycle = figure.cycle(figure.entry().sketch_view());
+    let cycle = figure.cycle(figure.entry().sketch_view().expect("a sketch"));
     let frame = |index| {
         figure.seek(cycle.time_after(cycle.duration_ms() * index / 24));
         picture(figure, width)
@@ -174,7 +174,7 @@ fn a_small_sketch_has_few_words_and_a_short_loop() {
             assert!(words.count() <= 15, "{link}: {text}");
             assert_eq!(scene.unfitted, [], "{link}");
         }
-        let cycle = figure.cycle(figure.entry().sketch_view());
+        let cycle = figure.cycle(figure.entry().sketch_view().expect("a sketch"));
         assert!((3_000..=8_100).contains(&cycle.duration_ms()), "{link}: {cycle:?}");
         assert!(cycle.pace.is_sorted_by(|a, b| a.0 < b.0 && a.1 < b.1), "{link}");
     }
@@ -184,7 +184,7 @@ fn a_small_sketch_has_few_words_and_a_short_loop() {
 fn idle_time_does_not_lengthen_a_loop() {
     let [soon, late] = ["1.5", "5"].map(|read| {
         let figure = run(&format!("{STORE}&len=9s&ev=ic1-1@1,ic2-0@{read}"));
-        figure.cycle(figure.entry().sketch_view()).duration_ms()
+        figure.cycle(figure.entry().sketch_view().expect("a sketch")).duration_ms()
     });
     assert_eq!(soon, late);
 }

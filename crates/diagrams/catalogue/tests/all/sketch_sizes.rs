@@ -89,7 +89,7 @@ fn actors(figure: &Figure) -> Option<[usize; 2]> {
 }
 
 fn stack(figure: &Figure) -> Option<Vec<u32>> {
-    STACK_WIDTHS.iter().map(|it| Some(figure.stacked_height(Some(0), *it)? as u32)).collect()
+    STACK_WIDTHS.iter().map(|it| Some(figure.stacked_height(0, *it)? as u32)).collect()
 }
 
 /// Returns each setting that gives the diagram a sketch, with its numbers of nodes and clients.

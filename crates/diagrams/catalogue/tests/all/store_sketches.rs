@@ -254,7 +254,7 @@ fn small_clusters_work_in_every_view() {
         assert_eq!(violated(&figure).is_empty(), nodes == 1);
         assert_eq!(figure.menu(&Target::default()).len(), nodes - 1);
         figure.seek(Time::s(2));
-        for id in ["cluster", "lanes", "logs", "compare", "sketch", "all"] {
+        for id in ["cluster", "lanes", "logs", "sketch"] {
             let view = figure.entry().view_index(Some(id)).expect(id);
             for width in [320.0, 900.0] {
                 let mut scene = Scene::default();

@@ -18,7 +18,7 @@ fn caption(figure: &Figure) -> String {
 }
 
 fn draw(figure: &mut Figure, view: Option<&str>) -> Scene {
-    let view = view.map_or(Some(0), |id| figure.entry().view_index(Some(id)).expect("a view"));
+    let view = figure.entry().view_index(view).expect("a view");
     let mut scene = Scene::default();
     figure.draw(Frame { width: 902.0, height: 460.0, view, zoom: 1.0 }, &mut scene);
     scene

@@ -40,7 +40,7 @@ impl<'a> Page<'a> {
 
     fn open_view(&mut self, id: Option<&str>) -> Result<(), String> {
         let index = self.figure.entry().view_index(id).map_err(|warning| warning.message)?;
-        self.view = index.unwrap_or(0);
+        self.view = index;
         Ok(())
     }
 
@@ -79,7 +79,7 @@ impl<'a> Page<'a> {
     /// Finds a target among those that the picture shows now.
     fn find(&mut self, target: &str) -> Result<Target, String> {
         let mut scene = Scene::default();
-        let frame = Frame { width: 900.0, height: 460.0, view: Some(self.view), zoom: 1.0 };
+        let frame = Frame { width: 900.0, height: 460.0, view: self.view, zoom: 1.0 };
         self.figure.draw(frame, &mut scene);
         let found = scene.hits.iter().find(|hit| hit.target.as_str() == target);
         found.map(|hit| hit.target.clone()).ok_or_else(|| {

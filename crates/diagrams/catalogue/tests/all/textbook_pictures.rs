@@ -54,7 +54,7 @@ fn an_idle_client_has_a_lane_only_where_it_can_be_clicked() {
     let mut figure = run(READ_REPAIR);
     for (print, clients) in [(false, 3), (true, 2)] {
         let mut scene = Scene { print, ..Scene::default() };
-        figure.draw(Frame { width: 700.0, height: 400.0, view: Some(1), zoom: 1.0 }, &mut scene);
+        figure.draw(Frame { width: 700.0, height: 400.0, view: 1, zoom: 1.0 }, &mut scene);
         assert_eq!(scene.hits.iter().filter(|hit| hit.symbol == "client").count(), clients);
     }
 }

@@ -1,7 +1,7 @@
 //! The views behind the main picture show its colours and its causes, and hide no result.
 
-use crate::first_screen::{SIZES, draw};
-use crate::helpers::{assert_none, finish, former_start, measured, opening, run, selected};
+use crate::first_screen::SIZES;
+use crate::helpers::{former_start, measured, opening, run};
 use figure::sketch::Fill;
 use figure::{Figure, Frame, ValueRole};
 use machine::Time;
@@ -61,20 +61,15 @@ fn only_the_newest_value_of_a_long_run_is_blue() {
 }
 
 #[test]
-fn a_stale_read_from_a_cache_has_its_cause_in_the_cluster_and_in_the_messages() {
+fn a_stale_read_from_a_cache_has_its_cause_in_the_messages() {
     let mut figure = opening("guarantees");
     for size in SIZES {
-        let (cluster, lanes) =
-            (view(&mut figure, "cluster", size), view(&mut figure, "lanes", size));
-        assert!(texts(&cluster).contains(&"cache: 1"), "{size:?}: {:?}", texts(&cluster));
+        let lanes = view(&mut figure, "lanes", size);
         assert!(texts(&lanes).contains(&"from the cache"), "{size:?}: {:?}", texts(&lanes));
     }
-    assert!(texts(&view(&mut figure, "cluster", SIZES[0])).contains(&"from the cache"));
     // The first read has missed the cache, and has filled it.
     figure.seek(Time::ms(1_000));
-    for id in ["cluster", "lanes"] {
-        assert!(!texts(&view(&mut figure, id, SIZES[0])).contains(&"from the cache"), "{id}");
-    }
+    assert!(!texts(&view(&mut figure, "lanes", SIZES[0])).contains(&"from the cache"));
 }
 
 #[test]
@@ -115,61 +110,4 @@ fn the_selected_series_is_painted_last_and_thickest() {
         let others: Vec<_> = earlier.iter().filter(|it| it.stroke != Some(color)).collect();
         assert!(others.len() >= 5 && others.iter().all(|it| 2.0 * it.width < last.width), "{link}");
     }
-}
-
-/// A text of each view that `view=all` has shown in a release, other than the main picture.
-const RELEASED_PANELS: [(&str, &[&str]); 6] = [
-    ("bivalence", &["All branches", "Process", "start"]),
-    ("evidence", &["Lock service", "Client 1"]),
-    ("guarantees", &["Guarantee", "Store 1", "Client 1"]),
-    ("hol", &["sender", "Time stalled (ms)"]),
-    ("partitions", &["phi exp.", "In fact"]),
-    ("quorums", &["Client 1", "Stale reads"]),
-];
-
-/// The least width of the panes of a diagram that shares `view=all` with several panels.
-const PANE_WIDTH: f32 = 280.0;
-
-/// The diagrams with a side view that shortens its texts at half a page's width.
-const NEEDS_FULL_WIDTH: [&str; 2] = ["bivalence", "guarantees"];
-
-#[test]
-#[ignore = "slow: cargo xtask test"]
-fn all_views_add_the_main_picture_to_the_released_panels() {
-    let mut problems = Vec::new();
-    for entry in selected() {
-        // The four voters have no other views.
-        let start = if entry.id == "bivalence" { former_start } else { opening };
-        let mut figure = start(entry.id);
-        let at = figure.now();
-        finish(&mut figure);
-        figure.seek(at);
-        let released = RELEASED_PANELS.iter().filter(|it| it.0 == entry.id).flat_map(|it| it.1);
-        let (on_page, as_image) = ((915.0, 680.0), (915.0, 472.0));
-        for size @ (w, h) in [on_page, as_image, SIZES[1], SIZES[2]] {
-            let (all, name) = (view(&mut figure, "all", size), format!("{} at {size:?}", entry.id));
-            let main_sizes = [(w, h), (w / 2.0, h), (w / 3.0, h), (w / 2.0, h / 2.0)];
-            let mut mains = main_sizes.into_iter().map(|size| draw(&mut figure, 0, size));
-            let main = mains.find(|main| all.items.starts_with(&main.items));
-            // A panel that is narrower than the panes shows them scaled down.
-            let enlarged = draw(&mut figure, 0, (PANE_WIDTH, h * PANE_WIDTH / (w / 3.0)));
-            let is_scaled = w / 3.0 < PANE_WIDTH && texts(&all).starts_with(&texts(&enlarged));
-            let main = main.or(is_scaled.then_some(enlarged));
-            let main = main.unwrap_or_else(|| panic!("{name} lacks the main picture"));
-            let others = &texts(&all)[texts(&main).len()..];
-            assert_eq!(others.is_empty(), size == SIZES[2], "{name}");
-            let mut found = Vec::new();
-            if [on_page, as_image].contains(&size) {
-                found.extend(all.validate().err());
-                found.extend(all.illegible_texts(11.0));
-                let missing = released.clone().filter(|it| !others.contains(it));
-                found.extend(missing.map(|it| format!("no {it:?}")));
-            }
-            if size == on_page && !NEEDS_FULL_WIDTH.contains(&entry.id) {
-                found.extend(all.unfitted.iter().map(|it| format!("{it:?}")));
-            }
-            problems.extend(found.iter().map(|it| format!("{name}: {it}")));
-        }
-    }
-    assert_none(&problems);
 }

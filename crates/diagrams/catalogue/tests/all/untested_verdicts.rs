@@ -65,7 +65,7 @@ fn drawn_ticks(figure: &mut Figure, chosen: fn(&scene::Hit) -> bool) -> usize {
     let mut count = 0;
     for view in 0..figure.entry().views.len() {
         let mut scene = Scene::default();
-        figure.draw(Frame { width: 900.0, height: 560.0, view: Some(view), zoom: 1.0 }, &mut scene);
+        figure.draw(Frame { width: 900.0, height: 560.0, view, zoom: 1.0 }, &mut scene);
         let is_chosen = |at| scene.hits.iter().any(|hit| chosen(hit) && hit.rect.contains(at));
         let is_tick = |item: &&Item| match item {
             Item::Mark { at, shape: Shape::Check, .. } => is_chosen(*at),
@@ -223,7 +223,7 @@ fn an_example_quorum_is_not_labelled_as_an_operation() {
     let link = example_link("quorums", "inversion");
     let label = |ms| {
         let mut scene = Scene::default();
-        let frame = Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 };
+        let frame = Frame { width: 902.0, height: 460.0, view: 0, zoom: 1.0 };
         run_at(&link, ms).draw(frame, &mut scene);
         scene.hits.into_iter().find(|hit| hit.symbol == "write-quorum").expect("a quorum").label
     };

@@ -50,22 +50,22 @@ pub enum Flaw {
 /// Returns the problems of a view at the playhead, each with its description.
 pub fn flaws(figure: &mut Figure, id: &str) -> Vec<(Flaw, String)> {
     let entry = figure.entry();
-    let view = entry.view_index(Some(id)).expect(id).expect("a single view");
+    let view = entry.view_index(Some(id)).expect(id);
     let mut found = Vec::new();
-    if entry.is_many_runs(Some(view)) {
+    if entry.is_many_runs(view) {
         let curves = figure.curves().expect("a diagram with curves");
         curves.complete(entry);
         found.extend(chart_flaws(&plots(curves)));
     }
-    let mut cues = figure.narration_of(Some(view)).cues;
+    let mut cues = figure.narration_of(view).cues;
     cues.retain(|cue| cue.at <= figure.now());
     let newest = figure.report().values.into_iter().find(|it| it.role == ValueRole::Newest);
     let newest = newest.map_or_default(|it| it.text);
     for (width, height) in DESKTOP_AND_PHONE {
         // A page makes room for the whole sequence.
-        let needed = figure.needed_height(Some(view), width).unwrap_or(height);
+        let needed = figure.needed_height(view, width).unwrap_or(height);
         let scenes = draw_tabs(figure, view, (width, height.max(needed)));
-        let stacked = figure.stacked_height(Some(0), width).unwrap_or(height);
+        let stacked = figure.stacked_height(0, width).unwrap_or(height);
         let main = draw(figure, 0, (width, height.max(stacked)));
         let flaws = scenes.iter().flat_map(|scene| scene_flaws(scene, &main, &cues, &newest));
         found.extend(flaws.map(|(flaw, text)| (flaw, format!("at {width} px: {text}"))));

@@ -3,15 +3,12 @@
 use super::{PrintedLink, append_scene, footer, replay_url, scene_to_svg};
 use crate::panes::{Pane, SUMMARY};
 use crate::sketch::Medium;
-use crate::{Figure, Frame};
+use crate::{Figure, Frame, MAIN_VIEW};
 use scene::{Color, Point, Rect, Scene, Style, TextStyle};
 use svg::Coloring;
 
 /// The default size in CSS pixels. At a width of 12 cm, a main picture's labels are about 7 pt.
 pub const BOOK_SIZE: (f32, f32) = (640.0, 440.0);
-
-/// The default size of a picture with all views side by side.
-const WIDE_SIZE: (f32, f32) = (915.0, 472.0);
 
 /// The height of the title's row, and the smallest height of the picture below it.
 const TITLE_HEIGHT: f32 = 28.0;
@@ -20,8 +17,8 @@ const TITLED_HEIGHT_MIN: f32 = 300.0;
 /// The options of a picture for print.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PrintOptions {
-    /// An index into [`Entry::views`](crate::Entry::views), or `None` for all views together.
-    pub view: Option<usize>,
+    /// The view's index from [`Entry::view_index`](crate::Entry::view_index).
+    pub view: usize,
     /// The width and height in CSS pixels. A legend adds to the height.
     pub size: (f32, f32),
     /// True if the link must fit into `size`. Otherwise a long link adds to the height.
@@ -42,12 +39,11 @@ pub struct PrintOptions {
 
 impl Default for PrintOptions {
     fn default() -> Self {
-        let (view, theme) = (Some(0), Coloring::Light);
         Self {
-            view,
+            view: MAIN_VIEW,
             size: BOOK_SIZE,
             is_size_exact: false,
-            theme,
+            theme: Coloring::Light,
             zoom: 1.0,
             has_title: false,
             legend: false,
@@ -60,9 +56,8 @@ impl Default for PrintOptions {
 impl PrintOptions {
     /// Returns the default options for a view, with the `zoom` that the link `opened` asks for.
     #[must_use]
-    pub fn for_view(view: Option<usize>, opened: &str) -> Self {
-        let size = if view.is_some() { BOOK_SIZE } else { WIDE_SIZE };
-        Self { view, size, has_title: true, zoom: zoom_in_link(opened), ..Self::default() }
+    pub fn for_view(view: usize, opened: &str) -> Self {
+        Self { view, has_title: true, zoom: zoom_in_link(opened), ..Self::default() }
     }
 
     /// Gives a sketch or a sequence the height of its whole run, with room for the link below it.
@@ -94,7 +89,7 @@ impl PrintOptions {
     /// whole theorem, so one run's result would mislead there.
     fn is_titled(&self, figure: &Figure) -> bool {
         let is_summary = matches!(figure.panes()[..], [Pane { id: SUMMARY, .. }]);
-        self.has_title && self.view == Some(0) && !is_summary
+        self.has_title && self.view == MAIN_VIEW && !is_summary
     }
 
     fn set_picture_height(&mut self, height: Option<f32>) {
@@ -107,14 +102,8 @@ impl PrintOptions {
     #[must_use]
     pub fn replay_url(&self, figure: &Figure, opened: &str) -> String {
         let mut url = replay_url(figure, opened);
-        let ids: Vec<&str> = figure.entry().view_ids().collect();
-        let view = match self.view {
-            // The main picture is the default, so a link does not name it.
-            Some(0) => None,
-            Some(index) => ids.get(index),
-            // The last id is `all`.
-            None => ids.last(),
-        };
+        // The main picture is the default, so a link does not name it.
+        let view = figure.entry().view_ids().nth(self.view).filter(|_| self.view != MAIN_VIEW);
         let zoom = match format!("{:.4}", self.zoom).trim_end_matches('0').trim_end_matches('.') {
             "1" => None,
             "inf" => Some("zoom=all".to_owned()),

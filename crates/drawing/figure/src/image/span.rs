@@ -31,8 +31,7 @@ pub fn span_from(figure: &mut Figure, options: &PrintOptions, from: Time) -> Res
         print_scene(figure, &options).time_axis
     };
     if axis(options.view, 1.0).is_none() {
-        let others =
-            views.iter().enumerate().filter(|(index, _)| axis(Some(*index), 1.0).is_some());
+        let others = views.iter().enumerate().filter(|(index, _)| axis(*index, 1.0).is_some());
         let others: Vec<&str> = others.map(|(_, view)| view.id).collect();
         return Err(if others.is_empty() {
             "this diagram has no view with a time axis".to_owned()

@@ -19,7 +19,7 @@ use scene::{PlacedPane, Rect, Scene};
 const MAGNITUDE_TOLERANCE: f64 = 0.1;
 
 /// The main picture of a wide page, which has room for every mark.
-const WIDE: Frame = Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 };
+const WIDE: Frame = Frame { width: 902.0, height: 460.0, view: crate::MAIN_VIEW, zoom: 1.0 };
 
 /// The legend symbol of a lost message.
 const LOST: &str = "lost";

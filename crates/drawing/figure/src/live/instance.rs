@@ -4,7 +4,6 @@
 //! The methods forward to the methods of the same name in [`Run`] and [`Diagram`]. A query without
 //! the argument `now` refers to the playhead.
 
-use super::all_views;
 use super::any_params::{AnyParams, TypedParams};
 use crate::diagram::{Diagram, RunAt, RunPlan};
 use crate::link_inputs::valid_inputs;
@@ -57,7 +56,6 @@ pub trait Instance: Any {
     fn change_view(&mut self, code: &str) -> Result<(), String>;
     fn on_intervention(&mut self);
     fn draw(&mut self, frame: Frame, into: &mut Scene);
-    fn side_view_count(&self) -> usize;
     fn milestones(&self, now: Time) -> Vec<Milestone>;
     fn intervention_marks(&self, now: Time) -> Vec<Mark>;
 
@@ -240,17 +238,7 @@ impl<D: Diagram> Instance for TypedInstance<D> {
 
     fn draw(&mut self, frame: Frame, into: &mut Scene) {
         let at = RunAt { params: &self.params, run: &self.run, now: self.run.now() };
-        if frame.view.is_some() {
-            return self.diagram.draw(at, frame, into);
-        }
-        let index = |id: &&str| D::ENTRY.views.iter().position(|view| view.id == *id);
-        let side_views: Vec<usize> = D::side_views(at).iter().filter_map(index).collect();
-        let mut draw_view = |frame, scene: &mut Scene| self.diagram.draw(at, frame, scene);
-        all_views::draw(&side_views, frame, into, &mut draw_view);
-    }
-
-    fn side_view_count(&self) -> usize {
-        D::side_views(self.at(self.run.now())).len()
+        self.diagram.draw(at, frame, into);
     }
 
     fn milestones(&self, now: Time) -> Vec<Milestone> {

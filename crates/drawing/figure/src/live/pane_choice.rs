@@ -1,8 +1,8 @@
 //! The panes that a figure's main picture has, and the tab that it shows if they do not all fit.
 
-use super::{Figure, all_views};
-use crate::Frame;
+use super::Figure;
 use crate::panes::{self, Layout, Pane, PaneChoice, PaneTab};
+use crate::{Frame, MAIN_VIEW};
 use i18n::{tr, translate};
 use params::{Link, Warning};
 use scene::{PlacedPane, Scene, Target};
@@ -49,8 +49,16 @@ impl Figure {
         let is_replaced = self.entry.replaces_panes.is_some_and(is_set);
         let panes =
             self.entry.panes.iter().filter(|it| !is_replaced && it.when.is_none_or(applies));
-        let is_default = |pane: &Pane| pane.is_default && pane.default_when.is_none_or(applies);
+        let is_default = |pane: &Pane| {
+            let is_exception = pane.default_unless.iter().any(|it| it.iter().copied().all(applies));
+            pane.is_default && pane.default_when.is_none_or(applies) && !is_exception
+        };
         panes.map(|pane| Pane { is_default: is_default(pane), ..*pane }).collect()
+    }
+
+    /// Returns true if a pane exists under the present settings.
+    pub(super) fn has_pane(&self, id: &str) -> bool {
+        self.available_panes().iter().any(|pane| pane.id == id)
     }
 
     /// Returns the panes of the main picture, including those behind a tab.
@@ -124,9 +132,9 @@ impl Figure {
     }
 
     /// Returns the smallest height at which a view shows all its panes, if it has panes.
-    pub fn stacked_height(&self, view: Option<usize>, width: f32) -> Option<f32> {
+    pub fn stacked_height(&self, view: usize, width: f32) -> Option<f32> {
         let panes = self.panes();
-        (view == Some(0) && !panes.is_empty())
+        (view == MAIN_VIEW && !panes.is_empty())
             .then(|| Layout::new(&panes, &self.available_panes(), width).height_min().ceil())
     }
 
@@ -163,21 +171,14 @@ impl Figure {
         self.pane_state.open = best.1;
     }
 
-    /// Returns the size of the main picture within a frame that is enlarged by a factor.
-    fn main_size(&self, frame: Frame, factor: f32) -> (f32, f32) {
-        let side_views = if frame.view.is_none() { self.instance.side_view_count() } else { 0 };
-        let area = all_views::main_area(frame.width * factor, frame.height * factor, side_views);
-        (area.w, area.h)
-    }
-
     fn tabs_and_open_index(&self, frame: Frame) -> (Vec<Vec<Pane>>, usize) {
         let panes = self.panes();
-        if panes.is_empty() || frame.view.is_some_and(|view| view > 0) {
+        if panes.is_empty() || frame.view != MAIN_VIEW {
             return (Vec::new(), 0);
         } else if !self.pane_state.has_tabs {
             return (vec![panes], 0);
         }
-        let tabs = Layout::tabs(&panes, &self.available_panes(), self.main_size(frame, 1.0));
+        let tabs = Layout::tabs(&panes, &self.available_panes(), (frame.width, frame.height));
         let open = tabs.iter().position(|tab| tab.iter().any(|it| it.id == self.pane_state.open));
         (tabs, open.unwrap_or(0))
     }
@@ -188,7 +189,7 @@ impl Figure {
         let Some(panes) = tabs.get(open) else { return (1.0, Vec::new()) };
         let (declared, mut scale) = (self.available_panes(), 1.0);
         loop {
-            let (width, height) = self.main_size(frame, 1.0 / scale);
+            let (width, height) = (frame.width / scale, frame.height / scale);
             let layout = Layout::new(panes, &declared, width);
             if layout.fits(height) || scale < SCALE_MIN {
                 return (scale, layout.place(height));

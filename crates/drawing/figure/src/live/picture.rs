@@ -22,7 +22,6 @@ impl Figure {
         let Frame { width, height, .. } = frame;
         into.clear(width / scale, height / scale);
         into.panes = panes;
-        into.has_chosen_panes = self.has_chosen_panes();
         self.draw_view(Frame { width: into.width, height: into.height, ..frame }, into);
         if scale < 1.0 {
             scene::scale_scene(into, scale);
@@ -114,7 +113,7 @@ impl Figure {
     }
 
     /// Returns the code that draws a view, if that is the sketch or the sequence.
-    pub(crate) fn drawing(&self, view: Option<usize>) -> Option<Drawing> {
+    pub(crate) fn drawing(&self, view: usize) -> Option<Drawing> {
         let sketcher = self.entry.sketcher.filter(|_| self.entry.is_sketch(view))?;
         Some(if self.entry.is_sequence(view) { sketcher.sequence } else { sketcher.sketch })
     }
@@ -129,23 +128,24 @@ impl Figure {
 
     /// Returns the height that the sketch needs at a width.
     pub fn sketch_height(&self, width: f32) -> f32 {
-        self.needed_height(self.entry.sketch_view(), width).unwrap_or(NOTICE_HEIGHT)
+        let height = self.entry.sketch_view().and_then(|view| self.needed_height(view, width));
+        height.unwrap_or(NOTICE_HEIGHT)
     }
 
     /// Returns the height that a sketch or a sequence needs at a width. Other views fill any height.
-    pub fn needed_height(&self, view: Option<usize>, width: f32) -> Option<f32> {
+    pub fn needed_height(&self, view: usize, width: f32) -> Option<f32> {
         self.height_on(Medium::Screen, view, width)
     }
 
     /// Like [`needed_height`](Self::needed_height), for any medium.
-    pub fn height_on(&self, medium: Medium, view: Option<usize>, width: f32) -> Option<f32> {
+    pub fn height_on(&self, medium: Medium, view: usize, width: f32) -> Option<f32> {
         let height = self.drawing(view)?.height;
         Some(self.sheet().map_or(NOTICE_HEIGHT, |sheet| height(sheet, width, medium).ceil()))
     }
 
     /// Returns the time to which one step leads from `from` in a sketch or a sequence. Returns `None`
     /// in other views, and beyond the ends of the sketch. No step leads back beyond the link's `since`.
-    pub fn visible_step(&self, view: Option<usize>, from: Time, forward: bool) -> Option<Time> {
+    pub fn visible_step(&self, view: usize, from: Time, forward: bool) -> Option<Time> {
         let start = self.since.map(|_| self.picture_start());
         let mut stops = (self.drawing(view)?.stops)(self.sheet().ok()?).into_iter();
         if forward { stops.find(|at| *at > from) } else { stops.rfind(|at| *at < from).or(start) }
@@ -164,7 +164,7 @@ impl Figure {
 
     /// Returns the pace at which a repeating figure plays a view, from its start to its outcome.
     /// The link's time takes the place of the outcome until the run changes.
-    pub fn cycle(&self, view: Option<usize>) -> Narration {
+    pub fn cycle(&self, view: usize) -> Narration {
         let chosen = self.chosen_time();
         if let Some(drawing) = self.drawing(view)
             && let Ok(sheet) = self.sheet()

@@ -109,21 +109,16 @@ impl Figure {
 
     /// Returns the narration of the computed part of the run. It does not depend on the playhead.
     pub fn narration(&self) -> Narration {
-        self.narration_of(None)
+        self.narration_of(crate::MAIN_VIEW)
     }
 
     /// Returns the narration of a view. Most views share that of the main picture.
-    pub fn narration_of(&self, view: Option<usize>) -> Narration {
+    pub fn narration_of(&self, view: usize) -> Narration {
         self.within_playing_time(self.full_narration(view))
     }
 
     /// Returns the narration that plays the times `part` of a view within `budget_ms`, as a replay does.
-    pub fn abridged_narration(
-        &self,
-        view: Option<usize>,
-        part: Range<Time>,
-        budget_ms: u32,
-    ) -> Narration {
+    pub fn abridged_narration(&self, view: usize, part: Range<Time>, budget_ms: u32) -> Narration {
         self.full_narration(view).abridged(part, budget_ms)
     }
 
@@ -137,11 +132,10 @@ impl Figure {
         narration.abridged(Time::ZERO..end, RANDOM_FAULTS_MS_MAX)
     }
 
-    fn full_narration(&self, view: Option<usize>) -> Narration {
+    fn full_narration(&self, view: usize) -> Narration {
         let whole = self.instance.computed_until();
         let account = self.instance.account(whole);
-        let own_cues = view.and_then(|view| account.narrate_view(view));
-        let mut cues = own_cues.unwrap_or_else(|| account.narrate());
+        let mut cues = account.narrate_view(view).unwrap_or_else(|| account.narrate());
         for cue in &mut cues {
             self.names.apply(&mut cue.text);
             self.names.apply(&mut cue.name);

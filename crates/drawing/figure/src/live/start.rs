@@ -6,7 +6,7 @@
 use super::adjust::ChangeSource;
 use super::any_params::Params;
 use super::{Figure, migration, settings};
-use crate::{Entry, Example, NO_EXAMPLE};
+use crate::{Entry, Example, MAIN_VIEW, NO_EXAMPLE};
 use i18n::tr;
 use machine::Time;
 use params::{Link, Version, Warning};
@@ -143,6 +143,11 @@ impl Figure {
                 shown.moment = link.moment.or(has_moment.then_some(moment.as_us()));
                 shown.view = shown.view.or(view.map(str::to_owned));
             }
+        }
+        if let Some(retired) = entry.retired_view(shown.view.as_deref()) {
+            shown.view = Some(retired.view.unwrap_or(entry.views[MAIN_VIEW].id).to_owned());
+            let applies = |pane: &&str| !link.has_own_panes() && figure.has_pane(pane);
+            shown.panes = retired.pane.filter(applies).map_or(shown.panes, str::to_owned);
         }
         figure.start.link.ev = figure.instance.ev();
         figure.show(&shown, warnings);

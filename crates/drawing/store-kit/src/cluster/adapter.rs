@@ -182,10 +182,6 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
         C::intervention_label(Self::notation(params), &input.intervention)
     }
 
-    fn side_views(_: RunAt<'_, Self>) -> &'static [&'static str] {
-        C::side_views()
-    }
-
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, scene: &mut Scene) {
         let context = DrawContext { params: at.params, run: at.run, monitor: &mut self.monitor };
         self.specific.draw(context, frame, scene);

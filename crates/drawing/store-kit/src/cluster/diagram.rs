@@ -234,11 +234,6 @@ pub trait ClusterDiagram: Default + 'static {
         None
     }
 
-    /// Returns the ids of the views beside the main picture. See [`Diagram::side_views`].
-    fn side_views() -> &'static [&'static str] {
-        &[]
-    }
-
     /// Draws the view that `frame` requests.
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         context.monitor.draw(context.run, frame, scene);

@@ -106,7 +106,7 @@ impl ViewInput<'_> {
     pub fn draw(&self, frame: Frame, scene: &mut Scene) -> Option<Layout> {
         let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(canvas, 0.0, Style::fill(Color::Surface));
-        self.draw_view(frame.view.unwrap_or(shared_view::CLUSTER), canvas, scene)
+        self.draw_view(frame.view, canvas, scene)
     }
 
     /// Returns the time at which a cache answered a client's latest request up to `now`, if one did.
