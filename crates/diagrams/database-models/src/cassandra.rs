@@ -5,7 +5,7 @@ use machine::Time;
 use params::{choice, params};
 use protocols::store::dynamo::{Dynamo, Heartbeats};
 use store_kit::cluster::{LeaderTitle, ProductSketch};
-use store_kit::setups::{InSync, ProductStore, Setup};
+use store_kit::setups::{InSync, ProductStore};
 
 pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     profile,
@@ -17,7 +17,6 @@ pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     offers_skew: true,
     offers_manual_elections: false,
     sketch: ProductSketch { leader: LeaderTitle::Leader, shows_commits: false },
-    alias: Setup::CassandraOne,
 };
 
 choice! {

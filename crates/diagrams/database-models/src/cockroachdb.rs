@@ -5,7 +5,7 @@ use crate::timestamped::ReadAt;
 use machine::Time;
 use protocols::store::elected::{Elected, Failover, QuorumCheck, ReadData, Reader};
 use store_kit::cluster::{LeaderTitle, ProductSketch};
-use store_kit::setups::{InSync, ProductStore, Setup};
+use store_kit::setups::{InSync, ProductStore};
 
 pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     profile,
@@ -17,7 +17,6 @@ pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     offers_skew: true,
     offers_manual_elections: true,
     sketch: ProductSketch { leader: LeaderTitle::Leaseholder, shows_commits: false },
-    alias: Setup::Lease,
 };
 
 /// CockroachDB's default bound on the difference between two clocks.

@@ -7,7 +7,7 @@ use params::{choice, params, secs};
 use protocols::store::write_region::{Level, WriteRegion};
 use store_kit::cluster::{LeaderTitle, ProductSketch};
 use store_kit::geography::Sites;
-use store_kit::setups::{InSync, ProductStore, Setup};
+use store_kit::setups::{InSync, ProductStore};
 
 pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     profile,
@@ -20,7 +20,6 @@ pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     offers_skew: false,
     offers_manual_elections: false,
     sketch: ProductSketch { leader: LeaderTitle::Leader, shows_commits: false },
-    alias: Setup::Cosmos,
 };
 
 /// The largest distance between two regions of an account with the level Strong.

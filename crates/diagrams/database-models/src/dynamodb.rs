@@ -13,7 +13,7 @@ use protocols::store::dynamo::{Dynamo, Heartbeats};
 use protocols::store::elected::{Elected, ReadData, Reader};
 use store_kit::cluster::{LeaderTitle, ProductSketch};
 use store_kit::geography::{Sites, Spread};
-use store_kit::setups::{InSync, ProductStore, Setup};
+use store_kit::setups::{InSync, ProductStore};
 
 pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     profile,
@@ -26,7 +26,6 @@ pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     offers_skew: false,
     offers_manual_elections: true,
     sketch: ProductSketch { leader: LeaderTitle::Leader, shows_commits: false },
-    alias: Setup::Follower,
 };
 
 /// The assumed bound on the difference between two clocks. DynamoDB publishes none, so this is

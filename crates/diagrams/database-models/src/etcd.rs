@@ -5,7 +5,7 @@ use machine::Time;
 use params::{choice, params};
 use protocols::store::elected::{Acknowledgement, Elected, Failover, QuorumCheck, ReadData};
 use store_kit::cluster::{LeaderTitle, ProductSketch};
-use store_kit::setups::{InSync, ProductStore, Setup};
+use store_kit::setups::{InSync, ProductStore};
 
 pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     profile,
@@ -18,7 +18,6 @@ pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     offers_manual_elections: true,
     // No setting of etcd exposes an uncommitted value, so a solid one would always mislead.
     sketch: ProductSketch { leader: LeaderTitle::Leader, shows_commits: true },
-    alias: Setup::Log,
 };
 
 choice! {

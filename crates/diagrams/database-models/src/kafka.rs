@@ -4,7 +4,7 @@ use super::{Deployment, Descriptor, ProductSettings, Profile, no_refusal};
 use machine::{NodeId, Time};
 use protocols::store::isr::{IsrLog, Kraft};
 use store_kit::cluster::{LeaderTitle, ProductSketch};
-use store_kit::setups::{self, Acks, InSync, ProductStore, Setup};
+use store_kit::setups::{self, Acks, InSync, ProductStore};
 
 pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     profile,
@@ -17,7 +17,6 @@ pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     offers_skew: false,
     offers_manual_elections: false,
     sketch: ProductSketch { leader: LeaderTitle::Leader, shows_commits: false },
-    alias: Setup::Kafka,
 };
 
 /// Kafka's default settings.

@@ -41,7 +41,7 @@ use redis::Redis;
 use riak::Riak;
 use store_kit::cluster::ProductSketch;
 use store_kit::geography::{Sites, Spread};
-use store_kit::setups::{InSync, ProductStore, Setup};
+use store_kit::setups::{InSync, ProductStore};
 use timestamped::Timestamped;
 
 params! {
@@ -97,8 +97,6 @@ pub struct Descriptor {
     offers_manual_elections: bool,
     /// The words and the detail of the product's sketch.
     pub sketch: ProductSketch,
-    /// The most similar generic store. Released stories highlight the product's name by its id.
-    pub alias: Setup,
 }
 
 /// A product's dependence on synchronized clocks.

@@ -7,7 +7,7 @@ use params::{choice, params};
 use protocols::store::elected::{Acknowledgement, Elected, ReadData, Reader};
 use store_kit::cluster::{LeaderTitle, ProductSketch};
 use store_kit::geography::Sites;
-use store_kit::setups::{InSync, ProductStore, Setup};
+use store_kit::setups::{InSync, ProductStore};
 
 pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     profile,
@@ -19,7 +19,6 @@ pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     offers_skew: false,
     offers_manual_elections: true,
     sketch: ProductSketch { leader: LeaderTitle::Primary, shows_commits: false },
-    alias: Setup::Leader,
 };
 
 choice! {

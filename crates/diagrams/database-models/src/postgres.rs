@@ -5,7 +5,7 @@ use machine::{NodeId, Time};
 use params::{choice, params};
 use protocols::store::supervised::{Confirmation, Storage, Supervised, Synchronous};
 use store_kit::cluster::{LeaderTitle, ProductSketch};
-use store_kit::setups::{InSync, ProductStore, Setup};
+use store_kit::setups::{InSync, ProductStore};
 
 pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     profile,
@@ -18,7 +18,6 @@ pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     offers_manual_elections: false,
     // A commit that waits for its standby is hidden, so a solid value would mislead.
     sketch: ProductSketch { leader: LeaderTitle::Primary, shows_commits: true },
-    alias: Setup::Leader,
 };
 
 choice! {

@@ -5,7 +5,7 @@ use machine::{NodeId, Time};
 use params::{choice, params};
 use protocols::store::supervised::{Confirmation, Storage, Supervised, Synchronous};
 use store_kit::cluster::{LeaderTitle, ProductSketch};
-use store_kit::setups::{InSync, ProductStore, Setup};
+use store_kit::setups::{InSync, ProductStore};
 
 pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     profile,
@@ -17,7 +17,6 @@ pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     offers_skew: false,
     offers_manual_elections: false,
     sketch: ProductSketch { leader: LeaderTitle::Primary, shows_commits: false },
-    alias: Setup::Leader,
 };
 
 choice! {

@@ -8,7 +8,7 @@ use protocols::store::dynamo::ConflictResolution::{LastWriterWins, Siblings};
 use protocols::store::dynamo::{Completion, Dynamo, FallbackVnodes, Heartbeats};
 use store_kit::cluster::{LeaderTitle, ProductSketch};
 use store_kit::geography::Sites;
-use store_kit::setups::{InSync, ProductStore, Setup};
+use store_kit::setups::{InSync, ProductStore};
 
 pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     profile,
@@ -21,7 +21,6 @@ pub(super) static DESCRIPTOR: Descriptor = Descriptor {
     offers_skew: true,
     offers_manual_elections: false,
     sketch: ProductSketch { leader: LeaderTitle::Leader, shows_commits: false },
-    alias: Setup::Dynamo,
 };
 
 params! {

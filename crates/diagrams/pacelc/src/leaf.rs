@@ -8,7 +8,6 @@ use super::class::{self, DuringPartition, Otherwise, PC_EL, PacelcClass};
 use super::layout::typography;
 use super::meter::Quantity;
 use super::params::Settings;
-use super::products;
 use super::requests::Tally;
 use super::target::PacelcTarget;
 use database_models::Product;
@@ -208,7 +207,6 @@ impl Card {
         );
         let is_weighted = self.tally.requests > 0 && !settings.is_short();
         let label = sentences(&label, if is_weighted { weights } else { "" });
-        products::add_former_targets(self, &label, area.split_top(24.0).0, scene);
         let hit = Hit::new(PacelcTarget::Leaf(self.leaf.id), sentences(&label, latest), area);
         scene.add_hit(hit.symbol("leaf"));
     }

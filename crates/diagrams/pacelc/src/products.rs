@@ -9,7 +9,6 @@ use diagram_kit::summary::draw_label;
 use i18n::tr;
 use scene::metrics::text_width;
 use scene::{Anchor, Color, Hit, Point, Rect, Scene, Style, TextStyle};
-use store_kit::setups::Setup;
 
 /// The height of a row of chips.
 pub const HEIGHT: f32 = 22.0;
@@ -26,29 +25,6 @@ fn named(card: &Card, has_class: bool) -> &'static [Product] {
         (PA_EC, false) => &[Product::MongoDb, Product::Kafka],
         (PA_EL, false) => &[Product::Cassandra],
         _ => card.leaf.products,
-    }
-}
-
-/// Adds the targets of the products that released stories highlight on a card.
-pub fn add_former_targets(card: &Card, label: &str, rect: Rect, scene: &mut Scene) {
-    use Product::{Cassandra, CockroachDb, Cosmos, DynamoDb, Kafka, MongoDb, Riak};
-    let products: &[Product] = match (card.class, card.leaf.partitioned) {
-        (PA_EC, true) => &[Cassandra, Riak, MongoDb, Kafka],
-        (PC_EL, true) => &[DynamoDb, Cosmos],
-        (PA_EL, _) => &[Riak],
-        (_, true) => &[CockroachDb],
-        _ => &[],
-    };
-    for &product in products {
-        add_targets(product, label, rect, scene);
-    }
-}
-
-/// Adds a product's target, above that of the store by whose id released stories highlight it.
-fn add_targets(product: Product, label: &str, rect: Rect, scene: &mut Scene) {
-    let alias = product.descriptor().map_or(Setup::Log, |it| it.alias);
-    for target in [PacelcTarget::Store(alias.id()), PacelcTarget::Product(product.id())] {
-        scene.add_hit(Hit::pointer_only(target, label, rect));
     }
 }
 
@@ -105,7 +81,7 @@ fn draw_chips(products: &[Product], room: Rect, is_centered: bool, scene: &mut S
             scene.text_middle(center, name, TEXT);
             let label =
                 tr!("Run the model of {product}. This card shows a generic store.", product = name);
-            add_targets(*product, &label, chip, scene);
+            scene.add_hit(Hit::pointer_only(PacelcTarget::Product(product.id()), label, chip));
         }
         x += chip.w + CHIP_GAP;
     }

@@ -33,7 +33,6 @@ impl Scene {
         self.names.clear();
         self.labels.clear();
         self.panes.clear();
-        self.has_chosen_panes = false;
         self.networks.clear();
         self.highlights.clear();
         self.reserved.clear();
@@ -171,23 +170,6 @@ impl PathBuilder<'_> {
     pub fn polyline(mut self, points: impl IntoIterator<Item = Point>) -> Self {
         for (index, point) in points.into_iter().enumerate() {
             self = if index == 0 { self.move_to(point) } else { self.line_to(point) };
-        }
-        self
-    }
-
-    /// Draws a smooth curve through `points` (Catmull and Rom 1974). The tangent at each point is
-    /// parallel to the chord between its neighbours, and each Bézier handle is a sixth of that
-    /// chord.
-    pub fn smooth(mut self, points: &[Point]) -> Self {
-        let Some(&first) = points.first() else { return self };
-        self = self.move_to(first);
-        for i in 1..points.len() {
-            let (from, to) = (points[i - 1], points[i]);
-            let before = if i >= 2 { points[i - 2] } else { from };
-            let after = points.get(i + 1).copied().unwrap_or(to);
-            let a = Point::new(from.x + (to.x - before.x) / 6.0, from.y + (to.y - before.y) / 6.0);
-            let b = Point::new(to.x - (after.x - from.x) / 6.0, to.y - (after.y - from.y) / 6.0);
-            self = self.cubic_to(a, b, to);
         }
         self
     }

@@ -302,8 +302,6 @@ pub struct Scene {
     pub labels: Vec<(String, String)>,
     /// The panes of a main picture. A figure sets them before its diagram draws.
     pub panes: Vec<crate::PlacedPane>,
-    /// True if the link names the panes. Otherwise, a pane keeps the objects that older captions name.
-    pub has_chosen_panes: bool,
     /// The area of the pane that is being drawn.
     pub pane_area: Option<Rect>,
     /// The state that each network in the picture shows.

@@ -112,8 +112,6 @@ fn beside_the_stage_only_a_run_that_reaches_the_floor_shows_it() {
         let shown = words(&start(keys, 900, PAGE_SIZES[0]));
         assert_eq!(shown.contains("Floor"), has_floor, "{keys}: {shown}");
     }
-    // A released caption names the floor of a link without panes.
-    assert!(words(&draw(&mut run("modes"), 0, PAGE_SIZES[0])).contains("Floor"));
 }
 
 #[test]

@@ -115,7 +115,7 @@ fn the_summary_alone_has_the_outcomes_and_marks_the_two_choices() {
 #[test]
 fn a_phone_shows_the_leaves_in_pairs_with_their_values() {
     let (mut figure, (width, height)) = (opening("pacelc"), SIZES[2]);
-    let tabs = figure.pane_tabs(Frame { width, height, view: Some(0), zoom: 1.0 });
+    let tabs = figure.pane_tabs(Frame { width, height, view: 0, zoom: 1.0 });
     let labels: Vec<_> = tabs.iter().map(|tab| tab.label).collect();
     assert_eq!(labels, ["Partition", "No partition", "Decision tree"]);
     let count = |wanted: &str, scene: &Scene| {
@@ -165,7 +165,7 @@ fn playback_shows_the_latency_bars_only_after_the_read_has_returned() {
     let shown = [result - Time::us(1), result].map(|at| {
         let mut scene = Scene { is_playing: true, ..Scene::default() };
         figure.seek(at);
-        figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+        figure.draw(Frame { width: 902.0, height: 460.0, view: 0, zoom: 1.0 }, &mut scene);
         scene
             .items
             .iter()
@@ -187,9 +187,8 @@ fn random_losses_stay_marked_in_the_leaves_without_a_partition() {
 #[test]
 fn only_the_tree_narrates_the_stores_that_are_not_chosen() {
     let figure = opening("pacelc");
-    let compares = |view| {
-        figure.narration_of(Some(view)).cues.iter().any(|it| it.text.contains("The other gave"))
-    };
+    let compares =
+        |view| figure.narration_of(view).cues.iter().any(|it| it.text.contains("The other gave"));
     assert_eq!([0, 2].map(compares), [true, false]);
 }
 
@@ -313,8 +312,6 @@ fn a_leaf_offers_only_products_that_behave_like_it() {
     for (id, value) in [("e", "fast"), ("p", "available")] {
         let mut figure = after_change("pacelc", id, value);
         assert!(!picture(&mut figure, "tree").contains("Riak"));
-        let hits = draw(&mut figure, 0, SIZES[0]).hits;
-        assert!(hits.iter().any(|hit| hit.target.as_str() == "db:riak"), "a released highlight");
     }
 }
 

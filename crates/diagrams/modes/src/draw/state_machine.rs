@@ -92,8 +92,7 @@ pub fn draw(picture: &Picture<'_>, followed: NodeId, scene: &mut Scene) {
     // A restarted replica begins in degraded mode without taking an arrow.
     let is_restart = fault::is_back(&picture.report, followed, at, true);
     let (is_alone, floor) = (scene.pane(STAGE).is_none(), Floor::of(&picture.periods));
-    let has_floor =
-        is_alone || !scene.has_chosen_panes || floor != Floor::Above || picture.reaches_floor();
+    let has_floor = is_alone || floor != Floor::Above || picture.reaches_floor();
     let machine = StateMachine {
         picture,
         boxes: Boxes::new(scene, has_floor),

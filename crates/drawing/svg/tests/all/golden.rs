@@ -150,10 +150,6 @@ fn sample() -> Scene {
     ));
     scene
         .path()
-        .smooth(&[Point::new(150.0, 20.0), Point::new(165.0, 80.0), Point::new(155.0, 140.0)])
-        .draw(Style::stroke(Color::Red, 2.0));
-    scene
-        .path()
         .move_to(Point::new(-4.0, 150.0))
         .line_to(Point::new(20.0, 150.0))
         .cubic_to(Point::new(20.0, 160.0), Point::new(0.0, 160.5), Point::new(-4.25, 170.125))
