@@ -3,12 +3,12 @@
 //! The shared module `store_kit::cluster` simulates, records, checks and draws the run. This
 //! diagram chooses the store (Raft or Dynamo) and configures it.
 
-mod compare;
 mod diagram;
 mod disruption;
 mod far_side;
 mod finding;
 mod instants;
+mod other_run;
 mod panes;
 mod params;
 mod replication;
@@ -20,7 +20,8 @@ mod waiting_run;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, Offer, View};
+use figure::panes::SUMMARY;
+use figure::{Entry, Offer, Retired, View};
 use i18n::tr;
 use store_kit::cluster;
 
@@ -47,7 +48,7 @@ pub static ENTRY: Entry = Entry {
     offers: OFFERS,
     faults: store_kit::setups::FAULTS_WITH_SKEW,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
-    retired: &[("history", "cluster")],
+    retired: &[Retired::view("history", "cluster"), Retired::pane("compare", SUMMARY)],
     ..base_entry!(cluster::entry::<diagram::Cap>("cap", 3))
 };
 
@@ -61,9 +62,6 @@ views! {
         const "Each row is a replica. The CP store keeps a log of writes, and the AP store keeps \
                only the latest values."
     )),
-    Comparison => View::new("compare", tr!(const "CP vs AP"))
-        .with_tab()
-        .about(tr!(const "Both stores receive the same requests, and have the same settings for faults.")),
     Instants => View::new("instants", tr!(const "Linearization")).timeless().about(tr!(
         const "Each bar is one of the first requests, and its dot is an instant at which it can \
                have taken effect."

@@ -1,7 +1,7 @@
 //! The panes of the main picture.
 
-use super::compare::{self, OtherRun};
 use super::diagram::Cap;
+use super::other_run::{self, OtherRun};
 use super::params::Mode;
 use super::summary;
 use super::waiting_run::{self, WaitingRun};
@@ -86,7 +86,7 @@ fn draw_summary(
     let until = if is_over { end } else { now };
     let (other, until) = match WaitingRun::cached(waiting, context) {
         Some(waiting) => (&waiting.other, waiting.time_at(until)),
-        None => (&*compare::other_run(cache, context), until),
+        None => (other_run::cached(cache, context), until),
     };
     let (own, other) =
         (Some(own), (other.run.computed_until() >= until).then(|| other.report(until)));

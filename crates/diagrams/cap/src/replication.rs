@@ -122,8 +122,7 @@ impl<'a> ReplicationOutcome<'a> {
         {
             return None;
         }
-        // Until the run is over, the result asks the reader for a read, and released stories expect
-        // that.
+        // Until the run is over, the result asks the reader for a read.
         let end = at.run.known_end().filter(|end| *end <= now);
         let repair = || snapshot(report).or_else(|| comparison(report));
         let (finding, moment) = match Disruption::of(at) {

@@ -4,8 +4,8 @@
 //! the consistent store is then still electing its leader, so the summary would blame the partition
 //! for a failure of the majority. Instead, each step waits until the requests before it have ended.
 
-use super::compare::{EVENTS_MAX, OtherRun};
 use super::diagram::{Cap, config_for};
+use super::other_run::{EVENTS_MAX, OtherRun};
 use super::params::{Mode, Params};
 use diagram_kit::message_interventions::message_id;
 use machine::Time;

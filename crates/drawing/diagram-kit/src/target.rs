@@ -32,8 +32,6 @@ targets! {
         Side(usize) = "z",
         /// An event on the lane of a process.
         Event = "moment",
-        /// An object in a second run that is shown for comparison, by index.
-        Compared(usize) = "compared",
     }
 
     /// The parts of a sketch.

@@ -132,21 +132,6 @@ fn an_author_renames_the_summarys_labels() {
 }
 
 #[test]
-fn the_comparison_on_a_phone_has_a_value_in_every_replica() {
-    for id in ["three-replicas", "minority-read"] {
-        let example = lessons::of("cap").example(id).expect(id);
-        let mut figure = run(&example.link);
-        figure.seek(example.at);
-        let view = figure.entry().view_index(Some("compare")).expect("the view").expect("an index");
-        let networks = draw(&mut figure, view, PHONE).networks;
-        assert_eq!(Vec::from_iter(networks.iter().map(|it| it.is_main_run)), [false, true]);
-        for node in networks.iter().flat_map(|it| &it.nodes) {
-            assert!(node.value.contains(['1', '2']), "{id}: {node:?}");
-        }
-    }
-}
-
-#[test]
 fn losses_neither_pile_up_nor_outlast_the_heal() {
     let mut figure = after_change("cap", "loss", "43%");
     let heal = figure.interventions().last().expect("the heal").at;

@@ -52,20 +52,6 @@ fn the_violation_stays_in_view() {
 }
 
 #[test]
-fn the_comparison_follows_interventions() {
-    let mut cap = opening();
-    let scene = draw(&mut cap, "compare", (902.0, 460.0));
-    assert!(shows(&scene, "Not available"));
-    assert!(shows(&scene, "Not linearizable"));
-    assert!(shows(&scene, "got 1: stale"));
-    cap.seek(Time::ms(900));
-    cap.apply_action(&Action::Intervene("h".to_owned())).expect("healing");
-    finish(&mut cap);
-    cap.seek(Time::s(1));
-    assert!(!shows(&draw(&mut cap, "compare", (902.0, 460.0)), "Minority"));
-}
-
-#[test]
 fn the_opening_survives_faults_with_any_seed() {
     for seed in 1..=8 {
         for (id, value) in [("lat", "500ms"), ("loss", "15%"), ("crash", "30")] {
@@ -95,7 +81,7 @@ fn extreme_settings_are_legible() {
     for query in ["n=101&clients=20", "n=9&clients=8&part=middle", "part=oneway", "part=bridge"] {
         let mut cap = open_at(&format!("cap?{query}&at=200ms&len=1s"), Time::ms(600));
         for size in [(902.0, 460.0), (368.0, 330.0), (280.0, 175.0)] {
-            for view in ["cluster", "logs", "compare"] {
+            for view in ["cluster", "logs"] {
                 let scene = draw(&mut cap, view, size);
                 assert_eq!(scene.validate(), Ok(()), "{query}, {view} at {size:?}");
                 assert_eq!(scene.illegible_texts(13.0), [""; 0], "{query}, {view} at {size:?}");

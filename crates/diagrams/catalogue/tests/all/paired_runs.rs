@@ -48,25 +48,28 @@ fn label(hits: &[Hit], target: &str) -> String {
 }
 
 #[test]
-fn both_runs_have_the_same_crashed_and_isolated_replicas() {
-    for (link, view, symbol) in [
-        (&*format!("{SPLIT_BRAIN}&crash=60"), "comparison", "crashed"),
-        ("guardian?on=on&crash=120", "comparison", "crashed"),
-        ("cap?part=none&crash=120", "compare", "crashed"),
-        ("cap?mode=cp&part=leader", "compare", "cut"),
-    ] {
+fn both_runs_have_the_same_crashed_replicas() {
+    for link in [&*format!("{SPLIT_BRAIN}&crash=60"), "guardian?on=on&crash=120"] {
         let (mut figure, mut faults) = (run(link), 0);
         for ms in (0..3_000).step_by(100) {
-            let hits = hits(&mut figure, view, ms);
-            let marked = hits.iter().filter(|hit| hit.symbol == symbol);
-            // The second panel of `guardian` is beside the first.
-            let period = if view == "comparison" { 451 } else { i32::MAX };
-            let columns: Vec<_> = marked.map(|hit| hit.rect.center().x as i32 % period).collect();
+            let hits = hits(&mut figure, "comparison", ms);
+            let marked = hits.iter().filter(|hit| hit.symbol == "crashed");
+            // The second panel is beside the first.
+            let columns: Vec<_> = marked.map(|hit| hit.rect.center().x as i32 % 451).collect();
             let (upper, lower) = columns.split_at(columns.len() / 2);
             assert_eq!(upper, lower, "{link} at {ms} ms");
             faults += upper.len();
         }
         assert!(faults > 0, "{link}");
+    }
+}
+
+#[test]
+fn both_stores_face_the_partition_of_the_leader() {
+    let mut figure = run("cap?mode=cp&part=leader&panes=summary");
+    let hits = hits(&mut figure, "cluster", 3_000);
+    for zone in ["zone:cp", "zone:ap"].map(|zone| label(&hits, zone)) {
+        assert!(zone.contains("answered, Minority: ") && zone.ends_with(" failed"), "{zone}");
     }
 }
 
