@@ -18,8 +18,8 @@ fn a_cache_violates_linearizability_and_can_be_upgraded_with_session_tokens() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn services_are_edited_by_drag_and_by_menu_and_a_badge_opens_its_run() {
-    let reader = Reader::on_desktop("guarantees/?chain=causal&view=chain");
+fn services_are_edited_by_menu_and_a_lane_opens_its_counterexample() {
+    let reader = Reader::on_desktop("guarantees/?chain=causal");
     reader.pause();
     let wait_for_chain = |chain: &str, button: &str| {
         let script = format!(
@@ -28,15 +28,13 @@ fn services_are_edited_by_drag_and_by_menu_and_a_badge_opens_its_run() {
         );
         reader.wait_for(chain, &script);
     };
-    let (from, to) = (reader.centre_of("Add a cache in front of"), reader.centre_of("Store 1"));
-    reader.drag(&[from, (from.0, to.1), to]);
+    reader.choose_from_menu("Store 1", "Add a cache in front of store 1");
     wait_for_chain("cache,causal", "Cache 1");
-    reader.choose_from_menu("Remove a service", "Remove cache 1");
+    reader.choose_from_menu("Cache 1", "Remove cache 1");
     wait_for_chain("causal", "Store 1");
-    reader.choose_from_menu("Add a shard beside a service", "Add a shard beside store 1");
+    reader.choose_from_menu("Store 1", "Add a shard beside store 1");
     wait_for_chain("router:2:3,causal,causal", "Store 2");
     reader.assert_no_errors("with two shards");
-    reader.open_run("guarantees/?chain=router:2:3,causal,causal&view=vector");
-    reader.press_named("Open the counterexample: scope is below the upper bound");
+    reader.choose_from_menu("Scope. Lost", "Open the counterexample");
     reader.wait_for("the counterexample", "return location.search.includes('ev=')");
 }

@@ -3,7 +3,7 @@
 //! Each store and cache has a row, in which a bar is a value for as long as the service holds it.
 //! Every replica has its own caches, so the rows and the reads are those of one replica.
 
-use super::canvas::{Canvas, draw_lines};
+use super::canvas::Canvas;
 use super::holdings::{Holding, Holdings};
 use super::target::ChainTarget;
 use super::trips::{Source, Trip};
@@ -233,5 +233,19 @@ impl Timeline<'_> {
         scene.path().polyline(corners).draw(Style::stroke(Color::Red, 1.5));
         let words = tr!("stale by {age}", age = duration(stale.lag.as_us()));
         self.label_line(from.lerp(to, 0.5).offset(0.0, 13.0), &words, Color::Red, scene);
+    }
+}
+
+/// Draws lines of text in a box. A low box omits the last lines, which its tooltip still has.
+fn draw_lines(scene: &mut Scene, rect: Rect, lines: &[(&[&str], TextStyle)]) {
+    let lines = lines.iter().filter(|(texts, _)| texts.iter().any(|text| !text.is_empty()));
+    let height = lines.clone().map(|(_, style)| style.font.line_height()).fold(1.0, f32::max);
+    let count = lines.clone().count().min((rect.h / height) as usize);
+    let block = rect.centered(
+        (rect.w - if rect.w > 100.0 { 8.0 } else { 2.0 }).max(0.0),
+        height * count as f32,
+    );
+    for (index, (texts, style)) in lines.take(count).enumerate() {
+        scene.fit_text(block.row(index, count, 0.0), texts, style.middle());
     }
 }

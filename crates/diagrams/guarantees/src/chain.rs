@@ -8,7 +8,7 @@
 use figure::sentences;
 use i18n::tr;
 use machine::{Ratio, Time};
-use params::{Spec, TextParams, TextSpec, help, percent, secs};
+use params::{Spec, TextParams, TextSpec, percent, secs};
 use protocols::store::services::{Flag, SERVICES_MAX, STORES_MAX};
 
 /// The kind of a service. Comparisons rely on the order: first the services that only forward
@@ -308,7 +308,7 @@ impl Chain {
 impl TextParams for Chain {
     const ALL: &'static [TextSpec] = &[TextSpec {
         id: "chain",
-        help: help(tr!(
+        help: tr!(
             const "The services, numbered from 1 and separated by commas: \
              `cache:token,router:3:4,causal,causal:99.9%`. Clients call the first. Kinds: \
              `gateway`, `router`, `cache`, `behind`, `store` (these three follow the parameters \
@@ -319,7 +319,7 @@ impl TextParams for Chain {
              stores), `fallback` (caches), `rekey` and `anonymous` (gateways, routers), and the \
              time at which credentials expire (`expires-2s`, gateways). A router \
              picks one callee by key; the others call all, and take the first success."
-        )),
+        ),
     }];
 
     fn text(&self, _: usize) -> Option<String> {

@@ -1,4 +1,4 @@
-//! Edits of the graph of services. Menus and drags make the same edits.
+//! Edits of the graph of services, and the menus that offer them.
 //!
 //! An edit changes a copy of the [`Chain`], and returns the action that sets the parameter `chain`
 //! to that copy. New services are appended, and removed ones are only disconnected.
@@ -24,14 +24,7 @@ pub enum Tool {
     Remove,
 }
 
-/// Each tool, with its label and its description.
-pub const TOOLS: [(Tool, &str, &str); 5] = [
-    (Tool::Cache, tr!(const "+ cache"), tr!(const "Add a cache in front of a service")),
-    (Tool::Gateway, tr!(const "+ gateway"), tr!(const "Add a gateway in front of a service")),
-    (Tool::Copy, tr!(const "+ copy"), tr!(const "Add a parallel copy of a service")),
-    (Tool::Shard, tr!(const "+ shard"), tr!(const "Add a shard beside a service")),
-    (Tool::Remove, tr!(const "remove"), tr!(const "Remove a service")),
-];
+const TOOLS: [Tool; 5] = [Tool::Cache, Tool::Gateway, Tool::Copy, Tool::Shard, Tool::Remove];
 
 impl Tool {
     /// Returns the menu label that applies the tool to the service with this name.
@@ -142,9 +135,9 @@ impl Chain {
         Some(set_chain(&chain.rooted_at(if index == ROOT { successor } else { ROOT })))
     }
 
-    /// Returns the action that adds a call, or removes it unless it is the caller's only call. A
-    /// call that closes a cycle is removed when the new chain is parsed.
-    pub fn connect(&self, from: u8, to: u8) -> Option<Action> {
+    /// Returns the action that adds a call, or removes it unless it is the caller's only call. The
+    /// service `to` must not reach `from`, because the call would close a cycle.
+    fn connect(&self, from: u8, to: u8) -> Option<Action> {
         let mut chain = self.clone();
         let service = chain.0.get_mut(usize::from(from))?;
         if service.kind.is_store() || service.calls == [to] || from == to {
@@ -184,18 +177,6 @@ impl Graph {
             .into_iter()
             .map(item)
             .collect()
-    }
-
-    /// Returns a menu item for each service that a tool can be applied to.
-    pub(super) fn tool_menu(&self, tool: u8) -> Option<Vec<MenuItem>> {
-        let (tool, ..) = TOOLS.get(usize::from(tool))?;
-        let mut items = Vec::new();
-        for index in 0..self.standalone.len() as u8 {
-            if let Some(action) = self.chain.apply(*tool, index) {
-                items.push(MenuItem::in_menu(action, tool.menu_label(&self.name(index))));
-            }
-        }
-        Some(items)
     }
 
     /// Returns the actions that change a service, apply a tool to it or change its calls.
@@ -238,7 +219,7 @@ impl Graph {
             let item = changed(label, &|service| service.availability = Ratio::from(*ppm));
             items.push(item.under_more());
         }
-        for (tool, ..) in TOOLS {
+        for tool in TOOLS {
             let label = tool.menu_label(&self.name(index));
             let is_usual = match tool {
                 Tool::Copy | Tool::Shard => current_kind.is_store(),

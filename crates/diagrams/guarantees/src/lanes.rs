@@ -9,7 +9,7 @@ use super::diagram::Guarantees;
 use super::draw::Preservation;
 use super::lattice::Axis;
 use super::layout::Layout;
-use super::result::{self, Measurement};
+use super::result;
 use super::stages::not_offered;
 use super::summary;
 use super::target::ChainTarget;
@@ -128,11 +128,11 @@ impl Lanes<'_> {
         if !layout.is_narrow {
             scene.fit_text(name_room, &[axis.title()], layout.text.bold());
         }
-        let Measurement { brief, violated, .. } =
-            result::measure(self.diagram, composition, self.report, axis);
+        let shortfall = result::shortfall(self.diagram, composition, self.report, axis);
         // A phone reports only a violation that the bands do not already predict.
         let is_kept = axis.at_most(composition.offered[axis], composition.vector[axis]);
-        let has_note = violated && (is_kept || !layout.is_narrow);
+        let has_note = shortfall.is_some() && (is_kept || !layout.is_narrow);
+        let brief = shortfall.map_or_default(|it| it.brief);
         // In the dark theme, red is illegible on a weakened band.
         let state = Preservation::of(composition.offered[axis], composition.vector[axis], axis);
         let colour = if let Preservation::Degraded = state { Color::Ink } else { Color::Red };
@@ -206,7 +206,9 @@ impl Lanes<'_> {
             let band = draw_band(rect, state, is_last, scene);
             let band = Rect { w: band.w.min(label_end - x).max(0.0), ..band };
             label_band(band, state, &texts, layout.text, scene);
-            let hit = Hit::pointer_only(ChainTarget::Row(axis as u8), tooltip, rect);
+            // The last band takes the keyboard focus if the lane's menu has a counterexample.
+            let focusable = is_last && self.canvas.composed[0].examples[axis as usize].is_some();
+            let hit = Hit { focusable, ..Hit::new(ChainTarget::Row(axis as u8), tooltip, rect) };
             scene.add_hit(hit.symbol(state.symbol()));
         }
     }

@@ -7,17 +7,17 @@
 //!
 //! - `diagram` configures the run and computes the verdicts and metrics.
 //! - `params` declares the parameters, and `chain` parses and prints the graph.
-//! - `edit` changes the graph in response to menus and drags.
+//! - `edit` changes the graph in response to menus.
 //! - [`lattice`] defines guarantee vectors, and `compose` combines them over a graph.
 //! - `violations` checks a run against a vector, and `order` explains a missing order.
-//! - `result` measures each guarantee, and `finding` decides and words the main result.
+//! - `result` finds the violated guarantees, and `finding` decides and words the main result.
 //! - `stages` arranges the graph as a row, and `layout` places that row in the main picture.
 //! - `services`, `replicas` and `traffic` draw the run, and `lanes` draws the guarantees below it.
 //! - `summary` draws each service's vector, and their meet.
 //! - `trips` finds the service that answered a request, and `legs` finds the messages of that trip.
 //! - `worst_case` plans the requests that keep an old value for longest.
 //! - `narration` describes the trips.
-//! - `draw` lays out the views and draws the table of guarantees. `canvas` draws the editor.
+//! - `draw` selects the view and declares the legend. `canvas` reads the services' settings and values.
 //! - `holdings` records the values of the stores and caches, and `ages` draws them over time.
 //! - `target` lists the objects that a user can point at, and `text` writes their tooltips.
 //! - `names` names the services, and `text_alternative` presents the main picture as a table.
@@ -60,7 +60,8 @@ pub use compose::{Composition, Graph};
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, LegendSymbol, Offer, View, concat_legends};
+use figure::panes::SUMMARY;
+use figure::{Entry, LegendSymbol, Offer, Retired, View, concat_legends};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 
@@ -86,24 +87,18 @@ pub static ENTRY: Entry = Entry {
     panes: lanes::PANES,
     labels: summary::LABELS,
     offers: OFFERS,
-    retired: &[("history", "cluster")],
+    retired: &[
+        Retired::view("chain", "guarantees"),
+        Retired::view("cluster", "guarantees"),
+        Retired::view("history", "guarantees"),
+        Retired::pane("vector", SUMMARY),
+    ],
     legend: &FULL_LEGEND,
     ..base_entry!(cluster::entry::<diagram::Guarantees>("guarantees", 6))
 };
 
 views! {
     Lanes => View::new("guarantees", tr!(const "Guarantees")),
-    Editor => View::new("chain", tr!(const "Editor")).about(tr!(
-        const "Each arrow is a call, from the clients on the right to the stores on the left. Drag \
-               a tool onto a service to change the chain, or select a service."
-    )),
-    Table => View::new("vector", tr!(const "Table")).about(tr!(
-        const "The whole chain offers at most what its weakest service offers. Where it offers \
-               less, a red badge opens a counterexample."
-    )),
-    Cluster => View::new("cluster", tr!(const "Cluster")).about(tr!(
-        const "The store has several replicas, and each of them runs the whole chain of services."
-    )),
     Messages => cluster::VIEWS[1],
     Ages => View::new("ages", tr!(const "Ages of values")).about(tr!(
         const "Time runs to the right. A bar is a value in a store, or in a cache of the latest \

@@ -135,8 +135,9 @@ fn draw_cell(
 /// Draws the worst that the clients have observed so far.
 fn draw_outcome(picture: &Lanes<'_>, area: Rect, scene: &mut Scene) {
     let whole = &picture.canvas.composed[0];
-    let measure = |axis| result::measure(picture.diagram, whole, picture.report, axis);
-    let mut measured = [Axis::Recency].into_iter().chain(Axis::ALL).map(measure);
-    let shown = measured.find(|it| it.violated).unwrap_or_else(|| measure(Axis::Recency));
-    describe_this_run(scene, area, &[&shown.text, &shown.brief]);
+    let shortfall = |axis| result::shortfall(picture.diagram, whole, picture.report, axis);
+    match [Axis::Recency].into_iter().chain(Axis::ALL).find_map(shortfall) {
+        Some(shown) => describe_this_run(scene, area, &[&shown.text, &shown.brief]),
+        None => describe_this_run(scene, area, &[&result::staleness_text(picture.report)]),
+    }
 }

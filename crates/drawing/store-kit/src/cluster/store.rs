@@ -233,8 +233,6 @@ pub struct ServerView {
     pub has_value: bool,
     /// The value of the first register, or [`NEVER_WRITTEN`].
     pub value: Value,
-    /// The value of the first register in a cache on this server, which answers reads in its place.
-    pub cached: Option<Value>,
     /// The number of concurrent values (siblings) that the server holds.
     pub siblings: u8,
     /// The version of the value, in the protocol's own notation. A server without a value may give

@@ -129,19 +129,6 @@ impl Session for Token {
     }
 }
 
-/// The context that a call carries from one service to the next.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct CallContext {
-    /// The requested operation.
-    pub op: Op,
-    /// The idempotency key. See [`idempotency_key`].
-    pub key: OpId,
-    /// The session token: the log position that the client has observed in each store.
-    pub seen: [raft::Index; STORES_MAX],
-    /// True if an earlier service dropped the client's identity.
-    pub anonymous: bool,
-}
-
 /// Returns one of an operation's [`KEYS`] idempotency keys, which are numbered consecutively. Index
 /// 0 is the client's own key. Stores use the result as the operation's id.
 #[must_use]
@@ -244,15 +231,6 @@ impl State {
     #[must_use]
     pub fn expired(&self, service: u8, key: Key) -> Option<Value> {
         self.entry((service, key)).filter(|entry| entry.expired)?.response.value()
-    }
-
-    /// Returns the context of an unanswered call from `caller` to `callee`. A caller of `None`
-    /// means a client.
-    #[must_use]
-    pub fn call_context(&self, caller: Option<u8>, callee: u8) -> Option<CallContext> {
-        let mut calls =
-            self.calls.iter().filter(|call| (call.caller(), call.service()) == (caller, callee));
-        calls.find_map(|call| call.context(&self.calls))
     }
 
     /// Returns the first operation that reached a store without its client's identity.

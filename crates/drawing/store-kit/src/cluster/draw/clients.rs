@@ -6,7 +6,6 @@ use crate::cluster::client_box::{ClientBox, latest_operation};
 use crate::cluster::text;
 use crate::cluster::text_alternative::situation;
 use diagram_kit::network::{Actor, Body, ClientBody};
-use diagram_kit::parts::label::{extent, try_fit};
 use diagram_kit::parts::pill::pill;
 use diagram_kit::parts::text::{attributes, name};
 use diagram_kit::target::ClusterTarget;
@@ -44,26 +43,6 @@ impl LargeCluster<'_> {
                 outcome: client.activity.to_vec(),
                 color: client.color,
             }),
-        }
-    }
-
-    /// Notes above a client that a cache has answered its read, if that note has room.
-    pub fn draw_cache_note(&self, scene: &mut Scene, id: NodeId) {
-        let (operations, now) = (self.input.analysis.operations(), self.input.snapshot.at);
-        let is_answered =
-            latest_operation(operations, id, now).is_some_and(|it| it.answered_by(now));
-        if !is_answered || self.input.cache_hit_time(id, now).is_none() {
-            return;
-        }
-        let client = self.layout.clients[id.index() - self.input.snapshot.servers];
-        let (text, style) = (tr!("from the cache"), TextStyle::new(13.0).middle());
-        let half_width = metrics::text_width(text, style.font) / 2.0;
-        let x = client.center().x.min(self.area.right() - half_width - 1.0);
-        let at = Point::new(x.max(self.area.x + half_width + 1.0), client.y - 8.0);
-        // The link of a client that is below its replica would cross the note.
-        let is_beside = self.position(self.node(id).home).y >= client.y;
-        if is_beside && self.has_room(scene, extent(at, text, style), None) {
-            try_fit(scene, self.area, at, &[text], style);
         }
     }
 

@@ -75,7 +75,6 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) -> Layout {
         view.draw_titles(scene);
         clients.iter().for_each(|client| view.draw_lost_writes(scene, client));
         view.annotate_replicas(scene);
-        clients.iter().for_each(|client| view.draw_cache_note(scene, client));
     });
     view.focus_around_selection(scene);
     Layout { positions: view.layout.positions, radius: view.layout.radius, footer }

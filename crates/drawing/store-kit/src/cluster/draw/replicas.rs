@@ -65,8 +65,7 @@ impl LargeCluster<'_> {
         all.iter().for_each(|id| server::draw_selection(self.input, scene, circle(id), id));
         let radius_min = if self.layout.is_compact { COMPACT_ANNOTATED_MIN } else { ANNOTATED_MIN };
         if self.layout.radius < radius_min {
-            all.iter().for_each(|id| self.mark_candidate(scene, id));
-            return all.iter().for_each(|id| self.draw_cache(scene, id));
+            return all.iter().for_each(|id| self.mark_candidate(scene, id));
         }
         let running = || all.iter().filter(|id| self.node(*id).status == ProcessStatus::Running);
         // Only the timer that expires first starts an election.
@@ -76,7 +75,6 @@ impl LargeCluster<'_> {
             self.draw_timer(scene, id, remaining);
         }
         all.iter().for_each(|id| self.draw_role(scene, id));
-        all.iter().for_each(|id| self.draw_cache(scene, id));
         for id in all.iter() {
             let shows_log = self.layout.has_logs && self.draw_log(scene, id);
             if !shows_log && self.layout.radius >= UNCOMMITTED_RADIUS_MIN {
@@ -205,15 +203,6 @@ impl LargeCluster<'_> {
         let hit =
             Hit::pointer_only(target(self.input.names, id), server::label(self.input, id), rect);
         scene.add_hit(hit.symbol(state_symbol(node)));
-    }
-
-    /// Tags a replica with the value in its cache.
-    fn draw_cache(&self, scene: &mut Scene, id: NodeId) {
-        let Some(text) = server::cache_label(self.node(id)) else { return };
-        if let Some(rect) = self.draw_tag(scene, (id, ABOVE), &text, Color::Ink) {
-            let hit = Hit::pointer_only(target(self.input.names, id), text, rect);
-            scene.add_hit(hit.symbol(state_symbol(self.node(id))));
-        }
     }
 
     /// Draws the latest entries of a replica's log, except the empty ones. Returns false if there

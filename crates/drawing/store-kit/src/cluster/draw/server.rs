@@ -94,18 +94,9 @@ pub fn label(input: &ViewInput<'_>, id: NodeId) -> String {
     let node = &input.snapshot.nodes[id.index()];
     let situation = situation(input.snapshot, input.analysis, input.record, id);
     match node.server.special_role {
-        "" => {
-            let cache = cache_label(node).unwrap_or_default();
-            attributes(&[&replica(id), &describe_state(node), &cache, &situation])
-        }
+        "" => attributes(&[&replica(id), &describe_state(node), &situation]),
         special_role => attributes(&[&name(input.names, id), special_role, &situation]),
     }
-}
-
-/// Returns the label of the value in a replica's cache, if it has one.
-pub fn cache_label(node: &ProcessView) -> Option<String> {
-    let value = text::value_or(node.server.cached?, "–");
-    Some(tr!("cache: {value}"))
 }
 
 /// Describes a replica's status, role and value.

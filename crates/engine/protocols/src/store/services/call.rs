@@ -6,8 +6,8 @@
 //! 4. `reply` carries the response up from caller to caller, and fills the caches on the way.
 
 use super::{
-    CallContext, Entry, FALLBACK_TIMEOUT, Flag, KEYS, Note, PeerMessage, Role, Service, Services,
-    State, StoreReplica, Timer, Token, idempotency_key, is_read, operation_id,
+    Entry, FALLBACK_TIMEOUT, Flag, KEYS, Note, PeerMessage, Role, Service, Services, State,
+    StoreReplica, Timer, Token, idempotency_key, is_read, operation_id,
 };
 use crate::store::client::{
     Op, OpId, Outcome, Server, ServerEffects, ServerEvent, Session, StepContext, Value,
@@ -69,23 +69,6 @@ impl Call {
 
     fn is_parent_of(&self, child: &Self) -> bool {
         self.key.client == child.key.client && self.path == child.path.parent()
-    }
-
-    /// Returns the call's context as its caller sent it, or `None` if the caller no longer waits.
-    /// The caller's own entry in `waiting` holds the values that it forwarded.
-    pub(super) fn context(&self, waiting: &[Self]) -> Option<CallContext> {
-        let (key, anonymous) = if self.caller().is_none() {
-            (idempotency_key(operation_id(self.key), 0), false)
-        } else {
-            let parent = waiting.iter().find(|other| other.is_parent_of(self))?;
-            (parent.key, parent.anonymous)
-        };
-        Some(CallContext {
-            op: self.op,
-            key,
-            seen: self.token.0.map(SessionToken::position),
-            anonymous,
-        })
     }
 
     /// Returns the condition for which this call waits in a store, if it serves the request `id`.

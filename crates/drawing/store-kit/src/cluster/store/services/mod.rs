@@ -12,7 +12,7 @@ mod trace;
 
 use super::{
     EventKind, InvariantInfo, InvariantViolation, LogView, MessageKind, Notice, ObservableStore,
-    SHOWN_KEY, ServerData, ServerView, Servers, Write,
+    ServerData, ServerView, Servers, Write,
 };
 use crate::cluster::sketch::payload::Payloads;
 use crate::cluster::text;
@@ -23,8 +23,7 @@ use protocols::store::client::{Op, OpId};
 use protocols::store::levels::Levels;
 use protocols::store::raft::{self, Index};
 use protocols::store::services::{
-    KEYS, Note, PeerMessage, SERVICES_MAX, STORES_MAX, Services, State, idempotency_key,
-    operation_id,
+    KEYS, Note, PeerMessage, STORES_MAX, Services, State, idempotency_key, operation_id,
 };
 
 /// Narrows a [`Servers`] function to each server's state for the store with this index.
@@ -165,9 +164,7 @@ impl ObservableStore for Services {
     }
 
     fn server_view(state: &State) -> ServerView {
-        // Services are numbered from the clients, so this is the first cache that a read meets.
-        let cached = (0..SERVICES_MAX as u8).find_map(|service| state.cached(service, SHOWN_KEY));
-        ServerView { cached, ..Levels::server_view(state.store(0)) }
+        Levels::server_view(state.store(0))
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
