@@ -5,7 +5,7 @@ use crate::reader::Reader;
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_paused_holder_acts_on_an_expired_lease_until_the_storage_checks_it() {
-    let reader = Reader::on_desktop("evidence/?seed=4&len=6s&view=cluster");
+    let reader = Reader::on_desktop("evidence/?seed=4&len=6s");
     reader.pause();
     reader.seek(1.0);
     reader.choose_from_menu("Replica A", "Pause A");

@@ -38,7 +38,7 @@ impl Transcript {
     pub fn of(figure: &Figure) -> Self {
         let now = figure.now();
         // A main picture may show auxiliary runs, whereas this view always shows the traced run.
-        let view = figure.entry().views.iter().position(|view| view.id == "cluster");
+        let view = figure.entry().views.iter().position(|view| view.id == "lanes").unwrap_or(0);
         let (narration, reason) = (figure.narration_of(view), figure.reason());
         let mut cues = [narration.preparation, narration.cues].concat();
         cues.retain(|cue| cue.at <= now);

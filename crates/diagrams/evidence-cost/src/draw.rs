@@ -96,9 +96,6 @@ impl Charts<'_> {
             }
             ViewId::Systems => rankings::draw_systems(params, self.costs, area, scene),
             ViewId::Methods => rankings::draw_kinds(params, self.costs, area, scene),
-            ViewId::Cluster => {
-                self.context.monitor.draw_view(run, (shared_view::CLUSTER, area, zoom), scene);
-            }
             ViewId::Messages => {
                 self.context.monitor.draw_view(run, (shared_view::MESSAGES, area, zoom), scene);
             }

@@ -41,7 +41,7 @@ mod transit;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, LegendSymbol, Offer, View, concat_legends};
+use figure::{Entry, LegendSymbol, Offer, Retired, View, concat_legends};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 
@@ -60,7 +60,7 @@ pub static ENTRY: Entry = Entry {
     panes: draw::PANES,
     labels: summary::LABELS,
     offers: OFFERS,
-    retired: &[("history", "cluster")],
+    retired: &[Retired::view("cluster", "trade-off"), Retired::view("history", "trade-off")],
     legend: &FULL_LEGEND,
     faults: &[figure::FaultSetting::LOSS],
     ..base_entry!(cluster::entry::<diagram::EvidenceCost>("evidence-cost", 13))
@@ -82,10 +82,6 @@ views! {
     Systems => View::new("systems", tr!(const "Real systems")).with_tab().timeless().about(tr!(
         const "Real systems make the same trade. Leases last for seconds. TLS certificates last \
                for months, because they need not detect crashes."
-    )),
-    Cluster => View::new("cluster", tr!(const "Cluster")).about(tr!(
-        const "One run with a lease: the lock service grants it to one replica, and only that \
-               replica may write to the storage."
     )),
     Messages => View::new("lanes", tr!(const "Messages")).about(tr!(
         const "Time runs to the right. After its holder crashes, requests fail until the lease \

@@ -2,8 +2,8 @@
 //! it acts after they expire.
 //!
 //! Replicas serve clients either under a lock with leases (`protocols::store::lock`) or under a
-//! leader elected by a majority (`protocols::store::levels`). A lane per server shows each lease as
-//! granted, the period in which its holder relied on it, and the holder's actions.
+//! leader elected by a majority (`protocols::store::levels`). A timeline shows the leases of the latest
+//! holders, the periods in which they relied on them, and their actions.
 //! `consistency::analysis::evidence` checks those actions against real time.
 //!
 //! - This file holds the diagram's entry.
@@ -16,7 +16,7 @@
 //! - `late_append` finds a replaced leader's write, and `violations` marks late actions in a sketch.
 //! - `params` declares the parameters.
 //! - `pause` adds the scheduled pause to the run.
-//! - `draw` draws the main picture and the other views.
+//! - `draw` draws the main picture and the messages.
 //! - `text` describes leases and actions in sentences.
 //! - `values` finds the value of each action, and its colour in the caption.
 //! - `target` lists the objects that a user can point at.
@@ -44,8 +44,10 @@ mod violations;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
+use figure::panes::SUMMARY;
 use figure::{
-    Chart, Curve, Entry, FaultKind, FaultSetting, LegendSymbol, Offer, View, concat_legends,
+    Chart, Curve, Entry, FaultKind, FaultSetting, LegendSymbol, Offer, Retired, View,
+    concat_legends,
 };
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
@@ -70,7 +72,13 @@ pub static ENTRY: Entry = Entry {
     offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     bare_shows_sketch: false,
-    retired: &[("life", "evidence"), ("history", "cluster")],
+    retired: &[
+        Retired::view("evidence", "lifecycle"),
+        Retired::view("life", "lifecycle"),
+        Retired::view("cluster", "lifecycle"),
+        Retired::view("history", "lifecycle"),
+        Retired::pane("states", SUMMARY),
+    ],
     legend: &FULL_LEGEND,
     faults: &[
         FaultSetting::PARTITION,
@@ -96,16 +104,7 @@ const CHARTS: &[Chart] = &[Chart {
 
 views! {
     Timeline => View::new("lifecycle", tr!(const "Timeline")),
-    Leases => View::new("evidence", tr!(const "All leases")).about(tr!(
-        const "Each replica's bar shows how long it relied on a lease or on votes. Red hatching \
-               marks the time after a lease had expired."
-    )),
-    Cluster => cluster::VIEWS[0],
     Messages => cluster::VIEWS[1],
-    States => View::new("states", tr!(const "States of a lease")).with_tab().about(tr!(
-        const "Each card is a lease of this run, in the box of its present state. Only renewals \
-               keep a lease active, and an expired lease never returns."
-    )),
 }
 
 const OFFERS: &[Offer] = &[Offer::SEQUENCE];

@@ -10,14 +10,9 @@ pub fn real_duration(params: &Params) -> Time {
     params.lease * MILLION / (MILLION + u64::from(params.drift.as_ppm()))
 }
 
-/// Returns the time without a renewal after which a lease is expiring.
-pub fn lease_warning(params: &Params) -> Time {
-    real_duration(params) * 3 / 4
-}
-
-/// Returns that time for any evidence. Votes are never expiring.
-pub fn warning(params: &Params, evidence: &Evidence) -> Time {
-    if evidence.kind == EvidenceKind::Votes { Time::MAX } else { lease_warning(params) }
+/// Returns the time without a renewal after which evidence is expiring. Votes are never expiring.
+fn warning(params: &Params, evidence: &Evidence) -> Time {
+    if evidence.kind == EvidenceKind::Votes { Time::MAX } else { real_duration(params) * 3 / 4 }
 }
 
 /// Returns the state of the evidence with the index `lease` at the time `at`.

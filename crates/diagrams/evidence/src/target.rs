@@ -1,6 +1,5 @@
 //! The objects in this diagram that a user can point at.
 
-use figure::Server;
 use scene::targets;
 
 targets! {
@@ -11,12 +10,8 @@ targets! {
         Lease(usize) = "lease",
         /// An action that relied on evidence, by its index in the ledger.
         Act(usize) = "act",
-        /// Evidence that never expires.
-        Stored = "stored",
         /// A request that the storage refused because of its fencing token.
         Refused = "refused",
-        /// The heartbeats that a server has received.
-        Heard(Server) = "heard",
         /// A holder's check of its lease before a write.
         Check = "check",
         /// A fault of a clock or of the network, by the index of its intervention.

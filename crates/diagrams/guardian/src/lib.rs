@@ -55,7 +55,7 @@ pub use probe::EVENTS_MAX;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, LegendSymbol, Offer, View, concat_legends};
+use figure::{Entry, LegendSymbol, Offer, Retired, View, concat_legends};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 
@@ -85,7 +85,7 @@ pub static ENTRY: Entry = Entry {
     offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     bare_shows_sketch: false,
-    retired: &[("chain", "comparison"), ("history", "cluster")],
+    retired: &[Retired::view("chain", "comparison"), Retired::view("history", "cluster")],
     legend: &SYMBOLS,
     ..base_entry!(cluster::entry::<diagram::Guardian>("guardian", 9))
 };

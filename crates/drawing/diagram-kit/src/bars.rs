@@ -3,12 +3,10 @@
 use super::parts::label::try_fit;
 use machine::Time;
 use scene::layout::Lanes;
-use scene::{Color, Font, Point, Rect, Scene, Style, TextStyle};
+use scene::{Color, Font, Rect, Scene, Style, TextStyle};
 
 /// The height that [`draw_axis`] needs below the lanes.
 pub const AXIS_HEIGHT: f32 = 26.0;
-/// The horizontal distance between the lines of a hatched bar.
-const HATCH_SPACING: f32 = 6.0;
 /// The smallest width of a picture with large text.
 const LARGE_WIDTH: f32 = 760.0;
 /// The smallest height of a tall picture.
@@ -66,19 +64,6 @@ pub fn draw_scheduled_box(scene: &mut Scene, rect: Rect, color: Color, now_x: f3
             scene.rect(rect, corner_radius(rect), Style::stroke(color, 1.25).dashed());
         });
     }
-}
-
-/// Draws a hatched box.
-pub fn draw_hatched_box(scene: &mut Scene, rect: Rect, color: Color) {
-    draw_box(scene, rect, color);
-    scene.clip(rect, |scene| {
-        let last_line = ((rect.w + rect.h) / HATCH_SPACING) as u32;
-        let lines = (0..=last_line).map(|line| rect.x + line as f32 * HATCH_SPACING);
-        let path = lines.fold(scene.path(), |path, x| {
-            path.move_to(Point::new(x, rect.y)).line_to(Point::new(x - rect.h, rect.bottom()))
-        });
-        path.draw(Style::stroke(color, 1.25));
-    });
 }
 
 /// Writes the first of `wordings` that fits into a bar, and returns false if none does. A bar grows

@@ -23,8 +23,9 @@ fn a_late_write_is_accepted_despite_a_running_clock_unless_it_is_fenced() {
     assert!(link.contains("clock=monotonic"));
     let mut figure = run(&link);
     assert_eq!(violated(&figure), ["in-time", "one-holder", "ascending", "available"]);
-    let late = labels(&mut figure, "evidence", "late");
-    assert!(matches!(&late[..], [only] if only.starts_with("A write was stored")), "{late:?}");
+    let late = labels(&mut figure, "lifecycle", "late");
+    let is_one_write = |it: &String| it.starts_with("A write was stored") && *it == late[0];
+    assert!(!late.is_empty() && late.iter().all(is_one_write), "{late:?}");
 
     assert_eq!(example_link("fenced-write"), link.replace("?v=2&", "?v=2&check=storage&"));
     let figure = run(&example_link("fenced-write"));
@@ -95,9 +96,9 @@ fn verdicts_wait_until_the_run_has_tested_them() {
 fn a_paused_leader_reads_on_an_expired_lease_unless_a_majority_checks() {
     let figure = run(&format!("evidence?check=leader&{PAUSE}"));
     assert_eq!(violated(&figure), ["in-time", "linearizable", "one-holder"]);
-    let mut figure = run(&format!("evidence?check=majority&{PAUSE}"));
+    let mut figure = run(&format!("evidence?check=majority&panes=summary&{PAUSE}"));
     assert!(violated(&figure).iter().all(|id| *id == "available"));
-    assert_eq!(labels(&mut figure, "evidence", "superseded"), ["Votes for A, term 1, superseded"]);
+    assert_eq!(labels(&mut figure, "lifecycle", "superseded"), ["Votes for A, term 1, superseded"]);
 }
 
 #[test]
@@ -127,8 +128,8 @@ fn drift_gives_two_holders_just_beyond_the_bound_and_not_at_it() {
 
 #[test]
 fn a_lease_can_be_revoked_manually_and_a_late_read_reports_missed_writes() {
-    let mut figure = run("evidence?len=2s&ev=iD-0@0.8");
-    assert_eq!(labels(&mut figure, "evidence", "revoked"), ["Lease of A, token 1, revoked"]);
+    let mut figure = run("evidence?len=2s&panes=summary&ev=iD-0@0.8");
+    assert_eq!(labels(&mut figure, "lifecycle", "revoked"), ["Lease of A, token 1, revoked"]);
     let description = figure.describe(&Target::parse("lease:0")).expect("the lease");
     assert!(
         description.contains("granted by D") && description.contains("is transferable"),
@@ -173,9 +174,9 @@ fn each_lease_is_in_the_box_of_its_state_and_the_text_alternative_agrees() {
     ] {
         let mut figure = run(&example_link(example));
         figure.seek(Time::ms(ms));
-        let view = figure.entry().view_index(Some("states")).expect("a view").expect("an index");
+        figure.set_panes("summary").expect("the pane");
         for size in SIZES {
-            let hits = draw(&mut figure, view, size).hits;
+            let hits = draw(&mut figure, 0, size).hits;
             let [state, card] = [format!("stage:{stage}"), format!("lease:{lease}")]
                 .map(|id| hits.iter().find(|hit| hit.target.as_str() == id).expect(&id).rect);
             assert!(state.covers(card), "{example} at {ms} ms: {stage}");
@@ -373,9 +374,7 @@ fn the_storage_shows_the_id_that_its_menu_uses_unless_it_has_a_name() {
     let link = example_link("paused-holder");
     let mut figure = run(&link);
     assert!(figure.menu(&Target::parse("n:E")).iter().any(|item| item.label == "Crash E"));
-    for view in ["lifecycle", "evidence"] {
-        assert!(picture(&mut figure, view).lines().any(|it| it == "Storage E"), "{view}");
-    }
+    assert!(picture(&mut figure, "lifecycle").lines().any(|it| it == "Storage E"));
     let named = picture(&mut run(&format!("{link}&names=E:Storage")), "lifecycle");
     assert!(named.lines().any(|it| it == "Storage"), "{named}");
 }

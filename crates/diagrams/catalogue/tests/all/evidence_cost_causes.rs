@@ -161,10 +161,9 @@ fn a_lifetime_is_called_too_short_only_if_a_reply_can_miss_its_timeout() {
 }
 
 #[test]
-fn a_crash_has_this_narration_in_the_view_of_the_cluster() {
+fn a_crash_has_this_narration_in_the_view_of_the_messages() {
     let figure = run("life=100ms&least=730ms&ev=xA@0.5");
-    let cues =
-        figure.narration_of(figure.entry().view_index(Some("cluster")).expect("a view")).cues;
+    let cues = figure.narration_of(figure.entry().view_index(Some("lanes")).expect("a view")).cues;
     let texts: Vec<_> = cues.into_iter().map(|cue| cue.text).collect();
     let expected = [
         "The lock service, F, grants one replica a lease of 100\u{a0}ms. Its holder must keep \

@@ -4,10 +4,11 @@
 //! states, except that they never expire, and that a later term supersedes them. Only the states
 //! that matter most have a large box. In a small one, a lease takes the place of the description.
 
-use super::{Picture, State, lifetime, text};
+use super::Picture;
 use crate::params::Validator;
 use crate::target::EvidenceTarget;
-use consistency::analysis::evidence::EvidenceKind;
+use crate::{lifetime, text};
+use consistency::analysis::evidence::{EvidenceKind, State};
 use diagram_kit::bars;
 use diagram_kit::parts::label::labelled_box;
 use diagram_kit::state_diagram::{draw_transition, glide};
@@ -49,7 +50,7 @@ fn meaning(state: State, checks: Validator) -> (Option<Color>, &'static [&'stati
             (Color::Gray, &[tr!(const "on its way to the holder"), tr!(const "on its way")])
         }
         State::Checked => (Color::Gray, &[tr!(const "not used yet")]),
-        State::Active | State::Renewed => {
+        State::Active => {
             (Color::Green, &[tr!(const "the holder may act"), tr!(const "may be used")])
         }
         State::Expiring => {
@@ -76,7 +77,7 @@ fn title(state: State) -> &'static str {
     match state {
         State::Issued => tr!("lease" => "Granted"),
         State::Checked => tr!("lease" => "Received"),
-        State::Active | State::Renewed => tr!("lease" => "Active"),
+        State::Active => tr!("lease" => "Active"),
         State::Expiring => tr!("lease" => "Expiring"),
         State::Expired => tr!("lease" => "Expired"),
         State::Revoked => tr!("lease" => "Revoked"),
@@ -161,7 +162,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         scene.add_hit(Hit::new(target, tr!("{name}: {meaning}", meaning = wordings[0]), rect));
     }
     // The summary marks the state of the oldest lease that it shows.
-    if let Some((_, state, _)) = tokens.last().filter(|_| !scene.panes.is_empty()) {
+    if let Some((_, state, _)) = tokens.last() {
         let rect = boxes[boxes.iter().position(|it| it.state == *state).unwrap_or(5)].rect;
         let (width, height) = this_run_size(scene);
         let at = Point::new(rect.x + width / 2.0, rect.bottom() + height / 2.0 - 3.0);

@@ -11,7 +11,7 @@
 
 mod lifecycle;
 
-pub use lifecycle::{State, StateInterval};
+pub use lifecycle::State;
 
 use machine::{NodeId, Time};
 
@@ -537,9 +537,6 @@ mod tests {
         let late: Vec<_> =
             ledger.actions.iter().map(|record| (record.evidence, record.late)).collect();
         assert_eq!(late, [(0, None), (0, Some(Time::ms(1))), (1, None)]);
-        let life = ledger.lifecycle(0, Time::ms(7), Time::ms(20)).into_iter();
-        let life: Vec<_> = life.map(|(state, _, to)| (state, to.as_us() / 1_000)).collect();
-        use State::{Active, Checked, Expired, Expiring, Issued};
-        assert_eq!(life, [(Issued, 2), (Checked, 6), (Active, 7), (Expiring, 8), (Expired, 10)]);
+        assert_eq!(ledger.evidence[0].ends, Some((Time::ms(8), State::Expired)));
     }
 }

@@ -6,7 +6,6 @@
 use super::Timeline;
 use super::notes::Note;
 use crate::diagram::StoreMsg;
-use crate::draw::ACTIONS_MAX;
 use crate::late_append::LateAppend;
 use crate::params::Validator;
 use crate::target::EvidenceTarget;
@@ -28,6 +27,8 @@ use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, number};
 use store_kit::cluster::param_groups::Pace;
 use store_kit::cluster::{ClientOperation, ClusterReport, Outage, SHOWN_KEY, newest_value};
 
+/// The largest number of actions that are drawn.
+const ACTIONS_MAX: usize = 400;
 /// The largest number of writes that get an arrow. With more in view, only the last one does.
 const ARROWS_MAX: usize = 4;
 /// The distance by which each end of an arrow is moved into its bar.

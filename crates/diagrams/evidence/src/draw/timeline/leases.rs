@@ -1,7 +1,6 @@
 //! Draws each lease as a bar in its holder's lane. A `lease` is an index into the ledger's evidence.
 
 use super::Timeline;
-use crate::draw::draw_renewal;
 use crate::params::Validator;
 use crate::target::EvidenceTarget;
 use crate::{lifetime, text};
@@ -97,7 +96,12 @@ impl Timeline<'_> {
         marks.reverse();
         marks.dedup_by(|next, kept| next.x - kept.x < RENEWAL_SPACING);
         for at in &marks {
-            draw_renewal(scene, inside(*at, 1.0));
+            let notch = inside(*at, 1.0);
+            scene.line(
+                notch.offset(0.0, -2.0),
+                notch.offset(0.0, 3.0),
+                Style::stroke(Color::Ink, 1.5),
+            );
         }
         let first = *marks.first().filter(|_| lease == 0 && evidence.kind == EvidenceKind::Lock)?;
         let last = self.point(evidence.holder, evidence.renewed)?;
