@@ -6,11 +6,11 @@ use suite::browser::{Screen, Theme};
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_dropped_packet_blocks_only_tcp_streams_and_is_stored_in_the_link() {
-    let reader = Reader::on_desktop("hol/?loss=0%&t=0.45");
+    let reader = Reader::on_desktop("hol/?loss=0%&t=0.55");
     reader.wait_for_verdict("TCP: no stream blocks another");
     let packet = reader.hover_over("Packet 21 (stream 1)").expect("a packet");
     reader.drag(&[packet]);
-    reader.wait_for("the link", "return location.search.includes('ev=d20@0.45')");
+    reader.wait_for("the link", "return location.search.includes('ev=d20@0.55')");
     assert_eq!(reader.interventions(), ["drop packet 21"]);
     reader.seek(0.7);
     reader.wait_for_verdict("TCP: streams block each other");

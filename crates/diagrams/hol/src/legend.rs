@@ -1,51 +1,39 @@
 //! The legend symbols of head-of-line blocking.
 
-use super::draw::{MISSING, PACKET_LINE, PLAYHEAD, RETRANSMISSION, WAITING, fill_of_stream};
-use diagram_kit::parts::symbols::{self, MIDDLE, symbol};
+use diagram_kit::parts::symbols::{self, MIDDLE, horizontal_line, symbol};
 use figure::LegendSymbol;
 use i18n::tr;
-use scene::{Point, Rect, Scene, Style};
+use scene::{Color, Rect, Scene, Style};
 
 /// The symbols, in legend order.
 pub const LEGEND: &[LegendSymbol] = &[
-    symbol("stream", tr!(const "stream"), streams),
-    symbol("packet", tr!(const "packet"), |scene| packet(MIDDLE, scene)),
-    symbol("way", tr!(const "packet on the wire"), |scene| wire_line(PACKET_LINE, scene)),
-    symbol("lost", tr!(const "lost packet"), symbols::lost),
-    symbol("again", tr!(const "retransmitted packet"), retransmission),
-    symbol("missing", tr!(const "missing data"), |scene| bar(3.5, MISSING, scene)),
-    symbol("waits", tr!(const "data that has arrived but is blocked"), |scene| {
-        bar(7.0, WAITING, scene);
+    symbol("stream", tr!(const "stream"), |scene| {
+        horizontal_line(scene, Style::stroke(Color::Green, 2.0));
     }),
-    symbol("given", tr!(const "frame delivered to the application"), |scene| packet(MIDDLE, scene)),
-    symbol("playhead", tr!(const "playhead"), playhead),
+    symbol("packet", tr!(const "packet"), |scene| packet(Style::stroke(Color::Green, 1.25), scene)),
+    symbol("lost", tr!(const "lost packet"), symbols::lost),
+    symbol("again", tr!(const "retransmitted packet"), |scene| {
+        packet(Style::stroke(Color::Ink, 2.0), scene);
+    }),
+    symbol("missing", tr!(const "missing data"), |scene| {
+        band(Style::fill(Color::Red).alpha(60), scene);
+    }),
+    symbol("waits", tr!(const "data that has arrived but is blocked"), |scene| {
+        band(Style::fill(Color::Yellow).alpha(130), scene);
+    }),
+    symbol("given", tr!(const "frame delivered to the application"), |scene| {
+        packet(Style::fill(Color::Green).outlined(Color::Ink, 1.25), scene);
+    }),
+    symbol("playhead", tr!(const "playhead"), |scene| {
+        let style = Style::stroke(Color::Ink, 1.5).dashed();
+        scene.line(MIDDLE.offset(0.0, -8.0), MIDDLE.offset(0.0, 8.0), style);
+    }),
 ];
 
-fn streams(scene: &mut Scene) {
-    for stream in 0..3 {
-        let at = MIDDLE.offset(9.0 * (stream as f32 - 1.0), 0.0);
-        fill_of_stream(Rect::around(at, 4.0, 4.5), stream, false, scene);
-    }
+fn packet(style: Style, scene: &mut Scene) {
+    scene.rect(Rect::around(MIDDLE, 9.0, 6.0), 3.0, style);
 }
 
-fn packet(at: Point, scene: &mut Scene) {
-    fill_of_stream(Rect::around(at, 5.0, 7.0), 0, false, scene);
-}
-
-fn wire_line(style: Style, scene: &mut Scene) {
-    scene.line(Point::new(6.0, 2.0), Point::new(24.0, 16.0), style);
-}
-
-fn retransmission(scene: &mut Scene) {
-    let rect = Rect::around(MIDDLE, 5.0, 5.0);
-    fill_of_stream(rect, 0, false, scene);
-    scene.rect(rect, 0.0, RETRANSMISSION);
-}
-
-fn bar(height: f32, style: Style, scene: &mut Scene) {
-    scene.rect(Rect::new(4.0, 9.0 - height / 2.0, 22.0, height), 0.0, style);
-}
-
-fn playhead(scene: &mut Scene) {
-    scene.line(MIDDLE.offset(0.0, -8.0), MIDDLE.offset(0.0, 8.0), PLAYHEAD);
+fn band(style: Style, scene: &mut Scene) {
+    scene.rect(Rect::around(MIDDLE, 11.0, 6.0), 0.0, style);
 }

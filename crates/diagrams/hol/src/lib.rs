@@ -11,7 +11,7 @@
 //! - `finding` decides the result, and `narration` narrates the run.
 //! - `awaited` finds the packet for which a frame waits, and `release` the end of that wait.
 //! - `bars` finds the intervals in which a stream's data was missing or blocked.
-//! - `draw` draws the lanes and the charts, and `legend` lists the symbols.
+//! - `draw` draws the streams and the charts, and `legend` lists the symbols.
 //! - `target` provides tooltips. `text` and `trace` describe the run as text.
 //! - `params` declares the parameters. `diagram` implements the `Diagram` trait.
 
@@ -45,7 +45,7 @@ pub use run::END;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Chart, Curve, Entry, FaultSetting, Offer, View};
+use figure::{Chart, Curve, Entry, FaultSetting, Offer, Retired, View};
 use i18n::tr;
 
 /// The diagram's catalogue entry: its title, controls, legend, views and charts.
@@ -64,6 +64,7 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     panes: draw::PANES,
     labels: draw::LABELS,
+    retired: &[Retired::pane("tcp", "tcp"), Retired::pane("quic", "stage")],
     offers: OFFERS,
     charts: CHARTS,
     causal: &["p", "s", "m", "w", "d"],
@@ -74,14 +75,6 @@ pub static ENTRY: Entry = Entry {
 
 views! {
     Streams => View::new("streams", tr!(const "Streams")),
-    Tcp => View::new("tcp", tr!(const "TCP packets")).about(tr!(
-        const "Time runs to the right, and packets travel down. After a loss, TCP keeps the data \
-               of every stream in its buffer (yellow)."
-    )),
-    Quic => View::new("quic", tr!(const "QUIC packets")).about(tr!(
-        const "Time runs to the right, and packets travel down. After a loss, QUIC buffers only \
-               the streams that lost data (yellow)."
-    )),
     Charts => View::new("charts", tr!(const "Charts")).about(tr!(
         const "One chart shows the data transferred so far. The other shows each stream's stalls \
                or, with a second flow, the queueing delay."
@@ -89,8 +82,6 @@ views! {
 }
 
 const OFFERS: &[Offer] = &[
-    Offer::new("tcp", tr!(const "Every packet, and the data that TCP delays")),
-    Offer::new("quic", tr!(const "Every packet, and the data that QUIC delays")),
     Offer::new("charts", tr!(const "Stalls and throughput of both transports")),
     Offer::new("runs", tr!(const "Extra delay at each value of a slider")),
 ];

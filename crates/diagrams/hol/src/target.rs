@@ -41,14 +41,6 @@ targets! {
         Received(u32) = "received",
         /// The end of a flow's curve of queueing delay, by the flow's index.
         Queueing(u32) = "queueing",
-        /// The label of the sender's row.
-        Sender = "sender",
-        /// The label of the wire.
-        Wire = "wire",
-        /// The label of the receiver's buffer.
-        Buffer = "buffer",
-        /// The label of the application's rows.
-        Application = "application",
     }
 }
 

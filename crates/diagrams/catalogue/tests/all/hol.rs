@@ -43,9 +43,7 @@ fn every_preset_draws_in_every_view_at_every_moment() {
         let mut figure = catalogue::hol::ENTRY.open(&link);
         assert_eq!(figure.warnings(), [], "{}", preset.id);
         let end = figure.end().as_us();
-        for (tenth, view) in
-            (0..=10).flat_map(|tenth| [(tenth, None), (tenth, Some(tenth as usize % 2))])
-        {
+        for (tenth, view) in (0..=10).flat_map(|tenth| [(tenth, 0), (tenth, 1)]) {
             figure.seek(Time::us(end * tenth / 10));
             let mut scene = Scene::default();
             let frame =

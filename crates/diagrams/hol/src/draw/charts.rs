@@ -7,11 +7,12 @@ use crate::flows::{Flows, mean_wait};
 use crate::run::QUIC;
 use crate::target::{HolTarget, LaneId, lane_target};
 use crate::text;
+use figure::RunTarget;
 use i18n::tr;
 use machine::Time;
 use scene::chart::{Axis, LineChart, Rule, Sample, Series, SeriesStyle, format_short};
 use scene::number::duration;
-use scene::{Color, Rect, Scene, Shape};
+use scene::{Color, Hit, Point, Rect, Scene, Shape};
 
 /// The marker shape and colour of TCP and QUIC.
 const MARKERS: [(Shape, Color); 2] = [(Shape::Circle, Color::Ink), (Shape::Square, Color::Orange)];
@@ -148,6 +149,14 @@ impl Picture<'_> {
         let ends = (lines.point(area, now, 0.0), lines.point(area, now, y.range().end));
         self.add_playhead_hit(ends, scene);
         lines.draw_beside_a_table(scene, area);
+    }
+
+    /// Adds the hit region of the playhead.
+    fn add_playhead_hit(&self, (from, to): (Point, Point), scene: &mut Scene) {
+        let label = tr!("The playhead, at {now} s", now = self.now);
+        let rect = Rect::around(from.lerp(to, 0.5), 4.0, 10.0);
+        let hit = Hit::pointer_only(RunTarget::Playhead, label, rect);
+        scene.add_hit(hit.along(from, to).symbol("playhead"));
     }
 
     /// Returns the running total of `events` at evenly spaced times across the run.

@@ -9,7 +9,7 @@ mod annotations;
 mod delivery;
 mod labels;
 
-use super::{HITS_MAX, Picture};
+use super::Picture;
 use crate::awaited::original_number;
 use crate::bars::bars;
 use crate::release::PACKET_TIMES;
@@ -100,6 +100,9 @@ struct Panel<'a> {
     text: TextStyle,
 }
 
+/// The number of a stream's packets above which its row shows only the lost ones.
+const PACKETS_MAX: usize = 100;
+
 /// The id of the pane that has only TCP.
 const TCP_PANE: &str = "tcp";
 
@@ -187,7 +190,7 @@ fn window(picture: &Picture<'_>, is_narrow: bool) -> (Time, Time) {
     if picture.lanes.iter().all(|lane| lane.done().is_some_and(|done| done <= now)) {
         return (Time::ZERO, picture.end);
     }
-    // `picture.span` is the period of the packet views. This view shows only a part of it.
+    // A part of the longest period keeps the packets wide enough for their numbers.
     let span = (picture.span * if is_narrow { 8 } else { 12 } / 21).max(Time::us(1));
     let span = if is_narrow { span } else { span.max(stall_span(picture)) };
     (now.saturating_sub(span), now.max(span))
@@ -398,7 +401,7 @@ impl Panel<'_> {
         let pitch = (self.rows.x(packet_time.as_us()) - self.rows.x(0)) * packets_per_cycle as f32;
         let width = (pitch - 3.0).max(4.0).min(self.packet_width - 3.0);
         let mut arrivals = self.arrivals(stream);
-        let crowded = pitch < CROWDED_PITCH || arrivals.len() > HITS_MAX;
+        let crowded = pitch < CROWDED_PITCH || arrivals.len() > PACKETS_MAX;
         arrivals.retain(|arrival| !crowded || arrival.outcome == Outcome::Lost);
         let margin = ((row.h - NUMBERED_HEIGHT) / 2.0).max(0.0).min(row.h * 0.13);
         let shape = Rect { w: width, ..row.inset(0.0, margin) };
