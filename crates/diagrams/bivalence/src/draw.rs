@@ -1,4 +1,4 @@
-//! Draws the views: the main picture, all branches, the processes, the proof steps and the graph.
+//! Draws the views: the main picture or its pane with all branches, and the proof steps.
 
 mod bands;
 pub mod cell;
@@ -6,32 +6,29 @@ mod chain;
 mod explanation;
 mod futures;
 pub mod glyph;
-mod graph;
 mod network;
 mod oldest;
 mod path;
 mod probability;
-mod processes;
 mod round;
+mod scrolling;
 mod tree;
-mod viewport;
 pub mod wall;
 
 use super::ViewId;
-use super::layers::GraphLayers;
 use super::motion::Motion;
 use super::params::Params;
 use super::play::{Chooser, Run};
 use super::probability::UndecidedCurves;
+use super::reachable::Reachable;
 use super::snapshot::{Branch, ConfigStatus, Endpoints, Snapshot};
 use super::state_graph::StateGraph;
 use super::wall::WallKind;
 use i18n::tr;
 pub use network::ring;
 pub use path::EXIT;
-pub use processes::draw_message_mark;
+pub use scrolling::TreeRegion;
 pub use tree::{PENDING, taken_style};
-pub use viewport::{Camera, DragRegions};
 
 use figure::{Frame, RunTarget};
 use model_checker::valency::Valency;
@@ -57,14 +54,12 @@ pub struct Picture<'a> {
     pub run: &'a Run,
     /// The protocol's state graph.
     pub state_graph: &'a StateGraph,
-    /// The order of the states that are reachable from the run's initial state.
-    pub layers: &'a GraphLayers,
+    /// The states that are reachable from the run's initial state.
+    pub reachable: &'a Reachable,
     /// The explanation tab to show.
     pub tab: ExplanationTab,
     /// True if the link asks for that tab alone.
     pub is_tab_fixed: bool,
-    /// The zoom and centre of the graph view.
-    pub camera: Camera,
     /// True if the tree also shows the deliveries that were not chosen.
     pub siblings: bool,
     /// True if the user chooses the next delivery.
@@ -119,26 +114,23 @@ impl ExplanationTab {
 }
 
 impl Picture<'_> {
-    /// Draws the view that `frame` asks for. Returns the regions that can be dragged.
-    pub fn draw(&self, frame: Frame, scene: &mut Scene) -> DragRegions {
+    /// Draws the view that `frame` asks for. Returns the position of the tree, if it is drawn.
+    pub fn draw(&self, frame: Frame, scene: &mut Scene) -> Option<TreeRegion> {
         let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(canvas, 0.0, Style::fill(Color::Surface));
-        let mut drag_regions = DragRegions::default();
+        let mut region = None;
         match ViewId::of(frame) {
             ViewId::Path if scene.panes.is_empty() => self.draw_main(canvas, scene),
             ViewId::Path => scene.draw_panes(&mut |pane, scene| {
-                drag_regions.tree = Some(tree::draw(self, pane.area, scene));
+                region = Some(tree::draw(self, pane.area, scene));
             }),
-            ViewId::Branches => drag_regions.tree = Some(tree::draw(self, canvas, scene)),
-            ViewId::Processes => processes::draw(self, canvas, scene),
             ViewId::Proof => explanation::draw(self, canvas, scene),
-            ViewId::Graph => drag_regions.graph = Some(graph::draw(self, canvas, scene)),
         }
-        drag_regions
+        region
     }
 
     /// Draws the processes, with the path of configurations beside or below them. The bottom row
-    /// follows the oldest message at every size, because authors' captions refer to it.
+    /// follows the oldest message.
     fn draw_main(&self, canvas: Rect, scene: &mut Scene) {
         let (area, line_height) = (canvas.inset(4.0, 3.0), 18.0);
         let row_height = if oldest::is_shown(self) { line_height } else { 0.0 };

@@ -60,12 +60,6 @@ const OWN: &[LegendSymbol] = &[
             horizontal_line(scene, draw::EXIT);
         },
     ),
-    symbol("ready", tr!(const "message that can arrive now"), |scene| {
-        draw::draw_message_mark(scene, MIDDLE, true);
-    }),
-    symbol("later", tr!(const "message that its receiver processes later"), |scene| {
-        draw::draw_message_mark(scene, MIDDLE, false);
-    }),
 ];
 
 /// Draws a configuration. `decided` is the bit set of decided values, so 0 means no decision.

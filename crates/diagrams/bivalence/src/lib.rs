@@ -11,7 +11,8 @@
 //!   and clocks to it.
 //! - `game` defines the deliveries that a scheduler can choose from. `detector_game` does the same
 //!   for Chandra and Toueg's protocol, where false suspicions are moves too.
-//! - `state_graph` holds the graph and the valency of each configuration. `layers` orders it.
+//! - `state_graph` holds the graph and the valency of each configuration. `reachable` lists
+//!   the configurations that a run can reach.
 //! - `play` builds a run from the choices of the user, an adversary or a random scheduler.
 //!   `execution` repeats each delivery on the real state machines. `schedule` adds the playhead.
 //! - `probability` computes and measures how likely a run is to stay undecided. Sweeps skip this.
@@ -39,10 +40,10 @@ mod detector_game;
 mod execution;
 mod futures;
 mod game;
-mod layers;
 mod play;
 mod probability;
 mod protocol;
+mod reachable;
 mod replay;
 mod schedule;
 mod snapshot;
@@ -77,34 +78,19 @@ pub use replay::replay;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Clock, Entry, FaultKind, FaultSetting, Gesture, Offer, View};
+use figure::{Clock, Entry, FaultKind, FaultSetting, Gesture, Offer, Retired, View};
 use i18n::tr;
 
 views! {
     Path => View::new("path", tr!(const "Overview")),
-    Branches => View::new("schedule", tr!(const "All branches")).about(tr!(
-        const "Each row shows every message that could arrive next, and the state that it leads \
-               to. Diamonds can still decide 0 or 1."
-    )),
-    Processes => View::new("processes", tr!(const "Processes")).about(tr!(
-        const "In each round, the processes exchange their preferred values and look for a \
-               majority. The scheduler picks which message arrives next."
-    )),
     Proof => View::new("why", tr!(const "Proof steps")).about(tr!(
         const "The proof needs three facts: some start is bivalent, deliveries to different \
                processes commute, and a delay keeps both values possible."
     )),
-    Graph => View::new("graph", tr!(const "State graph")).about(tr!(
-        const "The arrows are this run, among all reachable states. The states are finite in \
-               number, so a run that never leaves the bivalent band must loop."
-    )),
 }
 
-const OFFERS: &[Offer] = &[
-    Offer::new("graph", tr!(const "The run among all reachable states")).when(shows_game),
-    Offer::new("schedule", tr!(const "Every message that could arrive next")).when(shows_game),
-    Offer::new("why", tr!(const "The facts on which the proof rests")).when(shows_game),
-];
+const OFFERS: &[Offer] =
+    &[Offer::new("why", tr!(const "The facts on which the proof rests")).when(shows_game)];
 
 /// Returns true if the figure shows a run of three processes, and not a part of the proof.
 fn shows_game(figure: &figure::Figure) -> bool {
@@ -135,6 +121,11 @@ pub static ENTRY: Entry = Entry {
     process: game::name,
     models: &["ben-or", "wait-all", "wait-one", "always-zero", "paxos"],
     views: VIEWS,
+    retired: &[
+        Retired::view("processes", "path"),
+        Retired::view("graph", "path"),
+        Retired::pane("schedule", figure::panes::SUMMARY),
+    ],
     offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     claims: &[("decided", tr!(const "a process has decided")), ("validity", tr!(const "validity"))],

@@ -41,9 +41,6 @@ pub fn choices(
         Some(BivalenceTarget::Lens(lens)) => {
             direct_view_item(&format!("lens:{lens}"), tr!("Show this step").to_owned())
         }
-        Some(BivalenceTarget::Zoom(direction)) => {
-            direct_view_item(&format!("zoom:{direction}"), tr!("Zoom").to_owned())
-        }
         Some(BivalenceTarget::Inputs(digits)) => {
             let set = Action::Set(format!("inputs={digits}"));
             vec![MenuItem::direct(set, tr!("Start with inputs {digits}"))]

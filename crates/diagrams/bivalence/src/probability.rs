@@ -3,9 +3,9 @@
 //! *Stabilization* (`gst`, the global stabilization time) is the delivery from which clocks or
 //! failure detectors are reliable. If the protocol has neither, the curves count rounds instead.
 
-use super::layers::GraphLayers;
 use super::params::{Params, Player};
 use super::play;
+use super::reachable::Reachable;
 use super::state_graph::StateGraph;
 use super::text;
 use i18n::tr;
@@ -50,14 +50,18 @@ pub enum CurveUnit {
 impl UndecidedCurves {
     /// Computes the exact curves for the run's inputs, without measuring any runs. Returns `None`
     /// if the protocol has no rounds.
-    pub fn of(state_graph: &mut StateGraph, layers: &GraphLayers, params: &Params) -> Option<Self> {
+    pub fn of(
+        state_graph: &mut StateGraph,
+        reachable: &Reachable,
+        params: &Params,
+    ) -> Option<Self> {
         let start = state_graph.start(params.inputs as u32);
         let (unit, (random, adversary)) = match params.stabilization_step() {
             _ if !params.has_rounds() => return None,
             None => (CurveUnit::Rounds, by_rounds(state_graph, start)?),
             Some(gst) => (
                 CurveUnit::SinceStabilization,
-                since_stabilization(state_graph, (layers, start), gst)?,
+                since_stabilization(state_graph, (reachable, start), gst)?,
             ),
         };
         Some(Self { unit, random, adversary, measured: Vec::new() })
@@ -141,7 +145,7 @@ fn by_rounds(state_graph: &mut StateGraph, start: u32) -> Option<ExactCurves> {
 /// Computes the curves from stabilization until every run has decided.
 fn since_stabilization(
     state_graph: &StateGraph,
-    (layers, start): (&GraphLayers, u32),
+    (reachable, start): (&Reachable, u32),
     gst: u32,
 ) -> Option<ExactCurves> {
     let graph = state_graph.search().graph();
@@ -150,7 +154,7 @@ fn since_stabilization(
     let mut undecided = graph.undecided(Scheduler::Adversary)?;
     let is_before_stabilization =
         |state: &u32| state_graph.clocks(*state) == state_graph.clocks(start);
-    let states = layers.layers.iter().flatten().copied().filter(is_before_stabilization);
+    let states = reachable.states.iter().copied().filter(is_before_stabilization);
     let stabilized_states: Vec<u32> = states.map(|state| state_graph.stabilized(state)).collect();
     let mut adversary = Vec::new();
     while adversary.last() != Some(&0.0) && adversary.len() <= STABILIZED_MAX as usize {

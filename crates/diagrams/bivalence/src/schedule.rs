@@ -2,11 +2,11 @@
 //! can change, and a playhead.
 
 use super::game;
-use super::layers::GraphLayers;
 use super::order::{Item, Settings};
 use super::params::{Params, Player};
 use super::play::{self, Run, ScheduleInput, UserChoice};
 use super::probability::UndecidedCurves;
+use super::reachable::Reachable;
 use super::state_graph::StateGraph;
 use super::wall::Wall;
 use figure::fingerprint::{Fingerprint, ObservedEvent};
@@ -39,8 +39,8 @@ pub struct Schedule {
 pub struct PlayedRun {
     /// The run.
     pub run: Run,
-    /// The layout of the state graph.
-    pub layers: GraphLayers,
+    /// The states that are reachable from the run's initial state.
+    pub reachable: Reachable,
     /// The probability that a run is still undecided. It is computed after the first frame is
     /// drawn.
     pub curves: Option<UndecidedCurves>,
@@ -148,11 +148,11 @@ impl Schedule {
         let run = play::play(&mut self.state_graph, &self.params, &self.order, &self.choices);
         self.playhead = self.playhead.min(Time::s(run.len().into()));
         // The layout and the curves depend on the processes' inputs, but not on the choices.
-        let (layers, curves) = match self.played.take() {
-            Some(played) if played.run.inputs == run.inputs => (played.layers, played.curves),
-            _ => (GraphLayers::of(&self.state_graph, run.start), None),
+        let (reachable, curves) = match self.played.take() {
+            Some(played) if played.run.inputs == run.inputs => (played.reachable, played.curves),
+            _ => (Reachable::of(&self.state_graph, run.start), None),
         };
-        self.played = Some(PlayedRun { run, layers, curves });
+        self.played = Some(PlayedRun { run, reachable, curves });
     }
 
     /// Returns the reason why one of the choices was impossible, if any was.

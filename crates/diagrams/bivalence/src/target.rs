@@ -45,12 +45,6 @@ targets! {
         Moment(usize) = "wait",
         /// The overview of the whole run.
         Trail = "trail",
-        /// The graph of all configurations.
-        Graph = "graph",
-        /// A configuration in the graph, by its state number.
-        State(u32) = "c",
-        /// A zoom button of the graph: `in` or `out`.
-        Zoom(&'a str) = "zoom",
     }
 }
 

@@ -116,8 +116,7 @@ impl Diagram for FourVoters {
                 STAGE => round.draw(pane.area, scene),
                 _ => tree::draw(run, now, scene),
             }),
-            ViewId::Processes => round.draw(scene.bounds().inset(5.0, 5.0), scene),
-            ViewId::Branches | ViewId::Proof | ViewId::Graph => tree::draw(run, now, scene),
+            ViewId::Proof => tree::draw(run, now, scene),
         }
     }
 

@@ -1,5 +1,5 @@
-//! The background that the main picture and the state graph share: one horizontal *band* for each
-//! valency. A band has its label at the left or on top, and its *field* holds the configurations.
+//! The background of the path of states: one horizontal *band* for each valency. A band has its
+//! label at the left, and its *field* holds the configurations.
 
 use super::{Picture, glyph};
 use crate::text;
@@ -8,19 +8,20 @@ use model_checker::valency::Valency;
 use scene::layout::Span::Share;
 use scene::{Rect, Scene, Style, TextStyle};
 
-/// The valency, name and plain meaning of each band, from the top down.
-pub const BANDS: [(Valency, &str, &str); 4] = [
-    (Valency::Zero, tr!(const "Forces 0"), tr!(const "only 0 can be decided")),
-    (Valency::Bivalent, tr!(const "Bivalent"), tr!(const "0 and 1 are both still possible")),
-    (Valency::One, tr!(const "Forces 1"), tr!(const "only 1 can be decided")),
-    (Valency::Undecidable, tr!(const "Blocked"), tr!(const "no decision is possible")),
+/// The valency and the name of each band, from the top down.
+pub const BANDS: [(Valency, &str); 4] = [
+    (Valency::Zero, tr!(const "Forces 0")),
+    (Valency::Bivalent, tr!(const "Bivalent")),
+    (Valency::One, tr!(const "Forces 1")),
+    (Valency::Undecidable, tr!(const "Blocked")),
 ];
 
 /// The opacity of a band's colour.
 pub const TINT: u8 = 28;
 
-/// The height of a label on top of its band.
-const TITLE_HEIGHT: f32 = 20.0;
+/// The width of a band's label, and the space before it.
+const LABEL_WIDTH: f32 = 78.0;
+const PADDING: f32 = 6.0;
 
 /// Returns the index of a valency's band. An unknown valency goes into the last band.
 pub fn band_of(valency: Valency) -> usize {
@@ -33,46 +34,26 @@ pub struct Bands {
     fields: [Rect; 4],
     /// The fields of all bands together.
     pub field: Rect,
-    /// The size of ordinary text.
-    pub text_size: f32,
 }
 
 impl Bands {
-    /// Draws the bands into `area`, which is part of a view that is `width` pixels wide. With
-    /// `is_label_on_top`, the fields have the whole width.
-    pub fn draw(
-        picture: &Picture<'_>,
-        scene: &mut Scene,
-        area: Rect,
-        width: f32,
-        is_label_on_top: bool,
-    ) -> Self {
-        let (label_width, padding, text_size) = match width {
-            _ if is_label_on_top => (0.0, 8.0, 13.0),
-            _ if (Rect { w: width, ..area }).is_narrow() => (78.0, 6.0, 13.0),
-            ..800.0 => (112.0, 10.0, 13.0),
-            _ => (140.0, 14.0, 15.0),
-        };
+    /// Draws the bands into `area`.
+    pub fn draw(picture: &Picture<'_>, scene: &mut Scene, area: Rect) -> Self {
         let share = |valency| match valency {
             _ if valency == picture.status(0).valency => Share(2.3),
-            Valency::Undecidable if picture.layers.count(valency) == 0 => Share(0.0),
+            Valency::Undecidable if !picture.reachable.has_blocked_state => Share(0.0),
             _ => Share(1.0),
         };
         let rows = area.rows(BANDS.map(|band| share(band.0)), 0.0);
-        for (band, (valency, name, meaning)) in rows.into_iter().zip(BANDS) {
+        for (band, (valency, name)) in rows.into_iter().zip(BANDS) {
             if band.h <= 0.0 {
                 continue;
             }
-            let (name, meaning) = (translate(name), translate(meaning));
+            let name = translate(name);
             scene.rect(band.inset(0.0, 1.5), 8.0, Style::fill(glyph::of(valency).1).alpha(TINT));
-            if is_label_on_top {
-                let room = Rect { h: TITLE_HEIGHT, ..band.inset(padding, 3.0) };
-                scene.fit_text(room, &[&tr!("{name}: {meaning}"), name], TextStyle::new(text_size));
-                continue;
-            }
             let wordings = [text::possible_decisions(valency), text::short(valency)];
-            let room = Rect { x: band.x + padding, w: label_width - padding * 1.6, ..band };
-            let (title, style) = (TextStyle::new(text_size).bold(), TextStyle::new(text_size));
+            let room = Rect { x: band.x + PADDING, w: LABEL_WIDTH - PADDING * 1.6, ..band };
+            let (title, style) = (TextStyle::new(13.0).bold(), TextStyle::new(13.0));
             let title_height = title.font.line_height();
             if room.h < 2.0 * title_height {
                 scene.fit_text(room, &[name], title);
@@ -84,9 +65,8 @@ impl Bands {
             scene.fit_text(above, &[name], title);
             scene.fit_text(below, &wordings, style);
         }
-        let top = if is_label_on_top { TITLE_HEIGHT } else { 0.0 };
-        let fields = rows.map(|band| band.split_left(label_width).1.split_top(top.min(band.h)).1);
-        Self { fields, field: area.split_left(label_width).1, text_size }
+        let field_of = |band: Rect| band.split_left(LABEL_WIDTH).1;
+        Self { fields: rows.map(field_of), field: field_of(area) }
     }
 
     /// Returns the field of a valency's band.

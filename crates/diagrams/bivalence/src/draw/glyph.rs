@@ -3,7 +3,6 @@
 use crate::snapshot::{BOTH_DECIDED, ConfigStatus, ONE_DECIDED, ZERO_DECIDED};
 use crate::target::BivalenceTarget;
 use crate::text;
-use i18n::tr;
 use model_checker::valency::Valency;
 use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle, tokens};
 
@@ -92,31 +91,4 @@ pub fn dot(scene: &mut Scene, at: Point, valency: Valency, size: f32) {
         _ => Style::fill(color),
     };
     scene.mark(at, shape, size, style);
-}
-
-/// Draws a configuration, with the values that can still be decided if it is large enough.
-pub fn draw_node(scene: &mut Scene, at: Point, status: ConfigStatus, radius: f32) {
-    let (shape, color, label) = of(status.valency);
-    if status.decided != 0 {
-        scene.circle(at, radius * DIAMOND_SCALE, DECIDED);
-    }
-    let is_diamond = shape == Shape::Diamond;
-    let size = if is_diamond { radius } else { radius * NON_DIAMOND_SCALE };
-    // Dark digits need a pale ground.
-    let is_hollow = !is_diamond && radius >= 13.0;
-    let hollow = Style::stroke(color, 3.0).filled(Color::Surface);
-    scene.mark(at, shape, size, if is_hollow { hollow } else { Style::fill(color) });
-    if radius >= 13.0 {
-        let style = TextStyle::new(if scene.width > 800.0 { 15.0 } else { 13.0 }).bold().middle();
-        let ink = if is_hollow { Color::Ink } else { tokens::text_on(color) };
-        scene.text_middle(
-            at,
-            if is_diamond && radius >= 24.0 { tr!("0 or 1") } else { label },
-            style.color(ink),
-        );
-    }
-    let (symbol, reach) = (symbol_id(status), radius * DIAMOND_SCALE);
-    let rect = Rect::around(at, reach, reach);
-    let hit = Hit::pointer_only(BivalenceTarget::Valency(symbol), text::status(status), rect);
-    scene.add_hit(hit.symbol(symbol));
 }

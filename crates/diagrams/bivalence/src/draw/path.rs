@@ -86,7 +86,7 @@ struct PathView<'a> {
 /// Draws the bands and the path into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let motion = picture.motion;
-    let bands = Bands::draw(picture, scene, area, 0.0, false);
+    let bands = Bands::draw(picture, scene, area);
     let [before, columns, whole] =
         [motion.step, motion.shown, picture.run.len()].map(|end| Columns::until(picture, end));
     let pitch = (bands.field.w - 8.0).max(1.0) / whole.visible.len().max(COLUMNS_MIN) as f32;

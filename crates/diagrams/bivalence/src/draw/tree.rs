@@ -1,11 +1,11 @@
-//! The view "All branches": the run's path through the tree of schedules, from the top down.
+//! The pane "All branches": the run's path through the tree of schedules, from the top down.
 //!
 //! Each row holds one configuration of the run (a [`Level`]), among its *siblings*: the
 //! configurations to which the other possible deliveries would have led. The last row holds the
 //! *pending* deliveries, which can happen next. The *valency meter*, at the top right, has one
 //! small mark for each configuration so far.
 
-use super::{MARGIN, Picture, glyph, heading};
+use super::{MARGIN, Picture, TreeRegion, glyph, heading};
 use crate::game::event;
 use crate::play::{Chooser, ScheduleInput, UserChoice};
 use crate::snapshot::{Branch, Level};
@@ -100,8 +100,8 @@ impl TreeLayout {
     }
 }
 
-/// Draws the tree into `area`. Returns that area and the row height.
-pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> (Rect, f32) {
+/// Draws the tree into `area`. Returns its position.
+pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TreeRegion {
     heading(scene, area, tr!("All branches"));
     let levels = &picture.snapshot.levels;
     let layout = TreeLayout::new(area, levels);
@@ -126,7 +126,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> (Rect, f32)
         draw_earlier_stub(picture, scene, positions[0], layout.path_radius);
     });
     draw_captions(picture, scene, &layout, &positions);
-    (area, layout.row_height)
+    TreeRegion { area, row_height: layout.row_height }
 }
 
 /// Draws the stub that represents the deliveries before the first visible level.
@@ -183,7 +183,7 @@ fn draw_level(
             tr!("Current configuration"),
             Rect::around(position, ring_radius, ring_radius),
         );
-        scene.add_hit(hit.symbol(tr!("run" => "now")));
+        scene.add_hit(hit.symbol("now"));
     }
     glyph::draw(scene, position, level.status, (layout.path_radius, glyph::OPAQUE));
     let target = BivalenceTarget::Configuration(level.step);

@@ -4,10 +4,10 @@ use crate::first_screen::{SIZES, draw};
 use crate::helpers::{intervene, metric_text, status};
 use crate::lessons;
 use figure::Figure;
-use figure::{Action, Entry, Frame, Report, VerdictStatus};
+use figure::{Action, Entry, Report, VerdictStatus};
 use machine::Time;
 use params::Link;
-use scene::{Item, Scene, Target};
+use scene::{Item, Target};
 
 /// Returns the log lines of the deliveries since the last call, without those of verdict changes.
 fn deliveries(figure: &mut Figure) -> Vec<String> {
@@ -38,9 +38,9 @@ fn is_completed(report: &Report, task: &str) -> bool {
 
 /// Returns the intervention code and the label of each event that is deliverable at the playhead.
 fn pending_events(figure: &mut Figure) -> Vec<(String, String)> {
-    let mut scene = Scene::default();
-    let view = figure.entry().view_index(Some("schedule")).expect("a view");
-    figure.draw(Frame { width: 915.0, height: 472.0, view, zoom: 1.0 }, &mut scene);
+    figure.set_panes("summary").expect("the tree");
+    let scene = draw(figure, 0, (915.0, 472.0));
+    figure.set_panes("").expect("the default picture");
     assert_eq!(scene.validate(), Ok(()));
     let events = scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("e:"));
     events.map(|hit| (hit.target.as_str()[2..].to_owned(), hit.label.clone())).collect()
@@ -217,11 +217,16 @@ fn every_protocol_draws_in_every_view_at_every_step() {
             figure.seek(Time::s(step));
             for lens in ["waits", "diamond", "inputs", "odds"] {
                 figure.apply_action(&Action::ChangeView(format!("lens:{lens}"))).expect(lens);
-                for view in [None, Some(0), Some(1), Some(2), Some(3), Some(4)] {
-                    let mut scene = Scene::default();
-                    let width = if view.is_some() { 390.0 } else { 915.0 };
-                    figure.draw(Frame { width, height: 472.0, view, zoom: 1.0 }, &mut scene);
-                    assert_eq!(scene.validate(), Ok(()), "{link} at {step}, {lens}, {view:?}");
+                for (view, panes, width) in
+                    [(0, "", 915.0), (0, "", 390.0), (0, "summary", 390.0), (1, "", 390.0)]
+                {
+                    figure.set_panes(panes).expect("known panes");
+                    let scene = draw(&mut figure, view, (width, 472.0));
+                    assert_eq!(
+                        scene.validate(),
+                        Ok(()),
+                        "{link} at {step}, {lens}, {view} {panes}"
+                    );
                 }
             }
         }
@@ -275,10 +280,11 @@ fn the_caption_names_the_scheduler_that_has_taken_over() {
 }
 
 #[test]
-fn the_state_graph_calls_a_loop_endless_only_once_the_adversary_has_closed_it() {
+fn the_path_calls_a_loop_endless_only_once_the_adversary_has_closed_it() {
     for (link, is_endless) in [("t=11", false), ("t=12", true), ("coin=common&t=24", false)] {
-        let items = draw(&mut computed(&format!("bivalence?{link}")), 4, SIZES[0]).items;
-        let is_note = |item| matches!(item, Item::Text { text, .. } if text.contains("Endless"));
+        let items = draw(&mut computed(&format!("bivalence?{link}")), 0, SIZES[0]).items;
+        let is_note =
+            |item| matches!(item, Item::Text { text, .. } if text.contains("endless loop"));
         assert_eq!(items.into_iter().any(is_note), is_endless, "{link}");
     }
 }

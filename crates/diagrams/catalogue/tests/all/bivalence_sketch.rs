@@ -166,7 +166,8 @@ fn letters_replace_the_ids_in_every_view_at_every_step() {
         let mut all: Vec<String> = figure.narration().cues.into_iter().map(|it| it.text).collect();
         for step in 0..=16 {
             figure.seek(Time::s(step));
-            for view in ["path", "schedule", "processes", "why", "graph", "sketch"] {
+            for (view, panes) in [("path", "summary"), ("path", ""), ("why", ""), ("sketch", "")] {
+                figure.set_panes(panes).expect("known panes");
                 all.extend(texts(&mut figure, view));
             }
             let report = figure.report();

@@ -72,7 +72,7 @@ fn the_offers_follow_the_run() {
     assert_eq!(offered("cap?pace=manual"), ["sequence", "instants", "logs", "runs"]);
     assert_eq!(offered("cap"), ["lanes", "instants", "logs", "runs"]);
     assert_eq!(offered("quorums?pace=manual&n=7"), ["sequence"]);
-    assert_eq!(offered("bivalence"), ["graph", "schedule", "why"]);
+    assert_eq!(offered("bivalence"), ["why"]);
     for link in ["bivalence?proof=exchange", "modes?system=server", "quorums?pace=manual&n=8"] {
         assert_eq!(offered(link), [""; 0], "{link}");
     }
