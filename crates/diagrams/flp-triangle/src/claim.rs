@@ -103,17 +103,6 @@ impl Assumption {
         }
     }
 
-    /// Returns a short label for its absence.
-    pub fn absence_label(self) -> &'static str {
-        match self {
-            Self::Asynchrony => tr!("No asynchrony"),
-            Self::Crash => tr!("No crash tolerance"),
-            Self::Determinism => tr!("No determinism"),
-            Self::Safety => tr!("No safety"),
-            Self::Liveness => tr!("No liveness"),
-        }
-    }
-
     /// Returns its meaning in a few words.
     pub fn short_meaning(self) -> &'static str {
         match self {

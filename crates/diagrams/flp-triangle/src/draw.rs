@@ -1,9 +1,6 @@
-//! Draws the two views: the processes with the triangle of properties, and the space-time diagram.
-//! If Paxos runs without a leader, its ballots replace the triangle. The states of
-//! stabilization can also replace it. The four voters have panes.
+//! Draws the two views: the panes with the processes and the triangle, and the space-time diagram.
 
 mod ballots;
-mod corners;
 pub mod glyph;
 mod heading;
 mod messages;
@@ -11,14 +8,12 @@ mod panes;
 mod processes;
 mod round;
 mod summary;
-mod triangle;
 
 use super::claim::Witness;
 use super::params::{Params, Timing};
 use super::protocol::{Msg, Protocol};
 use super::report::ReportInput;
 use super::run::{self, Run};
-use super::stabilization::Stabilization;
 use super::{ViewId, competition, text, voters};
 use diagram_kit::agreement::{EventKind, Lanes, ObservableConsensus as _, Record};
 use diagram_kit::lanes::{self, MessageStyle};
@@ -26,12 +21,10 @@ use diagram_kit::lanes_view::Message;
 use figure::Frame;
 use i18n::tr;
 use machine::{NodeId, Time};
-use scene::layout::Span::Share;
-use scene::{Color, Point, Rect, Scene, Shape, Style, TextStyle};
+use scene::{Color, Rect, Scene, Shape, Style};
 
 pub use panes::PANES;
 pub use summary::LABELS;
-pub use triangle::{KnobPosition, TriangleLayout};
 
 /// The style of an ordinary message.
 pub const MESSAGE: MessageStyle = MessageStyle {
@@ -44,8 +37,8 @@ pub const MESSAGE: MessageStyle = MessageStyle {
 pub const LATE: MessageStyle =
     MessageStyle { symbol: "late", line: Style::stroke(Color::Red, 2.5), ..MESSAGE };
 
-/// The style of a triangle edge that is not chosen.
-pub const EDGE: Style = Style::stroke(Color::Line, 2.0);
+/// The style of an edge of the triangle.
+pub const EDGE: Style = Style::stroke(Color::Ink, 1.5);
 
 /// The data that the views draw.
 pub struct Picture<'a> {
@@ -55,56 +48,17 @@ pub struct Picture<'a> {
     pub run: &'a Run,
     /// The length of time that the space-time diagram shows, relative to its default.
     pub zoom: f32,
-    /// The position of the knob while it is being dragged.
-    pub dragged_knob: Option<Point>,
 }
 
 impl Picture<'_> {
-    /// Draws the view that `frame` asks for. Returns the triangle's layout if it is drawn.
-    pub fn draw(&self, frame: Frame, scene: &mut Scene) -> Option<TriangleLayout> {
+    /// Draws the view that `frame` asks for.
+    pub fn draw(&self, frame: Frame, scene: &mut Scene) {
         let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(canvas, 0.0, Style::fill(Color::Surface));
         match ViewId::of(frame) {
-            ViewId::Triangle => Some(self.draw_main(canvas, scene)),
-            ViewId::Messages => {
-                self.draw_run(canvas, scene);
-                None
-            }
+            ViewId::Triangle => panes::draw(self, canvas, scene),
+            ViewId::Messages => self.draw_run(canvas, scene),
         }
-    }
-
-    fn draw_main(&self, area: Rect, scene: &mut Scene) -> TriangleLayout {
-        if !scene.panes.is_empty() {
-            panes::draw(self, scene);
-            return TriangleLayout::default();
-        }
-        if Witness::of(self.params).is_leaderless() {
-            ballots::draw(self, area, scene);
-            return TriangleLayout::default();
-        }
-        if let Some(states) = Stabilization::of(self.params, self.run, self.now()) {
-            states.diagram().draw(area, scene);
-            return TriangleLayout::default();
-        }
-        // Inside the triangle, three processes would be mistaken for its corners.
-        let is_compact = area.is_narrow();
-        let area = area.centered(area.h * 2.3, area.h).inset(6.0, 4.0);
-        let (title, field, properties) = if is_compact {
-            let (above, below) = area.split_top((area.h - 126.0).min(area.h * 0.65).max(0.0));
-            // A ring of many processes would reach the heading.
-            let (_, field) = above.split_left(if self.params.processes > 4 { 64.0 } else { 0.0 });
-            (Rect { w: 96.0, h: 34.0, ..above }, field.inset(0.0, 3.0), below)
-        } else {
-            let [left, right] = area.columns([Share(1.0); 2], 8.0);
-            let (title, field) = left.inset(4.0, 2.0).split_top(triangle::TITLE_HEIGHT);
-            (title, field.inset(0.0, 8.0).split_top(16.0).1, right)
-        };
-        let style = TextStyle::new(if is_compact { 13.0 } else { 16.0 }).bold();
-        let layout = triangle::draw(self, properties, is_compact, scene);
-        heading::draw(self, title, style, scene);
-        processes::draw(self, field, scene);
-        triangle::draw_knob(self, &layout, scene);
-        layout
     }
 
     fn now(&self) -> Time {

@@ -7,7 +7,7 @@ use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use diagram_kit::voters::glyph::SYMBOLS;
 use figure::{LegendSymbol, concat_legends};
 use i18n::tr;
-use scene::{Color, Rect, Scene, Style};
+use scene::{Color, Rect, Scene, Shape, Style};
 
 /// The symbols, in legend order.
 pub static LEGEND: [LegendSymbol; OWN.len() + SHARED.len()] = concat_legends(OWN, &SHARED);
@@ -22,18 +22,14 @@ const OWN: &[LegendSymbol] = &[
     symbol("dropped", tr!(const "property that is given up"), |scene| {
         glyph::property(scene, Rect::around(MIDDLE, 13.0, 8.0), (false, Color::Blue));
     }),
-    symbol("knob", tr!(const "the chosen combination of properties"), |scene| {
-        glyph::knob(scene, MIDDLE, (7.0, true));
-    }),
-    symbol("spot", tr!(const "another choice"), |scene| glyph::position(scene, MIDDLE)),
     symbol("edge", tr!(const "edge: keeps two corners and gives up the third"), |scene| {
         agreement::horizontal_line(scene, draw::EDGE);
     }),
     symbol("impossible", tr!(const "no protocol guarantees all three corners"), |scene| {
-        inside(scene, true);
+        scene.mark(MIDDLE, Shape::Cross, 6.0, Style::stroke(Color::Red, 3.0));
     }),
     symbol("possible", tr!(const "a protocol guarantees all three corners"), |scene| {
-        inside(scene, false);
+        scene.mark(MIDDLE, Shape::Check, 6.0, Style::stroke(Color::Ink, 3.0));
     }),
     symbol("message", tr!(const "message"), |scene| {
         draw::MESSAGE.sample(scene);
@@ -66,10 +62,6 @@ const OWN: &[LegendSymbol] = &[
         glyph::bracket(scene, &[MIDDLE.x - 11.0, MIDDLE.x + 11.0], MIDDLE.y - 3.0, Color::Ink);
     }),
 ];
-
-fn inside(scene: &mut Scene, impossible: bool) {
-    glyph::knob(scene, MIDDLE, (8.0, impossible));
-}
 
 fn process(scene: &mut Scene, fill: Fill, status: Status) {
     cast::node_body(

@@ -4,6 +4,7 @@
 //! demonstrates it, called the *witness*.
 //!
 //! - `claim` defines the assumptions, and gives the result and the witness for each combination.
+//! - `corners` has the three assumptions that are the triangle's corners.
 //! - `protocol` combines the witnesses into one state machine, so that the page needs only one copy
 //!   of the simulator.
 //! - `voters` configures the four voters, with which the page starts, and their adversary.
@@ -28,6 +29,7 @@
 
 mod claim;
 mod competition;
+mod corners;
 mod crashes;
 mod finding;
 mod manual;
@@ -57,7 +59,7 @@ mod text_alternative;
 use diagram_kit::agreement::{DECIDED, VALID};
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, FaultKind, FaultSetting, Gesture, View};
+use figure::{Entry, FaultKind, FaultSetting, View};
 use i18n::tr;
 
 /// The diagram's catalogue entry: its title, controls, legend and views.
@@ -93,7 +95,6 @@ pub static ENTRY: Entry = Entry {
         "dolev-strong",
     ],
     claims: &[VALID, DECIDED],
-    gesture: Gesture::Drag,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     faults: &[FaultSetting::LOSS, FaultSetting::new(FaultKind::ScheduledCrashes, "crashes", "0")],
     ..base_entry!(Entry::of::<diagram::Triangle>("flp-triangle", 1))

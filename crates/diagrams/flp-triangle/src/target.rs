@@ -1,7 +1,7 @@
 //! The targets that the user can point at, and their descriptions.
 
 use super::claim::Assumption;
-use super::draw::KnobPosition;
+use super::corners::KeptCorners;
 use super::params::Params;
 use super::report::ReportInput;
 use super::run::Run;
@@ -21,12 +21,10 @@ targets! {
     pub enum TriangleTarget {
         /// An assumption that can be switched on or off.
         Assumption(Assumption) = "a",
-        /// A position of the knob, by the bits of the corners that it keeps.
+        /// An edge or the middle of the triangle, by the bits of the corners that it keeps.
         Position(u8) = "s",
         /// The result that applies to the current assumptions.
         Claim = "claim",
-        /// The knob that selects the corners.
-        Knob = "knob",
         /// The majority that has promised one ballot (phase 1) or has chosen a value (phase 2).
         Majority(u8) = "majority",
     }
@@ -79,7 +77,7 @@ pub fn describe(params: &Params, run: &Run, target: &Target) -> Option<String> {
             .to_owned(),
         ),
         Some(TriangleTarget::Position(position)) => {
-            let position = KnobPosition(position);
+            let position = KeptCorners(position);
             let title = voters::claim(&position.of(params)).title;
             Some(text::titled(position.label(), title))
         }

@@ -36,6 +36,9 @@ pub struct Pane {
     /// A parameter and the value that it must have for the pane to be shown by default. A picture
     /// without any default pane is drawn whole.
     pub default_when: Option<(&'static str, &'static str)>,
+    /// Sets of parameters and their values. If a link has all values of one set, the pane is not
+    /// shown by default.
+    pub default_unless: &'static [&'static [(&'static str, &'static str)]],
 }
 
 /// The place of a pane that shares the picture.
@@ -65,6 +68,7 @@ impl Pane {
             is_default: true,
             when,
             default_when,
+            default_unless: &[],
         }
     }
 

@@ -161,7 +161,8 @@ fn two_chosen_values_violate_agreement_even_if_a_proposer_crashes_before_it_deci
         let report = figure.report();
         assert_eq!(status(&report, "agreement"), VerdictStatus::Violated, "{query}");
         assert_eq!(report.headline.title, "Two values are chosen", "{query}");
-        assert!(main_texts(&mut figure).iter().all(|it| !it.contains("no two decisions")));
+        figure.set_panes("stage,summary").expect("two panes");
+        assert!(main_texts(&mut figure).iter().any(|it| it == "both chosen"), "{query}");
     }
 }
 

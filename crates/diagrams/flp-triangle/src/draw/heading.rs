@@ -10,13 +10,17 @@ use scene::{Color, Point, Rect, Scene, Style, TEXT, TextStyle};
 
 /// The width of the bar that divides the run into round trips.
 const BAR_WIDTH: f32 = 110.0;
+/// The height of the title, and that of the bar of round trips with its label.
+const TITLE_HEIGHT: f32 = 30.0;
+const ROUND_TRIPS_HEIGHT: f32 = 16.0;
 /// The height of a bar.
 pub const BAR_HEIGHT: f32 = 6.0;
 /// The narrowest round trip that the bar separates from the next one.
 const ROUND_TRIP_WIDTH_MIN: f32 = 2.5;
 
-/// Names the adversary's current round, or else the protocol. The bar is below `room`.
-pub fn draw(picture: &Picture<'_>, room: Rect, style: TextStyle, scene: &mut Scene) {
+/// Names the adversary's current round, or else the protocol. Returns the rest of `area`.
+pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> Rect {
+    let (room, rest) = area.split_top(TITLE_HEIGHT);
     let (witness, record, now) = (Witness::of(picture.params), picture.record(), picture.now());
     let round = record.rounds(now).unwrap_or(1);
     let wordings: &[&str] = if !witness.is_tied() {
@@ -26,9 +30,10 @@ pub fn draw(picture: &Picture<'_>, room: Rect, style: TextStyle, scene: &mut Sce
     } else {
         &[&tr!("Round {round}")]
     };
-    scene.fit_text(room, wordings, style);
+    scene.fit_text(room, wordings, TextStyle::new(16.0).bold());
     let bar = Rect::new(room.x, room.bottom(), BAR_WIDTH, BAR_HEIGHT);
     draw_round_trips(picture, bar, scene);
+    rest.split_top(ROUND_TRIPS_HEIGHT).1
 }
 
 /// Draws a run that lasts until `end` as a bar, which is divided at `starts`, and is filled up to the

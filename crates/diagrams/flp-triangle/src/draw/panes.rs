@@ -1,7 +1,8 @@
-//! The panes of the main picture. Without the four voters, a picture has them only on request.
+//! The panes of the main picture: the *stage*, which shows the run, and the triangle.
 
-use super::{Picture, heading, processes, summary};
+use super::{Picture, ballots, heading, processes, summary};
 use crate::claim::Witness;
+use crate::stabilization::Stabilization;
 use crate::voters;
 use diagram_kit::voters::RoundPicture;
 use figure::panes::{Pane, SUMMARY};
@@ -12,30 +13,55 @@ use scene::number::duration;
 use scene::{Color, Rect, Scene};
 
 const STAGE: &str = "stage";
-const WITH_VOTERS: Option<(&str, &str)> = Some(("voters", "on"));
+
+/// The settings whose stage needs the whole picture: the ballots of Paxos without a leader, and the
+/// states of stabilization.
+const WHOLE_STAGE: &[&[(&str, &str)]] = &[
+    &[("protocol", "paxos")],
+    &[("paxos", "adopt")],
+    &[("paxos", "duel")],
+    &[("paxos", "turns")],
+    &[("states", "on"), ("async", "off"), ("voters", "off")],
+];
 
 /// The panes, in the order of their places.
 pub const PANES: &[Pane] = &[
-    Pane { when: WITH_VOTERS, ..Pane::new(STAGE, tr!(const "One round"), (305.0, 260.0)) }.about(
-        tr!(const "Four processes exchange their votes, under the rule that the chosen properties allow."),
+    Pane { default_unless: WHOLE_STAGE, ..Pane::new(STAGE, tr!(const "One round"), (305.0, 260.0)) }.about(
+        tr!(const "The processes exchange their messages, under the protocol that the chosen properties allow."),
     ),
-    Pane { default_when: WITH_VOTERS, ..Pane::new(SUMMARY, tr!(const "Triangle"), (305.0, 250.0)) }
+    Pane { default_unless: WHOLE_STAGE, ..Pane::new(SUMMARY, tr!(const "Triangle"), (305.0, 250.0)) }
         .about(tr!(
             const "A triangle has the corners safety, liveness and asynchrony. Each edge keeps two \
                    corners, and gives up the third."
         )),
 ];
 
-/// Draws the chosen panes.
-pub fn draw(picture: &Picture<'_>, scene: &mut Scene) {
+/// Draws the chosen panes. Without any, the stage fills `canvas`.
+pub fn draw(picture: &Picture<'_>, canvas: Rect, scene: &mut Scene) {
+    if scene.panes.is_empty() {
+        return draw_stage(picture, canvas, scene);
+    }
     scene.draw_panes(&mut |pane, scene| match pane.id {
         STAGE => draw_stage(picture, pane.area, scene),
         _ => summary::draw(picture, scene),
     });
 }
 
-/// Draws the rule above a bar of the run's rounds and the present round, or else another protocol.
 fn draw_stage(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
+    if picture.params.voters {
+        draw_voters(picture, area, scene);
+    } else if Witness::of(picture.params).is_leaderless() {
+        ballots::draw(picture, area, scene);
+    } else if let Some(states) = Stabilization::of(picture.params, picture.run, picture.now()) {
+        states.diagram().draw(area, scene);
+    } else {
+        let field = heading::draw(picture, area.inset(4.0, 2.0), scene);
+        processes::draw(picture, field.inset(0.0, 8.0), scene);
+    }
+}
+
+/// Draws the rule above a bar of the run's rounds and the present round, or else another protocol.
+fn draw_voters(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (params, style) = (picture.params, scene.typography().label.bold().middle());
     let (title, area) = area.split_top(style.font.line_height() + 2.0);
     let rule = match voters::rule(params) {

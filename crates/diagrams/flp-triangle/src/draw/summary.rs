@@ -1,10 +1,10 @@
 //! The summary: three coloured corners, three edges that each give up the opposite corner, and the
 //! impossible middle.
 
-use super::triangle::{CENTRE, CORNERS, KnobPosition};
-use super::{Picture, corners};
+use super::{EDGE, Picture, glyph};
 use crate::claim::{Assumption, Witness};
-use crate::finding::Finding;
+use crate::corners::{CORNERS, KeptCorners};
+use crate::finding::{Finding, Progress, Safety};
 use crate::params::GivenUp;
 use crate::target::TriangleTarget;
 use diagram_kit::summary::{draw_label, draw_wordings, mark_this_run, this_run_size};
@@ -45,6 +45,8 @@ const TEXTS: [Corner; 3] = [
         price: Label { id: "no-asynchrony-note", text: tr!(const "needs timeouts") },
     },
 ];
+/// The price of safety for a protocol that keeps agreement, and gives up validity.
+const NO_VALIDITY: Label = Label { text: tr!(const "invalid decision"), ..TEXTS[0].price };
 const MIDDLE: Label = Label { id: "impossible", text: tr!(const "all three: impossible") };
 const CONDITIONS: Label =
     Label { id: "impossible-note", text: tr!(const "if deterministic and crash-tolerant") };
@@ -124,7 +126,7 @@ impl Summary<'_> {
     /// Draws the edge opposite a corner, with the price of giving that corner up.
     fn draw_edge(&self, scene: &mut Scene, corner: usize) {
         let ((from, to), text, line) = (self.edge(corner), scene.typography(), self.line);
-        scene.line(from, to, Style::stroke(Color::Ink, 1.5));
+        scene.line(from, to, EDGE);
         let (at, top) = (from.lerp(to, LABEL_SHARE), from.lerp(to, LABEL_SHARE).y - 2.0 * line);
         let top = top.max(from.y + 2.0);
         let (room, anchor, given_up) = match CORNERS[corner] {
@@ -143,9 +145,12 @@ impl Summary<'_> {
         };
         let ((name, note), texts) = (room.split_top(line), &TEXTS[corner]);
         let rect = draw_label(scene, name, (&texts.edge, &[]), text.label.bold().anchor(anchor));
-        let rect =
-            rect.union(draw_label(scene, note, (&texts.price, &[]), text.label.anchor(anchor)));
-        let position = KnobPosition::without(corner);
+        let price = match (given_up, Witness::of(self.picture.params)) {
+            (GivenUp::Safety, Witness::AlwaysZero) => &NO_VALIDITY,
+            _ => &texts.price,
+        };
+        let rect = rect.union(draw_label(scene, note, (price, &[]), text.label.anchor(anchor)));
+        let position = KeptCorners::without(corner);
         let hit = Hit::new(TriangleTarget::Position(position.0), position.label(), rect);
         scene.add_hit(hit.along(from, to).symbol("edge"));
         if given_up == self.given_up && !self.is_lucky {
@@ -163,6 +168,9 @@ impl Summary<'_> {
     fn draw_middle(&self, scene: &mut Scene) {
         let ([top, left, _], text, line) = (self.boxes, scene.typography(), self.line);
         let (verdict, conditions, shape, color) = match self.given_up {
+            GivenUp::Determinism | GivenUp::Crash if self.picture.report().voids_guarantees() => {
+                (tr!("No guarantee"), tr!("with these faults"), Shape::Cross, Color::Ink)
+            }
             GivenUp::Determinism => (tr!("possible"), tr!("with coins"), Shape::Check, Color::Ink),
             GivenUp::Crash => (tr!("possible"), tr!("without crashes"), Shape::Check, Color::Ink),
             _ => (
@@ -172,7 +180,7 @@ impl Summary<'_> {
                 Color::Red,
             ),
         };
-        let is_possible = shape == Shape::Check;
+        let is_possible = matches!(self.given_up, GivenUp::Determinism | GivenUp::Crash);
         let has_conditions = is_possible || scene.panes.len() == 1;
         let at = Point::new(top.center().x, top.bottom() + (left.y - top.bottom()) * 0.5);
         let size = (self.area.h / 28.0).clamp(8.0, 13.0);
@@ -199,25 +207,54 @@ impl Summary<'_> {
         let is_chosen = Witness::of(self.picture.params) == Witness::Impossible;
         let hit = match is_chosen || is_possible {
             true => Hit::pointer_only(TriangleTarget::Claim, verdict, rect),
-            false => Hit::new(TriangleTarget::Position(CENTRE.0), CENTRE.label(), rect),
+            false => Hit::new(
+                TriangleTarget::Position(KeptCorners::ALL.0),
+                KeptCorners::ALL.label(),
+                rect,
+            ),
         };
-        scene.add_hit(hit.symbol(if is_possible { "possible" } else { "impossible" }));
+        scene.add_hit(hit.symbol(if shape == Shape::Check { "possible" } else { "impossible" }));
     }
 
     /// Draws a corner. Beside the stage, it also says if the run has violated its property.
     fn draw_corner(&self, scene: &mut Scene, corner: usize, finding: &Finding) {
         let (rect, texts, text) = (self.boxes[corner], &TEXTS[corner], scene.typography());
-        corners::draw_box(self.picture.params, CORNERS[corner], (rect, texts.color), scene);
-        if CORNERS[corner].holds(self.picture.params) {
+        let (property, is_kept) = (CORNERS[corner], CORNERS[corner].holds(self.picture.params));
+        glyph::property(scene, rect, (is_kept, texts.color));
+        let (name, meaning) = (property.label(), property.short_meaning());
+        let (label, symbol) = match is_kept {
+            true => (tr!("{name}, {meaning}: kept"), "assumed"),
+            false => (tr!("{name}, {meaning}: given up"), "dropped"),
+        };
+        scene.add_hit(Hit::new(TriangleTarget::Assumption(property), label, rect).symbol(symbol));
+        if is_kept {
             scene.rect(rect, 7.0, Style::fill(texts.color).alpha(32));
         }
         let (name, note) = rect.inset(4.0, 4.0).split_top(text.heading.font.line_height());
         draw_label(scene, name, (&texts.name, &[]), text.heading);
-        match corners::failure(CORNERS[corner], self.picture, finding) {
+        match failure(property, finding) {
             Some(failure) if scene.panes.len() > 1 => {
                 scene.fit_text(note, &[failure], text.label.bold().middle().color(Color::Red))
             }
             _ => draw_label(scene, note, (&texts.meaning, &[]), text.label.middle()),
         };
+    }
+}
+
+/// Describes briefly how the run has failed a corner's property, if it has.
+fn failure(corner: Assumption, finding: &Finding) -> Option<&'static str> {
+    match corner {
+        Assumption::Safety => match (&finding.safety, finding.value) {
+            (Safety::Disagreement(_), _) => Some(tr!("they disagree")),
+            (Safety::DoubleChoice(_), _) => Some(tr!("both chosen")),
+            (Safety::Invalid(_), Some(_)) => Some(tr!("invalid decision")),
+            _ => None,
+        },
+        Assumption::Liveness => match finding.progress {
+            Progress::Endless(_) => Some(tr!("never decides")),
+            Progress::Stalled | Progress::NoMajority => Some(tr!("stalled")),
+            _ => None,
+        },
+        _ => None,
     }
 }

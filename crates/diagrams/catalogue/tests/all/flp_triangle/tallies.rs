@@ -105,18 +105,6 @@ fn a_lost_report_explains_the_fallback_and_keeps_its_cross() {
 }
 
 #[test]
-fn no_process_is_among_the_corners_of_the_triangle() {
-    for (n, size) in [3, 7].into_iter().flat_map(|n| SIZES.map(|it| (n, it))) {
-        let hits = draw(&mut run(&format!("flp-triangle?len=200ms&n={n}")), 0, size).hits;
-        let [processes, properties] = ["n:", "a:"].map(|prefix| {
-            let group = hits.iter().filter(|it| it.target.as_str().starts_with(prefix));
-            group.map(|it| it.rect).reduce(scene::Rect::union).expect(prefix)
-        });
-        assert!(!processes.overlaps(properties), "{n} processes, {size:?}");
-    }
-}
-
-#[test]
 fn the_heading_counts_the_rounds_without_a_decision() {
     assert!(frame("n=3", 617).1.iter().any(|it| it == "Round 16: still no decision"));
     assert!(!frame("crashes=1", 800).1.concat().contains("still no decision"));
