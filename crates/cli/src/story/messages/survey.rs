@@ -232,7 +232,7 @@ impl Survey<'_> {
             self.log.see_json(Place::Exploring, &json!(wire::Schema::of(entry)));
             self.log.see_json(Place::Exploring, &json!(wire::values(figure)));
             self.see_chart(figure, Place::Exploring);
-            self.see_run(figure, &(0..entry.tabs().count()).map(Some).collect(), Place::Exploring);
+            self.see_run(figure, &(0..entry.tabs().count()).collect(), Place::Exploring);
             for spec in entry.specs.iter().filter(|spec| entry.controls.contains(&spec.id)) {
                 self.see_variants(figure, spec, views, Place::Exploring);
             }

@@ -5,7 +5,7 @@ use crate::lessons;
 use crate::slider_helpers::means;
 use catalogue::ENTRIES;
 use figure::Entry;
-use figure::{Action, Figure, Frame, Report, VerdictStatus};
+use figure::{Action, Figure, Report, VerdictStatus};
 use params::Link;
 use scene::Scene;
 

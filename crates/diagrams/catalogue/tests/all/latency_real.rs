@@ -7,7 +7,7 @@ use scene::Scene;
 /// Returns the labels of the points.
 fn points(query: &str) -> Vec<String> {
     let (mut figure, mut scene) = (open(&format!("latency?len=2s&{query}")), Scene::default());
-    let view = figure.entry().views.iter().position(|view| view.id == "costs");
+    let view = figure.entry().view_index(Some("costs")).expect("a view");
     figure.draw(Frame { width: 900.0, height: 420.0, view, zoom: 1.0 }, &mut scene);
     scene.hits.into_iter().filter(|hit| hit.symbol == "real").map(|hit| hit.label).collect()
 }

@@ -181,7 +181,7 @@ fn the_switches_show_the_class_of_an_in_sync_log_that_acknowledges_alone() {
 #[test]
 fn the_cluster_view_marks_the_in_sync_set() {
     let mut figure = run("pacelc?store=kafka");
-    let view = figure.entry().views.iter().position(|view| view.id == "cluster");
+    let view = figure.entry().view_index(Some("cluster")).expect("a view");
     for (seconds, members) in [(3, 4), (7, 2), (11, 4)] {
         let mut scene = Scene::default();
         figure.seek(Time::s(seconds));
