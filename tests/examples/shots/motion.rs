@@ -1,5 +1,8 @@
 //! Records the playback of diagrams' pages as sheets of twelve frames, and measures how long each
 //! picture is still. `motion.js` does the work in the page.
+//!
+//! The picture is sampled every 250 ms of a stepped clock, which waits while the figure computes. A
+//! sample is *still* if no pixel has changed. A recording ends after 90 s.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;

@@ -4,6 +4,21 @@
 //! of the chapter. A *stop* is one value of one control. A *row* is the state in which the figure
 //! rests after one move from a start to a stop.
 //!
+//! The table groups each diagram's texts by message. A line below a message has four columns:
+//!
+//! | Column | Example | Meaning |
+//! |---|---|---|
+//! | Starts | `page mode=cp fig-hang` | The page as it opens, the page after that choice, or a figure of the chapter |
+//! | Moves | `- lat=1ms,500ms loss=*` | The start itself, two stops of one control, and all stops of another |
+//! | Places | `caption,why` | The places that show the message. For the result's title, this is its tone. |
+//! | Arguments | `40 ms` | The values of the message's placeholders, in order |
+//!
+//! The place `picture` is a label on a wide page, `harmless` is the line about random faults that
+//! did not matter, and `fault-test` is a sentence of the fault test in "Why?". That test takes
+//! dozens of runs, so it is made only at a start, and at a slider's first stop with each title.
+//! Auxiliary runs are computed only where the picture or the result waits for them, unless all
+//! seeds run. At a start, a page shows its example's own caption in place of the table's.
+//!
 //! `UPDATE=1` rewrites the table, and `DIAGRAM=cap,hol` limits the test to some diagrams.
 
 mod auxiliary;
