@@ -1,5 +1,17 @@
 //! A parsed scenario. All names and values are the author's own words. In place of a server's name,
 //! a statement can have the [phrase of a role](crate::Role::phrase).
+//!
+//! To add a statement, take `A pauses` as your model:
+//!
+//! 1. Add a variant here, list its names in `names_mut`, and parse it in `parse/grammar.rs`.
+//! 2. Add its form and its fixed words to `forms.rs`, which the editor's help and the corrections of
+//!    misspellings use. If only some protocols have it, also name them in `scope` in `protocol.rs`.
+//!    A new placeholder goes into `web/js/write/completion.js`, and a new event into `vocabulary.rs`.
+//! 3. Perform it in `resolve.rs` or its folder, or check it in `claims.rs`. An action without an
+//!    effect is an error. Give each error that a slider can cause a sentence with `for_readers`.
+//! 4. Test its meaning and its errors, and add it to the random statements of the tests `properties`.
+//! 5. List it in `docs/scenarios.md`, and translate its messages. If `content/databases/` uses it,
+//!    also perform it in `tests/real/interpreter.mjs`.
 
 use figure::claim::EventPattern;
 use figure::stepper::MessageClass;

@@ -6,6 +6,18 @@
 //! - `product` lists the products, and [`ProductSettings`] gathers their settings.
 //! - `elected`, `leaderless` and `timestamped` hold the code that several products share.
 //! - `conditions` lists the products that offer a shared setting.
+//!
+//! The list of products is closed. To add one in a fork, take `etcd.rs` as your model:
+//!
+//! 1. Add a variant to `Product`, and write its module. Review each value from `Profile::BASE`.
+//! 2. Add its settings to `ProductSettings`, and list the main ones under `controls` in `pacelc`.
+//! 3. Add a missing mechanism as an option of its protocol, named after the mechanism. A new store
+//!    also needs a variant of `ProductStore` in `store-kit`.
+//! 4. Write its file in `content/databases/`, with a source for each promise, and add a scenario for
+//!    each documented anomaly that its family's scenarios miss. For pasted texts, add `schemes` and
+//!    `markers`, and put its other settings' words into `vocabulary.txt` of `database-answers`.
+//! 5. Add it to the tests `pacelc_products` and to the lists in `conditions`. Run the tests of
+//!    `database-answers` with all seeds, regenerate the manual, and translate the new messages.
 
 pub mod cassandra;
 mod cockroachdb;

@@ -2,6 +2,11 @@
 //!
 //! [`Replay`] records a simulated run as a [`Sketch`], with a diagram's [`Labels`]. The other
 //! modules draw any sketch, also as the view `sequence`, and know no protocol.
+//!
+//! To give a diagram a sketch, set `Entry::sketcher`, and implement `Labels` and `Account::sketch`.
+//! Pairs and `compare --observer` also need `Account::knowledge`. A store implements `SketchedStore`
+//! instead of `Labels`. In a released diagram, set `bare_shows_sketch: false`, so that authors' bare
+//! figures keep their picture. `crates/diagrams/partitions/src/sketch.rs` is an example.
 
 mod actors;
 mod inbox;

@@ -1,5 +1,10 @@
 //! The subjects of the workbench. Each module describes one protocol, or a family of protocols, in a
 //! [`Descriptor`], and has the code that only those protocols need.
+//!
+//! To add a subject, take `gossip.rs` as your model. Add a variant to `Subject` in `layers-shared`,
+//! and its id to the `when` condition of each parameter that applies. Add its protocol as the last
+//! variant in `protocol.rs`, and list it in `Protocol::byzantine` if it has Byzantine nodes. A short
+//! exchange that decides no value implements `Script` in `layers-scripted` instead.
 
 pub mod approximate;
 pub mod bank;
