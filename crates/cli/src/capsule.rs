@@ -32,10 +32,13 @@ match the schema in static/context-capsule.schema.json, which the site also publ
 that claims target mode (normal operation) must have heard from a majority of the members. In every
 mode, the list \"heard\" must include the replica itself and must not be longer than \"members\".
 
-A capsule may instead name an \"invariant\" and its \"evidence\". The evidence must have at least
-\"quorum_size\" distinct signatures, and the same epoch as the \"boundary\". If it gives the number of
-\"members\", target mode needs a majority of them. A check is skipped if its fields are absent, and
-the signatures themselves are not verified.
+A capsule may instead name an \"invariant\" and its \"evidence\". Each of these checks runs if the
+capsule has its fields:
+  - evidence.signatures has at least evidence.quorum_size distinct entries.
+  - Neither exceeds evidence.members, and a quorum in the mode Target is a majority.
+  - evidence.epoch equals boundary.epoch.
+  - evidence.expiration has not passed by the time of --at. The command never reads the clock.
+Only the form of the signatures, \"fallback\", \"trace\" and \"obligations\" is checked.
 
 The exit status is 1 if any capsule fails these checks.
 

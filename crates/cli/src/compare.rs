@@ -34,6 +34,10 @@ no observer can tell the runs apart, 1 if one can, and 2 if one received nothing
 unknown node, a diagram that records no inputs, or nodes with different protocols or settings.
 It is 3 instead of 0 if the links differ in a key, a value or a code that cannot be read.
 
+Messages that a sketch hides count as inputs, but message ids do not. A consensus run ends where its
+picture does. In a diagram that counts steps, the longer run may deliver the shorter run's inputs
+later, so B cannot tell order=AB from order=CA,AB.
+
 Examples:
   bivalent compare 'cap?mode=cp' 'cap?mode=ap'
   bivalent compare 'cap?example=none&part=none' 'cap?part=none&ev=xA@0.5'

@@ -30,6 +30,9 @@ Examples:
   mkdir -p ~/.config/fish/completions
   bivalent completions fish > ~/.config/fish/completions/bivalent.fish
 
+  # Elvish; add this line to the startup file
+  eval (bivalent completions elvish | slurp)
+
   # PowerShell
   Add-Content $PROFILE 'bivalent completions powershell | Out-String | Invoke-Expression'";
 

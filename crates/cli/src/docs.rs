@@ -11,7 +11,7 @@ mod reference;
 mod shared_parameters;
 mod verdicts;
 
-use crate::{ExitStatus, STATUSES, help_texts};
+use crate::{ExitStatus, STATUSES};
 use anyhow::{Context, Result};
 use diagram_pages::DiagramPage;
 use std::fmt::Write as _;
@@ -106,7 +106,7 @@ fn generate(name: &str) -> Option<String> {
         "summaries" => diagram_pages::summaries(),
         "models" => catalogue::models(),
         "glossary" => catalogue::glossary(),
-        "help" => help(),
+        "commands" => commands(),
         "exit-statuses" => exit_statuses(),
         "log-invariants" => return Some(verdicts::log_invariants()),
         "databases" => database_settings(),
@@ -135,14 +135,12 @@ fn example_scenario(id: &str) -> Option<String> {
     Some(format!("```scenario\n{}\n```", example.text.trim_end()))
 }
 
-fn help() -> String {
-    let (overview, commands) = help_texts();
-    let mut out = format!("```text\n{overview}```\n");
-    // Every help text ends with the same exit statuses, which the page shows only once.
-    let statuses = overview.rfind("\nExit status:").map_or("", |start| &overview[start..]);
-    for (name, help) in commands {
-        let help = help.strip_suffix(statuses).unwrap_or(&help);
-        let _ = writeln!(out, "\n### `bivalent {name}`\n\n```text\n{help}```");
+/// Returns the table of the commands, each with the first line of its help.
+fn commands() -> String {
+    let mut out = String::from("| Command | Purpose |\n|---|---|\n");
+    for command in crate::command().get_subcommands().filter(|it| !it.is_hide_set()) {
+        let purpose = command.get_about().map_or_default(ToString::to_string);
+        let _ = writeln!(out, "| `{}` | {purpose} |", command.get_name());
     }
     out
 }

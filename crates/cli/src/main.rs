@@ -211,19 +211,6 @@ fn command() -> clap::Command {
     with_statuses(Cli::command()).mut_subcommands(with_statuses)
 }
 
-/// The top-level help, and the name and help of each subcommand.
-fn help_texts() -> (String, Vec<(String, String)>) {
-    let mut cli = command();
-    cli.build();
-    let help = |command: &mut clap::Command| {
-        (command.get_name().to_owned(), command.render_help().to_string())
-    };
-    let overview = cli.render_help().to_string();
-    let listed = cli.get_subcommands_mut().filter(|command| !command.is_hide_set());
-    let commands = listed.filter(|command| command.get_name() != "help");
-    (overview, commands.map(help).collect())
-}
-
 fn exit_status_help() -> String {
     let lines = STATUSES.lines().map(|line| format!("  {line}\n"));
     format!("Exit status:\n{}", lines.collect::<String>().trim_end())

@@ -64,6 +64,10 @@ optimally over the quorums. Capacity is the number of operations per second that
 serve. A node without a stated capacity serves one operation per second. Latency is the round-trip
 time to the farthest node of the fastest quorum.
 
+--matrix needs only the times from the client to the nodes. A name matches a region in any letter
+case and with any punctuation, so east-us finds \"East US\". A code such as eu-west-1 also matches
+within a longer name.
+
 The exit status is 1 if some read quorum and some write quorum do not intersect.
 
 Examples:

@@ -62,6 +62,10 @@ const NOTES: &str = "\
 The link that replays the run is printed below the image. If LINK is a full URL, the printed link
 includes the address of the site. For two runs, it replays the first.
 
+An explicit height is exact, apart from --legend. Panes that do not fit are stacked, or scaled down
+if the height is explicit. With --theme auto, an SVG is light in Typst, librsvg and LibreOffice.
+A PNG uses built-in fonts, except for letters outside Latin and Greek.
+
 A GIF opens on the moment that makes the run's point, and then plays the run with its narration as
 captions. It plays the whole run, or the part that starts at --from and ends at --at. A GIF of
 a sketch or a sequence has no captions, and plays one loop of a repeating figure.

@@ -26,6 +26,9 @@ The search tries 40 seeds whenever it disables a fault type, and it replaces ran
 explicit ones. It simulates and checks every candidate. If it is interrupted, it prints the best
 counterexample so far and exits with status 2.
 
+If the violation needs random message loss, each necessary loss becomes an intervention. The link
+keeps a loss of 0.0001 %, so that the simulator draws the same random numbers.
+
 Examples:
   bivalent shrink 'cap?example=none&mode=ap&loss=5%&crash=20&len=20s'
   bivalent run \"$(bivalent shrink 'cap?mode=ap' --verdict linearizable)\"";

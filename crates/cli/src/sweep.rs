@@ -56,6 +56,26 @@ the runs in which each verdict holds, and links to the worst run of each setting
 
 --curve chooses the seeds and the values itself, and replaces a script of requests with steady
 traffic. It prints the diagram's own measure at each value, and --json prints an array of points.
+A point is omitted if more than half of its runs had nothing to measure, and a share of runs is
+omitted if no run was tested. In place of a script, each client sends four requests a second. It
+skips requests while it waits, so slow requests are slightly underrepresented.
+
+Some diagrams sample a curve's runs differently:
+  evidence      Keeps the scripted requests, and leaves out revocations. A run is not tested if it
+                has no late action even without its defence or, with check=majority, if no leader
+                is replaced without noticing it.
+  flp-triangle  Runs for 60 message delays. A run is not tested if its protocol gives up safety
+                but happens to decide correctly.
+  guarantees    Runs for at least twice as long as the caches keep a value, up to 20 s. A request
+                that is correct only after a retry counts as retried.
+  guardian      Replaces the example's faults with faults that test the mechanism. A run is not
+                tested if it has no violation even without the mechanism.
+  hol           Transfers at most 400 packets.
+  pacelc        Times the reads that start without a partition, and weights all clients equally.
+  partitions    Adds a crash at the end if none occurs. The detection time ignores nodes that
+                were already cut off from the crashed node.
+  quorums       With plain R and W quorums, replaces a script with three trials. In each, a
+                partition keeps a write on W replicas, and a client on the other side reads.
 
 The exit status is 0 regardless of the verdicts. An interrupted sweep prints the results of the
 completed runs and exits with status 2.

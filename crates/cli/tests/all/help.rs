@@ -4,7 +4,7 @@ use crate::call::{bivalent, root};
 use std::fs;
 
 #[test]
-fn no_line_of_help_exceeds_100_columns() {
+fn help_fits_100_columns_and_has_no_raw_unicode_escape() {
     let overview = bivalent("--help").out;
     let rows = overview.lines().skip_while(|line| *line != "Commands:").skip(1);
     let commands = rows.map_while(|row| row.split_whitespace().next());
@@ -16,6 +16,7 @@ fn no_line_of_help_exceeds_100_columns() {
         assert_eq!(help.status, 0, "{call}: {}", help.err);
         for line in help.out.lines() {
             assert!(line.chars().count() <= 100, "{call}: {line}");
+            assert!(!line.contains("\\u{"), "{call}: {line}");
         }
     }
 }
@@ -36,8 +37,8 @@ fn every_command_has_help_with_an_example() {
 }
 
 #[test]
-fn no_help_shows_a_raw_unicode_escape() {
-    for page in ["docs/command-line.md", "docs/diagrams.md", "docs/model-checking.md"] {
+fn no_generated_table_shows_a_raw_unicode_escape() {
+    for page in ["docs/diagrams.md", "docs/model-checking.md"] {
         let text = fs::read_to_string(root().join(page)).expect(page);
         assert!(!text.contains("\\u{"), "{page}: an escape in a doc comment is not interpreted");
     }
