@@ -20,8 +20,8 @@ fn wait_for_address(browser: &Browser, address: &str) {
 fn without_scripts_links_lead_through_the_guide() {
     let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
     let browser = Browser::start_with(&BrowserConfig { scripts: false, ..config });
-    open(&browser, "databases/");
-    for (link, address) in [("[rel=prev]", "making-figures/"), ("[rel=next]", "databases/")] {
+    open(&browser, "sharing/");
+    for (link, address) in [("[rel=prev]", "making-figures/"), ("[rel=next]", "sharing/")] {
         browser.click(link);
         wait_for_address(&browser, address);
     }

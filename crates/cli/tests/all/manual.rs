@@ -11,13 +11,13 @@ const README_MAX: usize = 7_000;
 const INDEX: &str = "docs/README.md";
 
 /// The largest length of the whole guide, in words.
-const GUIDE_WORDS_MAX: usize = 13_000;
+const GUIDE_WORDS_MAX: usize = 4_500;
 
-/// The largest length of a page of the reference, in words.
-const REFERENCE_PAGE_WORDS_MAX: usize = 8_000;
+/// The largest length of `docs/` without its generated regions and files, in words.
+const WRITTEN_WORDS_MAX: usize = 45_000;
 
-/// The largest length of any other page of the manual, in words.
-const PAGE_WORDS_MAX: usize = 6_000;
+/// The largest length of the whole of `docs/`, in words.
+const MANUAL_WORDS_MAX: usize = 75_000;
 
 /// The largest length of the map of the code, in words.
 const ARCHITECTURE_WORDS_MAX: usize = 2_000;
@@ -122,7 +122,7 @@ fn the_reference_joins_the_reference_pages() {
         ("Diagrams", "| `checkquorum` |"),
         ("Shared parameters", "| `seed` |"),
         ("Models", "two-phase-commit"),
-        ("Commands", "Usage: bivalent story"),
+        ("Commands", "| `story` |"),
         ("Fields", "`readout[].value`"),
         ("Histories", "\n#### Isolation levels\n"),
     ] {
@@ -133,7 +133,7 @@ fn the_reference_joins_the_reference_pages() {
 #[test]
 fn a_damaged_region_is_an_error() {
     let dir = folder("manual-damaged");
-    for page in ["<!-- generated: nothing --><!-- end -->", "<!-- generated: help --> My text"] {
+    for page in ["<!-- generated: nothing --><!-- end -->", "<!-- generated: pages --> My text"] {
         fs::write(dir.join("getting-started.md"), page).expect("a file");
         let output = call(&["docs", dir.to_str().expect("a path in UTF-8")], b"");
         assert_eq!(output.status, 3, "{page}");
@@ -159,24 +159,29 @@ fn the_index_lists_every_page() {
     }
 }
 
-fn words(topic: &site::Topic) -> usize {
-    topic.markdown.split_whitespace().count()
+fn words(text: &str) -> usize {
+    text.split_whitespace().count()
+}
+
+/// Counts the words of a page that `bivalent docs` does not generate.
+fn written_words(page: &str) -> usize {
+    if page.starts_with("<!-- Written by `bivalent docs`") {
+        return 0;
+    }
+    let parts = page.split("<!-- generated: ");
+    parts.map(|part| words(part.split_once("<!-- end -->").map_or(part, |(_, rest)| rest))).sum()
 }
 
 #[test]
-fn the_guide_is_short() {
-    let total: usize = site::MANUAL[0].topics.iter().map(words).sum();
-    assert!(total <= GUIDE_WORDS_MAX, "the guide has {total} words: move details to the reference");
-}
-
-#[test]
-fn no_page_is_too_long() {
-    for part in &site::MANUAL {
-        let most =
-            if part.title == "Reference" { REFERENCE_PAGE_WORDS_MAX } else { PAGE_WORDS_MAX };
-        for topic in part.topics {
-            assert!(words(topic) <= most, "docs/{}.md has {} words", topic.name, words(topic));
-        }
+fn the_manual_is_short() {
+    let pages: Vec<_> = pages().iter().map(|page| read(page)).collect();
+    let guide: usize = site::MANUAL[0].topics.iter().map(|topic| words(topic.markdown)).sum();
+    for (part, count, most) in [
+        ("the guide", guide, GUIDE_WORDS_MAX),
+        ("the written part", pages.iter().map(|it| written_words(it)).sum(), WRITTEN_WORDS_MAX),
+        ("the manual", pages.iter().map(|it| words(it)).sum(), MANUAL_WORDS_MAX),
+    ] {
+        assert!(count <= most, "{part} has {count} words, and may have {most}");
     }
 }
 
@@ -198,7 +203,7 @@ fn the_map_of_the_code_is_short() {
 }
 
 #[test]
-fn every_diagram_has_a_page_and_a_row_in_the_guide() {
+fn every_diagram_has_a_page_and_a_row_in_the_list() {
     let index = read("docs/diagrams.md");
     for id in catalogue::ENTRIES.iter().map(|entry| entry.id) {
         let link = format!("](diagram-{id}.md)");

@@ -14,21 +14,32 @@ use minijinja::{Value, context};
 /// The manual's folder, both in the repository and in the site.
 pub const FOLDER: &str = "docs";
 
-/// The start of a scenario's code block. In a page that has one, the examples run above their code.
+/// The start of a scenario's code block.
 const SCENARIO_FENCE: &str = "\n```scenario\n";
 
-/// The start of the region with the diagrams' summaries, whose examples also run.
+/// The start of a code block with the address of a run.
+const LINK_FENCE: &str = "\n```link\n";
+
+/// The start of a code block of HTML.
+const HTML_FENCE: &str = "\n```html\n";
+
+/// The start of the region with the diagrams' summaries.
 const SUMMARIES_REGION: &str = "<!-- generated: summaries -->";
 
 impl Topic {
+    /// Returns true if the page's examples run above their code.
     fn has_figures(&self) -> bool {
-        self.markdown.contains(SCENARIO_FENCE) || self.markdown.contains(SUMMARIES_REGION)
+        GUIDE.iter().any(|topic| topic.name == self.name)
+            || self.name.starts_with("diagram-")
+            || self.markdown.contains(LINK_FENCE)
+            || self.markdown.contains(SCENARIO_FENCE)
+            || self.markdown.contains(SUMMARIES_REGION)
     }
 
     fn document(&self) -> Result<Document> {
         let mut source = self.markdown.to_owned();
         if self.has_figures() {
-            source = with_live_scenarios(&with_live_examples(&source))?;
+            source = with_live_examples(&source)?;
         }
         markdown::convert(&source, resolve)
     }
@@ -94,36 +105,39 @@ pub fn files(site: &Site<'_>) -> Result<Vec<(String, Vec<u8>)>> {
     Ok(files)
 }
 
-/// Repeats each HTML code block that has a figure as raw HTML, above the block.
-fn with_live_examples(markdown: &str) -> String {
-    const FENCE: &str = "\n```html\n";
-    let mut parts = markdown.split(FENCE);
-    let mut page = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        let code = part.split("\n```").next().unwrap_or_default();
-        if code.contains("<bivalent-figure") {
-            // A blank line would end the raw HTML.
-            let lines: Vec<_> = code.lines().filter(|line| !line.trim().is_empty()).collect();
-            page.extend(["\n<div class=\"live-example\">\n", &lines.join("\n"), "\n</div>\n"]);
-        }
-        page.extend([FENCE, part]);
-    }
-    page
-}
-
-/// Puts the figure of each `scenario` code block above the block.
-fn with_live_scenarios(markdown: &str) -> Result<String> {
-    let mut parts = markdown.split(SCENARIO_FENCE);
-    let mut page = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        let text = part.split("\n```").next().unwrap_or_default();
+/// Puts the figure of each example above the example's code block.
+fn with_live_examples(markdown: &str) -> Result<String> {
+    let page = with_figures(markdown, HTML_FENCE, |code| {
+        // A blank line would end the raw HTML, and the page loads the script itself.
+        let is_kept = |line: &&str| !line.trim().is_empty() && !line.starts_with("<script");
+        let lines: Vec<_> = code.lines().filter(is_kept).collect();
+        Ok(code.contains("<bivalent-figure").then(|| lines.join("\n")))
+    })?;
+    let page = with_figures(&page, LINK_FENCE, |link| {
+        Ok(Some(format!("<bivalent-figure src=\"{}\"></bivalent-figure>", svg::escape(link))))
+    })?;
+    with_figures(&page, SCENARIO_FENCE, |text| {
         let link = scenario::compile(text, catalogue::ENTRIES)
             .map_err(|error| anyhow!("{error}\n{text}"))?
             .link;
         let link = scenario::with_text(&link, text).unwrap_or(link);
-        let start = "\n<div class=\"live-example\"><bivalent-figure bare src=\"";
-        page.extend([start, &svg::escape(&link), "\"></bivalent-figure></div>\n"]);
-        page.extend([SCENARIO_FENCE, part]);
+        Ok(Some(format!("<bivalent-figure bare src=\"{}\"></bivalent-figure>", svg::escape(&link))))
+    })
+}
+
+/// Above each code block that starts with `fence`, inserts the HTML that `figure` makes of its code.
+fn with_figures(
+    markdown: &str,
+    fence: &str,
+    figure: impl Fn(&str) -> Result<Option<String>>,
+) -> Result<String> {
+    let mut parts = markdown.split(fence);
+    let mut page = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        if let Some(html) = figure(part.split("\n```").next().unwrap_or_default())? {
+            page.extend(["\n<div class=\"live-example\">\n", &html, "\n</div>\n"]);
+        }
+        page.extend([fence, part]);
     }
     Ok(page)
 }
@@ -158,22 +172,42 @@ mod tests {
     }
 
     #[test]
+    fn a_diagrams_page_starts_with_its_picture_and_folds_its_other_parameters() {
+        for id in catalogue::ENTRIES.iter().map(|entry| entry.id) {
+            let html = contents::topic(&format!("diagram-{id}")).unwrap().document().unwrap().html;
+            let (start, _) = html.split_once("<h2 id=\"controls\">").expect(id);
+            assert!(start.contains(&format!("<bivalent-figure src=\"{id}\">")), "{start}");
+            let (_, folded) = html.split_once("</summary>").expect(id);
+            assert!(folded.contains("<table>") && folded.ends_with("</details>\n"), "{folded}");
+        }
+    }
+
+    #[test]
     fn only_a_block_with_a_figure_runs_above_its_code() {
         let source = "# T\n\n```html\n<hr>\n```\n\n```html\n<br>\n\n*a*<bivalent-figure>\n```\n";
-        let html = markdown::convert(&with_live_examples(source), resolve).unwrap().html;
+        let html = markdown::convert(&with_live_examples(source).unwrap(), resolve).unwrap().html;
         assert!(html.contains("<br>\n*a*<bivalent-figure>\n</div>\n<pre>"), "{html}");
         assert!(html.contains("&lt;bivalent-figure&gt;") && !html.contains("<hr>"), "{html}");
     }
 
     #[test]
-    fn the_guides_html_figures_are_short_and_need_no_script() {
-        const END: &str = "</bivalent-figure>";
-        let source = with_live_examples(contents::topic("making-figures").unwrap().markdown);
-        let html = markdown::convert(&source, resolve).unwrap().html;
-        assert!(html.contains(END) && !html.contains("<script"), "{html}");
-        for (start, _) in html.match_indices("<bivalent-figure") {
-            let figure = html[start..].split_inclusive(END).next().unwrap();
-            assert!(figure.chars().count() <= 500, "{figure}");
+    fn each_page_of_the_guide_starts_with_a_live_figure() {
+        let names: Vec<_> = GUIDE.iter().map(|topic| topic.name).collect();
+        assert_eq!(names, ["getting-started", "making-figures", "sharing"]);
+        for topic in GUIDE {
+            let html = topic.document().unwrap().html;
+            let (start, _) = html.split_once("<h2").unwrap();
+            assert!(start.contains("<bivalent-figure") && !html.contains("<script"), "{html}");
+        }
+    }
+
+    #[test]
+    fn the_guides_html_figures_are_short() {
+        for block in GUIDE.iter().flat_map(|topic| topic.markdown.split(HTML_FENCE).skip(1)) {
+            let code = block.split("\n```").next().unwrap();
+            for figure in code.split("<bivalent-figure").skip(1) {
+                assert!(figure.chars().count() <= 500, "{figure}");
+            }
         }
     }
 
