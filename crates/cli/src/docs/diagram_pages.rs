@@ -12,7 +12,7 @@ use std::fmt::Write;
 /// The documentation of one diagram.
 pub struct DiagramPage {
     entry: &'static Entry,
-    /// The views, panes, verdicts, parameters and examples, as Markdown.
+    /// The sections below the picture, as Markdown.
     details: String,
 }
 
@@ -31,7 +31,8 @@ impl DiagramPage {
     pub fn text(&self) -> String {
         let Entry { id, title, purpose, .. } = self.entry;
         generated_file(&format!(
-            "# {title}\n\n{purpose}\n\nThe diagram's id is `{id}`. \
+            "# {title}\n\n{purpose}\n\n\
+             ```html\n<bivalent-figure src=\"{id}\"></bivalent-figure>\n```\n\n\
              [Diagrams](diagrams.md#look-up-a-diagram) explains the lists below.\n{}",
             self.details
         ))
@@ -40,7 +41,10 @@ impl DiagramPage {
     /// Returns the same content as a section of `reference.md`.
     pub fn section(&self) -> String {
         let Entry { id, title, purpose, .. } = self.entry;
-        format!("\n## `{id}`\n\n**{title}.** {purpose}\n{}", self.details)
+        format!(
+            "\n## `{id}`\n\n**{title}.** {purpose}\n{}",
+            self.details.replace("\n## ", "\n### ")
+        )
     }
 }
 
@@ -50,7 +54,12 @@ fn file_name(id: &str) -> String {
 
 /// Returns the table of some parameters, and the meaning of each value of their choices.
 pub fn parameters(specs: &[Spec]) -> String {
-    let mut out = params::reference(specs);
+    [params::reference(specs), values(specs)].concat()
+}
+
+/// Returns the meaning of each value of the choices among some parameters.
+fn values(specs: &[Spec]) -> String {
+    let mut out = String::new();
     for spec in specs {
         let Kind::Choice(options) = spec.kind else { continue };
         let _ = writeln!(out, "\nValues of `{}`:\n", spec.id);
@@ -61,17 +70,12 @@ pub fn parameters(specs: &[Spec]) -> String {
     out
 }
 
-/// Returns the link to a diagram's summary, for the run with which its page starts.
-fn summary_link(id: &str) -> String {
-    format!("{id}?panes={SUMMARY}")
-}
-
 /// Returns a section for each diagram, with its summary as HTML and as a block for mdBook.
 pub fn summaries() -> String {
     let mut out = String::new();
     for Entry { id, title, panes, .. } in ENTRIES {
         let about = panes.iter().find(|pane| pane.id == SUMMARY).map_or("", |pane| pane.about);
-        let (link, page) = (summary_link(id), file_name(id));
+        let (link, page) = (format!("{id}?panes={SUMMARY}"), file_name(id));
         let _ = writeln!(
             out,
             "\n## {title}\n\n{about} [`{id}`]({page}) lists its labels and settings.\n\n\
@@ -125,13 +129,7 @@ fn panes(entry: &Entry) -> String {
     if panes.is_empty() {
         return out;
     }
-    let summary = summary_link(id);
-    let _ = writeln!(
-        out,
-        "\n**[Panes](links.md#panes):** this link shows only the summary, for the run with which \
-         the page starts.\n\n```text\n{summary}\n```\n\n\
-         | Id | Contents | Shown without the key `panes` |\n|---|---|---|"
-    );
+    out.push_str("\n| Pane | Contents | Shown by default |\n|---|---|---|\n");
     for Pane { id, about, is_default, when, default_when, default_unless, .. } in *panes {
         let condition = when.map_or_default(|(key, value)| format!(" It needs `{key}={value}`."));
         let default = match default_when {
@@ -158,12 +156,34 @@ fn panes(entry: &Entry) -> String {
 }
 
 fn details(entry: &Entry) -> String {
-    let Entry { id, specs, texts, .. } = entry;
-    let examples = &lessons::of(id).examples;
-    let mut out = String::new();
+    [controls(entry), examples(entry), views_and_verdicts(entry), other_parameters(entry)].concat()
+}
+
+/// Returns the section about the parameters whose controls are always visible.
+fn controls(entry: &Entry) -> String {
+    let spec = |id: &&str| entry.specs.iter().find(|spec| spec.id == *id).copied();
+    let specs: Vec<_> = entry.controls.iter().filter_map(spec).collect();
+    let (shared, own): (Vec<Spec>, Vec<Spec>) = specs.iter().copied().partition(is_shared);
+    let mut out = format!("\n## Controls\n\n{}{}", params::reference(&specs), values(&own));
+    for Spec { id, .. } in shared.iter().filter(|spec| matches!(spec.kind, Kind::Choice(_))) {
+        let _ =
+            writeln!(out, "\n[Shared parameters](shared-parameters.md) has the values of `{id}`.");
+    }
+    out
+}
+
+fn examples(entry: &Entry) -> String {
+    let mut out = String::from("\n## Examples\n\n");
+    for (example, run) in lessons::of(entry.id).examples.iter().zip(entry.examples) {
+        let _ = writeln!(out, "- `{}`: {}", entry.link_to(run), example.title);
+    }
+    out
+}
+
+fn views_and_verdicts(entry: &Entry) -> String {
     let views: Vec<_> =
         entry.tabs().map(|view| format!("`{}` ({})", view.id, view.label)).collect();
-    let _ = writeln!(out, "\n**Views:** {}.", views.join(", "));
+    let mut out = format!("\n## Views and verdicts\n\n**Views:** {}.\n", views.join(", "));
     for retired in entry.retired {
         let successor = match retired.pane {
             Some(pane) => format!("the pane `{pane}`"),
@@ -174,25 +194,32 @@ fn details(entry: &Entry) -> String {
     out.push_str(&panes(entry));
     let verdicts: Vec<_> = verdicts::ids(entry).iter().map(|id| format!("`{id}`")).collect();
     let _ = writeln!(out, "\n**Verdicts:** {}.", verdicts.join(", "));
-    let (shared, own): (Vec<Spec>, Vec<Spec>) = specs.iter().copied().partition(is_shared);
-    let default = |spec: &Spec| format!("`{}={}`", spec.id, spec.text(spec.default));
+    out
+}
+
+/// Returns the folded section about the remaining parameters. Its heading stays outside the fold,
+/// so that a link to it has a visible target.
+fn other_parameters(entry: &Entry) -> String {
+    let others = entry.specs.iter().copied().filter(|spec| !entry.controls.contains(&spec.id));
+    let (shared, own): (Vec<Spec>, Vec<Spec>) = others.partition(is_shared);
+    // Markdown resumes only after a blank line, so each part below starts with one.
+    let mut out = String::from(
+        "\n## Other parameters\n\n<details>\n<summary>Show the parameters</summary>\n",
+    );
     if !shared.is_empty() {
+        let default = |spec: &Spec| format!("`{}={}`", spec.id, spec.text(spec.default));
         let defaults = shared.iter().map(default).collect::<Vec<_>>().join(", ");
         let heading = "**[Shared parameters](shared-parameters.md), with their defaults here:**";
         let _ = writeln!(out, "\n{heading} {defaults}.");
     }
-    let _ = write!(out, "\n**Parameters:**\n\n{}", parameters(&own));
-    if !texts.is_empty() {
+    if !own.is_empty() {
+        let _ = write!(out, "\n{}", parameters(&own));
+    }
+    if !entry.texts.is_empty() {
         out.push_str("\n**Text parameters:**\n\n");
     }
-    for text in *texts {
+    for text in entry.texts {
         let _ = writeln!(out, "- `{}`: {}", text.id, text.help);
     }
-    if !examples.is_empty() {
-        out.push_str("\n**Examples:**\n\n");
-    }
-    for (example, run) in examples.iter().zip(entry.examples) {
-        let _ = writeln!(out, "- `{}`: {}", entry.link_to(run), example.title);
-    }
-    out
+    out + "\n</details>\n"
 }
