@@ -45,8 +45,7 @@ pub struct Args {
 const NOTES: &str = "\
 The exit status is 0 for a win, 1 if a run breaks the protocol, 2 if the result is unknown, and 3 if
 the script has an error or exceeds a limit. Several scripts get one row each, and the exit status
-is the highest of theirs. The manual's page \"Challenges\" describes the scripts, and its page
-\"Challenge files\" describes the TOML files.
+is the highest of theirs. The manual's page \"Challenges\" describes the scripts and the TOML files.
 
 Examples:
   bivalent try cap store.rhai
