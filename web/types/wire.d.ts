@@ -91,10 +91,6 @@ labels: Array<[string, string]>,
  */
 offers: Array<ViewOffer>,
 /**
- * The ids of former views, each with the id of the view that it opens.
- */
-retired: Array<[string, string]>,
-/**
  * True if the sliders have curves. The last view is then "Many runs".
  */
 curves: boolean,
@@ -859,7 +855,7 @@ values: Array<number | null>, };
 /**
  * The drag gesture that a picture supports. See [`Figure::gesture_action`].
  */
-export type Gesture = "idle" | "loop" | "drag" | "pan";
+export type Gesture = "idle" | "loop" | "pan";
 
 /**
  * One view of a run.
@@ -955,7 +951,7 @@ label: string, };
  * The stable name of an action on a whole figure, in kebab case.
  *
  * Pages select buttons by these names, with the attribute `actions`, so a released name never
- * changes. `web/js/element/actions.js` lists their aliases.
+ * changes. `web/js/element/actions.js` lists them too.
  */
 export type ActionId = "partition" | "heal" | "clear-selection" | "restore-properties" | "let-adversary-play" | "deliver-randomly" | "take-shortest-path" | "show-alternatives" | "hide-alternatives" | "show-more" | "show-less" | "add-cache" | "remove-service" | "switch-on" | "switch-off" | "search-seeds" | "open-counterexample" | "show-inversion" | "clear-quorums" | "drop-packet" | "start-outage" | "end-outage" | "set-load" | "go-to-result" | "run-example" | "return-to-map";
 
@@ -1805,11 +1801,7 @@ line: number,
 /**
  * The problem, in whole sentences.
  */
-message: string,
-/**
- * A correction, which can replace the whole line.
- */
-suggestion: string | null, };
+message: string, };
 
 /**
  * The fixed words of scenarios, and the names in one text.

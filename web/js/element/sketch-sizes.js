@@ -65,7 +65,7 @@ export const SKETCHES = {
  */
 // prettier-ignore
 export const STACKS = {
-  "flp-triangle": { heights: [530, 530, 270], when: ["voters", "on", "off"] },
+  "flp-triangle": { heights: [530, 530, 270] },
   "bivalence": { heights: [530, 530, 270], when: ["protocol", "voters", "ben-or"], unless: "proof" },
   "cap": { heights: [265, 265, 265] },
   "pacelc": { heights: [830, 830, 346] },
@@ -91,15 +91,15 @@ export const STACKS = {
 // prettier-ignore
 export const EXAMPLES = {
   "flp-triangle": {
-    "example=middle": { actors: [3, 0] },
-    "example=crash": { actors: [3, 0] },
-    "example=coin": { actors: [3, 0] },
-    "example=gst": { actors: [3, 0] },
-    "example=rounds": { actors: [3, 0] },
-    "example=all": { actors: [3, 0] },
-    "example=disagree": { actors: [3, 0] },
-    "example=zero": { actors: [3, 0] },
-    "example=wait": { actors: [3, 0] },
+    "example=middle": { actors: [3, 0], stack: [530, 530, 270] },
+    "example=crash": { actors: [3, 0], stack: [530, 530, 270] },
+    "example=coin": { actors: [3, 0], stack: [530, 530, 270] },
+    "example=gst": { actors: [3, 0], stack: [530, 530, 270] },
+    "example=rounds": { actors: [3, 0], stack: [530, 530, 270] },
+    "example=all": { actors: [3, 0], stack: [530, 530, 270] },
+    "example=disagree": { actors: [3, 0], stack: [530, 530, 270] },
+    "example=zero": { actors: [3, 0], stack: [530, 530, 270] },
+    "example=wait": { actors: [3, 0], stack: [530, 530, 270] },
     "example=paxos": { actors: [3, 0] },
     "example=paxos-duel": { actors: [3, 0] },
     "example=stabilization": { actors: [3, 0] },
@@ -155,7 +155,7 @@ export const EXAMPLES = {
     "example=fenced": { actors: [5, 3], stack: [300, 300, 300], keys: "ev=i,i,i" },
     "example=votes": { actors: [3, 3], stack: [300, 300, 300], keys: "ev=i,i,i" },
     "example=leader": { actors: [3, 3], stack: [300, 300, 300], keys: "ev=i,i,i,i" },
-    "example=revoked": { actors: [5, 3], stack: [300, 300, 300], keys: "view=states&ev=i" },
+    "example=revoked": { actors: [5, 3], stack: [300, 300, 300], keys: "view=lifecycle&panes=summary&ev=i" },
     "example=drift": { actors: [5, 3], stack: [300, 300, 300], keys: "ev=i,i,i" },
     "example=assumed": { actors: [5, 3], stack: [300, 300, 300], keys: "ev=i,i,i" },
     "": { actors: [5, 3], stack: [300, 300, 300], keys: "panes=stage&ev=i,i" },
