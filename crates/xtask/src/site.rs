@@ -3,7 +3,7 @@
 //! A *module* is a WebAssembly program from `web/src/bin/`. The module `lab` has all diagrams and
 //! the code for web workers. A production build has three steps:
 //!
-//! 1. Cargo compiles the modules and the `bivalent` command in parallel.
+//! 1. Cargo compiles the modules and the program `write-site` in parallel.
 //! 2. Trunk puts `lab` into a staging folder.
 //! 3. Trunk's post-build hook starts a second `xtask` process. It calls [`complete`] to add the other
 //!    modules, the scripts and the pages.
@@ -107,6 +107,9 @@ pub enum BuildMode<'a> {
     TestedDraft,
 }
 
+/// The program that writes the pages and the images of the production site.
+const PAGE_WRITER: &str = "write-site";
+
 /// The only diagram whose static images the tested draft has.
 const TESTED_DIAGRAM: &str = "cap";
 
@@ -174,16 +177,16 @@ fn side_by_side(jobs: &[Job<'_>]) -> Result<()> {
     })
 }
 
-/// Compiles the command `bivalent`, which writes the pages and the images.
-fn compile_command() -> Result<()> {
-    tools::run(tools::command("cargo").args(["build", "--quiet", "--bin", "bivalent"]))
+/// Compiles a native program of the workspace.
+fn compile_native(program: &str) -> Result<()> {
+    tools::run(tools::command("cargo").args(["build", "--quiet", "--bin", program]))
 }
 
 /// Compiles everything that Trunk and its hook need.
 fn compile() -> Result<()> {
     tools::install(&[Requirement::WasmTarget])?;
     side_by_side(&[
-        &compile_command,
+        &|| compile_native(PAGE_WRITER),
         &|| modules::compile(WEB_PROFILE, ALL_PROGRAMS).map(drop),
         &|| tools::install(&[Requirement::Site]),
     ])
@@ -207,7 +210,7 @@ fn trunk(output: &Path) -> Result<()> {
 pub fn complete(site: &Path) -> Result<()> {
     modules::write_optimised(ALL_PROGRAMS, &site.join(modules::FOLDER))?;
     bundle::assemble(site)?;
-    write_pages(site, None)
+    tools::run(tools::command("cargo").args(["run", "--quiet", "--bin", PAGE_WRITER]).arg(site))
 }
 
 /// Adds the pages, images and precomputed results to a site that has its scripts and modules. If

@@ -6,7 +6,7 @@
 
 use super::modules::{self, CHECKERS, FIGURES, Programs, QUICK_PROFILE};
 use super::page_reuse::{Results, add_pages};
-use super::{Job, assets_path, bundle, compile_command, side_by_side, site_command, write_pages};
+use super::{Job, assets_path, bundle, compile_native, side_by_side, site_command, write_pages};
 use crate::stamp::{BuildStamp, digest_without_tests};
 use crate::tools::{self, Requirement, command};
 use crate::{files, licences};
@@ -63,7 +63,7 @@ pub fn write(stage: Stage, only: Option<&str>, site: &Path) -> Result<()> {
     let make_site = || assemble(site, |out| copy_modules(profile, out));
     if stage.has_images() {
         let compile_modules = || compile(profile, stage.programs(), &[]).map(drop);
-        side_by_side(&[&compile_command as Job<'_>, &compile_modules])?;
+        side_by_side(&[&(|| compile_native("bivalent")) as Job<'_>, &compile_modules])?;
         make_site()?;
         write_pages(site, only)
     } else {

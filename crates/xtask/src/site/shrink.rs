@@ -4,9 +4,9 @@ use crate::tools;
 use anyhow::Result;
 use std::path::Path;
 
-/// The modules of the largest pages, of which the chapter loads `cap` and `all`. `wasm-opt` saves about
-/// 3 % of such a page, but needs ten seconds for each megabyte, so the other modules do without it.
-pub(super) const MODULES: [&str; 4] = ["all", "pacelc-scenario", "pacelc", "cap"];
+/// The modules of the largest pages, of which the chapter loads `cap` first. `wasm-opt` saves about 3 %
+/// of such a page, but needs ten seconds for each megabyte, so the other modules do without it.
+pub(super) const MODULES: [&str; 3] = ["pacelc-scenario", "pacelc", "cap"];
 
 /// The features that Rust's target uses. Any other could exclude a supported browser.
 const FEATURES: [&str; 6] = [
