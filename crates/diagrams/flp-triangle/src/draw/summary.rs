@@ -46,7 +46,7 @@ const TEXTS: [Corner; 3] = [
     },
 ];
 /// The price of safety for a protocol that keeps agreement, and gives up validity.
-const NO_VALIDITY: Label = Label { text: tr!(const "invalid decision"), ..TEXTS[0].price };
+const NO_VALIDITY: Label = Label { text: tr!(const "not valid"), ..TEXTS[0].price };
 const MIDDLE: Label = Label { id: "impossible", text: tr!(const "all three: impossible") };
 const CONDITIONS: Label =
     Label { id: "impossible-note", text: tr!(const "if deterministic and crash-tolerant") };
@@ -247,7 +247,7 @@ fn failure(corner: Assumption, finding: &Finding) -> Option<&'static str> {
         Assumption::Safety => match (&finding.safety, finding.value) {
             (Safety::Disagreement(_), _) => Some(tr!("they disagree")),
             (Safety::DoubleChoice(_), _) => Some(tr!("both chosen")),
-            (Safety::Invalid(_), Some(_)) => Some(tr!("invalid decision")),
+            (Safety::Invalid(_), Some(_)) => Some(tr!("not valid")),
             _ => None,
         },
         Assumption::Liveness => match finding.progress {
