@@ -155,7 +155,7 @@ export const EXAMPLES = {
     "example=fenced": { actors: [5, 3], stack: [300, 300, 300], keys: "ev=i,i,i" },
     "example=votes": { actors: [3, 3], stack: [300, 300, 300], keys: "ev=i,i,i" },
     "example=leader": { actors: [3, 3], stack: [300, 300, 300], keys: "ev=i,i,i,i" },
-    "example=revoked": { actors: [5, 3], stack: [300, 300, 300], keys: "view=lifecycle&panes=summary&ev=i" },
+    "example=revoked": { actors: [5, 3], stack: [300, 300, 300], keys: "panes=summary&ev=i" },
     "example=drift": { actors: [5, 3], stack: [300, 300, 300], keys: "ev=i,i,i" },
     "example=assumed": { actors: [5, 3], stack: [300, 300, 300], keys: "ev=i,i,i" },
     "": { actors: [5, 3], stack: [300, 300, 300], keys: "panes=stage&ev=i,i" },
