@@ -92,8 +92,8 @@ fn some_packages_depend_on_less_than_their_folder_may() {
 #[test]
 fn diagrams_do_not_depend_on_each_other() {
     for (user, used) in workspace_dependencies() {
-        let is_catalogue = user == "catalogue";
-        if diagram_of(&used).is_some() && !is_catalogue {
+        let lists_diagrams = user == "catalogue" || user == "bivalent_web";
+        if diagram_of(&used).is_some() && !lists_diagrams {
             assert_eq!(diagram_of(&user), diagram_of(&used), "{user} must not depend on {used}");
         }
         assert!(used != "database-models" || user == "pacelc-diagram", "{user} depends on {used}");

@@ -59,7 +59,11 @@ impl ClusterDiagram for Cap {
                 panes::draw((&mut self.other, &mut self.waiting), &mut context, frame.zoom, scene);
             }
             ViewId::Logs => {
-                context.monitor.draw(context.run, Frame { view: shared_view::LOGS, ..frame }, scene);
+                context.monitor.draw(
+                    context.run,
+                    Frame { view: shared_view::LOGS, ..frame },
+                    scene,
+                );
             }
             ViewId::Instants => {
                 scene.rect(bounds, 0.0, Style::fill(Color::Surface));

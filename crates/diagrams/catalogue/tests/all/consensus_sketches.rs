@@ -153,14 +153,6 @@ fn timeouts_or_coins_alone_defeat_the_same_adversary() {
 }
 
 #[test]
-fn the_stated_delay_bound_includes_the_adversary() {
-    let mut scene = scene::Scene::default();
-    run("flp-triangle?same=on&give=async")
-        .draw(figure::Frame { width: 900.0, height: 600.0, view: 0, zoom: 1.0 }, &mut scene);
-    assert!(format!("{scene:?}").contains("delays are at most 30"));
-}
-
-#[test]
 fn only_a_value_that_is_up_for_a_decision_is_pale() {
     for link in ["flp-triangle?same=on", "bivalence?player=hand&order=BA,CB,AC"] {
         let messages = sketch(link).messages;

@@ -421,7 +421,9 @@ fn tasks_are_solved_through_menus() {
         let mut figure = run(start);
         for label in labels {
             assert!(figure.report().tasks.contains(&(task, false)), "{task} before {label}");
-            let hits = drawn(&mut figure).hits;
+            // Several services can offer an item, and the tasks mean the first of the chain.
+            let mut hits = drawn(&mut figure).hits;
+            hits.sort_by_key(|hit| hit.target.to_string());
             let item = hits
                 .iter()
                 .flat_map(|hit| figure.menu(&hit.target))

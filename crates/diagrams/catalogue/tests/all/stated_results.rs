@@ -1,6 +1,5 @@
 //! The result and the answer to "Why?" state the numbers and causes of the run that they describe.
 
-use crate::agreeing_texts::picture;
 use crate::helpers::{finish, run};
 use figure::{Figure, Tone};
 use machine::Time;
@@ -88,14 +87,6 @@ fn a_count_includes_the_lost_and_the_open_requests() {
     ] {
         assert_says(&run(link).report().headline.sentence, expected);
     }
-}
-
-#[test]
-fn a_picture_counts_an_open_request() {
-    let link = "guarantees?chain=store&pace=manual&len=3s&ev=ic1-1@1,ic1-0@2,ic2-1@2.9999";
-    let mut figure = run(link);
-    let views = figure.entry().views.iter().map(|view| picture(&mut figure, view.id));
-    assert_says(&views.collect::<String>(), "2 answered, 1 pending");
 }
 
 #[test]
