@@ -262,8 +262,7 @@ export class Player {
      */
     forget(index: number): void;
     /**
-     * Sets the size in CSS pixels, the device pixel ratio and the index of the view. A negative
-     * index shows all views.
+     * Sets the size in CSS pixels, the device pixel ratio and the index of the view.
      */
     frame(width: number, height: number, ratio: number, view: number): void;
     /**
@@ -528,6 +527,10 @@ export class Player {
      * Returns the link to open in place of a change, if that change picks another subject.
      */
     subject_link(query: string): string | undefined;
+    /**
+     * Returns the index of the view that a retired id opens, or nothing for any other id.
+     */
+    static successor_view(diagram: string, id: string): number | undefined;
     /**
      * Takes up to `count` of the runs that the curves still need.
      */
