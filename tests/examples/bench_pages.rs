@@ -1,6 +1,6 @@
 //! Measures how quickly each diagram's page loads and responds, in Chromium, for
 //! `cargo xtask bench`. Prints one JSON object per line. Arguments select diagrams by id, and the
-//! arguments `write` and `databases` select those pages.
+//! arguments `write`, `databases` and `try` select those pages.
 //!
 //! `--baseline=DIR` also measures the built site in `DIR`, page by page, and prints each ratio to
 //! it. `--language=TAG` instead measures only the loading of the translated pages, and prints each
@@ -9,6 +9,7 @@
 use figure::{Entry, image};
 use flate2::{Compression, read::GzEncoder};
 use params::Link;
+use script_adversary::ScriptLink;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -32,6 +33,9 @@ const LOADS_FOR_A_LANGUAGE: usize = 11;
 /// The number of playbacks for a frame's time. Some have so few frames that their 95th percentile
 /// is the slowest frame, which one interruption of the browser can double.
 const PLAYBACKS: usize = 3;
+
+/// The number of measurements for the time of a chart or of a search.
+const ROUNDS: usize = 3;
 
 fn main() -> io::Result<()> {
     let (options, wanted): (Vec<_>, Vec<_>) =
@@ -59,7 +63,9 @@ fn main() -> io::Result<()> {
     for entry in catalogue::ENTRIES.iter().filter(is_wanted) {
         let loads = load_times(&sites, entry, LOADS);
         let [fast, slowed] = [1, SLOWDOWN].map(|slowdown| response_times(&sites, entry, slowdown));
-        let mut per_site = (0..sites.len()).map(|at| [loads[at], fast[at], slowed[at]].concat());
+        let charts = chart_times(&sites, entry);
+        let mut per_site = (0..sites.len())
+            .map(|at| [&loads[at][..], &fast[at], &slowed[at], &charts[at]].concat());
         let (times, before) =
             (per_site.next().expect("the site"), per_site.next().unwrap_or_default());
         // A page without sliders has no time for them.
@@ -67,10 +73,7 @@ fn main() -> io::Result<()> {
         let ratios = pairs.map(|((name, now), (_, before))| {
             (format!("{name} relative to the baseline"), now / before, "times")
         });
-        let curves =
-            entry.charted.filter(|_| entry.page_has_chart).map(|_| curves(&sites[0], entry));
-        let times = times.iter().chain(curves.iter().flatten());
-        let times = times.map(|&(name, time)| (name.to_owned(), time, "ms"));
+        let times = times.iter().map(|&(name, time)| (name.to_owned(), time, "ms"));
         for (name, value, unit) in times.chain(ratios) {
             print(&format!("{name}, {}", entry.id), value, unit);
             let largest = worst.entry((name, unit)).or_insert(value);
@@ -82,6 +85,9 @@ fn main() -> io::Result<()> {
     }
     if wanted.is_empty() || wanted.iter().any(|id| id == "databases") {
         measure_answers(&sites[0]);
+    }
+    if wanted.is_empty() || wanted.iter().any(|id| id == "try") {
+        measure_searches(&sites);
     }
     for ((name, unit), value) in worst {
         print(&format!("{name}, worst page"), value, unit);
@@ -118,6 +124,35 @@ fn measure_answers(site: &str) {
         worst = time.max(worst);
     }
     print("change to all answers, worst product", worst, "ms");
+}
+
+/// Prints the time from the click to the win, for the solution of each challenge of `try/`.
+fn measure_searches(sites: &[String]) {
+    const SEARCH: &str = "const start = performance.now(); \
+        document.getElementById('search').click(); \
+        const hasWon = () => document.getElementById('headline').textContent.includes('You win'); \
+        return new Promise((done) => setInterval(() => hasWon() && done(performance.now() - start), 5))";
+    for challenge in content::challenges::CHALLENGES.iter() {
+        let Some(script) = challenge.solution.clone() else { continue };
+        let link =
+            ScriptLink { challenge: challenge.clone(), script, run: String::new(), stall: None };
+        let search = |site: &String| {
+            let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+            browser.open(&format!("{site}try/{link}"));
+            let editor =
+                "return document.getElementById('editor').shadowRoot?.querySelector('.cm-line')";
+            browser.wait_for("the editor", editor);
+            browser.run_async(SEARCH, &[]).as_f64().expect("a time")
+        };
+        let rounds: Vec<Vec<f64>> =
+            (0..ROUNDS).map(|_| sites.iter().map(search).collect()).collect();
+        let median = |at: usize| percentile(rounds.iter().map(|round| round[at]).collect(), 50);
+        print(&format!("search, {}", challenge.id), median(0), "ms");
+        if sites.len() > 1 {
+            let name = format!("search relative to the baseline, {}", challenge.id);
+            print(&name, median(0) / median(1), "times");
+        }
+    }
 }
 
 fn print(name: &str, value: f64, unit: &str) {
@@ -218,11 +253,23 @@ fn percentile(mut times: Vec<f64>, percent: usize) -> f64 {
     times.get(times.len() * percent / 100).copied().unwrap_or(0.0)
 }
 
-/// Returns the times from the first change of an opening to its coarse and to its final curves.
-/// They include the start of the workers.
-fn curves(site: &str, entry: &Entry) -> [(&'static str, f64); 2] {
-    let browser = instrumented_browser();
-    browser.open(&format!("{site}{}/", entry.id));
-    let times = browser.run_async("return bench.curveTimes()", &[]);
-    ["coarse curves", "final curves"].map(|name| (name, times[name].as_f64().expect("a time")))
+/// Returns, for each site, the median times from the first change of an opening to its coarse and to
+/// its final curves, if the page has a chart. They include the start of the workers.
+fn chart_times(sites: &[String], entry: &Entry) -> Vec<Vec<(&'static str, f64)>> {
+    if entry.charted.is_none() || !entry.page_has_chart {
+        return vec![Vec::new(); sites.len()];
+    }
+    let chart = |site: &String| {
+        let browser = instrumented_browser();
+        browser.open(&format!("{site}{}/", entry.id));
+        browser.run_async("return bench.curveTimes()", &[])
+    };
+    let rounds: Vec<Vec<Value>> = (0..ROUNDS).map(|_| sites.iter().map(chart).collect()).collect();
+    let median = |site: usize, name| {
+        let time = |charts: &Vec<Value>| charts[site][name].as_f64().expect("a time");
+        (name, percentile(rounds.iter().map(time).collect(), 50))
+    };
+    (0..sites.len())
+        .map(|site| ["coarse curves", "final curves"].map(|name| median(site, name)).into())
+        .collect()
 }
