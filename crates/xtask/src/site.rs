@@ -5,8 +5,8 @@
 //!
 //! 1. Cargo compiles the modules and the program `write-site` in parallel.
 //! 2. Trunk puts `lab` into a staging folder.
-//! 3. Trunk's post-build hook starts a second `xtask` process. It calls [`complete`] to add the other
-//!    modules, the scripts and the pages.
+//! 3. Trunk's post-build hook starts a second `xtask` process. It calls [`complete`] to write all
+//!    modules in their smallest form, and to add the scripts and the pages.
 //!
 //! A plain `trunk build` has no first step. Its pre-build hook installs the tools, and the other
 //! steps compile what they need.

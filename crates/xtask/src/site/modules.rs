@@ -65,11 +65,9 @@ pub(super) fn with_flags(command: &mut Command) -> &mut Command {
     command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", flags)
 }
 
-/// Writes a small module for each program that the cargo arguments select into `out`, except for
-/// `lab`, which Trunk writes.
+/// Writes a small module for each program that the cargo arguments select into `out`.
 pub(super) fn write_optimised(programs: &[&str], out: &Path) -> Result<()> {
     let mut programs = compile(WEB_PROFILE, programs)?;
-    programs.retain(|program| program.file_stem().is_none_or(|name| name != LAB));
     // The largest programs take longest, so they start first.
     programs.sort_by_cached_key(|it| Reverse(fs::metadata(it).map_or(0, |file| file.len())));
     in_parallel(&programs, |program| {
