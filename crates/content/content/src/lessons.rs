@@ -181,7 +181,8 @@ pub fn run_of(entry: &Entry, link: &str) -> Link {
         return run.clone();
     }
     let (link, _warnings) = Link::parse(link);
-    let run = entry.open(&link).link(false);
+    // Opening the link at its moment would compute the run that far.
+    let run = entry.open(&Link { moment: Some(0), ..link }).link(false);
     runs().insert(key, run.clone());
     run
 }
