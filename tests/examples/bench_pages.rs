@@ -9,7 +9,6 @@
 use figure::{Entry, image};
 use flate2::{Compression, read::GzEncoder};
 use params::Link;
-use script_adversary::ScriptLink;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -128,17 +127,17 @@ fn measure_answers(site: &str) {
 
 /// Prints the time from the click to the win, for the solution of each challenge of `try/`.
 fn measure_searches(sites: &[String]) {
-    const SEARCH: &str = "const start = performance.now(); \
+    const SEARCH: &str = "const menu = document.getElementById('starts'); \
+        [...menu.options].find((it) => it.text === 'A solution').selected = true; \
+        menu.dispatchEvent(new Event('change')); \
+        const start = performance.now(); \
         document.getElementById('search').click(); \
         const hasWon = () => document.getElementById('headline').textContent.includes('You win'); \
         return new Promise((done) => setInterval(() => hasWon() && done(performance.now() - start), 5))";
-    for challenge in content::challenges::CHALLENGES.iter() {
-        let Some(script) = challenge.solution.clone() else { continue };
-        let link =
-            ScriptLink { challenge: challenge.clone(), script, run: String::new(), stall: None };
+    for challenge in content::challenges::CHALLENGES.iter().filter(|it| it.solution.is_some()) {
         let search = |site: &String| {
             let browser = Browser::start(Screen::DESKTOP, Theme::Light);
-            browser.open(&format!("{site}try/{link}"));
+            browser.open(&format!("{site}try/#{}", challenge.id));
             let editor =
                 "return document.getElementById('editor').shadowRoot?.querySelector('.cm-line')";
             browser.wait_for("the editor", editor);
