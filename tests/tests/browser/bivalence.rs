@@ -47,7 +47,8 @@ fn the_reader_can_make_a_process_suspect_the_coordinator() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn measured_probabilities_appear_beside_the_computed_ones() {
     // With a common coin, the adversary keeps a quarter of all runs undecided for four rounds.
-    let reader = Reader::without_motion("bivalence/?coin=common&view=why");
+    // Only a small picture shows one step of the proof at a time.
+    let reader = Reader::new(Screen::PHONE, Theme::Light, "bivalence/?coin=common&view=why");
     reader.wait_for_metric("undecided after 4 rounds, adversary", "value === '25.0'");
     reader.wait_for_metric("undecided after 4 rounds, measured", "Number(value) < 3");
     let has_probability_step =

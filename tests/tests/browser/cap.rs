@@ -99,7 +99,7 @@ fn taps_partition_the_network_on_a_phone() {
         // An item of the menu "Inspect" switches the view.
         let before = reader.picture_hash();
         reader.tap(".inspect > button");
-        reader.tap(".inspect > div > :nth-child(5)");
+        reader.tap(".inspect > div > :nth-child(4)");
         reader.wait_for_view("Logs");
         reader.wait_for_picture_change(&before);
 

@@ -24,8 +24,11 @@ fn a_loop_drawn_around_replicas_partitions_them() {
     assert_eq!(reader.interventions(), ["partition D and E from the others"]);
 
     // An empty loop shows a hint and adds no intervention.
-    let (dx, dy) = reader.centre_of("Replica D");
-    let empty_lasso = [(dx + 50.0, dy - 80.0), (dx + 70.0, dy - 50.0), (dx + 40.0, dy - 50.0)];
+    let corner = "const { x, y } = document.querySelector('.area canvas').getBoundingClientRect(); \
+                  return [x + 10, y + 10]";
+    let corner = reader.run(corner, &[]);
+    let [x, y] = [0, 1].map(|axis| corner[axis].as_f64().expect("a coordinate"));
+    let empty_lasso = [(x, y), (x + 40.0, y), (x + 40.0, y + 40.0), (x, y + 40.0)];
     reader.drag(&empty_lasso);
     reader.wait_for_text(".say", "must enclose some of the nodes");
     assert_eq!(reader.interventions().len(), 1);
