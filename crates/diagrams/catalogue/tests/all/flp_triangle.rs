@@ -328,11 +328,11 @@ fn the_main_picture_shows_the_held_vote_at_its_barrier() {
 
 #[test]
 fn the_corners_give_the_verdicts_of_the_run() {
-    let failures = ["they disagree", "invalid decision", "never decides", "stalled"];
+    let failures = ["they disagree", "not valid", "never decides", "stalled"];
     for (query, failure) in [
         ("", Some("never decides")),
         ("safe=off", Some("they disagree")),
-        ("safe=off&lose=validity", Some("invalid decision")),
+        ("safe=off&lose=validity", Some("not valid")),
         ("async=off", None),
         ("crash=off", None),
         ("loss=50%", Some("stalled")),
@@ -507,7 +507,7 @@ fn the_picture_claims_no_guarantee_outside_the_model() {
         ("det=off&n=5&ev=xA@0.001,xB@0.001", void, possible),
         ("det=off&crashes=2", void, possible),
         ("crash=off&down=1", void, possible),
-        ("safe=off&lose=validity", "invalid decision", "may disagree"),
+        ("safe=off&lose=validity", "not valid", "may disagree"),
     ] {
         let mut figure = crate::helpers::run(&format!("flp-triangle?{query}"));
         let texts = main_texts(&mut figure);
