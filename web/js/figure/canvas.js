@@ -451,7 +451,7 @@ export class Stage {
     this.loop.removeAttribute("points");
   }
 
-  /** Does what the trail means: partitions along a loop or a line, puts what was dragged. */
+  /** Partitions the network along a drawn loop or line. */
   enclose(trail) {
     if (this.drawing) this.setDrawing(false);
     const action = this.means(trail);
